@@ -24,6 +24,7 @@ COPY bin ./bin
 COPY schemas ./schemas
 COPY extractors ./extractors
 COPY pipeline ./pipeline
+COPY catalogue ./catalogue
 COPY exports ./exports
 COPY evaluation ./evaluation
 COPY apps ./apps

@@ -4,10 +4,10 @@
 import { mkdtemp, rm, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { openForReading } from '../exports/catalogue/database.ts';
-import { search } from '../exports/catalogue/search/search.ts';
-import { updateCatalogue } from '../exports/catalogue/update.ts';
-import { inventedVersion } from '../tests/exports/catalogue/invented.ts';
+import { openForReading } from '../catalogue/database.ts';
+import { search } from '../catalogue/search/search.ts';
+import { updateCatalogue } from '../catalogue/update.ts';
+import { inventedVersion } from '../tests/catalogue/invented.ts';
 import { inventedArchive, inventedQuestions, itemsPerMeeting } from './invented-archive.ts';
 
 const usualItems = 200_000;

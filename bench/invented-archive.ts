@@ -13,7 +13,7 @@ import {
   section,
   sha256,
   vote,
-} from '../tests/exports/catalogue/invented.ts';
+} from '../tests/catalogue/invented.ts';
 
 /** As real minutes have: a few short items and some long ones. */
 export const itemsPerMeeting = 12;

@@ -2,12 +2,12 @@
 //
 //   npm run bench -- FOLDER     (without FOLDER: the sample minutes of the project)
 import path from 'node:path';
-import { defaultConfiguration } from '../pipeline/configuration.ts';
-import { type Crew, openCrew } from '../pipeline/crew.ts';
+import { defaultConfiguration } from '../pipeline/config/configuration.ts';
 import { readLimits } from '../pipeline/limits.ts';
-import { identify } from '../pipeline/originals.ts';
-import type { Task } from '../pipeline/result.ts';
-import { listSources } from '../pipeline/sources.ts';
+import type { Task } from '../pipeline/run/result.ts';
+import { listSources } from '../pipeline/run/sources.ts';
+import { identify } from '../pipeline/stages/intake.ts';
+import { type Crew, openCrew } from '../pipeline/workers/pool.ts';
 import { readBare } from './bare-pdfjs.ts';
 
 /** Times every way is measured after one pass that warms it up; the fastest counts: other work only makes it slower. */

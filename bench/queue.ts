@@ -2,19 +2,19 @@
 //
 //   MINUTEBOOK_REDIS_URL=redis://127.0.0.1:6379 node bench/queue.ts [DOCUMENTS]     (default: 100,000)
 import { createHash } from 'node:crypto';
-import { defaultConfiguration } from '../pipeline/configuration.ts';
-import type { Crew } from '../pipeline/crew.ts';
+import { defaultConfiguration } from '../pipeline/config/configuration.ts';
+import { demandRedis } from '../pipeline/config/services.ts';
+import { openStation } from '../pipeline/queue/consumer.ts';
 import { type JobData, prefixOf } from '../pipeline/queue/jobs.ts';
 import { queueLimits } from '../pipeline/queue/limits.ts';
 import { openQueues } from '../pipeline/queue/queues.ts';
 import { connectRedis } from '../pipeline/queue/redis.ts';
-import { openStation } from '../pipeline/queue/station.ts';
-import { blankResult, partDone, type Result } from '../pipeline/result.ts';
-import type { RunLog } from '../pipeline/run-log.ts';
-import { demandRedis } from '../pipeline/services.ts';
-import { buildWith } from '../pipeline/session.ts';
+import type { Summary } from '../pipeline/records/summary.ts';
+import { blankResult, partDone, type Result } from '../pipeline/run/result.ts';
+import { buildWith } from '../pipeline/run/run.ts';
+import type { RunLog } from '../pipeline/run/run-log.ts';
 import { openMemoryStore } from '../pipeline/store/memory.ts';
-import type { Summary } from '../pipeline/summary.ts';
+import type { Crew } from '../pipeline/workers/pool.ts';
 
 const most = Number(process.argv[2] ?? 100_000);
 /** Documents that are timed one after the other. */

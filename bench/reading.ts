@@ -7,7 +7,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { parseArgs, promisify } from 'node:util';
 import * as pdfjs from 'pdfjs-dist/legacy/build/pdf.mjs';
-import { openReaderPool } from '../pipeline/read/pool.ts';
+import { openReaderPool } from '../pipeline/pdf/pool.ts';
 
 /** Reads one PDF and tells how many pages it has. */
 type Contender = (file: string) => Promise<number>;

@@ -15,7 +15,7 @@ import { generateMinutes } from '../fixtures/generate.ts';
 import type { StyleName } from '../fixtures/styles/catalogue.ts';
 import { type OcrLanguage, ocrLanguage } from '../pipeline/ocr/languages.ts';
 import { openRecogniserPool } from '../pipeline/ocr/pool.ts';
-import { openReaderPool } from '../pipeline/read/pool.ts';
+import { openReaderPool } from '../pipeline/pdf/pool.ts';
 import { heldMemory, takenSeconds } from './child-processes.ts';
 import { type BoxedWord, characterErrorRate, rowText } from './error-rate.ts';
 import { hasNativeTesseract, ourLanguageData, readNative } from './native-tesseract.ts';

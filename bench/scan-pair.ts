@@ -5,12 +5,12 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { ocrLimits } from '../pipeline/limits.ts';
-import type { GreyPicture } from '../pipeline/ocr/grey-picture.ts';
 import type { OcrLanguage } from '../pipeline/ocr/languages.ts';
-import { pagePicture } from '../pipeline/ocr/page-picture.ts';
-import { openDrawable } from '../pipeline/ocr/pdf-drawing.ts';
 import { openRecogniserPool } from '../pipeline/ocr/pool.ts';
-import { openReaderPool } from '../pipeline/read/pool.ts';
+import type { GreyPicture } from '../pipeline/ocr/preprocess/grey-image.ts';
+import { pagePicture } from '../pipeline/ocr/render/page-image.ts';
+import { openDrawable } from '../pipeline/ocr/render/pdf-drawing.ts';
+import { openReaderPool } from '../pipeline/pdf/pool.ts';
 import { characterErrorRate, rowText } from './error-rate.ts';
 import { hasNativeTesseract, ourLanguageData, readNative } from './native-tesseract.ts';
 

@@ -6,8 +6,8 @@ import { extractFacts } from '../extractors/facts/facts.ts';
 import { layOut } from '../extractors/layout/lay-out.ts';
 import { segment } from '../extractors/segment/segment.ts';
 import { validate } from '../extractors/validation/validate.ts';
-import { openReaderPool } from '../pipeline/read/pool.ts';
-import { listSources } from '../pipeline/sources.ts';
+import { openReaderPool } from '../pipeline/pdf/pool.ts';
+import { listSources } from '../pipeline/run/sources.ts';
 import type { ReadDocument } from '../schemas/pages.ts';
 import { openBareReader } from './bare-times.ts';
 

@@ -2,10 +2,10 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { openForReading } from '../exports/catalogue/database.ts';
-import { updateCatalogue } from '../exports/catalogue/update.ts';
-import { inventedVersion, storeOf } from '../tests/exports/catalogue/invented.ts';
-import { klithedeArchive } from '../tests/exports/catalogue/klithede.ts';
+import { openForReading } from '../catalogue/database.ts';
+import { updateCatalogue } from '../catalogue/update.ts';
+import { inventedVersion, storeOf } from '../tests/catalogue/invented.ts';
+import { klithedeArchive } from '../tests/catalogue/klithede.ts';
 
 const file = path.join(import.meta.dirname, 'questions.md');
 
@@ -99,7 +99,7 @@ const preface = `# Ten questions
 
 Ask them with \`minutebook query "…"\`, in Datasette, or with any program that opens SQLite. Tables and columns are described
 in [catalogue.md](catalogue.md). The answers here are those of an invented town with 27 meetings
-([tests/exports/catalogue/klithede.ts](../tests/exports/catalogue/klithede.ts)).
+([tests/catalogue/klithede.ts](../tests/catalogue/klithede.ts)).
 
 Written by \`node docs/questions.ts --write\`; a test asks all of them again and fails when an answer is another.`;
 

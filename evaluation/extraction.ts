@@ -1,9 +1,9 @@
 // The PDFs beside gold records to their records, made on the spot by the pipeline.
-import type { Configuration } from '../pipeline/configuration.ts';
-import { eachFile, type Outcome } from '../pipeline/entries.ts';
+import type { Configuration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
-import { runSession } from '../pipeline/session.ts';
-import { listSources } from '../pipeline/sources.ts';
+import { eachFile, type Outcome } from '../pipeline/run/entries.ts';
+import { runSession } from '../pipeline/run/run.ts';
+import { listSources } from '../pipeline/run/sources.ts';
 import { type MinutesRecord, minutesRecord } from '../schemas/record.ts';
 import type { GoldDocument, RecordFinder } from './gold-set.ts';
 

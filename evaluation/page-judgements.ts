@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
 import { judgePages, type PageJudgement } from '../extractors/judgement/judgement.ts';
-import { openReaderPool } from '../pipeline/read/pool.ts';
+import { openReaderPool } from '../pipeline/pdf/pool.ts';
 
 /** Hex digits of a SHA-256 that name a document in the list. */
 const nameLength = 12;

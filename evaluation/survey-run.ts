@@ -3,13 +3,13 @@ import path from 'node:path';
 import { layOut } from '../extractors/layout/lay-out.ts';
 import type { Block } from '../extractors/layout/model.ts';
 import { extractMinutes } from '../extractors/minutes.ts';
-import { defaultConfiguration } from '../pipeline/configuration.ts';
+import { defaultConfiguration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { readLimits } from '../pipeline/limits.ts';
-import { identify } from '../pipeline/originals.ts';
-import { openReaderPool, type ReaderPool } from '../pipeline/read/pool.ts';
-import { buildWith } from '../pipeline/session.ts';
-import { listSources } from '../pipeline/sources.ts';
+import { openReaderPool, type ReaderPool } from '../pipeline/pdf/pool.ts';
+import { buildWith } from '../pipeline/run/run.ts';
+import { listSources } from '../pipeline/run/sources.ts';
+import { identify } from '../pipeline/stages/intake.ts';
 import { type Surveyed, survey, surveyLines } from './survey.ts';
 
 /** A line of a contents list, without the cells that hold page numbers alone. */

@@ -1,6 +1,6 @@
 // The thread of a case into text for people.
 import pc from 'picocolors';
-import type { CaseThread, Step, Way } from '../../exports/catalogue/case-thread.ts';
+import type { CaseThread, Step, Way } from '../../catalogue/case-thread.ts';
 import { shownDigits } from './report-view.ts';
 import { counted, oneLine, printable } from './terminal.ts';
 import { wrapped } from './wrapping.ts';

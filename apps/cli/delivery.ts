@@ -1,8 +1,8 @@
 // Results of `extract` onto standard output in the order of the input, or into files.
 import { once } from 'node:events';
-import type { Outcome } from '../../pipeline/entries.ts';
-import type { Result } from '../../pipeline/result.ts';
-import type { Source } from '../../pipeline/sources.ts';
+import type { Outcome } from '../../pipeline/run/entries.ts';
+import type { Result } from '../../pipeline/run/result.ts';
+import type { Source } from '../../pipeline/run/sources.ts';
 import { writeBelow } from './out-folder.ts';
 import { targetsOf } from './targets.ts';
 

@@ -1,8 +1,8 @@
 // What changed in the facts of documents into lines for people.
 import pc from 'picocolors';
-import type { Reextracted } from '../../pipeline/reextraction.ts';
-import type { Difference } from '../../pipeline/reextraction-differences.ts';
-import type { Plain } from '../../pipeline/reextraction-facts.ts';
+import type { Difference } from '../../pipeline/reextract/differences.ts';
+import type { Plain } from '../../pipeline/reextract/facts.ts';
+import type { Reextracted } from '../../pipeline/reextract/reextract.ts';
 import { shownDigits } from './report-view.ts';
 import { counted, oneLine } from './terminal.ts';
 

@@ -1,9 +1,9 @@
 // Errors and outcomes into exit codes and sentences: the one place where they are translated for the command line.
 import { CommanderError } from 'commander';
 import pc from 'picocolors';
-import type { Outcome } from '../../pipeline/entries.ts';
 import { errorTable } from '../../pipeline/errors.ts';
-import { type Fault, faultOf } from '../../pipeline/result.ts';
+import type { Outcome } from '../../pipeline/run/entries.ts';
+import { type Fault, faultOf } from '../../pipeline/run/result.ts';
 import { notice, printable } from './terminal.ts';
 
 /** Tells the user what went wrong and what to do, and gives the exit code of the error table. */

@@ -1,6 +1,6 @@
 // The options by which a user says which pages are recognised, and in which languages, into the configuration.
 import { InvalidArgumentError, Option } from 'commander';
-import type { Configuration } from '../../pipeline/configuration.ts';
+import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { type OcrLanguage, ocrLanguage } from '../../pipeline/ocr/languages.ts';
 
 export interface OcrOptions {

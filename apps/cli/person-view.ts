@@ -1,6 +1,6 @@
 // What is known of a person of a body into text for people.
 import pc from 'picocolors';
-import type { NamedPeople, PersonAccount } from '../../exports/catalogue/person-account.ts';
+import type { NamedPeople, PersonAccount } from '../../catalogue/person-account.ts';
 import { shownDigits } from './report-view.ts';
 import { barText } from './table-view.ts';
 import { counted, oneLine } from './terminal.ts';

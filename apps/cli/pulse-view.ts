@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import pc from 'picocolors';
 import { queueNames } from '../../pipeline/queue/jobs.ts';
-import type { Pulse, PulseWatch } from '../../pipeline/queue/pulse.ts';
+import type { Pulse, PulseWatch } from '../../pipeline/queue/progress.ts';
 import type { Interruption } from './interruption.ts';
 import { spanOf } from './progress.ts';
 import { counted, print } from './terminal.ts';

@@ -1,7 +1,7 @@
 // Reports on runs and stores into text for people.
 import pc from 'picocolors';
-import type { FailureGroup, NamedSummary, Quality, Report } from '../../pipeline/report.ts';
-import type { Skipped } from '../../pipeline/sources.ts';
+import type { FailureGroup, NamedSummary, Quality, Report } from '../../pipeline/run/report.ts';
+import type { Skipped } from '../../pipeline/run/sources.ts';
 import { spanOf } from './progress.ts';
 import { counted, oneLine, printable } from './terminal.ts';
 

@@ -1,8 +1,8 @@
 // A run over many documents, as the commands show it: progress while it goes on, a report at its end, an exit code.
 import { errorTable } from '../../pipeline/errors.ts';
-import { type Report, reportOn } from '../../pipeline/report.ts';
-import { runSession, type Session, type SessionEnd } from '../../pipeline/session.ts';
-import type { Skipped } from '../../pipeline/sources.ts';
+import { type Report, reportOn } from '../../pipeline/run/report.ts';
+import { runSession, type Session, type SessionEnd } from '../../pipeline/run/run.ts';
+import type { Skipped } from '../../pipeline/run/sources.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { listenForInterruption } from './interruption.ts';
 import { startProgress } from './progress.ts';

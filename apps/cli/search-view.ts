@@ -1,8 +1,8 @@
 // What a search found into text for people, with the matches marked.
 import pc from 'picocolors';
-import { searchLimits } from '../../exports/catalogue/search/limits.ts';
-import type { Found, Hit } from '../../exports/catalogue/search/search.ts';
-import type { Marked } from '../../exports/catalogue/search/snippet.ts';
+import { searchLimits } from '../../catalogue/search/limits.ts';
+import type { Found, Hit } from '../../catalogue/search/search.ts';
+import type { Marked } from '../../catalogue/search/snippet.ts';
 import { shownDigits } from './report-view.ts';
 import { counted, oneLine, printable } from './terminal.ts';
 import { wrapped } from './wrapping.ts';

@@ -1,7 +1,7 @@
 // A batch into server-sent events: how it stands, what becomes of each document, and its end.
 import type { BatchStanding } from '../../pipeline/queue/batch.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
-import { eventsOfRun } from '../../pipeline/run-log.ts';
+import { eventsOfRun } from '../../pipeline/run/run-log.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { Premises } from './app.ts';
 import { openEar } from './ear.ts';

@@ -1,7 +1,7 @@
 // A place in a bucket into documents that may be taken from it, and into addresses where documents may be put.
 import { randomUUID } from 'node:crypto';
+import type { S3Service } from '../../pipeline/config/services.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import type { S3Service } from '../../pipeline/services.ts';
 import { s3AddressOf } from '../../pipeline/store/s3-address.ts';
 import { openRequests, unlessMissing } from '../../pipeline/store/s3-requests.ts';
 import type { ServerLimits } from './limits.ts';

@@ -3,7 +3,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { hasZodFastifySchemaValidationErrors } from 'fastify-type-provider-zod';
 import * as z from 'zod';
 import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
-import { faultOf } from '../../pipeline/result.ts';
+import { faultOf } from '../../pipeline/run/result.ts';
 import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
 import type { ServerLimits } from './limits.ts';
 import { Refusal, type RefusalCode, refusalTable } from './refusals.ts';

@@ -1,9 +1,9 @@
 // Store, queue and keys into a server that listens, until it is closed in good order.
 import { openChangeFeed } from '../../exports/changes/feed.ts';
-import type { Configuration } from '../../pipeline/configuration.ts';
+import type { Configuration } from '../../pipeline/config/configuration.ts';
+import { demandS3 } from '../../pipeline/config/services.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { openIntake } from '../../pipeline/queue/intake.ts';
-import { demandS3 } from '../../pipeline/services.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -11,7 +11,7 @@ import type { AccessKey } from './access-keys.ts';
 import type { App, ServerIntake } from './app.ts';
 import { type BucketDoor, openBucketDoor } from './bucket-door.ts';
 import { type ServerLimits, serverLimits } from './limits.ts';
-import { openLoneIntake } from './lone-intake.ts';
+import { openLoneIntake } from './local-intake.ts';
 import { openNews } from './news.ts';
 import { buildServer } from './server.ts';
 

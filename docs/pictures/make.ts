@@ -7,7 +7,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { extractMinutes } from '../../extractors/minutes.ts';
-import { openReaderPool } from '../../pipeline/read/pool.ts';
+import { openReaderPool } from '../../pipeline/pdf/pool.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 

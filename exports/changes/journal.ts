@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { parseStored } from '../../pipeline/results.ts';
+import { parseStored } from '../../pipeline/records/results.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { type JournalEntry, journalEntry } from './entry.ts';
 

@@ -1,6 +1,6 @@
 // Records of a store against its change journal: what is new, altered or gone becomes entries of the journal.
-import { type CurrentRecord, currentRecords } from '../../pipeline/current.ts';
-import { parseStored, storedRecord } from '../../pipeline/results.ts';
+import { type CurrentRecord, currentRecords } from '../../pipeline/records/current.ts';
+import { parseStored, storedRecord } from '../../pipeline/records/results.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
 import { exportLimits } from '../limits.ts';

@@ -1,6 +1,6 @@
 // Tables into Parquet files, a group of rows in memory at a time.
 import { fileWriter, parquetWriteRows } from 'hyparquet-writer';
-import type { ColumnType, Table } from '../catalogue/tables/column.ts';
+import type { ColumnType, Table } from '../../catalogue/tables/column.ts';
 import type { ExportFormat } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 import type { OutFolder } from '../output/out-folder.ts';

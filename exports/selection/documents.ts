@@ -1,7 +1,7 @@
 // A store and what a user wants of it into the documents to write, one at a time.
 import { createHash } from 'node:crypto';
-import { currentRecords } from '../../pipeline/current.ts';
-import { parseStored } from '../../pipeline/results.ts';
+import { currentRecords } from '../../pipeline/records/current.ts';
+import { parseStored } from '../../pipeline/records/results.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';

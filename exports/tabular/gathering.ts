@@ -1,15 +1,15 @@
 // Records into the tables of the catalogue, in a working file of their own: what is public is all there is in it.
 import { rm } from 'node:fs/promises';
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { addIndices, defineTables, openForWriting } from '../../catalogue/database.ts';
+import { damagedRows } from '../../catalogue/document-source.ts';
+import { type Insert, insertInto } from '../../catalogue/inserts.ts';
+import { relink } from '../../catalogue/links/relinking.ts';
+import { type DocumentRows, hasRepeatedIds, recordRows } from '../../catalogue/rows/record-rows.ts';
+import type { Table } from '../../catalogue/tables/column.ts';
+import { quoted } from '../../catalogue/tables/definitions.ts';
+import { recordTables, tables } from '../../catalogue/tables/tables.ts';
 import { keys } from '../../pipeline/store/keys.ts';
-import { addIndices, defineTables, openForWriting } from '../catalogue/database.ts';
-import { damagedRows } from '../catalogue/document-source.ts';
-import { type Insert, insertInto } from '../catalogue/inserts.ts';
-import { relink } from '../catalogue/links/relinking.ts';
-import { type DocumentRows, hasRepeatedIds, recordRows } from '../catalogue/rows/record-rows.ts';
-import type { Table } from '../catalogue/tables/column.ts';
-import { quoted } from '../catalogue/tables/definitions.ts';
-import { recordTables, tables } from '../catalogue/tables/tables.ts';
 import type { Shown } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 

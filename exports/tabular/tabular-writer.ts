@@ -1,5 +1,5 @@
 // Records into files of tables: gathered as they come, written table by table at the end.
-import type { Table } from '../catalogue/tables/column.ts';
+import type { Table } from '../../catalogue/tables/column.ts';
 import type { ExportWriter } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openRemovals } from '../output/removals.ts';

@@ -14,8 +14,8 @@ import { evidenceOf, pageEvidenceOf, type Span, sliceOf } from '../text/span.ts'
 import { type AttachmentFacts, attachmentsOf } from './attachments/attachments.ts';
 import { withEnclosureLines } from './attachments/enclosure-lines.ts';
 import { attendanceOf } from './attendance/attendance.ts';
-import { personFinder } from './attendance/person-finder.ts';
-import { quorumOf } from './attendance/quorum.ts';
+import { personFinder } from './attendance/people/person-finder.ts';
+import { quorumOf } from './attendance/sentences/quorum.ts';
 import type { FactContext } from './context.ts';
 import { decisionsOf } from './decisions/decisions.ts';
 import { handlingOf } from './handling/handling.ts';

@@ -2,7 +2,7 @@
 import type { PageModel, ReadDocument } from '../../schemas/pages.ts';
 import { lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
-import { detectLanguage } from '../segment/language.ts';
+import { detectLanguage } from '../segment/document/language.ts';
 import { fold } from '../text/folding.ts';
 import { judgePage, type PageJudgement } from './page-judgement.ts';
 

@@ -3,7 +3,7 @@ import type { Issue } from '../../schemas/codes.ts';
 import type { Item } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { firstLine } from '../layout/model.ts';
-import { likeness } from '../segment/announced.ts';
+import { likeness } from '../segment/document/announced.ts';
 import { fold } from '../text/folding.ts';
 import { evidenceOf } from '../text/span.ts';
 import { issueOf } from './issues.ts';

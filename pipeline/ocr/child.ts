@@ -1,9 +1,9 @@
 // Entry of a recogniser process: one order per line on standard input into one page per line on standard output.
 import { createInterface } from 'node:readline';
-import { sendLine } from '../read/message-lines.ts';
+import { sendLine } from '../sandbox/message-lines.ts';
 import type { RecogniserLine, RecogniserOrder } from './messages.ts';
-import { PictureFault } from './page-picture.ts';
-import { openRecogniser } from './page-recognition.ts';
+import { openRecogniser } from './process-page.ts';
+import { PictureFault } from './render/page-image.ts';
 
 const send: (line: RecogniserLine) => void = sendLine;
 

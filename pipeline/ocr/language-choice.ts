@@ -1,11 +1,11 @@
 // A judged document into the languages its pages are recognised in.
 import type { JudgedDocument } from '../../extractors/judgement/judgement.ts';
 import { lexicons } from '../../extractors/languages/languages.ts';
-import { detectLanguage } from '../../extractors/segment/language.ts';
+import { detectLanguage } from '../../extractors/segment/document/language.ts';
 import { fold } from '../../extractors/text/folding.ts';
-import type { Context } from '../stage.ts';
+import type { Context } from '../stages/stage.ts';
 import { anyLanguage, firstLook, type OcrLanguage, ocrLanguageOf } from './languages.ts';
-import type { RecognisedPage } from './recognised-page.ts';
+import type { RecognisedPage } from './ocr-page.ts';
 
 /** A title page may be a picture and a date; three pages of minutes always hold sentences. */
 const pagesLookedAt = 3;

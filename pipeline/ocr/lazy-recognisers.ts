@@ -1,7 +1,8 @@
 // A pool of recognisers that is only opened when a page needs it: most documents have a text layer.
+
+import type { RecognisedPage } from './ocr-page.ts';
 import { openRecogniserPool, type RecogniserPool, type RecogniserPoolOptions } from './pool.ts';
-import type { RecognisedPage } from './recognised-page.ts';
-import type { RecognitionOrder } from './recognition-order.ts';
+import type { RecognitionOrder } from './request.ts';
 
 export interface LazyRecognisers {
   recognise(order: RecognitionOrder, signal: AbortSignal): Promise<RecognisedPage>;

@@ -1,8 +1,8 @@
 // The lines a recogniser process and its parent exchange: one JSON object each, checked by the parent.
 import * as z from 'zod';
 import type { OcrLimits } from '../limits.ts';
-import { recognisedPage } from './recognised-page.ts';
-import type { RecognitionOrder } from './recognition-order.ts';
+import { recognisedPage } from './ocr-page.ts';
+import type { RecognitionOrder } from './request.ts';
 
 /** From a recogniser: `ready` once, then for each order the page, or why the page cannot be recognised. */
 export const recogniserLine = z.discriminatedUnion('kind', [

@@ -5,11 +5,11 @@ import os from 'node:os';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { type OcrLimits, ocrLimits, readLimits } from '../limits.ts';
-import { describeSandbox } from '../read/sandbox.ts';
-import { openSeats, type Seat } from '../read/seats.ts';
-import { failedPage, pageFault, type RecognisedPage } from './recognised-page.ts';
+import { openSeats, type Seat } from '../sandbox/process-pool.ts';
+import { describeSandbox } from '../sandbox/sandbox.ts';
+import { failedPage, pageFault, type RecognisedPage } from './ocr-page.ts';
 import { type RecogniserProcess, type RecogniserSource, startRecogniser } from './recogniser-process.ts';
-import type { RecognitionOrder } from './recognition-order.ts';
+import type { RecognitionOrder } from './request.ts';
 
 export interface RecogniserPool {
   /**

@@ -1,14 +1,14 @@
 // One recogniser process: started behind the sandbox of the readers, asked for one page at a time, killed from outside.
 import { MinutebookError } from '../errors.ts';
 import type { OcrLimits } from '../limits.ts';
-import { lineFrames } from '../read/line-frames.ts';
-import { type MemoryWatch, watchMemory } from '../read/memory-watch.ts';
-import type { ProgramSource } from '../read/sandbox.ts';
-import { killSandboxed, messageIn, type SandboxedChild, startSandboxed } from '../read/sandboxed-child.ts';
-import type { Replaceable } from '../read/seats.ts';
+import { lineFrames } from '../sandbox/line-frames.ts';
+import { type MemoryWatch, watchMemory } from '../sandbox/memory-watch.ts';
+import type { Replaceable } from '../sandbox/process-pool.ts';
+import type { ProgramSource } from '../sandbox/sandbox.ts';
+import { killSandboxed, messageIn, type SandboxedChild, startSandboxed } from '../sandbox/sandboxed-child.ts';
 import { type RecogniserOrder, recogniserLine } from './messages.ts';
-import type { RecognisedPage } from './recognised-page.ts';
-import type { RecognitionOrder } from './recognition-order.ts';
+import type { RecognisedPage } from './ocr-page.ts';
+import type { RecognitionOrder } from './request.ts';
 
 export interface RecogniserProcess extends Replaceable {
   /** Rejects with a `MinutebookError`, or with the reason of `signal`. Only one page at a time. */

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
-import type { GreyPicture } from './grey-picture.ts';
+import type { GreyPicture } from './preprocess/grey-image.ts';
 
 export interface Tesseract {
   /** `file` is named `<language>.traineddata`. */

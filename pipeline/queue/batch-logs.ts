@@ -1,7 +1,7 @@
 // Batches into run logs: the names of their documents, kept in the store where they outlive the queue.
-import type { Build } from '../build.ts';
+import type { Build } from '../config/build.ts';
 import { MinutebookError } from '../errors.ts';
-import { openRunLog, type RunLog } from '../run-log.ts';
+import { openRunLog, type RunLog } from '../run/run-log.ts';
 import type { Store } from '../store/store.ts';
 
 export interface BatchLogs {

@@ -1,8 +1,8 @@
 // A batch into how its documents stand. All of it comes from the store: the queue may have been lost meanwhile.
 import { MinutebookError } from '../errors.ts';
-import { type FailureGroup, failureGroups } from '../report.ts';
-import { idsWith, storedFailures } from '../results.ts';
-import { eventsOfRun } from '../run-log.ts';
+import { idsWith, storedFailures } from '../records/results.ts';
+import { type FailureGroup, failureGroups } from '../run/report.ts';
+import { eventsOfRun } from '../run/run-log.ts';
 import type { Store } from '../store/store.ts';
 
 export interface BatchStanding {

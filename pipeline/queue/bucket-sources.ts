@@ -1,7 +1,7 @@
 // `s3://bucket/prefix` into the PDFs that lie there, one by one, as streams.
 import * as z from 'zod';
+import { demandS3 } from '../config/services.ts';
 import { MinutebookError } from '../errors.ts';
-import { demandS3 } from '../services.ts';
 import { openRequests, unlessMissing } from '../store/s3-requests.ts';
 
 export interface BucketSource {

@@ -1,10 +1,10 @@
 // Files, folders and buckets into a batch of the queue, a few at a time and none held longer than it takes.
 import { errorTable, MinutebookError } from '../errors.ts';
-import { type Fault, faultOf } from '../result.ts';
-import { eachSource } from '../sources.ts';
+import { type Fault, faultOf } from '../run/result.ts';
+import { eachSource } from '../run/sources.ts';
 import { isS3Address } from '../store/s3-address.ts';
+import type { Receipt } from './admission.ts';
 import { eachInBucket } from './bucket-sources.ts';
-import type { Receipt } from './door.ts';
 import type { QueueIntake } from './intake.ts';
 import type { Priority } from './jobs.ts';
 import { queueLimits } from './limits.ts';

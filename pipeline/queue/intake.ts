@@ -7,15 +7,15 @@
 //
 // The bytes and the name are safe in the store before the queue hears of them: if the queue is away, `accept` rejects
 // with `queue_unavailable`, and the next sweep finds the document.
-import type { Build } from '../build.ts';
-import type { Configuration } from '../configuration.ts';
+import type { Build } from '../config/build.ts';
+import type { Configuration } from '../config/configuration.ts';
 import { readLimits } from '../limits.ts';
-import { buildWith } from '../session.ts';
+import { buildWith } from '../run/run.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
+import { type Door, type EndedStanding, endedStanding, type NewDocument, openDoor } from './admission.ts';
 import { type BatchStanding, standingOfBatch } from './batch.ts';
 import { openBatchLogs } from './batch-logs.ts';
-import { type Door, type EndedStanding, endedStanding, type NewDocument, openDoor } from './door.ts';
 import type { QueueName } from './jobs.ts';
 import { openQueues, type QueueDepth, type Queues } from './queues.ts';
 import { demandFitRedis } from './redis.ts';

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { JobsOptions } from 'bullmq';
 import * as z from 'zod';
-import type { Part, Task } from '../result.ts';
+import type { Part, Task } from '../run/result.ts';
 import { queueLimits } from './limits.ts';
 
 /** The queues, in the order in which a document passes them. */

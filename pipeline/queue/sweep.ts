@@ -1,7 +1,7 @@
 // A store into the jobs it still needs: originals without a result of this version and without a job are queued.
-import type { Build } from '../build.ts';
-import { idsWith } from '../results.ts';
-import { namesIn } from '../standing.ts';
+import type { Build } from '../config/build.ts';
+import { idsWith } from '../records/results.ts';
+import { namesIn } from '../records/status.ts';
 import { keys, partsOfKey } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import type { JobData } from './jobs.ts';

@@ -4,7 +4,7 @@ import { mkdtemp, open, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
-import type { Original } from '../stage.ts';
+import type { Original } from '../stages/stage.ts';
 import { storeFault } from '../store/faults.ts';
 
 export interface Upload {

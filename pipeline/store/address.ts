@@ -1,7 +1,7 @@
 // The address of a store, as a user writes it, into the store.
-import { demandS3 } from '../services.ts';
+import { demandS3 } from '../config/services.ts';
 import { openFolderStore } from './folder.ts';
-import { openForgetfulStore } from './forgetful.ts';
+import { openForgetfulStore } from './null.ts';
 import { isS3Address } from './s3-address.ts';
 import type { Store } from './store.ts';
 

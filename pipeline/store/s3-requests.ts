@@ -3,8 +3,8 @@ import http from 'node:http';
 import https from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Client, S3Error } from 'minio';
+import type { S3Service } from '../config/services.ts';
 import { MinutebookError } from '../errors.ts';
-import type { S3Service } from '../services.ts';
 import { errnoOf, storeFault } from './faults.ts';
 import { s3Limits } from './s3-limits.ts';
 

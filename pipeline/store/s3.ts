@@ -1,6 +1,7 @@
 // Objects into a bucket of an S3 server: MinIO, AWS, Ceph, Garage, Versity and whatever else speaks it.
+
+import type { S3Service } from '../config/services.ts';
 import { MinutebookError } from '../errors.ts';
-import type { S3Service } from '../services.ts';
 import { checkKey } from './keys.ts';
 import { s3AddressOf } from './s3-address.ts';
 import { isLogKey, openLogs } from './s3-log.ts';

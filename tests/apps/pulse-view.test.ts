@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { pulseText } from '../../apps/cli/pulse-view.ts';
-import type { Pulse } from '../../pipeline/queue/pulse.ts';
+import type { Pulse } from '../../pipeline/queue/progress.ts';
 
 const none = { waiting: 0, active: 0, delayed: 0 };
 const pulse: Pulse = {

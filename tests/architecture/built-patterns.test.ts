@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openReaderPool } from '../../pipeline/read/pool.ts';
+import { openReaderPool } from '../../pipeline/pdf/pool.ts';
 import { dangersOf } from './pattern-dangers.ts';
 import { root } from './source.ts';
 

@@ -10,9 +10,10 @@ const below: Record<string, readonly string[]> = {
   schemas: [],
   extractors: ['schemas'],
   pipeline: ['schemas', 'extractors'],
-  exports: ['schemas', 'extractors', 'pipeline'],
+  catalogue: ['schemas', 'extractors', 'pipeline'],
+  exports: ['schemas', 'extractors', 'pipeline', 'catalogue'],
   evaluation: ['schemas', 'extractors', 'pipeline'],
-  apps: ['schemas', 'extractors', 'pipeline', 'exports', 'evaluation'],
+  apps: ['schemas', 'extractors', 'pipeline', 'catalogue', 'exports', 'evaluation'],
 };
 
 /** Modules from elsewhere that a room without files, sockets and clock may use: hashing and comparing words reach nothing. */

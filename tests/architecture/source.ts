@@ -25,7 +25,18 @@ export interface SourceFile {
   parsed: ParseResult;
 }
 
-const rooms = ['schemas', 'extractors', 'pipeline', 'exports', 'evaluation', 'apps', 'fixtures', 'tests', 'bench'];
+const rooms = [
+  'schemas',
+  'extractors',
+  'pipeline',
+  'catalogue',
+  'exports',
+  'evaluation',
+  'apps',
+  'fixtures',
+  'tests',
+  'bench',
+];
 
 /** All TypeScript files below the rooms, in order of their paths. */
 export function sourceFiles(): SourceFile[] {

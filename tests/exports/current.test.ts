@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { inventoryOf } from '../../exports/catalogue/inventory.ts';
-import { describeBuild } from '../../pipeline/build.ts';
-import { defaultConfiguration } from '../../pipeline/configuration.ts';
-import { currentRecords, rankVersions, versionInUse } from '../../pipeline/current.ts';
+import { inventoryOf } from '../../catalogue/inventory.ts';
+import { describeBuild } from '../../pipeline/config/build.ts';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { currentRecords, rankVersions, versionInUse } from '../../pipeline/records/current.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
 import type { Store } from '../../pipeline/store/store.ts';

@@ -1,6 +1,6 @@
 // Invented records with something in every field, and stores that hold them.
 import { createHash } from 'node:crypto';
-import { canonicalJson } from '../../pipeline/canonical-json.ts';
+import { canonicalJson } from '../../pipeline/records/canonical-json.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
 import type { Store } from '../../pipeline/store/store.ts';

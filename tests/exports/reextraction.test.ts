@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { differencesBetween } from '../../pipeline/reextraction-differences.ts';
-import { paired } from '../../pipeline/reextraction-pairing.ts';
+import { differencesBetween } from '../../pipeline/reextract/differences.ts';
+import { paired } from '../../pipeline/reextract/pairing.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 import { attendee, decision, evidence, inventedRecord, item } from './invented.ts';
 

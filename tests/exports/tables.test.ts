@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterAll, describe, expect, it } from 'vitest';
-import { recordRows } from '../../exports/catalogue/rows/record-rows.ts';
+import { recordRows } from '../../catalogue/rows/record-rows.ts';
 import { textOfCell } from '../../exports/csv/csv.ts';
 import { exportLimits } from '../../exports/limits.ts';
 import { exportedTables } from '../../exports/tabular/gathering.ts';

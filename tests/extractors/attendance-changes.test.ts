@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { quorumOf } from '../../extractors/facts/attendance/quorum.ts';
+import { quorumOf } from '../../extractors/facts/attendance/sentences/quorum.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import { segment } from '../../extractors/segment/segment.ts';
 import { danishItems, englishItems, factsOf, peopleIn } from './attendance-cases.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { columnRoles } from '../../extractors/segment/column-roles.ts';
+import { columnRoles } from '../../extractors/segment/tables/column-roles.ts';
 import { englishText, segmentedText } from './segmented-text.ts';
 
 const row = (...cells: readonly string[]) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { amountsIn, parseNumber } from '../../extractors/facts/decisions/amounts.ts';
+import { amountsIn, parseNumber } from '../../extractors/facts/decisions/fields/amounts.ts';
 import { lexiconOf } from './decided.ts';
 
 describe('amounts of money', () => {

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { extractMinutes } from '../../extractors/minutes.ts';
-import { openReaderPool, type ReaderPool } from '../../pipeline/read/pool.ts';
+import { openReaderPool, type ReaderPool } from '../../pipeline/pdf/pool.ts';
 import { shared } from '../shared.ts';
 import { misreadings } from './rereading.ts';
 

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { extractMinutes } from '../../extractors/minutes.ts';
-import { openReaderPool } from '../../pipeline/read/pool.ts';
+import { openReaderPool } from '../../pipeline/pdf/pool.ts';
 import { shared, whereShared } from '../shared.ts';
 
 const sample = path.join(shared, 'corpus', 'dev', 'da', 'norddjurs-direktionen-2022.pdf');

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { extractMinutes } from '../../extractors/minutes.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { openReaderPool, type ReaderPool } from '../../pipeline/read/pool.ts';
+import { openReaderPool, type ReaderPool } from '../../pipeline/pdf/pool.ts';
 import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
 import { shared } from '../shared.ts';
 import { misreadings } from './rereading.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeBuild } from '../../pipeline/build.ts';
-import { defaultConfiguration } from '../../pipeline/configuration.ts';
+import { describeBuild } from '../../pipeline/config/build.ts';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { checkKey, keys } from '../../pipeline/store/keys.ts';
 
 const stages = [

@@ -2,14 +2,14 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { processDocument } from '../../pipeline/document.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { storedFailure, storedRecord } from '../../pipeline/results.ts';
+import { storedFailure, storedRecord } from '../../pipeline/records/results.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
-import { openForgetfulStore } from '../../pipeline/store/forgetful.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
+import { openForgetfulStore } from '../../pipeline/store/null.ts';
 import type { Store } from '../../pipeline/store/store.ts';
+import { processDocument } from '../../pipeline/workers/document.ts';
 import { errorCode } from '../../schemas/failure.ts';
 import {
   extractSample,
@@ -183,7 +183,7 @@ describe('a document that fails', () => {
   });
 
   it.each(errorCode.options)('can be told in a failure with the code %s', async (code) => {
-    const { describeFailure } = await import('../../pipeline/failures.ts');
+    const { describeFailure } = await import('../../pipeline/records/failures.ts');
     const { failure } = await import('../../schemas/failure.ts');
     const described = describeFailure(sampleBuild, task, { code, message: 'm', stage: 'read' });
     expect(failure.parse(described).advice).not.toBe('');

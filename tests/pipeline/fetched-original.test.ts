@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { processDocument } from '../../pipeline/document.ts';
-import { eachAgain } from '../../pipeline/entries.ts';
+import { eachAgain } from '../../pipeline/run/entries.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
 import type { Store } from '../../pipeline/store/store.ts';
+import { processDocument } from '../../pipeline/workers/document.ts';
 import { sampleContext, sampleDocument, sampleLine, sha256 } from './samples.ts';
 
 const content = 'minutes of June';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { eventsOfRun, openRunLog } from '../../pipeline/run-log.ts';
+import { eventsOfRun, openRunLog } from '../../pipeline/run/run-log.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
 
 const ended = (seconds: number) => ({ event: 'ended', interrupted: false, seconds }) as const;

@@ -2,22 +2,29 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { Crew } from '../../pipeline/crew.ts';
-import { processDocument } from '../../pipeline/document.ts';
-import { type Entry, eachAgain, eachFile, eachNewContent, type Intake, type Outcome } from '../../pipeline/entries.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { reportOn } from '../../pipeline/report.ts';
-import { failedWith, type Task } from '../../pipeline/result.ts';
-import { findResult, storedFailure } from '../../pipeline/results.ts';
-import { carryOut } from '../../pipeline/run.ts';
-import { openRunLog, runEvents } from '../../pipeline/run-log.ts';
-import { listSources } from '../../pipeline/sources.ts';
-import { standingOf, unfinishedIn } from '../../pipeline/standing.ts';
+import { findResult, storedFailure } from '../../pipeline/records/results.ts';
+import { standingOf, unfinishedIn } from '../../pipeline/records/status.ts';
+import { verifyStore } from '../../pipeline/records/verification.ts';
+import {
+  type Entry,
+  eachAgain,
+  eachFile,
+  eachNewContent,
+  type Intake,
+  type Outcome,
+} from '../../pipeline/run/entries.ts';
+import { reportOn } from '../../pipeline/run/report.ts';
+import { failedWith, type Task } from '../../pipeline/run/result.ts';
+import { openRunLog, runEvents } from '../../pipeline/run/run-log.ts';
+import { carryOut } from '../../pipeline/run/scheduler.ts';
+import { listSources } from '../../pipeline/run/sources.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import { verifyStore } from '../../pipeline/verification.ts';
+import { processDocument } from '../../pipeline/workers/document.ts';
+import type { Crew } from '../../pipeline/workers/pool.ts';
 import { sampleBuild, sampleContext, sampleDocument, sampleLine, sha256 } from './samples.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-run-'));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { stageLabels } from '../../pipeline/stage-versions.ts';
-import { pipeline } from '../../pipeline/stages.ts';
+import { pipeline } from '../../pipeline/pipeline.ts';
+import { stageLabels } from '../../pipeline/stages/versions.ts';
 
 describe('the way of a document', () => {
   it('goes through the stages of the house in their order', () => {

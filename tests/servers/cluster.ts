@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Configuration } from '../../pipeline/configuration.ts';
+import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { openIntake, type QueueIntake } from '../../pipeline/queue/intake.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { openS3Store } from '../../pipeline/store/s3.ts';

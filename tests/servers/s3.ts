@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { S3Service } from '../../pipeline/services.ts';
+import type { S3Service } from '../../pipeline/config/services.ts';
 import { openS3Store } from '../../pipeline/store/s3.ts';
 import { freePort, programNamed, type Server, startServer } from './program.ts';
 

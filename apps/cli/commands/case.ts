@@ -1,6 +1,6 @@
 // `minutebook case`: a case number into its way through the bodies.
 import type { Command } from 'commander';
-import { caseThreads } from '../../../exports/catalogue/case-thread.ts';
+import { caseThreads } from '../../../catalogue/case-thread.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { threadText } from '../case-view.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';

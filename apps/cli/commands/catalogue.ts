@@ -1,8 +1,8 @@
 // `minutebook catalogue`: the SQLite file of a store, made or brought up to date.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { rowCounts } from '../../../exports/catalogue/counts.ts';
-import { openForReading } from '../../../exports/catalogue/database.ts';
+import { rowCounts } from '../../../catalogue/counts.ts';
+import { openForReading } from '../../../catalogue/database.ts';
 import { catalogueOption, type TimedUpdate, update } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';

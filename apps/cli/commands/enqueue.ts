@@ -1,12 +1,12 @@
 // `minutebook enqueue`: PDFs into a store and the queue, for `minutebook work` on any machine.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
+import { demandRedis } from '../../../pipeline/config/services.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
 import type { BatchStanding } from '../../../pipeline/queue/batch.ts';
 import { type Admission, enqueue } from '../../../pipeline/queue/enqueue.ts';
 import { openIntake, type QueueIntake } from '../../../pipeline/queue/intake.ts';
 import type { Priority } from '../../../pipeline/queue/jobs.ts';
-import { demandRedis } from '../../../pipeline/services.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { awaitBatch, batchText } from '../batch-view.ts';
 import { addExamples } from '../examples.ts';

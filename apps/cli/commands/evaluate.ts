@@ -5,7 +5,7 @@ import { type GoldDocument, type RecordFinder, readGold, recordsIn } from '../..
 import { type LeaveOutReport, leaveOut } from '../../../evaluation/leave-out.ts';
 import { type DocumentReport, type EvaluationReport, evaluate } from '../../../evaluation/report.ts';
 import { leaveOutLines, missLines, reportLines } from '../../../evaluation/report-text.ts';
-import type { Configuration } from '../../../pipeline/configuration.ts';
+import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { startProgress } from '../progress.ts';

@@ -1,10 +1,10 @@
 // `minutebook extract`: PDFs into JSON files or standard output, without a store.
 import { stat } from 'node:fs/promises';
 import type { Command } from 'commander';
-import type { Configuration } from '../../../pipeline/configuration.ts';
-import { eachFile } from '../../../pipeline/entries.ts';
+import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { listSources } from '../../../pipeline/sources.ts';
+import { eachFile } from '../../../pipeline/run/entries.ts';
+import { listSources } from '../../../pipeline/run/sources.ts';
 import { toFolder, toStandardOutput } from '../delivery.ts';
 import { addExamples } from '../examples.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';

@@ -1,10 +1,10 @@
 // `minutebook failures`: the documents of a store that failed, and why.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { defaultConfiguration } from '../../../pipeline/configuration.ts';
-import { versionInUse } from '../../../pipeline/current.ts';
-import { storedFailures } from '../../../pipeline/results.ts';
-import { buildWith } from '../../../pipeline/session.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { versionInUse } from '../../../pipeline/records/current.ts';
+import { storedFailures } from '../../../pipeline/records/results.ts';
+import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import type { Failure } from '../../../schemas/failure.ts';
 import { addExamples } from '../examples.ts';

@@ -1,7 +1,7 @@
 // `minutebook import`: PDFs into a store, resumable, with a report at the end.
 import type { Command } from 'commander';
-import { eachNewContent } from '../../../pipeline/entries.ts';
-import { listSources } from '../../../pipeline/sources.ts';
+import { eachNewContent } from '../../../pipeline/run/entries.ts';
+import { listSources } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import { addExamples } from '../examples.ts';

@@ -1,6 +1,6 @@
 // `minutebook person`: a name into attendance and votes.
 import type { Command } from 'commander';
-import { peopleNamed } from '../../../exports/catalogue/person-account.ts';
+import { peopleNamed } from '../../../catalogue/person-account.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';

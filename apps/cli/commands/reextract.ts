@@ -2,11 +2,11 @@
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { documentsWhere, whereColumns } from '../../../exports/selection/where.ts';
-import { defaultConfiguration } from '../../../pipeline/configuration.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
-import { type Reextracted, reextract, type Selected, selectOutdated } from '../../../pipeline/reextraction.ts';
-import type { Difference } from '../../../pipeline/reextraction-differences.ts';
-import { buildWith, type SessionEnd } from '../../../pipeline/session.ts';
+import type { Difference } from '../../../pipeline/reextract/differences.ts';
+import { type Reextracted, reextract, type Selected, selectOutdated } from '../../../pipeline/reextract/reextract.ts';
+import { buildWith, type SessionEnd } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../catalogue-access.ts';
 import { startCounting } from '../counting.ts';

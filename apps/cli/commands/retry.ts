@@ -1,10 +1,10 @@
 // `minutebook retry`: documents of a store that failed or were left unfinished, once more.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { Configuration } from '../../../pipeline/configuration.ts';
-import { type Again, eachAgain } from '../../../pipeline/entries.ts';
-import { storedFailures } from '../../../pipeline/results.ts';
-import { buildWith } from '../../../pipeline/session.ts';
-import { unfinishedIn } from '../../../pipeline/standing.ts';
+import type { Configuration } from '../../../pipeline/config/configuration.ts';
+import { storedFailures } from '../../../pipeline/records/results.ts';
+import { unfinishedIn } from '../../../pipeline/records/status.ts';
+import { type Again, eachAgain } from '../../../pipeline/run/entries.ts';
+import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import { type ErrorCode, errorCode } from '../../../schemas/failure.ts';

@@ -1,6 +1,6 @@
 // `minutebook search`: words into the items that are about them.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { search } from '../../../exports/catalogue/search/search.ts';
+import { search } from '../../../catalogue/search/search.ts';
 import { outcome } from '../../../schemas/record.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';

@@ -1,6 +1,6 @@
 // `minutebook serve`: an intake over HTTP, with records, texts and originals to be fetched from it.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { configuredServices } from '../../../pipeline/services.ts';
+import { configuredServices } from '../../../pipeline/config/services.ts';
 import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../server/access-keys.ts';
 import { addExamples } from '../examples.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';

@@ -1,6 +1,6 @@
 // `minutebook stats`: what is in a store.
 import type { Command } from 'commander';
-import { statisticsOf } from '../../../exports/catalogue/statistics.ts';
+import { statisticsOf } from '../../../catalogue/statistics.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { settingsOf } from '../settings.ts';

@@ -1,14 +1,14 @@
 // `minutebook status`: how the documents of a store stand.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { defaultConfiguration } from '../../../pipeline/configuration.ts';
-import { versionInUse } from '../../../pipeline/current.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { demandRedis } from '../../../pipeline/config/services.ts';
 import { standingOfBatch } from '../../../pipeline/queue/batch.ts';
 import { openIntake } from '../../../pipeline/queue/intake.ts';
-import { openPulse } from '../../../pipeline/queue/pulse.ts';
-import { demandRedis } from '../../../pipeline/services.ts';
-import { buildWith } from '../../../pipeline/session.ts';
-import { type Standing, standingOf } from '../../../pipeline/standing.ts';
+import { openPulse } from '../../../pipeline/queue/progress.ts';
+import { versionInUse } from '../../../pipeline/records/current.ts';
+import { type Standing, standingOf } from '../../../pipeline/records/status.ts';
+import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import { batchText } from '../batch-view.ts';

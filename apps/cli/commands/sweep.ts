@@ -1,10 +1,10 @@
 // `minutebook sweep`: what a store has without result and without job goes into the queue again.
 import type { Command } from 'commander';
+import { demandRedis } from '../../../pipeline/config/services.ts';
 import { openQueues } from '../../../pipeline/queue/queues.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
 import { sweep } from '../../../pipeline/queue/sweep.ts';
-import { demandRedis } from '../../../pipeline/services.ts';
-import { buildWith } from '../../../pipeline/session.ts';
+import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';

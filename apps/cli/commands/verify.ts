@@ -2,8 +2,8 @@
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { errorTable } from '../../../pipeline/errors.ts';
+import { type Checked, verifyStore } from '../../../pipeline/records/verification.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
-import { type Checked, verifyStore } from '../../../pipeline/verification.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';

@@ -1,11 +1,11 @@
 // `minutebook work`: this machine serves the queues until it is told to stop.
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
-import { describeMachine } from '../../../pipeline/machine.ts';
+import { describeMachine } from '../../../pipeline/config/machine.ts';
+import { demandRedis } from '../../../pipeline/config/services.ts';
 import { type QueueName, queueNames } from '../../../pipeline/queue/jobs.ts';
 import { queueLimits } from '../../../pipeline/queue/limits.ts';
-import { openWorkshop, type WorkshopWord } from '../../../pipeline/queue/workshop.ts';
-import { demandRedis } from '../../../pipeline/services.ts';
+import { openWorkshop, type WorkshopWord } from '../../../pipeline/queue/worker-node.ts';
 import { addExamples } from '../examples.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';

@@ -2,7 +2,7 @@
 //
 //   Annex I                   ← label, and the name where an item speaks of the paper by it
 //   BUDGET FOR 2005           ← name
-import { isPaperLabel, opensPage } from '../../segment/appended-papers.ts';
+import { isPaperLabel, opensPage } from '../../segment/document/appended-papers.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { attachmentEntry } from './attachment-entry.ts';
 import type { AttachmentList } from './attachment-lists.ts';

@@ -3,13 +3,13 @@ import type { Attendance, AttendanceChange } from '../../../schemas/record.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { fold } from '../../text/folding.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
-import { changeOf, headMentions, movementsOf, remarkedMovements } from './changes.ts';
 import { gather } from './gathering.ts';
 import type { Mention } from './mentions.ts';
-import { takeMovements } from './moves.ts';
-import { findPerson, type Person, peopleOf, settleChair } from './people.ts';
-import { nameKey } from './person-match.ts';
-import { isFormOfAddress } from './roles.ts';
+import { isFormOfAddress } from './offices/roles.ts';
+import { takeMovements } from './people/moves.ts';
+import { findPerson, type Person, peopleOf, settleChair } from './people/people.ts';
+import { nameKey } from './people/person-match.ts';
+import { changeOf, headMentions, movementsOf, remarkedMovements } from './sentences/changes.ts';
 
 export interface AttendanceFacts {
   /** `p1`… in printed order. */

@@ -1,23 +1,23 @@
 // The segmented document → every mention of a person in a statement of attendance, by all rules.
 import type { Segmented } from '../../segment/model.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { checkedPeople } from './checkboxes.ts';
-import { type Chunk, chunksOf } from './chunks.ts';
-import { closingRollOf } from './closing-roll.ts';
-import { gridPeople } from './grids.ts';
-import { absencesInItems } from './item-absences.ts';
-import { unstacked } from './label-stacks.ts';
-import { letterheadOf } from './letterhead.ts';
-import { listedPeople } from './lists.ts';
+import { type Chunk, chunksOf } from './chunks/chunks.ts';
+import { unstacked } from './chunks/label-stacks.ts';
+import { inReadingOrder } from './chunks/reading-order.ts';
+import { attendanceZone, type ZoneBlock } from './chunks/zone.ts';
+import { listedPeople } from './lists/lists.ts';
 import type { Mention, Statements } from './mentions.ts';
-import { officeHolders } from './office-holders.ts';
-import { partyRows } from './party-rows.ts';
-import { inReadingOrder } from './reading-order.ts';
-import { signaturesOf } from './signatures.ts';
-import { statedPeople } from './statements.ts';
-import { mentionOf, substitutedPeople } from './substitutions.ts';
+import { letterheadOf } from './offices/letterhead.ts';
+import { officeHolders } from './offices/office-holders.ts';
+import { signaturesOf } from './offices/signatures.ts';
+import { closingRollOf } from './sentences/closing-roll.ts';
+import { absencesInItems } from './sentences/item-absences.ts';
+import { statedPeople } from './sentences/statements.ts';
+import { mentionOf, substitutedPeople } from './sentences/substitutions.ts';
+import { checkedPeople } from './tables/checkboxes.ts';
+import { gridPeople } from './tables/grids.ts';
+import { partyRows } from './tables/party-rows.ts';
 import { attendanceThresholds as t } from './thresholds.ts';
-import { attendanceZone, type ZoneBlock } from './zone.ts';
 
 export interface Gathering {
   readonly mentions: readonly Mention[];

@@ -3,7 +3,7 @@ import type { AttendanceStatus } from '../../../schemas/record.ts';
 import type { ListOf, RemarkMeaning } from '../../languages/attendance-words.ts';
 import type { NameSpan } from '../../text/names.ts';
 import type { Span } from '../../text/span.ts';
-import type { Standing } from './roles.ts';
+import type { Standing } from './offices/roles.ts';
 
 export interface Mention {
   readonly person: NameSpan;

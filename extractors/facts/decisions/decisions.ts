@@ -8,15 +8,15 @@ import { classificationOf } from '../handling/item-meta.ts';
 import { voteBooks } from '../votes/books.ts';
 import { withProposer } from '../votes/proposers.ts';
 import { voteOf } from '../votes/votes.ts';
-import { amountsIn } from './amounts.ts';
-import { dissentIn } from './dissent.ts';
-import { ofElection } from './elections.ts';
-import type { Matter } from './matters.ts';
-import { numberIn } from './numbers.ts';
-import { type FoundOutcome, leaningOutcomeIn, outcomeIn } from './outcome.ts';
-import { isForAnother, recommendedOutcome } from './own-recommendations.ts';
-import type { Reading } from './reading.ts';
-import { readingsOf } from './readings.ts';
+import { amountsIn } from './fields/amounts.ts';
+import { dissentIn } from './fields/dissent.ts';
+import { numberIn } from './fields/numbers.ts';
+import { type FoundOutcome, leaningOutcomeIn, outcomeIn } from './fields/outcome.ts';
+import { ofElection } from './matters/elections.ts';
+import type { Matter } from './matters/matters.ts';
+import type { Reading } from './matters/reading.ts';
+import { readingsOf } from './matters/readings.ts';
+import { isForAnother, recommendedOutcome } from './zones/own-recommendations.ts';
 
 export interface DecisionFacts {
   readonly decisions: Decision[];

@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { newKey } from '../../../apps/server/access-keys.ts';
-import { eventsOfRun } from '../../../pipeline/run-log.ts';
+import { eventsOfRun } from '../../../pipeline/run/run-log.ts';
 import { openFolderStore } from '../../../pipeline/store/folder.ts';
 import { freePort, programNamed, skippedWithout } from '../../servers/program.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';

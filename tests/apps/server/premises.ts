@@ -3,9 +3,9 @@ import { type AccessKey, configuredKeys, newKey, type Scope } from '../../../app
 import type { Premises } from '../../../apps/server/app.ts';
 import { type ServerLimits, serverLimits } from '../../../apps/server/limits.ts';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
-import { defaultConfiguration } from '../../../pipeline/configuration.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { buildWith } from '../../../pipeline/session.ts';
+import { buildWith } from '../../../pipeline/run/run.ts';
 import { openMemoryStore } from '../../../pipeline/store/memory.ts';
 
 const away = async (): Promise<never> => {

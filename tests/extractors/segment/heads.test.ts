@@ -1,7 +1,7 @@
 // Lines that look like headings and are none, and the single case whose labels stand in a column.
 import { describe, expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { candidatesOf } from '../../../extractors/segment/candidates.ts';
+import { candidatesOf } from '../../../extractors/segment/headings/candidates.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
 import { sliceOf } from '../../../extractors/text/span.ts';
 import type { PageModel, ReadDocument } from '../../../schemas/pages.ts';

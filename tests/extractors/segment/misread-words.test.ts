@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lexicons } from '../../../extractors/languages/languages.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { mended } from '../../../extractors/segment/misread-words.ts';
+import { mended } from '../../../extractors/segment/document/misread-words.ts';
 import { fold } from '../../../extractors/text/folding.ts';
 import { recognised } from '../recognised.ts';
 import { documentOf } from '../typeset.ts';

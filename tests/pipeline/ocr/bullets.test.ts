@@ -1,8 +1,8 @@
 // Discs beside lines of print.
 import { describe, expect, it } from 'vitest';
-import type { Blob } from '../../../pipeline/ocr/blobs.ts';
-import { withBullets } from '../../../pipeline/ocr/bullets.ts';
-import type { PrintedLine } from '../../../pipeline/ocr/hocr.ts';
+import type { PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
+import { withBullets } from '../../../pipeline/ocr/postprocess/bullets.ts';
+import type { Blob } from '../../../pipeline/ocr/preprocess/blobs.ts';
 
 const resolution = 200;
 

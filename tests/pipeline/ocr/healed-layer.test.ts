@@ -1,7 +1,7 @@
 // A text layer with broken letters and the words recognised over it.
 import { describe, expect, it } from 'vitest';
-import { healedLayer } from '../../../pipeline/ocr/healed-layer.ts';
-import type { RecognisedWord } from '../../../pipeline/ocr/recognised-page.ts';
+import type { RecognisedWord } from '../../../pipeline/ocr/ocr-page.ts';
+import { healedLayer } from '../../../pipeline/ocr/postprocess/repaired-layer.ts';
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { documentOf } from '../../extractors/typeset.ts';
 

@@ -1,6 +1,6 @@
 // Signs of one form and another meaning.
 import { expect, it } from 'vitest';
-import { withTrueSigns } from '../../../pipeline/ocr/look-alike-signs.ts';
+import { withTrueSigns } from '../../../pipeline/ocr/postprocess/confusable-characters.ts';
 
 function corrected(text: string): string {
   const bounds = [0, 0, 10, 10] as const;

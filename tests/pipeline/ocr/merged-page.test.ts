@@ -1,8 +1,8 @@
 // Words of a text layer and recognised words on one page.
 import { describe, expect, it } from 'vitest';
 import type { PageJudgement } from '../../../extractors/judgement/judgement.ts';
-import { mergedPage } from '../../../pipeline/ocr/merged-page.ts';
-import { failedPage, type RecognisedPage } from '../../../pipeline/ocr/recognised-page.ts';
+import { failedPage, type RecognisedPage } from '../../../pipeline/ocr/ocr-page.ts';
+import { mergedPage } from '../../../pipeline/ocr/postprocess/merged-page.ts';
 import type { Box, PageModel } from '../../../schemas/pages.ts';
 import { sampleDocument } from '../samples.ts';
 

@@ -1,9 +1,9 @@
 // Print that is paler than the rest of its page.
 import { describe, expect, it } from 'vitest';
-import type { GreyPicture } from '../../../pipeline/ocr/grey-picture.ts';
-import type { DotBounds, PrintedLine } from '../../../pipeline/ocr/hocr.ts';
-import { inkOf } from '../../../pipeline/ocr/ink.ts';
-import { paleLines } from '../../../pipeline/ocr/pale-print.ts';
+import type { DotBounds, PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
+import { paleLines } from '../../../pipeline/ocr/postprocess/faint-text.ts';
+import type { GreyPicture } from '../../../pipeline/ocr/preprocess/grey-image.ts';
+import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
 
 const resolution = 200;
 

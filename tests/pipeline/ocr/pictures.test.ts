@@ -1,7 +1,7 @@
 // Small pictures, drawn by hand, turned, cleaned and searched.
 import { describe, expect, it } from 'vitest';
-import { onWhitePaper } from '../../../pipeline/ocr/background.ts';
-import { blobsOf } from '../../../pipeline/ocr/blobs.ts';
+import { onWhitePaper } from '../../../pipeline/ocr/preprocess/background.ts';
+import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
 import {
   type GreyPicture,
   greyOf,
@@ -9,13 +9,13 @@ import {
   mirrored,
   straightened,
   turned,
-} from '../../../pipeline/ocr/grey-picture.ts';
-import { inkOf } from '../../../pipeline/ocr/ink.ts';
-import { leadersOf, withoutLeaders } from '../../../pipeline/ocr/leaders.ts';
-import { liesSideways, slopesOf } from '../../../pipeline/ocr/orientation.ts';
-import { rulesInPicture } from '../../../pipeline/ocr/picture-rules.ts';
-import { scaled } from '../../../pipeline/ocr/picture-size.ts';
-import { slopeOf } from '../../../pipeline/ocr/skew.ts';
+} from '../../../pipeline/ocr/preprocess/grey-image.ts';
+import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
+import { leadersOf, withoutLeaders } from '../../../pipeline/ocr/preprocess/leaders.ts';
+import { liesSideways, slopesOf } from '../../../pipeline/ocr/preprocess/orientation.ts';
+import { scaled } from '../../../pipeline/ocr/preprocess/resize.ts';
+import { rulesInPicture } from '../../../pipeline/ocr/preprocess/ruling-lines.ts';
+import { slopeOf } from '../../../pipeline/ocr/preprocess/skew.ts';
 
 /** `#` is black, everything else white. */
 function drawing(...rows: string[]): GreyPicture {

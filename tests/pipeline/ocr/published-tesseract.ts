@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { gunzipSync } from 'node:zlib';
 import core from 'tesseract.js-core/package.json' with { type: 'json' };
-import type { GreyPicture } from '../../../pipeline/ocr/grey-picture.ts';
-import { linesOfHocr, type PrintedLine } from '../../../pipeline/ocr/hocr.ts';
-import { languageFile } from '../../../pipeline/ocr/language-data.ts';
+import { linesOfHocr, type PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
+import { languageFile } from '../../../pipeline/ocr/engine/language-data.ts';
 import type { OcrLanguage } from '../../../pipeline/ocr/languages.ts';
+import type { GreyPicture } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 
 /** What we use of it: it has no types of its own. */
 interface Published {

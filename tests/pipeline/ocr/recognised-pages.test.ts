@@ -1,13 +1,13 @@
 // Which pages are recognised, in which language, how often, and where they are kept.
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { JudgedDocument, PageJudgement } from '../../../extractors/judgement/judgement.ts';
-import { describeBuild } from '../../../pipeline/build.ts';
-import { type Configuration, defaultConfiguration } from '../../../pipeline/configuration.ts';
-import type { RecognisedPage } from '../../../pipeline/ocr/recognised-page.ts';
-import type { RecognitionOrder } from '../../../pipeline/ocr/recognition-order.ts';
-import { pagesToRecognise, recognise, recogniseAndKeep } from '../../../pipeline/recognised-pages.ts';
-import type { Context, Original } from '../../../pipeline/stage.ts';
-import { pipeline } from '../../../pipeline/stages.ts';
+import { describeBuild } from '../../../pipeline/config/build.ts';
+import { type Configuration, defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import type { RecognisedPage } from '../../../pipeline/ocr/ocr-page.ts';
+import type { RecognitionOrder } from '../../../pipeline/ocr/request.ts';
+import { pipeline } from '../../../pipeline/pipeline.ts';
+import { pagesToRecognise, recognise, recogniseAndKeep } from '../../../pipeline/stages/ocr.ts';
+import type { Context, Original } from '../../../pipeline/stages/stage.ts';
 import { openMemoryStore } from '../../../pipeline/store/memory.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import type { Box } from '../../../schemas/pages.ts';

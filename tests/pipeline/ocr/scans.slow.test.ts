@@ -25,9 +25,9 @@ import {
 } from '../../../fixtures/hostile/pictures.ts';
 import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
 import type { OcrLanguage } from '../../../pipeline/ocr/languages.ts';
+import type { RecognisedPage } from '../../../pipeline/ocr/ocr-page.ts';
 import { openRecogniserPool, type RecogniserPool } from '../../../pipeline/ocr/pool.ts';
-import type { RecognisedPage } from '../../../pipeline/ocr/recognised-page.ts';
-import { openReaderPool } from '../../../pipeline/read/pool.ts';
+import { openReaderPool } from '../../../pipeline/pdf/pool.ts';
 
 let folder: string;
 let pool: RecogniserPool;

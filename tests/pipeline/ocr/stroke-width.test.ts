@@ -1,7 +1,7 @@
 // Strokes of the words of a line into bold or not.
 import { expect, it } from 'vitest';
-import type { DotBounds, PrintedLine } from '../../../pipeline/ocr/hocr.ts';
-import { boldWords } from '../../../pipeline/ocr/stroke-width.ts';
+import type { DotBounds, PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
+import { boldWords } from '../../../pipeline/ocr/postprocess/stroke-width.ts';
 
 const [width, height] = [800, 400];
 const size = 20;

@@ -3,10 +3,10 @@ import { createCanvas } from '@napi-rs/canvas';
 import { describe, expect, it } from 'vitest';
 import { type RawObject, rawPdf } from '../../../fixtures/hostile/raw-pdf.ts';
 import { ocrLimits } from '../../../pipeline/limits.ts';
-import { jpegFrame } from '../../../pipeline/ocr/jpeg-frame.ts';
-import { type PagePicture, pagePicture } from '../../../pipeline/ocr/page-picture.ts';
-import { openDrawable } from '../../../pipeline/ocr/pdf-drawing.ts';
-import { takingJpegs } from '../../../pipeline/ocr/taken-jpeg.ts';
+import { jpegFrame } from '../../../pipeline/ocr/render/jpeg-frame.ts';
+import { type PagePicture, pagePicture } from '../../../pipeline/ocr/render/page-image.ts';
+import { openDrawable } from '../../../pipeline/ocr/render/pdf-drawing.ts';
+import { takingJpegs } from '../../../pipeline/pdf/patches/native-jpeg.ts';
 
 const [width, height] = [120, 160];
 

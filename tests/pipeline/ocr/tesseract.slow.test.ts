@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { scanOf } from '../../../fixtures/degraded/scan.ts';
 import { generateMinutes } from '../../../fixtures/generate.ts';
 import type { StyleName } from '../../../fixtures/styles/catalogue.ts';
-import { openEngine } from '../../../pipeline/ocr/engine.ts';
-import { type GreyPicture, greyOf } from '../../../pipeline/ocr/grey-picture.ts';
+import { openEngine } from '../../../pipeline/ocr/engine/engine.ts';
 import type { OcrLanguage } from '../../../pipeline/ocr/languages.ts';
+import { type GreyPicture, greyOf } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 import { openPublished } from './published-tesseract.ts';
 
 const resolution = 200;

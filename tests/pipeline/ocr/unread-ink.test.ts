@@ -1,8 +1,8 @@
 // Ink that no recognised word covers.
 import { describe, expect, it } from 'vitest';
-import type { Blob } from '../../../pipeline/ocr/blobs.ts';
-import type { DotBounds, PrintedLine } from '../../../pipeline/ocr/hocr.ts';
-import { withUnread } from '../../../pipeline/ocr/unread-ink.ts';
+import type { DotBounds, PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
+import { withUnread } from '../../../pipeline/ocr/postprocess/missed-text.ts';
+import type { Blob } from '../../../pipeline/ocr/preprocess/blobs.ts';
 
 const resolution = 200;
 

@@ -1,6 +1,6 @@
 // A worker that does what the name of its document says: answers, dies, throws, hangs or eats memory.
-import { blankResult } from '../../../pipeline/result.ts';
-import type { Order } from '../../../pipeline/worker-process.ts';
+import { blankResult } from '../../../pipeline/run/result.ts';
+import type { Order } from '../../../pipeline/workers/worker-process.ts';
 
 const doings: Record<string, () => void> = {
   answers: () => process.send?.({ ...blankResult, status: 'read' }),

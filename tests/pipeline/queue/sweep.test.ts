@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { JobData } from '../../../pipeline/queue/jobs.ts';
 import type { Queues } from '../../../pipeline/queue/queues.ts';
 import { sweep } from '../../../pipeline/queue/sweep.ts';
-import { openRunLog } from '../../../pipeline/run-log.ts';
+import { openRunLog } from '../../../pipeline/run/run-log.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../../pipeline/store/memory.ts';
 import { sampleBuild, sha256 } from '../samples.ts';

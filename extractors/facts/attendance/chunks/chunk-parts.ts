@@ -1,0 +1,50 @@
+// A chunk of a list → its parts: people, titles, words for none, other text.
+//
+//   Cllrs Holm, Ek and              two people, and more to come
+import type { Lexicon } from '../../../languages/lexicon.ts';
+import type { ListPart, NameSpan } from '../../../text/names.ts';
+import { sliceOf } from '../../../text/span.ts';
+import { affiliatedIn } from '../lists/affiliations.ts';
+import { entriesIn } from '../lists/entries.ts';
+import { turnedPart } from '../lists/surname-first.ts';
+import { attendanceThresholds as t } from '../thresholds.ts';
+import type { Chunk } from './chunks.ts';
+
+/** The text of the lists, and which chunks are read in a way of their own. */
+export interface ListText {
+  readonly text: string;
+  readonly lexicon: Lexicon;
+  /** Chunks of lines "Name, association". */
+  readonly affiliated: ReadonlySet<Chunk>;
+  /** Chunks "Surname, Given name". */
+  readonly turned: ReadonlySet<Chunk>;
+}
+
+/** The parts of a chunk; a long list in which a word or two is torn ("Hol m") is still a list. */
+export function partsOf({ text, lexicon, affiliated, turned }: ListText, chunk: Chunk): readonly ListPart[] {
+  if (turned.has(chunk)) return turnedPart(text, chunk, lexicon);
+  if (affiliated.has(chunk)) return affiliatedIn(text, chunk, lexicon);
+  const parts = entriesIn(text, chunk.zone, chunk.value, lexicon);
+  const others = parts.flatMap((part) => (part.kind === 'other' ? [sliceOf(text, part.span)] : []));
+  const small = others.every((other) => other.split(' ').length <= 2);
+  return small && others.length <= peopleOf(parts).length * t.tornShare
+    ? parts.filter((part) => part.kind !== 'other')
+    : parts;
+}
+
+export function peopleOf(parts: readonly ListPart[]): NameSpan[] {
+  return parts.flatMap((part) => (part.kind === 'person' ? [part.person] : []));
+}
+
+/** The last word promises more: a comma or "and". */
+export function breaksOff({ text, lexicon }: ListText, chunk: Chunk): boolean {
+  const printed = sliceOf(text, chunk.value);
+  const last = printed.split(' ').at(-1)?.toLowerCase() ?? '';
+  return /[,;&]$/u.test(printed) || lexicon.language.general.and.some((word) => word === last);
+}
+
+/** "Councillors Holm, Lund": several people and nothing else, or one with a body behind the name. */
+export function areNames(reading: ListText, chunk: Chunk): boolean {
+  const parts = partsOf(reading, chunk);
+  return (parts.length > 1 || reading.affiliated.has(chunk)) && parts.every(({ kind }) => kind === 'person');
+}

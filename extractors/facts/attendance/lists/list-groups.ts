@@ -1,0 +1,149 @@
+// Short lines before the people of a list → heads of groups, whatever they are called: parties, faculties, sides.
+//
+//   Anwesend:              Tilstede:
+//   SPD                    HF: Ane Holm, Bo Ek
+//   Ann Holm               Fraværende: Ida Dam
+//   FDP                    LUI: Carla Lund        ← there, as those of HF
+//   Bo Ek
+import type { Segmented } from '../../../segment/model.ts';
+import { type ListPart, listParts } from '../../../text/names.ts';
+import { partCount } from '../../../text/signs.ts';
+import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+import type { Chunk } from '../chunks/chunks.ts';
+import { type Label, labelOf } from '../chunks/labels.ts';
+import { attendanceThresholds as t } from '../thresholds.ts';
+import { endsEntry, isBulleted } from './entries.ts';
+import { isSameRow } from './list-places.ts';
+
+type ListLabel = Extract<Label, { kind: 'list' }>;
+
+/** What the lists read so far say of a group that follows. */
+interface Around {
+  /** The list in which the groups stand; null outside of one. */
+  list: ListLabel | null;
+  /** A label without people behind it: groups that follow at once are its own. */
+  bare: ListLabel | null;
+  /** A group was read: an absence told inside it ends with it. */
+  grouped: boolean;
+}
+
+/** Given chunks in reading order, gives the heads of groups inside a list the label of that list. */
+export function groupsOfLists(chunks: readonly Chunk[], segmented: Segmented): readonly Chunk[] {
+  const around: Around = { list: null, bare: null, grouped: false };
+  return chunks.map((chunk, i) => {
+    const before = chunks[i - 1];
+    const near = before !== undefined && isNear(chunk, before);
+    const isGroup = near && !chunk.zone.heading && isHead(chunk, before, chunks[i + 1], segmented, around.grouped);
+    const list = around.bare ?? around.list ?? (isGroup && opensAttendance(chunks, i, segmented) ? roster : null);
+    if (!isGroup || !list || (list.of === 'roster' && isOffice(chunk, segmented))) {
+      passBy(around, chunk, near, segmented);
+      return chunk;
+    }
+    Object.assign(around, { list, bare: null, grouped: true });
+    const { labelSpan, value } = chunk;
+    const alone = labelSpan === null ? { start: value.end, end: value.end } : value;
+    return { ...chunk, label: list, labelSpan: labelSpan ?? trimmed(segmented.layout.text, value), value: alone };
+  });
+}
+
+const roster: ListLabel = { kind: 'list', status: 'present', of: 'roster' };
+
+/**
+ * A group in the head of the minutes with nothing above it, where those who are absent follow: who is listed was there.
+ *
+ *   Management:    Ann Holm, chair
+ *   Employees:     Bo Ek
+ *   Apologies:     Ida Lund
+ */
+function opensAttendance(chunks: readonly Chunk[], at: number, { layout }: Segmented): boolean {
+  const { zone, labelSpan, value } = chunks[at] ?? {};
+  const printed = sliceOf(layout.text, labelSpan ?? value ?? { start: 0, end: 0 });
+  if (!zone || zone.item !== null || !printed.endsWith(':')) return false;
+  const ahead = chunks.slice(at + 1, at + t.rosterChunks).findIndex(({ label }) => isAbsence(label));
+  return (
+    ahead >= 0 && chunks.slice(at, at + ahead).every((chunk, i, run) => i === 0 || isNear(chunk, run[i - 1] ?? chunk))
+  );
+}
+
+const isAbsence = (label: Label | null): boolean =>
+  label?.kind === 'list' && (label.status === 'absent' || label.status === 'excused');
+
+function passBy(around: Around, { label, value }: Chunk, near: boolean, { layout, lexicon }: Segmented): void {
+  const isBare = value.end <= value.start + 1;
+  if (label?.kind === 'list' && label.status !== 'same') {
+    if (!around.grouped || !near) around.list = label;
+    around.bare = isBare ? label : null;
+    return;
+  }
+  around.bare = null;
+  if (around.list === null && !around.grouped) return;
+  const printed = sliceOf(layout.text, value);
+  const isSentence = () =>
+    !(around.grouped && isRemark(printed)) &&
+    /\p{Ll}\.$/u.test(printed) &&
+    !listParts(layout.text, value, lexicon).some(isPerson);
+  const goesOn = near && label?.kind !== 'stop' && partCount(printed) <= t.listWords && !isSentence();
+  if (!goesOn) Object.assign(around, { list: null, grouped: false });
+}
+
+/** In the next line, the next column or the same row, and in the same part of the minutes. */
+function isNear(chunk: Chunk, before: Chunk): boolean {
+  if (chunk.zone.item !== before.zone.item) return false;
+  const lastLine = before.zone.block.lines.at(-1);
+  const down = chunk.baseline - (lastLine?.baseline ?? before.baseline);
+  return chunk.page !== before.page || down < t.entryGapEm * chunk.size;
+}
+
+function isHead(chunk: Chunk, before: Chunk, next: Chunk | undefined, segmented: Segmented, grouped: boolean): boolean {
+  const { label, labelSpan, value } = chunk;
+  const { layout, folded, lexicon } = segmented;
+  const isKnown = label?.kind === 'list' && label.status === 'same';
+  if (label !== null && label.kind !== 'stop' && !isKnown) return false;
+  const head = labelSpan ?? trimmed(layout.text, value);
+  if (partCount(sliceOf(layout.text, head)) > t.groupHeadWords) return false;
+  if (labelSpan && !isKnown && labelOf(folded.slice(head.start, head.end), lexicon, false) !== null) return false;
+  if (labelSpan && value.end > value.start + 1) return areOnlyPeople(listParts(layout.text, value, lexicon));
+  return (
+    next !== undefined &&
+    (isAbove(chunk, head, before, next, segmented) || (grouped && isEmpty(chunk, next, segmented)))
+  );
+}
+
+/** `Sailors` / `• Not represented.`: a group among others, with a remark where its people would stand. */
+function isEmpty(chunk: Chunk, next: Chunk, { layout: { text } }: Segmented): boolean {
+  return !isBulleted(sliceOf(text, chunk.value)) && next.label === null && isRemark(sliceOf(text, next.value));
+}
+
+const isRemark = (printed: string): boolean => isBulleted(printed) && partCount(printed) <= t.groupHeadWords;
+
+/** "Executive Secretary:" in a roster: the office of whoever stands below. */
+function isOffice({ labelSpan, value }: Chunk, { layout, lexicon }: Segmented): boolean {
+  return listParts(layout.text, labelSpan ?? value, lexicon)[0]?.kind === 'title';
+}
+
+/** "SPD", "BÜNDNIS 90/DIE GRÜNEN", "Parents:": a line by itself that is no person, above one that is. */
+function isAbove(chunk: Chunk, head: Span, before: Chunk, next: Chunk, { layout, lexicon }: Segmented): boolean {
+  const { text } = layout;
+  const printed = sliceOf(text, head);
+  if (!/^\p{Lu}/u.test(printed) || /[,;]/u.test(printed) || isSameRow(chunk, before.baseline)) return false;
+  const isBeside = isSameRow(next, chunk.baseline);
+  if (next.label !== null || (isBeside ? !printed.endsWith(':') : next.baseline < chunk.baseline)) return false;
+  const isSeat = isPerson(listParts(text, next.value, lexicon)[0]) || (printed.endsWith(':') && isOneWord(text, next));
+  if (!endsEntry(text, trimmed(text, before.value)) || !isSeat) return false;
+  const isSetApart = (chunk.bold && !next.bold) || (isShouted(printed) && !isShouted(sliceOf(text, next.value)));
+  return printed.endsWith(':') || isSetApart || !isPerson(listParts(text, head, lexicon)[0]);
+}
+
+/** "Vacant": a seat of the group that nobody holds. */
+const isOneWord = (text: string, { value }: Chunk): boolean => /^\p{Lu}\p{Ll}{3,12}\.?$/u.test(sliceOf(text, value));
+
+const isShouted = (printed: string): boolean => !/\p{Ll}/u.test(printed);
+
+/** A name of several words or with a form of address: a word by itself may be a party. */
+function isPerson(part: ListPart | undefined): boolean {
+  return part?.kind === 'person' && (part.person.name.includes(' ') || part.person.titles.length > 0);
+}
+
+function areOnlyPeople(parts: readonly ListPart[]): boolean {
+  return parts.length > 0 && parts.every(({ kind }) => kind === 'person') && (parts.length > 1 || isPerson(parts[0]));
+}

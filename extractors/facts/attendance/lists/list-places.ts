@@ -1,0 +1,188 @@
+// Where a chunk stands on the page → whether it is the next entry of a list, a cell beside one, or elsewhere.
+//
+//   Present:   Councilmembers   Holm, Ek        label, group, entries in one row
+//              Lund and Dam                     below the group: the list goes on
+import type { Line } from '../../../layout/model.ts';
+import type { NameSpan } from '../../../text/names.ts';
+import type { Span } from '../../../text/span.ts';
+import type { Chunk } from '../chunks/chunks.ts';
+import { attendanceThresholds as t } from '../thresholds.ts';
+import { linesOf } from './entries.ts';
+import type { ListEntry, ListMeaning } from './list-mentions.ts';
+
+export interface OpenList extends ListMeaning {
+  readonly chunk: Chunk;
+  /** Points; left edge of the entries, null before the first. */
+  entryLeft: number | null;
+  /** Points; the middle on which label and entries are centred, null where they are not. */
+  middle: number | null;
+  page: number;
+  baseline: number;
+  readonly entries: ListEntry[];
+  /** The chunk the last entries stand in. */
+  last: Chunk | null;
+  /** Entries run on in one paragraph, so that the next paragraph is text unless this one breaks off. */
+  inline: boolean;
+  brokenOff: boolean;
+  /** The last name, where its line breaks inside it. */
+  cut: Span | null;
+  /** A row of column heads ("Name", "Title") stands above the entries: other cells of a row are about its person. */
+  headed: boolean;
+  /** Left edge of the column under a head that says "Substitute". */
+  substituteLeft: number | null;
+  /** Cells of several lines beside the entries, each line about the person it stands with. */
+  readonly cells: Chunk[];
+}
+
+/** True where a chunk stands where the next entry would; `before` is the chunk read last. */
+export function isNextEntry(list: OpenList, chunk: Chunk, before: Chunk | undefined): boolean {
+  const near = (left: number) => Math.abs(chunk.left - left) < t.entryAlignPt;
+  if (list.inline && !list.brokenOff && list.entries.length > 0 && !isBelowInTable(list, chunk)) return false;
+  if (list.entries.length > 0 && chunk.bold && !list.chunk.bold) return false;
+  if (isBesideTall(list, chunk)) return true;
+  if (chunk.page !== list.page) {
+    const aligned = list.entryLeft !== null && near(list.entryLeft);
+    return chunk.page === list.page + 1 && (list.brokenOff || aligned);
+  }
+  const down = chunk.baseline - list.baseline;
+  if (isSameRow(chunk, list.baseline))
+    return chunk.left > list.chunk.left || (list.entryLeft !== null && near(list.entryLeft));
+  if (down < 0 || down > t.entryGapEm * chunk.size) return false;
+  if (list.middle !== null || (list.brokenOff && near(list.chunk.blockLeft))) return true;
+  if (list.entryLeft !== null) return near(list.entryLeft);
+  return isUnderLabel(list, chunk, before);
+}
+
+/** `Ann Holm, Bo Ek    Aldermen,` / `Ida Lund    Clerk.`: rows of one table, one below the other. */
+function isBelowInTable({ last, entryLeft }: OpenList, chunk: Chunk): boolean {
+  const table = last?.zone.block.cell?.table;
+  const isRow = table !== undefined && chunk.zone.block.cell?.table === table && entryLeft !== null;
+  return isRow && Math.abs(chunk.left - entryLeft) < t.entryAlignPt;
+}
+
+/**
+ * Beside a cell of several lines, of which it stands with the second or third.
+ *
+ *   Mr Holm (until 4 pm)      Dr Lund
+ *   Ms Ek                     Mr Dam
+ */
+export function isBesideTall({ last, page }: OpenList, chunk: Chunk): boolean {
+  const cell = last?.zone.block.cell;
+  const { cell: other, lines } = chunk.zone.block;
+  if (!last || !cell || !other || page !== chunk.page || lines.length > 1 || other.table !== cell.table) return false;
+  const bottom = last.zone.block.lines.at(-1)?.baseline ?? last.baseline;
+  const within =
+    chunk.baseline > last.baseline - t.sameRowEm * chunk.size && chunk.baseline < bottom + t.sameRowEm * chunk.size;
+  return within && other.column === cell.column + 1;
+}
+
+/** `Present:  Cllr Ek (Chair)` / `Councillors Holm, Lund`: a line set right below, where the label begins. */
+export function isOnNextLine(list: OpenList, chunk: Chunk): boolean {
+  const down = chunk.baseline - list.baseline;
+  const isLine = list.chunk.zone.block.cell === null && chunk.zone.block.cell === null && chunk.page === list.page;
+  if (!isLine || list.entries.length === 0 || list.office !== null) return false;
+  if (chunk.bold && !list.chunk.bold) return false;
+  return Math.abs(chunk.left - list.chunk.left) < t.sameLeftPt && down > 0 && down < t.nextLineEm * chunk.size;
+}
+
+/** The first entry, below its label: right behind it anywhere, else not far from its left edge. */
+function isUnderLabel(list: OpenList, chunk: Chunk, before: Chunk | undefined): boolean {
+  const midLine = list.chunk.left > list.chunk.blockLeft + t.entryAlignPt;
+  if (list.chunk === before && (!chunk.zone.block.cell || midLine)) return true;
+  return chunk.left > list.chunk.blockLeft - t.entryAlignPt && chunk.left < list.chunk.left + t.entryIndentPt;
+}
+
+/**
+ * The middle of a label and of the first entry below it, where both are centred: those below stand anywhere, also in columns.
+ *
+ *            Councillors
+ *       Ann Holm (Chairman)
+ *   Bo Ek              Ida Lund
+ */
+export function middleOf({ chunk: label }: OpenList, chunk: Chunk): number | null {
+  const middle = (chunk.left + chunk.right) / 2;
+  const isCentred = Math.abs(middle - (label.left + label.right) / 2) < t.centredPt;
+  return isCentred && Math.abs(chunk.left - label.left) > t.entryAlignPt / 2 && isBare(label) ? middle : null;
+}
+
+/** In the row of the last entry. */
+export function isBesideEntry(list: OpenList, chunk: Chunk): boolean {
+  return list.entries.length > 0 && chunk.page === list.page && isSameRow(chunk, list.baseline);
+}
+
+/** Another column: the chunk does not stand under this list's entries. */
+export function isElsewhere(list: OpenList, chunk: Chunk): boolean {
+  return list.page === chunk.page && Math.abs(chunk.left - (list.entryLeft ?? list.chunk.left)) > t.otherColumnPt;
+}
+
+/** The first cells below a label, a few words that are no names: heads of columns. */
+export function isColumnHead(list: OpenList, chunk: Chunk): boolean {
+  const words = chunk.zone.block.lines[0]?.words.length ?? 0;
+  return (
+    list.entries.length === 0 &&
+    chunk.zone.block.cell !== null &&
+    words <= t.columnHeadWords &&
+    chunk.page === list.page
+  );
+}
+
+/** `Present:  Councilmembers  Holm,  Ek`: in the row of a label, the group of those listed. */
+export function isGroupCell(list: OpenList, chunk: Chunk): boolean {
+  const { label, zone, page } = chunk;
+  const isGroup = label?.kind === 'list' && (label.of === 'roster' || label.status === 'same');
+  const inRow = list.page === page && isSameRow(chunk, list.chunk.baseline);
+  return isGroup && inRow && zone.block.cell !== null && list.entries.length === 0 && isBare(chunk);
+}
+
+/** A word that is a label elsewhere, here in the row of an entry or of the column heads, and not set as the list's label is. */
+export function isCellOf(list: OpenList, chunk: Chunk, text: string): boolean {
+  const { labelSpan, zone } = chunk;
+  if (!labelSpan || /:\s{0,3}$/u.test(text.slice(labelSpan.start, labelSpan.end))) return false;
+  if (chunk.bold && list.chunk.bold && !list.headed && chunk.label?.kind === 'list') return false;
+  const inColumn = zone.block.cell !== null && zone.block.cell.column > 0;
+  return isBare(chunk) && inColumn && (isBesideEntry(list, chunk) || (list.headed && list.entries.length === 0));
+}
+
+function isBare({ value }: Chunk): boolean {
+  return value.end <= value.start + 1;
+}
+
+export function isSameRow(chunk: Pick<Chunk, 'baseline' | 'size'>, baseline: number): boolean {
+  return Math.abs(chunk.baseline - baseline) < t.sameRowEm * chunk.size;
+}
+
+/** Left edge of the first word behind an offset (points). */
+export function leftAt(chunk: Chunk, at: number): number | null {
+  const word = chunk.zone.block.lines.flatMap((line) => line.words).find((placed) => placed.end > at);
+  return word?.word.box[0] ?? null;
+}
+
+/** The line that holds an offset. */
+export function lineOf({ zone: { block } }: Chunk, at: number): Line | undefined {
+  return block.lines.find(({ words }) => (words.at(-1)?.end ?? 0) > at);
+}
+
+/** Several people on one printed line, so that the list ends with its paragraph; `Ann und Bo Holm` is the entry of a couple. */
+export function isRunOn(people: readonly NameSpan[], chunk: Chunk): boolean {
+  const [first, second] = people;
+  if (!first || !second) return false;
+  if (people.length === 2 && !first.name.includes(' ') && second.name.includes(' ')) return false;
+  return lineOf(chunk, first.span.start) === lineOf(chunk, second.span.start);
+}
+
+/**
+ * Gives each line of a cell that was printed beside several entries to the one it stands with.
+ *
+ *   Ann Holm     Chair
+ *   Bo Ek        Director          ← one cell, three lines
+ *   Ida Lund     (until 11:45)
+ */
+export function spreadCells({ cells, entries }: OpenList): void {
+  for (const chunk of cells) {
+    for (const line of linesOf(chunk.zone.block.lines, chunk.value)) {
+      const baseline = lineOf(chunk, line.start)?.baseline ?? chunk.baseline;
+      const entry = entries.findLast((other) => other.baseline < baseline + t.sameRowEm * chunk.size);
+      (entry ?? entries.at(-1))?.titles.push(line);
+    }
+  }
+}

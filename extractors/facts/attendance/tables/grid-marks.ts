@@ -1,0 +1,56 @@
+// A cell beside a person → what its mark says of presence, and what is told behind the mark.
+//
+//   x      Deltog (til kl. 13.10)      X, secretary
+import type { AttendanceStatus } from '../../../../schemas/record.ts';
+import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
+import { fold } from '../../../text/folding.ts';
+import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+import { remarksIn, statusWith } from '../lists/remarks.ts';
+import { officesIn } from '../offices/roles.ts';
+
+const marksOf = perLexicon(({ language }) =>
+  language.attendance.marks.map(([status, signs]) => ({
+    status,
+    signs: new Set<string>(signs.map((sign) => fold(sign))),
+  })),
+);
+
+/** What a mark says by itself, or null. */
+export function markIn(printed: string, lexicon: Lexicon): AttendanceStatus | null {
+  const sign = fold(printed)
+    .trim()
+    .replace(/[.:,]$/u, '');
+  return marksOf(lexicon).find(({ signs }) => signs.has(sign))?.status ?? null;
+}
+
+/** "Present from item 4", "Deltog (til kl. 13.10)": a mark in words, and what narrows it; behind a sign stands anything. */
+export function markWithRemark(text: string, cell: Span, lexicon: Lexicon): AttendanceStatus | null {
+  const behind = wordsBehindMark(text, cell, lexicon);
+  const mark = behind ? markIn(text.slice(cell.start, behind.start).replace(separator, ''), lexicon) : null;
+  if (!behind || mark === null) return null;
+  const isOffice = officeBehindMark(text, cell, lexicon) !== null;
+  const remarks = isOffice ? [] : remarksIn(text, behind, lexicon);
+  const isSign = signed.test(text.slice(cell.start, behind.start));
+  return remarks.length > 0 || isSign || isOffice ? statusWith(mark, remarks) : null;
+}
+
+/** `X, chair § 61–67`: the office behind a mark, without the items it was held for; null where there is none. */
+export function officeBehindMark(text: string, cell: Span, lexicon: Lexicon): Span | null {
+  const behind = wordsBehindMark(text, cell, lexicon);
+  const words = behind ? (/^[^§\d]{1,60}/u.exec(text.slice(behind.start, behind.end))?.[0] ?? '') : '';
+  if (!behind || officesIn(fold(words.trim()), lexicon).length === 0) return null;
+  return trimmed(text, { start: behind.start, end: behind.start + words.length });
+}
+
+/** What follows the mark that a cell begins with; null where it is no such cell. */
+function wordsBehindMark(text: string, cell: Span, lexicon: Lexicon): Span | null {
+  const printed = sliceOf(text, cell);
+  const words = /^(\p{L}{4,20})[\s,(–-]{1,4}/u.exec(printed) ?? signed.exec(printed);
+  if (!words?.[1] || markIn(words[1], lexicon) === null) return null;
+  const start = text.indexOf(words[0], cell.start) + words[0].length;
+  return start < cell.end ? { start, end: cell.end } : null;
+}
+
+/** `X, secretary`, `✓ (online)`: a letter by itself may be a name's, so that a comma or bracket follows it. */
+const signed = /^([xX✓✔√☒☑]|\p{Lu}(?=\s{0,2}\())\s{0,2}[,(–-]\s{0,2}/u;
+const separator = /[\s,(–-]{1,4}$/u;

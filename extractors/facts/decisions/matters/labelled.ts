@@ -1,0 +1,138 @@
+// The text under a decision label → its matter: the whole text, without tallies and attendance that stand apart.
+//
+//   Beslutning: Godkendt. (B) stemte imod. ~Fraværende: Ek.~
+import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
+import { hasPhrase, type PhraseBook, phraseBook, startsWithPhrase, wholeIn } from '../../../text/phrase.ts';
+import type { Span } from '../../../text/span.ts';
+import { voteBooks } from '../../votes/books.ts';
+import { roundsOf } from '../../votes/rounds.ts';
+import { noVote, type VoteFacts } from '../../votes/vote-facts.ts';
+import { numberIn } from '../fields/numbers.ts';
+import { decisionBooks, overlaps } from '../phrase-matchers.ts';
+import { isMajorityLine } from '../statements/stated.ts';
+import type { Statement } from '../statements/statements.ts';
+import { decisionThresholds as t } from '../thresholds.ts';
+import type { Matter } from './matters.ts';
+
+/** Given the statements under one label, returns its matter; null where nothing stands under it. From `textEnd` on they only tell of the vote. */
+export function labelledMatter(
+  statements: readonly Statement[],
+  attendance: readonly Span[],
+  lexicon: Lexicon,
+  textEnd = Infinity,
+): Matter | null {
+  const ours = beforeClosing(statements, lexicon).filter(
+    ({ unit }) => unit.start < textEnd && !attendance.some((span) => overlaps(span, unit)),
+  );
+  const own = beforeAftermath(beforeVoting(ours, lexicon), lexicon);
+  const worded = own.filter(
+    (statement, i) =>
+      isText(statement) &&
+      !isMajorityLine(statement.unit, lexicon) &&
+      !isNumberOnly(statement, lexicon) &&
+      !(i > 0 && (isNumbersLine(statement) || isVoteLine(statement, lexicon) || isPointer(statement, lexicon))),
+  );
+  const texts = (worded.length > 0 ? worded : own.filter(({ unit }) => tells(unit, lexicon))).map(({ unit }) => unit);
+  if (!texts.length) return null;
+  const numbered = own.find((statement) => isNumberOnly(statement, lexicon))?.unit;
+  const rounds = roundsOf(statements.map((statement) => statement.vote));
+  const told = rounds.at(-1) ?? noVote;
+  const vote = worded.length === 0 && isVerdictOnly(statements, told) ? noVote : told;
+  return {
+    kind: 'resolution',
+    deciding: null,
+    texts,
+    vote,
+    earlier: rounds.slice(0, -1),
+    open: false,
+    worded: true,
+    ...(numbered && { numbered }),
+    at: statements.length,
+  };
+}
+
+/** The last item of a paper runs on into the closing sentence: it is not decided. */
+function beforeClosing(statements: readonly Statement[], lexicon: Lexicon): readonly Statement[] {
+  const end = statements.findIndex(({ unit }, i) => i > 0 && unit.first && hasPhrase(closings(lexicon), unit.folded));
+  return end < 0 ? statements : statements.slice(0, end);
+}
+
+const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
+
+/**
+ * What is told behind the numbers of the vote came after it, unless it decides itself:
+ *
+ *     That the item lie on the table.  /  CARRIED 4/2  /  ~Cr Ek asked that his vote be recorded.~
+ */
+function beforeAftermath(statements: readonly Statement[], lexicon: Lexicon): readonly Statement[] {
+  const last = statements.findLastIndex(isCountedLine);
+  const [decided, after] = [statements.slice(0, last + 1), statements.slice(last + 1)];
+  const talks = after.every(({ kind, unit }) => kind === 'other' && !tells(unit, lexicon));
+  return talks && decided.some(isText) ? decided : statements;
+}
+
+/** "De motie wordt aangenomen.  /  Stemuitslag  /  ~voor 74% CDA (5), …~": below the heading of the vote stands the vote. */
+function beforeVoting(statements: readonly Statement[], lexicon: Lexicon): readonly Statement[] {
+  const at = statements.findIndex(
+    ({ unit }, i) => i > 0 && unit.first && unit.last && isWhole(headings, unit, lexicon),
+  );
+  return at < 0 ? statements : statements.slice(0, at);
+}
+
+const headings = (lexicon: Lexicon) => voteBooks(lexicon).headings;
+
+/** Is a line nothing but a phrase of a book, closing signs apart? */
+function isWhole(book: (lexicon: Lexicon) => PhraseBook<unknown>, { folded }: Statement['unit'], lexicon: Lexicon) {
+  return wholeIn(book(lexicon), folded.replace(/[\s.,:;]{1,3}$/u, '')) !== null;
+}
+
+/** "CARRIED 4/2", "Stemmen voor: 7, tegen: 5": a line of its own with the numbers of the vote. */
+function isCountedLine({ kind, unit, vote }: Statement): boolean {
+  const numbered = vote.counts.yes !== null || vote.counts.no !== null;
+  return numbered && unit.first && (kind === 'tally' || kind === 'result' || kind === 'verdict');
+}
+
+/** "Resolution 4184": a line of its own behind the label, "COUNCIL DECISION  Res: 4184". */
+function isNumberOnly({ unit }: Statement, lexicon: Lexicon): boolean {
+  const number = unit.first ? numberIn(unit.folded, { start: 0, end: unit.folded.length }, lexicon) : null;
+  return number !== null && unit.words <= t.numberWords && number.end >= unit.folded.trimEnd().length - 1;
+}
+
+/** "Approved unanimously.", "Aprobada por 7 votos a favor.": a result that is all that stands under the label. */
+function tells({ folded, keys }: Statement['unit'], lexicon: Lexicon): boolean {
+  return hasPhrase(decisionBooks(lexicon).outcomes, folded, keys);
+}
+
+/** "Approved.": all that stands under the label is the outcome; it does not say that a vote was held. */
+function isVerdictOnly(statements: readonly Statement[], { majority, counts, ballots, mover }: VoteFacts): boolean {
+  const counted = counts.yes !== null || counts.no !== null || ballots.length > 0;
+  return !counted && majority === null && mover === null && statements.every(({ kind }) => kind === 'verdict');
+}
+
+/** "Bilaga 1.": a line of its own that names a paper by its number. */
+function isPointer({ unit }: Statement, lexicon: Lexicon): boolean {
+  return unit.first && isWhole(pointers, unit, lexicon);
+}
+
+const pointers = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.attachments.mentions]]));
+
+/** "7 voix pour, 2 voix contre": a line of its own that only counts. */
+function isNumbersLine({ unit, vote }: Statement): boolean {
+  const told = vote.counts.yes !== null || vote.counts.no !== null;
+  return told && unit.first && unit.words <= t.numberLineWords && /^\W{0,3}\d/u.test(unit.folded);
+}
+
+/** "Enstemmig vedtatt", "Vedtatt mot 3 stemmer (Ek, Holm og Lund)": a line of its own below what was decided tells of the vote. */
+function isVoteLine({ unit, vote }: Statement, lexicon: Lexicon): boolean {
+  const told = vote.majority !== null || vote.counts.yes !== null || vote.counts.no !== null;
+  if (!told || !unit.first || !unit.last || unit.words > t.numberLineWords) return false;
+  return startsWithPhrase(decisionBooks(lexicon).bare, unit.folded) !== null;
+}
+
+/** Results and tallies of their own line or sentence are the vote, not the decision; movers without the motion as well. */
+function isText({ kind, unit, vote }: Statement): boolean {
+  if (!unit.first && !unit.labelled && kind === 'tally') return true;
+  if (kind === 'tally' || kind === 'seconding') return false;
+  if (kind === 'result' || kind === 'verdict') return false;
+  return !(kind === 'motion' && vote.spans.length > 0 && unit.words <= t.mereMover);
+}

@@ -1,0 +1,49 @@
+// The motions of an item and the resolution that closes it → one decision, where the resolution says them again.
+//
+//   Mr Ek moved that “the council is asked to endorse the pay policy”. The motion was carried.        ← said again below
+//   RESOLVED that the council endorses the pay policy.
+import type { Segmented } from '../../../segment/model.ts';
+import type { Span } from '../../../text/span.ts';
+import type { VoteFacts } from '../../votes/vote-facts.ts';
+import { decisionThresholds as t } from '../thresholds.ts';
+import type { Matter } from './matters.ts';
+import type { Reading } from './reading.ts';
+
+/** Given readings in printed order, returns them without motions that a later resolution repeats; their votes go to it. */
+export function restatedJoined(readings: readonly Reading[], segmented: Segmented): readonly Reading[] {
+  if (!readings.some(({ matter }) => matter.kind === 'motion')) return readings;
+  let kept: Reading[] = [];
+  for (const reading of readings) {
+    const { matter } = reading;
+    const repeated = matter.kind === 'resolution' ? saidAgain(kept, matter, segmented) : [];
+    const votes = repeated.flatMap(({ matter: { vote, earlier } }) => [...earlier, vote]);
+    if (repeated.length > 0) kept = kept.filter((other) => !repeated.includes(other));
+    kept.push(repeated.length > 0 ? { ...reading, matter: withVotes(matter, votes) } : reading);
+  }
+  return kept;
+}
+
+function saidAgain(before: readonly Reading[], { texts }: Matter, segmented: Segmented): readonly Reading[] {
+  const motions = before.filter(({ matter }) => matter.kind === 'motion');
+  if (motions.length === 0) return motions;
+  const resolved = wordsOf(texts, segmented);
+  return motions.filter(({ matter }) => says(matter, resolved, segmented));
+}
+
+function withVotes(matter: Matter, votes: readonly VoteFacts[]): Matter {
+  const last = matter.vote.held ? matter.vote : (votes.at(-1) ?? matter.vote);
+  const before = votes.filter((vote) => vote.held && vote !== last);
+  return { ...matter, vote: last, earlier: [...before, ...matter.earlier] };
+}
+
+/** Most words of the shorter stand in the longer. */
+function says({ texts }: Matter, resolved: ReadonlySet<string>, segmented: Segmented): boolean {
+  const moved = wordsOf(texts, segmented);
+  const [less, more] = moved.size < resolved.size ? [moved, resolved] : [resolved, moved];
+  const shared = Array.from(less).filter((word) => more.has(word)).length;
+  return less.size >= t.restatedWords && shared >= t.restatedShare * less.size;
+}
+
+function wordsOf(texts: readonly Span[], { folded }: Segmented): ReadonlySet<string> {
+  return new Set(texts.flatMap(({ start, end }) => folded.slice(start, end).match(/\p{L}{4,}/gu) ?? []));
+}

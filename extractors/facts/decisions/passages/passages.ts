@@ -1,0 +1,171 @@
+// A deciding statement → the passage that is the text of the decision: its sentence and what belongs to it.
+//
+//   It was moved by Ek that: "The board adopts …"       Til bestyrelsen blev valgt:  • Ek  • Holm
+//                             ^^^^^^^^^^^^^^^^^^^       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^    ^^    ^^^^
+import type { Segmented } from '../../../segment/model.ts';
+import { hasPhrase } from '../../../text/phrase.ts';
+import type { Span } from '../../../text/span.ts';
+import { voteBooks } from '../../votes/books.ts';
+import { moverPairAt } from '../../votes/mover-pairs.ts';
+import { moversIn } from '../../votes/movers.ts';
+import { namedMotion } from '../../votes/named-motions.ts';
+import { joinedFacts, noVote, type VoteFacts } from '../../votes/vote-facts.ts';
+import type { Matter, MatterText, Proposal } from '../matters/matters.ts';
+import { decisionBooks, unbarred } from '../phrase-matchers.ts';
+import { namesNothing } from '../statements/nameless.ts';
+import type { Passage, Statement } from '../statements/statements.ts';
+import { decisionThresholds as t } from '../thresholds.ts';
+import { belowCapitals } from '../zones/capital-labels.ts';
+import { capitalClauses } from './capital-clauses.ts';
+import { leaning } from './leanings.ts';
+import { clausesAbove, clausesBelow, listBelow } from './lists.ts';
+import { leadsOn, ownWords, quotedInside, quotedMotion, wordsBefore, wordsBeforeMover, wordsBelow } from './motions.ts';
+import { clausesOfSentence } from './open-sentences.ts';
+import { resolutionText } from './resolutions.ts';
+
+/** Given the statements of one text, returns how each grows to its passage; what it takes up is marked as taken. */
+export function passages(segmented: Segmented, statements: readonly Statement[]): MatterText {
+  const taken = new Set<number>();
+  const textOf = (statement: Statement, at: number): readonly Span[] => {
+    const grown =
+      wordsBeforeMover(segmented.layout.text, statement) ?? growth[statement.kind]?.(segmented, statements, at);
+    for (const index of grown?.takes ?? []) taken.add(index);
+    return belowCapitals(segmented.layout.text, grown?.texts ?? [statement.unit]);
+  };
+  const { formal, bare, void: bars } = decisionBooks(segmented.lexicon);
+  return {
+    textOf,
+    taken,
+    ...tallyAhead(),
+    confirms: ({ unit }) =>
+      unbarred(formal, bars, unit.folded, unit.keys).length > 0 ||
+      (unit.first && unbarred(bare, bars, unit.folded, unit.keys).some(({ start }) => start === 0)),
+    worded: (statement) => ownWords(segmented, statement) > t.moverWords,
+    nameless: ({ unit }) => namesNothing(unit.folded, segmented.lexicon),
+    carries: ({ unit }) => hasPhrase(voteBooks(segmented.lexicon).carried, unit.folded, unit.keys),
+    leadsOn: (at) => leadsOn(segmented, statements, at),
+    proposal: (at) => proposalBefore(segmented, statements[at - 1]),
+    repeats: (texts, list) => repeats(segmented.folded, texts, list),
+    related: (texts, unit) => related(segmented.folded, texts, unit),
+    runsInto: (matter, { unit }) => runsInto(segmented, matter, unit),
+  };
+}
+
+/** Keeps the tally that stands before its decision. */
+function tallyAhead(): Pick<MatterText, 'keep' | 'pending'> {
+  let kept = noVote;
+  const keep = (vote: VoteFacts) => {
+    kept = joinedFacts(kept, vote);
+  };
+  const pending = () => {
+    const vote = kept;
+    kept = noVote;
+    return vote;
+  };
+  return { keep, pending };
+}
+
+/** "Cllr Ek proposed that the limit be extended.": talk, unless it is seconded. */
+function proposalBefore({ layout, folded, lexicon }: Segmented, before: Statement | undefined): Proposal | null {
+  if (before?.kind !== 'other') return null;
+  const { mover, spans } = moversIn(layout.text, folded, before.unit, lexicon, before.unit.keys);
+  return mover ? { unit: before.unit, vote: { ...noVote, mover, moverSpans: spans, spans } } : null;
+}
+
+type Growth = (segmented: Segmented, statements: readonly Statement[], at: number) => Passage | null;
+
+const growth: Readonly<Partial<Record<Statement['kind'], Growth>>> = {
+  motion: (segmented, statements, at) => {
+    const { text } = segmented.layout;
+    const unit = statements[at]?.unit;
+    const named = unit && namedMotion(text, unit, segmented.lexicon);
+    if (named) return { texts: [named.words], takes: [] };
+    const quoted = quotedInside(text, statements, at);
+    const inside = quoted && decidesBefore(segmented, statements[at], quoted) ? null : quoted;
+    return (
+      inside ??
+      quotedMotion(text, statements, at) ??
+      wordsBefore(segmented, statements, at) ??
+      wordsBelow(segmented, statements, at)
+    );
+  },
+  seconding: ({ layout, folded, lexicon }, statements, at) => {
+    const [before, statement] = [statements[at - 1], statements[at]];
+    const alone = statement && moverPairAt(layout.text, folded, statement.unit, lexicon) !== null;
+    return alone && before?.kind === 'other' ? { texts: [before.unit], takes: [] } : null;
+  },
+  formal: (segmented, statements, at) =>
+    clausesBelow(statements, at) ??
+    capitalClauses(segmented.layout.text, statements, at) ??
+    clausesOfSentence(statements, at, segmented.lexicon) ??
+    listBelow(statements, at) ??
+    adoptedClauses(segmented, statements, at) ??
+    leaning(segmented, statements, at),
+  soft: (segmented, statements, at) => listBelow(statements, at) ?? leaning(segmented, statements, at),
+  bare: (segmented, statements, at) =>
+    listBelow(statements, at) ?? leaning(segmented, statements, at) ?? wholeLine(segmented, statements, at),
+  resolution: ({ lexicon }, statements, at) => resolutionText(statements, at, decisionBooks(lexicon).resolutions),
+};
+
+/** "Put to the vote, the proposal is adopted by all." below the clauses of the proposal; one quoted in full is a paper. */
+function adoptedClauses({ lexicon }: Segmented, statements: readonly Statement[], at: number): Passage | null {
+  const unit = statements[at]?.unit;
+  if (statements[at - 1]?.unit.folded.endsWith('"')) return null;
+  const names = unit?.first && hasPhrase(decisionBooks(lexicon).proposed, unit.folded, unit.keys);
+  return names ? clausesAbove(statements, at) : null;
+}
+
+/** "On motion of Ek the board deferred: "The lease"": what is quoted is what the sentence decides on, not the motion. */
+function decidesBefore({ lexicon }: Segmented, statement: Statement | undefined, { texts }: Passage): boolean {
+  const { formal, void: bars } = decisionBooks(lexicon);
+  const [quoted] = texts;
+  if (!statement || !quoted) return false;
+  const { unit } = statement;
+  return unbarred(formal, bars, unit.folded, unit.keys).some(({ end }) => unit.start + end <= quoted.start);
+}
+
+/** "Vedtaget – stort flertal. Optællingen blev accepteret.": the line on which the outcome stands, where all of it decides. */
+function wholeLine(segmented: Segmented, statements: readonly Statement[], at: number): Passage | null {
+  const unit = statements[at]?.unit;
+  if (!unit?.first || unit.last) return null;
+  const end = statements.findIndex((statement, i) => i > at && statement.unit.first);
+  const rest = statements.slice(at + 1, end < 0 ? undefined : end);
+  const words = rest.reduce((sum, statement) => sum + statement.unit.words, unit.words);
+  if (!rest.length || words > t.lineWords || !rest.every((statement) => tells(segmented, statement))) return null;
+  return { texts: [unit, ...rest.map((statement) => statement.unit)], takes: rest.map((_, i) => at + 1 + i) };
+}
+
+/** A sentence that says what became of something, or how it was voted on. */
+function tells({ lexicon }: Segmented, { kind, unit }: Statement): boolean {
+  if (kind === 'seconding') return false;
+  return kind !== 'other' || hasPhrase(decisionBooks(lexicon).outcomes, unit.folded, unit.keys);
+}
+
+/** The resolution before ends with a semicolon or comma, and nothing stands between. */
+function runsInto({ folded }: Segmented, { kind, texts }: Matter, unit: Span): boolean {
+  const last = texts.at(-1);
+  if ((kind !== 'formal' && kind !== 'bare') || !last) return false;
+  return (
+    /[;,]\s{0,2}$/u.test(folded.slice(last.start, last.end)) && folded.slice(last.end, unit.start).trim().length <= 2
+  );
+}
+
+/** Two sentences share a telling word: "approve the minutes" – "the minutes were approved". */
+function related(folded: string, texts: readonly Span[], unit: Span): boolean {
+  const known = new Set(texts.flatMap((span) => tellingWords(folded, span)));
+  return tellingWords(folded, unit).some((word) => known.has(word));
+}
+
+/** "Holm, omval 1 år" above "att välja Holm": many of the words of the list come again. */
+function repeats(folded: string, texts: readonly Span[], list: readonly Span[]): boolean {
+  const wordsIn = (spans: readonly Span[]) =>
+    spans.flatMap(({ start, end }) => folded.slice(start, end).match(/\p{L}{2,}/gu) ?? []);
+  const known = new Set(wordsIn(texts));
+  const words = wordsIn(list);
+  return words.filter((word) => known.has(word)).length >= t.repeatedShare * words.length;
+}
+
+function tellingWords(folded: string, { start, end }: Span): string[] {
+  const words = folded.slice(start, end).match(/\p{L}+/gu) ?? [];
+  return words.filter((word) => word.length >= t.tellingLetters);
+}

@@ -1,0 +1,268 @@
+// A unit of an item's text → its kind of statement: the first of the tests below that it passes.
+import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
+import { findDates } from '../../../text/dates.ts';
+import { placesOnce } from '../../../text/key-index.ts';
+import { findPhrases, firstPhrase, hasPhrase, type PhraseBook, shelve, wholeIn } from '../../../text/phrase.ts';
+import { wordCount } from '../../../text/signs.ts';
+import type { Span } from '../../../text/span.ts';
+import { wordKeys } from '../../../text/word-keys.ts';
+import type { Tally } from '../../votes/ballots.ts';
+import { voteBooks } from '../../votes/books.ts';
+import { countsIn } from '../../votes/counts.ts';
+import { moverPairAt } from '../../votes/mover-pairs.ts';
+import { moversIn } from '../../votes/movers.ts';
+import { namedMotion } from '../../votes/named-motions.ts';
+import { isQuotedMotion } from '../passages/motions.ts';
+import { decisionBooks, overlaps, unbarred } from '../phrase-matchers.ts';
+import { decisionThresholds as t } from '../thresholds.ts';
+import { recommendsToAnother } from '../zones/own-recommendations.ts';
+import { isStamp, minutesBooks } from './approval-notes.ts';
+import { decidesOnAll } from './nameless.ts';
+import type { Source, StatementKind } from './statements.ts';
+import type { Unit } from './units.ts';
+
+/** Given a unit and the tallies that begin in it, returns its kind. */
+export function kindOf(source: Source, unit: Unit, tallies: readonly Tally[]): StatementKind {
+  if (tallies.some((tally) => tally.span.start <= unit.start + t.tallyOpening)) return 'tally';
+  if (isCountingLine(unit, source)) return 'tally';
+  const telling = placesOnce(tellingBooks(source.lexicon), unit.keys).length > 0 ? tests : testsOfSigns;
+  const kind = telling.find(([, passes]) => passes(unit, source))?.[0];
+  return kind ?? (tallies.length > 0 ? 'tally' : 'other');
+}
+
+type Test = (unit: Unit, source: Source) => boolean;
+
+/** Tests that a text may pass without any of the words below. */
+const testsOfSigns: readonly (readonly [StatementKind, Test])[] = [
+  ['motion', isQuotedMotion],
+  ['motion', (unit, { text, lexicon }) => namedMotion(text, unit, lexicon) !== null],
+  ['other', isStamp],
+  ['other', isQuestion],
+  ['seconding', isPairOfMovers],
+  ['tally', isNumbers],
+];
+
+/** The books of the other tests on one shelf: most units hold none of their phrases. */
+const tellingBooks = perLexicon((lexicon: Lexicon) => {
+  const { resolutions, standing, closings, elected, formal, bare, openings, fragments, soft } = decisionBooks(lexicon);
+  const { dropped, motions, moving, seconderAfter, seconderBefore, results, verdicts, tallyLeads } = voteBooks(lexicon);
+  const decisive: readonly PhraseBook<unknown>[] = [
+    resolutions,
+    standing,
+    closings,
+    elected,
+    formal,
+    bare,
+    openings,
+    soft,
+  ];
+  const further = [fragments, dropped, motions, moving, seconderAfter, seconderBefore, results, verdicts, tallyLeads];
+  return shelve([...decisive, ...further]);
+});
+
+const tests: readonly (readonly [StatementKind, Test])[] = [
+  ['resolution', beginsWithResolution],
+  ['motion', isQuotedMotion],
+  ['motion', (unit, { text, lexicon }) => namedMotion(text, unit, lexicon) !== null],
+  ['dropped', (unit, { lexicon }) => has(voteBooks(lexicon).dropped, unit)],
+  ['tally', (unit, source) => opensTally(unit, source) && !isMotion(unit, source)],
+  ['motion', isMotion],
+  ['seconding', isSeconding],
+  ['seconding', isPairOfMovers],
+  ['other', isStamp],
+  ['tally', (unit, source) => isQuestion(unit) && isTallyLead(unit, source)],
+  ['other', isQuestion],
+  ['standing', (unit, { lexicon }) => has(decisionBooks(lexicon).standing, unit)],
+  ['closing', (unit, { lexicon }) => has(decisionBooks(lexicon).closings, unit)],
+  ['result', isResult],
+  ['elected', isElectedLine],
+  ['formal', opensDecision],
+  ['bare', isMereVerdict],
+  ['formal', (unit, source) => decides(decisionBooks(source.lexicon).formal, unit, source)],
+  ['formal', decidesAround],
+  ['formal', (unit, { lexicon, bodies }) => recommendsToAnother(unit, lexicon, bodies)],
+  ['verdict', isVerdict],
+  ['bare', isBare],
+  ['soft', (unit, source) => decides(decisionBooks(source.lexicon).soft, unit, source)],
+  ['tally', (unit, source) => isTallyLead(unit, source) || isNumbers(unit, source)],
+];
+
+function has(book: PhraseBook<unknown>, unit: Unit): boolean {
+  return hasPhrase(book, unit.folded, unit.keys);
+}
+
+function beginsWithResolution(unit: Unit, { lexicon }: Source): boolean {
+  const found = findPhrases(decisionBooks(lexicon).resolutions, unit.folded, unit.keys);
+  return found.some((match) => match.start < t.resolutionLead);
+}
+
+/** A motion, or words of moving with the mover's name. */
+function isMotion(unit: Unit, { text, folded, lexicon }: Source): boolean {
+  const { motions, moving, noMotions, firstPerson } = voteBooks(lexicon);
+  if (unbarred(motions, noMotions, unit.folded, unit.keys).length > 0) return true;
+  if (isSeconding(unit, { lexicon }) && namesBoth(unit, text, folded, lexicon)) return true;
+  if (unbarred(moving, noMotions, unit.folded, unit.keys).length === 0) return false;
+  return moversIn(text, folded, unit, lexicon, unit.keys).mover !== null || has(firstPerson, unit);
+}
+
+/** "Ms. Ek moved, and Mr. Holm seconded, approval of the agenda.": more than a second. */
+function namesBoth(unit: Unit, text: string, folded: string, lexicon: Lexicon): boolean {
+  if (moverPairAt(text, folded, unit, lexicon)) return false;
+  const { mover, seconder } = moversIn(text, folded, unit, lexicon, unit.keys);
+  return mover !== null && seconder !== null;
+}
+
+function isSeconding(unit: Unit, { lexicon }: Pick<Source, 'lexicon'>): boolean {
+  const { seconderAfter, seconderBefore } = voteBooks(lexicon);
+  return has(seconderAfter, unit) || has(seconderBefore, unit);
+}
+
+/** "Ann Ek/Bo Holm. Carried": the names of both are all that is printed before the result. */
+function isPairOfMovers(unit: Unit, { text, folded, lexicon }: Source): boolean {
+  return unit.words <= t.resultWords && moverPairAt(text, folded, unit, lexicon) !== null;
+}
+
+/** "All in favour?" asks; it tells no result. */
+export function isQuestion(unit: Unit): boolean {
+  return unit.folded.endsWith('?');
+}
+
+function isResult(unit: Unit, { lexicon }: Source): boolean {
+  return unit.words <= t.resultWords && has(voteBooks(lexicon).results, unit);
+}
+
+/** "Carried.", "Passed 3-0." */
+function isVerdict(unit: Unit, { lexicon }: Source): boolean {
+  if (unit.words > t.fragmentWords) return false;
+  const verdict = firstPhrase(voteBooks(lexicon).verdicts, unit.folded, unit.keys);
+  return verdict !== null && verdict.start <= 1;
+}
+
+/** "Vote.", "Roll call vote as follows", "the voting was as follows:". */
+function isTallyLead(unit: Unit, { lexicon }: Source): boolean {
+  if (unit.words > t.resultWords || has(voteBooks(lexicon).shares, unit)) return false;
+  if (wholeIn(voteBooks(lexicon).headings, unit.folded.slice(0, endOf(unit))) !== null) return true;
+  const found = findPhrases(voteBooks(lexicon).tallyLeads, unit.folded, unit.keys);
+  return found.some((match) => match.start < t.tallyLead || match.end >= endOf(unit));
+}
+
+/** "Upon roll call, members voted as follows:": its last words open the list of votes. */
+function opensTally(unit: Unit, { lexicon }: Source): boolean {
+  if (!unit.folded.endsWith(':') || unit.words > t.resultWords) return false;
+  return findPhrases(voteBooks(lexicon).tallyLeads, unit.folded, unit.keys).some((match) => match.end >= endOf(unit));
+}
+
+/** "8 medlemmer undlod at stemme.": a short line with numbers of votes. */
+function isNumbers(unit: Unit, { lexicon }: Source): boolean {
+  if (unit.words > t.resultWords || !/\d/u.test(unit.folded)) return false;
+  const found = countsIn(unit.folded, 0, lexicon, unit.keys);
+  return found !== null && !isAside(unit.folded, found.spans);
+}
+
+/** "that Ann Ek be co-opted (4 votes to 2)": the numbers stand in brackets behind what was decided. */
+function isAside(folded: string, counted: readonly Span[]): boolean {
+  const opening = folded.lastIndexOf('(');
+  return (
+    counted.every(({ start }) => start > opening) && wordCount(folded.slice(0, Math.max(opening, 0))) > t.countingLabel
+  );
+}
+
+/**
+ * "Vote: For 5, against 3, abstained 0.": numbers of both sides, and beside them no more than a label. "12 pour" inside the
+ * count says who voted so, though beside a matter it tells the outcome. "Forslaget ble vedtatt med 23 mot 4 stemmer" decides.
+ */
+function isCountingLine(unit: Unit, { lexicon }: Source): boolean {
+  if (unit.words > t.resultWords || !/\d/u.test(unit.folded)) return false;
+  const { results, verdicts, headings } = voteBooks(lexicon);
+  const found = countsIn(unit.folded, 0, lexicon, unit.keys);
+  if (!found || found.counts.yes === null || found.counts.no === null) return false;
+  if (has(results, unit) || has(verdicts, unit)) return false;
+  const { formal, outcomes } = decisionBooks(lexicon);
+  const isLabel = ({ start, end }: Span) =>
+    wholeIn(headings, unit.folded.slice(start, end).replace(/\s?:$/u, '')) !== null;
+  if (findPhrases(formal, unit.folded, unit.keys).some((words) => !isLabel(words))) return false;
+  const told = findPhrases(outcomes, unit.folded, unit.keys);
+  if (told.some((words) => !found.spans.some((counted) => overlaps(words, counted)))) return false;
+  const rest = without(found.spans, unit.folded);
+  return (rest.match(/\p{L}{2,}/gu) ?? []).length <= t.countingLabel;
+}
+
+function without(spans: readonly Span[], folded: string): string {
+  return spans.toReversed().reduce((text, { start, end }) => `${text.slice(0, start)} ${text.slice(end)}`, folded);
+}
+
+/** "The plan was, with 12 votes for, 3 against and 2 abstentions, adopted.": the words around the numbers decide. */
+function decidesAround(unit: Unit, source: Source): boolean {
+  if (!/\d/u.test(unit.folded)) return false;
+  const counted = countsIn(unit.folded, 0, source.lexicon, unit.keys)?.spans ?? [];
+  if (counted.length === 0) return false;
+  const folded = without(counted, unit.folded).replaceAll(/\s{0,3}(?:[,;]\s{1,3}){1,4}/gu, ' ');
+  const formal = decisionBooks(source.lexicon).formal;
+  return decides(formal, { ...unit, folded, keys: wordKeys(folded) }, source);
+}
+
+/** "Bo Ek, A31  genvalgt": a line of its own that ends with a word of election and is no sentence; "both elected" names none. */
+function isElectedLine(unit: Unit, { text, lexicon }: Source): boolean {
+  if (!unit.first || unit.words > t.electedWords || unit.words < 2) return false;
+  const { elected, formal } = decisionBooks(lexicon);
+  const found = findPhrases(elected, unit.folded, unit.keys);
+  if (!found.some((match) => match.end === endOf(unit) && match.start > 0)) return false;
+  const isRow = text.slice(unit.start, unit.end).includes('\t');
+  return isRow || (!has(formal, unit) && !decidesOnAll(unit.folded, lexicon));
+}
+
+/** "AGREED that the bench be mended and that the clerk be asked to …": a sentence without a subject. */
+function opensDecision(unit: Unit, { lexicon }: Source): boolean {
+  const { openings, void: bars } = decisionBooks(lexicon);
+  return unbarred(openings, bars, unit.folded, unit.keys).some(({ start }) => start === 0);
+}
+
+/** `ADOPTÉ À L'UNANIMITÉ`: a line of its own that begins with the outcome and says by which majority, of whatever stands above. */
+function isMereVerdict(unit: Unit, { lexicon }: Source): boolean {
+  if (!unit.first || !unit.last || unit.words > t.majorityWords) return false;
+  const { bare, elected, void: bars } = decisionBooks(lexicon);
+  const begins = unbarred(bare, bars, unit.folded, unit.keys).some(({ start }) => start === 0);
+  return begins && !has(elected, unit) && has(voteBooks(lexicon).majorities, unit);
+}
+
+/** The deciding word begins a short line of its own, or ends a fragment: "Referatet godkendt." */
+function isBare(unit: Unit, source: Source): boolean {
+  const { bare, fragments, void: bars } = decisionBooks(source.lexicon);
+  const line = unit.words <= t.bareWords && !(unit.small && !unit.first);
+  if (line && unbarred(bare, bars, unit.folded, unit.keys).some((match) => match.start === 0)) return true;
+  if (unit.words > t.fragmentWords) return false;
+  const found = unbarred(fragments, bars, unit.folded, unit.keys);
+  return found.some((match) => match.end === endOf(unit) && tellsOfNow(unit, match, source));
+}
+
+/** Where a unit's last word ends. */
+function endOf({ folded }: Unit): number {
+  return folded.replace(/[\s.:!)]{1,4}$/u, '').length;
+}
+
+/** A deciding phrase that no condition covers, in a sentence that is neither speech nor about another time. */
+function decides(book: PhraseBook<true>, unit: Unit, source: Source): boolean {
+  const [first] = unbarred(book, decisionBooks(source.lexicon).void, unit.folded, unit.keys);
+  return first !== undefined && tellsOfNow(unit, first, source);
+}
+
+function tellsOfNow(unit: Unit, deciding: Span, { lexicon, meetingDate }: Source): boolean {
+  const { reported, otherTimes } = decisionBooks(lexicon);
+  if (findPhrases(reported, unit.folded, unit.keys).some((match) => match.end <= deciding.start)) return false;
+  const times = findPhrases(otherTimes, unit.folded, unit.keys).filter((match) => !isOfMinutes(unit, match, lexicon));
+  return !times.some((match) => match.start < deciding.end + t.timeReach) && !isOfOtherDay(unit, lexicon, meetingDate);
+}
+
+/** "The minutes of the last meeting": what is decided on is of another time, not the deciding. */
+function isOfMinutes({ folded, keys }: Unit, time: Span, lexicon: Lexicon): boolean {
+  const papers = findPhrases(minutesBooks(lexicon), folded, keys);
+  return papers.some(({ start, end }) => start < time.end && time.start - end < t.ofMinutes);
+}
+
+/** "On April 17, 2007, the Board approved …". */
+function isOfOtherDay({ folded }: Unit, lexicon: Lexicon, meetingDate: string | null): boolean {
+  const opening = folded.slice(0, t.dateReach);
+  if (meetingDate === null || !/\d/u.test(opening)) return false;
+  const [date] = findDates(opening, lexicon.calendar);
+  return date !== undefined && date.start < t.openingDate && date.iso !== null && date.iso !== meetingDate;
+}

@@ -1,0 +1,38 @@
+// A deciding sentence → whether it names nothing of what it decides on.
+//
+//   Begge genvalgt.      Vedtaget med stort flertal.      ADOPTÉ à l'unanimité.      ~Budgettet blev godkendt.~
+import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
+import { findPhrases, startsWithPhrase } from '../../../text/phrase.ts';
+import { wordKeys } from '../../../text/word-keys.ts';
+import { voteBooks } from '../../votes/books.ts';
+import { decisionBooks } from '../phrase-matchers.ts';
+
+const smallWords = perLexicon(({ language: { general, votes, decisions } }: Lexicon) => {
+  const words = [
+    ...general.functionWords,
+    ...general.and,
+    ...general.that,
+    ...decisions.everybody,
+    ...Object.keys(general.numberWords),
+  ];
+  return new Set<string>([...words, ...votes.options.flatMap(([, options]) => options)]);
+});
+
+/** Given a folded sentence, are all its words such as tell an outcome or a vote, or small ones? */
+export function namesNothing(folded: string, lexicon: Lexicon): boolean {
+  const keys = wordKeys(folded);
+  const { bare, fragments, elected } = decisionBooks(lexicon);
+  const { verdicts, majorities, methods, counts } = voteBooks(lexicon);
+  const telling = [bare, fragments, elected, verdicts, majorities, methods, counts];
+  const told = telling
+    .flatMap((book) => findPhrases<unknown>(book, folded, keys))
+    .filter(({ phrase }) => !phrase.includes('…'));
+  const words = [...folded.matchAll(/\p{L}+/gu)];
+  const isTold = (start: number) => told.some((match) => match.start <= start && match.end > start);
+  return words.every((word) => isTold(word.index) || smallWords(lexicon).has(word[0]));
+}
+
+/** "Both re-elected." decides on those named before. */
+export function decidesOnAll(folded: string, lexicon: Lexicon): boolean {
+  return startsWithPhrase(decisionBooks(lexicon).everybody, folded) !== null && namesNothing(folded, lexicon);
+}

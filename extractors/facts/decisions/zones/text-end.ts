@@ -1,0 +1,84 @@
+// The text under a decision label → where it ends before what closes the paper: a drawn line, place and date of signing, or
+// the line that names the next meeting that treated the item.
+//
+//   Päätös: Merkittiin tiedoksi.        Vedtak: Saken utsettes.
+//   _______                             Nesbyen, 22. mai 2019
+//   Lautakunta § 65 24.9.2013           Hanna Moe        Laila Lie
+
+import type { Layout, Line } from '../../../layout/model.ts';
+import type { Segmented } from '../../../segment/model.ts';
+import { findDates } from '../../../text/dates.ts';
+import { linesIn, type Span } from '../../../text/span.ts';
+import { isMeetingLine } from '../../meeting/meeting-lines.ts';
+import { decisionThresholds as t } from '../thresholds.ts';
+
+/** Given a section's body, returns it without what stands from such a line on; a first line never ends it. */
+export function withoutClosing(body: Span, segmented: Segmented, bodies: readonly string[]): Span {
+  const { text } = segmented.layout;
+  let start = text.indexOf('\n', body.start) + 1;
+  while (start > 0 && start < body.end) {
+    const next = text.indexOf('\n', start);
+    const end = next < 0 ? body.end : Math.min(next, body.end);
+    if (end === body.end && isCaseNumber(text.slice(start, end))) return { start: body.start, end: start };
+    const line = { start, end };
+    if (isDrawn(text.slice(start, end)) || isSigning(line, segmented) || isMeetingLine(line, segmented, bodies))
+      return { start: body.start, end: start };
+    start = next + 1;
+  }
+  return body;
+}
+
+/**
+ * Given a section's body, returns where its decision ends: at the short rule drawn in the white between two lines, below
+ * which the case and the vote are told.
+ *
+ *     Beslut
+ *     Taxan höjs till 65 kronor.
+ *     ────────
+ *     Taxan har varit oförändrad sedan 2011.
+ */
+export function partingRule(body: Span, { layout }: Segmented): number {
+  if (!layout.pages.some(({ rules }) => rules.length > 0)) return body.end;
+  const lines = linesIn(layout, body);
+  const at = lines.findIndex((line, i) => i > 0 && isParted(layout, lines[i - 1], line));
+  return lines[at]?.words[0]?.start ?? body.end;
+}
+
+/** Does a short rule stand between two lines, further from the first than an underline? */
+function isParted({ pages }: Layout, above: Line | undefined, below: Line): boolean {
+  if (!above || above.page !== below.page) return false;
+  const [from, to] = [above.baseline + t.ruleGapEm * above.size, below.box[1]];
+  if (to <= from) return false;
+  const between = (pages[above.page - 1]?.rules ?? []).filter(
+    ({ y1, y2 }) => y1 > from && y2 > from && y1 < to && y2 < to,
+  );
+  const [rule] = between;
+  if (!rule || between.length > 1) return false;
+  const width = Math.abs(rule.x2 - rule.x1);
+  const left = Math.min(rule.x1, rule.x2);
+  return width >= t.partingPt[0] && width <= t.partingPt[1] && Math.abs(left - below.box[0]) < t.partingEdgePt;
+}
+
+/** "141/08.00.00/2013", "Sak nr.: 0063/03", "Journalnr. 1-30-72-19-07" on the last line: the number of a case, no words of the decision. */
+function isCaseNumber(line: string): boolean {
+  return /^\s{0,4}(?:\p{L}{2,12}[ .-]{0,2}){0,2}:?\s{0,3}\d{1,6}(?:(?:[/.-]\d{1,6}){0,3}\/\d{2,6}|(?:-\d{1,4}){3,5})\s{0,4}$/u.test(
+    line,
+  );
+}
+
+/** "_______": letters and digits are none. */
+function isDrawn(line: string): boolean {
+  return /^[ \t]{0,4}[_‗─━═]{4,}[ \t]{0,4}$/u.test(line);
+}
+
+/** "Nesbyen, 22. mai 2019", "København den 3. juni 2020": one or two names of a place, a date, and nothing else. */
+function isSigning({ start, end }: Span, { layout, folded, lexicon }: Segmented): boolean {
+  if (end - start > longestSigning) return false;
+  const [date] = findDates(folded.slice(start, end), lexicon.calendar);
+  if (!date || date.iso === null || /[\p{L}\d]/u.test(folded.slice(start + date.end, end))) return false;
+  const place = layout.text.slice(start, start + date.start);
+  return /^\p{Lu}\p{Ll}{1,30}(?:[ -]\p{Lu}\p{Ll}{1,30})?(?:, ?| )(?:\p{Ll}{1,3}\.? )?$/u.test(place);
+}
+
+/** Characters of the longest line of place and date. */
+const longestSigning = 60;

@@ -1,0 +1,90 @@
+// Finds where papers appended to the minutes begin: pages that open with nothing but the word for an attachment and its number.
+//
+//   The meeting closed at 9 pm.
+//   ───────────────────────────── next page
+//   Annex I                              ← from here on nothing is business of the meeting
+//   BUDGET FOR 2005
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { type Block, firstLine, type Layout } from '../../layout/model.ts';
+import { hasPhrase, phraseBook, startsWithPhrase } from '../../text/phrase.ts';
+import type { Span } from '../../text/span.ts';
+import type { Candidate } from '../headings/heading.ts';
+import { likeness } from '../numbering/chain.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+
+interface Headings {
+  /** All that may head items. */
+  readonly open: readonly Candidate[];
+  /** Titles of further meetings. */
+  readonly furtherHeads: readonly Block[];
+  /** Indices of the blocks that are labels of decisions. */
+  readonly decisive: readonly number[];
+}
+
+const nouns = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.attachments.nouns]]));
+const endings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
+
+/** Returns the block index from which papers are appended; Infinity where none are. */
+export function appendedFrom(layout: Layout, folded: string, lexicon: Lexicon, headings: Headings): number {
+  const at = layout.blocks.findIndex((block, i) => opensPage(layout, i) && isPaperLabel(folded, lexicon, block));
+  const label = layout.blocks[at];
+  if (!label) return behindEnd(layout, folded, lexicon, headings);
+  if ((headings.decisive.at(-1) ?? 0) > at) return Infinity;
+  return hasPhrase(endings(lexicon), folded.slice(label.end, layout.bodyEnd)) ? Infinity : at;
+}
+
+/**
+ * The page behind the one on which the meeting ended, where it opens with a title and its numbers do not go on from those
+ * of the items:
+ *
+ *   9 Close      The meeting closed at 9 pm.
+ *   ───────────────────────────── next page
+ *   Notes of the harbour committee
+ *   1 The mole
+ */
+function behindEnd(layout: Layout, folded: string, lexicon: Lexicon, { open, furtherHeads, decisive }: Headings) {
+  const { blocks } = layout;
+  const isTitle = ({ at, mark, runIn, ritual }: Candidate) => !mark && !runIn && !ritual && opensPage(layout, at);
+  if (!open.some(isTitle)) return Infinity;
+  const end = blocks.findLastIndex((block) => hasPhrase(endings(lexicon), folded.slice(block.start, block.end)));
+  const at = end < 0 ? -1 : blocks.findIndex((_, i) => i > end && opensPage(layout, i));
+  const title = open.find((candidate) => candidate.at === at);
+  if (!title || !isTitle(title)) return Infinity;
+  if ((decisive.at(-1) ?? 0) > at || furtherHeads.some((block) => blocks.indexOf(block) >= at)) return Infinity;
+  const numbers = open.filter(({ mark }) => mark?.value.length === 1);
+  const last = numbers.findLast((one) => one.at <= end);
+  const next = (numberOf(last) ?? 0) + 1;
+  const goesOn = numbers.some((one) => one.at > at && numberOf(one) === next && last && likeness(last, one) === 0);
+  return next <= t.leastHeads || goesOn ? Infinity : at;
+}
+
+function numberOf(candidate: Candidate | undefined): number | undefined {
+  return candidate?.mark?.value[0];
+}
+
+/** The first text of a page behind the first one. */
+export function opensPage({ blocks }: Layout, at: number): boolean {
+  const [before, block] = [blocks[at - 1], blocks[at]];
+  return before !== undefined && block !== undefined && firstLine(before).page < firstLine(block).page;
+}
+
+/** `Annex I`, `BILAG 2`, `Anlage A`: nothing else. */
+export function isPaperLabel(folded: string, lexicon: Lexicon, { start, end, cell }: Block): boolean {
+  const text = folded.slice(start, end);
+  const noun = text.length > longestLabel || cell ? null : startsWithPhrase(nouns(lexicon), text);
+  return (
+    noun !== null &&
+    noun.start === 0 &&
+    /^\s(?:\p{L}{1,3}\.\s)?(?:\d{1,2}|[a-z]|[ivx]{1,5})[\s.:]{0,2}$/u.test(text.slice(noun.end))
+  );
+}
+
+/** `Appendix A – Map of the harbour`: a title that names a paper by its number, and no business. */
+export function titlesPaper(folded: string, lexicon: Lexicon, { start, end }: Span): boolean {
+  const text = folded.slice(start, end);
+  const noun = startsWithPhrase(nouns(lexicon), text);
+  return noun?.start === 0 && /^\s(?:\d{1,2}|[a-z]|[ivx]{1,5})\s?[:–-]\s\S/u.test(text.slice(noun.end));
+}
+
+/** Characters of the longest such label. */
+const longestLabel = 24;

@@ -1,0 +1,116 @@
+// Plain heading candidates → those that only tell of a vote: how it went, or that its tally follows.
+//
+//   MOTION CARRIED.      Roll call vote as follows: Ek, yes; Lund, yes      AGAINST: 12      Nay:  1 - Holm
+//   ABSTENTIONS ⇥ 2 (Ek ; Holm)
+//   Motion Carried Unanimously, By All Members Present      MOTION CARRIED (3 to 2)
+//   MOTION TO ACCEPT THE GIFT – J. LUND      SECONDED: A. EK      ACCEPTED: UNANIMOUS      Point 2 carried unanimously.
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { BallotOption } from '../../languages/vote-words.ts';
+import {
+  findPhrases,
+  hasPhrase,
+  longestAt,
+  type PhraseBook,
+  phraseBook,
+  startsWithPhrase,
+  wholeIn,
+} from '../../text/phrase.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+import type { Candidate } from './heading.ts';
+
+const books = perLexicon(({ language: { votes } }: Lexicon) => ({
+  results: phraseBook(votes.results),
+  leads: phraseBook([['lead', votes.tallyLeads]]),
+  verdicts: phraseBook(votes.verdicts),
+  options: phraseBook(votes.options),
+  motions: phraseBook([['motion', votes.motions]]),
+  seconders: phraseBook([['seconder', [...votes.seconderBefore, ...votes.seconderAfter]]]),
+  beside: phraseBook(votes.beside),
+}));
+
+/** Longest line (characters) that tells of nothing else. */
+const longest = 60;
+
+/**
+ * Given candidates and the folded text, returns those that are such a line from end to end; of those with a number the
+ * ones whose number counts votes. A ritual title ("Roll call") leads to a tally only as the plain beginning of a line.
+ */
+export function votesAsHeadings(folded: string, lexicon: Lexicon, candidates: readonly Candidate[]): Set<Candidate> {
+  const { results, verdicts, leads, options, beside } = books(lexicon);
+  const numbered = candidates.filter(({ mark }) => mark !== null).length >= t.leastHeads;
+  const isVote = ({ mark, number, title, heading, ritual, runIn, look }: Candidate): boolean => {
+    const bare = folded.slice(title.start, title.end).replace(/[\s:.!]{1,9}$/u, '');
+    if (mark !== null) {
+      const worded = mark.word !== '' && mark.close === '' && bare.length <= longest;
+      if (worded && longestAt(beside, bare, 0, bare.length) > 0) return true;
+      if (mark.close !== '-' && (mark.close !== '' || !bare.startsWith('('))) return false;
+      const start = number?.start ?? heading.start;
+      const [, option, sign] = /(\p{L}{2,20})(:?)\s{1,3}$/u.exec(folded.slice(Math.max(0, start - 24), start)) ?? [];
+      return (mark.close === '' || sign === ':') && option !== undefined && wholeIn(options, option) !== null;
+    }
+    if (listsVoters(bare, options)) return true;
+    if (bare.length > longest) return false;
+    if (wholeIn(options, bare) !== null && /^\s?:?\s?\d{1,4}(?!\d)/u.test(folded.slice(title.end, title.end + 8)))
+      return true;
+    const plain = runIn && !look.caps && !look.bold && !look.underlined;
+    return (
+      wholeIn(verdicts, bare) !== null ||
+      (numbered && look.caps && endsDecided(bare, verdicts)) ||
+      tellsResult(bare, results) ||
+      ((plain || !ritual) && wholeIn(leads, bare) !== null)
+    );
+  };
+  return new Set([...candidates.filter(isVote), ...secondedMotions(folded, lexicon, candidates)]);
+}
+
+/** `Ayes: Ek, Holm, Lund (3); Nays: (0)`: an option, a colon and who voted so, however many. */
+function listsVoters(bare: string, options: PhraseBook<BallotOption>): boolean {
+  const label = /^\p{L}[\p{L} ]{1,20}(?=:\s)/u.exec(bare)?.[0];
+  const option = label === undefined ? null : wholeIn(options, label);
+  return option?.meaning === 'yes' || option?.meaning === 'no';
+}
+
+/** How far (characters) behind the beginning of a motion it is seconded. */
+const secondedWithin = 240;
+
+/** Numbered sentences that each put a motion which is seconded: `5.2 On motion of A. Ek, seconded by B. Lund, the board …`. */
+export function numberedMotions(folded: string, lexicon: Lexicon, candidates: readonly Candidate[]): Set<Candidate> {
+  const { motions, seconders } = books(lexicon);
+  const isMotion = ({ mark, title }: Candidate) => {
+    if (!mark) return false;
+    const opening = folded.slice(title.start, title.start + secondedWithin / 2);
+    return hasPhrase(seconders, opening) && startsWithPhrase(motions, opening) !== null;
+  };
+  return new Set(candidates.filter(isMotion));
+}
+
+/** Plain headings that put a motion which is seconded right below, where enough others head the items. */
+function secondedMotions(folded: string, lexicon: Lexicon, candidates: readonly Candidate[]): Candidate[] {
+  const { motions, seconders } = books(lexicon);
+  const plain = candidates.filter(({ mark, runIn }) => mark === null && !runIn);
+  const found = plain.filter(
+    ({ title }) =>
+      startsWithPhrase(motions, folded.slice(title.start, title.end)) !== null &&
+      hasPhrase(seconders, folded.slice(title.start, title.start + secondedWithin)),
+  );
+  const heads = plain.filter((one) => one.ritual && !found.includes(one));
+  if (found.length === 0 || heads.length < t.leastHeads) return [];
+  const seconds = plain.filter(
+    ({ title }) => startsWithPhrase(seconders, folded.slice(title.start, title.end)) !== null,
+  );
+  return [...found, ...seconds];
+}
+
+/** `NEW COURSES APPROVED`, `MINUTES APPROVED AS CORRECTED`: in capitals between numbered items, what was decided. */
+function endsDecided(bare: string, verdicts: PhraseBook<unknown>): boolean {
+  return findPhrases(verdicts, bare).some(
+    ({ start, end }) => start > 0 && /^(?:\s\p{L}{2,3}\s.{3,30})?$/u.test(bare.slice(end)),
+  );
+}
+
+/** A result is all that is printed, or what follows it says by whom and with how many votes. */
+function tellsResult(bare: string, results: PhraseBook<unknown>): boolean {
+  if (wholeIn(results, bare) !== null) return true;
+  const end = longestAt(results, bare, 0, bare.length);
+  return end > 0 && /^\s?[,;(–-]|^\s\d{1,4}(?:\D|$)/u.test(bare.slice(end));
+}

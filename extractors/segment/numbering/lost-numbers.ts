@@ -1,0 +1,41 @@
+// Numbered headings with a gap in their numbers → the same with the headings in the gap that lost their number.
+//
+//   4. Notice of the meeting
+//   Voting list                   ← set as the others, and as many as are missing
+//   6. Agenda
+
+import type { Candidate } from '../headings/heading.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+import { isStyled } from './chain.ts';
+
+/** Given the top headings and all plain ones, adds those that fill a gap of one to a few numbers exactly. */
+export function withLostNumbers(top: readonly Candidate[], plain: readonly Candidate[]): Candidate[] {
+  return top.flatMap((heading, i) => {
+    const before = top[i - 1];
+    return before ? [...between(before, heading, plain), heading] : [heading];
+  });
+}
+
+/** More numbers are left out with their items: closed ones, or those of another meeting. */
+const mostLost = 3;
+
+function between(before: Candidate, after: Candidate, plain: readonly Candidate[]): readonly Candidate[] {
+  const [from, to] = [before.mark, after.mark];
+  if (from?.numeral !== 'arabic' || to?.numeral !== 'arabic' || from.value.length !== 1 || to.value.length !== 1)
+    return [];
+  const missing = (to.value[0] ?? 0) - (from.value[0] ?? 0) - 1;
+  if (missing < 1 || missing > mostLost || !isStyled(before)) return [];
+  const inside = plain.filter(({ at }) => at > before.at && at < after.at);
+  const alike = [0, t.measuredSize].map((share) => inside.filter(({ look }) => isSetAs(look, before.look, share)));
+  return alike.find((members) => members.length === missing) ?? [];
+}
+
+/** Sizes measured on a scan differ by a share: a line without capitals or long letters looks smaller. */
+function isSetAs(look: Candidate['look'], other: Candidate['look'], share: number): boolean {
+  return (
+    look.bold === other.bold &&
+    look.caps === other.caps &&
+    look.underlined === other.underlined &&
+    Math.abs(look.size - other.size) <= share * other.size
+  );
+}

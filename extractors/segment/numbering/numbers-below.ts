@@ -1,0 +1,48 @@
+// Headings whose numbers stand below them, beside the text → the same headings with their numbers.
+//
+//              APOLOGIES                               ← a plain heading
+//   PL49/22    Apologies were received from Ann Ek.    ← its number
+//              SITE VISITS
+//   PL50/22    None.
+//
+//   Attachments                             ← a label; the number below it is an entry of its list
+//   1. Map
+import type { Candidate } from '../headings/heading.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+
+/** Given all candidates, joins plain headings and the numbers right below them, where nearly all numbers of a form stand so. */
+export function withNumbersBelow(
+  candidates: readonly Candidate[],
+  isLabel: (candidate: Candidate) => boolean,
+): readonly Candidate[] {
+  const numberOf = new Map<Candidate, Candidate>();
+  for (const form of new Set(candidates.map(formOf))) {
+    const kin = candidates.filter((candidate) => candidate.mark && formOf(candidate) === form);
+    const pairs = kin.flatMap((number) => {
+      const head = candidates[candidates.indexOf(number) - 1];
+      return head && isPair(head, number) && !isLabel(head) ? [{ head, number }] : [];
+    });
+    if (pairs.length < t.leastParts || pairs.length < t.belowShare * kin.length) continue;
+    for (const { head, number } of pairs) numberOf.set(head, number);
+  }
+  const numbers = new Set(numberOf.values());
+  return candidates.flatMap((candidate) => {
+    const number = numberOf.get(candidate);
+    return numbers.has(candidate) ? [] : [number ? joined(candidate, number) : candidate];
+  });
+}
+
+/** A heading set apart, and right below it a number before text that is none. */
+function isPair(head: Candidate, number: Candidate): boolean {
+  if (head.mark || head.runIn || !number.mark || !number.number || number.at !== head.at + head.blocks) return false;
+  const isPlain = ({ look }: Candidate) => !look.bold && !look.caps && !look.underlined;
+  return !isPlain(head) && (isPlain(number) || number.runIn || number.blocks > 1) && number.mark.word === '';
+}
+
+function formOf({ mark }: Candidate): string {
+  return [mark?.numeral, mark?.close, mark?.word, mark?.value.length].join(' ');
+}
+
+function joined(head: Candidate, { mark, number }: Candidate): Candidate {
+  return { ...head, mark, number, heading: { start: head.heading.start, end: number?.end ?? head.heading.end } };
+}

@@ -1,0 +1,40 @@
+// Numbers that begin a heading and belong to its title: those of houses.
+//
+//   1140 N. RIVERBEND DRIVE – SIGN CODE
+//   27 CRESTVIEW TERRACE – A ROOM ADDITION      12 rue du Port – permis de construire
+//   602 BERNICE DRIVE – FENCE CODE
+import { firstLine, type Layout } from '../../layout/model.ts';
+import type { Candidate } from '../headings/heading.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+
+/**
+ * Given all candidates, takes bare numbers of styled headings into the titles where none follows upon another: such
+ * numbers do not count. In recognised text a digit may be a sign that was misread.
+ */
+export function withHouseNumbers({ blocks }: Layout, candidates: readonly Candidate[]): readonly Candidate[] {
+  const isRecognised = ({ at }: Candidate) => blocks.slice(at, at + 1).some((own) => firstLine(own).source === 'ocr');
+  const bare = candidates.filter((candidate) => isBare(candidate) && !isRecognised(candidate));
+  const values = bare.map(firstNumber);
+  const countsOn = values.some((value, i) => values.slice(0, i).some((before) => isStep(value - before)));
+  const highest = Math.max(...values);
+  if (bare.length === 0 || countsOn || highest < t.houseNumber) return candidates;
+  return candidates.map((candidate) => (bare.includes(candidate) ? withoutMark(candidate) : candidate));
+}
+
+function isBare({ mark, look, blocks }: Candidate): boolean {
+  const isNumber = mark?.numeral === 'arabic' && mark.close === '' && mark.word === '' && mark.value.length === 1;
+  return isNumber && blocks === 1 && (look.bold || look.underlined || look.caps);
+}
+
+function firstNumber({ mark }: Candidate): number {
+  return mark?.value[0] ?? 0;
+}
+
+function isStep(step: number): boolean {
+  return step > 0 && (step <= t.houseStep || step % 100 === 0);
+}
+
+function withoutMark(candidate: Candidate): Candidate {
+  const { heading, title } = candidate;
+  return { ...candidate, mark: null, number: null, title: { start: heading.start, end: title.end } };
+}

@@ -1,0 +1,40 @@
+// Numbered headings and plain ones → the plain headings of the parts under which the numbers run on.
+//
+//   FINANCE                       ← head of a part
+//   2024-043 – Supplementary budget
+//   2024-044 – Grants to clubs
+//   ENVIRONMENT                   ← the next
+//   2024-045 – Yearly report on the waterworks
+//   OTHER BUSINESS                ← a title that meetings have may have its text below, and no number
+import { familiesOf } from '../headings/families.ts';
+import type { Candidate } from '../headings/heading.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+import { rowThresholds as rowLimits } from './row-thresholds.ts';
+
+/**
+ * Given the numbered headings chosen as items and the plain candidates, returns the row of plain headings of one look that
+ * nearly all stand right above a number or are titles that meetings have; empty where there is none.
+ */
+export function partHeads(top: readonly Candidate[], plain: readonly Candidate[]): readonly Candidate[] {
+  const [opening] = top;
+  if (!opening || top.some(({ mark }) => mark === null)) return [];
+  const numberAt = new Set(top.map(({ at }) => at));
+  const isHead = ({ at, blocks }: Candidate) => numberAt.has(at + blocks);
+  const rows = familiesOf(plain.filter((candidate) => isSetApart(candidate, opening) && !numberAt.has(candidate.at)));
+  const heading = rows.find(({ members }) => {
+    const known = members.filter((member) => isHead(member) || member.ritual);
+    return (
+      members.length >= rowLimits.partHeads &&
+      members.some(isHead) &&
+      known.length >= rowLimits.partsShare * members.length
+    );
+  });
+  return heading?.members.filter(({ runIn }) => !runIn) ?? [];
+}
+
+/** In capitals, bold, larger or in the middle where the numbered headings are not. */
+function isSetApart({ look, runIn }: Candidate, { look: numbered }: Candidate): boolean {
+  if (runIn) return false;
+  if (look.size > numbered.size + t.partSizePt || (look.caps && !numbered.caps)) return true;
+  return look.bold && (!numbered.bold || (look.centred && !numbered.centred));
+}

@@ -1,0 +1,53 @@
+// Numbered lines between top headings → those that are points of a decision or recommendation, and no items.
+//
+//   89. District plan
+//       Decision
+//       Ad 1: Recommended.        ← counts from 1 below the label, by a word of its own, without style
+//       Ad 2: Postponed.
+//   III. The industrial estate
+//       PRIMERO. Aprobar la prórroga   ← in words, without style, where the headings have other numbers
+//   D2021-7 The works of next year
+//       DECIDES:
+//       1. To join the group of buyers ← counts from 1 right below the label, bold as the label may be
+import type { Candidate } from '../headings/heading.ts';
+
+/** Given the top headings, what stands between them and the blocks that label decisions, returns the points among it. */
+export function pointsOf(
+  top: readonly Candidate[],
+  inside: readonly Candidate[],
+  decisive: readonly number[],
+): Set<Candidate> {
+  const points = new Set<Candidate>();
+  let label = -1;
+  let next = 1;
+  for (const candidate of inside) {
+    if (isSpelledPlainly(candidate) && top.every(({ mark }) => mark?.numeral !== 'ordinal')) points.add(candidate);
+    const parent = top.findLast(({ at }) => at < candidate.at);
+    const above = decisive.findLast((at) => at <= candidate.at && at > (parent?.at ?? Infinity));
+    if (above === undefined) continue;
+    if (above !== label) [label, next] = [above, 1];
+    const isNext = next > 1 || candidate.at === above + 1;
+    if (!isWordedPlainly(candidate, parent) && !(isNext && isCountedPlainly(candidate, parent))) continue;
+    if (candidate.mark?.value[0] !== next) continue;
+    points.add(candidate);
+    next++;
+  }
+  return points;
+}
+
+function isSpelledPlainly({ look, mark }: Candidate): boolean {
+  return mark?.numeral === 'ordinal' && !(look.bold || look.underlined || look.caps);
+}
+
+/** Behind a word for item that the headings do not have, and set like text. */
+function isWordedPlainly({ look, mark }: Candidate, parent: Candidate | undefined): boolean {
+  const worded = mark !== null && mark.word !== '' && mark.word !== parent?.mark?.word;
+  return worded && !(look.bold || look.underlined || look.caps);
+}
+
+/** By a number alone, where the heading above has another kind, and set like text or a decision in bold. */
+function isCountedPlainly({ look, mark }: Candidate, parent: Candidate | undefined): boolean {
+  const counted = mark?.numeral === 'arabic' && mark.word === '' && mark.value.length === 1;
+  const isOtherKind = parent?.mark?.numeral !== 'arabic' || parent.mark.word !== '';
+  return counted && isOtherKind && !(look.underlined || look.caps);
+}

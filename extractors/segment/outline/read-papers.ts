@@ -1,0 +1,29 @@
+// Numbered lines between top headings → where a paper that was read into the minutes begins: its chapters are no items.
+//
+//   12. Rules for the bonus of the staff
+//        I. Who is entitled            ← counts from I below one numbered heading
+//       II. Amounts
+import type { Candidate } from '../headings/heading.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+
+/** Given the top headings and what stands between them, returns that without the chapters of such papers and what they hold. */
+export function withoutChapters(top: readonly Candidate[], inside: readonly Candidate[]): readonly Candidate[] {
+  const chapters = inside.filter(
+    (one) =>
+      one.mark?.numeral === 'roman' && one.mark.word === '' && one.mark.value.length === 1 && !isInLetter(one, inside),
+  );
+  if (chapters.length < 2) return inside;
+  const parentOf = ({ at }: Candidate) => top.findLast((head) => head.at < at);
+  const papers = [...Map.groupBy(chapters, parentOf)].flatMap(([parent, parts]) => {
+    const first = parts.findIndex(({ mark }) => mark?.value[0] === 1);
+    const isPaper = parent?.mark && first >= 0 && parts[first + 1]?.mark?.value[0] === 2;
+    return isPaper ? [{ parent, start: parts[first]?.at ?? 0 }] : [];
+  });
+  return inside.filter((one) => !papers.some(({ parent, start }) => one.at >= start && parentOf(one) === parent));
+}
+
+/** `a. The party` / `i. on 11 June`: set in further than the lettered entry above, a list inside it. */
+function isInLetter({ at, look }: Candidate, inside: readonly Candidate[]): boolean {
+  const above = inside.findLast((other) => other.at < at && other.mark !== null && other.mark.numeral !== 'roman');
+  return above?.mark?.numeral === 'letter' && above.look.indent < look.indent - t.sameIndentPt;
+}

@@ -1,0 +1,47 @@
+// Numbered headings → the same with the plain headings of their row, where the row begins before the first number.
+//
+//   PLEDGE OF ALLEGIANCE              ← set as the numbered ones: only motions have numbers
+//   MOTION NO. 15-018 MINUTES
+//   COMMITTEE REPORTS
+//   MOTION NO. 15-019 BILLS
+import type { Candidate, OutlineInput } from '../headings/heading.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+
+/**
+ * Given the top headings, numbered, and all plain ones, adds those set exactly alike: titles that meetings have and, where
+ * these stand above and below the first number and the numbers have a word of their own, all others.
+ */
+export function withSiblings(
+  top: readonly Candidate[],
+  plain: readonly Candidate[],
+  { rolls }: Pick<OutlineInput, 'rolls'>,
+): readonly Candidate[] {
+  const [first] = top;
+  if (!first?.mark || top.length < t.leastHeads || !isSetApart(first)) return top;
+  const places = new Set(top.map(({ at }) => at));
+  const alike = plain.filter((candidate) => !candidate.runIn && !places.has(candidate.at) && isSetAs(candidate, first));
+  const rituals = alike.filter(
+    (candidate) => candidate.ritual && candidate.at >= t.titleBlocks && !rolls.has(candidate),
+  );
+  const [opening, ...others] = alike.filter(({ ritual }) => ritual);
+  const isMixed = first.mark.word !== '' && opening !== undefined && opening.at < first.at;
+  const siblings =
+    isMixed && others.some(({ at }) => at > first.at) ? alike.filter(({ at }) => at >= opening.at) : rituals;
+  return [...top, ...siblings].toSorted((a, b) => a.at - b.at);
+}
+
+/** In bold, underlined or capitals: plain text is set as plain text is. */
+function isSetApart({ look }: Candidate): boolean {
+  return look.bold || look.underlined || look.caps;
+}
+
+function isSetAs({ look: a }: Candidate, { look: b }: Candidate): boolean {
+  const place = a.centred && b.centred ? 0 : Math.abs(a.indent - b.indent);
+  return (
+    a.bold === b.bold &&
+    a.caps === b.caps &&
+    a.underlined === b.underlined &&
+    a.size === b.size &&
+    place < t.sameIndentPt
+  );
+}

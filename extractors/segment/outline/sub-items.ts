@@ -1,0 +1,232 @@
+// What stands between top headings → headings of sub-items: numbered or headed parts with text of their own.
+//
+//   9. Indkomne forslag
+//      Forslag A: Fiberinternet        ← item word
+//   7. REGULAR AGENDA ITEMS
+//      7.A. Design Review …            ← number goes on from its parent's
+//   3. COMMITTEE REPORTS
+//      Dam Committee – …               ← a look of its own, twice and more
+
+import { type Family, familiesOf } from '../headings/families.ts';
+import type { Candidate, OutlineInput } from '../headings/heading.ts';
+import { bestChain, isStyled, type Restart } from '../numbering/chain.ts';
+import { withFileNumbers } from '../numbering/numbering.ts';
+import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
+import { pointsOf } from './points.ts';
+import { withoutChapters } from './read-papers.ts';
+import { rowThresholds as rows } from './row-thresholds.ts';
+
+/** Given the top headings, returns the sub-item headings between them. */
+export function subHeadings(top: readonly Candidate[], input: OutlineInput): Candidate[] {
+  const first = top[0];
+  if (!first) return [];
+  const taken = new Set(top.map((candidate) => candidate.at));
+  const between = input.candidates.filter((candidate) => candidate.at > first.at && !taken.has(candidate.at));
+  const inside = withoutChapters(top, between);
+  const points = pointsOf(top, inside, input.decisive);
+  const numbered = numberedSubs(
+    top,
+    inside.filter((candidate) => candidate.mark && !points.has(candidate)),
+    input.blockCount,
+  );
+  const busy = new Set(numbered.map((candidate) => candidate.at));
+  const plain = plainSubs(
+    top,
+    [...top, ...numbered],
+    inside.filter((candidate) => !candidate.mark && !busy.has(candidate.at)),
+    input,
+  );
+  return [...numbered, ...plain];
+}
+
+function parentOf(top: readonly Candidate[], candidate: Candidate): Candidate | undefined {
+  return top.findLast((other) => other.at < candidate.at);
+}
+
+/** The heading above with fewer parts in its number: `7.A` and `7.B` both stand below `7`. */
+function higherOf(top: readonly Candidate[], { at, mark }: Candidate): Candidate | undefined {
+  const parts = mark?.value.length ?? 0;
+  return top.findLast((other) => other.at < at && (other.mark?.value.length ?? 0) < parts);
+}
+
+function numberedSubs(top: readonly Candidate[], inside: readonly Candidate[], blockCount: number): Candidate[] {
+  const extending = inside.filter((candidate) => extendsParent(higherOf(top, candidate), candidate));
+  if (extending.length > 0) return extending;
+  const files = inside.filter(isFileRow);
+  if (files.length >= t.fileRows) return files;
+  const restarts = (a: Candidate, b: Candidate) => (parentOf(top, a) === parentOf(top, b) ? null : 0);
+  const texted = textedGroups(top, inside, blockCount);
+  const spread = spreadTitles(top, inside, blockCount);
+  const eligible = inside.filter((candidate) => spread.has(candidate) || isHeadingLike(top, candidate, texted));
+  const chain = bestChain(eligible, restarts, blockCount);
+  if (chain.score < t.chainFloor * 0.5) return [];
+  const [only, ...more] = chain.members;
+  if (only && more.length === 0 && isStray(top, only))
+    return only.blocks > 1 ? [] : [{ ...only, mark: null, number: null, title: only.heading }];
+  return [
+    ...withFileNumbers(chain.members, eligible),
+    ...subsElsewhere(top, chain.members, eligible, restarts, blockCount),
+  ];
+}
+
+/** `a)`, `b)` below one heading, `Proposal 1`, `Proposal 2` below another: rows below headings that have none yet. */
+function subsElsewhere(
+  top: readonly Candidate[],
+  found: readonly Candidate[],
+  eligible: readonly Candidate[],
+  restarts: Restart,
+  blockCount: number,
+): Candidate[] {
+  const busy = new Set(found.map((member) => parentOf(top, member)));
+  const open = eligible.filter(
+    (candidate) => isStyled(candidate) && !candidate.stopped && !busy.has(parentOf(top, candidate)),
+  );
+  const { members, score } = bestChain(open, restarts, blockCount);
+  if (members.length < t.rowBelow || score < t.chainFloor) return [];
+  return [...members, ...subsElsewhere(top, members, open, restarts, blockCount)];
+}
+
+/**
+ * `20-0113  ⇥  An ordinance …`, `(22-365) The lease`: the number of a file in a cell of its own or in brackets, whatever the
+ * order of the numbers.
+ */
+function isFileRow({ mark, blocks }: Candidate): boolean {
+  if (mark?.numeral !== 'compound' || mark.word !== '' || !mark.text.includes('-')) return false;
+  return mark.close === ')' || (mark.close === '' && blocks > 1);
+}
+
+/** The only number under headings that have none, and no first one: "Punkt 10c – gifts" speaks of a clause; in a cell of its own it is a figure. */
+function isStray(top: readonly Candidate[], { mark }: Candidate): boolean {
+  return top.every((head) => head.mark === null) && (mark?.value[0] ?? 1) > 1;
+}
+
+/** `7.A` under `7`. */
+function extendsParent(parent: Candidate | undefined, candidate: Candidate): boolean {
+  const [above, own] = [parent?.mark?.value ?? [], candidate.mark?.value ?? []];
+  return above.length > 0 && own.length === above.length + 1 && above.every((part, i) => part === own[i]);
+}
+
+/** The entries of a list, one form of number below one top heading, of which half or more have text of their own. */
+function textedGroups(top: readonly Candidate[], inside: readonly Candidate[], blockCount: number): Set<Candidate> {
+  const marked = new Map([...top, ...inside].map((candidate) => [candidate.at, candidate]));
+  const groups = new Map<string, Candidate[]>();
+  for (const candidate of inside) {
+    const key = [parentOf(top, candidate)?.at, candidate.mark?.numeral, candidate.mark?.close].join(' ');
+    groups.set(key, [...(groups.get(key) ?? []), candidate]);
+  }
+  const hasText = (candidate: Candidate) => {
+    const { runIn, prose, at, blocks } = candidate;
+    const next = marked.get(at + blocks);
+    return (runIn && !prose) || (at + blocks < blockCount && (next === undefined || isBelow(candidate, next)));
+  };
+  const isTexted = (group: readonly Candidate[]) => {
+    const share = group.filter(hasText).length / group.length;
+    if (group.length > 1 && !group.slice(0, -1).some(hasText)) return false;
+    if (areSentences(group)) return false;
+    return group.some(({ prose }) => prose) ? share > t.textedShare : share >= t.textedShare;
+  };
+  const formOf = ({ mark }: Candidate) => [mark?.numeral, mark?.close].join(' ');
+  const alike = (group: readonly Candidate[]) => inside.filter((one) => group[0] && formOf(one) === formOf(group[0]));
+  const isForm = (group: readonly Candidate[]) => {
+    const all = alike(group);
+    return all.filter(hasText).length >= t.textedForm * all.length;
+  };
+  return new Set([...groups.values()].filter((group) => isTexted(group) && isForm(group)).flat());
+}
+
+/**
+ * The next entry is of a list inside this one, set in further and counted otherwise:
+ *
+ *     a. The summer party
+ *         i. on 11 June
+ */
+function isBelow({ mark, look }: Candidate, { mark: next, look: below }: Candidate): boolean {
+  return mark?.numeral !== next?.numeral && below.indent > look.indent + t.sameIndentPt;
+}
+
+/** `a. The chair met the mayor.`, `b. Nobody …`: lettered reports in a sentence or two, without titles. */
+function areSentences(group: readonly Candidate[]): boolean {
+  const stopped = group.filter((candidate) => candidate.stopped && candidate.mark?.numeral === 'letter').length;
+  return group.length > 1 && stopped > t.paragraphShare * group.length;
+}
+
+/** Short titles numbered 1, 2 … anew under several top headings, most of them with text of their own. */
+function spreadTitles(top: readonly Candidate[], inside: readonly Candidate[], blockCount: number): Set<Candidate> {
+  const marked = new Set([...top, ...inside].map(({ at }) => at));
+  const entries = inside.filter(({ mark }) => mark?.numeral === 'arabic' && mark.word === '' && mark.close !== '');
+  const forms = Map.groupBy(entries, ({ mark }) => mark?.close);
+  const isSpread = (all: readonly Candidate[]) => {
+    const heads = new Set(all.filter(({ mark }) => mark?.value[0] === 1).map((one) => parentOf(top, one)));
+    const texted = all.filter(({ at, blocks }) => at + blocks < blockCount && !marked.has(at + blocks));
+    const titled = all.every(({ prose, stopped }) => !prose && !stopped);
+    return titled && heads.size > 1 && texted.length > t.spreadForm * all.length;
+  };
+  return new Set([...forms.values()].filter(isSpread).flat());
+}
+
+/** A title rather than an entry of a list ("RS 14/23 Letter of the ministry"): a look, an item word, or a row of short titles with text of their own. */
+function isHeadingLike(top: readonly Candidate[], candidate: Candidate, texted: ReadonlySet<Candidate>): boolean {
+  const { look, mark } = candidate;
+  const numbered = top.filter((head) => head.mark !== null).length > t.numberedTop * top.length;
+  const topIsPlain = parentOf(top, candidate)?.mark === null && !numbered;
+  if (mark?.close === '' && mark.word === '' && !look.bold && !look.underlined) return false;
+  if (look.bold || look.caps || look.underlined) return true;
+  if (mark?.word) return mark.numeral !== 'compound' || texted.has(candidate);
+  if (topIsPlain) return !candidate.prose || texted.has(candidate);
+  return (
+    mark?.numeral === 'letter' && texted.has(candidate) && candidate.title.end - candidate.title.start < t.letterTitle
+  );
+}
+
+/**
+ * Plain headings below the top ones: at least two that look alike, unless the document's plain headings are labels. Where
+ * the top ones are numbered and styled, leads without any style ("Amendment A1: …") are text.
+ */
+function plainSubs(
+  top: readonly Candidate[],
+  above: readonly Candidate[],
+  inside: readonly Candidate[],
+  input: OutlineInput,
+): Candidate[] {
+  if (input.labelled) return [];
+  const heads = new Set(above.map((candidate) => candidate.at + candidate.blocks));
+  const styled = top.every(({ mark, look }) => mark !== null && (look.bold || look.underlined || look.caps));
+  const all = familiesOf(inside);
+  const families = all.filter(
+    ({ members }) =>
+      members.length >= 2 &&
+      !(styled && members.every(({ score }) => score <= headingPoints.lead)) &&
+      weaker(members, top) &&
+      !mostlyUnder(members, heads) &&
+      !mostlyOver(members, input.opensRoster),
+  );
+  const [best] = families;
+  if (!best) return [];
+  return all
+    .flatMap((family) => (family === best || isSetAs(family, best) ? family.members : []))
+    .sort((a, b) => a.at - b.at);
+}
+
+/** `AFSV` among `Roof works`, both underlined at one edge: capitals or text behind them make no other kind of heading. */
+function isSetAs({ members: [a] }: Family, { members: [b] }: Family): boolean {
+  if (!a?.look.underlined || !b?.look.underlined) return false;
+  const sameEdge = Math.abs(a.look.indent - b.look.indent) < t.sameIndentPt;
+  return sameEdge && Math.abs(a.look.size - b.look.size) < 0.6;
+}
+
+/** Lines that mostly stand right under a heading go with it: a second line, an address, a name. Sub-headings also stand further down. */
+function mostlyUnder(members: readonly Candidate[], heads: ReadonlySet<number>): boolean {
+  const under = members.filter(({ at, runIn }) => !runIn && heads.has(at)).length;
+  return under > members.length / 2 && members.length - under < rows.subsFurtherDown;
+}
+
+/** Lines that mostly stand right above people ("Members", "Substitutes") are heads of a list. */
+function mostlyOver(members: readonly Candidate[], opensRoster: OutlineInput['opensRoster']): boolean {
+  return members.filter(({ at, blocks, runIn }) => !runIn && opensRoster(at + blocks)).length > members.length / 2;
+}
+
+/** Sub-headings are set no larger than the headings above them. */
+function weaker(members: readonly Candidate[], top: readonly Candidate[]): boolean {
+  const size = Math.max(...top.map((candidate) => candidate.look.size));
+  return members.every((member) => member.look.size <= size + 0.6);
+}

@@ -1,0 +1,45 @@
+// Rows that all begin with the same label → the headings beside it.
+//
+//   IN RE:    NEW BUSINESS
+//   The clerk told the board of the bridge.
+//   IN RE:    CLOSED MEETING
+import { type Block, firstLine, type Layout, type Line } from '../../layout/model.ts';
+import type { Candidate } from '../headings/heading.ts';
+import { rowThresholds as t } from '../outline/row-thresholds.ts';
+import { sameRow } from '../tables/lone-cells.ts';
+
+/** Given the document, returns the cells set as headings behind a label that comes again and again before other words. */
+export function ledTitles({ text, blocks }: Layout): ReadonlySet<Block | undefined> {
+  const rows = blocks.flatMap((label, i) => {
+    const title = blocks[i + 1];
+    if (!title || label.cell?.column !== 0 || title.cell?.column !== 1 || !sameRow(label, title)) return [];
+    const [word, said] = [label, title].map(({ start, end }) => text.slice(start, end));
+    return word?.endsWith(':') ? [{ word, said, title }] : [];
+  });
+  return new Set(
+    [...Map.groupBy(rows, ({ word }) => word).values()]
+      .filter((row) => {
+        const different = new Set(row.map(({ said }) => said)).size;
+        return different >= t.ledTitles && row.every(({ title }) => isSetApart(firstLine(title)));
+      })
+      .flatMap((row) => row.flatMap(({ title }) => blocks.filter((block) => isSameCell(block, title)))),
+  );
+}
+
+function isSameCell(a: Block, b: Block): boolean {
+  return sameRow(a, b) && a.cell?.column === b.cell?.column;
+}
+
+/** Given the candidates and which of them stand behind the label, drops the plain ones that look the same without it. */
+export function besideLabels(candidates: readonly Candidate[], isLed: (candidate: Candidate) => boolean): Candidate[] {
+  const looks = new Set(candidates.filter(isLed).map(formOf));
+  return candidates.filter((candidate) => candidate.mark || isLed(candidate) || !looks.has(formOf(candidate)));
+}
+
+function formOf({ look, runIn }: Candidate): string {
+  return [look.bold, look.caps, look.underlined, look.size, runIn].join(' ');
+}
+
+function isSetApart({ bold, underlined, text }: Line): boolean {
+  return bold || underlined || (!/\p{Ll}{2}/u.test(text) && /\p{Lu}{3}/u.test(text));
+}

@@ -1,0 +1,46 @@
+// The title of a numbered line → whether it is a sentence, or the beginning of one.
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { Layout } from '../../layout/model.ts';
+import { blankParts } from '../../text/signs.ts';
+import type { Span } from '../../text/span.ts';
+import { sameRow } from '../tables/lone-cells.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+
+/** The shortest words that tell a language: longer ones ("møte") may be those of a title. */
+const smallWords = perLexicon(
+  ({ language }: Lexicon) => new Set(language.general.functionWords.filter((word) => word.length <= t.smallWord)),
+);
+
+/** Signs at the end of a title that tell how it ends: a search through all of it would take longer. */
+const lastSigns = 13;
+
+/** `1. Att  ⇥  the report be noted`: a small word in one cell, the clause that it opens in the next. */
+export function opensClause({ blocks }: Layout, title: string, lexicon: Lexicon, at: number): boolean {
+  const [block, next] = [blocks[at], blocks[at + 1]];
+  return block !== undefined && next !== undefined && smallWords(lexicon).has(title) && sameRow(block, next);
+}
+
+/**
+ * `The chair welcomed everyone.`, `It was noted that:`, `The plan was sent to the  ⇥  AH`: ends as a sentence does, or in
+ * the middle of one. `Bills of December 2015.` is a title that ends in a year. `next` is the index of the block below.
+ */
+export function isSentenceTitle(
+  { text, blocks }: Layout,
+  folded: string,
+  lexicon: Lexicon,
+  { start, end }: Span,
+  next: number,
+): boolean {
+  const words = blankParts(text.slice(start, end));
+  if (words < t.stoppedTitle) return false;
+  if (text[end] === ':') return true;
+  const tail = text.slice(Math.max(start, end - lastSigns), end);
+  if (/\s(?:19|20)\d{2}\.$/u.test(tail)) return words > t.shortTitle;
+  if (/(?:\p{Ll}{2}|\d)[.!?]["”)]?$/u.test(tail)) return true;
+  const below = blocks[next];
+  const goesOn = below !== undefined && /^\p{Ll}{2}/u.test(text.slice(below.start, below.start + 2));
+  return (
+    goesOn ||
+    smallWords(lexicon).has(/\p{L}{1,12}$/u.exec(folded.slice(Math.max(start, end - lastSigns), end))?.[0] ?? '')
+  );
+}

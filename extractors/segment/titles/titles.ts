@@ -1,0 +1,228 @@
+// A block that may be a heading → where its title ends.
+//
+//   1. CONVENE:   7:03 p.m.                      → CONVENE
+//   1. Welcome & Review. The Chair called …      → Welcome & Review.
+//   Dam Committee – Bo Lund submitted …     → Dam Committee     (lead set apart by bold or underline)
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { type Block, firstLine, type Layout, type Line } from '../../layout/model.ts';
+import { fold } from '../../text/folding.ts';
+import { mayBegin, openingIndexOf } from '../../text/opening-words.ts';
+import { phrasePattern } from '../../text/phrase-pattern.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { blankParts, partCount } from '../../text/signs.ts';
+import { type Span, trimmed } from '../../text/span.ts';
+import { labelRole } from '../sections/labels.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+import { closingResult } from './results.ts';
+
+export interface Title {
+  readonly span: Span;
+  /** Text of the item follows in the same block. */
+  readonly runIn: boolean;
+}
+
+/** Given a block and where its title begins, returns the title; null where nothing is left for one. */
+export function titleSpan(
+  layout: Layout,
+  folded: string,
+  lexicon: Lexicon,
+  block: Block,
+  start: number,
+  numbered: boolean,
+): Title | null {
+  const whole = trimmed(layout.text, { start, end: block.end });
+  if (whole.end - whole.start < 2) return null;
+  const empty = emptyPlace(layout.text, folded, lexicon, whole);
+  if (empty !== null) return { span: closed(layout.text, whole.start, empty), runIn: false };
+  const label = numbered ? labelledLine(layout, folded, lexicon, block, whole.start) : null;
+  if (label !== null) return { span: closed(layout.text, whole.start, label), runIn: true };
+  const lead = leadEnd(layout, block, whole.start);
+  const accessible =
+    lead === null || !isAccessPrefix(folded.slice(whole.start, lead).replace(/[\s:]{1,3}$/u, ''), lexicon);
+  if (lead !== null && accessible && lead < whole.end - 1)
+    return { span: closed(layout.text, whole.start, lead), runIn: true };
+  const plain = numbered || isStyledThroughout(layout, block, 'bold') ? null : plainLead(layout.text, whole);
+  if (plain !== null) return { span: closed(layout.text, whole.start, whole.start + plain), runIn: true };
+  const text = folded.slice(whole.start, whole.end);
+  const words = blankParts(text);
+  if (block.lines.length === 1 && words <= 14 && !/[.:] \S/u.test(text))
+    return { span: closed(layout.text, whole.start, whole.end), runIn: false };
+  if (!numbered)
+    return words <= (isDoublyStyled(block) ? t.headingWords : t.plainHeadingWords)
+      ? { span: closed(layout.text, whole.start, whole.end), runIn: false }
+      : null;
+  if (styles.some((style) => isStyledThroughout(layout, block, style)))
+    return { span: closed(layout.text, whole.start, whole.end), runIn: false };
+  return numberedTitle(layout, folded, lexicon, whole);
+}
+
+/** Characters: a long title and the word behind it; and the shortest title, so that no letter before a colon is one. */
+const longestEmptyPlace = 100;
+const shortestTitle = 3;
+
+/** `ANNOUNCEMENTS: None`, `Old business — none.`: where the sign before the only word stands, which says that there is nothing. */
+function emptyPlace(text: string, folded: string, lexicon: Lexicon, { start, end }: Span): number | null {
+  if (end - start > longestEmptyPlace) return null;
+  const behind = /\s?[:–—]\s([^:–—]{2,20})$/u.exec(text.slice(start, end));
+  if (!behind?.[1] || behind.index < shortestTitle) return null;
+  const said = folded.slice(end - behind[1].length, end).replace(/\.$/u, '');
+  return lexicon.language.general.none.includes(said) ? start + behind.index : null;
+}
+
+/**
+ * `7. WINTER READINESS` with `Attachments: Report.pdf` on the next line, or `**Facts:** The pump …` with its label set
+ * apart by style: where the line of the label begins.
+ */
+function labelledLine(layout: Layout, folded: string, lexicon: Lexicon, block: Block, from: number): number | null {
+  for (const { words, boldLead, underlinedLead } of block.lines.slice(1, t.titleLines)) {
+    const start = words[0]?.start ?? 0;
+    const colon = folded.slice(start, Math.min(block.end, start + 40)).search(/:(?:\s|$)/u);
+    if (start <= from + 2 || colon < 0 || !/^\p{Lu}/u.test(layout.text.slice(start, start + 2))) continue;
+    const role = labelRole(folded.slice(start, start + colon), lexicon);
+    if (role === 'attachments' || (role !== null && boldLead + underlinedLead > 0)) return start;
+  }
+  return null;
+}
+
+/**
+ * `Dam Committee – Bo Lund submitted a report.` without any style: a few words that begin in capitals, a dash or
+ * colon, then a sentence. Returns the length of the lead, or null. Inside a heading in bold neither parts anything.
+ */
+function plainLead(text: string, whole: Span): number | null {
+  const printed = text.slice(whole.start, Math.min(whole.end, whole.start + 300));
+  const found = /^(\p{Lu}[^.:–—\n]{2,60}?)(?:\s?[–—]\s?|:\s|\s[-~]\s?|-\s)(?=\S)/u.exec(printed);
+  if (!found?.[1] || partCount(found[1]) > t.leadWords || endsInBrackets(found[1])) return null;
+  const behind = text.slice(whole.start + found[0].length, whole.end);
+  const isCapitals =
+    found[1] === found[1].toUpperCase() && /\p{Lu}{3}/u.test(found[1]) && found[0].trim().endsWith(':');
+  return isCapitals || partCount(behind) >= t.leadText ? found[1].length : null;
+}
+
+/** Where a bold or underlined lead ends, if the first line has one behind `start`. */
+function leadEnd(layout: Layout, block: Block, start: number): number | null {
+  const line = firstLine(block);
+  if (line.bold || line.underlined) return line.bold ? styledEnd(layout, block) : null;
+  const count = Math.max(line.boldLead, line.underlinedLead);
+  const last = line.words[count - 1];
+  if (!last || last.end <= start + 2 || (line.source === 'ocr' && !isSetApart(line, count))) return null;
+  return last.end;
+}
+
+/** A recognised lead ends in a sign or before a dash, or is underlined: single words are read as bold now and then. */
+function isSetApart(line: Line, count: number): boolean {
+  const [last, next] = [line.words[count - 1], line.words[count]];
+  const isClosed = /[.:;!?–—-]["”’)]?$/u.test(last?.word.text ?? '') || /^[:–—-]/u.test(next?.word.text ?? '');
+  return isClosed || line.underlinedLead >= count;
+}
+
+/** A heading set in bold over several lines that turns plain inside a line. */
+function styledEnd(layout: Layout, block: Block): number | null {
+  let end: number | null = null;
+  for (const line of block.lines) {
+    for (const placed of line.words) {
+      if (!layout.pages[line.page - 1]?.styles[placed.word.style]?.bold) return end;
+      end = placed.end;
+    }
+  }
+  return null;
+}
+
+/** Bold and underlined from its first to its last line: a heading, however long. */
+export function isDoublyStyled({ lines }: Block): boolean {
+  return lines.every(({ bold, underlined }) => bold && underlined);
+}
+
+const styles = ['bold', 'italic', 'underlined'] as const;
+type Style = (typeof styles)[number];
+
+/** Bold, italic or underlined from its first to its last word, in a document whose text is not: the heading is the whole block. */
+function isStyledThroughout(layout: Layout, block: Block, style: Style): boolean {
+  return block.lines.every((line) => line[style]) && isMostlyPlain(layout, style);
+}
+
+const plainTexts: Readonly<Record<Style, WeakMap<Layout, boolean>>> = {
+  bold: new WeakMap(),
+  italic: new WeakMap(),
+  underlined: new WeakMap(),
+};
+
+/** Most letters are of lines without the style. */
+function isMostlyPlain(layout: Layout, style: Style): boolean {
+  const known = plainTexts[style].get(layout);
+  if (known !== undefined) return known;
+  const lines = layout.blocks.flatMap((block) => block.lines);
+  const plain = lines.reduce((sum, line) => sum + (line[style] ? -line.text.length : line.text.length), 0) > 0;
+  plainTexts[style].set(layout, plain);
+  return plain;
+}
+
+/** `Closed session: The lease`: a mark of access before the title. */
+const accessPrefix = perLexicon(({ language }: Lexicon) => {
+  const phrases = [...language.items.open, ...language.items.closed];
+  const pattern = new RegExp(`^(?:${phrases.map(phrasePattern).join('|')})$`, 'u');
+  return { openings: openingIndexOf(phrases), pattern };
+});
+
+function isAccessPrefix(folded: string, lexicon: Lexicon): boolean {
+  const { openings, pattern } = accessPrefix(lexicon);
+  return mayBegin(openings, folded) && pattern.test(folded);
+}
+
+/** A title that ends at a colon or with its first sentence, when it is short and more text follows. */
+function numberedTitle(layout: Layout, folded: string, lexicon: Lexicon, whole: Span): Title {
+  const { text } = layout;
+  const colon = text.slice(whole.start, whole.start + 90).search(/:\s/u);
+  const sentences = sentencesIn(text, whole, lexicon);
+  const first = sentences[0];
+  const sentenceWords = first ? partCount(text.slice(first.start, first.end)) : 0;
+  const colonWords = colon < 0 ? Infinity : partCount(text.slice(whole.start, whole.start + colon));
+  if (
+    colon > 0 &&
+    colonWords < sentenceWords &&
+    !isAccessPrefix(fold(text.slice(whole.start, whole.start + colon)), lexicon) &&
+    closesTitle(text.slice(whole.start, whole.start + colon), colonWords)
+  ) {
+    return { span: { start: whole.start, end: whole.start + colon }, runIn: true };
+  }
+  const capitals = capitalsLead(text.slice(whole.start, whole.end));
+  if (capitals !== null) return { span: closed(text, whole.start, whole.start + capitals), runIn: true };
+  const lead = first ? dashLead(text.slice(first.start, first.end)) : null;
+  if (lead !== null) return { span: { start: whole.start, end: whole.start + lead }, runIn: true };
+  if (first && sentences.length > 1 && sentenceWords <= t.headingWords) return { span: first, runIn: true };
+  const result = closingResult(folded, sentences, lexicon);
+  if (result !== null) return { span: closed(text, whole.start, result.start), runIn: true };
+  return { span: closed(text, whole.start, whole.end), runIn: false };
+}
+
+/** `B) The roof – the paint is dry, but for the gables.`: a few words, a dash, a sentence. Returns the length of the words. */
+function dashLead(printed: string): number | null {
+  const found = /^(\p{Lu}[^.:;,–—\n]{2,60}?)\s[–—]\s?(?=\p{L})/u.exec(printed.slice(0, 80));
+  if (!found?.[1] || partCount(found[1]) > t.leadWords || !/[.!?]["”)]?$/u.test(printed)) return null;
+  if (endsInBrackets(found[1])) return null;
+  return partCount(printed.slice(found[0].length)) >= t.leadText ? found[1].length : null;
+}
+
+/** `Motion (Ek – Holm) to mend the pier.`: the dash stands between brackets and parts nothing. */
+function endsInBrackets(lead: string): boolean {
+  return lead.lastIndexOf('(') > lead.lastIndexOf(')');
+}
+
+/** `2. APPROVAL OF MINUTES The minutes were approved.`: words in capitals before a sentence. Returns their length. */
+function capitalsLead(printed: string): number | null {
+  const found = /^(?:[\p{Lu}&/'’.-]{1,30},?\s){2,12}(?=\p{Lu}\s?\p{Ll})/u.exec(printed.slice(0, 200))?.[0];
+  if (!found || (found.match(/\p{Lu}/gu) ?? []).length < t.capitalsLead) return null;
+  const behind = printed.slice(found.length);
+  return partCount(behind) >= t.leadText && /[.!?]["”)]?(?:\s|$)/u.test(behind) ? found.length : null;
+}
+
+/** A colon ends a title of a few words, or one in capitals. */
+function closesTitle(before: string, words: number): boolean {
+  return words <= t.colonTitleWords || (words <= 12 && before === before.toUpperCase());
+}
+
+/** Without a closing colon, comma or dash; a full stop stays (LABELLING: "Headings keep a printed full stop"). */
+function closed(text: string, start: number, end: number): Span {
+  const span = trimmed(text, { start, end });
+  const tail = /[\s:,–—-]{1,4}$/u.exec(text.slice(Math.max(span.start, span.end - 4), span.end));
+  return { start: span.start, end: tail ? span.end - tail[0].length : span.end };
+}

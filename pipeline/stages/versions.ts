@@ -1,0 +1,29 @@
+// The stages of the house with their versions: all that a command must know of them to find what they have made. It is
+// apart from the stages themselves, so that nobody who only looks at results waits for the extractors to load.
+import pdfjs from 'pdfjs-dist/package.json' with { type: 'json' };
+import type { StageLabel } from '../config/build.ts';
+import { engineVersion } from '../ocr/engine/version.ts';
+
+/** In the order in which a document passes them. Raised whenever the same input may give another output. */
+const versions = {
+  intake: '1',
+  read: `4 pdfjs ${pdfjs.version}`,
+  judge: '1',
+  recognise: `6 ${engineVersion}`,
+  'lay out': '7',
+  segment: '8',
+  extract: '8',
+  validate: '3',
+  emit: '1',
+};
+
+/** The label of one stage. */
+export function labelOf(name: keyof typeof versions): StageLabel {
+  return { name, version: versions[name] };
+}
+
+/** The labels of all stages, in their order. */
+export const stageLabels: readonly StageLabel[] = Object.entries(versions).map(([name, version]) => ({
+  name,
+  version,
+}));

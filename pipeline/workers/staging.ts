@@ -1,0 +1,20 @@
+// What one part of the way leaves for the next → the store, unless the document is done already.
+
+import type { Context, Original } from '../stages/stage.ts';
+import { gzipped } from '../store/cache.ts';
+import { keys } from '../store/keys.ts';
+
+/**
+ * Stages content for the next part. A worker that stood still while others finished its document comes too late: nobody would
+ * take what it leaves, so it takes that back itself. The record is looked for afterwards, as whoever writes one removes what
+ * is staged only then.
+ */
+export async function stage(
+  key: string,
+  content: object,
+  { sha256 }: Original,
+  { store, build }: Context,
+): Promise<void> {
+  await store.putIfAbsent(key, gzipped(content));
+  if ((await store.stat(keys.record(sha256, build.version))) !== null) await store.delete(key);
+}
