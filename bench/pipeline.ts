@@ -7,7 +7,7 @@ import { readLimits } from '../pipeline/limits.ts';
 import type { Task } from '../pipeline/run/result.ts';
 import { listSources } from '../pipeline/run/sources.ts';
 import { identify } from '../pipeline/stages/intake.ts';
-import { type Crew, openCrew } from '../pipeline/workers/pool.ts';
+import { openWorkerPool, type WorkerPool } from '../pipeline/workers/pool.ts';
 import { readBare } from './bare-pdfjs.ts';
 
 /** Times every way is measured after one pass that warms it up; the fastest counts: other work only makes it slower. */
@@ -35,17 +35,17 @@ async function fastest(way: string, pass: () => Promise<number>): Promise<Measur
 }
 
 async function measurePipeline(tasks: readonly Task[], jobs: number): Promise<Measured> {
-  const post = { store: null, configuration: defaultConfiguration, recognisers: 1 };
-  const crew = openCrew({ size: jobs, post, signal: new AbortController().signal });
+  const post = { store: null, configuration: defaultConfiguration, ocrProcesses: 1 };
+  const pool = openWorkerPool({ size: jobs, post, signal: new AbortController().signal });
   try {
-    return await fastest(`whole pipeline, ${jobs} ${jobs === 1 ? 'worker' : 'workers'}`, () => runAll(crew, tasks));
+    return await fastest(`whole pipeline, ${jobs} ${jobs === 1 ? 'worker' : 'workers'}`, () => runAll(pool, tasks));
   } finally {
-    await crew.close();
+    await pool.close();
   }
 }
 
-async function runAll(crew: Crew, tasks: readonly Task[]): Promise<number> {
-  const results = await Promise.all(tasks.map((task) => crew.run(task)));
+async function runAll(pool: WorkerPool, tasks: readonly Task[]): Promise<number> {
+  const results = await Promise.all(tasks.map((task) => pool.run(task)));
   const failed = results.filter(({ summary }) => summary === null);
   if (failed.length > 0) throw new Error(`${failed.length} documents failed: ${failed[0]?.fault?.message}`);
   return results.reduce((pages, { summary }) => pages + (summary?.pages ?? 0), 0);

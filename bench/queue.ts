@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import { defaultConfiguration } from '../pipeline/config/configuration.ts';
 import { demandRedis } from '../pipeline/config/services.ts';
-import { openStation } from '../pipeline/queue/consumer.ts';
+import { openConsumer } from '../pipeline/queue/consumer.ts';
 import { type JobData, prefixOf } from '../pipeline/queue/jobs.ts';
 import { queueLimits } from '../pipeline/queue/limits.ts';
 import { openQueues } from '../pipeline/queue/queues.ts';
@@ -14,7 +14,7 @@ import { blankResult, partDone, type Result } from '../pipeline/run/result.ts';
 import { buildWith } from '../pipeline/run/run.ts';
 import type { RunLog } from '../pipeline/run/run-log.ts';
 import { openMemoryStore } from '../pipeline/store/memory.ts';
-import type { Crew } from '../pipeline/workers/pool.ts';
+import type { WorkerPool } from '../pipeline/workers/pool.ts';
 
 const most = Number(process.argv[2] ?? 100_000);
 /** Documents that are timed one after the other. */
@@ -33,12 +33,12 @@ const connection = connectRedis(redis, { patient: false });
 const address = { redis, place: store.place, version: build.version };
 
 const summary: Summary = { status: 'read', grade: 'good', pages: 1, items: 0, errors: 0, warnings: 0, codes: [] };
-const nothing: Crew = {
+const nothing: WorkerPool = {
   size: 2,
   run: async (task): Promise<Result> =>
     task.part?.kind === 'emit'
       ? { ...blankResult, status: 'read', summary }
-      : { ...blankResult, ...partDone, toRecognise: [] },
+      : { ...blankResult, ...partDone, ocrPages: [] },
   close: async () => undefined,
 };
 
@@ -72,13 +72,13 @@ async function add(from: number, to: number): Promise<number> {
 }
 
 /** Works until `count` documents are done, telling now and then how much memory it takes; gives the seconds. */
-async function work(count: number, crew: Crew, every: number): Promise<number> {
+async function work(count: number, pool: WorkerPool, every: number): Promise<number> {
   const queues = openQueues({ ...address, patient: true });
   const started = performance.now();
   let done = 0;
   await new Promise<void>((resolve) => {
-    const station = openStation({
-      ...{ redis, store, build, stages: ['read', 'ocr', 'extract', 'emit'], crew, queues, log },
+    const station = openConsumer({
+      ...{ redis, store, build, stages: ['read', 'ocr', 'extract', 'emit'], pool, queues, log },
       tell(word) {
         if (word.kind !== 'done' || word.queue !== 'emit') return;
         done += 1;

@@ -14,7 +14,7 @@ import type { ScannedPage, Wear } from '../fixtures/degraded/scanner.ts';
 import { generateMinutes } from '../fixtures/generate.ts';
 import type { StyleName } from '../fixtures/styles/catalogue.ts';
 import { type OcrLanguage, ocrLanguage } from '../pipeline/ocr/languages.ts';
-import { openRecogniserPool } from '../pipeline/ocr/pool.ts';
+import { openOcrPool } from '../pipeline/ocr/pool.ts';
 import { openReaderPool } from '../pipeline/pdf/pool.ts';
 import { heldMemory, takenSeconds } from './child-processes.ts';
 import { type BoxedWord, characterErrorRate, rowText } from './error-rate.ts';
@@ -111,7 +111,7 @@ interface Turn {
  * set has the starting of processes in it; the others are read as the pages of a long archive are.
  */
 async function compare(sets: number): Promise<void> {
-  const pool = await openRecogniserPool({ size: cores });
+  const pool = await openOcrPool({ size: cores });
   const data = await ourLanguageData([...new Set(styles.map(([, language]) => language))]);
   const level =
     (from: string | null): Way =>
@@ -233,7 +233,7 @@ async function longScan(count: number): Promise<void> {
     (page) => page !== undefined,
   );
   await writeFile(file, scanPdf(many, { resolution: 200 }));
-  const pool = await openRecogniserPool({ size: cores });
+  const pool = await openOcrPool({ size: cores });
   const started = performance.now();
   let done = 0;
   const one = async (page: number): Promise<void> => {

@@ -6,8 +6,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { ocrLimits } from '../pipeline/limits.ts';
 import type { OcrLanguage } from '../pipeline/ocr/languages.ts';
-import { openRecogniserPool } from '../pipeline/ocr/pool.ts';
-import type { GreyPicture } from '../pipeline/ocr/preprocess/grey-image.ts';
+import { openOcrPool } from '../pipeline/ocr/pool.ts';
+import type { GreyImage } from '../pipeline/ocr/preprocess/grey-image.ts';
 import { pagePicture } from '../pipeline/ocr/render/page-image.ts';
 import { openDrawable } from '../pipeline/ocr/render/pdf-drawing.ts';
 import { openReaderPool } from '../pipeline/pdf/pool.ts';
@@ -32,7 +32,7 @@ export interface PairRow {
 /** One row for each page that both have. Every recogniser is given the same picture: the scanned page's own image. */
 export async function comparePair({ text, scan, language }: ScanPair): Promise<readonly PairRow[]> {
   const readers = await openReaderPool({ size: 1 });
-  const pool = await openRecogniserPool({ size: 1 });
+  const pool = await openOcrPool({ size: 1 });
   const data = await ourLanguageData([language]);
   const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-pair-'));
   const pdf = await openDrawable(new Uint8Array(readFileSync(scan)), ocrLimits);
@@ -78,6 +78,6 @@ export function pairTable(rows: readonly PairRow[]): string {
 }
 
 /** The simplest of picture files: a line of text and the dots (Netpbm "P5"). */
-function greymap({ width, height, dots }: GreyPicture): Uint8Array {
+function greymap({ width, height, dots }: GreyImage): Uint8Array {
   return Buffer.concat([Buffer.from(`P5\n${width} ${height}\n255\n`), dots]);
 }

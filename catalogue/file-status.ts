@@ -3,7 +3,7 @@ import { open } from 'node:fs/promises';
 import { errnoOf, storeFault } from '../pipeline/store/faults.ts';
 import { applicationId } from './database.ts';
 
-export type FileStanding = 'missing' | 'catalogue' | 'foreign';
+export type FileStatus = 'missing' | 'catalogue' | 'foreign';
 
 /** The head of an SQLite file: https://www.sqlite.org/fileformat.html. */
 const magic = 'SQLite format 3\0';
@@ -11,7 +11,7 @@ const headBytes = 100;
 const applicationIdAt = 68;
 
 /** Looks at the head of a file; an empty file counts as missing. Rejects as `storeFault` says if it cannot be read. */
-export async function standingOfFile(file: string): Promise<FileStanding> {
+export async function statusOfFile(file: string): Promise<FileStatus> {
   try {
     const handle = await open(file);
     const { buffer, bytesRead } = await handle

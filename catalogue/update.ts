@@ -5,7 +5,7 @@ import type { Store } from '../pipeline/store/store.ts';
 import { type Changes, changesFor, isEmpty, writeChanges } from './changes.ts';
 import { addIndices, defineTables, inTransaction, openForWriting, versionOf } from './database.ts';
 import { catalogueFault } from './faults.ts';
-import { standingOfFile } from './file-status.ts';
+import { statusOfFile } from './file-status.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
 import { besideThenInPlace } from './new-file.ts';
 import { catalogueVersion } from './version.ts';
@@ -41,7 +41,7 @@ export interface Update {
  */
 export async function updateCatalogue(options: UpdateOptions): Promise<Update> {
   const { store, file, version } = options;
-  const standing = await standingOfFile(file);
+  const standing = await statusOfFile(file);
   if (standing === 'foreign')
     throw new MinutebookError('bad_args', `${file} is there already and is not a catalogue; name another file.`);
   try {

@@ -2,7 +2,7 @@
 import type { Configuration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { eachFile, type Outcome } from '../pipeline/run/entries.ts';
-import { runSession } from '../pipeline/run/run.ts';
+import { runDocuments } from '../pipeline/run/run.ts';
 import { listSources } from '../pipeline/run/sources.ts';
 import { type MinutesRecord, minutesRecord } from '../schemas/record.ts';
 import type { GoldDocument, RecordFinder } from './gold-set.ts';
@@ -25,7 +25,7 @@ export async function extractGold(golds: readonly GoldDocument[], extraction: Ex
     golds.map(({ pdf }) => pdf),
     null,
   );
-  const { stop } = await runSession({
+  const { stop } = await runDocuments({
     ...extraction,
     command: 'evaluate',
     store: null,

@@ -1,7 +1,7 @@
 // The standing of a batch into text, and into waiting for its end.
 import { setTimeout as sleep } from 'node:timers/promises';
 import pc from 'picocolors';
-import type { BatchStanding } from '../../pipeline/queue/batch.ts';
+import type { BatchStatus } from '../../pipeline/queue/batch.ts';
 import type { QueueIntake } from '../../pipeline/queue/intake.ts';
 import { failuresText, row } from './report-view.ts';
 import type { Settings } from './settings.ts';
@@ -14,7 +14,7 @@ const large = 1_000;
 /** Seconds between two lines of progress. */
 const lineEvery = 10;
 
-export function batchText(standing: BatchStanding): string {
+export function batchText(standing: BatchStatus): string {
   return [
     row('done', standing.done, pc.green, 'have their record'),
     row('failed', standing.failed, pc.red, 'minutebook failures'),
@@ -32,7 +32,7 @@ export async function awaitBatch(
   batch: string,
   { quiet }: Settings,
   signal: AbortSignal,
-): Promise<BatchStanding> {
+): Promise<BatchStatus> {
   let told = performance.now();
   for (;;) {
     const standing = await intake.batch(batch);

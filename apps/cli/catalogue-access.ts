@@ -5,7 +5,7 @@ import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import { openForReading } from '../../catalogue/database.ts';
 import { catalogueFault } from '../../catalogue/faults.ts';
-import { standingOfFile } from '../../catalogue/file-status.ts';
+import { statusOfFile } from '../../catalogue/file-status.ts';
 import { catalogueFileOf } from '../../catalogue/location.ts';
 import { type Update, updateCatalogue } from '../../catalogue/update.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
@@ -62,7 +62,7 @@ export async function withCatalogue<Result>(
 /** Without a look at the store: it need not even be there. */
 async function existing({ store, catalogue }: CatalogueOptions): Promise<string> {
   const file = catalogue ?? catalogueFileOf(await openStore(store, { create: false }), null);
-  if ((await standingOfFile(file)) === 'catalogue') return file;
+  if ((await statusOfFile(file)) === 'catalogue') return file;
   throw new MinutebookError('bad_args', `${file} is no catalogue. \`minutebook catalogue\` makes one from a store.`);
 }
 

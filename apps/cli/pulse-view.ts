@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import pc from 'picocolors';
 import { queueNames } from '../../pipeline/queue/jobs.ts';
-import type { Pulse, PulseWatch } from '../../pipeline/queue/progress.ts';
+import type { ClusterProgress, ProgressWatch } from '../../pipeline/queue/progress.ts';
 import type { Interruption } from './interruption.ts';
 import { spanOf } from './progress.ts';
 import { counted, print } from './terminal.ts';
@@ -11,7 +11,7 @@ import { counted, print } from './terminal.ts';
 const every = { terminal: 2_000, lines: 10_000 };
 
 /** Shows the pulse until the user stops it; with `json`, one line of JSON for each look. */
-export async function showPulse(watch: PulseWatch, json: boolean, { signal }: Interruption): Promise<void> {
+export async function showPulse(watch: ProgressWatch, json: boolean, { signal }: Interruption): Promise<void> {
   const live = process.stdout.isTTY && !json;
   let drawn = 0;
   while (!signal.aborted) {
@@ -25,7 +25,7 @@ export async function showPulse(watch: PulseWatch, json: boolean, { signal }: In
   }
 }
 
-export function pulseText(pulse: Pulse): string {
+export function pulseText(pulse: ClusterProgress): string {
   const { documentsPerSecond, pagesPerSecond, secondsLeft, left, done, workers } = pulse;
   const speed = `${documentsPerSecond.toFixed(1)} documents/s, ${pagesPerSecond.toFixed(1)} pages/s`;
   const end = left === 0 ? 'nothing left' : secondsLeft === null ? 'no speed yet' : `about ${spanOf(secondsLeft)} left`;

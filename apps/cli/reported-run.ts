@@ -1,7 +1,7 @@
 // A run over many documents, as the commands show it: progress while it goes on, a report at its end, an exit code.
 import { errorTable } from '../../pipeline/errors.ts';
 import { type Report, reportOn } from '../../pipeline/run/report.ts';
-import { runSession, type Session, type SessionEnd } from '../../pipeline/run/run.ts';
+import { type RunOptions, type RunResult, runDocuments } from '../../pipeline/run/run.ts';
 import type { Skipped } from '../../pipeline/run/sources.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { listenForInterruption } from './interruption.ts';
@@ -10,12 +10,12 @@ import { failuresText, reportText } from './report-view.ts';
 import type { Settings } from './settings.ts';
 import { notice, print, printJson } from './terminal.ts';
 
-export interface ReportedRun extends Pick<Session, 'command' | 'store' | 'configuration' | 'total' | 'entries'> {
+export interface ReportedRun extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'total' | 'entries'> {
   readonly settings: Settings;
   readonly skipped: readonly Skipped[];
   readonly strict: boolean;
   /** Takes each outcome before it counts as done; then the results themselves are on standard output or in files. */
-  readonly deliver?: Session['onOutcome'];
+  readonly deliver?: RunOptions['onOutcome'];
   /** Standard output carries the results themselves: the report goes to standard error, in words. */
   readonly besideResults: boolean;
 }
@@ -25,7 +25,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   const { settings, total, strict } = run;
   const interruption = listenForInterruption();
   const progress = startProgress(total, settings, interruption.signal);
-  const end = await runSession({
+  const end = await runDocuments({
     ...run,
     jobs: settings.jobs,
     signal: interruption.signal,
@@ -42,7 +42,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
 
 /** A single document beside its result has no report: the result, or what was wrong, says all. */
 function show(
-  { outcomes, seconds }: SessionEnd,
+  { outcomes, seconds }: RunResult,
   report: Report,
   { settings, skipped, besideResults }: ReportedRun,
 ): void {

@@ -1,5 +1,5 @@
 // A batch into server-sent events: how it stands, what becomes of each document, and its end.
-import type { BatchStanding } from '../../pipeline/queue/batch.ts';
+import type { BatchStatus } from '../../pipeline/queue/batch.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
 import { eventsOfRun } from '../../pipeline/run/run-log.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -38,7 +38,7 @@ export async function* batchStream(premises: Premises, batch: string): AsyncIter
   yield written({ kind: 'end', standing });
 }
 
-const isDone = ({ closed, left }: BatchStanding): boolean => closed && left === 0;
+const isDone = ({ closed, left }: BatchStatus): boolean => closed && left === 0;
 
 async function membersOf(store: Store, batch: string): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();

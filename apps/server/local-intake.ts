@@ -2,8 +2,8 @@
 import os from 'node:os';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { readLimits } from '../../pipeline/limits.ts';
-import { endedStanding, type NewDocument, openDoor } from '../../pipeline/queue/admission.ts';
-import { standingOfBatch } from '../../pipeline/queue/batch.ts';
+import { finalStatus, type NewDocument, openAdmitter } from '../../pipeline/queue/admission.ts';
+import { statusOfBatch } from '../../pipeline/queue/batch.ts';
 import { openBatchLogs } from '../../pipeline/queue/batch-logs.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
 import { unfinishedIn } from '../../pipeline/records/status.ts';
@@ -12,9 +12,9 @@ import { doneEvent } from '../../pipeline/run/scheduler.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { ServerIntake } from './app.ts';
-import { openWorkbench } from './local-queue.ts';
+import { openLocalQueue } from './local-queue.ts';
 
-export interface LoneIntakeOptions {
+export interface LocalIntakeOptions {
   readonly store: Store;
   /** Its address, for the processes that read and write it. */
   readonly address: string;
@@ -26,18 +26,18 @@ export interface LoneIntakeOptions {
 }
 
 /** Opens the intake, and takes up what an earlier one left undone. Rejects as the store does. */
-export async function openLoneIntake(options: LoneIntakeOptions): Promise<ServerIntake> {
+export async function openLocalIntake(options: LocalIntakeOptions): Promise<ServerIntake> {
   const { store, address, configuration, jobs, graceSeconds } = options;
   const build = buildWith(configuration);
-  const mostBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
+  const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
   const logs = openBatchLogs(store, build, 'serve');
   const own = await logs.of(undefined);
   const listeners = new Set<(event: WatchEvent) => void>();
-  const bench = openWorkbench({
+  const bench = openLocalQueue({
     store,
     build,
     jobs,
-    post: { store: address, configuration, recognisers: Math.max(1, Math.floor(os.availableParallelism() / jobs)) },
+    post: { store: address, configuration, ocrProcesses: Math.max(1, Math.floor(os.availableParallelism() / jobs)) },
     onEnd: ({ id, name }, result) => own.write(doneEvent({ sha256: id, name }, build.version, result)),
     tell: (event) => {
       for (const listener of listeners) listener(event);
@@ -45,20 +45,20 @@ export async function openLoneIntake(options: LoneIntakeOptions): Promise<Server
   });
   for await (const left of unfinishedIn(store, build.version)) bench.add({ ...left, batch: null });
   const goOn = (document: NewDocument): void => bench.add(document);
-  const { accept } = openDoor({ store, build, logs, mostBytes, goOn });
+  const { accept } = openAdmitter({ store, build, logs, maxBytes, goOn });
   return {
     build,
     accept,
     openBatch: logs.open,
     closeBatch: logs.end,
     async standing(id) {
-      const ended = await endedStanding(store, id, build.version);
+      const ended = await finalStatus(store, id, build.version);
       if (ended !== null) return ended;
       const status = bench.placeOf(id);
       if (status !== null) return { id, status, queue: 'read' };
       return (await store.stat(keys.original(id))) === null ? null : { id, status: 'unqueued' };
     },
-    batch: (batch) => standingOfBatch(store, build.version, batch),
+    batch: (batch) => statusOfBatch(store, build.version, batch),
     async depth() {
       const none = { waiting: 0, active: 0, delayed: 0 };
       return { read: { ...none, ...bench.depth() }, ocr: none, extract: none, emit: none };

@@ -3,11 +3,11 @@
 import type { Build } from '../../pipeline/config/build.ts';
 import { queueLimits } from '../../pipeline/queue/limits.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
-import { isOfTheWorld, type Result, type Task } from '../../pipeline/run/result.ts';
+import { isTransient, type Result, type Task } from '../../pipeline/run/result.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { verdict } from '../../pipeline/workers/document.ts';
-import { openCrew } from '../../pipeline/workers/pool.ts';
-import type { Post } from '../../pipeline/workers/worker-process.ts';
+import { openWorkerPool } from '../../pipeline/workers/pool.ts';
+import type { WorkerSettings } from '../../pipeline/workers/worker-process.ts';
 
 /** A document whose bytes lie in the store. */
 export interface Workpiece {
@@ -18,7 +18,7 @@ export interface Workpiece {
   readonly batch: string | null;
 }
 
-export interface Workbench {
+export interface LocalQueue {
   /** Takes a document up in its turn; one that is here already is left where it is. */
   add(piece: Workpiece): void;
   placeOf(id: string): 'queued' | 'working' | null;
@@ -27,18 +27,18 @@ export interface Workbench {
   close(graceSeconds: number): Promise<void>;
 }
 
-export interface WorkbenchOptions {
+export interface LocalQueueOptions {
   readonly store: Store;
   readonly build: Build;
-  readonly post: Post;
+  readonly post: WorkerSettings;
   readonly jobs: number;
   onEnd(piece: Workpiece, result: Result): void;
   tell(event: WatchEvent): void;
 }
 
-export function openWorkbench(options: WorkbenchOptions): Workbench {
+export function openLocalQueue(options: LocalQueueOptions): LocalQueue {
   const closing = new AbortController();
-  const crew = openCrew({ size: options.jobs, post: options.post, signal: closing.signal });
+  const pool = openWorkerPool({ size: options.jobs, post: options.post, signal: closing.signal });
   const waiting = new Map<string, Workpiece>();
   const active = new Map<string, Promise<void>>();
   let resting: NodeJS.Timeout | null = null;
@@ -52,7 +52,7 @@ export function openWorkbench(options: WorkbenchOptions): Workbench {
   };
   const work = async (piece: Workpiece): Promise<void> => {
     const task = taskOf(piece);
-    const result = await judged(options, task, await crew.run(task));
+    const result = await judged(options, task, await pool.run(task));
     active.delete(piece.id);
     if (result.status !== 'stopped') finish(options, piece, result);
     else if (!closed) {
@@ -81,7 +81,7 @@ export function openWorkbench(options: WorkbenchOptions): Workbench {
       const late = setTimeout(() => closing.abort(), graceSeconds * 1000);
       await Promise.all(active.values());
       clearTimeout(late);
-      await crew.close();
+      await pool.close();
     },
   };
 }
@@ -91,16 +91,16 @@ function taskOf({ id, name, size }: Workpiece): Task {
 }
 
 /** A worker that died could not write the verdict on its document; then it is done here. */
-async function judged(world: WorkbenchOptions, task: Task, result: Result): Promise<Result> {
+async function judged(world: LocalQueueOptions, task: Task, result: Result): Promise<Result> {
   if (result.status !== 'failed' || result.failure !== null || result.fault === null) return result;
   return { ...result, ...(await verdict(task, result.fault, world)) };
 }
 
-function finish({ onEnd, tell }: WorkbenchOptions, piece: Workpiece, result: Result): void {
+function finish({ onEnd, tell }: LocalQueueOptions, piece: Workpiece, result: Result): void {
   onEnd(piece, result);
   const { id, batch } = piece;
   const { status, fault, summary, passages } = result;
-  if (fault !== null && !isOfTheWorld(fault.code)) tell({ kind: 'failed', queue: 'emit', id, code: fault.code });
+  if (fault !== null && !isTransient(fault.code)) tell({ kind: 'failed', queue: 'emit', id, code: fault.code });
   else if (status === 'read' || status === 'partly-read')
     tell({
       kind: 'done',

@@ -11,7 +11,7 @@ import type { AccessKey } from './access-keys.ts';
 import type { App, ServerIntake } from './app.ts';
 import { type BucketDoor, openBucketDoor } from './bucket-door.ts';
 import { type ServerLimits, serverLimits } from './limits.ts';
-import { openLoneIntake } from './local-intake.ts';
+import { openLocalIntake } from './local-intake.ts';
 import { openNews } from './news.ts';
 import { buildServer } from './server.ts';
 
@@ -75,7 +75,7 @@ export async function serve(options: ServingOptions): Promise<Serving> {
 function intakeOf(options: ServingOptions, store: Store, { graceSeconds }: ServerLimits): Promise<ServerIntake> {
   const { redis, configuration, jobs } = options;
   if (redis !== null) return openIntake({ store, redis, configuration, command: 'serve' });
-  return openLoneIntake({ store, address: options.store, configuration, jobs, graceSeconds });
+  return openLocalIntake({ store, address: options.store, configuration, jobs, graceSeconds });
 }
 
 async function doorOf(

@@ -3,13 +3,13 @@ import { statfs } from 'node:fs/promises';
 import os from 'node:os';
 import { readLimits } from '../limits.ts';
 import { storeFault } from '../store/faults.ts';
-import { crewLimits } from '../workers/limits.ts';
+import { workerLimits } from '../workers/limits.ts';
 
 /** Bytes that stay free for the system and for everything else on the machine. */
 const keptFree = 2 ** 30;
 
 /** What a worker holds at its heaviest with its reader, in bytes; most documents need a tenth of it. */
-const heaviestWorker = readLimits.memoryBytes + crewLimits.heapMegabytes * 2 ** 20;
+const heaviestWorker = readLimits.memoryBytes + workerLimits.heapMegabytes * 2 ** 20;
 
 export interface Machine {
   readonly cores: number;

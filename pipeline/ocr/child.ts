@@ -1,15 +1,15 @@
 // Entry of a recogniser process: one order per line on standard input into one page per line on standard output.
 import { createInterface } from 'node:readline';
 import { sendLine } from '../sandbox/message-lines.ts';
-import type { RecogniserLine, RecogniserOrder } from './messages.ts';
+import type { OcrChildRequest, OcrMessage } from './messages.ts';
 import { openRecogniser } from './process-page.ts';
 import { PictureFault } from './render/page-image.ts';
 
-const send: (line: RecogniserLine) => void = sendLine;
+const send: (line: OcrMessage) => void = sendLine;
 
 const recogniser = await openRecogniser();
 
-async function answer(order: RecogniserOrder): Promise<void> {
+async function answer(order: OcrChildRequest): Promise<void> {
   try {
     send({ kind: 'page', page: await recogniser.recognise(order) });
   } catch (error) {

@@ -5,7 +5,7 @@ import { detectLanguage } from '../../extractors/segment/document/language.ts';
 import { fold } from '../../extractors/text/folding.ts';
 import type { Context } from '../stages/stage.ts';
 import { anyLanguage, firstLook, type OcrLanguage, ocrLanguageOf } from './languages.ts';
-import type { RecognisedPage } from './ocr-page.ts';
+import type { OcrPage } from './ocr-page.ts';
 
 /** A title page may be a picture and a date; three pages of minutes always hold sentences. */
 const pagesLookedAt = 3;
@@ -20,7 +20,7 @@ export async function languagesOf(
   { language }: JudgedDocument,
   pages: readonly number[],
   { configuration }: Pick<Context, 'configuration'>,
-  look: (page: number, languages: readonly OcrLanguage[]) => Promise<RecognisedPage>,
+  look: (page: number, languages: readonly OcrLanguage[]) => Promise<OcrPage>,
 ): Promise<readonly OcrLanguage[]> {
   if (configuration.ocrLanguages !== undefined && configuration.ocrLanguages.length > 0)
     return configuration.ocrLanguages;
@@ -30,7 +30,7 @@ export async function languagesOf(
 
 async function seenLanguages(
   pages: readonly number[],
-  look: (page: number, languages: readonly OcrLanguage[]) => Promise<RecognisedPage>,
+  look: (page: number, languages: readonly OcrLanguage[]) => Promise<OcrPage>,
 ): Promise<readonly OcrLanguage[]> {
   const words: string[] = [];
   for (const page of pages) {

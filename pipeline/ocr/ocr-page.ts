@@ -11,14 +11,14 @@ const recognisedWord = z.strictObject({
   style: z.int().nonnegative(),
   confidence: z.number().min(0).max(1),
 });
-export type RecognisedWord = z.infer<typeof recognisedWord>;
+export type OcrWord = z.infer<typeof recognisedWord>;
 
 /** Faults of the page itself, which come again whenever it is tried, and those of the process that worked on it. */
 export const pageFault = z.enum(['limit', 'malformed', 'reader_timeout', 'reader_memory', 'reader_crash']);
 export type PageFault = z.infer<typeof pageFault>;
 
 /** Points on the page once it is turned upright by `turn` and straightened by `skew`, origin top left. */
-export const recognisedPage = z.strictObject({
+export const ocrPage = z.strictObject({
   page: z.int().positive(),
   languages: z.array(ocrLanguage),
   failed: pageFault.nullable(),
@@ -29,9 +29,9 @@ export const recognisedPage = z.strictObject({
   words: z.array(recognisedWord).max(20_000).describe('line by line, each from left to right'),
   rules: z.array(rule).max(20_000),
 });
-export type RecognisedPage = z.infer<typeof recognisedPage>;
+export type OcrPage = z.infer<typeof ocrPage>;
 
 /** The result of a page that could not be recognised. */
-export function failedPage(page: number, languages: RecognisedPage['languages'], failed: PageFault): RecognisedPage {
+export function failedPage(page: number, languages: OcrPage['languages'], failed: PageFault): OcrPage {
   return { page, languages, failed, turn: 0, skew: 0, resolution: 0, styles: [], words: [], rules: [] };
 }

@@ -7,22 +7,22 @@ import { MinutebookError } from '../errors.ts';
 import { type OcrLimits, ocrLimits, readLimits } from '../limits.ts';
 import { openSeats, type Seat } from '../sandbox/process-pool.ts';
 import { describeSandbox } from '../sandbox/sandbox.ts';
-import { failedPage, pageFault, type RecognisedPage } from './ocr-page.ts';
+import { failedPage, type OcrPage, pageFault } from './ocr-page.ts';
 import { type RecogniserProcess, type RecogniserSource, startRecogniser } from './recogniser-process.ts';
-import type { RecognitionOrder } from './request.ts';
+import type { OcrRequest } from './request.ts';
 
-export interface RecogniserPool {
+export interface OcrPool {
   /**
    * Recognises one page. A page that cannot be recognised is a result with its code in `failed`: `limit` or `malformed`
    * at once; `reader_timeout`, `reader_memory` or `reader_crash` after one more try in a fresh process. When `signal`
    * is aborted, rejects with its reason, and the process that works is gone.
    */
-  recognise(order: RecognitionOrder, signal?: AbortSignal): Promise<RecognisedPage>;
+  recognise(order: OcrRequest, signal?: AbortSignal): Promise<OcrPage>;
   /** Ends every process, at work or not. No process is left when it resolves. */
   close(): Promise<void>;
 }
 
-export interface RecogniserPoolOptions {
+export interface OcrPoolOptions {
   /** How many pages are recognised at the same time. */
   readonly size: number;
   /** Limits that differ from `ocrLimits`. */
@@ -38,7 +38,7 @@ export interface RecogniserPoolOptions {
 const permissions = ['--allow-addons'];
 
 /** Starts `size` recogniser processes. */
-export async function openRecogniserPool({ size, limits, program }: RecogniserPoolOptions): Promise<RecogniserPool> {
+export async function openOcrPool({ size, limits, program }: OcrPoolOptions): Promise<OcrPool> {
   const ocr = { ...ocrLimits, ...limits };
   const source: RecogniserSource = {
     program: program ?? path.join(import.meta.dirname, 'child.ts'),
@@ -71,11 +71,7 @@ export async function openRecogniserPool({ size, limits, program }: RecogniserPo
 }
 
 /** A page for which a process ran out of time or memory, or died, gets one more try in a fresh process. */
-async function triedTwice(
-  seat: Seat<RecogniserProcess>,
-  order: RecognitionOrder,
-  signal: AbortSignal,
-): Promise<RecognisedPage> {
+async function triedTwice(seat: Seat<RecogniserProcess>, order: OcrRequest, signal: AbortSignal): Promise<OcrPage> {
   signal.throwIfAborted();
   const first = await tried(seat.reader(), order, signal);
   if (!(first instanceof MinutebookError)) return first;
@@ -89,9 +85,9 @@ async function triedTwice(
 /** Rejects only when the signal is aborted. */
 async function tried(
   recogniser: RecogniserProcess,
-  order: RecognitionOrder,
+  order: OcrRequest,
   signal: AbortSignal,
-): Promise<RecognisedPage | MinutebookError> {
+): Promise<OcrPage | MinutebookError> {
   try {
     return await recogniser.recognise(order, signal);
   } catch (error) {

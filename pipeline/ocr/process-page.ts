@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import type { OcrLimits } from '../limits.ts';
 import { openEngine } from './engine/engine.ts';
-import type { RecogniserOrder } from './messages.ts';
-import type { RecognisedPage } from './ocr-page.ts';
+import type { OcrChildRequest } from './messages.ts';
+import type { OcrPage } from './ocr-page.ts';
 import { wordsInPoints } from './postprocess/line-words.ts';
 import { rulesInPicture } from './preprocess/ruling-lines.ts';
 import { readPicture } from './read-image.ts';
@@ -13,7 +13,7 @@ import { resolutionOf } from './render/placed-image.ts';
 
 export interface Recogniser {
   /** Rejects with a `PictureFault` when the page itself is at fault. */
-  recognise(order: RecogniserOrder): Promise<RecognisedPage>;
+  recognise(order: OcrChildRequest): Promise<OcrPage>;
 }
 
 export async function openRecogniser(): Promise<Recogniser> {

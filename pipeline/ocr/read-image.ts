@@ -9,12 +9,12 @@ import { withUnread } from './postprocess/missed-text.ts';
 import { drawnIn } from './postprocess/word-bounds.ts';
 import { onWhitePaper } from './preprocess/background.ts';
 import { type Blob, blobsOf } from './preprocess/blobs.ts';
-import { cutOut, type GreyPicture, type QuarterTurn, straightened, turned } from './preprocess/grey-image.ts';
+import { cutOut, type GreyImage, type QuarterTurn, straightened, turned } from './preprocess/grey-image.ts';
 import { type Ink, inkOf } from './preprocess/ink.ts';
 import { hasLightLetters } from './preprocess/inverted-text.ts';
 import { type Leader, leadersOf, withoutLeaders } from './preprocess/leaders.ts';
 import { liesSideways, mayStandOnHead, type Reading, slopesOf, wayUp } from './preprocess/orientation.ts';
-import { type PlacedPicture, resolutionOf, scaledInPlace, turnedWithPage } from './render/placed-image.ts';
+import { type PlacedImage, resolutionOf, scaledInPlace, turnedWithPage } from './render/placed-image.ts';
 import { leaders as leaderThresholds, pictures } from './thresholds.ts';
 
 /** A row of dots with the number it leads to. */
@@ -24,7 +24,7 @@ export interface ReadLeader extends Leader {
 
 export interface PageReading {
   /** As it was read: upright, straight and on white paper. */
-  readonly placed: PlacedPicture;
+  readonly placed: PlacedImage;
   readonly ink: Ink;
   readonly lines: readonly PrintedLine[];
   readonly leaders: readonly ReadLeader[];
@@ -34,7 +34,7 @@ export interface PageReading {
 }
 
 /** Each step is here because it was measured to help; `bench/recognition.ts` measures them all. */
-export function readPicture(asDrawn: PlacedPicture, engine: Engine, languages: readonly OcrLanguage[]): PageReading {
+export function readPicture(asDrawn: PlacedImage, engine: Engine, languages: readonly OcrLanguage[]): PageReading {
   const drawn = scaledInPlace(asDrawn, resolutionOf(asDrawn) < pictures.coarse ? pictures.enlarged : 1);
   const resolution = resolutionOf(drawn);
   const clean = { ...drawn, picture: onWhitePaper(drawn.picture, resolution) };
@@ -51,7 +51,7 @@ export function readPicture(asDrawn: PlacedPicture, engine: Engine, languages: r
 
 /** `upright` lies on its page as it was turned; its lines fall by `skew` degrees whichever way up they are. */
 function readUpright(
-  upright: PlacedPicture,
+  upright: PlacedImage,
   turn: QuarterTurn,
   skew: number,
   { engine, languages }: Reading,
@@ -88,7 +88,7 @@ function touches({ left, top, right, bottom }: Blob, [from, above, to, below]: D
 
 /** A small part of a picture, read as one line. */
 function readAlone(
-  picture: GreyPicture,
+  picture: GreyImage,
   part: DotBounds,
   { engine, resolution, languages }: Reading,
 ): readonly PrintedLine[] {

@@ -6,13 +6,13 @@ import { type MemoryWatch, watchMemory } from '../sandbox/memory-watch.ts';
 import type { Replaceable } from '../sandbox/process-pool.ts';
 import type { ProgramSource } from '../sandbox/sandbox.ts';
 import { killSandboxed, messageIn, type SandboxedChild, startSandboxed } from '../sandbox/sandboxed-child.ts';
-import { type RecogniserOrder, recogniserLine } from './messages.ts';
-import type { RecognisedPage } from './ocr-page.ts';
-import type { RecognitionOrder } from './request.ts';
+import { type OcrChildRequest, ocrMessage } from './messages.ts';
+import type { OcrPage } from './ocr-page.ts';
+import type { OcrRequest } from './request.ts';
 
 export interface RecogniserProcess extends Replaceable {
   /** Rejects with a `MinutebookError`, or with the reason of `signal`. Only one page at a time. */
-  recognise(order: RecognitionOrder, signal: AbortSignal): Promise<RecognisedPage>;
+  recognise(order: OcrRequest, signal: AbortSignal): Promise<OcrPage>;
 }
 
 export interface RecogniserSource extends ProgramSource {
@@ -24,10 +24,10 @@ const memoryDeath = 0.7;
 
 /** The page in hand. */
 interface Errand {
-  readonly order: RecognitionOrder;
+  readonly order: OcrRequest;
   readonly memory: MemoryWatch;
   readonly alarm: NodeJS.Timeout;
-  readonly settle: (outcome: RecognisedPage | Error) => void;
+  readonly settle: (outcome: OcrPage | Error) => void;
 }
 
 interface Process {
@@ -85,11 +85,11 @@ function launch(source: RecogniserSource): Process {
   return recogniser;
 }
 
-function recognise(recogniser: Process, order: RecognitionOrder, signal: AbortSignal): Promise<RecognisedPage> {
+function recognise(recogniser: Process, order: OcrRequest, signal: AbortSignal): Promise<OcrPage> {
   const { limits, child } = recogniser;
-  const { promise, resolve, reject } = Promise.withResolvers<RecognisedPage>();
+  const { promise, resolve, reject } = Promise.withResolvers<OcrPage>();
   const stop = (): void => convict(recogniser, signal.reason);
-  const settle = (outcome: RecognisedPage | Error): void => {
+  const settle = (outcome: OcrPage | Error): void => {
     signal.removeEventListener('abort', stop);
     if (outcome instanceof Error) reject(outcome);
     else resolve(outcome);
@@ -105,7 +105,7 @@ function recognise(recogniser: Process, order: RecognitionOrder, signal: AbortSi
   signal.addEventListener('abort', stop, { once: true });
   if (signal.aborted) stop();
   if (recogniser.dead) bury(recogniser);
-  const sent: RecogniserOrder = { ...order, limits };
+  const sent: OcrChildRequest = { ...order, limits };
   child.stdin.write(`${JSON.stringify(sent)}\n`);
   return promise;
 }
@@ -121,7 +121,7 @@ function tooBig(): MinutebookError {
 /** What the process sends is checked as what a stranger sends. */
 function hear(recogniser: Process, line: Buffer): void {
   if (recogniser.verdict !== null) return;
-  const said = messageIn(recogniserLine, line);
+  const said = messageIn(ocrMessage, line);
   const { errand } = recogniser;
   if (said?.kind === 'ready') return;
   if (said === null || errand === null) {
@@ -133,11 +133,11 @@ function hear(recogniser: Process, line: Buffer): void {
   else convict(recogniser, fault('reader_crash', 'The recogniser sent another page than it was asked for.'));
 }
 
-function answers(page: RecognisedPage, order: RecognitionOrder): boolean {
+function answers(page: OcrPage, order: OcrRequest): boolean {
   return page.page === order.page && page.languages.join() === order.languages.join();
 }
 
-function finish(recogniser: Process, outcome: RecognisedPage | Error): void {
+function finish(recogniser: Process, outcome: OcrPage | Error): void {
   const { errand } = recogniser;
   if (errand === null) return;
   recogniser.errand = null;

@@ -1,7 +1,7 @@
 // What a recogniser is asked for: one page of a PDF, and the languages it may be in.
 import type { OcrLanguage } from './languages.ts';
 
-export interface RecognitionOrder {
+export interface OcrRequest {
   /** Path of the PDF on this machine. */
   readonly path: string;
   /** 1-based. */

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
-import type { GreyPicture } from './preprocess/grey-image.ts';
+import type { GreyImage } from './preprocess/grey-image.ts';
 
 export interface Tesseract {
   /** `file` is named `<language>.traineddata`. */
@@ -11,7 +11,7 @@ export interface Tesseract {
   start(languages: string): void;
   set(setting: string, value: string): void;
   /** What is read, as hOCR; null if nothing is. */
-  read(picture: GreyPicture): string | null;
+  read(picture: GreyImage): string | null;
 }
 
 /** What we use of https://webassembly.github.io/spec/js-api: TypeScript has it among the types of browsers only. */

@@ -3,12 +3,12 @@ import fs from 'node:fs';
 import { createInterface } from 'node:readline';
 import { sendLine } from '../sandbox/message-lines.ts';
 import { DocumentFault, readPdf } from './document/document-reading.ts';
-import type { ReaderLine, ReaderOrder } from './messages.ts';
+import type { ReaderLine, ReaderRequest } from './messages.ts';
 import { packed } from './packing.ts';
 
 const send: (line: ReaderLine) => void = sendLine;
 
-async function answer({ path, limits }: ReaderOrder): Promise<void> {
+async function answer({ path, limits }: ReaderRequest): Promise<void> {
   try {
     const info = await readPdf(bytesOf(path), limits, (page) => send({ kind: 'page', page: packed(page) }));
     send({ kind: 'done', info, processorSeconds: processorSeconds() });

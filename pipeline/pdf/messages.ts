@@ -23,7 +23,7 @@ export const readerLine = z.discriminatedUnion('kind', [
 export type ReaderLine = z.infer<typeof readerLine>;
 
 /** To a reader: the document to read next. */
-export interface ReaderOrder {
+export interface ReaderRequest {
   /** Absolute. */
   readonly path: string;
   readonly limits: ReadLimits;

@@ -7,7 +7,7 @@ import { type MemoryWatch, watchMemory } from '../sandbox/memory-watch.ts';
 import type { Replaceable } from '../sandbox/process-pool.ts';
 import { processorFactor, type ReaderSource } from '../sandbox/sandbox.ts';
 import { killSandboxed, messageIn, type SandboxedChild, startSandboxed } from '../sandbox/sandboxed-child.ts';
-import { type ReaderLine, type ReaderOrder, readerLine } from './messages.ts';
+import { type ReaderLine, type ReaderRequest, readerLine } from './messages.ts';
 import { unpacked } from './packed-page.ts';
 
 export interface ReaderProcess extends Replaceable {
@@ -109,7 +109,7 @@ function read(reader: Process, path: string, signal: AbortSignal | undefined): P
   signal?.addEventListener('abort', stop, { once: true });
   if (signal?.aborted) stop();
   if (reader.dead) bury(reader, null);
-  const order: ReaderOrder = { path, limits };
+  const order: ReaderRequest = { path, limits };
   child.stdin.write(`${JSON.stringify(order)}\n`);
   return promise;
 }

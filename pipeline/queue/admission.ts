@@ -31,7 +31,7 @@ export interface AcceptOptions {
   readonly batch?: string;
 }
 
-export interface Door {
+export interface Admitter {
   /**
    * Takes an upload. Rejects with `not_pdf`, `limit` or `bad_args` (broken off) for the upload, with
    * `store_unavailable`, `disk_full` or `queue_unavailable` for the world.
@@ -42,7 +42,7 @@ export interface Door {
 }
 
 /** How a document stands that has come to its end. */
-export type EndedStanding =
+export type FinalStatus =
   | { readonly id: string; readonly status: 'read' | 'partly-read'; readonly name: string; readonly summary: Summary }
   | { readonly id: string; readonly status: 'failed'; readonly name: string; readonly failure: Failure };
 
@@ -56,28 +56,28 @@ export interface NewDocument {
   readonly priority: Priority;
 }
 
-export interface DoorOptions {
+export interface AdmitterOptions {
   readonly store: Store;
   readonly build: Build;
   readonly logs: BatchLogs;
   /** Of one document. */
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   /** Sees to it that it will be read. */
   goOn(document: NewDocument): void | Promise<void>;
 }
 
 /** Opens the door. */
-export function openDoor(door: DoorOptions): Door {
-  const { logs, mostBytes } = door;
+export function openAdmitter(door: AdmitterOptions): Admitter {
+  const { logs, maxBytes } = door;
   return {
     async accept(body, name, options) {
       const log = await logs.of(options.batch);
-      const upload = await refusing(name, log, () => takeUpload(body, name, mostBytes));
+      const upload = await refusing(name, log, () => takeUpload(body, name, maxBytes));
       return admit(door, upload.original, name, options, log).finally(upload.release);
     },
     async acceptFile(path, name, options) {
       const log = await logs.of(options.batch);
-      const original = await refusing(path, log, () => identify(path, labelOf(name), mostBytes));
+      const original = await refusing(path, log, () => identify(path, labelOf(name), maxBytes));
       return admit(door, original, path, options, log);
     },
   };
@@ -96,7 +96,7 @@ async function refusing<T>(path: string, log: RunLog, work: () => Promise<T>): P
 
 /** Bytes first, then the name, then the work: whatever breaks in between, the document is found again. */
 async function admit(
-  { store, build, goOn }: DoorOptions,
+  { store, build, goOn }: AdmitterOptions,
   original: Original,
   path: string,
   { priority }: AcceptOptions,
@@ -114,7 +114,7 @@ async function admit(
 }
 
 /** How a document stands that has come to its end for a version; null for all others. */
-export async function endedStanding(store: Store, id: string, version: string): Promise<EndedStanding | null> {
+export async function finalStatus(store: Store, id: string, version: string): Promise<FinalStatus | null> {
   const record = await storedRecord(store, id, version);
   if (record !== null) {
     const summary = summarise(record);

@@ -5,7 +5,7 @@ import { type FailureGroup, failureGroups } from '../run/report.ts';
 import { eventsOfRun } from '../run/run-log.ts';
 import type { Store } from '../store/store.ts';
 
-export interface BatchStanding {
+export interface BatchStatus {
   /** The run whose log holds the names. */
   readonly batch: string;
   readonly documents: number;
@@ -22,7 +22,7 @@ export interface BatchStanding {
 }
 
 /** How a batch stands for one version of the pipeline. Throws `bad_args` when there is no such batch. */
-export async function standingOfBatch(store: Store, version: string, batch: string): Promise<BatchStanding> {
+export async function statusOfBatch(store: Store, version: string, batch: string): Promise<BatchStatus> {
   const { ids, refused, closed } = await membersOf(store, batch);
   const failures = await Array.fromAsync(storedFailures(store, version));
   const own = failures.filter(({ id }) => ids.has(id));

@@ -2,49 +2,49 @@
 import { type Job, UnrecoverableError, WaitingError, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import type { Build } from '../config/build.ts';
-import { blankResult, type Fault, isOfTheWorld, type Result, stoppedBy, type Task } from '../run/result.ts';
+import { blankResult, type Fault, isTransient, type Result, stoppedBy, type Task } from '../run/result.ts';
 import type { RunLog } from '../run/run-log.ts';
 import { doneEvent } from '../run/scheduler.ts';
 import type { Store } from '../store/store.ts';
 import { verdict } from '../workers/document.ts';
-import type { Crew } from '../workers/pool.ts';
+import type { WorkerPool } from '../workers/pool.ts';
 import { type JobData, type JobResult, jobData, prefixOf, type QueueName, taskOf } from './jobs.ts';
 import { queueLimits } from './limits.ts';
 import { type OutageWatch, watchForOutage } from './outage.ts';
 import type { Queues } from './queues.ts';
 import { connectRedis } from './redis.ts';
 
-export interface StationOptions {
+export interface ConsumerOptions {
   readonly redis: URL;
   readonly store: Store;
   readonly build: Build;
   /** The queues that are served here. */
   readonly stages: readonly QueueName[];
-  readonly crew: Crew;
+  readonly pool: WorkerPool;
   readonly queues: Queues;
   readonly log: RunLog;
   /** Told of everything a person may want to see. */
-  readonly tell: (word: StationWord) => void;
+  readonly tell: (word: ConsumerEvent) => void;
 }
 
-export type StationWord =
+export type ConsumerEvent =
   | { readonly kind: 'done'; readonly queue: QueueName; readonly data: JobData; readonly result: Result }
   | { readonly kind: 'failed'; readonly data: JobData; readonly fault: Fault }
   | { readonly kind: 'store'; readonly state: 'away' | 'back' };
 
-export interface Station {
+export interface Consumer {
   /** Takes no new jobs, gives those in hand `grace` milliseconds, and puts back what is not done by then. */
   close(grace: number): Promise<void>;
 }
 
-interface Floor extends StationOptions {
+interface Floor extends ConsumerOptions {
   readonly outage: OutageWatch;
   /** Aborted when jobs in hand must be put back. */
   readonly closing: AbortSignal;
 }
 
 /** Starts to serve the queues. */
-export function openStation(options: StationOptions): Station {
+export function openConsumer(options: ConsumerOptions): Consumer {
   const closing = new AbortController();
   const workers: Worker<JobData, JobResult>[] = [];
   const work = {
@@ -71,14 +71,14 @@ export function openStation(options: StationOptions): Station {
 }
 
 function openWorker(queue: QueueName, connection: Redis, floor: Floor): Worker<JobData, JobResult> {
-  const { store, build, crew } = floor;
+  const { store, build, pool } = floor;
   const worker = new Worker<JobData, JobResult>(
     queue,
     (job, token, signal) => carryOut(queue, job, token, signal, floor),
     {
       connection,
       prefix: prefixOf(store.place, build.version),
-      concurrency: crew.size,
+      concurrency: pool.size,
       lockDuration: queueLimits.lockMilliseconds,
       stalledInterval: queueLimits.stalledMilliseconds,
       maxStalledCount: queueLimits.stalls,
@@ -113,13 +113,13 @@ async function carryOut(
   const data = jobData.parse(job.data);
   const task = taskOf(queue, data);
   const signals = [floor.closing, ...(lost === undefined ? [] : [lost])];
-  const result = await judged(task, await floor.crew.run(task, AbortSignal.any(signals)), job, floor);
+  const result = await judged(task, await floor.pool.run(task, AbortSignal.any(signals)), job, floor);
   if (result.status === 'stopped') return putBack(job, token, result, floor);
   if (result.status === 'failed') {
     tellFailure(data, result, floor);
     throw new UnrecoverableError(result.fault?.code ?? 'internal');
   }
-  await handOn(queue, data, result, floor);
+  await stagePages(queue, data, result, floor);
   floor.tell({ kind: 'done', queue, data, result });
   const { id, batch } = data;
   const pages = result.summary?.pages ?? null;
@@ -144,14 +144,14 @@ async function putBack(
     await job.moveToWait(token);
     throw new WaitingError();
   }
-  if (fault !== null && isOfTheWorld(fault.code)) floor.outage.begin();
+  if (fault !== null && isTransient(fault.code)) floor.outage.begin();
   throw new Error(fault?.code ?? 'given up');
 }
 
 /** What comes next for a document whose part went well. */
-async function handOn(queue: QueueName, data: JobData, result: Result, floor: Floor): Promise<void> {
+async function stagePages(queue: QueueName, data: JobData, result: Result, floor: Floor): Promise<void> {
   const next: JobData = { ...data, passages: [...data.passages, ...result.passages] };
-  if (queue === 'read') await floor.queues.addWithPages(next, rangesOf(result.toRecognise ?? []));
+  if (queue === 'read') await floor.queues.addWithPages(next, rangesOf(result.ocrPages ?? []));
   else if (queue === 'extract') await floor.queues.add('emit', [next]);
   else if (queue === 'emit') logDone(next, { ...result, passages: next.passages }, floor);
 }

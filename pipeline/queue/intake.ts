@@ -13,8 +13,8 @@ import { readLimits } from '../limits.ts';
 import { buildWith } from '../run/run.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
-import { type Door, type EndedStanding, endedStanding, type NewDocument, openDoor } from './admission.ts';
-import { type BatchStanding, standingOfBatch } from './batch.ts';
+import { type Admitter, type FinalStatus, finalStatus, type NewDocument, openAdmitter } from './admission.ts';
+import { type BatchStatus, statusOfBatch } from './batch.ts';
 import { openBatchLogs } from './batch-logs.ts';
 import type { QueueName } from './jobs.ts';
 import { openQueues, type QueueDepth, type Queues } from './queues.ts';
@@ -22,22 +22,22 @@ import { demandFitRedis } from './redis.ts';
 import { openWatch, type Watch, type WatchEvent } from './watch.ts';
 
 /** How one document stands. */
-export type DocumentStanding =
-  | EndedStanding
+export type DocumentStatus =
+  | FinalStatus
   | { readonly id: string; readonly status: 'queued' | 'working'; readonly queue: QueueName }
   /** Its original is there, and no job: the next sweep takes it. */
   | { readonly id: string; readonly status: 'unqueued' };
 
-export interface QueueIntake extends Door {
+export interface QueueIntake extends Admitter {
   readonly build: Build;
   /** Begins a batch: a name for many documents, whose standing can be asked for. */
   openBatch(documents: number): Promise<string>;
   /** Nothing more will come to a batch. */
   closeBatch(batch: string): Promise<void>;
   /** Null for a document that is not here. */
-  standing(id: string): Promise<DocumentStanding | null>;
+  standing(id: string): Promise<DocumentStatus | null>;
   /** From the store alone. Rejects with `bad_args` when there is no such batch. */
-  batch(batch: string): Promise<BatchStanding>;
+  batch(batch: string): Promise<BatchStatus>;
   depth(): Promise<Readonly<Record<QueueName, QueueDepth>>>;
   /** Workers at work. */
   workers(): Promise<number>;
@@ -61,16 +61,16 @@ export async function openIntake({ store, redis, configuration, command }: Intak
   const address = { redis, place: store.place, version: build.version };
   const queues = openQueues({ ...address, patient: false });
   const logs = openBatchLogs(store, build, command);
-  const mostBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
+  const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
   const goOn = (document: NewDocument): Promise<void> =>
     queues.add('read', [{ ...document, attemptsBefore: 0, passages: [] }]);
   return {
     build,
-    ...openDoor({ store, build, logs, mostBytes, goOn }),
+    ...openAdmitter({ store, build, logs, maxBytes, goOn }),
     openBatch: logs.open,
     closeBatch: logs.end,
-    standing: (id) => standingOf(id, store, build, queues),
-    batch: (batch) => standingOfBatch(store, build.version, batch),
+    standing: (id) => statusOf(id, store, build, queues),
+    batch: (batch) => statusOfBatch(store, build.version, batch),
     depth: queues.depth,
     workers: queues.workers,
     watch: (listener) => openWatch(address, listener),
@@ -81,8 +81,8 @@ export async function openIntake({ store, redis, configuration, command }: Intak
   };
 }
 
-async function standingOf(id: string, store: Store, build: Build, queues: Queues): Promise<DocumentStanding | null> {
-  const ended = await endedStanding(store, id, build.version);
+async function statusOf(id: string, store: Store, build: Build, queues: Queues): Promise<DocumentStatus | null> {
+  const ended = await finalStatus(store, id, build.version);
   if (ended !== null) return ended;
   const place = await queues.placeOf(id);
   if (place !== null) return { id, status: place.active ? 'working' : 'queued', queue: place.queue };

@@ -7,7 +7,7 @@ import type { QueueDepth } from './queues.ts';
 /** Seconds over which speed is measured: long enough to even out large and small documents. */
 const measuredOver = 60;
 
-export interface Pulse {
+export interface ClusterProgress {
   readonly depth: Readonly<Record<QueueName, QueueDepth>>;
   readonly workers: number;
   /** Documents that are not done: waiting or in work. */
@@ -22,8 +22,8 @@ export interface Pulse {
   readonly secondsLeft: number | null;
 }
 
-export interface PulseWatch {
-  now(): Promise<Pulse>;
+export interface ProgressWatch {
+  now(): Promise<ClusterProgress>;
   close(): void;
 }
 
@@ -33,7 +33,7 @@ interface Ended {
 }
 
 /** Starts to listen. */
-export function openPulse(intake: QueueIntake): PulseWatch {
+export function watchProgress(intake: QueueIntake): ProgressWatch {
   const began = performance.now();
   const failures: Partial<Record<ErrorCode, number>> = {};
   let recent: Ended[] = [];
@@ -61,7 +61,7 @@ export function openPulse(intake: QueueIntake): PulseWatch {
 }
 
 /** A document is in one queue at a time; ranges of pages only stand in for one that waits in `extract`. */
-function documentsIn(depth: Pulse['depth']): number {
+function documentsIn(depth: ClusterProgress['depth']): number {
   return queueNames
     .filter((name) => name !== 'ocr')
     .reduce((sum, name) => sum + depth[name].waiting + depth[name].active + depth[name].delayed, 0);

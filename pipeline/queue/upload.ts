@@ -21,16 +21,16 @@ const header = '%PDF';
 const longestName = 255;
 
 /**
- * Takes a stream to its end. Rejects with `limit` as soon as it has more than `mostBytes`, with `not_pdf` for what does
+ * Takes a stream to its end. Rejects with `limit` as soon as it has more than `maxBytes`, with `not_pdf` for what does
  * not begin like a PDF, with `bad_args` when the stream breaks off, and with `disk_full` or `store_unavailable` when it
  * cannot be written. Nothing is left behind then.
  */
-export async function takeUpload(body: AsyncIterable<Uint8Array>, name: string, mostBytes: number): Promise<Upload> {
+export async function takeUpload(body: AsyncIterable<Uint8Array>, name: string, maxBytes: number): Promise<Upload> {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-upload-'));
   const release = (): Promise<void> => rm(folder, { recursive: true, force: true });
   try {
     const file = path.join(folder, 'upload.pdf');
-    const { sha256, size } = await write(file, unbroken(body), mostBytes);
+    const { sha256, size } = await write(file, unbroken(body), maxBytes);
     return { original: { path: file, name: labelOf(name), sha256, size }, release };
   } catch (error) {
     await release();
@@ -44,15 +44,15 @@ export function labelOf(name: string): string {
   return last.slice(0, longestName) || 'unnamed.pdf';
 }
 
-async function write(file: string, body: AsyncIterable<Uint8Array>, mostBytes: number) {
+async function write(file: string, body: AsyncIterable<Uint8Array>, maxBytes: number) {
   const hash = createHash('sha256');
   let size = 0;
   let start = Buffer.alloc(0);
   await using handle = await open(file, 'wx');
   for await (const piece of body) {
     size += piece.length;
-    if (size > mostBytes)
-      throw new MinutebookError('limit', `The file is larger than fileBytes = ${mostBytes.toLocaleString('en')}.`);
+    if (size > maxBytes)
+      throw new MinutebookError('limit', `The file is larger than fileBytes = ${maxBytes.toLocaleString('en')}.`);
     if (start.length < headerWithin) start = checkedStart(start, piece);
     hash.update(piece);
     await handle.writeFile(piece);

@@ -5,36 +5,36 @@ import { faultOf } from '../run/result.ts';
 import { buildWith } from '../run/run.ts';
 import { openRunLog } from '../run/run-log.ts';
 import { openStore } from '../store/address.ts';
-import { openCrew } from '../workers/pool.ts';
-import { openStation, type StationWord } from './consumer.ts';
+import { openWorkerPool } from '../workers/pool.ts';
+import { type ConsumerEvent, openConsumer } from './consumer.ts';
 import type { QueueName } from './jobs.ts';
 import { queueLimits } from './limits.ts';
 import { openQueues } from './queues.ts';
 import { demandFitRedis } from './redis.ts';
 import { type Swept, sweep } from './sweep.ts';
 
-export type WorkshopWord =
-  | StationWord
+export type WorkerNodeEvent =
+  | ConsumerEvent
   | { readonly kind: 'swept'; readonly swept: Swept }
   | { readonly kind: 'trouble'; readonly message: string };
 
-export interface WorkshopOptions {
+export interface WorkerNodeOptions {
   /** Address of the store. */
   readonly store: string;
   readonly redis: URL;
   readonly configuration: Configuration;
   readonly jobs: number;
   readonly stages: readonly QueueName[];
-  readonly tell: (word: WorkshopWord) => void;
+  readonly tell: (word: WorkerNodeEvent) => void;
 }
 
-export interface Workshop {
+export interface WorkerNode {
   /** Ends in good order within half a minute: what is not done by then goes back into the queue. */
   close(): Promise<void>;
 }
 
 /** Opens the workshop. Rejects with a fault of store or queue, `queue_unavailable` also when Redis may lose jobs. */
-export async function openWorkshop(options: WorkshopOptions): Promise<Workshop> {
+export async function openWorkerNode(options: WorkerNodeOptions): Promise<WorkerNode> {
   const { redis, configuration, jobs, stages, tell } = options;
   await demandFitRedis(redis);
   const store = await openStore(options.store, { create: true });
@@ -42,10 +42,10 @@ export async function openWorkshop(options: WorkshopOptions): Promise<Workshop> 
   const log = openRunLog(store);
   log.write({ event: 'started', command: 'work', version: build.version, jobs, documents: 0 });
   const queues = openQueues({ redis, place: store.place, version: build.version, patient: true });
-  const recognisers = Math.max(1, Math.floor(os.availableParallelism() / jobs));
-  const post = { store: options.store, configuration, recognisers };
-  const crew = openCrew({ size: jobs, post, signal: new AbortController().signal });
-  const station = openStation({ redis, store, build, stages, crew, queues, log, tell });
+  const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / jobs));
+  const post = { store: options.store, configuration, ocrProcesses };
+  const pool = openWorkerPool({ size: jobs, post, signal: new AbortController().signal });
+  const station = openConsumer({ redis, store, build, stages, pool, queues, log, tell });
   const sweeping = everyNowAndThen(async () => {
     if (!(await queues.takeTurn('sweep', queueLimits.sweepMilliseconds))) return;
     tell({ kind: 'swept', swept: await sweep(store, build, queues) });
@@ -55,7 +55,7 @@ export async function openWorkshop(options: WorkshopOptions): Promise<Workshop> 
     async close() {
       sweeping.close();
       await station.close(queueLimits.graceMilliseconds);
-      await crew.close();
+      await pool.close();
       log.write({ event: 'ended', interrupted: false, seconds: (performance.now() - started) / 1000 });
       // The log is the least of it when the store is away.
       await log.close().catch((error: unknown) => tell({ kind: 'trouble', message: faultOf(error, 'log').message }));
@@ -65,7 +65,7 @@ export async function openWorkshop(options: WorkshopOptions): Promise<Workshop> 
 }
 
 /** Looks whether it is time to sweep; an outage is told, and the next look tries again. */
-function everyNowAndThen(work: () => Promise<void>, tell: WorkshopOptions['tell']): { close(): void } {
+function everyNowAndThen(work: () => Promise<void>, tell: WorkerNodeOptions['tell']): { close(): void } {
   let busy = false;
   const look = (): void => {
     if (busy) return;

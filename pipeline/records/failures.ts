@@ -33,7 +33,7 @@ export async function recordFailure(store: Store, build: Build, task: Task, faul
 }
 
 /** A later try went well: the record stands in the place of the failure. */
-export async function forgetFailure(store: Store, build: Build, task: Task): Promise<void> {
+export async function clearFailure(store: Store, build: Build, task: Task): Promise<void> {
   await store.delete(keys.failure(task.original.sha256, build.version));
 }
 

@@ -7,7 +7,7 @@ import type { Store } from '../store/store.ts';
 import { idsWith, storedFailures, storedRecord } from './results.ts';
 import { summarise } from './summary.ts';
 
-export interface Standing extends Quality {
+export interface StoreStatus extends Quality {
   readonly version: string;
   /** Originals in the store, and their bytes. */
   readonly documents: number;
@@ -31,7 +31,7 @@ export interface Unfinished {
 }
 
 /** How the documents of a store stand for one version of the pipeline. */
-export async function standingOf(store: Store, version: string): Promise<Standing> {
+export async function statusOf(store: Store, version: string): Promise<StoreStatus> {
   const history = await historyOf(store, version);
   const failures = await Array.fromAsync(storedFailures(store, version));
   const finished = await idSet(store, version, failures);

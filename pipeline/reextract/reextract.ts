@@ -6,7 +6,7 @@ import { type Ranking, rankVersions } from '../records/current.ts';
 import { parseStored, storedFailure } from '../records/results.ts';
 import type { Entry, Outcome } from '../run/entries.ts';
 import type { Result } from '../run/result.ts';
-import { runSession, type SessionEnd } from '../run/run.ts';
+import { type RunResult, runDocuments } from '../run/run.ts';
 import { openStore } from '../store/address.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
@@ -85,12 +85,12 @@ export interface ReextractionOrder {
  * Extracts documents again: page models and recognised pages of the store are used as long as their versions are those of
  * this program. With `apply` the new records stand beside the old ones and are the current ones from then on.
  */
-export async function reextract(order: ReextractionOrder): Promise<SessionEnd> {
+export async function reextract(order: ReextractionOrder): Promise<RunResult> {
   const store = await openStore(order.store, { create: false });
   const trial = order.apply ? null : await openTrial(store);
   const byId = new Map(order.documents.map((document) => [document.id, document]));
   try {
-    return await runSession({
+    return await runDocuments({
       command: 'reextract',
       store: trial?.place ?? order.store,
       configuration: order.configuration,

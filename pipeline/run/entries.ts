@@ -34,7 +34,7 @@ export interface Intake {
   readonly store: Store;
   readonly build: Build;
   /** Largest file in bytes. */
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   readonly log: RunLog | null;
 }
 
@@ -95,7 +95,7 @@ const blank = { fault: null, failedBefore: false, duplicateOf: null, summary: nu
 
 async function taken(source: Source, intake: Intake, earlier: (id: string) => Source | null) {
   try {
-    const original = await identify(source.path, source.name, intake.mostBytes);
+    const original = await identify(source.path, source.name, intake.maxBytes);
     const duplicateOf = earlier(original.sha256)?.path ?? null;
     const { sha256: id, name, path, size } = original;
     intake.log?.write({ event: 'taken', id, name, path, size, duplicateOf });

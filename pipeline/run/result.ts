@@ -46,7 +46,7 @@ export interface Result {
   /** Id of the process that did it. */
   readonly worker: number;
   /** What reading has found that must be recognised before the document can go on; only for the part `read`. */
-  readonly toRecognise?: readonly number[];
+  readonly ocrPages?: readonly number[];
 }
 
 export const blankResult = {
@@ -72,7 +72,7 @@ export const givenUp: Result = { ...blankResult, status: 'stopped' };
 export const stoppedBy = (fault: Fault): Result => ({ ...blankResult, status: 'stopped', fault });
 
 /** True for codes that say nothing about a document: the store, the queue or the disk is at fault. */
-export function isOfTheWorld(code: ErrorCode): boolean {
+export function isTransient(code: ErrorCode): boolean {
   return errorTable[code].retry === 'backoff';
 }
 

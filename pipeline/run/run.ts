@@ -7,13 +7,13 @@ import { readLimits } from '../limits.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import type { Store } from '../store/store.ts';
-import { openCrew } from '../workers/pool.ts';
+import { openWorkerPool } from '../workers/pool.ts';
 import type { Entry, Intake, Outcome } from './entries.ts';
 import type { Result } from './result.ts';
 import { openRunLog, type RunLog } from './run-log.ts';
 import { carryOut, type Stop } from './scheduler.ts';
 
-export interface Session {
+export interface RunOptions {
   /** Name of the command, for the run log. */
   readonly command: string;
   /** Address of the store, null to keep nothing. */
@@ -28,7 +28,7 @@ export interface Session {
   onOutcome(outcome: Outcome, result: Result | null): void | Promise<void>;
 }
 
-export interface SessionEnd {
+export interface RunResult {
   /** In the order in which they became known. */
   readonly outcomes: readonly Outcome[];
   readonly stop: Stop;
@@ -48,35 +48,35 @@ export function buildWith(configuration: Configuration): Build {
 const worldWaits = [2_000, 4_000, 8_000];
 
 /** Runs a session to its end. Rejects with a MinutebookError when the store cannot be opened or the log not written. */
-export async function runSession(session: Session): Promise<SessionEnd> {
+export async function runDocuments(session: RunOptions): Promise<RunResult> {
   const store = await openStore(session.store, { create: true });
   const build = buildWith(session.configuration);
   const log = session.store === null ? null : startLog(store, build, session);
   const size = Math.max(1, Math.min(session.jobs, session.total));
-  const recognisers = Math.max(1, Math.floor(os.availableParallelism() / size));
-  const post = { store: session.store, configuration: session.configuration, recognisers };
-  const crew = openCrew({ size, post, signal: session.signal });
+  const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / size));
+  const post = { store: session.store, configuration: session.configuration, ocrProcesses };
+  const pool = openWorkerPool({ size, post, signal: session.signal });
   const outcomes: Outcome[] = [];
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;
   try {
-    const mostBytes = session.configuration.limits.fileBytes ?? readLimits.fileBytes;
-    const entries = session.entries({ store, build, mostBytes, log });
+    const maxBytes = session.configuration.limits.fileBytes ?? readLimits.fileBytes;
+    const entries = session.entries({ store, build, maxBytes, log });
     const onOutcome = (outcome: Outcome, result: Result | null): void | Promise<void> => {
       outcomes.push(outcome);
       return session.onOutcome(outcome, result);
     };
     const { signal } = session;
-    const stop = await carryOut({ entries, crew, store, build, signal, log, waits: worldWaits, onOutcome });
+    const stop = await carryOut({ entries, pool, store, build, signal, log, waits: worldWaits, onOutcome });
     return { outcomes, stop, seconds: seconds() };
   } finally {
-    await crew.close();
+    await pool.close();
     log?.write({ event: 'ended', interrupted: session.signal.aborted, seconds: seconds() });
     await log?.close();
   }
 }
 
-function startLog(store: Store, build: Build, { command, jobs, total }: Session): RunLog {
+function startLog(store: Store, build: Build, { command, jobs, total }: RunOptions): RunLog {
   const log = openRunLog(store);
   log.write({ event: 'started', command, version: build.version, jobs, documents: total });
   return log;

@@ -4,15 +4,15 @@ import type { Build } from '../config/build.ts';
 import type { Original } from '../stages/stage.ts';
 import type { Store } from '../store/store.ts';
 import { verdict } from '../workers/document.ts';
-import { crewLimits } from '../workers/limits.ts';
-import type { Crew } from '../workers/pool.ts';
+import { workerLimits } from '../workers/limits.ts';
+import type { WorkerPool } from '../workers/pool.ts';
 import type { Entry, Outcome } from './entries.ts';
-import { type Fault, faultOf, isOfTheWorld, type Result } from './result.ts';
+import { type Fault, faultOf, isTransient, type Result } from './result.ts';
 import type { RunLog } from './run-log.ts';
 
 export interface Run {
   readonly entries: AsyncIterable<Entry>;
-  readonly crew: Crew;
+  readonly pool: WorkerPool;
   readonly store: Store;
   readonly build: Build;
   /** Aborted by the user: nothing new is started. */
@@ -35,7 +35,7 @@ export type Stop = Fault | null;
  * store gone) that outlasts `waits` stops the run: what is done stays done, and the same command goes on from there.
  */
 export async function carryOut(run: Run): Promise<Stop> {
-  const most = run.crew.size * (1 + crewLimits.waitingPerWorker);
+  const most = run.pool.size * (1 + workerLimits.waitingPerWorker);
   const underWay = new Set<Promise<void>>();
   let stop: Stop = null;
   const begin = (todo: ToDo): void => {
@@ -64,7 +64,7 @@ export async function carryOut(run: Run): Promise<Stop> {
 type ToDo = Extract<Entry, { task: unknown }>;
 
 async function carryOutOne(run: Run, { source, task }: ToDo): Promise<Stop> {
-  const result = await patiently(run, async () => judged(run, task, await run.crew.run(task)));
+  const result = await patiently(run, async () => judged(run, task, await run.pool.run(task)));
   const { status, fault, summary } = result;
   log(run, task, result);
   await run.onOutcome(
@@ -78,7 +78,7 @@ async function carryOutOne(run: Run, { source, task }: ToDo): Promise<Stop> {
 async function patiently(run: Run, work: () => Promise<Result>): Promise<Result> {
   for (const wait of run.waits ?? []) {
     const result = await work();
-    if (result.status !== 'stopped' || result.fault === null || !isOfTheWorld(result.fault.code)) return result;
+    if (result.status !== 'stopped' || result.fault === null || !isTransient(result.fault.code)) return result;
     // Aborted: then the next try ends at once.
     await sleep(wait, undefined, { signal: run.signal }).catch(() => undefined);
   }

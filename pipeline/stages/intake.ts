@@ -8,14 +8,14 @@ import type { Store } from '../store/store.ts';
 import type { Original, Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
 
-/** The hash and size of a file, streamed. Throws `bad_args` when it cannot be opened, `limit` above `mostBytes`. */
-export async function identify(path: string, name: string, mostBytes: number): Promise<Original> {
+/** The hash and size of a file, streamed. Throws `bad_args` when it cannot be opened, `limit` above `maxBytes`. */
+export async function identify(path: string, name: string, maxBytes: number): Promise<Original> {
   const hash = createHash('sha256');
   let size = 0;
   for await (const piece of piecesOf(path)) {
     size += piece.length;
-    if (size > mostBytes)
-      throw new MinutebookError('limit', `The file is larger than fileBytes = ${mostBytes.toLocaleString('en')}.`);
+    if (size > maxBytes)
+      throw new MinutebookError('limit', `The file is larger than fileBytes = ${maxBytes.toLocaleString('en')}.`);
     hash.update(piece);
   }
   return { path, name, sha256: hash.digest('hex'), size };

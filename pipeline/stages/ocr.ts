@@ -5,10 +5,10 @@ import type { Configuration } from '../config/configuration.ts';
 import { ocrLimits as defaultLimits } from '../limits.ts';
 import { languagesOf } from '../ocr/language-choice.ts';
 import type { OcrLanguage } from '../ocr/languages.ts';
-import { failedPage, type RecognisedPage, recognisedPage } from '../ocr/ocr-page.ts';
+import { failedPage, type OcrPage, ocrPage } from '../ocr/ocr-page.ts';
 import { mergedPage } from '../ocr/postprocess/merged-page.ts';
-import type { RecognitionOrder } from '../ocr/request.ts';
-import { gzipped, keptCopy } from '../store/cache.ts';
+import type { OcrRequest } from '../ocr/request.ts';
+import { gzipped, readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
 import type { Carried, Context, Original, Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
@@ -17,14 +17,14 @@ import { labelOf } from './versions.ts';
 export const recognise: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = {
   ...labelOf('recognise'),
   async run({ original, content }, context) {
-    const numbers = pagesToRecognise(content, context.configuration);
+    const numbers = pagesNeedingOcr(content, context.configuration);
     const found = await recognisedPages(original, content, numbers, context);
     return { original, content: merged(content, found, context.configuration) };
   },
 };
 
 /** Numbers (1-based) of the pages of which something must be recognised, in their order. */
-export function pagesToRecognise({ judgements, document }: JudgedDocument, { ocr }: Configuration): number[] {
+export function pagesNeedingOcr({ judgements, document }: JudgedDocument, { ocr }: Configuration): number[] {
   if (ocr === 'never') return [];
   const readable = new Set(document.pages.filter(({ failed }) => failed === null).map(({ number }) => number));
   const wanted = (judgement: PageJudgement): boolean => ocr === 'force' || judgement.regions.length > 0;
@@ -35,7 +35,7 @@ export function pagesToRecognise({ judgements, document }: JudgedDocument, { ocr
  * Recognises some pages of a document and keeps each under its own key: work for one of several machines. Pages that
  * are kept already are left alone. Rejects with a fault of the world, or when the signal is aborted.
  */
-export async function recogniseAndKeep(
+export async function ocrAndCache(
   original: Original,
   judged: JudgedDocument,
   pageNumbers: readonly number[],
@@ -49,16 +49,16 @@ async function recognisedPages(
   judged: JudgedDocument,
   numbers: readonly number[],
   context: Context,
-): Promise<readonly RecognisedPage[]> {
+): Promise<readonly OcrPage[]> {
   if (numbers.length === 0) return [];
   const imagesOn = (page: number): number =>
     judged.document.pages.find(({ number }) => number === page)?.images.length ?? 0;
   const tooLarge = pagesTooLarge(judged, context.configuration);
-  const look = async (page: number, languages: readonly OcrLanguage[]): Promise<RecognisedPage> =>
+  const look = async (page: number, languages: readonly OcrLanguage[]): Promise<OcrPage> =>
     tooLarge.has(page)
       ? failedPage(page, [...languages], 'limit')
       : keptOrNew({ path: original.path, page, languages, images: imagesOn(page) }, original, context);
-  const languages = await languagesOf(judged, pagesToRecognise(judged, context.configuration), context, look);
+  const languages = await languagesOf(judged, pagesNeedingOcr(judged, context.configuration), context, look);
   return Promise.all(numbers.map((page) => look(page, languages)));
 }
 
@@ -72,10 +72,10 @@ function pagesTooLarge({ document }: JudgedDocument, { ocrLimits }: Configuratio
 }
 
 /** A page that was recognised before is taken from the store; one that cannot be used any more is made anew. */
-async function keptOrNew(order: RecognitionOrder, original: Original, context: Context): Promise<RecognisedPage> {
+async function keptOrNew(order: OcrRequest, original: Original, context: Context): Promise<OcrPage> {
   const { store, build, recognise, signal } = context;
   const key = keys.ocr(original.sha256, `${build.ocrVersion}-${order.languages.join('-')}`, order.page);
-  const kept = await keptCopy(key, recognisedPage, context);
+  const kept = await readCache(key, ocrPage, context);
   if (kept !== null) return kept;
   const found = await recognise(order, signal);
   if (comesAgain(found)) await store.putIfAbsent(key, gzipped(found));
@@ -83,13 +83,13 @@ async function keptOrNew(order: RecognitionOrder, original: Original, context: C
 }
 
 /** A page that failed for want of time or memory, or by a crash, may fare better in another run: it is not kept. */
-function comesAgain({ failed }: RecognisedPage): boolean {
+function comesAgain({ failed }: OcrPage): boolean {
   return failed === null || failed === 'limit' || failed === 'malformed';
 }
 
 function merged(
   { document, judgements }: JudgedDocument,
-  found: readonly RecognisedPage[],
+  found: readonly OcrPage[],
   { ocr }: Configuration,
 ): ReadDocument {
   const byPage = new Map(found.map((page) => [page.page, page]));

@@ -1,6 +1,6 @@
 // A PDF into its page models: out of the store if they are there, otherwise read in the sandbox and kept.
 import { type ReadDocument, readDocument } from '../../schemas/pages.ts';
-import { gzipped, keptCopy } from '../store/cache.ts';
+import { gzipped, readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import type { Carried, Context, Original, Stage } from './stage.ts';
@@ -11,7 +11,7 @@ export const read: Stage<Original, Carried<ReadDocument>> = {
   ...labelOf('read'),
   async run(original, context) {
     const key = keys.pages(original.sha256, context.build.readVersion);
-    const kept = await keptCopy(key, readDocument, context);
+    const kept = await readCache(key, readDocument, context);
     return { original, content: kept ?? (await readAndKeep(original, key, context)) };
   },
 };

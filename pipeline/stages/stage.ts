@@ -2,8 +2,8 @@
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Build, StageLabel } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
-import type { RecognisedPage } from '../ocr/ocr-page.ts';
-import type { RecognitionOrder } from '../ocr/request.ts';
+import type { OcrPage } from '../ocr/ocr-page.ts';
+import type { OcrRequest } from '../ocr/request.ts';
 import type { Store } from '../store/store.ts';
 
 /** A PDF whose bytes are known. The identity is the hash; the name is a label, without folders. */
@@ -36,7 +36,7 @@ export interface Context {
    * Recognises one page of a PDF in the sandbox. A page that cannot be recognised is a result with a code in `failed`;
    * rejects only with a fault of the world, or the reason of `signal`.
    */
-  recognise(order: RecognitionOrder, signal: AbortSignal): Promise<RecognisedPage>;
+  recognise(order: OcrRequest, signal: AbortSignal): Promise<OcrPage>;
   /** Notes something worth knowing that changed no result: it goes to the run log. */
   note(sentence: string): void;
 }

@@ -26,7 +26,7 @@ const gzipUnknownSystem = 255;
  * The copy at a key, or null if there is none. One that cannot be used any more is noted and removed, so that it can be
  * made anew. Rejects with a fault of the world only.
  */
-export async function keptCopy<Content>(
+export async function readCache<Content>(
   key: string,
   schema: z.ZodType<Content>,
   { store, note }: Pick<Context, 'store' | 'note'>,

@@ -3,7 +3,7 @@ import { checkKey } from './keys.ts';
 import type { Store } from './store.ts';
 
 /** A store that takes everything, starts no stream, and never has anything. */
-export function openForgetfulStore(): Store {
+export function openNullStore(): Store {
   return {
     place: 'nowhere',
     async putIfAbsent(key) {

@@ -1,9 +1,9 @@
 // One document down the line: an Original into a result, whatever happens on the way.
 
 import { MinutebookError } from '../errors.ts';
-import { forgetFailure, recordFailure } from '../records/failures.ts';
+import { clearFailure, recordFailure } from '../records/failures.ts';
 import { summarise } from '../records/summary.ts';
-import { blankResult, type Fault, faultOf, isOfTheWorld, type Passage, type Result, type Task } from '../run/result.ts';
+import { blankResult, type Fault, faultOf, isTransient, type Passage, type Result, type Task } from '../run/result.ts';
 import type { Emitted } from '../stages/emit.ts';
 import type { Context, Line, Original } from '../stages/stage.ts';
 import { openFetching } from './fetched-original.ts';
@@ -22,7 +22,7 @@ export function processDocument(
 
 /** What is told of a document whose record is in the store. */
 export async function delivered(task: Task, emitted: Emitted, { store, build }: Context): Promise<Success> {
-  if (task.attemptsBefore > 0) await forgetFailure(store, build, task);
+  if (task.attemptsBefore > 0) await clearFailure(store, build, task);
   const summary = summarise(emitted.record);
   const { json, text } = emitted;
   return { status: summary.status, summary, delivered: task.deliver ? { json, text } : null };
@@ -59,7 +59,7 @@ export async function verdict(
   fault: Fault,
   { store, build }: Pick<Context, 'store' | 'build'>,
 ): Promise<Pick<Result, 'status' | 'fault' | 'failure'>> {
-  if (isOfTheWorld(fault.code)) return { status: 'stopped', fault, failure: null };
+  if (isTransient(fault.code)) return { status: 'stopped', fault, failure: null };
   try {
     return { status: 'failed', fault, failure: await recordFailure(store, build, task, fault) };
   } catch (error) {

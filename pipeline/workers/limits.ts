@@ -1,13 +1,13 @@
 // What one worker of a crew may take, with reasons.
 
-export interface CrewLimits {
+export interface WorkerLimits {
   readonly documentSeconds: number;
   readonly heapMegabytes: number;
   readonly closeSeconds: number;
   readonly waitingPerWorker: number;
 }
 
-export const crewLimits: CrewLimits = {
+export const workerLimits: WorkerLimits = {
   /**
    * Seconds for one document, from first to last stage; each page that was recognised begins them anew. Reading may take
    * 120 s twice (a killed reader gets a second try), and so may a page, so this is only reached when something hangs that

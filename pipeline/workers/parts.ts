@@ -5,14 +5,14 @@ import { extraction, reading } from '../pipeline.ts';
 import { canonicalJson } from '../records/canonical-json.ts';
 import { storedRecord } from '../records/results.ts';
 import { summarise } from '../records/summary.ts';
-import { faultOf, isOfTheWorld, type Part, partDone, type Result, type Task } from '../run/result.ts';
+import { faultOf, isTransient, type Part, partDone, type Result, type Task } from '../run/result.ts';
 import { type Extracted, emit } from '../stages/emit.ts';
-import { pagesToRecognise, recogniseAndKeep } from '../stages/ocr.ts';
+import { ocrAndCache, pagesNeedingOcr } from '../stages/ocr.ts';
 import type { Context, Original } from '../stages/stage.ts';
-import { keptCopy } from '../store/cache.ts';
+import { readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
 import { delivered, type Success, travel } from './document.ts';
-import { handedPages, handOn } from './staged-pages.ts';
+import { stagedPages, stagePages } from './staged-pages.ts';
 import { stage } from './staging.ts';
 
 type Enter = (stage: string) => void;
@@ -30,21 +30,21 @@ export function processPart(task: Task, part: Part, context: Omit<Context, 'note
 /** Reads the pages and keeps them; tells which of them must be recognised. */
 async function readPart(original: Original, context: Context, enter: Enter): Promise<Success> {
   const { content } = await reading.run(original, context, enter);
-  await handOn(original, content.document, context);
-  return { ...partDone, toRecognise: pagesToRecognise(content, context.configuration) };
+  await stagePages(original, content.document, context);
+  return { ...partDone, ocrPages: pagesNeedingOcr(content, context.configuration) };
 }
 
 async function ocrPart(original: Original, pages: readonly number[], world: Context, enter: Enter): Promise<Success> {
-  const { context } = handedPages(original, world);
+  const { context } = stagedPages(original, world);
   const { content } = await reading.run(original, context, enter);
   enter('recognise');
-  await recogniseAndKeep(original, content, pages, context);
+  await ocrAndCache(original, content, pages, context);
   return partDone;
 }
 
 /** Makes the record out of what is kept of the pages, or was handed on, and stages it for `emit`. */
 async function extractPart(original: Original, world: Context, enter: Enter): Promise<Success> {
-  const { context, release } = handedPages(original, world);
+  const { context, release } = stagedPages(original, world);
   try {
     const { content } = await extraction.run(original, context, enter);
     // A record that does not fit its schema is found where it is made.
@@ -52,7 +52,7 @@ async function extractPart(original: Original, world: Context, enter: Enter): Pr
     await stage(keys.staged(original.sha256, world.build.version), content, original, world);
   } catch (error) {
     // Whoever tries again after a fault of the world, or an end of this worker, takes it up from there.
-    if (!world.signal.aborted && !isOfTheWorld(faultOf(error, 'extract').code)) await release();
+    if (!world.signal.aborted && !isTransient(faultOf(error, 'extract').code)) await release();
     throw error;
   }
   await release();
@@ -65,7 +65,7 @@ const staged: z.ZodType<Extracted> = z.strictObject({ record: minutesRecord, tex
 async function emitPart(task: Task, original: Original, context: Context, enter: Enter): Promise<Success> {
   const { store, build } = context;
   const key = keys.staged(original.sha256, build.version);
-  const content = await keptCopy(key, staged, context);
+  const content = await readCache(key, staged, context);
   const record = content === null ? await storedRecord(store, original.sha256, build.version) : null;
   if (record !== null) return { status: summarise(record).status, summary: summarise(record) };
   const carried = content === null ? await extraction.run(original, context, enter) : { original, content };

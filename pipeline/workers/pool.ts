@@ -6,10 +6,10 @@
 // for too much memory at once: then a single document could stop an import for good.
 
 import { givenUp, type Result, type Task } from '../run/result.ts';
-import { type CrewLimits, crewLimits } from './limits.ts';
-import { type Hiring, type Post, startWorker, type WorkerProcess } from './worker-process.ts';
+import { type WorkerLimits, workerLimits } from './limits.ts';
+import { type Hiring, startWorker, type WorkerProcess, type WorkerSettings } from './worker-process.ts';
 
-export interface Crew {
+export interface WorkerPool {
   readonly size: number;
   /**
    * Processes one document on the next free worker. Never rejects; a worker that dies fails only its document. When
@@ -20,16 +20,16 @@ export interface Crew {
   close(): Promise<void>;
 }
 
-export interface CrewOptions {
+export interface WorkerPoolOptions {
   /** How many documents at the same time. */
   readonly size: number;
-  readonly post: Post;
+  readonly post: WorkerSettings;
   /** Aborted by the user: work in hand ends as `stopped`. */
   readonly signal: AbortSignal;
   /** For tests: another program than our worker. */
   readonly program?: URL;
-  /** Limits that differ from `crewLimits`. */
-  readonly limits?: Partial<CrewLimits>;
+  /** Limits that differ from `workerLimits`. */
+  readonly limits?: Partial<WorkerLimits>;
 }
 
 interface Job {
@@ -38,12 +38,12 @@ interface Job {
 }
 
 /** Makes a crew; each worker starts with its first document. */
-export function openCrew(options: CrewOptions): Crew {
+export function openWorkerPool(options: WorkerPoolOptions): WorkerPool {
   const waiting: Job[] = [];
   const hiring: Hiring = {
     post: options.post,
     program: options.program ?? new URL('./worker.ts', import.meta.url),
-    limits: { ...crewLimits, ...options.limits },
+    limits: { ...workerLimits, ...options.limits },
   };
   const members = Array.from({ length: options.size }, () => openMember(hiring, () => waiting.shift() ?? null));
   options.signal.addEventListener('abort', () => {

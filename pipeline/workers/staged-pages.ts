@@ -4,11 +4,11 @@ import type { ReadDocument } from '../../schemas/pages.ts';
 import { readDocument } from '../../schemas/pages.ts';
 import { isWhole } from '../stages/read.ts';
 import type { Context, Original } from '../stages/stage.ts';
-import { keptCopy } from '../store/cache.ts';
+import { readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
 import { stage } from './staging.ts';
 
-export interface HandedPages {
+export interface StagedPages {
   /** The same context, whose reader first looks for what was handed on. */
   readonly context: Context;
   /** Removes what was handed on, if it was taken. */
@@ -19,7 +19,7 @@ export interface HandedPages {
  * Hands on what was read of a document, so that it is not read once more for the sake of a page that may take minutes to
  * fail again. A whole document is kept anyway; what an earlier try has handed on gives way.
  */
-export async function handOn(original: Original, document: ReadDocument, context: Context): Promise<void> {
+export async function stagePages(original: Original, document: ReadDocument, context: Context): Promise<void> {
   if (isWhole(document)) return;
   const key = keys.stagedPages(original.sha256, context.build.version);
   await context.store.delete(key);
@@ -27,14 +27,14 @@ export async function handOn(original: Original, document: ReadDocument, context
 }
 
 /** What was handed on, for a part that reads the document again only if there is nothing. */
-export function handedPages({ sha256 }: Original, context: Context): HandedPages {
+export function stagedPages({ sha256 }: Original, context: Context): StagedPages {
   const key = keys.stagedPages(sha256, context.build.version);
   let taken = false;
   return {
     context: {
       ...context,
       async read(path, signal) {
-        const handed = await keptCopy(key, readDocument, context);
+        const handed = await readCache(key, readDocument, context);
         taken = handed !== null;
         return handed ?? context.read(path, signal);
       },

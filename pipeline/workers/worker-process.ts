@@ -3,15 +3,15 @@ import { type ChildProcess, fork } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { Configuration } from '../config/configuration.ts';
 import { type Fault, failedWith, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
-import type { CrewLimits } from './limits.ts';
+import type { WorkerLimits } from './limits.ts';
 
 /** What a worker is told when it starts. */
-export interface Post {
+export interface WorkerSettings {
   /** Address of the store (`openStore`), null to keep nothing. */
   readonly store: string | null;
   readonly configuration: Configuration;
   /** How many pages it may recognise at the same time. */
-  readonly recognisers: number;
+  readonly ocrProcesses: number;
 }
 
 /** What a worker says while it works on a document: a page of it was recognised. */
@@ -22,17 +22,17 @@ export type WorkerWord = typeof alive | Result;
 
 /** To a worker: what it works with; a document; the user wants to stop; there is nothing more to do. */
 export type Order =
-  | { readonly kind: 'hire'; readonly post: Post }
+  | { readonly kind: 'hire'; readonly post: WorkerSettings }
   | { readonly kind: 'task'; readonly task: Task }
   | { readonly kind: 'abort' }
   | { readonly kind: 'close' };
 
 /** What it takes to start a worker. */
 export interface Hiring {
-  readonly post: Post;
+  readonly post: WorkerSettings;
   /** The program of the worker. */
   readonly program: URL;
-  readonly limits: CrewLimits;
+  readonly limits: WorkerLimits;
 }
 
 export interface WorkerProcess {
@@ -121,7 +121,7 @@ function wordsOf(stderr: Readable | null): () => string {
   return () => said.slice(0, lastWords).trim();
 }
 
-function causeOfDeath(child: ChildProcess, words: string, { heapMegabytes }: CrewLimits): Fault {
+function causeOfDeath(child: ChildProcess, words: string, { heapMegabytes }: WorkerLimits): Fault {
   if (child.signalCode === outOfMemory.signal || child.exitCode === outOfMemory.code)
     return fault('limit', `The document needed more memory than heapMegabytes = ${heapMegabytes}.`);
   const how = child.signalCode ?? `exit code ${child.exitCode}`;

@@ -7,14 +7,14 @@ import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import { processDocument } from './document.ts';
-import { alive, type Order, type Post, type WorkerWord } from './worker-process.ts';
+import { alive, type Order, type WorkerSettings, type WorkerWord } from './worker-process.ts';
 
 type World = Omit<Context, 'note'>;
 
 interface Workplace {
   readonly world: World;
   readonly readers: ReaderPool;
-  readonly recognisers: LazyRecognisers;
+  readonly ocrProcesses: LazyRecognisers;
   readonly work: (task: Task, world: World) => Promise<Result>;
 }
 
@@ -33,13 +33,13 @@ process.on('disconnect', leave);
 // A terminal sends Ctrl-C to every process; what it means for the work, the one who gives the orders will tell.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => undefined);
 
-function hire(post: Post): void {
+function hire(post: WorkerSettings): void {
   workplace = openWorkplace(post);
   // A rejection is told with the first document.
   workplace.catch(() => undefined);
 }
 
-async function openWorkplace({ store, configuration, recognisers: size }: Post): Promise<Workplace> {
+async function openWorkplace({ store, configuration, ocrProcesses: size }: WorkerSettings): Promise<Workplace> {
   const [opened, readers] = await Promise.all([
     openStore(store, { create: false }),
     openReaderPool({ size: 1, limits: configuration.limits }),
@@ -47,11 +47,11 @@ async function openWorkplace({ store, configuration, recognisers: size }: Post):
   // The stages take as long to load as a reader takes to start, so they are loaded while it does.
   const work = await loadStages();
   const build = describeBuild(stageLabels, configuration);
-  const recognisers = lazyRecognisers({ size, limits: configuration.ocrLimits ?? {} }, tellAlive);
+  const ocrProcesses = lazyRecognisers({ size, limits: configuration.ocrLimits ?? {} }, tellAlive);
   const { read } = readers;
-  const { recognise } = recognisers;
+  const { recognise } = ocrProcesses;
   const world: World = { store: opened, build, configuration, signal: interruption.signal, read, recognise };
-  return { world, readers, recognisers, work };
+  return { world, readers, ocrProcesses, work };
 }
 
 async function loadStages(): Promise<Workplace['work']> {
@@ -91,7 +91,7 @@ async function leave(): Promise<void> {
   try {
     await inHand;
     const place = await workplace;
-    await Promise.all([place?.readers.close(), place?.recognisers.close()]);
+    await Promise.all([place?.readers.close(), place?.ocrProcesses.close()]);
   } finally {
     process.exit();
   }

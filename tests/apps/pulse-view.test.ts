@@ -1,10 +1,10 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { pulseText } from '../../apps/cli/pulse-view.ts';
-import type { Pulse } from '../../pipeline/queue/progress.ts';
+import type { ClusterProgress } from '../../pipeline/queue/progress.ts';
 
 const none = { waiting: 0, active: 0, delayed: 0 };
-const pulse: Pulse = {
+const pulse: ClusterProgress = {
   depth: { read: { waiting: 90, active: 2, delayed: 1 }, ocr: none, extract: none, emit: none },
   workers: 2,
   left: 93,
@@ -16,7 +16,7 @@ const pulse: Pulse = {
 };
 
 /** Without colours, which CI asks for. */
-const plainText = (shown: Pulse): string => stripVTControlCharacters(pulseText(shown));
+const plainText = (shown: ClusterProgress): string => stripVTControlCharacters(pulseText(shown));
 
 describe('the pulse of a cluster', () => {
   it('tells what waits, how fast it goes, how long it takes and what failed', () => {

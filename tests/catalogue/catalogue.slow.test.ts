@@ -12,7 +12,7 @@ import { goldenFolder } from '../../fixtures/golden.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { storedRecord } from '../../pipeline/records/results.ts';
 import { eachNewContent } from '../../pipeline/run/entries.ts';
-import { buildWith, runSession } from '../../pipeline/run/run.ts';
+import { buildWith, runDocuments } from '../../pipeline/run/run.ts';
 import { listSources } from '../../pipeline/run/sources.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { minutebook } from '../apps/command.ts';
@@ -206,7 +206,7 @@ describe.skipIf(!whereShared(corpus))('the development documents (skipped where 
     const address = path.join(folder, 'store');
     const configuration = { ...defaultConfiguration, ocr: 'never' as const };
     const { sources } = await listSources([corpus], null);
-    await runSession({
+    await runDocuments({
       command: 'import',
       store: address,
       configuration,

@@ -7,7 +7,7 @@ import { storedFailure, storedRecord } from '../../pipeline/records/results.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
-import { openForgetfulStore } from '../../pipeline/store/null.ts';
+import { openNullStore } from '../../pipeline/store/null.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { processDocument } from '../../pipeline/workers/document.ts';
 import { errorCode } from '../../schemas/failure.ts';
@@ -56,7 +56,7 @@ describe('processing a document', () => {
   });
 
   it('hands record and text back where no store keeps them', async () => {
-    const result = await processDocument({ ...task, deliver: true }, sampleLine, sampleContext(openForgetfulStore()));
+    const result = await processDocument({ ...task, deliver: true }, sampleLine, sampleContext(openNullStore()));
     expect(result.delivered?.text).toBe('Minutes of June');
     expect(JSON.parse(result.delivered?.json ?? '')).toMatchObject({ id: original.sha256 });
   });

@@ -37,7 +37,7 @@ const rooms = async (store: Store): Promise<string[]> =>
 describe('the parts of the way', () => {
   it('give, one after the other, the bytes of the whole way, and leave nothing else', async () => {
     const [parts, whole] = [await storeWithOriginal(), await storeWithOriginal()];
-    expect(await go(parts, 'read')).toMatchObject({ status: 'read', summary: null, toRecognise: [] });
+    expect(await go(parts, 'read')).toMatchObject({ status: 'read', summary: null, ocrPages: [] });
     expect(await go(parts, 'extract')).toMatchObject({ status: 'read', summary: null });
     expect(await rooms(parts)).toEqual(['originals', 'pages', 'staged']);
     expect(await go(parts, 'emit')).toMatchObject({ status: 'read', summary: { pages: 1 } });

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { findResult, storedFailure } from '../../pipeline/records/results.ts';
-import { standingOf, unfinishedIn } from '../../pipeline/records/status.ts';
+import { statusOf, unfinishedIn } from '../../pipeline/records/status.ts';
 import { verifyStore } from '../../pipeline/records/verification.ts';
 import {
   type Entry,
@@ -24,7 +24,7 @@ import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { processDocument } from '../../pipeline/workers/document.ts';
-import type { Crew } from '../../pipeline/workers/pool.ts';
+import type { WorkerPool } from '../../pipeline/workers/pool.ts';
 import { sampleBuild, sampleContext, sampleDocument, sampleLine, sha256 } from './samples.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-run-'));
@@ -41,7 +41,7 @@ async function sourcesOf(files: Record<string, string>) {
 }
 
 /** A crew of two that works in this thread: the text `!CODE` fails with that code. */
-function crewFor(store: Store, begun: Task[] = []): Crew {
+function crewFor(store: Store, begun: Task[] = []): WorkerPool {
   const read = async (file: string) => {
     const text = fs.readFileSync(file, 'utf8');
     if (text === '!not_pdf' || text === '!disk_full')
@@ -74,8 +74,8 @@ async function runWith({ store, entries, signal, onOutcome, waits = [] }: Settin
   const log = openRunLog(store);
   log.write({ event: 'started', command: 'test', version, jobs: 2, documents: 0 });
   const stop = await carryOut({
-    entries: entries({ store, build: sampleBuild, mostBytes: 1000, log }),
-    crew: crewFor(store, begun),
+    entries: entries({ store, build: sampleBuild, maxBytes: 1000, log }),
+    pool: crewFor(store, begun),
     store,
     build: sampleBuild,
     signal: signal ?? new AbortController().signal,
@@ -233,7 +233,7 @@ describe('a store after some runs', () => {
   };
 
   it('tells how its documents stand', async () => {
-    expect(await standingOf(await filled(), version)).toMatchObject({
+    expect(await statusOf(await filled(), version)).toMatchObject({
       documents: 4,
       read: 2,
       failed: 1,
@@ -248,15 +248,15 @@ describe('a store after some runs', () => {
 
   it('tells the same without its run logs', async () => {
     const store = await filled();
-    const { runs, lastRun, ...before } = await standingOf(store, version);
+    const { runs, lastRun, ...before } = await statusOf(store, version);
     for await (const { key } of store.list('runs/')) await store.delete(key);
-    const after = await standingOf(store, version);
+    const after = await statusOf(store, version);
     expect(after).toEqual({ ...before, runs: 0, lastRun: null });
     expect([runs, lastRun]).not.toEqual([0, null]);
   });
 
   it('takes everything for unfinished when the pipeline is newer', async () => {
-    expect(await standingOf(await filled(), '9.9.9')).toMatchObject({ read: 0, failed: 0, unfinished: 4, outdated: 2 });
+    expect(await statusOf(await filled(), '9.9.9')).toMatchObject({ read: 0, failed: 0, unfinished: 4, outdated: 2 });
   });
 
   it('tries failed and unfinished documents again from what it keeps', async () => {

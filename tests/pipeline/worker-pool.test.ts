@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import type { CrewLimits } from '../../pipeline/workers/limits.ts';
-import { openCrew } from '../../pipeline/workers/pool.ts';
+import type { WorkerLimits } from '../../pipeline/workers/limits.ts';
+import { openWorkerPool } from '../../pipeline/workers/pool.ts';
 
 const program = new URL('./programs/worker.ts', import.meta.url);
-const post = { store: null, configuration: defaultConfiguration, recognisers: 1 };
+const post = { store: null, configuration: defaultConfiguration, ocrProcesses: 1 };
 const taskFor = (name: string) => ({
   original: { path: `/${name}`, name, sha256: 'a'.repeat(64), size: 0 },
   attemptsBefore: 0,
@@ -12,10 +12,10 @@ const taskFor = (name: string) => ({
 });
 
 /** The results of documents given at once to a crew, each doing what its name says. */
-async function resultsOf(size: number, names: readonly string[], limits: Partial<CrewLimits> = {}) {
-  const crew = openCrew({ size, post, program, limits, signal: new AbortController().signal });
-  const results = await Promise.all(names.map((name) => crew.run(taskFor(name))));
-  await crew.close();
+async function resultsOf(size: number, names: readonly string[], limits: Partial<WorkerLimits> = {}) {
+  const pool = openWorkerPool({ size, post, program, limits, signal: new AbortController().signal });
+  const results = await Promise.all(names.map((name) => pool.run(taskFor(name))));
+  await pool.close();
   return results;
 }
 
@@ -42,39 +42,39 @@ describe('a crew', () => {
 
   it('lets work in hand end as stopped when the user interrupts', async () => {
     const interruption = new AbortController();
-    const crew = openCrew({ size: 1, post, program, signal: interruption.signal });
-    const result = crew.run(taskFor('waits'));
+    const pool = openWorkerPool({ size: 1, post, program, signal: interruption.signal });
+    const result = pool.run(taskFor('waits'));
     interruption.abort();
     expect(await result).toMatchObject({ status: 'stopped', fault: null });
-    await crew.close();
+    await pool.close();
   });
 
   it('ends the worker of a document that is given up, and goes on with the next on a fresh one', async () => {
-    const crew = openCrew({ size: 1, post, program, signal: new AbortController().signal });
+    const pool = openWorkerPool({ size: 1, post, program, signal: new AbortController().signal });
     const nobodyWants = new AbortController();
     const [inHand, waiting, wanted] = [
-      crew.run(taskFor('hangs'), nobodyWants.signal),
-      crew.run(taskFor('dies'), nobodyWants.signal),
-      crew.run(taskFor('answers')),
+      pool.run(taskFor('hangs'), nobodyWants.signal),
+      pool.run(taskFor('dies'), nobodyWants.signal),
+      pool.run(taskFor('answers')),
     ];
     nobodyWants.abort();
     expect(await inHand).toMatchObject({ status: 'stopped', fault: null });
     expect(await waiting).toMatchObject({ status: 'stopped', fault: null });
     expect(await wanted).toMatchObject({ status: 'read' });
-    expect(await crew.run(taskFor('dies'), nobodyWants.signal)).toMatchObject({ status: 'stopped' });
-    await crew.close();
+    expect(await pool.run(taskFor('dies'), nobodyWants.signal)).toMatchObject({ status: 'stopped' });
+    await pool.close();
   });
 
   it('closes although a worker does not listen', async () => {
-    const crew = openCrew({
+    const pool = openWorkerPool({
       size: 1,
       post,
       program,
       signal: new AbortController().signal,
       limits: { closeSeconds: 1 },
     });
-    const result = crew.run(taskFor('hangs'));
-    await crew.close();
+    const result = pool.run(taskFor('hangs'));
+    await pool.close();
     expect(await result).toMatchObject({ status: 'failed' });
   });
 });

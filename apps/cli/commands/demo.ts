@@ -9,7 +9,7 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { storedRecord } from '../../../pipeline/records/results.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { reportOn } from '../../../pipeline/run/report.ts';
-import { buildWith, runSession } from '../../../pipeline/run/run.ts';
+import { buildWith, runDocuments } from '../../../pipeline/run/run.ts';
 import { listSources, type Source } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
@@ -42,7 +42,7 @@ async function demonstrate(folder: string, settings: Settings): Promise<void> {
   const sources = await sampleSources();
   const interruption = listenForInterruption();
   const progress = startProgress(sources.length, settings, interruption.signal);
-  const end = await runSession({
+  const end = await runDocuments({
     command: 'demo',
     store: folder,
     configuration: defaultConfiguration,

@@ -3,7 +3,7 @@ import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import { demandRedis } from '../../../pipeline/config/services.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
-import type { BatchStanding } from '../../../pipeline/queue/batch.ts';
+import type { BatchStatus } from '../../../pipeline/queue/batch.ts';
 import { type Admission, enqueue } from '../../../pipeline/queue/enqueue.ts';
 import { openIntake, type QueueIntake } from '../../../pipeline/queue/intake.ts';
 import type { Priority } from '../../../pipeline/queue/jobs.ts';
@@ -75,7 +75,7 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
   }
 }
 
-interface Door {
+interface Admitter {
   readonly intake: QueueIntake;
   readonly batch: string;
   readonly place: string;
@@ -86,7 +86,7 @@ interface Door {
 /** Files between two lines of progress. */
 const lineEvery = 1_000;
 
-async function admitAll(paths: string[], { priority }: EnqueueOptions, door: Door): Promise<Tally> {
+async function admitAll(paths: string[], { priority }: EnqueueOptions, door: Admitter): Promise<Tally> {
   const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, exitCode: 0 };
   const { intake, batch, place, settings, interruption } = door;
   const onAdmission = (admission: Admission): void => {
@@ -108,7 +108,7 @@ function count(tally: Tally, admission: Admission): void {
   }
 }
 
-function exitCodeOf(standing: BatchStanding | null): number {
+function exitCodeOf(standing: BatchStatus | null): number {
   return Math.max(0, ...(standing?.failures ?? []).map(({ code }) => errorTable[code].exitCode));
 }
 
@@ -116,7 +116,7 @@ async function show(
   intake: QueueIntake,
   batch: string,
   { exitCode: _, ...tally }: Tally,
-  standing: BatchStanding | null,
+  standing: BatchStatus | null,
   { json, quiet }: Settings,
 ): Promise<void> {
   if (json) return printJson(standing === null ? { batch, ...tally } : { ...tally, ...standing });

@@ -6,7 +6,7 @@ import { defaultConfiguration } from '../../../pipeline/config/configuration.ts'
 import { errorTable } from '../../../pipeline/errors.ts';
 import type { Difference } from '../../../pipeline/reextract/differences.ts';
 import { type Reextracted, reextract, type Selected, selectOutdated } from '../../../pipeline/reextract/reextract.ts';
-import { buildWith, type SessionEnd } from '../../../pipeline/run/run.ts';
+import { buildWith, type RunResult } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../catalogue-access.ts';
 import { startCounting } from '../counting.ts';
@@ -69,7 +69,7 @@ async function extractAgain(
   { signal }: Interruption,
   { chosen }: Selected,
   add: (done: Reextracted) => void,
-): Promise<SessionEnd> {
+): Promise<RunResult> {
   const counting = startCounting(chosen.length, settings, signal);
   return reextract({
     store: options.store,

@@ -8,7 +8,7 @@ import { versionInUse } from '../../../pipeline/records/current.ts';
 import { findResult } from '../../../pipeline/records/results.ts';
 import { eachFile } from '../../../pipeline/run/entries.ts';
 import type { Result } from '../../../pipeline/run/result.ts';
-import { buildWith, runSession } from '../../../pipeline/run/run.ts';
+import { buildWith, runDocuments } from '../../../pipeline/run/run.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { errnoOf } from '../../../pipeline/store/faults.ts';
@@ -81,7 +81,7 @@ async function fromPdf(file: string): Promise<Found> {
   const results: Result[] = [];
   const interruption = listenForInterruption();
   const { sources } = await listSources([file], null);
-  const { outcomes, stop } = await runSession({
+  const { outcomes, stop } = await runDocuments({
     command: 'show',
     store: null,
     configuration: defaultConfiguration,

@@ -3,11 +3,11 @@ import type { Command } from 'commander';
 import pc from 'picocolors';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { demandRedis } from '../../../pipeline/config/services.ts';
-import { standingOfBatch } from '../../../pipeline/queue/batch.ts';
+import { statusOfBatch } from '../../../pipeline/queue/batch.ts';
 import { openIntake } from '../../../pipeline/queue/intake.ts';
-import { openPulse } from '../../../pipeline/queue/progress.ts';
+import { watchProgress } from '../../../pipeline/queue/progress.ts';
 import { versionInUse } from '../../../pipeline/records/current.ts';
-import { type Standing, standingOf } from '../../../pipeline/records/status.ts';
+import { type StoreStatus, statusOf } from '../../../pipeline/records/status.ts';
 import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
@@ -35,7 +35,7 @@ export function addStatus(program: Command): void {
       const store = await openStore(options.store, { create: false });
       if (options.watch) return watchQueue(store, settingsOf(self).json);
       if (options.batch !== undefined) return tellBatch(store, options.batch, settingsOf(self).json);
-      const standing = await standingOf(store, await versionInUse(store, buildWith(defaultConfiguration)));
+      const standing = await statusOf(store, await versionInUse(store, buildWith(defaultConfiguration)));
       if (settingsOf(self).json) printJson(standing);
       else print(standingText(store.place, standing));
     });
@@ -55,7 +55,7 @@ interface StatusOptions {
 async function watchQueue(store: Store, json: boolean): Promise<void> {
   const redis = await demandRedis();
   const intake = await openIntake({ store, redis, configuration: defaultConfiguration, command: 'status' });
-  const watch = openPulse(intake);
+  const watch = watchProgress(intake);
   try {
     await showPulse(watch, json, listenForInterruption());
   } finally {
@@ -65,12 +65,12 @@ async function watchQueue(store: Store, json: boolean): Promise<void> {
 }
 
 async function tellBatch(store: Store, batch: string, json: boolean): Promise<void> {
-  const standing = await standingOfBatch(store, buildWith(defaultConfiguration).version, batch);
+  const standing = await statusOfBatch(store, buildWith(defaultConfiguration).version, batch);
   if (json) printJson(standing);
   else print(batchText(standing));
 }
 
-function standingText(place: string, standing: Standing): string {
+function standingText(place: string, standing: StoreStatus): string {
   const { documents, bytes, runs, lastRun, outdated } = standing;
   const megabytes = `${(bytes / 1e6).toLocaleString('en', { maximumFractionDigits: 1 })} MB`;
   const lastly = lastRun === null ? '' : `, the last on ${lastRun.slice(0, 16).replace('T', ' at ')} UTC`;

@@ -5,7 +5,7 @@ import { describeMachine } from '../../../pipeline/config/machine.ts';
 import { demandRedis } from '../../../pipeline/config/services.ts';
 import { type QueueName, queueNames } from '../../../pipeline/queue/jobs.ts';
 import { queueLimits } from '../../../pipeline/queue/limits.ts';
-import { openWorkshop, type WorkshopWord } from '../../../pipeline/queue/worker-node.ts';
+import { openWorkerNode, type WorkerNodeEvent } from '../../../pipeline/queue/worker-node.ts';
 import { addExamples } from '../examples.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
@@ -53,7 +53,7 @@ async function work(options: WorkOptions, command: Command): Promise<void> {
   const { json, quiet } = settingsOf(command);
   const jobs: number = command.optsWithGlobals().jobs ?? describeMachine().suggestedJobs;
   const stop = untilStopped();
-  const workshop = await openWorkshop({
+  const workshop = await openWorkerNode({
     ...options,
     redis: await demandRedis(),
     configuration: configurationOf(options),
@@ -76,7 +76,7 @@ function untilStopped(): Promise<void> {
 }
 
 /** With `--json` every word is a line for a program; in words, only what a person may want to act on. */
-function show(word: WorkshopWord, { json, quiet }: { json: boolean; quiet: boolean }): void {
+function show(word: WorkerNodeEvent, { json, quiet }: { json: boolean; quiet: boolean }): void {
   if (json) notice(JSON.stringify({ time: new Date().toISOString(), ...shortened(word) }));
   else if (!quiet || word.kind === 'store') {
     const line = lineOf(word);
@@ -84,13 +84,13 @@ function show(word: WorkshopWord, { json, quiet }: { json: boolean; quiet: boole
   }
 }
 
-function shortened(word: WorkshopWord): object {
+function shortened(word: WorkerNodeEvent): object {
   if (word.kind !== 'done') return word;
   const { queue, data, result } = word;
   return { kind: word.kind, queue, id: data.id, status: result.status, stages: result.passages, notes: result.notes };
 }
 
-function lineOf(word: WorkshopWord): string | null {
+function lineOf(word: WorkerNodeEvent): string | null {
   if (word.kind === 'failed')
     return `${pc.red('failed')} ${oneLine(word.data.name)}: ${word.fault.code} ${oneLine(word.fault.message)}`;
   if (word.kind === 'store')

@@ -2,19 +2,14 @@
 import fs from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { OcrLanguage } from '../languages.ts';
-import type { GreyPicture } from '../preprocess/grey-image.ts';
+import type { GreyImage } from '../preprocess/grey-image.ts';
 import { openTesseract, type Tesseract } from '../tesseract-module.ts';
 import { linesOfHocr, type PrintedLine } from './hocr.ts';
 import { languageFile } from './language-data.ts';
 
 export interface Engine {
   /** `resolution` in dots per inch. Nothing is kept from one picture to the next. */
-  read(
-    picture: GreyPicture,
-    resolution: number,
-    languages: readonly OcrLanguage[],
-    look?: Look,
-  ): readonly PrintedLine[];
+  read(picture: GreyImage, resolution: number, languages: readonly OcrLanguage[], look?: Look): readonly PrintedLine[];
 }
 
 export interface Look {

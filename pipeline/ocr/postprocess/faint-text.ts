@@ -2,14 +2,14 @@
 
 import type { DotBounds, PrintedLine } from '../engine/hocr.ts';
 import { type Blob, blobsOf } from '../preprocess/blobs.ts';
-import { type GreyPicture, white } from '../preprocess/grey-image.ts';
+import { type GreyImage, white } from '../preprocess/grey-image.ts';
 import { type Ink, upTo } from '../preprocess/ink.ts';
 import { halved } from '../preprocess/resize.ts';
 import { pale as t } from '../thresholds.ts';
 import { isSure, letterGroups } from './missed-text.ts';
 
 /** Reads one part of a picture as one line; places are those of the picture. */
-export type PictureReader = (picture: GreyPicture, part: DotBounds) => readonly PrintedLine[];
+export type PictureReader = (picture: GreyImage, part: DotBounds) => readonly PrintedLine[];
 
 /**
  * Given a picture on white paper, its ink and the lines that were read, returns the lines of pale print besides. What
@@ -17,7 +17,7 @@ export type PictureReader = (picture: GreyPicture, part: DotBounds) => readonly 
  * mirrored. `resolution` in dots per inch.
  */
 export function paleLines(
-  picture: GreyPicture,
+  picture: GreyImage,
   ink: Ink,
   lines: readonly PrintedLine[],
   resolution: number,
@@ -35,7 +35,7 @@ export function paleLines(
  * Pieces of what is darker than paper and not dark enough for ink, in dots of the picture. They are looked for in half
  * the size, so that the grain of the paper is gone.
  */
-function palePieces(picture: GreyPicture, ink: Ink): readonly Blob[] {
+function palePieces(picture: GreyImage, ink: Ink): readonly Blob[] {
   return blobsOf(upTo(t.paper, halved(picture)))
     .map(({ left, top, right, bottom, ink: dots }) => ({
       left: left * 2,
@@ -55,7 +55,7 @@ function inkIn({ width, height, dots }: Ink, { left, top, right, bottom }: Blob)
 }
 
 /** Grey that pale print has becomes black, paper stays white. */
-function darkened({ width, height, dots }: GreyPicture): GreyPicture {
+function darkened({ width, height, dots }: GreyImage): GreyImage {
   const greys = Uint8Array.from({ length: white + 1 }, (_, grey) =>
     Math.max(0, white - ((white - grey) * white) / (white - t.black)),
   );

@@ -2,16 +2,16 @@
 import type { TextStyle } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
 import type { PrintedLine, ReadWord } from '../engine/hocr.ts';
-import type { RecognisedWord } from '../ocr-page.ts';
+import type { OcrWord } from '../ocr-page.ts';
 import type { PageReading, ReadLeader } from '../read-image.ts';
-import { boxOfDots, type PlacedPicture, pointOf } from '../render/placed-image.ts';
+import { boxOfDots, type PlacedImage, pointOf } from '../render/placed-image.ts';
 import { noise } from '../thresholds.ts';
 import { withTrueSigns } from './confusable-characters.ts';
 import { sizesOf } from './line-sizes.ts';
 import { boldWords } from './stroke-width.ts';
 
 export interface PageWords {
-  readonly words: RecognisedWord[];
+  readonly words: OcrWord[];
   readonly styles: TextStyle[];
 }
 
@@ -25,7 +25,7 @@ export function wordsInPoints({ lines, leaders, placed }: PageReading): PageWord
   const words = whole.flatMap((line, index) => {
     const size = inPoints(sizes[index] ?? 0, placed);
     const [, level] = pointOf(placed, 0, (line.baseline[0] + line.baseline[1]) / 2);
-    return line.words.map(({ text, bounds, confidence }, at): RecognisedWord => {
+    return line.words.map(({ text, bounds, confidence }, at): OcrWord => {
       const style = placeOf(
         { font: '', size, bold: bold[index]?.[at] ?? false, italic: false, colour: '#000000' },
         styles,
@@ -37,7 +37,7 @@ export function wordsInPoints({ lines, leaders, placed }: PageReading): PageWord
 }
 
 /** Half points: what scanning leaves of a size is not finer. */
-function inPoints(dots: number, { scaleY }: PlacedPicture): number {
+function inPoints(dots: number, { scaleY }: PlacedImage): number {
   return Math.round((dots / scaleY) * 2) / 2;
 }
 

@@ -1,7 +1,7 @@
 // The text layer of a page and what was recognised on it into one page model, each word keeping its source.
 import type { PageJudgement } from '../../../extractors/judgement/judgement.ts';
 import type { Box, PageModel, Rule, TextSource, Word } from '../../../schemas/pages.ts';
-import type { RecognisedPage, RecognisedWord } from '../ocr-page.ts';
+import type { OcrPage, OcrWord } from '../ocr-page.ts';
 import { turnedPage } from './page-rotation.ts';
 import { healedLayer } from './repaired-layer.ts';
 
@@ -17,7 +17,7 @@ const sameRule = 3;
 export function mergedPage(
   page: PageModel,
   judgement: PageJudgement | null,
-  found: RecognisedPage | null,
+  found: OcrPage | null,
   force: boolean,
 ): PageModel {
   if (found === null || judgement === null) return page;
@@ -38,8 +38,8 @@ export function mergedPage(
 }
 
 /** Words of both, those recognised with a certainty; where letters are broken, places and styles are those of the layer. */
-function wordsOf(layer: PageModel, judgement: PageJudgement, found: RecognisedPage, force: boolean): Word[] {
-  const inOwnLook = (word: RecognisedWord): Word => ({ ...word, style: word.style + layer.styles.length });
+function wordsOf(layer: PageModel, judgement: PageJudgement, found: OcrPage, force: boolean): Word[] {
+  const inOwnLook = (word: OcrWord): Word => ({ ...word, style: word.style + layer.styles.length });
   if (judgement.reason === 'broken-letters' && judgement.layer === 'false' && !force) {
     const { words, beside } = healedLayer(layer, found.words);
     return [...words, ...beside.map(inOwnLook)];
@@ -59,10 +59,10 @@ function keptWords({ words }: PageModel, { layer, reason }: PageJudgement, force
 function addedWords(
   { width, height }: PageModel,
   { layer, regions }: PageJudgement,
-  { words, turn }: RecognisedPage,
+  { words, turn }: OcrPage,
   visible: readonly Word[],
   force: boolean,
-): RecognisedWord[] {
+): OcrWord[] {
   // Regions are those of the page before it was turned: where it was, the whole of it was a picture.
   const everywhere = force || layer !== 'partial' || turn !== 0;
   const whole: Box = [0, 0, width, height];

@@ -7,24 +7,24 @@ import { picturesOf } from '../../../extractors/judgement/pictures.ts';
 import { judgementThresholds } from '../../../extractors/judgement/thresholds.ts';
 import { skeletonOf } from '../../../extractors/text/look-alikes.ts';
 import type { PageModel, Word } from '../../../schemas/pages.ts';
-import type { RecognisedWord } from '../ocr-page.ts';
+import type { OcrWord } from '../ocr-page.ts';
 import { healing as t } from '../thresholds.ts';
 
 /** Words of the layer and recognised words that stand at one place; either may be none. */
 interface Place {
   readonly layer: readonly Word[];
-  readonly recognised: readonly RecognisedWord[];
+  readonly recognised: readonly OcrWord[];
 }
 
 export interface Healed {
   /** Words as the layer has them, and recognised ones in the look of the layer. */
-  readonly words: readonly (Word | RecognisedWord)[];
+  readonly words: readonly (Word | OcrWord)[];
   /** Recognised words beside the layer, in their own look. */
-  readonly beside: readonly RecognisedWord[];
+  readonly beside: readonly OcrWord[];
 }
 
 /** Given a page whose layer has broken letters, and the words recognised on it, both as the page is displayed. */
-export function healedLayer(page: PageModel, recognised: readonly RecognisedWord[]): Healed {
+export function healedLayer(page: PageModel, recognised: readonly OcrWord[]): Healed {
   const visible = page.words.filter(({ hidden, turned }) => hidden === undefined && !turned);
   const places = placesOf(page, visible, recognised);
   const trusted = trustedLetters(page, places);
@@ -42,7 +42,7 @@ export function healedLayer(page: PageModel, recognised: readonly RecognisedWord
 }
 
 /** What a small picture shows, a logo as a rule, is not read: nor is it on pages with a layer that is right. */
-function withoutPictures(page: PageModel, words: readonly RecognisedWord[]): readonly RecognisedWord[] {
+function withoutPictures(page: PageModel, words: readonly OcrWord[]): readonly OcrWord[] {
   const pictures = picturesOf(page);
   if (pictures.share >= judgementThresholds.mainPicture) return words;
   return words.filter(({ box }) => !pictures.covers(box));
@@ -53,10 +53,10 @@ function joined(words: readonly Pick<Word, 'text'>[]): string {
 }
 
 /** Words of both kinds by place: those that overlap on one line belong together, however each side parts them. */
-function placesOf(page: PageModel, layer: readonly Word[], recognised: readonly RecognisedWord[]): readonly Place[] {
+function placesOf(page: PageModel, layer: readonly Word[], recognised: readonly OcrWord[]): readonly Place[] {
   const byHeight = layer.toSorted((a, b) => a.baseline - b.baseline);
   const beginnings = byHeight.map(({ baseline }) => baseline);
-  const groups = new Map<Word, { layer: Word[]; recognised: RecognisedWord[] }>();
+  const groups = new Map<Word, { layer: Word[]; recognised: OcrWord[] }>();
   for (const word of layer) groups.set(word, { layer: [word], recognised: [] });
   const alone: Place[] = [];
   for (const word of recognised) {
@@ -88,11 +88,11 @@ function firstFrom(rising: readonly number[], least: number): number {
   return low;
 }
 
-function overlap({ box: [left, , width] }: Word, { box: [from, , wide] }: RecognisedWord): number {
+function overlap({ box: [left, , width] }: Word, { box: [from, , wide] }: OcrWord): number {
   return Math.min(left + width, from + wide) - Math.max(left, from);
 }
 
-type Group = { layer: Word[]; recognised: RecognisedWord[] };
+type Group = { layer: Word[]; recognised: OcrWord[] };
 
 /** The one group of all these words; null for none. */
 function joinedGroup(groups: Map<Word, Group>, words: readonly Word[]): Group | null {
@@ -160,7 +160,7 @@ const isLetters = /^\p{L}{2}$/u;
 const readForSection = /^[3568&$Ss]$/u;
 
 /** Recognised words at the height and in the look of the layer's words under them. */
-function inLookOf({ layer, recognised }: Place): RecognisedWord[] {
+function inLookOf({ layer, recognised }: Place): OcrWord[] {
   return recognised.map((word, at) => {
     const under = layer.toSorted((a, b) => overlap(b, word) - overlap(a, word))[0] ?? layer[0];
     if (!under) return word;

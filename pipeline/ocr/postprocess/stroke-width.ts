@@ -1,14 +1,14 @@
 // Words in a picture into the width of their strokes, and so into bold or not.
 
 import type { DotBounds, PrintedLine } from '../engine/hocr.ts';
-import { type GreyPicture, white } from '../preprocess/grey-image.ts';
+import { type GreyImage, white } from '../preprocess/grey-image.ts';
 import { strokes as t } from '../thresholds.ts';
 
 /** Given lines and the size of each in dots, for each word whether it is bold. */
 export function boldWords(
   lines: readonly PrintedLine[],
   sizes: readonly number[],
-  picture: GreyPicture,
+  picture: GreyImage,
 ): readonly (readonly boolean[])[] {
   const widths = lines.map(({ words }, index) =>
     words.map(({ bounds }) => strokeWidth(picture, bounds) / Math.max(1, sizes[index] ?? 1)),
@@ -62,7 +62,7 @@ function lettersIn(text: string): number {
 }
 
 /** Ink in a run across a stroke, grey counted as a part of it: half of all runs have less. In dots. */
-function strokeWidth({ width, height, dots }: GreyPicture, [left, top, right, bottom]: DotBounds): number {
+function strokeWidth({ width, height, dots }: GreyImage, [left, top, right, bottom]: DotBounds): number {
   const runs: number[] = [];
   for (let y = Math.max(0, top); y < Math.min(height, bottom); y += 1) {
     let [ink, darkest] = [0, 0];

@@ -1,13 +1,13 @@
 // A grey picture into the same on white paper: shadows, yellowed paper and grey glass are taken out.
 
 import { cleaning } from '../thresholds.ts';
-import { type GreyPicture, white } from './grey-image.ts';
+import { type GreyImage, white } from './grey-image.ts';
 
 /**
  * Each dot is set against the paper around it: the brightness that most of its neighbourhood reaches, smooth over the
  * page. `resolution` in dots per inch.
  */
-export function onWhitePaper(picture: GreyPicture, resolution: number): GreyPicture {
+export function onWhitePaper(picture: GreyImage, resolution: number): GreyImage {
   const side = Math.max(4, Math.round(resolution * cleaning.patch));
   const sheet = smoothed(patches(picture, side));
   const { width, height, dots } = picture;
@@ -57,7 +57,7 @@ function columnsOf(width: number, across: number, side: number): Columns {
 }
 
 /** For each square of the picture, the brightness that a tenth of it exceeds: paper, if there is any in it. */
-function patches({ width, height, dots }: GreyPicture, side: number): GreyPicture {
+function patches({ width, height, dots }: GreyImage, side: number): GreyImage {
   const [across, down] = [Math.ceil(width / side), Math.ceil(height / side)];
   const result = new Uint8Array(across * down);
   const counts = new Uint32Array(256);
@@ -86,11 +86,11 @@ function exceededBy(counts: Uint32Array, dots: number): number {
 }
 
 /** Squares full of ink take the paper of the brightest square around them; then each the mean of nine. */
-function smoothed(paper: GreyPicture): GreyPicture {
+function smoothed(paper: GreyImage): GreyImage {
   return around(around(paper, Math.max), (...greys) => greys.reduce((sum, grey) => sum + grey, 0) / greys.length);
 }
 
-function around({ width, height, dots }: GreyPicture, of: (...greys: number[]) => number): GreyPicture {
+function around({ width, height, dots }: GreyImage, of: (...greys: number[]) => number): GreyImage {
   const result = new Uint8Array(dots.length);
   for (let y = 0; y < height; y += 1)
     for (let x = 0; x < width; x += 1) {
@@ -104,7 +104,7 @@ function around({ width, height, dots }: GreyPicture, of: (...greys: number[]) =
 }
 
 /** One row of patches, between the two that lie nearest; the last one stands there twice, for dots beyond its middle. */
-function placePapers({ width, height, dots }: GreyPicture, y: number, papers: Float32Array): void {
+function placePapers({ width, height, dots }: GreyImage, y: number, papers: Float32Array): void {
   const from = Math.max(0, Math.min(height - 1, y));
   const top = Math.floor(from);
   const below = Math.min(height - 1, top + 1);

@@ -1,7 +1,7 @@
 // Pictures in grey, from colours and bits; turned and straightened.
 
 /** Rows from top to bottom, one byte a dot: 0 is black, 255 white. */
-export interface GreyPicture {
+export interface GreyImage {
   readonly width: number;
   readonly height: number;
   readonly dots: Uint8Array;
@@ -12,7 +12,7 @@ export type QuarterTurn = 0 | 90 | 180 | 270;
 
 export const white = 255;
 
-function blankPicture(width: number, height: number): GreyPicture {
+function blankPicture(width: number, height: number): GreyImage {
   return { width, height, dots: new Uint8Array(width * height).fill(white) };
 }
 
@@ -20,12 +20,7 @@ function blankPicture(width: number, height: number): GreyPicture {
 const weights = { red: 77, green: 150, blue: 29 } as const;
 
 /** Given dots of `parts` bytes each (3: RGB, 4: RGBA over white), the picture in grey. */
-export function greyOf(
-  bytes: Uint8Array | Uint8ClampedArray,
-  width: number,
-  height: number,
-  parts: 3 | 4,
-): GreyPicture {
+export function greyOf(bytes: Uint8Array | Uint8ClampedArray, width: number, height: number, parts: 3 | 4): GreyImage {
   const dots = new Uint8Array(width * height);
   if (parts === 3) greysOfRgb(bytes, dots);
   else greysOfRgba(bytes, dots);
@@ -56,7 +51,7 @@ function overWhite(grey: number, opacity: number): number {
 }
 
 /** Given rows of bits padded to whole bytes, most significant first, 1 for white. */
-export function greyOfBits(bytes: Uint8Array | Uint8ClampedArray, width: number, height: number): GreyPicture {
+export function greyOfBits(bytes: Uint8Array | Uint8ClampedArray, width: number, height: number): GreyImage {
   const dots = new Uint8Array(width * height);
   const rowBytes = (width + 7) >> 3;
   for (let y = 0, at = 0; y < height; y += 1)
@@ -66,7 +61,7 @@ export function greyOfBits(bytes: Uint8Array | Uint8ClampedArray, width: number,
 }
 
 /** The picture turned clockwise. */
-export function turned(picture: GreyPicture, turn: QuarterTurn): GreyPicture {
+export function turned(picture: GreyImage, turn: QuarterTurn): GreyImage {
   if (turn === 0) return picture;
   const { width, height, dots } = picture;
   if (turn === 180) return { width, height, dots: dots.slice().reverse() };
@@ -86,10 +81,10 @@ const strip = 64;
 
 /** A part of the picture with a white margin around it; edges in dots, the latter two exclusive. */
 export function cutOut(
-  { width, height, dots }: GreyPicture,
+  { width, height, dots }: GreyImage,
   [left, top, right, bottom]: readonly [number, number, number, number],
   margin: number,
-): GreyPicture {
+): GreyImage {
   const part = blankPicture(right - left + 2 * margin, bottom - top + 2 * margin);
   for (let y = Math.max(0, top); y < Math.min(height, bottom); y += 1) {
     const row = dots.subarray(y * width + Math.max(0, left), y * width + Math.min(width, right));
@@ -99,7 +94,7 @@ export function cutOut(
 }
 
 /** The picture with left and right exchanged. */
-export function mirrored({ width, height, dots }: GreyPicture): GreyPicture {
+export function mirrored({ width, height, dots }: GreyImage): GreyImage {
   const result = dots.slice();
   for (let y = 0; y < height; y += 1) result.subarray(y * width, (y + 1) * width).reverse();
   return { width, height, dots: result };
@@ -109,7 +104,7 @@ export function mirrored({ width, height, dots }: GreyPicture): GreyPicture {
  * The picture turned about its centre so that lines which fall to the right by `degrees` become level. Corners that
  * were outside are white; each dot is the mean of the four nearest, by distance.
  */
-export function straightened({ width, height, dots }: GreyPicture, degrees: number): GreyPicture {
+export function straightened({ width, height, dots }: GreyImage, degrees: number): GreyImage {
   const result = new Uint8Array(width * height).fill(white);
   const [sine, cosine] = [Math.sin((degrees * Math.PI) / 180), Math.cos((degrees * Math.PI) / 180)];
   const [midX, midY] = [(width - 1) / 2, (height - 1) / 2];

@@ -1,5 +1,5 @@
 // A grey picture into what is ink and what is paper.
-import { type GreyPicture, white } from './grey-image.ts';
+import { type GreyImage, white } from './grey-image.ts';
 
 /** One byte a dot, rows from top to bottom: 1 is ink. */
 export interface Ink {
@@ -14,7 +14,7 @@ export function rowOf({ width, dots }: Ink, y: number): Uint8Array {
 }
 
 /** Parts dark from light where the two groups differ most (Otsu 1979). */
-export function inkOf(picture: GreyPicture): Ink {
+export function inkOf(picture: GreyImage): Ink {
   return upTo(otsu(countsOf(picture.dots), picture.dots.length), picture);
 }
 
@@ -22,7 +22,7 @@ export function inkOf(picture: GreyPicture): Ink {
 const four = { lower: 0x7f7f7f7f, ones: 0x01010101 } as const;
 
 /** Takes for ink what is at most as light as `threshold`; reckoned for four dots at a time. */
-export function upTo(threshold: number, { width, height, dots }: GreyPicture): Ink {
+export function upTo(threshold: number, { width, height, dots }: GreyImage): Ink {
   const result = new Uint8Array(dots.length);
   const [from, to] = [wordsOf(dots), wordsOf(result)];
   const whole = dots.length & ~3;

@@ -3,7 +3,7 @@
 import type { DotBounds } from '../engine/hocr.ts';
 import { leaders as t } from '../thresholds.ts';
 import type { Blob } from './blobs.ts';
-import { type GreyPicture, white } from './grey-image.ts';
+import { type GreyImage, white } from './grey-image.ts';
 
 export interface Leader {
   readonly bounds: DotBounds;
@@ -26,7 +26,7 @@ export function leadersOf(blobs: readonly Blob[], resolution: number): readonly 
 }
 
 /** The picture without them and the numbers after them: numbers alone in a column are taken for dirt. */
-export function withoutLeaders(picture: GreyPicture, leaders: readonly Leader[]): GreyPicture {
+export function withoutLeaders(picture: GreyImage, leaders: readonly Leader[]): GreyImage {
   return erased(
     picture,
     leaders.flatMap(({ bounds, target }) => (target === null ? [bounds] : [bounds, target])),
@@ -34,7 +34,7 @@ export function withoutLeaders(picture: GreyPicture, leaders: readonly Leader[])
 }
 
 /** The picture with some parts white. */
-export function erased({ width, height, dots }: GreyPicture, parts: readonly DotBounds[]): GreyPicture {
+export function erased({ width, height, dots }: GreyImage, parts: readonly DotBounds[]): GreyImage {
   if (parts.length === 0) return { width, height, dots };
   const result = dots.slice();
   for (const [left, top, right, bottom] of parts) {

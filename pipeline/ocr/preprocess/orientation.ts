@@ -5,7 +5,7 @@ import type { PrintedLine } from '../engine/hocr.ts';
 import type { OcrLanguage } from '../languages.ts';
 import { skews, orientation as t } from '../thresholds.ts';
 import { blobsOf } from './blobs.ts';
-import { type GreyPicture, turned } from './grey-image.ts';
+import { type GreyImage, turned } from './grey-image.ts';
 import type { Ink } from './ink.ts';
 import { inkOf } from './ink.ts';
 import { erased, leadersOf } from './leaders.ts';
@@ -27,7 +27,7 @@ export interface Slopes {
 }
 
 /** Slopes are looked for in a small picture: the large one has no more of them. */
-export function slopesOf(picture: GreyPicture, resolution: number): Slopes {
+export function slopesOf(picture: GreyImage, resolution: number): Slopes {
   if (resolution > skews.fine) return slopesOf(halved(picture), resolution / 2);
   const ink = inkOf(picture);
   return { across: slopeOf(ink, resolution), down: slopeOf(turned(ink, 90), resolution) };
@@ -39,7 +39,7 @@ export function liesSideways({ across, down }: Slopes): boolean {
 }
 
 /** Whether a picture reads better as it is (0) or upside down (180): a strip of it is tried both ways. */
-export function wayUp(picture: GreyPicture, reading: Reading): 0 | 180 {
+export function wayUp(picture: GreyImage, reading: Reading): 0 | 180 {
   const dots = leadersOf(blobsOf(inkOf(picture)), reading.resolution).map(({ bounds }) => bounds);
   const strip = fullestStrip(erased(picture, dots), Math.round(reading.resolution * t.strip));
   const [upright, overturned] = [strip, turned(strip, 180)].map((way) => certaintyOf(readStrip(way, reading)));
@@ -51,12 +51,12 @@ export function mayStandOnHead(lines: readonly PrintedLine[]): boolean {
   return lettersOf(lines) >= t.leastLetters && certaintyOf(lines) < t.doubtful;
 }
 
-function readStrip(strip: GreyPicture, { engine, resolution, languages }: Reading): readonly PrintedLine[] {
+function readStrip(strip: GreyImage, { engine, resolution, languages }: Reading): readonly PrintedLine[] {
   return engine.read(strip, resolution, languages);
 }
 
 /** Rows with the most ink: lines of text, whatever the page has besides. */
-function fullestStrip(picture: GreyPicture, rows: number): GreyPicture {
+function fullestStrip(picture: GreyImage, rows: number): GreyImage {
   const { width, height, dots } = picture;
   if (rows >= height) return picture;
   const inRow = inkInRows(inkOf(picture));

@@ -1,15 +1,15 @@
 // Pictures in grey, made smaller or larger.
-import { type GreyPicture, white } from './grey-image.ts';
+import { type GreyImage, white } from './grey-image.ts';
 
 /** The picture in another size. Smaller: each dot is the mean of those it stands for; larger: between the nearest four. */
-export function scaled(picture: GreyPicture, factor: number): GreyPicture {
+export function scaled(picture: GreyImage, factor: number): GreyImage {
   if (factor === 1) return picture;
   const [width, height] = [Math.round(picture.width * factor), Math.round(picture.height * factor)];
   return factor < 1 ? shrunk(picture, width, height) : grown(picture, width, height);
 }
 
 /** Each dot is the mean of two by two; an odd column or row at the end is left out. */
-export function halved({ width, height, dots }: GreyPicture): GreyPicture {
+export function halved({ width, height, dots }: GreyImage): GreyImage {
   const [newWidth, newHeight] = [width >> 1, height >> 1];
   const result = new Uint8Array(newWidth * newHeight);
   for (let y = 0, at = 0; y < newHeight; y += 1)
@@ -23,7 +23,7 @@ export function halved({ width, height, dots }: GreyPicture): GreyPicture {
 }
 
 /** Rows are summed first and columns of that sum afterwards: dots are read in the order in which they lie. */
-function shrunk({ width, height, dots }: GreyPicture, newWidth: number, newHeight: number): GreyPicture {
+function shrunk({ width, height, dots }: GreyImage, newWidth: number, newHeight: number): GreyImage {
   const result = new Uint8Array(newWidth * newHeight);
   const lefts = Int32Array.from({ length: newWidth }, (_, x) => Math.floor((x * width) / newWidth));
   const rights = Int32Array.from({ length: newWidth }, (_, x) => Math.ceil(((x + 1) * width) / newWidth));
@@ -51,7 +51,7 @@ function sumRows(dots: Uint8Array, start: number, end: number, sums: Float64Arra
 }
 
 /** Each row of the old picture is stretched once, though up to three rows of the new one lie around it. */
-function grown({ width, height, dots }: GreyPicture, newWidth: number, newHeight: number): GreyPicture {
+function grown({ width, height, dots }: GreyImage, newWidth: number, newHeight: number): GreyImage {
   const result = new Uint8Array(newWidth * newHeight);
   const stretch = stretching(width, newWidth);
   let [above, below] = [new Float64Array(newWidth), new Float64Array(newWidth)];

@@ -1,7 +1,7 @@
 // The ink of a page into its drawn lines: borders of tables, lines under headings.
 import type { Rule } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
-import { type PlacedPicture, pointOf } from '../render/placed-image.ts';
+import { type PlacedImage, pointOf } from '../render/placed-image.ts';
 import { pictureRules as t } from '../thresholds.ts';
 import type { Ink } from './ink.ts';
 
@@ -14,7 +14,7 @@ interface Bar {
 }
 
 /** Given the ink of a placed picture, its rules in points: level ones first, then upright ones. */
-export function rulesInPicture(ink: Ink, placed: PlacedPicture): Rule[] {
+export function rulesInPicture(ink: Ink, placed: PlacedImage): Rule[] {
   const { width, height, dots } = ink;
   const rows: Lines = { dots, lines: height, length: width, step: 1, stride: width };
   const columns: Lines = { dots, lines: width, length: height, step: width, stride: 1 };
@@ -95,7 +95,7 @@ function longRuns(
   return runs;
 }
 
-function ruleOf({ from, to, near, far }: Bar, placed: PlacedPicture, level: boolean): Rule {
+function ruleOf({ from, to, near, far }: Bar, placed: PlacedImage, level: boolean): Rule {
   const middle = (near + far) / 2;
   const [x1, y1] = level ? pointOf(placed, from, middle) : pointOf(placed, middle, from);
   const [x2, y2] = level ? pointOf(placed, to, middle) : pointOf(placed, middle, to);

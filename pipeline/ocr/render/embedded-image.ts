@@ -4,10 +4,10 @@ import { ImageKind, type PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import * as z from 'zod';
 import { type Bounds, boxOf, imageOf, type Matrix } from '../../pdf/matrix.ts';
 import { dotsIn } from '../../pdf/patches/native-jpeg.ts';
-import { type GreyPicture, greyOf, greyOfBits, mirrored, type QuarterTurn, turned } from '../preprocess/grey-image.ts';
+import { type GreyImage, greyOf, greyOfBits, mirrored, type QuarterTurn, turned } from '../preprocess/grey-image.ts';
 import { pictures } from '../thresholds.ts';
 import type { PagePaint } from './page-paint.ts';
-import type { PlacedPicture } from './placed-image.ts';
+import type { PlacedImage } from './placed-image.ts';
 
 const size = { width: z.int().positive(), height: z.int().positive() };
 
@@ -20,7 +20,7 @@ const decodedImage = z.union([
 const unitSquare: Bounds = [0, 0, 1, 1];
 
 /** Null if the page is more than one image, or the image does not fill it, lies askew or cannot be had as pixels. */
-export async function ownImage(page: PDFPageProxy, paint: PagePaint, bounds: Bounds): Promise<PlacedPicture | null> {
+export async function ownImage(page: PDFPageProxy, paint: PagePaint, bounds: Bounds): Promise<PlacedImage | null> {
   const [image] = paint.images;
   if (image === undefined || image.name === null || paint.imageCount !== 1 || paint.other) return null;
   const way = wayRound(image.toDisplay);
@@ -60,7 +60,7 @@ export function pixelsOf(page: PDFPageProxy, name: string): Promise<unknown> {
   });
 }
 
-function greyPicture(image: z.infer<typeof decodedImage>): GreyPicture | null {
+function greyPicture(image: z.infer<typeof decodedImage>): GreyImage | null {
   const { width, height } = image;
   if ('bitmap' in image) {
     const dots = dotsIn(image.bitmap);

@@ -8,7 +8,7 @@ import { pictures } from '../thresholds.ts';
 import { ownImage, pixelsOf } from './embedded-image.ts';
 import { type PagePaint, pagePaint } from './page-paint.ts';
 import type { DrawablePdf } from './pdf-drawing.ts';
-import { type PlacedPicture, resolutionOf, scaledInPlace } from './placed-image.ts';
+import { type PlacedImage, resolutionOf, scaledInPlace } from './placed-image.ts';
 
 /** A fault of the page itself: it would come again. */
 export class PictureFault extends Error {
@@ -24,7 +24,7 @@ export class PictureFault extends Error {
 const pointsPerInch = 72;
 
 export interface PagePicture {
-  readonly placed: PlacedPicture;
+  readonly placed: PlacedImage;
   /** True if an image of the page is missing from the picture, because it cannot be decoded. */
   readonly damaged: boolean;
 }
@@ -33,7 +33,7 @@ export interface PagePicture {
 interface Look {
   readonly bounds: Bounds;
   readonly paint: PagePaint;
-  readonly own: PlacedPicture | null;
+  readonly own: PlacedImage | null;
 }
 
 /** Page `number` as displayed; `images` is how many it should show. Rejects with a `PictureFault`. */
@@ -74,7 +74,7 @@ async function areDecoded(page: PDFPageProxy, images: PagePaint['images']): Prom
 }
 
 /** Finer pictures only take longer to recognise. */
-function bounded(placed: PlacedPicture, { pictureMegapixels }: OcrLimits): PlacedPicture {
+function bounded(placed: PlacedImage, { pictureMegapixels }: OcrLimits): PlacedImage {
   const { width, height } = placed.picture;
   const fitting = Math.sqrt((pictureMegapixels * 1e6) / (width * height));
   const resolution = resolutionOf(placed);
@@ -94,7 +94,7 @@ function resolutionFor({ images }: PagePaint, [, , width, height]: Bounds): numb
   return finest === 0 ? pictures.plain : Math.min(pictures.most, Math.max(pictures.least, Math.round(finest)));
 }
 
-async function drawn(page: PDFPageProxy, resolution: number, limits: OcrLimits): Promise<PlacedPicture> {
+async function drawn(page: PDFPageProxy, resolution: number, limits: OcrLimits): Promise<PlacedImage> {
   const { width, height } = page.getViewport({ scale: 1 });
   const fitting = Math.sqrt((limits.pictureMegapixels * 1e6) / (width * height));
   const viewport = page.getViewport({ scale: Math.min(resolution / pointsPerInch, fitting) });

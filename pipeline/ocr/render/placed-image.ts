@@ -1,11 +1,11 @@
 // A picture and where it lies on its page: dots into points, through every turn.
 import type { Box } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
-import { type GreyPicture, type QuarterTurn, turned } from '../preprocess/grey-image.ts';
+import { type GreyImage, type QuarterTurn, turned } from '../preprocess/grey-image.ts';
 import { scaled } from '../preprocess/resize.ts';
 
-export interface PlacedPicture {
-  readonly picture: GreyPicture;
+export interface PlacedImage {
+  readonly picture: GreyImage;
   /** Points of the page where the picture's top left corner lies. */
   readonly left: number;
   readonly top: number;
@@ -20,12 +20,12 @@ export interface PlacedPicture {
 const pointsPerInch = 72;
 
 /** Dots per inch, across. */
-export function resolutionOf({ scaleX }: PlacedPicture): number {
+export function resolutionOf({ scaleX }: PlacedImage): number {
   return scaleX * pointsPerInch;
 }
 
 /** Page and picture turned clockwise together. */
-export function turnedWithPage(placed: PlacedPicture, turn: QuarterTurn): PlacedPicture {
+export function turnedWithPage(placed: PlacedImage, turn: QuarterTurn): PlacedImage {
   const { picture, left, top, scaleX, scaleY, pageWidth, pageHeight } = placed;
   const below = pageHeight - top - picture.height / scaleY;
   const beside = pageWidth - left - picture.width / scaleX;
@@ -39,7 +39,7 @@ export function turnedWithPage(placed: PlacedPicture, turn: QuarterTurn): Placed
   return { ...placed, ...moved, picture: turned(picture, turn) };
 }
 
-export function scaledInPlace(placed: PlacedPicture, factor: number): PlacedPicture {
+export function scaledInPlace(placed: PlacedImage, factor: number): PlacedImage {
   const picture = scaled(placed.picture, factor);
   return {
     ...placed,
@@ -50,12 +50,12 @@ export function scaledInPlace(placed: PlacedPicture, factor: number): PlacedPict
 }
 
 /** Points from the left and the top of the page. */
-export function pointOf({ left, top, scaleX, scaleY }: PlacedPicture, x: number, y: number): readonly [number, number] {
+export function pointOf({ left, top, scaleX, scaleY }: PlacedImage, x: number, y: number): readonly [number, number] {
   return [left + x / scaleX, top + y / scaleY];
 }
 
 /** Given corners in dots, the box in points. */
-export function boxOfDots(placed: PlacedPicture, x0: number, y0: number, x1: number, y1: number): Box {
+export function boxOfDots(placed: PlacedImage, x0: number, y0: number, x1: number, y1: number): Box {
   const [left, top] = pointOf(placed, x0, y0);
   const [right, bottom] = pointOf(placed, x1, y1);
   return [rounded(left), rounded(top), rounded(right - left), rounded(bottom - top)];

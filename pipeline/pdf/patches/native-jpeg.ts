@@ -4,7 +4,7 @@
 // hands over plain dots, which can be read but not painted: so it refuses whatever is to be painted.
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { createCanvas, type Image, loadImage } from '@napi-rs/canvas';
-import { type GreyPicture, greysOfRgba } from '../../ocr/preprocess/grey-image.ts';
+import { type GreyImage, greysOfRgba } from '../../ocr/preprocess/grey-image.ts';
 import { jpegFrame } from '../../ocr/render/jpeg-frame.ts';
 import { pictures } from '../../ocr/thresholds.ts';
 
@@ -46,7 +46,7 @@ export function dotsIn(handle: MessagePort): Uint8Array | null {
   return dots instanceof Uint8Array ? dots : null;
 }
 
-interface TransferableDots extends GreyPicture {
+interface TransferableDots extends GreyImage {
   readonly dots: Uint8Array<ArrayBuffer>;
 }
 

@@ -1,6 +1,6 @@
 // A text layer with broken letters and the words recognised over it.
 import { describe, expect, it } from 'vitest';
-import type { RecognisedWord } from '../../../pipeline/ocr/ocr-page.ts';
+import type { OcrWord } from '../../../pipeline/ocr/ocr-page.ts';
 import { healedLayer } from '../../../pipeline/ocr/postprocess/repaired-layer.ts';
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { documentOf } from '../../extractors/typeset.ts';
@@ -12,7 +12,7 @@ function page(...lines: string[]): PageModel {
 }
 
 /** The words of a page as a recogniser finds them: a little off, in a look of its own, with other texts. */
-function recognised(model: PageModel, texts: Readonly<Record<string, string>> = {}): RecognisedWord[] {
+function recognised(model: PageModel, texts: Readonly<Record<string, string>> = {}): OcrWord[] {
   return model.words.map(({ text, box: [x, y, width, height], baseline }) => ({
     text: texts[text] ?? text,
     box: [x + 0.4, y + 1, width - 0.6, height - 2],
@@ -22,7 +22,7 @@ function recognised(model: PageModel, texts: Readonly<Record<string, string>> = 
   }));
 }
 
-const textOf = (words: readonly (Word | RecognisedWord)[]) => words.map(({ text }) => text).join(' ');
+const textOf = (words: readonly (Word | OcrWord)[]) => words.map(({ text }) => text).join(' ');
 const enough = ['the board had met there and the harbour had been there'];
 
 describe('a word of a layer with broken letters', () => {
@@ -47,7 +47,7 @@ describe('a word of a layer with broken letters', () => {
 
   it('keeps the sign § that recognisers read as a digit, however they part the words', () => {
     const layer = page('44 § Rekrytering', ...enough);
-    const joined: RecognisedWord = { text: '448', box: [50, 53, 24, 8], baseline: 60, style: 0, confidence: 0.9 };
+    const joined: OcrWord = { text: '448', box: [50, 53, 24, 8], baseline: 60, style: 0, confidence: 0.9 };
     const { words } = healedLayer(layer, [joined, ...recognised(layer).slice(2)]);
     expect(textOf(words.slice(0, 3))).toBe('44 § Rekrytering');
   });
@@ -80,7 +80,7 @@ describe('what only one side has', () => {
   it('is left out where a small picture shows it: a logo', () => {
     const logo: PageModel['images'] = [{ box: [40, 700, 80, 40], pixelWidth: 80, pixelHeight: 40 }];
     const layer: PageModel = { ...page('the harbour of the town'), images: logo };
-    const at = (x: number, y: number, text: string): RecognisedWord => ({
+    const at = (x: number, y: number, text: string): OcrWord => ({
       text,
       box: [x, y, 30, 10],
       baseline: y + 8,

@@ -1,7 +1,7 @@
 // Words of a text layer and recognised words on one page.
 import { describe, expect, it } from 'vitest';
 import type { PageJudgement } from '../../../extractors/judgement/judgement.ts';
-import { failedPage, type RecognisedPage } from '../../../pipeline/ocr/ocr-page.ts';
+import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
 import { mergedPage } from '../../../pipeline/ocr/postprocess/merged-page.ts';
 import type { Box, PageModel } from '../../../schemas/pages.ts';
 import { sampleDocument } from '../samples.ts';
@@ -15,7 +15,7 @@ function layerPage(text: string): PageModel {
 }
 
 /** Recognised words on one line, each 60 points further right, at the height of the sample's line or `y`. */
-function recognised(text: string, y = 50, x = 50): RecognisedPage {
+function recognised(text: string, y = 50, x = 50): OcrPage {
   const words = text.split(' ').map((word, index) => ({
     text: word,
     box: [x + 60 * index, y, 50, 12] satisfies Box,
@@ -131,7 +131,7 @@ describe('a page that lies on its side', () => {
   it('and is turned four times is what it was', () => {
     const layer = layerPage('Stamp');
     const judgement = judged({ layer: 'partial', regions: [] });
-    const quarter: RecognisedPage = { ...recognised('x'), words: [], styles: [], turn: 90 };
+    const quarter: OcrPage = { ...recognised('x'), words: [], styles: [], turn: 90 };
     const turnedFully = [1, 2, 3, 4].reduce((page) => mergedPage(page, judgement, quarter, false), layer);
     expect(turnedFully).toMatchObject({ width: 595, height: 842, rotation: 0 });
     expect(turnedFully.words[0]).toMatchObject({ box: layer.words[0]?.box });

@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import type { DotBounds, PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
 import { paleLines } from '../../../pipeline/ocr/postprocess/faint-text.ts';
-import type { GreyPicture } from '../../../pipeline/ocr/preprocess/grey-image.ts';
+import type { GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
 
 const resolution = 200;
 
 /** A white page with rows of letters, each 12 dots wide and 18 high, 18 dots from one to the next. */
-function page(rows: readonly { y: number; grey: number; letters: number }[]): GreyPicture {
+function page(rows: readonly { y: number; grey: number; letters: number }[]): GreyImage {
   const [width, height] = [600, 400];
   const dots = new Uint8Array(width * height).fill(255);
   for (const { y, grey, letters } of rows)
@@ -23,9 +23,9 @@ function page(rows: readonly { y: number; grey: number; letters: number }[]): Gr
 const black = { y: 100, grey: 20, letters: 20 };
 
 /** What is read, and where; every part is read as the same words. */
-function found(picture: GreyPicture, confidence = 0.95) {
+function found(picture: GreyImage, confidence = 0.95) {
   const parts: { part: DotBounds; darkest: number }[] = [];
-  const read = (darker: GreyPicture, part: DotBounds): PrintedLine[] => {
+  const read = (darker: GreyImage, part: DotBounds): PrintedLine[] => {
     parts.push({ part, darkest: darker.dots[(part[1] + 4) * darker.width + part[0] + 4] ?? 255 });
     const words = [{ text: 'Registered', bounds: part, confidence }];
     return [{ bounds: part, baseline: [part[3], part[3]], words }];

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { onWhitePaper } from '../../../pipeline/ocr/preprocess/background.ts';
 import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
 import {
-  type GreyPicture,
+  type GreyImage,
   greyOf,
   greyOfBits,
   mirrored,
@@ -18,19 +18,19 @@ import { rulesInPicture } from '../../../pipeline/ocr/preprocess/ruling-lines.ts
 import { slopeOf } from '../../../pipeline/ocr/preprocess/skew.ts';
 
 /** `#` is black, everything else white. */
-function drawing(...rows: string[]): GreyPicture {
+function drawing(...rows: string[]): GreyImage {
   const width = rows[0]?.length ?? 0;
   const dots = Uint8Array.from(rows.join(''), (sign) => (sign === '#' ? 0 : 255));
   return { width, height: rows.length, dots };
 }
 
-const shown = ({ width, height, dots }: GreyPicture): string[] =>
+const shown = ({ width, height, dots }: GreyImage): string[] =>
   Array.from({ length: height }, (_, y) =>
     Array.from(dots.subarray(y * width, (y + 1) * width), (grey) => (grey < 128 ? '#' : '.')).join(''),
   );
 
 /** A page of lines of little boxes, as print looks from afar. */
-function linesOfPrint(width: number, height: number): GreyPicture {
+function linesOfPrint(width: number, height: number): GreyImage {
   const dots = new Uint8Array(width * height).fill(255);
   for (let top = 20; top < height - 20; top += 16)
     for (let left = 20; left < width - 20; left += 7)
@@ -59,9 +59,9 @@ describe('a picture', () => {
   });
 
   it('in a size that is no multiple has between its dots what lies between them, row by row', () => {
-    const slope: GreyPicture = { width: 3, height: 2, dots: Uint8Array.of(0, 60, 120, 30, 90, 150) };
+    const slope: GreyImage = { width: 3, height: 2, dots: Uint8Array.of(0, 60, 120, 30, 90, 150) };
     expect([...scaled(slope, 1.5).dots]).toEqual([0, 24, 60, 96, 120, 15, 39, 75, 111, 135, 30, 54, 90, 126, 150]);
-    const square: GreyPicture = { width: 3, height: 3, dots: Uint8Array.of(0, 40, 80, 40, 80, 120, 80, 120, 160) };
+    const square: GreyImage = { width: 3, height: 3, dots: Uint8Array.of(0, 40, 80, 40, 80, 120, 80, 120, 160) };
     expect([...scaled(square, 2 / 3).dots]).toEqual([40, 80, 80, 120]);
   });
 
@@ -142,7 +142,7 @@ describe('ink', () => {
 describe('a row of dots', () => {
   const gap = '.'.repeat(6);
   /** Dots of two by two, `pitch` apart, then a number of one stroke. */
-  const contents = (dots: number): GreyPicture => {
+  const contents = (dots: number): GreyImage => {
     const row = Array.from({ length: dots }, () => '##....').join('');
     const number = '##....';
     const above = '.'.repeat(row.length + gap.length);

@@ -3,21 +3,21 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { OcrLimits } from '../../../pipeline/limits.ts';
-import { openRecogniserPool, type RecogniserPool } from '../../../pipeline/ocr/pool.ts';
+import { type OcrPool, openOcrPool } from '../../../pipeline/ocr/pool.ts';
 
 const program = (name: string): string => path.join(import.meta.dirname, 'children', `${name}.ts`);
-const pools: RecogniserPool[] = [];
+const pools: OcrPool[] = [];
 
 afterEach(async () => void (await Promise.all(pools.splice(0).map((pool) => pool.close()))));
 
-async function poolOf(name: string, limits: Partial<OcrLimits> = {}, size = 1): Promise<RecogniserPool> {
-  const pool = await openRecogniserPool({ size, limits, program: program(name) });
+async function poolOf(name: string, limits: Partial<OcrLimits> = {}, size = 1): Promise<OcrPool> {
+  const pool = await openOcrPool({ size, limits, program: program(name) });
   pools.push(pool);
   return pool;
 }
 
 /** The code with which a page fails, or its only word. */
-async function outcome(pool: RecogniserPool, page = 1, signal?: AbortSignal): Promise<string | undefined> {
+async function outcome(pool: OcrPool, page = 1, signal?: AbortSignal): Promise<string | undefined> {
   const found = await pool.recognise({ path: 'any.pdf', page, images: 0, languages: ['dan'] }, signal);
   return found.failed ?? found.words[0]?.text;
 }

@@ -6,7 +6,7 @@ import core from 'tesseract.js-core/package.json' with { type: 'json' };
 import { linesOfHocr, type PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
 import { languageFile } from '../../../pipeline/ocr/engine/language-data.ts';
 import type { OcrLanguage } from '../../../pipeline/ocr/languages.ts';
-import type { GreyPicture } from '../../../pipeline/ocr/preprocess/grey-image.ts';
+import type { GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 
 /** What we use of it: it has no types of its own. */
 interface Published {
@@ -28,7 +28,7 @@ const startPublished: StartPublished = createRequire(import.meta.url)(`${core.na
 /** Reads whole pages of dark letters. */
 export async function openPublished(
   language: OcrLanguage,
-): Promise<(picture: GreyPicture, resolution: number) => readonly PrintedLine[]> {
+): Promise<(picture: GreyImage, resolution: number) => readonly PrintedLine[]> {
   const { FS, TessBaseAPI } = await startPublished({ print: () => {}, printErr: () => {} });
   FS.writeFile(`./${language}.traineddata`, gunzipSync(fs.readFileSync(languageFile(language))));
   const api = new TessBaseAPI();
@@ -47,6 +47,6 @@ export async function openPublished(
 }
 
 /** As a "portable grey map" (PGM). */
-function greyMap({ width, height, dots }: GreyPicture): Uint8Array {
+function greyMap({ width, height, dots }: GreyImage): Uint8Array {
   return Buffer.concat([Buffer.from(`P5 ${width} ${height} 255\n`), dots]);
 }

@@ -3,10 +3,10 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { JudgedDocument, PageJudgement } from '../../../extractors/judgement/judgement.ts';
 import { describeBuild } from '../../../pipeline/config/build.ts';
 import { type Configuration, defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import type { RecognisedPage } from '../../../pipeline/ocr/ocr-page.ts';
-import type { RecognitionOrder } from '../../../pipeline/ocr/request.ts';
+import type { OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
+import type { OcrRequest } from '../../../pipeline/ocr/request.ts';
 import { pipeline } from '../../../pipeline/pipeline.ts';
-import { pagesToRecognise, recognise, recogniseAndKeep } from '../../../pipeline/stages/ocr.ts';
+import { ocrAndCache, pagesNeedingOcr, recognise } from '../../../pipeline/stages/ocr.ts';
 import type { Context, Original } from '../../../pipeline/stages/stage.ts';
 import { openMemoryStore } from '../../../pipeline/store/memory.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
@@ -37,7 +37,7 @@ function judgedDocument(count: number, scans: readonly number[], language: strin
 }
 
 let store: Store;
-let orders: RecognitionOrder[];
+let orders: OcrRequest[];
 beforeEach(() => {
   store = openMemoryStore();
   orders = [];
@@ -47,7 +47,7 @@ beforeEach(() => {
 function contextWith(
   configuration: Configuration = defaultConfiguration,
   text = danish,
-  failed: RecognisedPage['failed'] = null,
+  failed: OcrPage['failed'] = null,
 ): Context {
   return {
     ...sampleContext(store, { build: describeBuild(pipeline.stages, configuration), configuration }),
@@ -89,14 +89,14 @@ describe('pages to recognise', () => {
     ['never', []],
     ['force', [1, 2, 3]],
   ] as const)('with --ocr %s are %j', (ocr, pages) => {
-    expect(pagesToRecognise(judgedDocument(3, [2, 3]), { ocr, limits: {} })).toEqual(pages);
+    expect(pagesNeedingOcr(judgedDocument(3, [2, 3]), { ocr, limits: {} })).toEqual(pages);
   });
 
   it('are never those that could not be read at all', () => {
     const judged = judgedDocument(2, [1, 2]);
     const broken = judged.document.pages.map((page) => (page.number === 1 ? { ...page, failed: 'malformed' } : page));
     const document = { ...judged.document, pages: broken };
-    expect(pagesToRecognise({ ...judged, document }, { ocr: 'force', limits: {} })).toEqual([2]);
+    expect(pagesNeedingOcr({ ...judged, document }, { ocr: 'force', limits: {} })).toEqual([2]);
   });
 });
 
@@ -111,7 +111,7 @@ describe('recognition', () => {
 
   it('done for some pages elsewhere leaves only the rest', async () => {
     const judged = judgedDocument(3, [1, 2, 3]);
-    await recogniseAndKeep(original, judged, [1, 3], contextWith());
+    await ocrAndCache(original, judged, [1, 3], contextWith());
     await run(judged, contextWith());
     expect(asked()).toEqual(['1 dan', '3 dan', '2 dan']);
   });
@@ -165,7 +165,7 @@ describe('the language of recognition', () => {
   });
 
   it('is found by a first look at the first page to be recognised, whichever pages are asked for', async () => {
-    await recogniseAndKeep(original, judgedDocument(3, [2, 3], null), [3], contextWith());
+    await ocrAndCache(original, judgedDocument(3, [2, 3], null), [3], contextWith());
     expect(asked()).toEqual(['2 eng', '3 dan']);
   });
 

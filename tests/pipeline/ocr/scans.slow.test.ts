@@ -25,18 +25,18 @@ import {
 } from '../../../fixtures/hostile/pictures.ts';
 import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
 import type { OcrLanguage } from '../../../pipeline/ocr/languages.ts';
-import type { RecognisedPage } from '../../../pipeline/ocr/ocr-page.ts';
-import { openRecogniserPool, type RecogniserPool } from '../../../pipeline/ocr/pool.ts';
+import type { OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
+import { type OcrPool, openOcrPool } from '../../../pipeline/ocr/pool.ts';
 import { openReaderPool } from '../../../pipeline/pdf/pool.ts';
 
 let folder: string;
-let pool: RecogniserPool;
+let pool: OcrPool;
 /** The text of the first page of minutes whose contents list leads with dots, and their bytes. */
 let printed: { text: string; pdf: Uint8Array };
 
 beforeAll(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-scans-test-'));
-  pool = await openRecogniserPool({ size: 1 });
+  pool = await openOcrPool({ size: 1 });
   const { pdf } = await generateMinutes('da-municipal-a', 7);
   const readers = await openReaderPool({ size: 1 });
   const [page] = (await readers.read(await fileOf(pdf))).pages;
@@ -69,11 +69,11 @@ async function stretched(pdf: Uint8Array, size: number): Promise<string> {
   return file;
 }
 
-async function recognised(pdf: Uint8Array, language: OcrLanguage = 'eng', by = pool): Promise<RecognisedPage> {
+async function recognised(pdf: Uint8Array, language: OcrLanguage = 'eng', by = pool): Promise<OcrPage> {
   return by.recognise({ path: await fileOf(pdf), page: 1, images: 1, languages: [language] });
 }
 
-const textOf = (page: RecognisedPage): string => page.words.map(({ text }) => text).join(' ');
+const textOf = (page: OcrPage): string => page.words.map(({ text }) => text).join(' ');
 
 describe('a scan', () => {
   it('in a file larger than the memory of a recogniser is read as from a small one', async () => {
@@ -85,7 +85,7 @@ describe('a scan', () => {
     expect(large.words.length).toBeGreaterThan(50);
   });
 
-  it.each<[string, Wear, Partial<RecognisedPage>, number]>([
+  it.each<[string, Wear, Partial<OcrPage>, number]>([
     [
       'is read word for word, dots and page numbers included',
       { resolution: 200 },
@@ -135,7 +135,7 @@ describe('a scan', () => {
     const { pdf } = await scanOf(printed.pdf, { resolution: 100 }, 1, 2);
     const path = await fileOf(pdf);
     const order = (page: number) => ({ path, page, images: 1, languages: ['dan'] as const });
-    const fresh = await openRecogniserPool({ size: 1 });
+    const fresh = await openOcrPool({ size: 1 });
     const alone = await fresh.recognise(order(1));
     await fresh.close();
     await pool.recognise(order(2));

@@ -6,18 +6,18 @@ import { generateMinutes } from '../../../fixtures/generate.ts';
 import type { StyleName } from '../../../fixtures/styles/catalogue.ts';
 import { openEngine } from '../../../pipeline/ocr/engine/engine.ts';
 import type { OcrLanguage } from '../../../pipeline/ocr/languages.ts';
-import { type GreyPicture, greyOf } from '../../../pipeline/ocr/preprocess/grey-image.ts';
+import { type GreyImage, greyOf } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 import { openPublished } from './published-tesseract.ts';
 
 const resolution = 200;
 
-async function scans(style: StyleName): Promise<readonly GreyPicture[]> {
+async function scans(style: StyleName): Promise<readonly GreyImage[]> {
   const { pdf } = await generateMinutes(style, 7);
   const { pages } = await scanOf(pdf, { resolution, noise: 8 }, 7, 2);
   return Promise.all(pages.map(({ jpeg }) => pictureOf(jpeg)));
 }
 
-async function pictureOf(jpeg: Uint8Array): Promise<GreyPicture> {
+async function pictureOf(jpeg: Uint8Array): Promise<GreyImage> {
   const image = await loadImage(jpeg);
   const context = createCanvas(image.width, image.height).getContext('2d');
   context.drawImage(image, 0, 0);
