@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
+import { programPath } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { limits } from '../limits.ts';
 import { type QueryMessage, type QueryValue, queryMessage } from './messages.ts';
@@ -27,7 +27,7 @@ const heapMebibytes = 256;
  * longer than `seconds`. Ends the process when the caller takes no more rows.
  */
 export async function* ask({ file, sql, seconds = limits.querySeconds, signal }: Question): AsyncGenerator<Answer> {
-  const program = fileURLToPath(new URL('./child.ts', import.meta.url));
+  const program = programPath('query');
   const child = spawn(process.execPath, [`--max-old-space-size=${heapMebibytes}`, program, file], {
     stdio: ['pipe', 'pipe', 'ignore'],
     env: { PATH: process.env.PATH },

@@ -1,0 +1,20 @@
+// Locates the files of this package, whether it runs from TypeScript source or from the compiled bundle.
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** The folder that holds package.json. */
+export const packageRoot: string = path.dirname(fileURLToPath(import.meta.resolve('minutebook/package.json')));
+
+/** Modules that are started as a process or thread. The build makes each an entry point. */
+export const programs = {
+  cli: 'apps/cli/main.ts',
+  worker: 'pipeline/workers/worker.ts',
+  'pdf-reader': 'pipeline/pdf/child.ts',
+  ocr: 'pipeline/ocr/child.ts',
+  query: 'catalogue/query/child.ts',
+} as const;
+
+/** The file to start for a program: source starts source, and the bundle starts the bundle. */
+export function programPath(name: keyof typeof programs): string {
+  return path.join(packageRoot, import.meta.url.endsWith('.ts') ? programs[name] : `dist/${name}.js`);
+}
