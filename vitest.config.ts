@@ -1,17 +1,12 @@
-// How the tests run: fast ones (*.test.ts) and long computations (*.long.test.ts) side by side, then those that start and
-// break processes (*.slow.test.ts) one file after the other.
+// Three test projects, selected by file name; see docs/testing.md.
 import { defineConfig } from 'vitest/config';
 
-/** Machines that check us have two cores; slow tests start workers and readers of their own. */
-const cores = 2;
+const slow = 'tests/**/*.slow.test.ts';
+const integration = 'tests/**/*.integration.test.ts';
 
-/** Milliseconds: generous, because other work may run on the same cores; a test that hangs still ends. */
-const timeout = { fast: 30_000, slow: 600_000 };
-
-const ofKind = (kind: string): string => `tests/**/*.${kind}.test.ts`;
-
-/** Modules are loaded once a worker, not once a file, which halves the time. So no test may leave anything behind. */
-const sideBySide = { maxWorkers: cores, isolate: false, sequence: { groupOrder: 0 } };
+/** Milliseconds. These only end a test that hangs, so they allow for a busy machine. */
+const shortTimeouts = { testTimeout: 60_000, hookTimeout: 60_000 };
+const longTimeouts = { testTimeout: 600_000, hookTimeout: 600_000 };
 
 export default defineConfig({
   test: {
@@ -22,29 +17,22 @@ export default defineConfig({
         test: {
           name: 'fast',
           include: ['tests/**/*.test.ts'],
-          exclude: [ofKind('long'), ofKind('slow')],
-          testTimeout: timeout.fast,
-          hookTimeout: timeout.fast,
-          ...sideBySide,
+          exclude: [slow, integration],
+          // Loading modules once per worker halves the time, so no test may leave global state behind.
+          isolate: false,
+          maxWorkers: 2,
+          ...shortTimeouts,
         },
       },
+      { test: { name: 'slow', include: [slow], maxWorkers: 2, ...longTimeouts } },
       {
         test: {
-          name: 'long',
-          include: [ofKind('long')],
-          testTimeout: timeout.slow,
-          hookTimeout: timeout.slow,
-          ...sideBySide,
-        },
-      },
-      {
-        test: {
-          name: 'slow',
-          include: [ofKind('slow')],
+          name: 'integration',
+          include: [integration],
+          // Each file starts its own servers and workers, and some depend on leases and timeouts.
           maxWorkers: 1,
-          testTimeout: timeout.slow,
-          hookTimeout: timeout.slow,
           sequence: { groupOrder: 1 },
+          ...longTimeouts,
         },
       },
     ],

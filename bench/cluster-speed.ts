@@ -8,11 +8,11 @@ import path from 'node:path';
 import type { QueueIntake } from '../pipeline/queue/intake.ts';
 import { openCluster, until, type Worker } from '../tests/servers/cluster.ts';
 import { type RedisServer, startRedis } from '../tests/servers/redis.ts';
-import { type Make, type S3Server, startS3 } from '../tests/servers/s3.ts';
+import { type S3Server, type S3Vendor, startS3 } from '../tests/servers/s3.ts';
 import { fillWith, type MinutesKind } from './invented-minutes.ts';
 import { machineSeconds, processorSeconds } from './processor-time.ts';
 
-export const storeKinds = ['minio', 'versitygw', 'folder'] as const satisfies readonly (Make | 'folder')[];
+export const storeKinds = ['minio', 'seaweedfs', 'folder'] as const satisfies readonly (S3Vendor | 'folder')[];
 type StoreKind = (typeof storeKinds)[number];
 
 /** Documents of each kind: about half a minute of work for one worker, scans two. */

@@ -1,7 +1,7 @@
 // A whole cluster on this machine, with servers and workers in processes of their own: how fast, and how hard to break.
 //
 //   node bench/cluster.ts speed              one worker and two, on documents of three kinds, over three stores
-//     --kinds small,long,scans --stores minio,versitygw,folder   some of them
+//     --kinds small,long,scans --stores minio,seaweedfs,folder   some of them
 //     --documents N                          so many of each kind
 //     --free                                 workers may use any core
 //   node bench/cluster.ts soak [DOCUMENTS]   a worker is killed every five seconds, another takes its place (default: 1,000)
@@ -17,7 +17,6 @@ import type { QueueIntake } from '../pipeline/queue/intake.ts';
 import { openFolderStore } from '../pipeline/store/folder.ts';
 import { fillFolder, minutebook } from '../tests/apps/command.ts';
 import { type Cluster, objectsIn, openCluster, until, type Worker } from '../tests/servers/cluster.ts';
-import { programNamed } from '../tests/servers/program.ts';
 import { type RedisServer, startRedis } from '../tests/servers/redis.ts';
 import { type S3Server, startS3 } from '../tests/servers/s3.ts';
 import { measureSpeed, storeKinds } from './cluster-speed.ts';
@@ -142,8 +141,7 @@ async function killOnAndOn(cluster: Cluster, batch: string): Promise<number> {
 }
 
 async function withServers(way: typeof soak): Promise<void> {
-  const make = programNamed('minio') === null ? 'versitygw' : 'minio';
-  const [redis, s3] = await Promise.all([startRedis({ durable: true }), startS3(make)]);
+  const [redis, s3] = await Promise.all([startRedis({ durable: true }), startS3('minio')]);
   try {
     await way(redis, s3);
   } finally {

@@ -1,24 +1,11 @@
-// The catalogue as its users meet it: from the command line, when it is killed, and over the whole corpus.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { rowCounts } from '../../catalogue/counts.ts';
-import { recordRows } from '../../catalogue/rows/record-rows.ts';
-import { recordTables } from '../../catalogue/tables/tables.ts';
 import { goldenFolder } from '../../fixtures/golden.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { storedRecord } from '../../pipeline/records/results.ts';
-import { eachNewContent } from '../../pipeline/run/entries.ts';
-import { buildWith, runDocuments } from '../../pipeline/run/run.ts';
-import { listSources } from '../../pipeline/run/sources.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { minutebook } from '../apps/command.ts';
-import { shared, whereShared } from '../shared.ts';
-import { dumpDigest, dumped, reading, testFolder, updated } from './archive.ts';
-import { inventedRecord, inventedVersion, item, keep, section } from './invented.ts';
+import { testFolder } from './archive.ts';
+import { inventedRecord, item, keep, section } from './invented.ts';
 import { klithedeArchive } from './klithede.ts';
 
 async function storeFolder(folder: string): Promise<string> {
@@ -160,94 +147,3 @@ describe('a PDF', () => {
     });
   });
 });
-
-describe('a catalogue whose update is killed', () => {
-  it('is as it was before, and the next update completes it', async () => {
-    const folder = testFolder();
-    const store = await openFolderStore(await storeFolder(folder), { create: false });
-    const [grown, fresh] = [path.join(folder, 'grown.sqlite'), path.join(folder, 'fresh.sqlite')];
-    await updated(store, grown);
-    const before = dumped(grown);
-    for (let more = 0; more < 300; more++)
-      await keep(
-        store,
-        inventedRecord({
-          name: `more ${more}`,
-          items: [item(1, `Sag ${more}`, { sections: [section('ord '.repeat(500))] })],
-        }),
-      );
-    for (const wait of [250, 400, 550, 700]) {
-      await killed(path.join(folder, 'store'), grown, wait);
-      const after = dumped(grown);
-      if (after.length === before.length) expect(after).toEqual(before);
-    }
-    await updated(store, grown);
-    await updated(store, fresh);
-    expect(dumped(grown)).toEqual(dumped(fresh));
-    expect(fs.readdirSync(folder).filter((name) => name.includes('.part') || name.includes('-journal'))).toEqual([]);
-  });
-});
-
-/** Starts an update in a process of its own and kills it after so many milliseconds. */
-async function killed(store: string, file: string, milliseconds: number): Promise<void> {
-  const program = path.join(import.meta.dirname, 'children', 'updating.ts');
-  const child = spawn(process.execPath, [program, store, file, inventedVersion], { stdio: 'ignore' });
-  const closed = once(child, 'close');
-  await Promise.race([sleep(milliseconds), closed]);
-  child.kill('SIGKILL');
-  await closed;
-}
-
-const corpus = path.join(shared, 'corpus', 'dev');
-
-describe.skipIf(!whereShared(corpus))('the development documents (skipped where ../shared is absent)', () => {
-  it('has as many rows in each table as its records have facts, and is updated to what a rebuild gives', async () => {
-    const folder = testFolder();
-    const address = path.join(folder, 'store');
-    const configuration = { ...defaultConfiguration, ocr: 'never' as const };
-    const { sources } = await listSources([corpus], null);
-    await runDocuments({
-      command: 'import',
-      store: address,
-      configuration,
-      jobs: 2,
-      signal: new AbortController().signal,
-      total: sources.length,
-      entries: (intake) => eachNewContent(sources, intake),
-      onOutcome: () => undefined,
-    });
-    const store = await openFolderStore(address, { create: false });
-    const { version } = buildWith(configuration);
-    const [grown, fresh] = [path.join(folder, 'grown.sqlite'), path.join(folder, 'fresh.sqlite')];
-    await updated(await halfOf(store), grown, { version });
-    await updated(store, grown, { version });
-    await updated(store, fresh, { version });
-    expect(dumpDigest(grown)).toBe(dumpDigest(fresh));
-    const sums = Object.fromEntries(recordTables.map(({ name }) => [name, 0]));
-    for await (const { key } of store.list('records/')) {
-      const record = await storedRecord(store, key.split('/')[1] ?? '', version);
-      if (record === null) continue;
-      const rows = recordRows(record, version, '');
-      for (const { name } of recordTables) sums[name] = (sums[name] ?? 0) + rows[name].length;
-    }
-    const failed = (await Array.fromAsync(store.list('failures/'))).length;
-    const counts = reading(fresh, rowCounts);
-    expect(recordTables.map(({ name }) => [name, counts[name]])).toEqual(
-      recordTables.map(({ name }) => [
-        name,
-        (sums[name] ?? 0) + (name === 'documents' || name === 'failures' ? failed : 0),
-      ]),
-    );
-    expect(counts.items).toBeGreaterThan(400);
-  });
-});
-
-/** The same store with every second document only. */
-async function halfOf(store: Awaited<ReturnType<typeof openFolderStore>>) {
-  return {
-    ...store,
-    async *list(prefix: string) {
-      for await (const object of store.list(prefix)) if (/^[^/]+\/[0-7]/.test(object.key)) yield object;
-    },
-  };
-}

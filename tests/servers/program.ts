@@ -1,4 +1,4 @@
-// Programs of others into servers that run for a test: found, started on a free port of this machine, and ended.
+// Finds a server program, starts it on a free loopback port and stops it.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -7,29 +7,33 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Where `.ci/run` puts what it builds; outside the repository. */
+/** The conda prefix that `.ci/servers` installs into. */
 const toolFolder = process.env.MINUTEBOOK_TOOLS ?? path.join(os.homedir(), '.cache', 'minutebook-tools');
+
+const installCommands = {
+  'redis-server': 'apt-get install redis-server',
+  minio: 'micromamba install -c conda-forge minio-server=2025.01',
+  weed: 'micromamba install -c conda-forge seaweedfs=4.18',
+  opensearch: 'micromamba install -c conda-forge opensearch=3.5.0',
+};
 
 export interface Server {
   readonly port: number;
   readonly process: ChildProcess;
-  /** Ends it at once, as a power cut does. */
+  /** Stops it with SIGKILL. */
   kill(): Promise<void>;
   /** Starts it again on the same port and folder. */
   restart(): Promise<void>;
 }
 
-/** The file of a program on PATH or in the folder of tools, or null. */
-export function programNamed(name: string): string | null {
-  const folders = [...(process.env.PATH ?? '').split(path.delimiter), toolFolder];
-  return folders.map((folder) => path.join(folder, name)).find((file) => fs.existsSync(file)) ?? null;
-}
-
-/** Says loudly what is missing, and gives the words for the title of what is skipped. */
-export function skippedWithout(name: string): string {
-  if (programNamed(name) !== null) return '';
-  console.warn(`SKIPPED: ${name} is not on this machine; .ci/run says how to get it.`);
-  return ` (SKIPPED: ${name} is not on this machine)`;
+/** The path of a program in the tools folder or on PATH. Throws with installation advice if it is missing. */
+export function requireProgram(name: keyof typeof installCommands): string {
+  const folders = [path.join(toolFolder, 'bin'), ...(process.env.PATH ?? '').split(path.delimiter)];
+  const found = folders.map((folder) => path.join(folder, name)).find((file) => fs.existsSync(file));
+  if (found !== undefined) return found;
+  throw new Error(
+    `${name} is not installed. Run .ci/servers, or install it with "${installCommands[name]}" and put it on PATH.`,
+  );
 }
 
 export async function freePort(): Promise<number> {

@@ -1,9 +1,9 @@
-// A Redis of its own for a test.
+// Starts a private Redis server for a test.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { Redis } from 'ioredis';
-import { freePort, programNamed, type Server, startServer } from './program.ts';
+import { freePort, requireProgram, type Server, startServer } from './program.ts';
 
 export interface RedisServer extends Server {
   readonly url: URL;
@@ -26,7 +26,7 @@ export async function startRedis({ durable, policy = 'noeviction' }: RedisChoice
   const bind = ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--save', ''];
   const keep = ['--appendonly', durable === true ? 'yes' : 'no', '--maxmemory-policy', policy];
   const server = await startServer({
-    file: programNamed('redis-server') ?? 'redis-server',
+    file: requireProgram('redis-server'),
     args: [...bind, ...keep],
     port,
   });
@@ -38,9 +38,6 @@ export async function startRedis({ durable, policy = 'noeviction' }: RedisChoice
     },
     url,
     environment: { MINUTEBOOK_REDIS_URL: url.href },
-    async kill() {
-      await server.kill();
-    },
     async send(command, ...args) {
       const redis = new Redis(url.href);
       try {

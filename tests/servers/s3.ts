@@ -1,11 +1,11 @@
-// Two S3 servers of different make, each on a folder of its own.
+// Starts a private S3 server, MinIO or SeaweedFS, for a test.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { S3Service } from '../../pipeline/config/services.ts';
 import { openS3Store } from '../../pipeline/store/s3.ts';
-import { freePort, programNamed, type Server, startServer } from './program.ts';
+import { freePort, type Program, requireProgram, type Server, startServer } from './program.ts';
 
 export interface S3Server extends Server {
   readonly service: S3Service;
@@ -15,17 +15,17 @@ export interface S3Server extends Server {
   readonly folder: string;
 }
 
-export type Make = 'minio' | 'versitygw';
+export type S3Vendor = 'minio' | 'seaweedfs';
 
 const accessKey = 'tests-only';
 const secretKey = 'not-a-secret-of-anyone';
 
-/** Starts a server; its folder is to be removed by who asked for it. */
-export async function startS3(make: Make): Promise<S3Server> {
+/** Starts a server; the caller removes its folder. */
+export async function startS3(vendor: S3Vendor): Promise<S3Server> {
   const port = await freePort();
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), `minutebook-${make}-`));
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), `minutebook-${vendor}-`));
   const endpoint = `http://127.0.0.1:${port}`;
-  const server = await startServer({ file: programNamed(make) ?? make, port, ...commands[make](port, folder) });
+  const server = await startServer(await programs[vendor](port, folder));
   const service = { endpoint: new URL(endpoint), accessKey, secretKey, region: 'us-east-1' };
   await isReady(service);
   const environment = {
@@ -44,16 +44,37 @@ export async function startS3(make: Make): Promise<S3Server> {
   };
 }
 
-const commands = {
-  minio: (port: number, folder: string) => ({
+async function minio(port: number, folder: string): Promise<Program> {
+  return {
+    file: requireProgram('minio'),
+    port,
     args: ['server', '--quiet', '--address', `127.0.0.1:${port}`, folder],
-    env: { MINIO_ROOT_USER: accessKey, MINIO_ROOT_PASSWORD: secretKey, MINIO_BROWSER: 'off' },
-  }),
-  versitygw: (port: number, folder: string) => ({
-    args: ['--port', `127.0.0.1:${port}`, '--quiet', '--keep-alive', 'posix', folder],
-    env: { ROOT_ACCESS_KEY: accessKey, ROOT_SECRET_KEY: secretKey },
-  }),
-};
+    env: {
+      MINIO_ROOT_USER: accessKey,
+      MINIO_ROOT_PASSWORD: secretKey,
+      MINIO_BROWSER: 'off',
+      MINIO_UPDATE: 'off',
+      MINIO_CALLHOME_ENABLE: 'off',
+    },
+  };
+}
+
+/** One process runs four services, each with an HTTP and a gRPC port. `-ip` is the address they advertise to each other. */
+async function seaweedfs(port: number, folder: string): Promise<Program> {
+  const args = ['server', `-dir=${folder}`, '-ip=127.0.0.1', '-ip.bind=127.0.0.1', '-master.telemetry=false'];
+  args.push('-master.peers=none', '-master.volumeSizeLimitMB=256', '-volume.max=100', '-volume.minFreeSpace=100MiB');
+  args.push('-s3', `-s3.port=${port}`, `-s3.port.grpc=${await freePort()}`, '-s3.port.iceberg=0');
+  for (const service of ['master', 'volume', 'filer'])
+    args.push(`-${service}.port=${await freePort()}`, `-${service}.port.grpc=${await freePort()}`);
+  return {
+    file: requireProgram('weed'),
+    port,
+    args,
+    env: { AWS_ACCESS_KEY_ID: accessKey, AWS_SECRET_ACCESS_KEY: secretKey },
+  };
+}
+
+const programs = { minio, seaweedfs };
 
 /** A server takes connections before it can do anything. */
 async function isReady(service: S3Service): Promise<void> {

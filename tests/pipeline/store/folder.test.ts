@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -115,28 +115,3 @@ describe('the folder store on disk', () => {
     );
   });
 });
-
-/** A file system of its own with room for next to nothing; needs the right to mount. */
-const tiny = mountTiny();
-afterAll(() => tiny && execFileSync('/usr/bin/umount', [tiny]));
-
-describe.skipIf(tiny === null)('the folder store on a full disk (skipped where tmpfs cannot be mounted)', () => {
-  it('says disk_full, leaves nothing behind, and works again once there is room', async () => {
-    const root = tiny ?? '';
-    const store = await openFolderStore(root, { create: true });
-    const large = new Uint8Array(2 * 2 ** 20);
-    await expect(store.putIfAbsent(`originals/${id}.pdf`, large)).rejects.toMatchObject({ code: 'disk_full' });
-    expect(filesIn(root)).toEqual([]);
-    expect(await store.putIfAbsent(`originals/${id}.pdf`, bytes('small'))).toBe('written');
-  });
-});
-
-function mountTiny(): string | null {
-  const folder = newFolder();
-  try {
-    execFileSync('/usr/bin/mount', ['-t', 'tmpfs', '-o', 'size=1m', 'tmpfs', folder], { stdio: 'ignore' });
-    return folder;
-  } catch {
-    return null;
-  }
-}

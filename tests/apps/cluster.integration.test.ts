@@ -5,7 +5,6 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openRequests } from '../../pipeline/store/s3-requests.ts';
 import { until } from '../servers/cluster.ts';
-import { programNamed, skippedWithout } from '../servers/program.ts';
 import { type RedisServer, startRedis } from '../servers/redis.ts';
 import { type S3Server, startS3 } from '../servers/s3.ts';
 import { end, fillFolder, minutebook, type Running, start } from './command.ts';
@@ -13,12 +12,9 @@ import { end, fillFolder, minutebook, type Running, start } from './command.ts';
 const documents = 6;
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-commands-'));
 const minutes = path.join(scratch, 'minutes');
-const make = programNamed('versitygw') === null ? 'minio' : 'versitygw';
-const missing = programNamed('redis-server') === null || programNamed(make) === null;
-const skipped = skippedWithout('redis-server') || skippedWithout(make);
 const store = ['--store', 's3://archive/council'];
 
-describe.skipIf(missing)(`the commands of a cluster${skipped}`, () => {
+describe('the commands of a cluster', () => {
   let redis: RedisServer;
   let s3: S3Server;
   let worker: Running;
@@ -28,7 +24,7 @@ describe.skipIf(missing)(`the commands of a cluster${skipped}`, () => {
   beforeAll(async () => {
     await fillFolder(minutes, documents);
     fs.writeFileSync(path.join(minutes, 'notes.pdf'), 'These are no minutes.');
-    [redis, s3] = await Promise.all([startRedis(), startS3(make)]);
+    [redis, s3] = await Promise.all([startRedis(), startS3('seaweedfs')]);
   });
   afterAll(async () => {
     worker.kill('SIGKILL');

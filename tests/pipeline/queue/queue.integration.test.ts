@@ -9,17 +9,15 @@ import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
 import { storedFailure } from '../../../pipeline/records/results.ts';
 import { end, fillFolder, start } from '../../apps/command.ts';
 import { type Cluster, descendantsOf, openCluster, recordsIn, until } from '../../servers/cluster.ts';
-import { programNamed, skippedWithout } from '../../servers/program.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
 
 const documents = 20;
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-queue-'));
 const minutes = path.join(scratch, 'minutes');
-const skipped = skippedWithout('redis-server');
 /** Milliseconds: a test that hangs should not hold up the others. */
 const timeout = 120_000;
 
-describe.skipIf(programNamed('redis-server') === null)(`the queue${skipped}`, { timeout }, () => {
+describe('the queue', { timeout }, () => {
   let redis: RedisServer;
   let cluster: Cluster;
 

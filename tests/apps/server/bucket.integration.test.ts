@@ -4,16 +4,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { presigned } from '../../../apps/server/messages.ts';
 import { openRequests } from '../../../pipeline/store/s3-requests.ts';
 import { sha256 } from '../../pipeline/samples.ts';
-import { programNamed, skippedWithout } from '../../servers/program.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
 import { type S3Server, startS3 } from '../../servers/s3.ts';
 import { openSite, type Site } from './site.ts';
 
 const pdf = '%PDF-1.7\nnothing more of it';
 const id = sha256(pdf);
-const missing = [programNamed('minio'), programNamed('redis-server')].includes(null);
 
-describe.skipIf(missing)(`a bucket${skippedWithout('minio')}${skippedWithout('redis-server')}`, () => {
+describe('a bucket', () => {
   let redis: RedisServer;
   let s3: S3Server;
   let site: Site;

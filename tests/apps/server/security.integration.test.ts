@@ -5,14 +5,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openFolderStore } from '../../../pipeline/store/folder.ts';
 import { sha256 } from '../../pipeline/samples.ts';
-import { programNamed, skippedWithout } from '../../servers/program.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
 import { form, openSite, type Site } from './site.ts';
 
 const pdf = '%PDF-1.7\nnothing more of it';
 const id = sha256(pdf);
 
-describe.skipIf(programNamed('redis-server') === null)(`what a server refuses${skippedWithout('redis-server')}`, () => {
+describe('what a server refuses', () => {
   let redis: RedisServer;
   let site: Site;
 

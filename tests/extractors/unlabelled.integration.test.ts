@@ -11,16 +11,9 @@ import { misreadings } from './rereading.ts';
 
 const corpus = path.join(shared, 'corpus', 'unlabelled');
 const present = fs.existsSync(corpus);
-const all = present ? fs.readdirSync(corpus).sort() : [];
+const folders = present ? fs.readdirSync(corpus).sort() : ['every folder'];
 
-/** Tests the documents of some folders, one a language: half of all is English, and has a file of its own. */
-export function testUnlabelled(accepts: (folder: string) => boolean): void {
-  describe.skipIf(!present)('the unlabelled documents (skipped without ../shared)', () =>
-    testFolders(all.filter(accepts)),
-  );
-}
-
-function testFolders(folders: readonly string[]): void {
+describe.skipIf(!present)('the unlabelled documents (skipped without ../shared)', () => {
   let pool: ReaderPool;
   beforeAll(async () => {
     pool = await openReaderPool({ size: 1 });
@@ -57,4 +50,4 @@ function testFolders(folders: readonly string[]): void {
       else if (folder === 'not-minutes') expect(['other', 'agenda'], name).toContain(record.documentKind);
     }
   });
-}
+});

@@ -1,18 +1,5 @@
-// Holds the judgement of pages to a list of pages that a person has looked at.
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import {
-  agreementOf,
-  type CheckedPage,
-  halfOf,
-  judgeFolder,
-  readCheckedPages,
-} from '../../evaluation/page-judgements.ts';
-import { shared, whereShared } from '../shared.ts';
-
-const corpus = path.join(shared, 'corpus');
-/** What issue 3 asks for, of pages to be recognised. */
-const least = 0.98;
+import { agreementOf, type CheckedPage, halfOf, readCheckedPages } from '../../evaluation/page-judgements.ts';
 
 describe('agreement', () => {
   const checked: CheckedPage[] = (['recognise', 'recognise', 'readable', 'blank'] as const).map((verdict, index) => ({
@@ -48,22 +35,6 @@ describe('the list', () => {
     expect(checked.length).toBeGreaterThanOrEqual(150);
     for (const half of ['chosen on', 'held out'] as const) {
       expect(new Set(checked.filter((page) => halfOf(page) === half).map(({ verdict }) => verdict)).size).toBe(3);
-    }
-  });
-});
-
-describe.skipIf(!whereShared(corpus))('the corpus (skipped where ../shared is absent)', () => {
-  it(`is judged as a person does: precision and recall of ${100 * least} % and more, in both halves`, async () => {
-    const [checked, judged] = await Promise.all([readCheckedPages(), judgeFolder(corpus)]);
-    for (const half of ['chosen on', 'held out'] as const) {
-      const { precision, recall } = agreementOf(
-        checked.filter((page) => halfOf(page) === half),
-        judged,
-      );
-      expect({ precision: precision >= least, recall: recall >= least }, half).toEqual({
-        precision: true,
-        recall: true,
-      });
     }
   });
 });

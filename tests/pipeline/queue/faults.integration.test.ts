@@ -10,7 +10,6 @@ import { verifyStore } from '../../../pipeline/records/verification.ts';
 import { openFolderStore } from '../../../pipeline/store/folder.ts';
 import { fillFolder, makePdf, minutebook } from '../../apps/command.ts';
 import { type Cluster, isGone, type Ocr, objectsIn, openCluster, recordsIn, until } from '../../servers/cluster.ts';
-import { programNamed, skippedWithout } from '../../servers/program.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
 import { type S3Server, startS3 } from '../../servers/s3.ts';
 
@@ -20,9 +19,6 @@ const minutes = path.join(scratch, 'minutes');
 /** Pictures of pages: two ranges of pages, so two jobs to recognise them. */
 const scans = path.join(scratch, 'scans');
 const scannedPages = 12;
-const make = programNamed('minio') === null ? 'versitygw' : 'minio';
-const missing = programNamed('redis-server') === null || programNamed(make) === null;
-const skipped = skippedWithout('redis-server') || skippedWithout(make);
 
 /** Hands all PDFs of a folder to a cluster, as one batch. */
 async function hand({ intake }: Cluster, folder: string): Promise<string> {
@@ -38,7 +34,7 @@ const isAtRest = ({ active, delayed }: QueueDepth): boolean => active + delayed 
 /** Milliseconds: a test that hangs should not hold up the others. */
 const timeout = 120_000;
 
-describe.skipIf(missing)(`a cluster of which a part breaks${skipped}`, { timeout }, () => {
+describe('a cluster of which a part breaks', { timeout }, () => {
   let redis: RedisServer;
   let s3: S3Server;
   let undisturbed: Record<string, string>;
@@ -58,7 +54,7 @@ describe.skipIf(missing)(`a cluster of which a part breaks${skipped}`, { timeout
     fs.writeFileSync(path.join(scans, 'scan.pdf'), await makePdf(new Array(scannedPages).fill({ picture: true })));
     undisturbed = await aloneWith(minutes, 'never');
     undisturbedScans = await aloneWith(scans, 'auto');
-    [redis, s3] = await Promise.all([startRedis({ durable: true }), startS3(make)]);
+    [redis, s3] = await Promise.all([startRedis({ durable: true }), startS3('minio')]);
   });
   afterEach(() => cluster.close());
   afterAll(async () => {

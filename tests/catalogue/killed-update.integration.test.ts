@@ -1,0 +1,55 @@
+// A catalogue update is atomic.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, it } from 'vitest';
+import { openFolderStore } from '../../pipeline/store/folder.ts';
+import { dumped, testFolder, updated } from './archive.ts';
+import { inventedRecord, inventedVersion, item, keep, section } from './invented.ts';
+import { klithedeArchive } from './klithede.ts';
+
+async function storeFolder(folder: string): Promise<string> {
+  const store = path.join(folder, 'store');
+  const opened = await openFolderStore(store, { create: true });
+  for (const record of klithedeArchive()) await keep(opened, record);
+  return store;
+}
+
+describe('a catalogue whose update is killed', () => {
+  it('is as it was before, and the next update completes it', async () => {
+    const folder = testFolder();
+    const store = await openFolderStore(await storeFolder(folder), { create: false });
+    const [grown, fresh] = [path.join(folder, 'grown.sqlite'), path.join(folder, 'fresh.sqlite')];
+    await updated(store, grown);
+    const before = dumped(grown);
+    for (let more = 0; more < 300; more++)
+      await keep(
+        store,
+        inventedRecord({
+          name: `more ${more}`,
+          items: [item(1, `Sag ${more}`, { sections: [section('ord '.repeat(500))] })],
+        }),
+      );
+    for (const wait of [250, 400, 550, 700]) {
+      await killed(path.join(folder, 'store'), grown, wait);
+      const after = dumped(grown);
+      if (after.length === before.length) expect(after).toEqual(before);
+    }
+    await updated(store, grown);
+    await updated(store, fresh);
+    expect(dumped(grown)).toEqual(dumped(fresh));
+    expect(fs.readdirSync(folder).filter((name) => name.includes('.part') || name.includes('-journal'))).toEqual([]);
+  });
+});
+
+/** Starts an update in a process of its own and kills it after so many milliseconds. */
+async function killed(store: string, file: string, milliseconds: number): Promise<void> {
+  const program = path.join(import.meta.dirname, 'children', 'updating.ts');
+  const child = spawn(process.execPath, [program, store, file, inventedVersion], { stdio: 'ignore' });
+  const closed = once(child, 'close');
+  await Promise.race([sleep(milliseconds), closed]);
+  child.kill('SIGKILL');
+  await closed;
+}

@@ -1,3 +1,0 @@
-import { testUnlabelled } from './unlabelled.ts';
-
-testUnlabelled((folder) => folder === 'en');
