@@ -1,14 +1,14 @@
 // A catalogue update is atomic.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { dumped, testFolder, updated } from './archive.ts';
 import { inventedRecord, inventedVersion, item, keep, section } from './invented.ts';
 import { klithedeArchive } from './klithede.ts';
+
+const program = path.join(import.meta.dirname, 'children', 'updating.ts');
 
 async function storeFolder(folder: string): Promise<string> {
   const store = path.join(folder, 'store');
@@ -32,10 +32,10 @@ describe('a catalogue whose update is killed', () => {
           items: [item(1, `Sag ${more}`, { sections: [section('ord '.repeat(500))] })],
         }),
       );
-    for (const wait of [250, 400, 550, 700]) {
-      await killed(path.join(folder, 'store'), grown, wait);
-      const after = dumped(grown);
-      if (after.length === before.length) expect(after).toEqual(before);
+    for (const documents of [1, 150, 300]) {
+      const args = [program, path.join(folder, 'store'), grown, inventedVersion, String(documents)];
+      expect(spawnSync(process.execPath, args).signal).toBe('SIGKILL');
+      expect(dumped(grown), `killed after ${documents} documents`).toEqual(before);
     }
     await updated(store, grown);
     await updated(store, fresh);
@@ -43,13 +43,3 @@ describe('a catalogue whose update is killed', () => {
     expect(fs.readdirSync(folder).filter((name) => name.includes('.part') || name.includes('-journal'))).toEqual([]);
   });
 });
-
-/** Starts an update in a process of its own and kills it after so many milliseconds. */
-async function killed(store: string, file: string, milliseconds: number): Promise<void> {
-  const program = path.join(import.meta.dirname, 'children', 'updating.ts');
-  const child = spawn(process.execPath, [program, store, file, inventedVersion], { stdio: 'ignore' });
-  const closed = once(child, 'close');
-  await Promise.race([sleep(milliseconds), closed]);
-  child.kill('SIGKILL');
-  await closed;
-}

@@ -1,5 +1,5 @@
 // Finds a server program, starts it on a free loopback port and stops it.
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -7,8 +7,17 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+export const isRoot = process.getuid?.() === 0;
+
 /** The conda prefix that `.ci/servers` installs into. */
-const toolFolder = process.env.MINUTEBOOK_TOOLS ?? path.join(os.homedir(), '.cache', 'minutebook-tools');
+const toolFolder =
+  process.env.MINUTEBOOK_TOOLS ?? path.join(isRoot ? '/opt' : path.join(os.homedir(), '.cache'), 'minutebook-servers');
+
+/** Allows for a Java server on a busy machine. */
+const startTimeoutMs = 180_000;
+
+/** Characters of a server's latest output that are quoted when it does not start. */
+const outputTail = 2000;
 
 const installCommands = {
   'redis-server': 'apt-get install redis-server',
@@ -36,13 +45,18 @@ export function requireProgram(name: keyof typeof installCommands): string {
   );
 }
 
+/** A server may need several ports before it binds any, so none is given out twice. */
+const usedPorts = new Set<number>();
+
 export async function freePort(): Promise<number> {
   const server = net.createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();
   server.close();
   await once(server, 'close');
-  return typeof address === 'object' && address !== null ? address.port : 0;
+  if (typeof address !== 'object' || address === null || usedPorts.has(address.port)) return freePort();
+  usedPorts.add(address.port);
+  return address.port;
 }
 
 export interface Program {
@@ -50,12 +64,17 @@ export interface Program {
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   readonly port: number;
+  readonly spawnOptions?: Pick<SpawnOptions, 'cwd' | 'uid' | 'gid'>;
 }
 
-/** Starts a server and waits until it takes connections. */
-export async function startServer({ file, args, env, port }: Program): Promise<Server> {
+/** Starts a server and waits until it accepts connections. */
+export async function startServer({ file, args, env, port, spawnOptions }: Program): Promise<Server> {
   const begin = (): ChildProcess =>
-    spawn(file, args, { stdio: 'ignore', env: { PATH: process.env.PATH, HOME: os.tmpdir(), ...env } });
+    spawn(file, args, {
+      ...spawnOptions,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      env: { PATH: process.env.PATH, HOME: os.tmpdir(), ...env },
+    });
   let running = begin();
   const killed = async (): Promise<void> => {
     if (running.exitCode !== null || running.signalCode !== null) return;
@@ -63,7 +82,7 @@ export async function startServer({ file, args, env, port }: Program): Promise<S
     await once(running, 'exit');
   };
   process.once('exit', () => running.kill('SIGKILL'));
-  await answers(port);
+  await waitForPort(running, port);
   return {
     port,
     get process() {
@@ -73,15 +92,21 @@ export async function startServer({ file, args, env, port }: Program): Promise<S
     async restart() {
       await killed();
       running = begin();
-      await answers(port);
+      await waitForPort(running, port);
     },
   };
 }
 
-async function answers(port: number): Promise<void> {
-  const until = Date.now() + 30_000;
+async function waitForPort(server: ChildProcess, port: number): Promise<void> {
+  let output = '';
+  for (const stream of [server.stdout, server.stderr])
+    stream?.on('data', (chunk: Buffer) => {
+      output = `${output}${chunk}`.slice(-outputTail);
+    });
+  const deadline = Date.now() + startTimeoutMs;
   while (!(await connects(port))) {
-    if (Date.now() > until) throw new Error(`Nothing answers on port ${port}.`);
+    if (server.exitCode !== null || Date.now() > deadline)
+      throw new Error(`${server.spawnfile} did not start on port ${port}:\n${output}`);
     await sleep(50);
   }
 }

@@ -1,6 +1,13 @@
-// Store, file and version on the command line into an updated catalogue; made to be killed.
+// Updates a catalogue and kills itself after writing a given number of documents.
 import { updateCatalogue } from '../../../catalogue/update.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 
-const [address = '', file = '', version = ''] = process.argv.slice(2);
-await updateCatalogue({ store: await openStore(address, { create: false }), file, version });
+const [address = '', file = '', version = '', killAfter = ''] = process.argv.slice(2);
+await updateCatalogue({
+  store: await openStore(address, { create: false }),
+  file,
+  version,
+  onProgress(done) {
+    if (done === Number(killAfter)) process.kill(process.pid, 'SIGKILL');
+  },
+});
