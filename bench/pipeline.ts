@@ -35,8 +35,8 @@ async function fastest(way: string, pass: () => Promise<number>): Promise<Measur
 }
 
 async function measurePipeline(tasks: readonly Task[], jobs: number): Promise<Measured> {
-  const post = { store: null, configuration: defaultConfiguration, ocrProcesses: 1 };
-  const pool = openWorkerPool({ size: jobs, post, signal: new AbortController().signal });
+  const settings = { store: null, configuration: defaultConfiguration, ocrProcesses: 1 };
+  const pool = openWorkerPool({ size: jobs, settings, signal: new AbortController().signal });
   try {
     return await fastest(`whole pipeline, ${jobs} ${jobs === 1 ? 'worker' : 'workers'}`, () => runAll(pool, tasks));
   } finally {

@@ -7,8 +7,8 @@ import { statusOfBatch } from '../../pipeline/queue/batch.ts';
 import { openBatchLogs } from '../../pipeline/queue/batch-logs.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
 import { unfinishedIn } from '../../pipeline/records/status.ts';
+import { doneEvent } from '../../pipeline/run/batch.ts';
 import { buildWith } from '../../pipeline/run/run.ts';
-import { doneEvent } from '../../pipeline/run/scheduler.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { ServerIntake } from './app.ts';
@@ -37,7 +37,11 @@ export async function openLocalIntake(options: LocalIntakeOptions): Promise<Serv
     store,
     build,
     jobs,
-    post: { store: address, configuration, ocrProcesses: Math.max(1, Math.floor(os.availableParallelism() / jobs)) },
+    settings: {
+      store: address,
+      configuration,
+      ocrProcesses: Math.max(1, Math.floor(os.availableParallelism() / jobs)),
+    },
     onEnd: ({ id, name }, result) => own.write(doneEvent({ sha256: id, name }, build.version, result)),
     tell: (event) => {
       for (const listener of listeners) listener(event);

@@ -1,16 +1,15 @@
-// Documents into records in this process's own crew: what the queue and its workers are to a cluster.
-
+// The queue of a server without Redis: runs uploaded documents through the local scheduler.
 import type { Build } from '../../pipeline/config/build.ts';
 import { queueLimits } from '../../pipeline/queue/limits.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
 import { isTransient, type Result, type Task } from '../../pipeline/run/result.ts';
+import { openScheduler, type RetryPolicy } from '../../pipeline/run/scheduler.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import { verdict } from '../../pipeline/workers/document.ts';
 import { openWorkerPool } from '../../pipeline/workers/pool.ts';
 import type { WorkerSettings } from '../../pipeline/workers/worker-process.ts';
 
-/** A document whose bytes lie in the store. */
-export interface Workpiece {
+/** A document whose original is in the store. */
+export interface QueuedDocument {
   readonly id: string;
   readonly name: string;
   /** In bytes. */
@@ -19,86 +18,68 @@ export interface Workpiece {
 }
 
 export interface LocalQueue {
-  /** Takes a document up in its turn; one that is here already is left where it is. */
-  add(piece: Workpiece): void;
+  /** Queues a document, unless it is queued or running already. */
+  add(document: QueuedDocument): void;
   placeOf(id: string): 'queued' | 'working' | null;
   depth(): { readonly waiting: number; readonly active: number };
-  /** Gives documents in hand some seconds to end; the others are for the next start. */
+  /** Gives running documents time to finish; the rest resume at the next start. */
   close(graceSeconds: number): Promise<void>;
 }
 
 export interface LocalQueueOptions {
   readonly store: Store;
   readonly build: Build;
-  readonly post: WorkerSettings;
+  readonly settings: WorkerSettings;
   readonly jobs: number;
-  onEnd(piece: Workpiece, result: Result): void;
+  onEnd(document: QueuedDocument, result: Result): void;
   tell(event: WatchEvent): void;
 }
 
+/** A server outlives an outage of its store, so it never stops retrying. */
+const retry: RetryPolicy = {
+  retries: Number.POSITIVE_INFINITY,
+  minTimeout: queueLimits.probeMilliseconds,
+  maxTimeout: queueLimits.probeMilliseconds,
+};
+
 export function openLocalQueue(options: LocalQueueOptions): LocalQueue {
+  const { store, build, settings, jobs } = options;
   const closing = new AbortController();
-  const pool = openWorkerPool({ size: options.jobs, post: options.post, signal: closing.signal });
-  const waiting = new Map<string, Workpiece>();
-  const active = new Map<string, Promise<void>>();
-  let resting: NodeJS.Timeout | null = null;
-  let closed = false;
-  /** The world gave way: nothing is begun for a while. */
-  const rest = (): void => {
-    resting ??= setTimeout(() => {
-      resting = null;
-      fill();
-    }, queueLimits.probeMilliseconds);
+  const interruption = new AbortController();
+  const pool = openWorkerPool({ size: jobs, settings, signal: interruption.signal });
+  const scheduler = openScheduler({ pool, store, build, retry, signal: closing.signal });
+  const pending = new Map<string, Promise<void>>();
+  const run = async (document: QueuedDocument): Promise<void> => {
+    const result = await scheduler.run(taskOf(document));
+    pending.delete(document.id);
+    if (result.status !== 'stopped') finish(options, document, result);
+    // A worker could not be started. The document was accepted, so it goes back into the queue.
+    else if (!closing.signal.aborted) setTimeout(add, queueLimits.probeMilliseconds, document).unref();
   };
-  const work = async (piece: Workpiece): Promise<void> => {
-    const task = taskOf(piece);
-    const result = await judged(options, task, await pool.run(task));
-    active.delete(piece.id);
-    if (result.status !== 'stopped') finish(options, piece, result);
-    else if (!closed) {
-      waiting.set(piece.id, piece);
-      rest();
-    }
-    fill();
-  };
-  const fill = (): void => {
-    for (const [id, piece] of waiting) {
-      if (closed || resting !== null || active.size >= options.jobs) return;
-      waiting.delete(id);
-      active.set(id, work(piece));
-    }
+  const add = (document: QueuedDocument): void => {
+    if (!pending.has(document.id)) pending.set(document.id, run(document));
   };
   return {
-    add(piece) {
-      if (!active.has(piece.id) && !waiting.has(piece.id)) waiting.set(piece.id, piece);
-      fill();
-    },
-    placeOf: (id) => (active.has(id) ? 'working' : waiting.has(id) ? 'queued' : null),
-    depth: () => ({ waiting: waiting.size, active: active.size }),
+    add,
+    placeOf: (id) => (scheduler.isRunning(id) ? 'working' : pending.has(id) ? 'queued' : null),
+    depth: scheduler.depth,
     async close(graceSeconds) {
-      closed = true;
-      if (resting !== null) clearTimeout(resting);
-      const late = setTimeout(() => closing.abort(), graceSeconds * 1000);
-      await Promise.all(active.values());
-      clearTimeout(late);
+      closing.abort();
+      const timer = setTimeout(() => interruption.abort(), graceSeconds * 1000);
+      await Promise.all(pending.values());
+      clearTimeout(timer);
       await pool.close();
     },
   };
 }
 
-function taskOf({ id, name, size }: Workpiece): Task {
+function taskOf({ id, name, size }: QueuedDocument): Task {
   return { original: { path: '', name, sha256: id, size, stored: true }, attemptsBefore: 0, deliver: false };
 }
 
-/** A worker that died could not write the verdict on its document; then it is done here. */
-async function judged(world: LocalQueueOptions, task: Task, result: Result): Promise<Result> {
-  if (result.status !== 'failed' || result.failure !== null || result.fault === null) return result;
-  return { ...result, ...(await verdict(task, result.fault, world)) };
-}
-
-function finish({ onEnd, tell }: LocalQueueOptions, piece: Workpiece, result: Result): void {
-  onEnd(piece, result);
-  const { id, batch } = piece;
+function finish({ onEnd, tell }: LocalQueueOptions, document: QueuedDocument, result: Result): void {
+  onEnd(document, result);
+  const { id, batch } = document;
   const { status, fault, summary, passages } = result;
   if (fault !== null && !isTransient(fault.code)) tell({ kind: 'failed', queue: 'emit', id, code: fault.code });
   else if (status === 'read' || status === 'partly-read')

@@ -1,6 +1,7 @@
 // What a user may choose that changes results: it is part of the name of every result.
 import type { OcrLimits, ReadLimits } from '../limits.ts';
 import type { OcrLanguage } from '../ocr/languages.ts';
+import type { WorkerLimits } from '../workers/limits.ts';
 
 export interface Configuration {
   /**
@@ -13,6 +14,7 @@ export interface Configuration {
   /** Limits that differ from the tables in `pipeline/limits.ts`. */
   readonly limits: Partial<ReadLimits>;
   readonly ocrLimits?: Partial<OcrLimits>;
+  readonly workerLimits?: Partial<WorkerLimits>;
 }
 
 export const defaultConfiguration: Configuration = { ocr: 'auto', limits: {} };

@@ -1,97 +1,87 @@
-// Pages of PDFs into words, recognised in warm child processes that may die without harm.
-import { rmSync } from 'node:fs';
-import { mkdtemp } from 'node:fs/promises';
-import os from 'node:os';
+// Runs OCR on PDF pages in a pool of sandboxed processes.
 import path from 'node:path';
+import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
 import { type OcrLimits, ocrLimits, readLimits } from '../limits.ts';
-import { openSeats, type Seat } from '../sandbox/process-pool.ts';
-import { describeSandbox } from '../sandbox/sandbox.ts';
+import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
+import { messageIn } from '../sandbox/sandboxed-child.ts';
+import type { Exchange } from '../sandbox/supervisor.ts';
+import { type OcrChildRequest, ocrMessage } from './messages.ts';
 import { failedPage, type OcrPage, pageFault } from './ocr-page.ts';
-import { type RecogniserProcess, type RecogniserSource, startRecogniser } from './recogniser-process.ts';
 import type { OcrRequest } from './request.ts';
 
 export interface OcrPool {
   /**
-   * Recognises one page. A page that cannot be recognised is a result with its code in `failed`: `limit` or `malformed`
-   * at once; `reader_timeout`, `reader_memory` or `reader_crash` after one more try in a fresh process. When `signal`
-   * is aborted, rejects with its reason, and the process that works is gone.
+   * Runs OCR on one page. A page that fails is a result with its code in `failed`: `limit` or `malformed` at once;
+   * `reader_timeout`, `reader_memory` or `reader_crash` after one retry in a new process. When `signal` aborts, the
+   * process is killed and the promise rejects with the reason.
    */
-  recognise(order: OcrRequest, signal?: AbortSignal): Promise<OcrPage>;
-  /** Ends every process, at work or not. No process is left when it resolves. */
+  recognise(request: OcrRequest, signal?: AbortSignal): Promise<OcrPage>;
+  /** No process is left when it resolves. */
   close(): Promise<void>;
 }
 
 export interface OcrPoolOptions {
-  /** How many pages are recognised at the same time. */
+  /** Pages processed at the same time. */
   readonly size: number;
   /** Limits that differ from `ocrLimits`. */
   readonly limits?: Partial<OcrLimits>;
-  /** For tests: another program than our recogniser. */
+  /** For tests: a replacement for the OCR program. */
   readonly program?: string;
 }
 
 /**
- * Drawing (`@napi-rs/canvas`) is a native addon. It is given nothing but numbers and pixels, and the process around it
- * has no network and may neither write nor start another; but Node itself can no longer promise the latter two.
+ * Rendering (`@napi-rs/canvas`) is a native addon. It gets only numbers and pixels, and its process has no network, but
+ * Node's permission model does not cover it.
  */
 const permissions = ['--allow-addons'];
 
-/** Starts `size` recogniser processes. */
+/** Opens the pool. Processes start on first use, because most documents have a text layer. */
 export async function openOcrPool({ size, limits, program }: OcrPoolOptions): Promise<OcrPool> {
   const ocr = { ...ocrLimits, ...limits };
-  const source: RecogniserSource = {
-    program: program ?? path.join(import.meta.dirname, 'child.ts'),
-    folder: await mkdtemp(path.join(os.tmpdir(), 'minutebook-ocr-')),
+  const pool = await openSandboxPool({
+    size,
+    label: 'OCR process',
+    program: program ?? programPath('ocr'),
+    folderPrefix: 'minutebook-ocr-',
     limits: { ...ocr, totalSeconds: ocr.pageSeconds * ocr.pagesPerProcess },
-    sandbox: await describeSandbox(),
-    // pdf.js sets aside the length of the whole file, of which it is given parts, while the file before may still be
-    // held; what is touched of both is watched.
-    roomBytes: 2 * readLimits.fileBytes,
+    output: { lineBytes: ocr.lineBytes, outputBytes: 2 * ocr.lineBytes },
+    maxRequests: ocr.pagesPerProcess,
+    outOfMemoryShare: 0.7,
+    // pdf.js reserves the whole file's length though it reads only parts, and may still hold the previous file.
+    reservedBytes: 2 * readLimits.fileBytes,
     permissions,
-    ocr,
-  };
-  const seats = openSeats(size, () => startRecogniser(source));
-  const closing = new AbortController();
-  const tidy = (): void => rmSync(source.folder, { recursive: true, force: true });
-  process.on('exit', tidy);
+  });
   return {
-    async recognise(order, signal) {
-      const stop = signal === undefined ? closing.signal : AbortSignal.any([signal, closing.signal]);
-      const whole = { ...order, path: path.resolve(order.path) };
-      return seats.use((seat) => triedTwice(seat, whole, stop));
+    async recognise(request, signal) {
+      try {
+        return await pool.send(
+          () => ocrExchange({ ...request, path: path.resolve(request.path), limits: ocr }),
+          signal,
+        );
+      } catch (error) {
+        const code = error instanceof MinutebookError ? pageFault.safeParse(error.code).data : undefined;
+        if (code === undefined) throw error;
+        return failedPage(request.page, [...request.languages], code);
+      }
     },
-    async close() {
-      closing.abort();
-      await seats.close();
-      process.off('exit', tidy);
-      tidy();
-    },
+    close: pool.close,
   };
 }
 
-/** A page for which a process ran out of time or memory, or died, gets one more try in a fresh process. */
-async function triedTwice(seat: Seat<RecogniserProcess>, order: OcrRequest, signal: AbortSignal): Promise<OcrPage> {
-  signal.throwIfAborted();
-  const first = await tried(seat.reader(), order, signal);
-  if (!(first instanceof MinutebookError)) return first;
-  const second = first.row.retry === 'once-alone' ? await tried(await seat.freshReader(), order, signal) : first;
-  if (!(second instanceof MinutebookError)) return second;
-  const code = pageFault.safeParse(second.code);
-  if (!code.success) throw second;
-  return failedPage(order.page, [...order.languages], code.data);
-}
-
-/** Rejects only when the signal is aborted. */
-async function tried(
-  recogniser: RecogniserProcess,
-  order: OcrRequest,
-  signal: AbortSignal,
-): Promise<OcrPage | MinutebookError> {
-  try {
-    return await recogniser.recognise(order, signal);
-  } catch (error) {
-    if (error instanceof MinutebookError && !signal.aborted) return error;
-    throw error;
-  }
+function ocrExchange(request: OcrChildRequest): Exchange<OcrPage> {
+  return {
+    request,
+    timeout: { name: 'ocr.pageSeconds', seconds: request.limits.pageSeconds },
+    parse(line) {
+      const message = messageIn(ocrMessage, line);
+      if (message === null) return { kind: 'invalid' };
+      if (message.kind === 'ready') return { kind: 'progress' };
+      if (message.kind === 'failed')
+        return { kind: 'failed', error: new MinutebookError(message.code, message.message) };
+      const { page } = message;
+      const isRequested = page.page === request.page && page.languages.join() === request.languages.join();
+      return isRequested ? { kind: 'done', value: page } : { kind: 'invalid' };
+    },
+  };
 }

@@ -1,14 +1,12 @@
-// Paths of PDFs into page models, read in warm child processes that may die without harm.
-import { rmSync } from 'node:fs';
-import { mkdtemp, open } from 'node:fs/promises';
-import os from 'node:os';
+// Reads PDFs into page models in a pool of sandboxed processes.
+import { open } from 'node:fs/promises';
 import path from 'node:path';
 import type { ReadDocument } from '../../schemas/pages.ts';
+import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
 import { type ReadLimits, readLimits } from '../limits.ts';
-import { openSeats, type Seat } from '../sandbox/process-pool.ts';
-import { describeSandbox, type ReaderSource } from '../sandbox/sandbox.ts';
-import { type ReaderProcess, startReader } from './reader-process.ts';
+import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
+import { readerExchange } from './exchange.ts';
 
 export interface ReaderPool {
   /**
@@ -32,45 +30,29 @@ export interface ReaderPoolOptions {
 }
 
 /** Starts `size` reader processes. */
-export async function openReaderPool({ size, limits, program }: ReaderPoolOptions): Promise<ReaderPool> {
-  const source: ReaderSource = {
-    program: program ?? path.join(import.meta.dirname, 'child.ts'),
-    folder: await mkdtemp(path.join(os.tmpdir(), 'minutebook-read-')),
-    limits: { ...readLimits, ...limits },
-    sandbox: await describeSandbox(),
-  };
-  const seats = openSeats(size, () => startReader(source));
-  const closing = new AbortController();
-  const tidy = (): void => rmSync(source.folder, { recursive: true, force: true });
-  // For a parent that ends without closing; killed with -9, it leaves an empty folder behind.
-  process.on('exit', tidy);
+export async function openReaderPool({ size, program, ...options }: ReaderPoolOptions): Promise<ReaderPool> {
+  const limits = { ...readLimits, ...options.limits };
+  const pool = await openSandboxPool({
+    size,
+    label: 'PDF reader',
+    program: program ?? programPath('pdf-reader'),
+    folderPrefix: 'minutebook-read-',
+    limits,
+    output: limits,
+    maxRequests: 200,
+    // On ordinary documents a reader holds a third of its limit.
+    outOfMemoryShare: 0.45,
+  });
+  await pool.warmUp();
   return {
-    async read(file, signal) {
-      const whole = path.resolve(file);
-      const stop = signal === undefined ? closing.signal : AbortSignal.any([signal, closing.signal]);
-      stop.throwIfAborted();
-      await checkFile(whole, source.limits);
-      return seats.use((seat) => readTwice(seat, whole, stop));
+    async read(source, signal) {
+      const file = path.resolve(source);
+      signal?.throwIfAborted();
+      await checkFile(file, limits);
+      return pool.send(() => readerExchange(file, limits), signal);
     },
-    async close() {
-      closing.abort();
-      await seats.close();
-      process.off('exit', tidy);
-      tidy();
-    },
+    close: pool.close,
   };
-}
-
-/** A reader that fails for want of time or memory, or dies, gets one more try, alone in a fresh process. */
-async function readTwice(seat: Seat<ReaderProcess>, file: string, signal: AbortSignal): Promise<ReadDocument> {
-  signal.throwIfAborted();
-  try {
-    return await seat.reader().read(file, signal);
-  } catch (error) {
-    const again = error instanceof MinutebookError && error.row.retry === 'once-alone' && !signal.aborted;
-    if (!again) throw error;
-  }
-  return (await seat.freshReader()).read(file, signal);
 }
 
 const headerBytes = 1_024;

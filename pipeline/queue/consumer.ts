@@ -2,11 +2,11 @@
 import { type Job, UnrecoverableError, WaitingError, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import type { Build } from '../config/build.ts';
+import { doneEvent } from '../run/batch.ts';
 import { blankResult, type Fault, isTransient, type Result, stoppedBy, type Task } from '../run/result.ts';
 import type { RunLog } from '../run/run-log.ts';
-import { doneEvent } from '../run/scheduler.ts';
 import type { Store } from '../store/store.ts';
-import { verdict } from '../workers/document.ts';
+import { settleFault } from '../workers/document.ts';
 import type { WorkerPool } from '../workers/pool.ts';
 import { type JobData, type JobResult, jobData, prefixOf, type QueueName, taskOf } from './jobs.ts';
 import { queueLimits } from './limits.ts';
@@ -99,7 +99,7 @@ async function abandoned(job: Job<JobData, JobResult> | undefined, floor: Floor)
   if (job?.deferredFailure === undefined || data === undefined) return;
   const message = `${queueLimits.stalls + 1} workers in a row ended while they worked on this document.`;
   const fault: Fault = { code: 'internal', message, stage: job.queueName };
-  const { status } = await verdict(taskOf('read', data), fault, floor);
+  const { status } = await settleFault(taskOf('read', data), fault, floor);
   if (status === 'failed') tellFailure(data, { ...blankResult, status, fault }, floor);
 }
 
@@ -130,7 +130,7 @@ async function carryOut(
 async function judged(task: Task, result: Result, job: Job<JobData, JobResult>, floor: Floor): Promise<Result> {
   if (result.status !== 'failed' || result.failure !== null || result.fault === null) return result;
   if (job.attemptsMade === 0) return stoppedBy(result.fault);
-  return { ...result, ...(await verdict(task, result.fault, floor)) };
+  return { ...result, ...(await settleFault(task, result.fault, floor)) };
 }
 
 /** Nothing is said about the document; it comes back to a worker, after a while if the world is at fault. */

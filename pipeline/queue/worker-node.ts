@@ -43,8 +43,8 @@ export async function openWorkerNode(options: WorkerNodeOptions): Promise<Worker
   log.write({ event: 'started', command: 'work', version: build.version, jobs, documents: 0 });
   const queues = openQueues({ redis, place: store.place, version: build.version, patient: true });
   const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / jobs));
-  const post = { store: options.store, configuration, ocrProcesses };
-  const pool = openWorkerPool({ size: jobs, post, signal: new AbortController().signal });
+  const settings = { store: options.store, configuration, ocrProcesses };
+  const pool = openWorkerPool({ size: jobs, settings, signal: new AbortController().signal });
   const station = openConsumer({ redis, store, build, stages, pool, queues, log, tell });
   const sweeping = everyNowAndThen(async () => {
     if (!(await queues.takeTurn('sweep', queueLimits.sweepMilliseconds))) return;

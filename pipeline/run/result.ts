@@ -66,7 +66,7 @@ export const failedWith = (fault: Fault): Result => ({ ...blankResult, status: '
 export const partDone = { status: 'read', summary: null } as const;
 
 /** The result of a document that was given up because nobody wants it any more; nothing is said about it. */
-export const givenUp: Result = { ...blankResult, status: 'stopped' };
+export const cancelled: Result = { ...blankResult, status: 'stopped' };
 
 /** The result of a document that was not looked at, because the world gave way. */
 export const stoppedBy = (fault: Fault): Result => ({ ...blankResult, status: 'stopped', fault });

@@ -8,10 +8,11 @@ import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import type { Store } from '../store/store.ts';
 import { openWorkerPool } from '../workers/pool.ts';
+import { runBatch, type Stop } from './batch.ts';
 import type { Entry, Intake, Outcome } from './entries.ts';
 import type { Result } from './result.ts';
 import { openRunLog, type RunLog } from './run-log.ts';
-import { carryOut, type Stop } from './scheduler.ts';
+import type { RetryPolicy } from './scheduler.ts';
 
 export interface RunOptions {
   /** Name of the command, for the run log. */
@@ -41,11 +42,8 @@ export function buildWith(configuration: Configuration): Build {
   return describeBuild(stageLabels, configuration);
 }
 
-/**
- * Milliseconds before further tries of a document that the store or the disk has stopped: together a quarter of a minute,
- * long enough for a server that restarts, short enough for a person who waits. Then the run stops and says why.
- */
-const worldWaits = [2_000, 4_000, 8_000];
+/** Waits of 2, 4 and 8 s: long enough for a server restart, short enough for a person who is waiting. */
+const retry: RetryPolicy = { retries: 3, minTimeout: 2_000 };
 
 /** Runs a session to its end. Rejects with a MinutebookError when the store cannot be opened or the log not written. */
 export async function runDocuments(session: RunOptions): Promise<RunResult> {
@@ -54,8 +52,8 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
   const log = session.store === null ? null : startLog(store, build, session);
   const size = Math.max(1, Math.min(session.jobs, session.total));
   const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / size));
-  const post = { store: session.store, configuration: session.configuration, ocrProcesses };
-  const pool = openWorkerPool({ size, post, signal: session.signal });
+  const settings = { store: session.store, configuration: session.configuration, ocrProcesses };
+  const pool = openWorkerPool({ size, settings, signal: session.signal });
   const outcomes: Outcome[] = [];
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;
@@ -67,7 +65,7 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
       return session.onOutcome(outcome, result);
     };
     const { signal } = session;
-    const stop = await carryOut({ entries, pool, store, build, signal, log, waits: worldWaits, onOutcome });
+    const stop = await runBatch({ entries, pool, store, build, signal, log, retry, onOutcome });
     return { outcomes, stop, seconds: seconds() };
   } finally {
     await pool.close();

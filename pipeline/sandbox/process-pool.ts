@@ -1,74 +1,89 @@
-// A number of places for readers into turns: who asks first is served first, each on a place of its own.
+// The pool behind document workers, PDF readers and OCR processes: one task per process, first come first served.
+import { addAbortListener, setMaxListeners } from 'node:events';
+import { Pool } from 'tarn';
 
-/** A process that reads or recognises. */
-export interface Replaceable {
-  /** False once it has died, was killed, or has done its share and should be replaced. */
-  isFit(): boolean;
-  /** Ends it at once; resolves when it is gone. */
+export interface PooledProcess {
+  /** False once it has exited, was killed, or is due for replacement. */
+  isReusable(): boolean;
+  /** Resolves when the process has exited. */
   end(): Promise<void>;
 }
 
-/** A place with its reader, which is replaced when it is no longer fit. */
-export interface Seat<Reader extends Replaceable> {
-  reader(): Reader;
-  /** Ends the reader, if there is one, and starts another. */
-  freshReader(): Promise<Reader>;
-}
-
-export interface Seats<Reader extends Replaceable> {
-  /** Waits for a place, uses it and leaves it to the next. */
-  use<Result>(work: (seat: Seat<Reader>) => Promise<Result>): Promise<Result>;
-  /** Ends all readers, at work or not. */
+export interface ProcessPool<Process> {
+  /**
+   * Runs `task` in the next free slot. `current` returns the slot's process, and replaces it if it is not reusable, so a
+   * retry after a crash gets a new one. Rejects with the abort reason if `signal` aborts or the pool closes during the wait.
+   */
+  use<Result>(task: (current: () => Process) => Promise<Result>, signal?: AbortSignal): Promise<Result>;
+  /** Ends every process, busy or not. */
   close(): Promise<void>;
 }
 
-interface Place<Reader extends Replaceable> extends Seat<Reader> {
-  end(): Promise<void>;
+interface Slot<Process> {
+  process: Process | null;
 }
 
-export function openSeats<Reader extends Replaceable>(size: number, start: () => Reader): Seats<Reader> {
-  const places = Array.from({ length: size }, () => openPlace(start));
-  const free = [...places];
-  const waiting: ((place: Place<Reader>) => void)[] = [];
-  const leave = (place: Place<Reader>): void => {
-    const next = waiting.shift();
-    if (next === undefined) free.push(place);
-    else next(place);
+/** An idle server gives its memory back after this long; a restart costs under a second. */
+const idleTimeoutMillis = 5 * 60_000;
+
+/** The longest timer Node supports. Tasks have time limits of their own, so waiting needs none. */
+const acquireTimeoutMillis = 2 ** 31 - 1;
+
+/** Opens a pool of up to `size` processes, each started on first use. */
+export function openProcessPool<Process extends PooledProcess>(
+  size: number,
+  start: () => Process,
+): ProcessPool<Process> {
+  const running = new Set<Process>();
+  const closing = new AbortController();
+  setMaxListeners(0, closing.signal);
+  const end = async (process: Process | null): Promise<void> => {
+    if (process === null) return;
+    await process.end();
+    running.delete(process);
   };
-  const endAll = (): void => {
-    for (const place of places) void place.end();
+  const slots = new Pool<Slot<Process>>({
+    create: async () => ({ process: null }),
+    destroy: (slot) => end(slot.process),
+    min: 0,
+    max: size,
+    idleTimeoutMillis,
+    acquireTimeoutMillis,
+  });
+  const processOf = (slot: Slot<Process>): Process => {
+    closing.signal.throwIfAborted();
+    if (slot.process?.isReusable()) return slot.process;
+    void end(slot.process);
+    slot.process = start();
+    running.add(slot.process);
+    return slot.process;
   };
-  process.on('exit', endAll);
   return {
-    async use(work) {
-      const place = free.pop() ?? (await new Promise<Place<Reader>>((resolve) => waiting.push(resolve)));
+    async use(task, signal) {
+      const slot = await acquire(slots, signal ? AbortSignal.any([signal, closing.signal]) : closing.signal);
       try {
-        return await work(place);
+        return await task(() => processOf(slot));
       } finally {
-        leave(place);
+        slots.release(slot);
       }
     },
     async close() {
-      process.off('exit', endAll);
-      await Promise.all(places.map((place) => place.end()));
+      closing.abort();
+      await Promise.all([...running].map(end));
+      await slots.destroy();
     },
   };
 }
 
-/** The reader starts with the place, so that it is warm when the first document comes. */
-function openPlace<Reader extends Replaceable>(start: () => Reader): Place<Reader> {
-  let reader = start();
-  const replace = (): Reader => {
-    void reader.end();
-    reader = start();
-    return reader;
-  };
-  return {
-    reader: () => (reader.isFit() ? reader : replace()),
-    async freshReader() {
-      await reader.end();
-      return replace();
-    },
-    end: () => reader.end(),
-  };
+/** An aborted request keeps its turn and passes the slot on: tarn's own abort can leave later requests waiting. */
+function acquire<Resource>(pool: Pool<Resource>, signal: AbortSignal): Promise<Resource> {
+  return new Promise((resolve, reject) => {
+    signal.throwIfAborted();
+    const listener = addAbortListener(signal, () => reject(signal.reason));
+    pool.acquire().promise.then((resource) => {
+      listener[Symbol.dispose]();
+      if (signal.aborted) pool.release(resource);
+      else resolve(resource);
+    }, reject);
+  });
 }

@@ -27,14 +27,9 @@ export interface ProgramSource {
   readonly limits: Pick<ReadLimits, 'memoryBytes' | 'heapMebibytes' | 'totalSeconds'>;
   readonly sandbox: Sandbox;
   /** Bytes it may set aside beyond its memory, and hardly touch: room for a file of which it reads some parts. */
-  readonly roomBytes?: number;
+  readonly reservedBytes?: number;
   /** What it may do besides reading files: options of Node's permission model. */
   readonly permissions?: readonly string[];
-}
-
-/** What a reader is started from. */
-export interface ReaderSource extends ProgramSource {
-  readonly limits: ReadLimits;
 }
 
 const tools = {
@@ -83,12 +78,12 @@ const setAside = 640 * 2 ** 20;
  * The command line of a reader: each protection hands over to the next, so that the process stays the same one. The
  * bound on processor time is over its whole life; it is replaced by a fresh one long before.
  */
-export function readerCommand({
+export function sandboxCommand({
   sandbox,
   program,
   folder,
   limits,
-  roomBytes = 0,
+  reservedBytes = 0,
   permissions = [],
 }: ProgramSource): readonly string[] {
   return [
@@ -97,7 +92,7 @@ export function readerCommand({
     ...(sandbox.boundedByKernel
       ? [
           'prlimit',
-          `--data=${setAside + limits.memoryBytes + roomBytes}`,
+          `--data=${setAside + limits.memoryBytes + reservedBytes}`,
           `--cpu=${Math.ceil(limits.totalSeconds * processorFactor)}`,
           '--core=0',
         ]

@@ -2,13 +2,13 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import type { Readable, Writable } from 'node:stream';
 import type * as z from 'zod';
-import { type ProgramSource, readerCommand } from './sandbox.ts';
+import { type ProgramSource, sandboxCommand } from './sandbox.ts';
 
 export type SandboxedChild = ChildProcessByStdio<Writable, Readable, null>;
 
 /** Starts it with nothing of our environment but paths and language. Its end is told by `exit` or `error`. */
 export function startSandboxed(source: ProgramSource): SandboxedChild {
-  const [command = process.execPath, ...args] = readerCommand(source);
+  const [command = process.execPath, ...args] = sandboxCommand(source);
   const child = spawn(command, args, {
     cwd: source.folder,
     env: { PATH: process.env.PATH, LANG: process.env.LANG },

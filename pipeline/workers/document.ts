@@ -49,12 +49,12 @@ export async function travel(
     if (context.signal.aborted) return passed({ status: 'stopped' });
     // What a report of our mistake needs: it stands in the run log, not in the failure.
     if (!(error instanceof MinutebookError)) notes.push(error instanceof Error ? `${error.stack}` : String(error));
-    return passed(await verdict(task, faultOf(error, journey.stage()), context));
+    return passed(await settleFault(task, faultOf(error, journey.stage()), context));
   }
 }
 
 /** A fault of the document is recorded and is its verdict; a fault of the world must never become one. */
-export async function verdict(
+export async function settleFault(
   task: Task,
   fault: Fault,
   { store, build }: Pick<Context, 'store' | 'build'>,

@@ -1,7 +1,7 @@
 // A part of the way of a document into what the next part needs, kept in the store: what one machine of a cluster does.
 import * as z from 'zod';
 import { minutesRecord } from '../../schemas/record.ts';
-import { extraction, reading } from '../pipeline.ts';
+import { extraction, pipeline, reading } from '../pipeline.ts';
 import { canonicalJson } from '../records/canonical-json.ts';
 import { storedRecord } from '../records/results.ts';
 import { summarise } from '../records/summary.ts';
@@ -11,11 +11,16 @@ import { ocrAndCache, pagesNeedingOcr } from '../stages/ocr.ts';
 import type { Context, Original } from '../stages/stage.ts';
 import { readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
-import { delivered, type Success, travel } from './document.ts';
+import { delivered, processDocument, type Success, travel } from './document.ts';
 import { stagedPages, stagePages } from './staged-pages.ts';
 import { stage } from './staging.ts';
 
 type Enter = (stage: string) => void;
+
+/** Runs the whole pipeline, or the part that the task names. Never rejects. */
+export function processTask(task: Task, context: Omit<Context, 'note'>): Promise<Result> {
+  return task.part ? processPart(task, task.part, context) : processDocument(task, pipeline, context);
+}
 
 /** Goes one part of the way. Never rejects: whatever happens is in the result. */
 export function processPart(task: Task, part: Part, context: Omit<Context, 'note'>): Promise<Result> {

@@ -1,134 +1,117 @@
-// One worker from outside: a child process that is given documents one at a time, and ended when it takes too much.
+// The parent's side of one worker process: sends it documents one at a time, and kills it when it exceeds a limit.
 import { type ChildProcess, fork } from 'node:child_process';
+import { addAbortListener } from 'node:events';
 import type { Readable } from 'node:stream';
 import type { Configuration } from '../config/configuration.ts';
-import { type Fault, failedWith, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
+import { cancelled, type Fault, failedWith, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
+import type { PooledProcess } from '../sandbox/process-pool.ts';
 import type { WorkerLimits } from './limits.ts';
 
 /** What a worker is told when it starts. */
 export interface WorkerSettings {
-  /** Address of the store (`openStore`), null to keep nothing. */
+  /** Address of the store (`openStore`), null to store nothing. */
   readonly store: string | null;
   readonly configuration: Configuration;
-  /** How many pages it may recognise at the same time. */
+  /** Pages it may OCR at the same time. */
   readonly ocrProcesses: number;
 }
 
-/** What a worker says while it works on a document: a page of it was recognised. */
-export const alive = 'alive';
+/** From a worker: a heartbeat after each OCR page, or the result of its document. */
+export type WorkerMessage = 'heartbeat' | Result;
 
-/** From a worker: a sign of life, or the result of the document in hand. */
-export type WorkerWord = typeof alive | Result;
-
-/** To a worker: what it works with; a document; the user wants to stop; there is nothing more to do. */
-export type Order =
-  | { readonly kind: 'hire'; readonly post: WorkerSettings }
+/** To a worker. */
+export type WorkerCommand =
+  | { readonly kind: 'start'; readonly settings: WorkerSettings }
   | { readonly kind: 'task'; readonly task: Task }
   | { readonly kind: 'abort' }
   | { readonly kind: 'close' };
 
-/** What it takes to start a worker. */
-export interface Hiring {
-  readonly post: WorkerSettings;
-  /** The program of the worker. */
-  readonly program: URL;
+export interface WorkerOptions {
+  readonly settings: WorkerSettings;
+  readonly program: URL | string;
   readonly limits: WorkerLimits;
 }
 
-export interface WorkerProcess {
-  give(task: Task): void;
-  /** The document in hand ends as `stopped`, as soon as the worker hears it. */
-  abort(): void;
-  /** Ends it at once; the document in hand gets this result as soon as the process is gone. */
-  end(result: Result): void;
-  close(): Promise<void>;
+export interface WorkerProcess extends PooledProcess {
+  /** Never rejects. `interrupt` asks the worker to stop the document; `kill` ends the process at once. */
+  run(task: Task, interrupt: AbortSignal, kill?: AbortSignal): Promise<Result>;
 }
 
-/** Characters of what a dying worker said that are kept: the first lines of a stack. */
-const lastWords = 500;
+/** Characters kept of a dying worker's standard error: the first lines of a stack trace. */
+const maxErrorLength = 500;
 
-/** How a process ends that ran out of memory: V8 gives up with SIGABRT, which some shells turn into 134. */
+/** V8 aborts when it runs out of memory; Windows and some shells report that as exit code 134. */
 const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
-/**
- * Starts a worker. `answered` gets the result of each document; `died` is called once at the end, with the result that
- * the document in hand must get, if there is one.
- */
-export function startWorker(
-  { post, program, limits }: Hiring,
-  answered: (result: Result) => void,
-  died: (result: Result) => void,
-): WorkerProcess {
+export function startWorker({ settings, program, limits }: WorkerOptions): WorkerProcess {
   const child = fork(program, {
     execArgv: [`--max-old-space-size=${limits.heapMegabytes}`],
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
-  const words = wordsOf(child.stderr);
-  const ended = new Promise<void>((resolve) => child.once('close', () => resolve()));
-  let ending: Result | null = null;
-  let alarm: NodeJS.Timeout | undefined;
-  const tell = (order: Order): void => void (child.connected && child.send(order));
-  const tooLong = (): void => {
-    ending = failedWith(fault('limit', `The document took longer than documentSeconds = ${limits.documentSeconds}.`));
+  const errorOutput = collect(child.stderr);
+  const closed = new Promise<void>((resolve) => child.once('close', () => resolve()));
+  /** Set once the process is dying: the result for the document that it was working on. */
+  let lastResult: Result | null = null;
+  let pending: { readonly resolve: (result: Result) => void; readonly timer: NodeJS.Timeout } | null = null;
+  const send = (command: WorkerCommand): void => void (child.connected && child.send(command));
+  const killWith = (result: Result): void => {
+    lastResult ??= result;
     child.kill('SIGKILL');
   };
-  const startAlarm = (): void => {
-    clearTimeout(alarm);
-    alarm = setTimeout(tooLong, limits.documentSeconds * 1000);
-  };
-  child.on('message', (said: WorkerWord) => {
-    if (said === alive) {
-      startAlarm();
-      return;
-    }
-    clearTimeout(alarm);
-    answered(said);
+  child.on('message', (message: WorkerMessage) => {
+    if (message === 'heartbeat') pending?.timer.refresh();
+    else pending?.resolve(message);
   });
   child.on('error', (error) => {
-    ending ??= stoppedBy(faultOf(error, 'intake'));
+    lastResult ??= stoppedBy(faultOf(error, 'intake'));
   });
   child.on('close', () => {
-    clearTimeout(alarm);
-    died(ending ?? failedWith(causeOfDeath(child, words(), limits)));
+    lastResult ??= failedWith(causeOfExit(child, errorOutput(), limits));
+    pending?.resolve(lastResult);
   });
-  tell({ kind: 'hire', post });
+  send({ kind: 'start', settings });
   return {
-    give(task) {
-      startAlarm();
-      tell({ kind: 'task', task });
+    async run(task, interrupt, kill) {
+      const { promise, resolve } = Promise.withResolvers<Result>();
+      using timer = setTimeout(() => killWith(failedWith(timedOut(limits))), limits.documentSeconds * 1000);
+      using _onInterrupt = addAbortListener(interrupt, () => send({ kind: 'abort' }));
+      using _onKill = kill && addAbortListener(kill, () => killWith(cancelled));
+      pending = { resolve, timer };
+      send({ kind: 'task', task });
+      const result = await promise;
+      pending = null;
+      return result;
     },
-    abort: () => tell({ kind: 'abort' }),
-    end(result) {
-      ending = result;
-      child.kill('SIGKILL');
-    },
-    async close() {
-      tell({ kind: 'close' });
-      const hard = setTimeout(() => child.kill('SIGKILL'), limits.closeSeconds * 1000);
-      await ended;
-      clearTimeout(hard);
+    isReusable: () => lastResult === null && child.connected,
+    async end() {
+      send({ kind: 'close' });
+      using _timer = setTimeout(() => child.kill('SIGKILL'), limits.closeSeconds * 1000);
+      await closed;
     },
   };
 }
 
-/** Gathers the beginning of what a worker says on standard error, which in good order is nothing. */
-function wordsOf(stderr: Readable | null): () => string {
-  let said = '';
-  stderr?.setEncoding('utf8').on('data', (piece: string) => {
-    if (said.length < lastWords) said += piece;
+function collect(stderr: Readable | null): () => string {
+  let text = '';
+  stderr?.setEncoding('utf8').on('data', (chunk: string) => {
+    if (text.length < maxErrorLength) text += chunk;
   });
-  return () => said.slice(0, lastWords).trim();
+  return () => text.slice(0, maxErrorLength).trim();
 }
 
-function causeOfDeath(child: ChildProcess, words: string, { heapMegabytes }: WorkerLimits): Fault {
+function timedOut({ documentSeconds }: WorkerLimits): Fault {
+  return fault('limit', `The document exceeded the limit worker.documentSeconds = ${documentSeconds}.`);
+}
+
+function causeOfExit(child: ChildProcess, errorOutput: string, { heapMegabytes }: WorkerLimits): Fault {
   if (child.signalCode === outOfMemory.signal || child.exitCode === outOfMemory.code)
-    return fault('limit', `The document needed more memory than heapMegabytes = ${heapMegabytes}.`);
+    return fault('limit', `The document exceeded the limit worker.heapMegabytes = ${heapMegabytes}.`);
   const how = child.signalCode ?? `exit code ${child.exitCode}`;
-  return fault('internal', `The worker ended without an answer (${how}). ${words}`.trim());
+  return fault('internal', `The worker exited without a result (${how}). ${errorOutput}`.trim());
 }
 
-/** A worker that died cannot say where; reading has a process of its own, so it was in one of the stages after it. */
+/** A dead worker cannot name its stage. Reading and OCR have their own processes, so it was a later one. */
 function fault(code: Fault['code'], message: string): Fault {
   return { code, message, stage: 'extract' };
 }

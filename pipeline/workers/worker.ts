@@ -1,97 +1,82 @@
-// The process of one worker: takes documents one at a time, and hands back their results.
+// Entry point of a worker process: takes documents one at a time and sends back their results.
 import { describeBuild } from '../config/build.ts';
-import { type LazyRecognisers, lazyRecognisers } from '../ocr/lazy-recognisers.ts';
+import { type OcrPool, openOcrPool } from '../ocr/pool.ts';
 import { openReaderPool, type ReaderPool } from '../pdf/pool.ts';
 import { faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
 import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
-import { processDocument } from './document.ts';
-import { alive, type Order, type WorkerSettings, type WorkerWord } from './worker-process.ts';
+import type { WorkerCommand, WorkerMessage, WorkerSettings } from './worker-process.ts';
 
-type World = Omit<Context, 'note'>;
-
-interface Workplace {
-  readonly world: World;
+interface Worker {
   readonly readers: ReaderPool;
-  readonly ocrProcesses: LazyRecognisers;
-  readonly work: (task: Task, world: World) => Promise<Result>;
+  readonly ocr: OcrPool;
+  run(task: Task): Promise<Result>;
 }
+
+/** Milliseconds in which a worker exits after its parent has gone, whatever it is waiting for. */
+const orphanTimeout = 2_000;
 
 const interruption = new AbortController();
-let workplace: Promise<Workplace> | null = null;
-let inHand: Promise<Result> | null = null;
+let settings: WorkerSettings | null = null;
+let worker: Promise<Worker> | null = null;
+let running: Promise<Result> | null = null;
 
-process.on('message', async (order: Order) => {
-  if (order.kind === 'hire') hire(order.post);
-  else if (order.kind === 'task') await begin(order.task);
-  else if (order.kind === 'abort') interruption.abort();
-  else await leave();
+process.on('message', async (command: WorkerCommand) => {
+  if (command.kind === 'start') settings = command.settings;
+  else if (command.kind === 'abort') interruption.abort();
+  else if (command.kind === 'close') await shutDown();
+  else {
+    running = run(command.task);
+    send(await running);
+  }
 });
-// Whoever gave the orders is gone.
-process.on('disconnect', leave);
-// A terminal sends Ctrl-C to every process; what it means for the work, the one who gives the orders will tell.
+process.on('disconnect', shutDown);
+// A terminal sends Ctrl-C to every process; the parent decides what it means.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => undefined);
 
-function hire(post: WorkerSettings): void {
-  workplace = openWorkplace(post);
-  // A rejection is told with the first document.
-  workplace.catch(() => undefined);
+function send(message: WorkerMessage): void {
+  if (process.connected) process.send?.(message);
 }
 
-async function openWorkplace({ store, configuration, ocrProcesses: size }: WorkerSettings): Promise<Workplace> {
-  const [opened, readers] = await Promise.all([
-    openStore(store, { create: false }),
-    openReaderPool({ size: 1, limits: configuration.limits }),
-  ]);
-  // The stages take as long to load as a reader takes to start, so they are loaded while it does.
-  const work = await loadStages();
-  const build = describeBuild(stageLabels, configuration);
-  const ocrProcesses = lazyRecognisers({ size, limits: configuration.ocrLimits ?? {} }, tellAlive);
-  const { read } = readers;
-  const { recognise } = ocrProcesses;
-  const world: World = { store: opened, build, configuration, signal: interruption.signal, read, recognise };
-  return { world, readers, ocrProcesses, work };
-}
-
-async function loadStages(): Promise<Workplace['work']> {
-  const [{ processPart }, { pipeline }] = await Promise.all([import('./parts.ts'), import('../pipeline.ts')]);
-  return (task, world) => (task.part ? processPart(task, task.part, world) : processDocument(task, pipeline, world));
-}
-
-/** A document of many pages takes long without being stuck. */
-function tellAlive(): void {
-  const sign: WorkerWord = alive;
-  if (process.connected) process.send?.(sign);
-}
-
-async function begin(task: Task): Promise<void> {
-  inHand = work(task);
-  const result = await inHand;
-  if (process.connected) process.send?.(result);
-}
-
-async function work(task: Task): Promise<Result> {
+async function run(task: Task): Promise<Result> {
   try {
-    if (workplace === null) throw new Error('A worker was given a document before it was hired.');
-    const { world, work: pass } = await workplace;
-    return await pass(task, world);
+    if (settings === null) throw new Error('A worker got a task before its settings.');
+    worker ??= openWorker(settings);
+    return await (await worker).run(task);
   } catch (error) {
+    // The store may have been unreachable: the next task opens it again.
+    worker = null;
     return stoppedBy(faultOf(error, 'intake'));
   }
 }
 
-/** Milliseconds in which a worker must be gone when nobody gives it orders any more, whatever it waits for. */
-const lastMoment = 2_000;
+async function openWorker({ store: address, configuration, ocrProcesses }: WorkerSettings): Promise<Worker> {
+  const store = await openStore(address, { create: false });
+  const ocr = await openOcrPool({ size: ocrProcesses, limits: configuration.ocrLimits ?? {} });
+  const readers = await openReaderPool({ size: 1, limits: configuration.limits });
+  // The stages load while the reader starts.
+  const { processTask } = await import('./parts.ts');
+  const context: Omit<Context, 'note'> = {
+    store,
+    build: describeBuild(stageLabels, configuration),
+    configuration,
+    signal: interruption.signal,
+    read: readers.read,
+    // A long scan is not a stuck document.
+    recognise: (request, signal) => ocr.recognise(request, signal).finally(() => send('heartbeat')),
+  };
+  return { readers, ocr, run: (task) => processTask(task, context) };
+}
 
-/** Lets the document in hand end as `stopped`, so that nothing unfinished is left in the store. */
-async function leave(): Promise<void> {
+/** Lets the running document end as `stopped`, so that nothing partial is left in the store. */
+async function shutDown(): Promise<void> {
   interruption.abort();
-  if (!process.connected) setTimeout(() => process.exit(), lastMoment).unref();
+  if (!process.connected) setTimeout(() => process.exit(), orphanTimeout).unref();
   try {
-    await inHand;
-    const place = await workplace;
-    await Promise.all([place?.readers.close(), place?.ocrProcesses.close()]);
+    await running;
+    const opened = await worker;
+    await Promise.all([opened?.readers.close(), opened?.ocr.close()]);
   } finally {
     process.exit();
   }

@@ -6,6 +6,7 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { findResult, storedFailure } from '../../pipeline/records/results.ts';
 import { statusOf, unfinishedIn } from '../../pipeline/records/status.ts';
 import { verifyStore } from '../../pipeline/records/verification.ts';
+import { runBatch } from '../../pipeline/run/batch.ts';
 import {
   type Entry,
   eachAgain,
@@ -17,7 +18,6 @@ import {
 import { reportOn } from '../../pipeline/run/report.ts';
 import { failedWith, type Task } from '../../pipeline/run/result.ts';
 import { openRunLog, runEvents } from '../../pipeline/run/run-log.ts';
-import { carryOut } from '../../pipeline/run/scheduler.ts';
 import { listSources } from '../../pipeline/run/sources.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { keys } from '../../pipeline/store/keys.ts';
@@ -40,8 +40,8 @@ async function sourcesOf(files: Record<string, string>) {
   return (await listSources([folder], null)).sources;
 }
 
-/** A crew of two that works in this thread: the text `!CODE` fails with that code. */
-function crewFor(store: Store, begun: Task[] = []): WorkerPool {
+/** A pool of two that works in this thread: the text `!CODE` fails with that code. */
+function poolFor(store: Store, begun: Task[] = []): WorkerPool {
   const read = async (file: string) => {
     const text = fs.readFileSync(file, 'utf8');
     if (text === '!not_pdf' || text === '!disk_full')
@@ -65,22 +65,22 @@ interface Setting {
   readonly entries: (intake: Intake) => AsyncIterable<Entry>;
   readonly signal?: AbortSignal;
   readonly onOutcome?: (outcome: Outcome) => void;
-  readonly waits?: readonly number[];
+  readonly retry?: { retries: number; minTimeout?: number };
 }
 
-async function runWith({ store, entries, signal, onOutcome, waits = [] }: Setting) {
+async function runWith({ store, entries, signal, onOutcome, retry = { retries: 0 } }: Setting) {
   const outcomes: Outcome[] = [];
   const begun: Task[] = [];
   const log = openRunLog(store);
   log.write({ event: 'started', command: 'test', version, jobs: 2, documents: 0 });
-  const stop = await carryOut({
+  const stop = await runBatch({
     entries: entries({ store, build: sampleBuild, maxBytes: 1000, log }),
-    pool: crewFor(store, begun),
+    pool: poolFor(store, begun),
     store,
     build: sampleBuild,
     signal: signal ?? new AbortController().signal,
     log,
-    waits,
+    retry,
     onOutcome(outcome) {
       outcomes.push(outcome);
       onOutcome?.(outcome);
@@ -139,8 +139,8 @@ describe('an import', () => {
     const sources = await sourcesOf({ 'a.pdf': '!disk_full' });
     const comingBack = setTimeout(() => fs.writeFileSync(sources[0]?.path ?? '', 'Minutes'), 100);
     const store = openMemoryStore();
-    const waits = [10, 500, 10_000];
-    const { stop, begun, statuses } = await runWith({ store, entries: (intake) => eachFile(sources, intake), waits });
+    const retry = { retries: 8, minTimeout: 50 };
+    const { stop, begun, statuses } = await runWith({ store, entries: (intake) => eachFile(sources, intake), retry });
     clearTimeout(comingBack);
     expect(begun.length).toBeGreaterThan(1);
     expect(stop).toBeNull();
@@ -153,7 +153,12 @@ describe('an import', () => {
     setTimeout(() => interruption.abort(), 50);
     const store = openMemoryStore();
     const entries = (intake: Intake) => eachFile(sources, intake);
-    const { stop } = await runWith({ store, entries, signal: interruption.signal, waits: [60_000] });
+    const { stop } = await runWith({
+      store,
+      entries,
+      signal: interruption.signal,
+      retry: { retries: 1, minTimeout: 60_000 },
+    });
     expect(stop).toMatchObject({ code: 'disk_full' });
   });
 

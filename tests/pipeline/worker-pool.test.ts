@@ -1,25 +1,26 @@
+import { setImmediate as dispatched } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import type { WorkerLimits } from '../../pipeline/workers/limits.ts';
 import { openWorkerPool } from '../../pipeline/workers/pool.ts';
 
 const program = new URL('./programs/worker.ts', import.meta.url);
-const post = { store: null, configuration: defaultConfiguration, ocrProcesses: 1 };
+const settings = { store: null, configuration: defaultConfiguration, ocrProcesses: 1 };
 const taskFor = (name: string) => ({
   original: { path: `/${name}`, name, sha256: 'a'.repeat(64), size: 0 },
   attemptsBefore: 0,
   deliver: false,
 });
 
-/** The results of documents given at once to a crew, each doing what its name says. */
+/** The results of documents given at once to a worker pool, each doing what its name says. */
 async function resultsOf(size: number, names: readonly string[], limits: Partial<WorkerLimits> = {}) {
-  const pool = openWorkerPool({ size, post, program, limits, signal: new AbortController().signal });
+  const pool = openWorkerPool({ size, settings, program, limits, signal: new AbortController().signal });
   const results = await Promise.all(names.map((name) => pool.run(taskFor(name))));
   await pool.close();
   return results;
 }
 
-describe('a crew', () => {
+describe('a worker pool', () => {
   it('gives more documents than it has workers to the workers it has', async () => {
     const results = await resultsOf(
       2,
@@ -42,21 +43,23 @@ describe('a crew', () => {
 
   it('lets work in hand end as stopped when the user interrupts', async () => {
     const interruption = new AbortController();
-    const pool = openWorkerPool({ size: 1, post, program, signal: interruption.signal });
+    const pool = openWorkerPool({ size: 1, settings, program, signal: interruption.signal });
     const result = pool.run(taskFor('waits'));
+    await dispatched();
     interruption.abort();
     expect(await result).toMatchObject({ status: 'stopped', fault: null });
     await pool.close();
   });
 
   it('ends the worker of a document that is given up, and goes on with the next on a fresh one', async () => {
-    const pool = openWorkerPool({ size: 1, post, program, signal: new AbortController().signal });
+    const pool = openWorkerPool({ size: 1, settings, program, signal: new AbortController().signal });
     const nobodyWants = new AbortController();
     const [inHand, waiting, wanted] = [
       pool.run(taskFor('hangs'), nobodyWants.signal),
       pool.run(taskFor('dies'), nobodyWants.signal),
       pool.run(taskFor('answers')),
     ];
+    await dispatched();
     nobodyWants.abort();
     expect(await inHand).toMatchObject({ status: 'stopped', fault: null });
     expect(await waiting).toMatchObject({ status: 'stopped', fault: null });
@@ -68,12 +71,13 @@ describe('a crew', () => {
   it('closes although a worker does not listen', async () => {
     const pool = openWorkerPool({
       size: 1,
-      post,
+      settings,
       program,
       signal: new AbortController().signal,
       limits: { closeSeconds: 1 },
     });
     const result = pool.run(taskFor('hangs'));
+    await dispatched();
     await pool.close();
     expect(await result).toMatchObject({ status: 'failed' });
   });

@@ -1,0 +1,42 @@
+// Requests one document from a PDF reader process and validates the pages it sends back.
+import type { PageModel, ReadDocument } from '../../schemas/pages.ts';
+import { MinutebookError } from '../errors.ts';
+import type { ReadLimits } from '../limits.ts';
+import { processorFactor } from '../sandbox/sandbox.ts';
+import { messageIn } from '../sandbox/sandboxed-child.ts';
+import type { Exchange } from '../sandbox/supervisor.ts';
+import { type ReaderLine, type ReaderRequest, readerLine } from './messages.ts';
+import { unpacked } from './packed-page.ts';
+
+/** A reader is replaced once it has used this share of its memory or CPU time, so the next document has room. */
+const retireAt = { memory: 0.6, cpu: 0.5 };
+
+export function readerExchange(path: string, limits: ReadLimits): Exchange<ReadDocument> {
+  // Validated lines stay bytes until the document is complete: a reader that floods us then costs the least memory.
+  const pages: Buffer[] = [];
+  return {
+    request: { path, limits } satisfies ReaderRequest,
+    timeout: { name: 'totalSeconds', seconds: limits.totalSeconds },
+    stallTimeout: { name: 'stallSeconds', seconds: limits.stallSeconds },
+    parse(line, peakBytes) {
+      const message = messageIn(readerLine, line);
+      if (message === null) return { kind: 'invalid' };
+      if (message.kind === 'ready') return { kind: 'progress' };
+      if (message.kind === 'failed')
+        return { kind: 'failed', error: new MinutebookError(message.code, message.message) };
+      if (message.kind === 'page') {
+        pages.push(line);
+        return { kind: message.page.number === pages.length && pages.length <= limits.pages ? 'progress' : 'invalid' };
+      }
+      const retire =
+        peakBytes > limits.memoryBytes * retireAt.memory ||
+        message.processorSeconds > limits.totalSeconds * processorFactor * retireAt.cpu;
+      return { kind: 'done', value: { info: message.info, pages: pages.flatMap(pageIn) }, retire };
+    },
+  };
+}
+
+function pageIn(validated: Buffer): readonly PageModel[] {
+  const message: ReaderLine = JSON.parse(validated.toString());
+  return message.kind === 'page' ? [unpacked(message.page)] : [];
+}

@@ -1,0 +1,63 @@
+// Runs requests in a pool of sandboxed processes, with one retry in a new process after a crash, timeout or memory kill.
+import { mkdtempSync, rmSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import pRetry from 'p-retry';
+import { MinutebookError } from '../errors.ts';
+import { openProcessPool } from './process-pool.ts';
+import { describeSandbox } from './sandbox.ts';
+import { type Exchange, type SupervisedProgram, startSupervised } from './supervisor.ts';
+
+export interface SandboxPool {
+  /** `exchange` is called once per attempt. Rejects with a MinutebookError or the abort reason. */
+  send<Value>(exchange: () => Exchange<Value>, signal?: AbortSignal): Promise<Value>;
+  /** Starts all processes now instead of on first use. */
+  warmUp(): Promise<void>;
+  /** No process is left when it resolves. */
+  close(): Promise<void>;
+}
+
+export interface SandboxPoolOptions extends Omit<SupervisedProgram, 'folder' | 'sandbox'> {
+  readonly size: number;
+  /** Prefix of the temporary folder, the only place that the processes may write to. */
+  readonly folderPrefix: string;
+}
+
+export async function openSandboxPool({ size, folderPrefix, ...program }: SandboxPoolOptions): Promise<SandboxPool> {
+  const sandbox = await describeSandbox();
+  let folder: string | null = null;
+  const pool = openProcessPool(size, () => {
+    folder ??= mkdtempSync(path.join(os.tmpdir(), folderPrefix));
+    return startSupervised({ ...program, sandbox, folder });
+  });
+  const closing = new AbortController();
+  const removeFolder = (): void => {
+    // Windows keeps a working folder locked for a moment after its process is killed.
+    if (folder !== null) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  };
+  const onExit = (): void => {
+    void pool.close();
+    removeFolder();
+  };
+  process.on('exit', onExit);
+  return {
+    send(exchange, signal) {
+      const stop = AbortSignal.any(signal ? [signal, closing.signal] : [closing.signal]);
+      const policy = { retries: 1, minTimeout: 0, signal: stop, shouldRetry };
+      return pool.use((current) => pRetry(() => current().send(exchange(), stop), policy), stop);
+    },
+    async warmUp() {
+      await Promise.all(Array.from({ length: size }, () => pool.use(async (current) => current())));
+    },
+    async close() {
+      closing.abort();
+      await pool.close();
+      process.off('exit', onExit);
+      removeFolder();
+    },
+  };
+}
+
+function shouldRetry({ error }: { error: Error }): boolean {
+  return error instanceof MinutebookError && error.row.retry === 'once-alone';
+}
