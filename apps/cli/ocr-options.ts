@@ -1,11 +1,13 @@
 // The options by which a user says which pages are recognised, and in which languages, into the configuration.
 import { InvalidArgumentError, Option } from 'commander';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
+import { type LimitOverrides, resolveLimits } from '../../pipeline/config/limit-overrides.ts';
 import { type OcrLanguage, ocrLanguage } from '../../pipeline/ocr/languages.ts';
 
 export interface OcrOptions {
   readonly ocr: Configuration['ocr'];
   readonly ocrLanguages?: readonly OcrLanguage[];
+  readonly limit?: LimitOverrides;
 }
 
 export const ocrOption = (): Option =>
@@ -35,6 +37,6 @@ function languagesFrom(list: string): readonly OcrLanguage[] {
 }
 
 /** What is left out stays out, so that the same choices always make the same configuration. */
-export function configurationOf({ ocr, ocrLanguages }: OcrOptions): Configuration {
-  return { ocr, limits: {}, ...(ocrLanguages === undefined ? {} : { ocrLanguages }) };
+export function configurationOf({ ocr, ocrLanguages, limit = {} }: OcrOptions): Configuration {
+  return { ocr, ...resolveLimits(limit), ...(ocrLanguages === undefined ? {} : { ocrLanguages }) };
 }

@@ -11,6 +11,7 @@ import { openStore } from '../../../pipeline/store/address.ts';
 import { awaitBatch, batchText } from '../batch-view.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
+import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { row } from '../report-view.ts';
@@ -36,6 +37,7 @@ export function addEnqueue(program: Command): void {
     .addOption(storeOption())
     .addOption(ocrOption())
     .addOption(ocrLanguagesOption())
+    .addOption(limitOption())
     .addOption(
       new Option('--priority <which>', 'interactive goes before bulk').choices(['interactive', 'bulk']).default('bulk'),
     )

@@ -7,6 +7,7 @@ import { eachFile } from '../../../pipeline/run/entries.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { toFolder, toStandardOutput } from '../delivery.ts';
 import { addExamples } from '../examples.ts';
+import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { strictOption } from '../options.ts';
 import { runAndReport } from '../reported-run.ts';
@@ -32,6 +33,7 @@ export function addExtract(program: Command): void {
     .option('--text', 'also write the canonical text that the records point into (needs --out)')
     .addOption(ocrOption())
     .addOption(ocrLanguagesOption())
+    .addOption(limitOption())
     .addOption(strictOption())
     .action(extractPaths);
   addExamples(command, [

@@ -5,6 +5,7 @@ import { listSources } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import { addExamples } from '../examples.ts';
+import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption, strictOption } from '../options.ts';
 import { runAndReport } from '../reported-run.ts';
@@ -28,6 +29,7 @@ export function addImport(program: Command): void {
     .addOption(storeOption())
     .addOption(ocrOption())
     .addOption(ocrLanguagesOption())
+    .addOption(limitOption())
     .addOption(strictOption())
     .action(importPaths);
   addExamples(command, [

@@ -9,6 +9,7 @@ import { openStore } from '../../../pipeline/store/address.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import { type ErrorCode, errorCode } from '../../../schemas/failure.ts';
 import { addExamples } from '../examples.ts';
+import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption, strictOption } from '../options.ts';
 import { runAndReport } from '../reported-run.ts';
@@ -33,6 +34,7 @@ export function addRetry(program: Command): void {
     .addOption(new Option('--code <code>', 'only documents that failed with this code').argParser(codeFrom))
     .addOption(ocrOption())
     .addOption(ocrLanguagesOption())
+    .addOption(limitOption())
     .addOption(strictOption())
     .action(retry);
   addExamples(command, [

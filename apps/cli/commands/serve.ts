@@ -3,6 +3,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { configuredServices } from '../../../pipeline/config/services.ts';
 import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../server/access-keys.ts';
 import { addExamples } from '../examples.ts';
+import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
@@ -33,6 +34,7 @@ export function addServe(program: Command): void {
     .addOption(storeOption())
     .addOption(ocrOption())
     .addOption(ocrLanguagesOption())
+    .addOption(limitOption())
     .option('--host <address>', 'address to listen on; 0.0.0.0 for all of this machine', '127.0.0.1')
     .option('--port <n>', 'port to listen on, 0 for any that is free', portFrom, 8080)
     .addOption(new Option('--keys <file>', 'file with one line for each API key').env('MINUTEBOOK_API_KEYS_FILE'))

@@ -7,6 +7,7 @@ import { sweep } from '../../../pipeline/queue/sweep.ts';
 import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
+import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
@@ -24,6 +25,7 @@ export function addSweep(program: Command): void {
     .addOption(storeOption())
     .addOption(ocrOption())
     .addOption(ocrLanguagesOption())
+    .addOption(limitOption())
     .action(sweepStore);
   addExamples(command, [['sweep --store s3://minutes', 'after the queue server was replaced, or after an update']]);
 }

@@ -7,6 +7,7 @@ import { type QueueName, queueNames } from '../../../pipeline/queue/jobs.ts';
 import { queueLimits } from '../../../pipeline/queue/limits.ts';
 import { openWorkerNode, type WorkerNodeEvent } from '../../../pipeline/queue/worker-node.ts';
 import { addExamples } from '../examples.ts';
+import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
@@ -30,6 +31,7 @@ export function addWork(program: Command): void {
     .addOption(storeOption())
     .addOption(ocrOption())
     .addOption(ocrLanguagesOption())
+    .addOption(limitOption())
     .addOption(
       new Option('--stages <list>', `only some of ${queueNames.join(',')}`)
         .argParser(stagesFrom)
