@@ -34,7 +34,7 @@ export interface OcrPoolOptions {
  * Rendering (`@napi-rs/canvas`) is a native addon. It gets only numbers and pixels, and its process has no network, but
  * Node's permission model does not cover it.
  */
-const permissions = ['--allow-addons'];
+const permissions = ['--allow-addons', '--allow-worker'];
 
 /** Opens the pool. Processes start on first use, because most documents have a text layer. */
 export async function openOcrPool({ size, limits, program }: OcrPoolOptions): Promise<OcrPool> {

@@ -1,7 +1,7 @@
 // An order for a page into the recognised page: drawn, read, and put into points.
 import fs from 'node:fs';
 import type { OcrLimits } from '../limits.ts';
-import { openEngine } from './engine/engine.ts';
+import type { Engine } from './engine/engine.ts';
 import type { OcrChildRequest } from './messages.ts';
 import type { OcrPage } from './ocr-page.ts';
 import { wordsInPoints } from './postprocess/line-words.ts';
@@ -16,13 +16,12 @@ export interface Recogniser {
   recognise(order: OcrChildRequest): Promise<OcrPage>;
 }
 
-export async function openRecogniser(): Promise<Recogniser> {
-  const engine = await openEngine();
+export function openRecogniser(engine: Engine): Recogniser {
   const shelf = openShelf();
   return {
     async recognise({ path, page, images, languages, limits }) {
       const drawn = await pictureOf(await shelf.pdf(path, limits), page, images, limits);
-      const reading = readPicture(drawn.placed, engine, languages);
+      const reading = await readPicture(drawn.placed, engine, languages);
       return {
         page,
         languages: [...languages],

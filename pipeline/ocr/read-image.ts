@@ -34,28 +34,32 @@ export interface PageReading {
 }
 
 /** Each step is here because it was measured to help; `bench/recognition.ts` measures them all. */
-export function readPicture(asDrawn: PlacedImage, engine: Engine, languages: readonly OcrLanguage[]): PageReading {
+export async function readPicture(
+  asDrawn: PlacedImage,
+  engine: Engine,
+  languages: readonly OcrLanguage[],
+): Promise<PageReading> {
   const drawn = scaledInPlace(asDrawn, resolutionOf(asDrawn) < pictures.coarse ? pictures.enlarged : 1);
   const resolution = resolutionOf(drawn);
   const clean = { ...drawn, picture: onWhitePaper(drawn.picture, resolution) };
   const reading = { engine, resolution, languages };
   const slopes = slopesOf(clean.picture, resolution);
   if (liesSideways(slopes)) {
-    const turn = wayUp(turned(clean.picture, 90), reading) === 0 ? 90 : 270;
+    const turn = (await wayUp(turned(clean.picture, 90), reading)) === 0 ? 90 : 270;
     return readUpright(turnedWithPage(clean, turn), turn, slopes.down.degrees, reading);
   }
-  const first = readUpright(clean, 0, slopes.across.degrees, reading);
-  const overturned = mayStandOnHead(first.lines) && wayUp(clean.picture, reading) === 180;
+  const first = await readUpright(clean, 0, slopes.across.degrees, reading);
+  const overturned = mayStandOnHead(first.lines) && (await wayUp(clean.picture, reading)) === 180;
   return overturned ? readUpright(turnedWithPage(clean, 180), 180, slopes.across.degrees, reading) : first;
 }
 
 /** `upright` lies on its page as it was turned; its lines fall by `skew` degrees whichever way up they are. */
-function readUpright(
+async function readUpright(
   upright: PlacedImage,
   turn: QuarterTurn,
   skew: number,
   { engine, languages }: Reading,
-): PageReading {
+): Promise<PageReading> {
   const resolution = resolutionOf(upright);
   const straight = skew === 0 ? upright.picture : straightened(upright.picture, skew);
   const ink = inkOf(straight);
@@ -64,13 +68,15 @@ function readUpright(
   const placed = { ...upright, picture: withoutLeaders(straight, leaders) };
   const reading = { engine, resolution, languages };
   const lightLetters = hasLightLetters(ink, blobs, resolution);
-  const first = drawnIn(engine.read(placed.picture, resolution, languages, { lightLetters }), ink);
-  const targets = leaders.map(({ target }) =>
-    target === null ? [] : readAlone(straight, target, reading).flatMap(({ words }) => words),
-  );
+  const first = drawnIn(await engine.read(placed.picture, resolution, languages, { lightLetters }), ink);
+  const targets: ReadWord[][] = [];
+  for (const { target } of leaders)
+    targets.push(target === null ? [] : (await readAlone(straight, target, reading)).flatMap(({ words }) => words));
   const others = blobs.filter((blob) => !leaders.some(({ target }) => target !== null && touches(blob, target)));
-  const read = withUnread(first, others, resolution, (part) => drawnIn(readAlone(straight, part, reading), ink));
-  const pale = paleLines(straight, ink, read, resolution, (picture, part) => readAlone(picture, part, reading));
+  const read = await withUnread(first, others, resolution, async (part) =>
+    drawnIn(await readAlone(straight, part, reading), ink),
+  );
+  const pale = await paleLines(straight, ink, read, resolution, (picture, part) => readAlone(picture, part, reading));
   const lines = [...withBullets(read, blobs, resolution), ...pale];
   return {
     placed,
@@ -87,11 +93,11 @@ function touches({ left, top, right, bottom }: Blob, [from, above, to, below]: D
 }
 
 /** A small part of a picture, read as one line. */
-function readAlone(
+async function readAlone(
   picture: GreyImage,
   part: DotBounds,
   { engine, resolution, languages }: Reading,
-): readonly PrintedLine[] {
+): Promise<readonly PrintedLine[]> {
   const cut = cutOut(picture, part, leaderThresholds.margin);
   const [shiftX, shiftY] = [part[0] - leaderThresholds.margin, part[1] - leaderThresholds.margin];
   const moved = ([left, top, right, bottom]: DotBounds): DotBounds => [
@@ -100,7 +106,8 @@ function readAlone(
     right + shiftX,
     bottom + shiftY,
   ];
-  return engine.read(cut, resolution, languages, { layout: 'line' }).map(({ bounds, baseline, words }) => ({
+  const lines = await engine.read(cut, resolution, languages, { layout: 'line' });
+  return lines.map(({ bounds, baseline, words }) => ({
     bounds: moved(bounds),
     baseline: [baseline[0] + shiftY, baseline[1] + shiftY],
     words: words.map((word) => ({ ...word, bounds: moved(word.bounds) })),

@@ -1,7 +1,8 @@
 // Names of languages into the files of language data that were installed with minutebook.
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { type OcrLanguage, ocrLanguage } from '../languages.ts';
 
 const { resolve } = createRequire(import.meta.url);
@@ -13,6 +14,11 @@ const dataForm = '4.0.0_best_int';
 export function languageFile(language: OcrLanguage): string {
   const home = path.dirname(resolve(`@tesseract.js-data/${language}/package.json`));
   return path.join(home, dataForm, `${language}.traineddata.gz`);
+}
+
+/** The contents of a language's `.traineddata` file. */
+export function languageData(language: OcrLanguage): Buffer {
+  return gunzipSync(readFileSync(languageFile(language)));
 }
 
 /** Languages whose data is there; all of them, unless somebody installed minutebook without its packages. */

@@ -11,15 +11,15 @@ import por from '@tesseract.js-data/por/package.json' with { type: 'json' };
 import spa from '@tesseract.js-data/spa/package.json' with { type: 'json' };
 import swe from '@tesseract.js-data/swe/package.json' with { type: 'json' };
 import pdfjs from 'pdfjs-dist/package.json' with { type: 'json' };
+import tesseractJs from 'tesseract.js/package.json' with { type: 'json' };
 
 const data = [dan, deu, eng, fin, fra, nld, nor, por, spa, swe].map(
   ({ name, version }) => `${name.split('/').at(-1)} ${version}`,
 );
 
-export const engineVersion = [
-  // With what `tesseract/build.ts` makes of it.
-  'tesseract 5.5.0',
-  `pdfjs ${pdfjs.version}`,
-  `canvas ${canvas.version}`,
-  ...data,
-].join(', ');
+/** Pages cached by minutebook 0.1.0 are valid for tesseract.js 7.0.0, which therefore keeps their label. */
+const tesseractJsLabel = tesseractJs.version === '7.0.0' ? 'tesseract 5.5.0' : `tesseract.js ${tesseractJs.version}`;
+
+export const engineVersion = [tesseractJsLabel, `pdfjs ${pdfjs.version}`, `canvas ${canvas.version}`, ...data].join(
+  ', ',
+);

@@ -9,26 +9,28 @@ import { pale as t } from '../thresholds.ts';
 import { isSure, letterGroups } from './missed-text.ts';
 
 /** Reads one part of a picture as one line; places are those of the picture. */
-export type PictureReader = (picture: GreyImage, part: DotBounds) => readonly PrintedLine[];
+export type PictureReader = (picture: GreyImage, part: DotBounds) => Promise<readonly PrintedLine[]>;
 
 /**
  * Given a picture on white paper, its ink and the lines that were read, returns the lines of pale print besides. What
  * shines through from the back of a sheet is pale, too: it is no line, because nobody can be sure of words that are
  * mirrored. `resolution` in dots per inch.
  */
-export function paleLines(
+export async function paleLines(
   picture: GreyImage,
   ink: Ink,
   lines: readonly PrintedLine[],
   resolution: number,
   read: PictureReader,
-): readonly PrintedLine[] {
+): Promise<readonly PrintedLine[]> {
   const blobs = palePieces(picture, ink);
   if (blobs.length > t.mostPieces) return [];
   const groups = letterGroups(lines, blobs, resolution).filter(({ length }) => length >= t.lineLetters);
   if (groups.length === 0) return [];
   const darker = darkened(picture);
-  return groups.slice(0, t.mostLines).flatMap((part) => read(darker, boundsAround(part)).filter(isSure));
+  const found: PrintedLine[] = [];
+  for (const group of groups.slice(0, t.mostLines)) found.push(...(await read(darker, boundsAround(group))));
+  return found.filter(isSure);
 }
 
 /**

@@ -8,23 +8,23 @@ import type { Blob } from '../preprocess/blobs.ts';
 import { unread as t } from '../thresholds.ts';
 
 /** Reads one part of the picture as one line; places are those of the picture. */
-export type PartReader = (part: DotBounds) => readonly PrintedLine[];
+export type PartReader = (part: DotBounds) => Promise<readonly PrintedLine[]>;
 
 /** Given the lines of a page and its pieces of ink, returns the lines with what was passed over. `resolution` in dots per inch. */
-export function withUnread(
+export async function withUnread(
   lines: readonly PrintedLine[],
   blobs: readonly Blob[],
   resolution: number,
   read: PartReader,
-): readonly PrintedLine[] {
+): Promise<readonly PrintedLine[]> {
   const groups = letterGroups(lines, blobs, resolution).slice(0, t.mostParts);
   const marks = new Map<PrintedLine, ReadWord[]>();
   const lost: PrintedLine[] = [];
   for (const group of groups) {
     const bounds = boundsAround(group);
     const beside = lineBeside(bounds, lines);
-    if (beside) marks.set(beside, [...(marks.get(beside) ?? []), ...markIn(bounds, beside, read)]);
-    else if (group.length >= t.lineLetters) lost.push(...read(bounds).filter(isSure));
+    if (beside) marks.set(beside, [...(marks.get(beside) ?? []), ...(await markIn(bounds, beside, read))]);
+    else if (group.length >= t.lineLetters) lost.push(...(await read(bounds)).filter(isSure));
   }
   const marked = lines.map((line) => {
     const more = marks.get(line) ?? [];
@@ -111,10 +111,14 @@ function lineBeside([left, top, right, bottom]: DotBounds, lines: readonly Print
 }
 
 /** What is read between the letters and the line, where it is the number or letter of an entry. */
-function markIn([left, top, right, bottom]: DotBounds, line: PrintedLine, read: PartReader): readonly ReadWord[] {
+async function markIn(
+  [left, top, right, bottom]: DotBounds,
+  line: PrintedLine,
+  read: PartReader,
+): Promise<readonly ReadWord[]> {
   const high = bottom - top;
   const reach = Math.min(right + t.sign * high, (line.words[0]?.bounds[0] ?? right) - t.edge);
-  const words = read([left, top, Math.round(Math.max(right, reach)), bottom]).flatMap((found) => found.words);
+  const words = (await read([left, top, Math.round(Math.max(right, reach)), bottom])).flatMap((found) => found.words);
   const isMark = mark.test(words.map(({ text }) => text).join(' '));
   return isMark && words.every(({ confidence }) => confidence >= t.sureMark) ? words : [];
 }

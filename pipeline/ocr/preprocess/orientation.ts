@@ -39,11 +39,14 @@ export function liesSideways({ across, down }: Slopes): boolean {
 }
 
 /** Whether a picture reads better as it is (0) or upside down (180): a strip of it is tried both ways. */
-export function wayUp(picture: GreyImage, reading: Reading): 0 | 180 {
+export async function wayUp(picture: GreyImage, reading: Reading): Promise<0 | 180> {
   const dots = leadersOf(blobsOf(inkOf(picture)), reading.resolution).map(({ bounds }) => bounds);
   const strip = fullestStrip(erased(picture, dots), Math.round(reading.resolution * t.strip));
-  const [upright, overturned] = [strip, turned(strip, 180)].map((way) => certaintyOf(readStrip(way, reading)));
-  return (overturned ?? 0) > (upright ?? 0) + t.margin ? 180 : 0;
+  const upright = certaintyOf(await readStrip(strip, reading));
+  // Confidence is at most 1, so a second pass could not win.
+  if (upright + t.margin >= 1) return 0;
+  const overturned = certaintyOf(await readStrip(turned(strip, 180), reading));
+  return overturned > upright + t.margin ? 180 : 0;
 }
 
 /** True where words are so uncertain that the page may stand on its head. */
@@ -51,7 +54,7 @@ export function mayStandOnHead(lines: readonly PrintedLine[]): boolean {
   return lettersOf(lines) >= t.leastLetters && certaintyOf(lines) < t.doubtful;
 }
 
-function readStrip(strip: GreyImage, { engine, resolution, languages }: Reading): readonly PrintedLine[] {
+function readStrip(strip: GreyImage, { engine, resolution, languages }: Reading): Promise<readonly PrintedLine[]> {
   return engine.read(strip, resolution, languages);
 }
 

@@ -23,19 +23,19 @@ function page(rows: readonly { y: number; grey: number; letters: number }[]): Gr
 const black = { y: 100, grey: 20, letters: 20 };
 
 /** What is read, and where; every part is read as the same words. */
-function found(picture: GreyImage, confidence = 0.95) {
+async function found(picture: GreyImage, confidence = 0.95) {
   const parts: { part: DotBounds; darkest: number }[] = [];
-  const read = (darker: GreyImage, part: DotBounds): PrintedLine[] => {
+  const read = async (darker: GreyImage, part: DotBounds): Promise<PrintedLine[]> => {
     parts.push({ part, darkest: darker.dots[(part[1] + 4) * darker.width + part[0] + 4] ?? 255 });
     const words = [{ text: 'Registered', bounds: part, confidence }];
     return [{ bounds: part, baseline: [part[3], part[3]], words }];
   };
-  return { parts, lines: paleLines(picture, inkOf(picture), [], resolution, read) };
+  return { parts, lines: await paleLines(picture, inkOf(picture), [], resolution, read) };
 }
 
 describe('a line of pale print', () => {
-  it('is read by itself, with its ink made dark', () => {
-    const { parts, lines } = found(page([black, { y: 300, grey: 190, letters: 12 }]));
+  it('is read by itself, with its ink made dark', async () => {
+    const { parts, lines } = await found(page([black, { y: 300, grey: 190, letters: 12 }]));
     expect(lines.map(({ words }) => words[0]?.text)).toEqual(['Registered']);
     expect(parts).toEqual([{ part: [100, 300, 310, 318], darkest: expect.toSatisfy((grey: number) => grey < 30) }]);
   });
@@ -44,8 +44,8 @@ describe('a line of pale print', () => {
     ['as dark as the rest of the page', { y: 300, grey: 30, letters: 12 }],
     ['as light as paper', { y: 300, grey: 245, letters: 12 }],
     ['of a few letters, as stains are', { y: 300, grey: 190, letters: 3 }],
-  ])('is not looked for where it is %s', (_, row) => expect(found(page([black, row])).parts).toEqual([]));
+  ])('is not looked for where it is %s', async (_, row) => expect((await found(page([black, row]))).parts).toEqual([]));
 
-  it('is none when its words are doubtful, as those from the back of the sheet are', () =>
-    expect(found(page([black, { y: 300, grey: 190, letters: 12 }]), 0.5).lines).toEqual([]));
+  it('is none when its words are doubtful, as those from the back of the sheet are', async () =>
+    expect((await found(page([black, { y: 300, grey: 190, letters: 12 }]), 0.5)).lines).toEqual([]));
 });

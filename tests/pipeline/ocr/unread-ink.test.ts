@@ -30,7 +30,7 @@ function line(text: string, bounds: DotBounds, confidence = 0.95): PrintedLine {
 /** A reader that says the same of every part, and notes which parts it was asked for. */
 function reader(text: string, confidence = 0.95) {
   const parts: DotBounds[] = [];
-  const read = (part: DotBounds): PrintedLine[] => {
+  const read = async (part: DotBounds): Promise<PrintedLine[]> => {
     parts.push(part);
     return text === '' ? [] : [line(text, part, confidence)];
   };
@@ -41,14 +41,16 @@ const heading = line('Election of a chair', [200, 280, 430, 300]);
 const textOf = (lines: readonly PrintedLine[]) => lines.map(({ words }) => words.map(({ text }) => text).join(' '));
 
 describe('letters before a line', () => {
-  it('are its number when they are read as one', () => {
+  it('are its number when they are read as one', async () => {
     const { parts, read } = reader('1.');
-    expect(textOf(withUnread([heading], letters(1, 160, 300), resolution, read))).toEqual(['1. Election of a chair']);
+    expect(textOf(await withUnread([heading], letters(1, 160, 300), resolution, read))).toEqual([
+      '1. Election of a chair',
+    ]);
     expect(parts[0]?.[2]).toBeLessThan(200);
   });
 
-  it.each(['12.', '4-A', '7.2', '§ 3', 'b)', 'iv.'])('may be %s', (mark) => {
-    const [found] = withUnread([heading], letters(2, 140, 300), resolution, reader(mark).read);
+  it.each(['12.', '4-A', '7.2', '§ 3', 'b)', 'iv.'])('may be %s', async (mark) => {
+    const [found] = await withUnread([heading], letters(2, 140, 300), resolution, reader(mark).read);
     expect(textOf(found ? [found] : [])).toEqual([`${mark} Election of a chair`]);
   });
 
@@ -56,33 +58,33 @@ describe('letters before a line', () => {
     ['a word', 'oe', 0.95],
     ['read with doubt', '7.', 0.4],
     ['nothing', '', 1],
-  ])('are left where they are %s', (_, text, confidence) =>
-    expect(textOf(withUnread([heading], letters(1, 160, 300), resolution, reader(text, confidence).read))).toEqual([
-      'Election of a chair',
-    ]),
+  ])('are left where they are %s', async (_, text, confidence) =>
+    expect(
+      textOf(await withUnread([heading], letters(1, 160, 300), resolution, reader(text, confidence).read)),
+    ).toEqual(['Election of a chair']),
   );
 
-  it('belong to no line on another level or far off', () => {
+  it('belong to no line on another level or far off', async () => {
     const { parts, read } = reader('1.');
-    withUnread([heading], [...letters(1, 160, 330), ...letters(1, 20, 300)], resolution, read);
+    await withUnread([heading], [...letters(1, 160, 330), ...letters(1, 20, 300)], resolution, read);
     expect(parts).toEqual([]);
   });
 });
 
 describe('a row of letters', () => {
-  it('that no line covers is read as a line', () =>
+  it('that no line covers is read as a line', async () =>
     expect(
-      textOf(withUnread([heading], letters(14, 200, 400), resolution, reader('The accounts were approved').read)),
+      textOf(await withUnread([heading], letters(14, 200, 400), resolution, reader('The accounts were approved').read)),
     ).toEqual(['Election of a chair', 'The accounts were approved']));
 
-  it('is left out where the reading is doubtful: a signature, a drawing', () =>
+  it('is left out where the reading is doubtful: a signature, a drawing', async () =>
     expect(
-      textOf(withUnread([heading], letters(14, 200, 400), resolution, reader('Tke aooounls vvere', 0.5).read)),
+      textOf(await withUnread([heading], letters(14, 200, 400), resolution, reader('Tke aooounls vvere', 0.5).read)),
     ).toEqual(['Election of a chair']));
 
-  it('is not read again where words cover it', () => {
+  it('is not read again where words cover it', async () => {
     const { parts, read } = reader('again');
-    withUnread([heading], letters(3, 200, 300), resolution, read);
+    await withUnread([heading], letters(3, 200, 300), resolution, read);
     expect(parts).toEqual([]);
   });
 });
