@@ -3,12 +3,10 @@ import fs from 'node:fs/promises';
 import path from 'node:path';
 import { featuresIn } from '../extractors/confidence/features.ts';
 import { calibrationTable, identityTable } from '../extractors/confidence.ts';
-import { extractMinutes } from '../extractors/minutes.ts';
-import { defaultConfiguration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { readLimits } from '../pipeline/limits.ts';
 import { openReaderPool, type ReaderPool } from '../pipeline/pdf/pool.ts';
-import { buildWith } from '../pipeline/run/run.ts';
+import { extractPages } from '../pipeline/run/extract-pages.ts';
 import { identify } from '../pipeline/stages/intake.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import { calibrate, type FeaturedFact, type TemplateFacts, tableText } from './calibration.ts';
@@ -40,7 +38,7 @@ async function judgedIn(document: GoldDocument, readers: ReaderPool): Promise<Fe
 
 async function rawRecord({ pdf }: GoldDocument, { read }: ReaderPool): Promise<MinutesRecord> {
   const original = await identify(pdf, path.basename(pdf), readLimits.fileBytes);
-  return extractMinutes(await read(pdf), original, buildWith(defaultConfiguration), identityTable).record;
+  return (await extractPages(await read(pdf), original, identityTable)).record;
 }
 
 if (import.meta.main) {

@@ -2,12 +2,10 @@
 import path from 'node:path';
 import { layOut } from '../extractors/layout/lay-out.ts';
 import type { Block } from '../extractors/layout/model.ts';
-import { extractMinutes } from '../extractors/minutes.ts';
-import { defaultConfiguration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { readLimits } from '../pipeline/limits.ts';
 import { openReaderPool, type ReaderPool } from '../pipeline/pdf/pool.ts';
-import { buildWith } from '../pipeline/run/run.ts';
+import { extractPages } from '../pipeline/run/extract-pages.ts';
 import { listSources } from '../pipeline/run/sources.ts';
 import { identify } from '../pipeline/stages/intake.ts';
 import { type Surveyed, survey, surveyLines } from './survey.ts';
@@ -20,7 +18,7 @@ async function surveyFile(file: string, folder: string, { read }: ReaderPool): P
   try {
     const document = await read(file);
     const original = await identify(file, path.basename(file), readLimits.fileBytes);
-    const { record } = extractMinutes(document, original, buildWith(defaultConfiguration));
+    const { record } = await extractPages(document, original);
     return [{ folder, record, contentsEntries: layOut(document).blocks.filter(isEntry).length }];
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;

@@ -1,26 +1,20 @@
-// The way of a document: a PDF into its record, stage by stage. This is the only place where their order is written.
-import { extractFacts } from '../extractors/facts/facts.ts';
-import { judgePages } from '../extractors/judgement/judgement.ts';
-import { layOut } from '../extractors/layout/lay-out.ts';
-import { segment } from '../extractors/segment/segment.ts';
-import { validate } from '../extractors/validation/validate.ts';
+// The order of the stages. The CLI, library, workers, golden tests and evaluation all run this one list.
 import { emit } from './stages/emit.ts';
+import { extract } from './stages/extract.ts';
 import { intake } from './stages/intake.ts';
+import { judge } from './stages/judge.ts';
+import { layout } from './stages/layout.ts';
 import { recognise } from './stages/ocr.ts';
 import { read } from './stages/read.ts';
-import { line, pure } from './stages/stage.ts';
-import { labelOf } from './stages/versions.ts';
+import { segment } from './stages/segment.ts';
+import { startWith } from './stages/stage.ts';
+import { validate } from './stages/validate.ts';
 
-/** From an Original whose bytes are kept to its pages, each with a judgement on its text layer. */
-export const reading = line(read).to(pure(labelOf('judge'), judgePages));
+/** From a stored PDF to its pages, each with a judgement of its text layer. */
+export const reading = startWith(read).to(judge);
 
-/** From an Original whose bytes are kept to its record and text. */
-export const extraction = reading
-  .to(recognise)
-  .to(pure(labelOf('lay out'), layOut))
-  .to(pure(labelOf('segment'), (layout) => segment(layout)))
-  .to(pure(labelOf('extract'), extractFacts))
-  .to(pure(labelOf('validate'), validate));
+/** From a stored PDF to its record and canonical text. */
+export const extraction = reading.to(recognise).to(layout).to(segment).to(extract).to(validate);
 
-/** From an Original to its emitted record. */
-export const pipeline = line(intake).join(extraction).to(emit);
+/** From a file to its stored record. */
+export const pipeline = startWith(intake).join(extraction).to(emit);

@@ -6,8 +6,8 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { extractMinutes } from '../../extractors/minutes.ts';
 import { openReaderPool } from '../../pipeline/pdf/pool.ts';
+import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 
@@ -92,11 +92,7 @@ function html(facts: readonly Shown[], png: string, width: number, height: numbe
 
 const pool = await openReaderPool({ size: 1 });
 const document = await pool.read(source).finally(() => pool.close());
-const { record } = extractMinutes(
-  document,
-  { sha256: '0'.repeat(64), name: 'source.pdf', size: 0 },
-  { pipelineVersion: 'picture', configHash: 'picture' },
-);
+const { record } = await extractPages(document);
 const { width, height } = document.pages[page - 1] ?? { width: 595, height: 842 };
 const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-picture-'));
 try {

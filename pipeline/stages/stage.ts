@@ -1,4 +1,5 @@
-// What a stage is, and how stages join into one line in which each takes what the one before it gives.
+// Defines a stage, and chains stages into a pipeline in which each takes the output of the one before.
+import type { CalibrationTable } from '../../extractors/confidence.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Build, StageLabel } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
@@ -18,25 +19,27 @@ export interface Original {
   readonly stored?: boolean;
 }
 
-/** What travels down the line: the document it is about, and what the stages have made of it so far. */
+/** What passes between stages: the document and the output so far. */
 export interface Carried<Content> {
   readonly original: Original;
   readonly content: Content;
 }
 
-/** All that a stage may touch of the world. */
+/** The only I/O that a stage may use. */
 export interface Context {
   readonly store: Store;
   readonly build: Build;
   readonly configuration: Configuration;
+  /** Replaces the committed confidence weights while new ones are fitted. */
+  readonly calibration?: CalibrationTable | undefined;
   readonly signal: AbortSignal;
   /** Reads a PDF in the sandbox; rejects with a MinutebookError. */
   read(path: string, signal: AbortSignal): Promise<ReadDocument>;
   /**
-   * Recognises one page of a PDF in the sandbox. A page that cannot be recognised is a result with a code in `failed`;
-   * rejects only with a fault of the world, or the reason of `signal`.
+   * Runs OCR on one page of a PDF in the sandbox. A page that fails is a result with a code in `failed`;
+   * rejects only with a transient error, or the reason of `signal`.
    */
-  recognise(order: OcrRequest, signal: AbortSignal): Promise<OcrPage>;
+  recognise(request: OcrRequest, signal: AbortSignal): Promise<OcrPage>;
   /** Notes something worth knowing that changed no result: it goes to the run log. */
   note(sentence: string): void;
 }
@@ -46,41 +49,46 @@ export interface Stage<Input, Output> extends StageLabel {
 }
 
 /** Stages in their order. */
-export interface Line<Input, Output> {
+export interface Pipeline<Input, Output> {
   readonly stages: readonly StageLabel[];
   /** Walks the stages, calling `enter` before each. Stops between two of them when the signal is aborted. */
   run(input: Input, context: Context, enter: (stage: string) => void): Promise<Output>;
-  to<Next>(stage: Stage<Output, Next>): Line<Input, Next>;
-  /** This line, and then all stages of another. */
-  join<Next>(rest: Line<Output, Next>): Line<Input, Next>;
+  to<Next>(stage: Stage<Output, Next>): Pipeline<Input, Next>;
+  /** This pipeline, and then all stages of another. */
+  join<Next>(rest: Pipeline<Output, Next>): Pipeline<Input, Next>;
 }
 
-/** A line of one stage, to be made longer with `to`. */
-export function line<Input, Output>(first: Stage<Input, Output>): Line<Input, Output> {
-  return lineOf([first], (input, context, enter) => step(first, input, context, enter));
+/** A pipeline of one stage, to be extended with `to`. */
+export function startWith<Input, Output>(first: Stage<Input, Output>): Pipeline<Input, Output> {
+  return pipelineOf([first], (input, context, enter) => step(first, input, context, enter));
 }
 
-/** A stage that touches nothing of the world: from what was carried, and whose it is, to what is carried on. */
+export type PureStage<Input, Output> = Stage<Carried<Input>, Carried<Output>>;
+
+/** A stage without I/O. */
 export function pure<Input, Output>(
   label: StageLabel,
-  change: (content: Input, original: Original, build: Build) => Output,
-): Stage<Carried<Input>, Carried<Output>> {
+  change: (content: Input, original: Original, context: Pick<Context, 'build' | 'calibration'>) => Output,
+): PureStage<Input, Output> {
   return {
     ...label,
-    run: ({ original, content }, { build }) => ({ original, content: change(content, original, build) }),
+    run: ({ original, content }, context) => ({ original, content: change(content, original, context) }),
   };
 }
 
-function lineOf<Input, Output>(stages: readonly StageLabel[], run: Line<Input, Output>['run']): Line<Input, Output> {
+function pipelineOf<Input, Output>(
+  stages: readonly StageLabel[],
+  run: Pipeline<Input, Output>['run'],
+): Pipeline<Input, Output> {
   return {
     stages,
     run,
     to: (stage) =>
-      lineOf([...stages, stage], async (input, context, enter) =>
+      pipelineOf([...stages, stage], async (input, context, enter) =>
         step(stage, await run(input, context, enter), context, enter),
       ),
     join: (rest) =>
-      lineOf([...stages, ...rest.stages], async (input, context, enter) =>
+      pipelineOf([...stages, ...rest.stages], async (input, context, enter) =>
         rest.run(await run(input, context, enter), context, enter),
       ),
   };

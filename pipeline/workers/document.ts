@@ -5,13 +5,13 @@ import { clearFailure, recordFailure } from '../records/failures.ts';
 import { summarise } from '../records/summary.ts';
 import { blankResult, type Fault, faultOf, isTransient, type Passage, type Result, type Task } from '../run/result.ts';
 import type { Emitted } from '../stages/emit.ts';
-import type { Context, Line, Original } from '../stages/stage.ts';
+import type { Context, Original, Pipeline } from '../stages/stage.ts';
 import { openFetching } from './fetched-original.ts';
 
 /** Processes one document. Never rejects: whatever happens is in the result. */
 export function processDocument(
   task: Task,
-  pipeline: Line<Original, Emitted>,
+  pipeline: Pipeline<Original, Emitted>,
   context: Omit<Context, 'note'>,
 ): Promise<Result> {
   return travel(task, context, async (original, world, enter) => {

@@ -27,16 +27,12 @@ afterAll(() => {
 
 /** Patterns are built when they are first needed, so every sample of the project is gone through. */
 async function goThroughSamples(): Promise<void> {
-  const { extractMinutes } = await import('../../extractors/minutes.ts');
+  const { extractPages } = await import('../../pipeline/run/extract-pages.ts');
   const readers = await openReaderPool({ size: 1 });
   try {
     for (const sample of fs.readdirSync(samples)) {
       const document = await readers.read(path.join(samples, sample, 'source.pdf'));
-      extractMinutes(
-        document,
-        { sha256: '0'.repeat(64), name: 'source.pdf', size: 1 },
-        { pipelineVersion: '0', configHash: '0' },
-      );
+      await extractPages(document);
     }
   } finally {
     await readers.close();

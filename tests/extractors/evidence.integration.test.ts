@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { extractMinutes } from '../../extractors/minutes.ts';
 import { openReaderPool, type ReaderPool } from '../../pipeline/pdf/pool.ts';
+import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import { shared } from '../shared.ts';
 import { misreadings } from './rereading.ts';
 
@@ -28,7 +28,7 @@ describe.skipIf(!present)('evidence of the dev documents (skipped without ../sha
   it.each(documents)('reads back in %s', async (name) => {
     const document = await pool.read(path.join(corpus, name));
     const original = { sha256: '0'.repeat(64), name, size: 1 };
-    const { record, text } = extractMinutes(document, original, { pipelineVersion: 'test', configHash: 'test' });
+    const { record, text } = await extractPages(document, original);
     expect(misreadings(record, text)).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
 // The sample that the project began with comes out exactly: its decision runs over a page break and a running header.
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { extractMinutes } from '../../extractors/minutes.ts';
 import { openReaderPool } from '../../pipeline/pdf/pool.ts';
+import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import { shared, whereShared } from '../shared.ts';
 
 const sample = path.join(shared, 'corpus', 'dev', 'da', 'norddjurs-direktionen-2022.pdf');
@@ -11,7 +11,7 @@ it.skipIf(!whereShared(sample))('reads the given sample exactly (skipped without
   const pool = await openReaderPool({ size: 1 });
   const document = await pool.read(sample).finally(() => pool.close());
   const original = { sha256: '0'.repeat(64), name: 'sample.pdf', size: 1 };
-  const { record } = extractMinutes(document, original, { pipelineVersion: 'test', configHash: 'test' });
+  const { record } = await extractPages(document, original);
   expect([record.meeting.body, record.meeting.date]).toEqual(['Direktionen', '2022-10-12']);
   const [item, ...others] = record.items;
   expect(others).toEqual([]);

@@ -1,6 +1,6 @@
 // Results that name nothing → the sentence, list or proposal above them that says what was decided.
 import { describe, expect, it } from 'vitest';
-import { extractMinutes } from '../../extractors/minutes.ts';
+import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import { type Code, decided, told, underLabel } from './decided.ts';
 import { documentOf } from './typeset.ts';
 
@@ -79,17 +79,15 @@ describe('Rows of people elected', () => {
 });
 
 describe('A line of absentees between a decision label and the decision', () => {
-  it('is no label of its own', () => {
+  it('is no label of its own', async () => {
     const prose = 'Klubben lejer sig ind i det gamle mejeri, hvor udlejer vil bygge et nyt bad til medlemmerne.';
     const label = ['BESLUTNING I UDVALGET DEN 14. MAJ 2019', 'Fraværende: Bo Ek, Ane Holm', ''];
-    const { record } = extractMinutes(
+    const { record } = await extractPages(
       documentOf([
         ...['Referat fra møde i udvalget den 14. maj 2019', '', '!1. Nyt bad', prose, '', ...label],
         ...['Afslag. Klubben må spare op.', '', 'KULTUR OG FRITID INDSTILLER', 'at der gives et tilskud.', ''],
         ...['!2. Nyt tag', prose, '', ...label, 'Godkendt.', '', '!3. Eventuelt', prose],
       ]),
-      { sha256: 'a'.repeat(64), name: 'a.pdf', size: 1 },
-      { pipelineVersion: 't', configHash: 't' },
     );
     expect(record.items.flatMap(({ decisions }) => decisions.map(({ text }) => text))).toEqual([
       'Afslag. Klubben må spare op.',

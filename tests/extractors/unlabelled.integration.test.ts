@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { extractMinutes } from '../../extractors/minutes.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { openReaderPool, type ReaderPool } from '../../pipeline/pdf/pool.ts';
+import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
 import { shared } from '../shared.ts';
 import { misreadings } from './rereading.ts';
@@ -25,10 +25,7 @@ describe.skipIf(!present)('the unlabelled documents (skipped without ../shared)'
   async function recordOf(file: string): Promise<MinutesRecord | null> {
     try {
       const original = { sha256: '0'.repeat(64), name: path.basename(file), size: 1 };
-      const { record, text } = extractMinutes(await pool.read(file), original, {
-        pipelineVersion: 'test',
-        configHash: 'test',
-      });
+      const { record, text } = await extractPages(await pool.read(file), original);
       expect(misreadings(record, text), file).toEqual([]);
       return minutesRecord.parse(record);
     } catch (error) {

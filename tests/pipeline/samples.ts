@@ -8,7 +8,7 @@ import { failedPage } from '../../pipeline/ocr/ocr-page.ts';
 import { type Extracted, emit } from '../../pipeline/stages/emit.ts';
 import { intake } from '../../pipeline/stages/intake.ts';
 import { read } from '../../pipeline/stages/read.ts';
-import { type Context, line, type Original, pure } from '../../pipeline/stages/stage.ts';
+import { type Context, type Original, pure, startWith } from '../../pipeline/stages/stage.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -57,7 +57,7 @@ export function extractSample(document: ReadDocument, original: Original): Extra
 
 /** The line of stages with the extraction replaced. */
 export const lineWith = (extract: (document: ReadDocument, original: Original) => Extracted) =>
-  line(intake)
+  startWith(intake)
     .to(read)
     .to(pure({ name: 'extract', version: '1' }, extract))
     .to(emit);

@@ -1,8 +1,8 @@
 // Words that are labels elsewhere, and titles that decide.
 import { describe, expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { extractMinutes } from '../../../extractors/minutes.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
+import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const prose = 'The council was told of the work on the harbour and of the costs of it.';
@@ -29,13 +29,9 @@ describe('the last word of a sentence on a line of its own', () => {
 });
 
 describe('a numbered sentence with nothing below it', () => {
-  it('is the decision of its item', () => {
+  it('is the decision of its item', async () => {
     const lines = ['1. Minutes', prose, '', '2. Ann Ek was elected to chair the meeting', '', '3. Harbour', prose, ''];
-    const { record } = extractMinutes(
-      documentOf([prose, '', ...lines, '4. School', prose]),
-      { sha256: 'a'.repeat(64), name: 'a.pdf', size: 1 },
-      { pipelineVersion: 't', configHash: 't' },
-    );
+    const { record } = await extractPages(documentOf([prose, '', ...lines, '4. School', prose]));
     expect(record.items[1]?.decisions.map(({ text }) => text)).toEqual(['Ann Ek was elected to chair the meeting']);
   });
 });

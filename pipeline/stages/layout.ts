@@ -1,0 +1,8 @@
+// Stage: finds lines, columns, tables and running headers, and writes the canonical text.
+import { layOut } from '../../extractors/layout/lay-out.ts';
+import type { Layout } from '../../extractors/layout/model.ts';
+import type { ReadDocument } from '../../schemas/pages.ts';
+import { type PureStage, pure } from './stage.ts';
+import { labelOf } from './versions.ts';
+
+export const layout: PureStage<ReadDocument, Layout> = pure(labelOf('lay out'), layOut);
