@@ -7,7 +7,6 @@ import path from 'node:path';
 import { openForReading } from '../catalogue/database.ts';
 import { search } from '../catalogue/search/search.ts';
 import { updateCatalogue } from '../catalogue/update.ts';
-import { inventedVersion } from '../tests/catalogue/invented.ts';
 import { inventedArchive, inventedQuestions, itemsPerMeeting } from './invented-archive.ts';
 
 const usualItems = 200_000;
@@ -26,7 +25,7 @@ async function measure(file: string): Promise<void> {
   const making = await timed(async () => {
     for await (const { key } of store.list('records/')) await store.get(key);
   });
-  const options = { store, file, version: inventedVersion };
+  const options = { store, file };
   const built = await timed(() => updateCatalogue(options));
   const seconds = built - making;
   console.log(`records made for the bench          ${making.toFixed(1)} s (taken off below)`);

@@ -101,7 +101,7 @@ async function measure(name: string, items: number): Promise<Measured> {
     const summary = await exportStore({
       store,
       format,
-      selection: { filter: everything, onlyPublic: format.publicByDefault, since: null, version },
+      selection: { filter: everything, onlyPublic: format.publicByDefault, since: null },
       settings: { baseUrl: 'https://example.org/' },
       out: path.join(folder, 'out'),
       signal: new AbortController().signal,

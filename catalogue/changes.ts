@@ -77,7 +77,9 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   return (inputs, found) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
-    fingerprint.run(inputs.id, inputs.fingerprint);
+    // A repair may leave key and size unchanged, so a damaged record is read again by every update.
+    const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
+    fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
     indexItems(index, rows);
   };
 }

@@ -1,19 +1,47 @@
-// A store, and what the user says, into the file that its catalogue is kept in.
+// Chooses the file that holds the catalogue of a store.
+import { hash } from 'node:crypto';
+import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { keys } from '../pipeline/store/keys.ts';
 import type { Store } from '../pipeline/store/store.ts';
 
-/** Not a key of a store, so no object can lie there. */
+/** Not a valid store key, so it cannot collide with an object. */
 const fileName = 'catalogue.sqlite';
 
-/** The named file, otherwise one beside the objects. Throws `bad_args` for a store elsewhere: then a name is needed. */
-export function catalogueFileOf(store: Store, named: string | null): string {
+/**
+ * The named file, otherwise one in the store's folder, or in the user's cache folder if the store is read-only. Without
+ * `update`, a read-only store's own catalogue is used until there is a cached one. Throws `bad_args` if a name is needed.
+ */
+export function catalogueFileOf(store: Store, named: string | null, { update } = { update: true }): string {
   if (named !== null) return path.resolve(named);
-  const object = store.filePath(keys.run('any'));
-  if (object !== null) return path.join(path.dirname(path.dirname(object)), fileName);
-  throw new MinutebookError(
+  if (store.filePath(keys.run('any')) === null) throw nameNeeded(store, 'is not a folder');
+  const inStore = path.join(store.place, fileName);
+  if (isWritable(store.place)) return inStore;
+  try {
+    const folder = path.join(process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'minutebook');
+    const cached = path.join(folder, `${hash('sha256', store.place)}.sqlite`);
+    if (!update) return existsSync(cached) ? cached : inStore;
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    return cached;
+  } catch {
+    throw nameNeeded(store, 'is read-only');
+  }
+}
+
+function isWritable(folder: string): boolean {
+  try {
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function nameNeeded(store: Store, reason: string): MinutebookError {
+  return new MinutebookError(
     'bad_args',
-    `The store ${store.place} is not a folder, so say with --catalogue FILE where its catalogue is to be kept.`,
+    `The store ${store.place} ${reason}. Use --catalogue FILE to say where to keep its catalogue.`,
   );
 }

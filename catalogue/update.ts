@@ -1,5 +1,6 @@
 // A store into its catalogue: what changed since the last time is taken out and put in again, all of it or nothing.
 import type { DatabaseSync } from 'node:sqlite';
+import PQueue from 'p-queue';
 import { MinutebookError } from '../pipeline/errors.ts';
 import type { Store } from '../pipeline/store/store.ts';
 import { type Changes, changesFor, isEmpty, writeChanges } from './changes.ts';
@@ -14,8 +15,6 @@ export interface UpdateOptions {
   readonly store: Store;
   /** Where the catalogue is, or is to be. */
   readonly file: string;
-  /** Version of this program's records, as in the names of the store. */
-  readonly version: string;
   /** Make everything anew, whatever is there. */
   readonly rebuild?: boolean;
   /** Called as documents are read. */
@@ -39,14 +38,21 @@ export interface Update {
  *
  * Rejects with `bad_args` if another kind of file lies there, else as the store and `catalogueFault` say.
  */
-export async function updateCatalogue(options: UpdateOptions): Promise<Update> {
-  const { store, file, version } = options;
-  const standing = await statusOfFile(file);
-  if (standing === 'foreign')
+export function updateCatalogue(options: UpdateOptions): Promise<Update> {
+  return updates.add(() => runUpdate(options));
+}
+
+/** SQLite waits for locks synchronously, so two concurrent updates in one process would block each other. */
+const updates = new PQueue({ concurrency: 1 });
+
+async function runUpdate(options: UpdateOptions): Promise<Update> {
+  const { store, file } = options;
+  const status = await statusOfFile(file);
+  if (status === 'foreign')
     throw new MinutebookError('bad_args', `${file} is there already and is not a catalogue; name another file.`);
   try {
-    const inventory = await inventoryOf(store, version);
-    if (standing === 'catalogue' && options.rebuild !== true) {
+    const inventory = await inventoryOf(store);
+    if (status === 'catalogue' && options.rebuild !== true) {
       const update = await updateInPlace(options, inventory);
       if (update !== null) return update;
     }

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { openForReading } from '../catalogue/database.ts';
 import { updateCatalogue } from '../catalogue/update.ts';
-import { inventedVersion, storeOf } from '../tests/catalogue/invented.ts';
+import { storeOf } from '../tests/catalogue/invented.ts';
 import { klithedeArchive } from '../tests/catalogue/klithede.ts';
 
 const file = path.join(import.meta.dirname, 'questions.md');
@@ -108,7 +108,7 @@ export async function questionsPage(): Promise<string> {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-questions-'));
   try {
     const catalogue = path.join(folder, 'catalogue.sqlite');
-    await updateCatalogue({ store: await storeOf(...klithedeArchive()), file: catalogue, version: inventedVersion });
+    await updateCatalogue({ store: await storeOf(...klithedeArchive()), file: catalogue });
     const db = openForReading(catalogue);
     const parts = questions.map((question, at) => {
       const rows = db.prepare(question.sql).all();

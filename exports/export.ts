@@ -17,6 +17,8 @@ export interface ExportOrder {
   readonly signal: AbortSignal;
   /** Called after each document that was looked at. */
   onDocument(): void;
+  /** See `onStale` of `openChangeFeed`. */
+  readonly onStaleFeed?: () => void;
 }
 
 /** What an export holds; it stands in its `export.json`. */
@@ -43,7 +45,7 @@ export interface ExportSummary {
 export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   const { store, format, selection, signal } = order;
   // Taken first: what changes while the export runs is in the next one again, so nothing is missed.
-  const cursor = await openChangeFeed(store, selection.version).head();
+  const cursor = await openChangeFeed(store, order.onStaleFeed).head();
   const folder = await openOutFolder(order.out);
   try {
     const writer = await format.open(folder, order.settings);

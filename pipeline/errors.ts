@@ -73,7 +73,13 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     retry: never,
     exitCode: 10,
     httpStatus: 500,
-    advice: 'The stored bytes differ from their checksum: restore the object or import the original again.',
+    advice: 'Run minutebook verify: it lists the damaged objects and how to repair them.',
+  },
+  upgrade_required: {
+    retry: never,
+    exitCode: 10,
+    httpStatus: 503,
+    advice: 'A newer version of minutebook wrote this data. Upgrade minutebook to read it.',
   },
   queue_unavailable: {
     retry: 'backoff',

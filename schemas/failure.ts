@@ -19,6 +19,7 @@ export const errorCode = z.enum([
   'disk_full',
   'nondeterministic',
   'internal',
+  'upgrade_required',
 ]);
 export type ErrorCode = z.infer<typeof errorCode>;
 

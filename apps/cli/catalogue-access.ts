@@ -8,9 +8,7 @@ import { catalogueFault } from '../../catalogue/faults.ts';
 import { statusOfFile } from '../../catalogue/file-status.ts';
 import { catalogueFileOf } from '../../catalogue/location.ts';
 import { type Update, updateCatalogue } from '../../catalogue/update.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { buildWith } from '../../pipeline/run/run.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { storeOption } from './options.ts';
 import { settingsOf } from './settings.ts';
@@ -61,7 +59,7 @@ export async function withCatalogue<Result>(
 
 /** Without a look at the store: it need not even be there. */
 async function existing({ store, catalogue }: CatalogueOptions): Promise<string> {
-  const file = catalogue ?? catalogueFileOf(await openStore(store, { create: false }), null);
+  const file = catalogue ?? catalogueFileOf(await openStore(store, { create: false }), null, { update: false });
   if ((await statusOfFile(file)) === 'catalogue') return file;
   throw new MinutebookError('bad_args', `${file} is no catalogue. \`minutebook catalogue\` makes one from a store.`);
 }
@@ -83,7 +81,6 @@ export async function update(
   const updated = await updateCatalogue({
     store,
     file: catalogueFileOf(store, catalogue ?? null),
-    version: buildWith(defaultConfiguration).version,
     rebuild,
     onProgress: progress.show,
   }).finally(progress.end);

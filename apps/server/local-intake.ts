@@ -1,4 +1,5 @@
-// Uploads into records on this machine alone: the intake of a server that has no queue.
+// The intake of a server without Redis: uploads are processed on this machine.
+
 import os from 'node:os';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { readLimits } from '../../pipeline/limits.ts';
@@ -6,9 +7,10 @@ import { finalStatus, type NewDocument, openAdmitter } from '../../pipeline/queu
 import { statusOfBatch } from '../../pipeline/queue/batch.ts';
 import { openBatchLogs } from '../../pipeline/queue/batch-logs.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
-import { unfinishedIn } from '../../pipeline/records/status.ts';
+import { takeBacklog } from '../../pipeline/records/backlog.ts';
 import { doneEvent } from '../../pipeline/run/batch.ts';
 import { buildWith } from '../../pipeline/run/run.ts';
+import { isReadOnly } from '../../pipeline/store/faults.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { ServerIntake } from './app.ts';
@@ -47,7 +49,10 @@ export async function openLocalIntake(options: LocalIntakeOptions): Promise<Serv
       for (const listener of listeners) listener(event);
     },
   });
-  for await (const left of unfinishedIn(store, build.version)) bench.add({ ...left, batch: null });
+  const resume = async (): Promise<void> => {
+    for await (const left of takeBacklog(store, build.version)) bench.add({ ...left, batch: null });
+  };
+  await resume().catch(ignoreReadOnly);
   const goOn = (document: NewDocument): void => bench.add(document);
   const { accept } = openAdmitter({ store, build, logs, maxBytes, goOn });
   return {
@@ -62,7 +67,7 @@ export async function openLocalIntake(options: LocalIntakeOptions): Promise<Serv
       if (status !== null) return { id, status, queue: 'read' };
       return (await store.stat(keys.original(id))) === null ? null : { id, status: 'unqueued' };
     },
-    batch: (batch) => statusOfBatch(store, build.version, batch),
+    batch: (batch) => statusOfBatch(store, batch),
     async depth() {
       const none = { waiting: 0, active: 0, delayed: 0 };
       return { read: { ...none, ...bench.depth() }, ocr: none, extract: none, emit: none };
@@ -74,7 +79,12 @@ export async function openLocalIntake(options: LocalIntakeOptions): Promise<Serv
     },
     async close() {
       await bench.close(graceSeconds);
-      await logs.close();
+      await logs.close().catch(ignoreReadOnly);
     },
   };
+}
+
+/** A server on a read-only store still serves its records. */
+function ignoreReadOnly(error: unknown): void {
+  if (!isReadOnly(error)) throw error;
 }

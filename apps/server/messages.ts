@@ -42,7 +42,13 @@ export const uploadAnswer = z.strictObject({
 });
 
 export const documentStanding = z.discriminatedUnion('status', [
-  z.strictObject({ id: documentId, status: z.enum(['read', 'partly-read']), name: z.string(), summary }),
+  z.strictObject({
+    id: documentId,
+    status: z.enum(['read', 'partly-read']),
+    name: z.string(),
+    summary,
+    outdated: z.boolean().describe('true if the record comes from an older version of minutebook'),
+  }),
   z.strictObject({ id: documentId, status: z.literal('failed'), name: z.string(), failure }),
   z.strictObject({ id: documentId, status: z.enum(['queued', 'working']), queue: z.enum(queueNames) }),
   z.strictObject({ id: documentId, status: z.literal('unqueued').describe('the next sweep takes it') }),

@@ -52,10 +52,10 @@ export async function serve(options: ServingOptions): Promise<Serving> {
   const { version } = intake.build;
   const closing = new AbortController();
   const news = openNews(intake);
-  const feed = openChangeFeed(store, version);
+  const feed = openChangeFeed(store, (): void => app.log.warn('the store is read-only, so its change feed is stale'));
   const premises = { intake, store, keys: options.keys, feed, news, bucket, limits, closing: closing.signal };
   const board = redis === null ? null : { redis, place: store.place, version };
-  const app = await buildServer({ premises, board, logLevel: options.logLevel });
+  const app: App = await buildServer({ premises, board, logLevel: options.logLevel });
   const close = async (): Promise<void> => {
     closing.abort();
     await closeApp(app, limits.graceSeconds);

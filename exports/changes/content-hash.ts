@@ -1,14 +1,8 @@
-// A record into hashes of what it says: equal hashes mean that no reader of the record could tell the difference.
+// Hashes the items of a record, so that the feed can report which of them changed.
 import { hash } from 'node:crypto';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { itemLine } from '../ndjson/item-line.ts';
 import { publicRecord } from '../public/public-record.ts';
-
-/** Hash of all a record says, whoever made it: the version of the pipeline and its settings are left out. */
-export function recordHash(record: MinutesRecord): string {
-  const { pipelineVersion: _version, configHash: _hash, ...extraction } = record.extraction;
-  return digest(JSON.stringify({ ...record, extraction }));
-}
 
 /**
  * By item id, a hash of all that an index of items may show of it: the item with its meeting, as it is and as the public

@@ -1,5 +1,7 @@
-// A cursor into the changes that came after it: what an index has to take in to be as the store is.
+// The change feed: lists the changes after a cursor, so that an external index can follow the store.
+
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { isReadOnly } from '../../pipeline/store/faults.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { exportLimits } from '../limits.ts';
 import type { Change } from './entry.ts';
@@ -28,13 +30,20 @@ export interface ChangeFeed {
   head(): Promise<string>;
 }
 
-/** Opens the feed; `version` is the version of this program's records, as `buildWith(configuration).version` gives it. */
-export function openChangeFeed(store: Store, version: string): ChangeFeed {
+/**
+ * Reading the feed first brings the journal up to date. On a read-only store that can fail: then `onStale` is called and
+ * the journal is served as it is. Without `onStale`, the call rejects with `store_unavailable`.
+ */
+export function openChangeFeed(store: Store, onStale?: () => void): ChangeFeed {
+  const tolerateReadOnly = (error: unknown): void => {
+    if (onStale === undefined || !isReadOnly(error)) throw error;
+    onStale();
+  };
   const known = nothingKnown();
   let updating: Promise<void> = Promise.resolve();
   /** One update after the other; a failed one is told to whoever asked for it, and tried again by the next. */
   const update = (): Promise<void> => {
-    const again = (): Promise<void> => updateJournal(store, version, known);
+    const again = (): Promise<void> => updateJournal(store, known).catch(tolerateReadOnly);
     updating = updating.then(again, again);
     return updating;
   };
@@ -59,7 +68,8 @@ export function openChangeFeed(store: Store, version: string): ChangeFeed {
     },
     async head() {
       await update();
-      return cursorOf(await feedName(store), known.last);
+      const name = await feedName(store).catch(tolerateReadOnly);
+      return name === undefined ? '0' : cursorOf(name, known.last);
     },
   };
 }
@@ -90,6 +100,6 @@ function numberOf(cursor: string | null, name: string): number {
 function foreign(cursor: string | null): MinutebookError {
   return new MinutebookError(
     'bad_args',
-    `${JSON.stringify(cursor)} is no cursor of this store. Begin again without one, into an empty index.`,
+    `${JSON.stringify(cursor)} is not a cursor of this store. Start again without a cursor and with an empty index.`,
   );
 }

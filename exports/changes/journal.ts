@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { parseStored } from '../../pipeline/records/results.ts';
+import { parseStored } from '../../pipeline/store/json.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { type JournalEntry, journalEntry } from './entry.ts';
 
@@ -15,14 +15,14 @@ export interface Numbered {
   readonly entry: JournalEntry;
 }
 
-const room = 'changes/';
-const feedKey = `${room}feed.json`;
+const prefix = 'changes/';
+const feedKey = `${prefix}feed.json`;
 const feed = z.strictObject({ feed: z.string().regex(/^[0-9a-f]{8}$/) });
 
 /** More entries than any store will see; keys of equal length have the order of their numbers. */
 const numberDigits = 12;
 
-const keyOf = (first: number): string => `${room}${String(first).padStart(numberDigits, '0')}.ndjson`;
+const keyOf = (first: number): string => `${prefix}${String(first).padStart(numberDigits, '0')}.ndjson`;
 const firstOf = (key: string): number => Number(/^changes\/(\d{12})\.ndjson$/.exec(key)?.[1] ?? Number.NaN);
 
 /** The name of the feed of this store; the first who asks gives it. */
@@ -32,7 +32,7 @@ export async function feedName(store: Store): Promise<string> {
   const known = await store.get(feedKey);
   if (known === null)
     throw new MinutebookError('store_unavailable', `The store ${store.place} does not keep ${feedKey}.`);
-  return parseStored(feed, known, 'name of the change feed').feed;
+  return parseStored(feed, known, feedKey).feed;
 }
 
 /** All entries with numbers above `after`, in order. */
@@ -55,15 +55,27 @@ export async function appendEntries(store: Store, last: number, entries: readonl
   return (await store.putIfAbsent(keyOf(last + 1), Buffer.from(lines))) === 'written';
 }
 
+/** Looks up the content hash last journalled for a record. The journal is read once, on first use. */
+export function journalHashes(store: Store): (id: string, version: string) => Promise<string | null> {
+  let hashes: Promise<ReadonlyMap<string, string | null>> | null = null;
+  const load = async (): Promise<ReadonlyMap<string, string | null>> => {
+    const found = new Map<string, string | null>();
+    for await (const { entry } of entriesAfter(store, 0)) found.set(`${entry.document}/${entry.version}`, entry.sha256);
+    return found;
+  };
+  return async (id, version) => {
+    hashes ??= load();
+    return (await hashes).get(`${id}/${version}`) ?? null;
+  };
+}
+
 async function firstNumbers(store: Store): Promise<number[]> {
-  const keys = await Array.fromAsync(store.list(room));
+  const keys = await Array.fromAsync(store.list(prefix));
   return keys.map(({ key }) => firstOf(key)).filter((first) => !Number.isNaN(first));
 }
 
 async function entriesOf(store: Store, key: string): Promise<JournalEntry[]> {
   const bytes = (await store.get(key)) ?? new Uint8Array();
   const lines = Buffer.from(bytes).toString().split('\n');
-  return lines
-    .filter((line) => line !== '')
-    .map((line) => parseStored(journalEntry, Buffer.from(line), 'change journal'));
+  return lines.filter((line) => line !== '').map((line) => parseStored(journalEntry, Buffer.from(line), key));
 }

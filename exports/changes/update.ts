@@ -1,10 +1,11 @@
-// Records of a store against its change journal: what is new, altered or gone becomes entries of the journal.
-import { type CurrentRecord, currentRecords } from '../../pipeline/records/current.ts';
-import { parseStored, storedRecord } from '../../pipeline/records/results.ts';
+// Appends a journal entry for every document whose current record is new, changed or gone.
+
+import { currentRecords, type RecordRef, readRecord, storedRecord } from '../../pipeline/records/repository.ts';
+import { orCorruption } from '../../pipeline/store/faults.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
 import { exportLimits } from '../limits.ts';
-import { itemHashes, recordHash } from './content-hash.ts';
+import { itemHashes } from './content-hash.ts';
 import type { JournalEntry } from './entry.ts';
 import { appendEntries, entriesAfter } from './journal.ts';
 
@@ -20,11 +21,11 @@ export const nothingKnown = (): Known => ({ last: 0, documents: new Map() });
 /**
  * Brings the journal up to the records, and `known` up to the journal. Any number of processes may do so at once, and any
  * of them may be killed: an object of the journal is whole or not there, and who comes second begins again from what the
- * first one wrote. `ours` is the version of this program's records, as in `currentRecords`.
+ * first one wrote.
  */
-export async function updateJournal(store: Store, ours: string, known: Known): Promise<void> {
+export async function updateJournal(store: Store, known: Known): Promise<void> {
   do await catchUp(store, known);
-  while (!(await writeChanges(store, ours, known)));
+  while (!(await writeChanges(store, known)));
 }
 
 async function catchUp(store: Store, known: Known): Promise<void> {
@@ -37,7 +38,7 @@ async function catchUp(store: Store, known: Known): Promise<void> {
 }
 
 /** Writes all changes; false as soon as another writer was first. */
-async function writeChanges(store: Store, ours: string, known: Known): Promise<boolean> {
+async function writeChanges(store: Store, known: Known): Promise<boolean> {
   let batch: JournalEntry[] = [];
   const write = async (): Promise<boolean> => {
     const entries = batch;
@@ -47,7 +48,7 @@ async function writeChanges(store: Store, ours: string, known: Known): Promise<b
     note(known, entries);
     return true;
   };
-  for await (const entry of changesIn(store, ours, known)) {
+  for await (const entry of changesIn(store, known)) {
     batch.push(entry);
     if (batch.length >= exportLimits.changesPerObject && !(await write())) return false;
   }
@@ -61,9 +62,9 @@ function note(known: Known, entries: readonly JournalEntry[]): void {
     else known.documents.set(document, { version, sha256, items });
 }
 
-async function* changesIn(store: Store, ours: string, known: Known): AsyncIterable<JournalEntry> {
+async function* changesIn(store: Store, known: Known): AsyncIterable<JournalEntry> {
   const gone = new Set(known.documents.keys());
-  for await (const current of currentRecords(store, ours)) {
+  for await (const current of currentRecords(store)) {
     gone.delete(current.id);
     const entry = await changeOf(store, current, known);
     if (entry !== null) yield entry;
@@ -72,14 +73,15 @@ async function* changesIn(store: Store, ours: string, known: Known): AsyncIterab
 }
 
 /** Records never change once they are there, so one of the version that is known need not be read. */
-async function changeOf(store: Store, { id, version, key }: CurrentRecord, known: Known): Promise<JournalEntry | null> {
+async function changeOf(store: Store, ref: RecordRef, known: Known): Promise<JournalEntry | null> {
+  const { id, version } = ref;
   const before = known.documents.get(id);
   if (before?.version === version) return null;
-  const bytes = await store.get(key);
+  const loaded = await readRecord(store, ref);
   // Deleted between listing and reading: the next update sees that it is gone.
-  if (bytes === null) return null;
-  const record = parseStored(minutesRecord, bytes, 'record');
-  const sha256 = recordHash(record);
+  if (loaded === null) return null;
+  const { record } = loaded;
+  const sha256 = loaded.contentHash();
   const same = before?.sha256 === sha256;
   const { changed, removed } = same ? { changed: [], removed: [] } : await itemChanges(store, record, before);
   return {
@@ -95,15 +97,15 @@ async function changeOf(store: Store, { id, version, key }: CurrentRecord, known
 
 type ItemChanges = Pick<JournalEntry, 'changed' | 'removed'>;
 
-/** The record before is still in the store as a rule; where it is not, every item counts as changed. */
+/** If the previous record is missing or damaged, every item counts as changed. */
 async function itemChanges(
   store: Store,
   record: MinutesRecord,
   before: Pick<JournalEntry, 'version' | 'items'> | undefined,
 ): Promise<ItemChanges> {
   const { version = null, items = 0 } = before ?? {};
-  const old = version === null ? null : await storedRecord(store, record.id, version);
-  const hashes = old === null ? null : itemHashes(old);
+  const old = version === null ? null : await orCorruption(storedRecord(store, record.id, version));
+  const hashes = old === null || old instanceof Error ? null : itemHashes(old);
   const now = itemHashes(record);
   return {
     changed: [...now]

@@ -1,10 +1,7 @@
-// A store and what a user wants of it into the documents to write, one at a time.
-import { createHash } from 'node:crypto';
-import { currentRecords } from '../../pipeline/records/current.ts';
-import { parseStored } from '../../pipeline/records/results.ts';
-import { keys } from '../../pipeline/store/keys.ts';
+// Selects the documents of an export, one at a time.
+import { currentRecords, readRecord, readVersion } from '../../pipeline/records/repository.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import { openChangeFeed } from '../changes/feed.ts';
 import type { Gone, Shown } from '../format.ts';
@@ -17,8 +14,6 @@ export interface Selection {
   readonly onlyPublic: boolean;
   /** Cursor of the change feed; null for all documents. */
   readonly since: string | null;
-  /** Version of this program's records. */
-  readonly version: string;
 }
 
 export type Step = { readonly shown: Shown } | { readonly gone: Gone } | { readonly passed: string };
@@ -27,18 +22,19 @@ export type Step = { readonly shown: Shown } | { readonly gone: Gone } | { reado
 export async function* documentsOf(store: Store, selection: Selection): AsyncIterable<Step> {
   if (selection.since !== null) yield* changedDocuments(store, selection, selection.since);
   else
-    for await (const { id, key, version } of currentRecords(store, selection.version)) {
-      const found = await recordAt(store, key);
+    for await (const ref of currentRecords(store)) {
+      const { id, version } = ref;
+      const found = await readRecord(store, ref);
       if (found === null || !matches(selection.filter, found.record)) yield { passed: id };
-      else yield { shown: { ...found, record: visible(found.record, selection), version, changed: null } };
+      else yield { shown: { sha256: found.sha256, record: visible(found.record, selection), version, changed: null } };
     }
 }
 
 /** How many documents there are to look at, at most: for a progress bar. */
-export async function countDocuments(store: Store, { since, version }: Selection): Promise<number> {
-  if (since !== null) return (await changesByDocument(store, since, version)).size;
+export async function countDocuments(store: Store, { since }: Selection): Promise<number> {
+  if (since !== null) return (await changesByDocument(store, since)).size;
   let count = 0;
-  for await (const _ of currentRecords(store, version)) count += 1;
+  for await (const _ of currentRecords(store)) count += 1;
   return count;
 }
 
@@ -51,11 +47,11 @@ interface Altered {
 }
 
 async function* changedDocuments(store: Store, selection: Selection, since: string): AsyncIterable<Step> {
-  const altered = await changesByDocument(store, since, selection.version);
+  const altered = await changesByDocument(store, since);
   for (const [document, { version, changed, removed }] of [...altered].sort(([one], [other]) =>
     one < other ? -1 : 1,
   )) {
-    const found = version === null ? null : await recordAt(store, keys.record(document, version));
+    const found = version === null ? null : await readVersion(store, document, version);
     if (version === null || found === null || !matches(selection.filter, found.record)) {
       yield { gone: { document, items: [...changed.union(removed)], whole: true } };
       continue;
@@ -64,13 +60,14 @@ async function* changedDocuments(store: Store, selection: Selection, since: stri
     const left = new Set(record.items.map(({ id }) => id));
     const items = [...found.record.items.map(({ id }) => id), ...removed].filter((id) => !left.has(id));
     if (items.length > 0) yield { gone: { document, items, whole: false } };
-    yield { shown: { ...found, record, version, changed } };
+    yield { shown: { sha256: found.sha256, record, version, changed } };
   }
 }
 
-async function changesByDocument(store: Store, since: string, version: string): Promise<Map<string, Altered>> {
+async function changesByDocument(store: Store, since: string): Promise<Map<string, Altered>> {
   const altered = new Map<string, Altered>();
-  for await (const change of openChangeFeed(store, version).eachSince(since))
+  // `exportStore` reports a stale journal.
+  for await (const change of openChangeFeed(store, () => undefined).eachSince(since))
     altered.set(change.document, later(altered.get(change.document), change));
   return altered;
 }
@@ -87,11 +84,4 @@ function later(before: Altered | undefined, { version, changed, removed }: Chang
 
 function visible(record: MinutesRecord, { onlyPublic }: Selection): MinutesRecord {
   return onlyPublic ? publicRecord(record) : record;
-}
-
-async function recordAt(store: Store, key: string): Promise<Pick<Shown, 'record' | 'sha256'> | null> {
-  const bytes = await store.get(key);
-  if (bytes === null) return null;
-  const sha256 = createHash('sha256').update(bytes).digest('hex');
-  return { record: parseStored(minutesRecord, bytes, 'record'), sha256 };
 }

@@ -9,7 +9,6 @@ import { type DocumentRows, hasRepeatedIds, recordRows } from '../../catalogue/r
 import type { Table } from '../../catalogue/tables/column.ts';
 import { quoted } from '../../catalogue/tables/definitions.ts';
 import { recordTables, tables } from '../../catalogue/tables/tables.ts';
-import { keys } from '../../pipeline/store/keys.ts';
 import type { Shown } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 
@@ -59,8 +58,7 @@ export function openGathering(file: string): Gathering {
 /** As in the catalogue: ids that stand for two things cost that document alone. */
 function damaged({ record, version }: Shown): DocumentRows {
   const { id, file } = record;
-  const found = { key: keys.record(id, version), version, size: 0 };
-  const inputs = { id, originalSize: file.size, record: found, failure: null, fingerprint: '' };
+  const inputs = { id, originalSize: file.size, record: { version } };
   return damagedRows(inputs, 'The stored record uses one id for two entries.');
 }
 

@@ -1,14 +1,16 @@
 // Bytes at the door into an original in the store, a line in the log of its batch, and a receipt; what is new goes on.
+
 import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
 import { MinutebookError } from '../errors.ts';
-import { storedFailure, storedRecord } from '../records/results.ts';
+import { documentState, readFailure, readRecord } from '../records/repository.ts';
+import { requestImport } from '../records/requests.ts';
 import { type Summary, summarise } from '../records/summary.ts';
+import { isOutdated } from '../records/versions.ts';
 import { faultOf } from '../run/result.ts';
 import type { RunLog } from '../run/run-log.ts';
 import { identify, keepOriginal } from '../stages/intake.ts';
 import type { Original } from '../stages/stage.ts';
-import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import type { BatchLogs } from './batch-logs.ts';
 import type { Priority } from './jobs.ts';
@@ -43,7 +45,13 @@ export interface Admitter {
 
 /** How a document stands that has come to its end. */
 export type FinalStatus =
-  | { readonly id: string; readonly status: 'read' | 'partly-read'; readonly name: string; readonly summary: Summary }
+  | {
+      readonly id: string;
+      readonly status: 'read' | 'partly-read';
+      readonly name: string;
+      readonly summary: Summary;
+      readonly outdated: boolean;
+    }
   | { readonly id: string; readonly status: 'failed'; readonly name: string; readonly failure: Failure };
 
 /** A document whose bytes and name are safe in the store, and that has no result yet. */
@@ -106,20 +114,22 @@ async function admit(
   await keepOriginal(store, original);
   log.write({ event: 'taken', id, name, path, size, duplicateOf: null });
   await log.flush();
+  const { status } = await requestImport(store, id, build.version);
   const receipt = { id, name, batch: log.runId };
-  if (await store.stat(keys.record(id, build.version))) return { ...receipt, status: 'known' };
-  if (await store.stat(keys.failure(id, build.version))) return { ...receipt, status: 'failed' };
+  if (status !== 'needed') return { ...receipt, status };
   await goOn({ id, name, size, batch: log.runId, priority });
   return { ...receipt, status: 'queued' };
 }
 
-/** How a document stands that has come to its end for a version; null for all others. */
+/** The status of the current result. Null if there is none, or only a failure that `version` is attempting again. */
 export async function finalStatus(store: Store, id: string, version: string): Promise<FinalStatus | null> {
-  const record = await storedRecord(store, id, version);
-  if (record !== null) {
-    const summary = summarise(record);
-    return { id, status: summary.status, name: record.file.name, summary };
+  const document = await documentState(store, id);
+  const loaded = await readRecord(store, document.record);
+  if (document.record !== null && loaded !== null) {
+    const summary = summarise(loaded.record);
+    const outdated = isOutdated(document.record.version, version);
+    return { id, status: summary.status, name: loaded.record.file.name, summary, outdated };
   }
-  const failure = await storedFailure(store, id, version);
+  const failure = document.pending === version ? null : await readFailure(store, document.failure);
   return failure && { id, status: 'failed', name: failure.file.name, failure };
 }

@@ -1,6 +1,7 @@
-// A batch into how its documents stand. All of it comes from the store: the queue may have been lost meanwhile.
+// Reports the progress of a batch from the store alone, because the queue may have been lost.
+import type { Failure } from '../../schemas/failure.ts';
 import { MinutebookError } from '../errors.ts';
-import { idsWith, storedFailures } from '../records/results.ts';
+import { type DocumentState, documentState, listDocuments, readFailure } from '../records/repository.ts';
 import { type FailureGroup, failureGroups } from '../run/report.ts';
 import { eventsOfRun } from '../run/run-log.ts';
 import type { Store } from '../store/store.ts';
@@ -21,14 +22,21 @@ export interface BatchStatus {
   readonly closed: boolean;
 }
 
-/** How a batch stands for one version of the pipeline. Throws `bad_args` when there is no such batch. */
-export async function statusOfBatch(store: Store, version: string, batch: string): Promise<BatchStatus> {
-  const { ids, refused, closed } = await membersOf(store, batch);
-  const failures = await Array.fromAsync(storedFailures(store, version));
-  const own = failures.filter(({ id }) => ids.has(id));
-  const failed = new Set(own.map(({ id }) => id));
+/** Up to this many documents are looked up one by one. For more, listing the store takes fewer requests. */
+const maxLookups = 50;
+
+/** Progress towards the version that the batch was submitted with. Throws `bad_args` if there is no such batch. */
+export async function statusOfBatch(store: Store, batch: string): Promise<BatchStatus> {
+  const { ids, version, refused, closed } = await membersOf(store, batch);
+  const own: Failure[] = [];
   let done = 0;
-  for await (const id of idsWith(store, 'records/', version)) if (ids.has(id) && !failed.has(id)) done += 1;
+  for await (const { records, failures, record, failure, pending } of statesOf(store, ids)) {
+    if (pending !== null && !records.has(version) && !failures.has(version)) continue;
+    // A later run with other options may have succeeded where this batch failed.
+    const failed = records.has(version) ? null : await readFailure(store, failure);
+    if (failed !== null) own.push(failed);
+    else if (record !== null) done += 1;
+  }
   return {
     batch,
     documents: ids.size,
@@ -41,17 +49,27 @@ export async function statusOfBatch(store: Store, version: string, batch: string
   };
 }
 
-async function membersOf(store: Store, batch: string) {
+async function* statesOf(store: Store, ids: ReadonlySet<string>): AsyncIterable<DocumentState> {
+  if (ids.size <= maxLookups) for (const id of [...ids].sort()) yield documentState(store, id);
+  else for await (const document of listDocuments(store)) if (ids.has(document.id)) yield document;
+}
+
+interface Members extends Pick<BatchStatus, 'refused' | 'closed'> {
+  readonly ids: ReadonlySet<string>;
+  readonly version: string;
+}
+
+async function membersOf(store: Store, batch: string): Promise<Members> {
   const ids = new Set<string>();
   let refused = 0;
-  let begun = false;
+  let version: string | null = null;
   let closed = false;
   for await (const event of eventsOfRun(store, batch)) {
-    begun = true;
+    if (event.event === 'started') version = event.version;
     if (event.event === 'taken') ids.add(event.id);
     if (event.event === 'refused') refused += 1;
     if (event.event === 'ended') closed = true;
   }
-  if (!begun) throw new MinutebookError('bad_args', `There is no batch ${batch} in ${store.place}.`);
-  return { ids, refused, closed };
+  if (version === null) throw new MinutebookError('bad_args', `There is no batch ${batch} in ${store.place}.`);
+  return { ids, version, refused, closed };
 }

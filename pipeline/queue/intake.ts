@@ -70,7 +70,7 @@ export async function openIntake({ store, redis, configuration, command }: Intak
     openBatch: logs.open,
     closeBatch: logs.end,
     standing: (id) => statusOf(id, store, build, queues),
-    batch: (batch) => statusOfBatch(store, build.version, batch),
+    batch: (batch) => statusOfBatch(store, batch),
     depth: queues.depth,
     workers: queues.workers,
     watch: (listener) => openWatch(address, listener),

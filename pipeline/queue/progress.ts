@@ -1,7 +1,8 @@
-// What workers tell into the pulse of a cluster: how much waits, how fast it goes, how long it will take, what fails.
+// Derives cluster progress from queue events: backlog, throughput, time remaining and failures.
+
 import type { ErrorCode } from '../../schemas/failure.ts';
-import type { QueueIntake } from './intake.ts';
 import { type QueueName, queueNames } from './jobs.ts';
+import { type MonitorAddress, openMonitor } from './monitor.ts';
 import type { QueueDepth } from './queues.ts';
 
 /** Seconds over which speed is measured: long enough to even out large and small documents. */
@@ -10,7 +11,7 @@ const measuredOver = 60;
 export interface ClusterProgress {
   readonly depth: Readonly<Record<QueueName, QueueDepth>>;
   readonly workers: number;
-  /** Documents that are not done: waiting or in work. */
+  /** Documents that are not done: waiting or active. */
   readonly left: number;
   /** Since the watch began. */
   readonly done: number;
@@ -24,7 +25,7 @@ export interface ClusterProgress {
 
 export interface ProgressWatch {
   now(): Promise<ClusterProgress>;
-  close(): void;
+  close(): Promise<void>;
 }
 
 interface Ended {
@@ -32,13 +33,12 @@ interface Ended {
   readonly pages: number;
 }
 
-/** Starts to listen. */
-export function watchProgress(intake: QueueIntake): ProgressWatch {
+export function watchProgress(address: MonitorAddress): ProgressWatch {
   const began = performance.now();
   const failures: Partial<Record<ErrorCode, number>> = {};
   let recent: Ended[] = [];
   let done = 0;
-  const watch = intake.watch((event) => {
+  const monitor = openMonitor(address, (event) => {
     if (event.kind === 'failed') failures[event.code] = (failures[event.code] ?? 0) + 1;
     else if (event.queue !== 'emit') return;
     else done += 1;
@@ -46,7 +46,7 @@ export function watchProgress(intake: QueueIntake): ProgressWatch {
   });
   return {
     async now() {
-      const [depth, workers] = await Promise.all([intake.depth(), intake.workers()]);
+      const { depth, workers } = await monitor.totals();
       const at = performance.now();
       recent = recent.filter((ended) => at - ended.at < measuredOver * 1000);
       const seconds = Math.max(1, Math.min(measuredOver, (at - began) / 1000));
@@ -56,11 +56,11 @@ export function watchProgress(intake: QueueIntake): ProgressWatch {
       const secondsLeft = documentsPerSecond === 0 ? null : Math.round(left / documentsPerSecond);
       return { depth, workers, left, done, failures, documentsPerSecond, pagesPerSecond, secondsLeft };
     },
-    close: () => watch.close(),
+    close: monitor.close,
   };
 }
 
-/** A document is in one queue at a time; ranges of pages only stand in for one that waits in `extract`. */
+/** A document is in one queue at a time; OCR jobs belong to a document that is already counted in `extract`. */
 function documentsIn(depth: ClusterProgress['depth']): number {
   return queueNames
     .filter((name) => name !== 'ocr')

@@ -1,103 +1,92 @@
-// Records of several versions of a document into the one that counts: the one of the version that was run last.
-import type { Build } from '../config/build.ts';
-import { runEvent } from '../run/run-log.ts';
+// Decides which record and which failure of a document are current. This rule exists nowhere else.
 import { partsOfKey } from '../store/keys.ts';
-import type { Store } from '../store/store.ts';
+import type { Store, StoredObject } from '../store/store.ts';
+import { type History, parseHistory } from './history.ts';
+import { inLoggedOrder } from './logged-order.ts';
 
-/** The record that stands for its document. */
-export interface CurrentRecord {
+interface ResultRef extends StoredObject {
   /** SHA-256 of the PDF. */
   readonly id: string;
   readonly version: string;
-  readonly key: string;
 }
+
+export interface RecordRef extends ResultRef {
+  /** Acceptable SHA-256 digests. Empty for records of store format 1. */
+  readonly checksums: readonly string[];
+}
+
+export interface FailureRef extends ResultRef {
+  readonly attemptsBefore: number;
+}
+
+/** What listings alone say about a document. */
+export interface DocumentState {
+  readonly id: string;
+  /** In bytes; null if the store does not have the PDF. */
+  readonly originalSize: number | null;
+  /** The record of the most recently requested version that has one. */
+  readonly record: RecordRef | null;
+  /** The most recently requested failure, unless `record` is at least as recent. */
+  readonly failure: FailureRef | null;
+  /** The most recently requested version, if it has no result yet. */
+  readonly pending: string | null;
+  /** All records, by version. */
+  readonly records: ReadonlyMap<string, RecordRef>;
+  /** The last failure of each version. */
+  readonly failures: ReadonlyMap<string, FailureRef>;
+  readonly history: History;
+}
+
+/** The top-level folders that determine the state of a document. */
+export const stateFolders = ['originals', 'records', 'failures', 'history'] as const;
 
 /**
- * The current record of every document that has one, in the order of ids. Of several versions counts that of this program
- * (`ours`) if there is one, otherwise that of the last run, as the run logs tell, otherwise the last by name. So a newer
- * minutebook takes the place of an older one document by document, and going back to an older one goes back to its records.
+ * Resolves a document from its objects in `stateFolders`. Results rank by when they were requested, not by when they
+ * were written, so a job that finishes late or runs twice cannot override a later import.
  */
-export async function* currentRecords(store: Store, ours: string): AsyncIterable<CurrentRecord> {
-  const { foremost } = await rankVersions(store, ours);
-  const versions: CurrentRecord[] = [];
-  for await (const { key } of store.list('records/')) {
-    const found = recordAt(key);
-    if (found === null) continue;
-    if (versions[0] !== undefined && versions[0].id !== found.id) yield* foremost(versions.splice(0));
-    versions.push(found);
-  }
-  yield* foremost(versions);
-}
-
-/** The order of versions in a store, for looking up single documents. */
-export interface Ranking {
-  /** The record that counts most, as a list; none of none. */
-  foremost(versions: readonly CurrentRecord[]): CurrentRecord[];
-  /** The current record of one document, or null. */
-  currentOf(id: string): Promise<CurrentRecord | null>;
-}
-
-export async function rankVersions(store: Store, ours: string): Promise<Ranking> {
-  // A later run of a version takes the place of an earlier one; versions that no log knows are equal.
-  const ranks = new Map([...(await startedVersions(store)), ours].map((version, index) => [version, index + 1]));
-  const rank = ({ version }: CurrentRecord): number => ranks.get(version) ?? 0;
-  const foremost = (versions: readonly CurrentRecord[]): CurrentRecord[] =>
-    versions.toSorted((one, other) => rank(one) - rank(other)).slice(-1);
+export async function resolveState(store: Store, id: string, objects: readonly StoredObject[]): Promise<DocumentState> {
+  const inFolder = (folder: (typeof stateFolders)[number]): StoredObject[] =>
+    objects.filter(({ key }) => key.startsWith(`${folder}/`));
+  const history = parseHistory(inFolder('history'));
+  const records = byVersion(
+    refsOf(inFolder('records')).map((ref) => ({ ...ref, checksums: history.checksums.get(ref.version) ?? [] })),
+  );
+  const failures = byVersion(
+    refsOf(inFolder('failures'))
+      .map(failureRef)
+      .sort((one, other) => one.attemptsBefore - other.attemptsBefore),
+  );
+  const finished = new Set([...records.keys(), ...failures.keys()]);
+  const ranked = history.requested.filter((version) => finished.has(version));
+  if (!ranked.some((version) => records.has(version)))
+    ranked.push(...(await inLoggedOrder(store, id, [...finished.difference(new Set(ranked))])));
+  const [latest = ''] = ranked;
+  const [requested] = history.requested;
   return {
-    foremost,
-    async currentOf(id) {
-      const keys = await Array.fromAsync(store.list(`records/${id}/`));
-      const versions = keys.map(({ key }) => recordAt(key)).filter((found) => found !== null);
-      return foremost(versions)[0] ?? null;
-    },
+    id,
+    originalSize: inFolder('originals')[0]?.size ?? null,
+    record: ranked.flatMap((version) => records.get(version) ?? [])[0] ?? null,
+    failure: records.has(latest) ? null : (failures.get(latest) ?? null),
+    pending: requested === undefined || finished.has(requested) ? null : requested,
+    records,
+    failures,
+    history,
   };
 }
 
-/**
- * The version whose results tell how a store stands. Its documents may have been read with other options than the usual
- * ones (`--ocr force`): if this program has never worked there with the usual ones (`ours`), it is the version of its last
- * run there, whatever the options; if it has not worked there at all, `ours`.
- */
-export async function versionInUse(store: Store, ours: Build): Promise<string> {
-  const versions = await startedVersions(store);
-  if (versions.includes(ours.version)) return ours.version;
-  return versions.findLast((version) => version.startsWith(`${ours.pipelineVersion}-`)) ?? ours.version;
+/** Ignores stray files, such as an editor's backup next to a record. */
+function refsOf(objects: readonly StoredObject[]): ResultRef[] {
+  return objects.flatMap((object) => {
+    const parts = object.key.endsWith('.json') ? partsOfKey(object.key) : null;
+    return parts?.version == null ? [] : [{ ...object, id: parts.id, version: parts.version }];
+  });
 }
 
-function recordAt(key: string): CurrentRecord | null {
-  const parts = partsOfKey(key);
-  return parts === null || parts.version === null ? null : { id: parts.id, version: parts.version, key };
+function failureRef(ref: ResultRef): FailureRef {
+  const [version = '', attemptsBefore] = ref.version.split('_');
+  return { ...ref, version, attemptsBefore: Number(attemptsBefore) || 0 };
 }
 
-/** The versions that runs were started with, the last one at the end. The first line of a run log tells. */
-async function startedVersions(store: Store): Promise<string[]> {
-  const versions: string[] = [];
-  for await (const { key } of store.list('runs/')) {
-    const version = startedVersion(await firstLine(store, key));
-    if (version !== null) versions.push(version);
-  }
-  return versions;
+function byVersion<Ref extends ResultRef>(refs: readonly Ref[]): Map<string, Ref> {
+  return new Map(refs.map((ref) => [ref.version, ref]));
 }
-
-/** The version in the first line of a run log; null for a line that a killed run left unfinished. */
-function startedVersion(line: string): string | null {
-  if (!(line.startsWith('{') && line.endsWith('}'))) return null;
-  try {
-    const event = runEvent.safeParse(JSON.parse(line)).data;
-    return event?.event === 'started' ? event.version : null;
-  } catch (error) {
-    if (error instanceof SyntaxError) return null;
-    throw error;
-  }
-}
-
-async function firstLine(store: Store, key: string): Promise<string> {
-  const pieces: Uint8Array[] = [];
-  for await (const piece of (await store.open(key)) ?? []) {
-    pieces.push(piece);
-    if (piece.includes(lineFeed)) break;
-  }
-  return Buffer.concat(pieces).toString().split('\n')[0] ?? '';
-}
-
-const lineFeed = 10;

@@ -1,114 +1,108 @@
-// A store into how its documents stand: read, partly read, failed, still to do.
+// Counts the documents of a store by status: read, partly read, failed or unfinished.
 import type { Failure } from '../../schemas/failure.ts';
 import { type FailureGroup, failureGroups, type NamedSummary, type Quality, qualityOf } from '../run/report.ts';
 import { runEvents } from '../run/run-log.ts';
-import { partsOfKey } from '../store/keys.ts';
+import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
-import { idsWith, storedFailures, storedRecord } from './results.ts';
+import { listDocuments, type RecordRef, readFailure, readRecord } from './repository.ts';
 import { summarise } from './summary.ts';
+import { isOutdated } from './versions.ts';
 
+/** `read`, `partlyRead`, `failed` and `unfinished` add up to `documents`. */
 export interface StoreStatus extends Quality {
+  /** This pipeline's version with the options of its last run, or with the default options if it has not run here. */
   readonly version: string;
-  /** Originals in the store, and their bytes. */
+  /** Number of current records by version. */
+  readonly versions: Readonly<Record<string, number>>;
   readonly documents: number;
+  /** Total size of the PDFs. */
   readonly bytes: number;
+  /** Documents with a failure and no record. */
   readonly failed: number;
   readonly failures: readonly FailureGroup[];
-  /** Neither record nor failure of this version: a run was interrupted, or the pipeline is newer than its results. */
+  /** Documents with neither a record nor a failure. */
   readonly unfinished: number;
-  /** Of the unfinished: those that have a record of another version. */
+  /** Documents whose current record comes from an older pipeline. */
   readonly outdated: number;
+  /** Documents that keep their record while a requested one is not finished. */
+  readonly pending: number;
+  /** Documents that keep their record because a later attempt failed. */
+  readonly failedWithRecord: number;
   readonly runs: number;
-  /** Start of the last run, ISO 8601, null if there was none. */
+  /** Start of the last run, ISO 8601; null if there was none. */
   readonly lastRun: string | null;
 }
 
-/** A document without a result of this version. */
-export interface Unfinished {
-  readonly id: string;
-  readonly name: string;
-  readonly size: number;
-}
-
-/** How the documents of a store stand for one version of the pipeline. */
-export async function statusOf(store: Store, version: string): Promise<StoreStatus> {
-  const history = await historyOf(store, version);
-  const failures = await Array.fromAsync(storedFailures(store, version));
-  const finished = await idSet(store, version, failures);
-  const originals = await Array.fromAsync(originalsIn(store));
-  const unfinished = originals.filter(({ id }) => !finished.has(id));
-  const anyRecord = new Set(await Array.fromAsync(idsWith(store, 'records/', null)));
+/** `ours` is this program's version. It only determines what counts as outdated. */
+export async function statusOf(store: Store, ours: string): Promise<StoreStatus> {
+  const { logged, starts } = await readLogs(store);
+  const counts = { documents: 0, bytes: 0, unfinished: 0, outdated: 0, pending: 0, failedWithRecord: 0 };
+  const versions = new Map<string, number>();
+  const summaries: NamedSummary[] = [];
+  const failures: (Pick<Failure, 'code' | 'message'> & { name: string })[] = [];
+  for await (const { id, originalSize, record, failure, pending } of listDocuments(store)) {
+    counts.documents += 1;
+    counts.bytes += originalSize ?? 0;
+    if (record === null) {
+      const found = await readFailure(store, failure);
+      if (found === null) counts.unfinished += 1;
+      else failures.push({ code: found.code, message: found.message, name: found.file.name });
+      continue;
+    }
+    versions.set(record.version, (versions.get(record.version) ?? 0) + 1);
+    if (isOutdated(record.version, ours)) counts.outdated += 1;
+    if (pending !== null) counts.pending += 1;
+    if (failure !== null) counts.failedWithRecord += 1;
+    const summary = logged.get(`${id}/${record.version}`) ?? (await orCorruption(readSummary(store, record)));
+    if (summary === null) counts.unfinished += 1;
+    else if (summary instanceof Error)
+      failures.push({ code: summary.code, message: summary.message, name: `${id}.pdf` });
+    else summaries.push(summary);
+  }
   return {
-    version,
-    ...qualityOf(await summaries(store, version, history, new Set(failures.map(({ id }) => id)))),
-    documents: originals.length,
-    bytes: originals.reduce((sum, { size }) => sum + size, 0),
+    version: starts.findLast(({ version }) => !isOutdated(version, ours))?.version ?? ours,
+    versions: Object.fromEntries(versions),
+    ...qualityOf(summaries),
+    ...counts,
     failed: failures.length,
-    failures: failureGroups(failures.map(({ code, message, file }) => ({ code, message, name: file.name }))),
-    unfinished: unfinished.length,
-    outdated: unfinished.filter(({ id }) => anyRecord.has(id)).length,
-    runs: history.runs,
-    lastRun: history.lastRun,
+    failures: failureGroups(failures),
+    runs: starts.length,
+    lastRun: starts.at(-1)?.time ?? null,
   };
 }
 
-/** Documents without a result of this version, under the name they first came in with, in the order of their ids. */
-export async function* unfinishedIn(store: Store, version: string): AsyncIterable<Unfinished> {
-  const { names } = await historyOf(store, version);
-  const finished = await idSet(store, version, await Array.fromAsync(storedFailures(store, version)));
-  for await (const { id, size } of originalsIn(store))
-    if (!finished.has(id)) yield { id, size, name: names.get(id) ?? `${id}.pdf` };
+export interface CurrentFailure {
+  readonly failure: Failure;
+  /** True if an earlier record of the document is still served. */
+  readonly hasRecord: boolean;
 }
 
-async function idSet(store: Store, version: string, failures: readonly Failure[]): Promise<Set<string>> {
-  return new Set([...(await Array.fromAsync(idsWith(store, 'records/', version))), ...failures.map(({ id }) => id)]);
-}
-
-async function* originalsIn(store: Store): AsyncIterable<{ id: string; size: number }> {
-  for await (const { key, size } of store.list('originals/')) {
-    const parts = partsOfKey(key);
-    if (parts !== null) yield { id: parts.id, size };
+/** The documents whose last attempt failed, in id order. */
+export async function* currentFailures(store: Store): AsyncIterable<CurrentFailure> {
+  for await (const document of listDocuments(store)) {
+    const failure = await readFailure(store, document.failure);
+    if (failure !== null) yield { failure, hasRecord: document.record !== null };
   }
 }
 
-/** The name each document first came in with, as the run logs know it. */
-export async function namesIn(store: Store): Promise<ReadonlyMap<string, string>> {
-  const names = new Map<string, string>();
-  for await (const event of runEvents(store))
-    if (event.event === 'taken' && !names.has(event.id)) names.set(event.id, event.name);
-  return names;
+interface Logs {
+  /** Summaries by `<id>/<version>`. They save reading every record. */
+  readonly logged: Map<string, NamedSummary>;
+  readonly starts: { readonly time: string; readonly version: string }[];
 }
 
-interface History {
-  readonly names: ReadonlyMap<string, string>;
-  readonly summaries: ReadonlyMap<string, NamedSummary>;
-  readonly runs: number;
-  readonly lastRun: string | null;
-}
-
-/** What the run logs know: a shortcut that saves reading every record. */
-async function historyOf(store: Store, version: string): Promise<History> {
-  const names = new Map<string, string>();
-  const summaries = new Map<string, NamedSummary>();
-  const starts: string[] = [];
+async function readLogs(store: Store): Promise<Logs> {
+  const logs: Logs = { logged: new Map(), starts: [] };
   for await (const event of runEvents(store)) {
-    if (event.event === 'started') starts.push(event.time);
-    if (event.event === 'taken' && !names.has(event.id)) names.set(event.id, event.name);
-    if (event.event === 'done' && event.version === version && event.summary !== null)
-      summaries.set(event.id, { id: event.id, name: event.name, summary: event.summary });
+    if (event.event === 'started') logs.starts.push(event);
+    if (event.event === 'done' && event.summary !== null)
+      logs.logged.set(`${event.id}/${event.version}`, { id: event.id, name: event.name, summary: event.summary });
   }
-  return { names, summaries, runs: starts.length, lastRun: starts.at(-1) ?? null };
+  logs.starts.sort((one, other) => Date.parse(one.time) - Date.parse(other.time));
+  return logs;
 }
 
-/** Of every document with a record of this version; the record is read only where no run log tells. */
-async function summaries(store: Store, version: string, history: History, failed: ReadonlySet<string>) {
-  const found: NamedSummary[] = [];
-  for await (const id of idsWith(store, 'records/', version)) {
-    if (failed.has(id)) continue;
-    const known = history.summaries.get(id);
-    const record = known === undefined ? await storedRecord(store, id, version) : null;
-    if (known) found.push(known);
-    else if (record) found.push({ id, name: record.file.name, summary: summarise(record) });
-  }
-  return found;
+async function readSummary(store: Store, ref: RecordRef): Promise<NamedSummary | null> {
+  const loaded = await readRecord(store, ref);
+  return loaded && { id: ref.id, name: loaded.record.file.name, summary: summarise(loaded.record) };
 }

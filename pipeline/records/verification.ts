@@ -1,58 +1,76 @@
-// A store into a list of what is wrong in it: every original hashed again, every record and text checked.
-import { createHash } from 'node:crypto';
-import { minutesRecord } from '../../schemas/record.ts';
+// Checks every original, record and text of a store, and optionally quarantines the damaged ones.
 import { MinutebookError } from '../errors.ts';
 import { isIntact } from '../stages/intake.ts';
+import { orCorruption } from '../store/faults.ts';
 import { keys, partsOfKey } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
-import { parseStored } from './results.ts';
+import { quarantine, quarantineRecord } from './quarantine.ts';
+import { listDocuments, type RecordRef, readRecord, readText } from './repository.ts';
 
 export interface Checked {
   readonly key: string;
-  /** Null if all is well. */
+  /** Null if no damage was found. */
   readonly fault: string | null;
+  /** How to repair the fault. */
+  readonly advice?: string;
+  /** Set for a valid record that has no hash to be compared with. */
+  readonly unverified?: true;
 }
 
-/** Checks all originals, then all records, in the order of their keys. */
-export async function* verifyStore(store: Store): AsyncIterable<Checked> {
-  for await (const { key } of store.list('originals/')) {
-    const id = partsOfKey(key)?.id;
-    if (id === undefined) yield { key, fault: 'This is not the name of an original.' };
-    else yield { key, fault: (await isIntact(store, id)) ? null : 'The bytes are not those of the name.' };
+export interface VerifyOptions {
+  /** The content hash that the change journal holds for a record. Only called for records without a checksum. */
+  readonly journalHash?: (id: string, version: string) => Promise<string | null>;
+  /** Move damaged objects to `quarantine/`, so that `retry` or `import` can write them again. */
+  readonly repair?: boolean;
+}
+
+const importAgain = 'import the PDF again';
+const retry = 'run `minutebook retry` with the options of the import';
+
+/** Checks each document's original and all its records, current or not, and then looks for stray files. */
+export async function* verifyStore(store: Store, options: VerifyOptions = {}): AsyncIterable<Checked> {
+  const advise = (step: string): string =>
+    options.repair
+      ? `Moved to quarantine/. Now ${step}.`
+      : `Restore it from a backup, or run \`minutebook verify --repair\` and then ${step}.`;
+  for await (const { id, originalSize, records } of listDocuments(store)) {
+    const key = keys.original(id);
+    if (originalSize === null) {
+      if (records.size > 0) yield { key, fault: 'The original is missing.', advice: 'Import the PDF again.' };
+    } else if (await isIntact(store, id)) yield { key, fault: null };
+    else {
+      if (options.repair) await quarantine(store, key);
+      yield { key, fault: 'The PDF does not match the hash in its name.', advice: advise(importAgain) };
+    }
+    for (const record of records.values()) {
+      const checked = await orCorruption(checkRecord(store, record, options));
+      if (checked instanceof Error) {
+        if (options.repair) await quarantineRecord(store, record);
+        yield { key: record.key, fault: checked.message.replace(record.key, 'The record'), advice: advise(retry) };
+      } else if (checked !== null) yield checked;
+    }
   }
-  for await (const { key } of store.list('records/'))
-    yield { key, fault: await unlessCorrupt(faultOfRecord(store, key)) };
+  yield* strayFiles(store);
 }
 
-/** A store that keeps checksums finds damage by itself. */
-async function unlessCorrupt(fault: Promise<string | null>): Promise<string | null> {
-  try {
-    return await fault;
-  } catch (error) {
-    if (error instanceof MinutebookError && error.code === 'store_corrupt') return error.message;
-    throw error;
-  }
+async function checkRecord(store: Store, ref: RecordRef, { journalHash }: VerifyOptions): Promise<Checked | null> {
+  const { id, version, key, checksums } = ref;
+  const loaded = await readRecord(store, ref);
+  if (loaded === null) return null;
+  await readText(store, loaded.record, version);
+  if (checksums.length > 0) return { key, fault: null };
+  // A damaged journal proves nothing about the record.
+  const expected = journalHash && (await orCorruption(journalHash(id, version)));
+  if (typeof expected !== 'string') return { key, fault: null, unverified: true };
+  if (expected === loaded.contentHash()) return { key, fault: null };
+  throw new MinutebookError('store_corrupt', `${key} does not match its hash in the change journal.`);
 }
 
-async function faultOfRecord(store: Store, key: string): Promise<string | null> {
-  const parts = partsOfKey(key);
-  const bytes = await store.get(key);
-  if (parts?.version == null || bytes === null) return 'This is not the name of a record.';
-  const record = parsedRecord(bytes);
-  if (record === null) return 'The record does not fit its schema.';
-  if (record.id !== parts.id) return 'The record is that of another document.';
-  if ((await store.stat(keys.original(parts.id))) === null) return 'The original is missing.';
-  const text = await store.get(keys.text(parts.id, parts.version));
-  if (text === null) return 'The canonical text is missing.';
-  const hash = createHash('sha256').update(text).digest('hex');
-  return hash === record.extraction.textSha256 ? null : 'The canonical text is not the one the record points into.';
-}
-
-function parsedRecord(bytes: Uint8Array) {
-  try {
-    return parseStored(minutesRecord, bytes, 'record');
-  } catch (error) {
-    if (error instanceof MinutebookError && error.code === 'store_corrupt') return null;
-    throw error;
-  }
+async function* strayFiles(store: Store): AsyncIterable<Checked> {
+  for (const folder of ['originals/', 'records/'])
+    for await (const { key } of store.list(folder)) {
+      const { id = '', version = null } = partsOfKey(key) ?? {};
+      if (key !== (version === null ? keys.original(id) : keys.record(id, version)))
+        yield { key, fault: 'This is not the name of an original or a record.', advice: 'Move it out of the store.' };
+    }
 }

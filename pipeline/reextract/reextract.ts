@@ -1,26 +1,23 @@
-// Documents of a store into new records and what changed in their facts: on trial, or for good.
-import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
+// Re-extracts stored documents and reports how their facts change, as a preview or permanently.
+
 import type { Build } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
-import { type Ranking, rankVersions } from '../records/current.ts';
-import { parseStored, storedFailure } from '../records/results.ts';
-import type { Entry, Outcome } from '../run/entries.ts';
+import { documentDescriber, nameInResult, type StoredDocument } from '../records/backlog.ts';
+import { parseResult } from '../records/migrations.ts';
+import { listDocuments, storedRecord } from '../records/repository.ts';
+import { requestRetry } from '../records/requests.ts';
+import { type Entry, type Intake, type Outcome, storedSource } from '../run/entries.ts';
 import type { Result } from '../run/result.ts';
 import { type RunResult, runDocuments } from '../run/run.ts';
 import { openStore } from '../store/address.ts';
-import { keys } from '../store/keys.ts';
+import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import { type Difference, differencesBetween } from './differences.ts';
-import { openTrial, type Trial } from './preview.ts';
+import { openPreview, type Preview } from './preview.ts';
 
-/** A document to extract again, by what is known of it now. */
-export interface Chosen {
-  readonly id: string;
-  readonly name: string;
-  readonly size: number;
+export interface Chosen extends StoredDocument {
   /** Version of its current record, null if it has none. */
   readonly version: string | null;
-  readonly attemptsBefore: number;
 }
 
 export interface Selected {
@@ -29,107 +26,90 @@ export interface Selected {
   readonly upToDate: number;
 }
 
-/** What became of a document. */
 export interface Reextracted {
   readonly outcome: Outcome;
   readonly document: Chosen;
-  /** Null if there was no record, or none could be made: then there is nothing to compare. */
+  /** Null unless there is both a readable old record and a new one. */
   readonly differences: readonly Difference[] | null;
 }
 
-/** Of documents with these ids, those that this program would make a new record of. In the order of ids. */
+/** Of these documents, those with a stored PDF whose current record is not of this build. In id order. */
 export async function selectOutdated(store: Store, ids: readonly string[], build: Build): Promise<Selected> {
-  const ranking = await rankVersions(store, build.version);
+  const wanted = new Set(ids);
+  const describe = documentDescriber(store);
   const chosen: Chosen[] = [];
   let upToDate = 0;
-  for (const id of [...new Set(ids)].sort()) {
-    if (await store.stat(keys.record(id, build.version))) upToDate += 1;
-    else {
-      const known = await chosenOf(store, id, build, ranking);
-      if (known !== null) chosen.push(known);
+  for await (const document of listDocuments(store)) {
+    const { id, record, originalSize: size } = document;
+    if (!wanted.has(id)) continue;
+    if (record?.version === build.version && document.pending === null) upToDate += 1;
+    else if (size !== null) {
+      const name = (await nameInResult(store, document)) ?? (await describe(document)).name;
+      chosen.push({ id, name, size, version: record?.version ?? null });
     }
   }
   return { chosen, upToDate };
 }
 
-/** Null if the store does not have the PDF: then nothing can be read again. */
-async function chosenOf(store: Store, id: string, build: Build, ranking: Ranking): Promise<Chosen | null> {
-  const original = await store.stat(keys.original(id));
-  if (original === null) return null;
-  const current = await ranking.currentOf(id);
-  const failed = await storedFailure(store, id, build.version);
-  const record = current && (await recordOf(store, id, current.version));
-  return {
-    id,
-    name: record?.file.name ?? failed?.file.name ?? `${id}.pdf`,
-    size: original.size,
-    version: current?.version ?? null,
-    attemptsBefore: failed?.attempts ?? 0,
-  };
-}
-
-export interface ReextractionOrder {
+export interface ReextractOptions {
   /** Address of the store. */
   readonly store: string;
   readonly documents: readonly Chosen[];
   readonly configuration: Configuration;
   readonly jobs: number;
   readonly signal: AbortSignal;
-  /** True: the new records are written. False: nothing changes but that pages may be kept that had to be read anew. */
+  /** True stores the new records. False only adds to the page and OCR caches. */
   readonly apply: boolean;
   /** Called once for each document, as soon as it is done. */
   onDocument(done: Reextracted): void;
 }
 
-/**
- * Extracts documents again: page models and recognised pages of the store are used as long as their versions are those of
- * this program. With `apply` the new records stand beside the old ones and are the current ones from then on.
- */
-export async function reextract(order: ReextractionOrder): Promise<RunResult> {
-  const store = await openStore(order.store, { create: false });
-  const trial = order.apply ? null : await openTrial(store);
-  const byId = new Map(order.documents.map((document) => [document.id, document]));
+/** Reuses cached pages and OCR where they are still valid. With `apply`, the new records become current. */
+export async function reextract(options: ReextractOptions): Promise<RunResult> {
+  const store = await openStore(options.store, { create: false });
+  const preview = options.apply ? null : await openPreview(store);
+  const byId = new Map(options.documents.map((document) => [document.id, document]));
   try {
     return await runDocuments({
       command: 'reextract',
-      store: trial?.place ?? order.store,
-      configuration: order.configuration,
-      jobs: order.jobs,
-      signal: order.signal,
-      total: order.documents.length,
-      entries: (intake) => entriesOf(order.documents, trial, intake.store),
+      store: preview?.place ?? options.store,
+      configuration: options.configuration,
+      jobs: options.jobs,
+      signal: options.signal,
+      total: options.documents.length,
+      entries: (intake) => entriesOf(options.documents, preview, intake),
       async onOutcome(outcome, result) {
         const document = byId.get(outcome.id ?? '');
         if (document === undefined) return;
         const differences = await differencesOf(store, document, result);
-        await trial?.release(document.id);
-        order.onDocument({ outcome, document, differences });
+        await preview?.release(document.id);
+        options.onDocument({ outcome, document, differences });
       },
     });
   } finally {
-    await trial?.close();
+    await preview?.close();
   }
 }
 
-async function* entriesOf(documents: readonly Chosen[], trial: Trial | null, store: Store): AsyncIterable<Entry> {
-  for (const { id, name, size, attemptsBefore } of documents) {
-    await trial?.fetch(id);
-    const key = keys.original(id);
-    const path = store.filePath(key) ?? `${store.place}/${key}`;
-    const source = { path, name, relative: name, size };
-    const original = { path, name, sha256: id, size, stored: true };
-    yield { source, task: { original, attemptsBefore: trial === null ? attemptsBefore : 0, deliver: true } };
+async function* entriesOf(
+  documents: readonly Chosen[],
+  preview: Preview | null,
+  { store, build }: Intake,
+): AsyncIterable<Entry> {
+  for (const document of documents) {
+    await preview?.fetch(document.id);
+    const requested = await requestRetry(store, document.id, build.version);
+    const attemptsBefore = requested.status === 'needed' ? requested.attemptsBefore : 0;
+    const { source, original } = storedSource(store, document);
+    yield { source, task: { original, attemptsBefore, deliver: true } };
   }
 }
 
 async function differencesOf(store: Store, document: Chosen, result: Result | null): Promise<Difference[] | null> {
   if (!result?.delivered || document.version === null) return null;
-  const before = await recordOf(store, document.id, document.version);
-  const after = parseStored(minutesRecord, Buffer.from(result.delivered.json), 'record');
-  return before && differencesBetween(before, after);
-}
-
-async function recordOf(store: Store, id: string, version: string): Promise<MinutesRecord | null> {
-  const bytes = await store.get(keys.record(id, version));
-  return bytes && parseStored(minutesRecord, bytes, 'record');
+  const before = await orCorruption(storedRecord(store, document.id, document.version));
+  const after = parseResult(Buffer.from(result.delivered.json), 'The new record').result;
+  return before === null || before instanceof Error || after.type !== 'minutes'
+    ? null
+    : differencesBetween(before, after);
 }

@@ -2,7 +2,7 @@
 import PQueue from 'p-queue';
 import type { Original } from '../stages/stage.ts';
 import type { Entry, Outcome } from './entries.ts';
-import { type Fault, faultOf, type Result } from './result.ts';
+import { type Fault, faultOf, isTransient, type Result } from './result.ts';
 import type { RunLog } from './run-log.ts';
 import { openScheduler, type Scheduler, type SchedulerOptions } from './scheduler.ts';
 
@@ -41,6 +41,11 @@ export async function runBatch(batch: Batch): Promise<Stop> {
       else void inFlight.add(() => run(entry));
       await inFlight.onEmpty();
     }
+  } catch (error) {
+    // Creating an entry writes to the store, which may be full or unreachable.
+    const fault = faultOf(error, 'intake');
+    if (!isTransient(fault.code)) throw error;
+    stop ??= fault;
   } finally {
     await inFlight.onIdle();
   }

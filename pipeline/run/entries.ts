@@ -1,9 +1,12 @@
 // Files, or documents of a store, into what there is to do about each: a task, or an outcome that already stands.
+
 import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
-import { storedFailure } from '../records/results.ts';
+import type { StoredDocument } from '../records/backlog.ts';
+import { type Requested, requestImport, requestRetry } from '../records/requests.ts';
 import type { Summary } from '../records/summary.ts';
 import { identify } from '../stages/intake.ts';
+import type { Original } from '../stages/stage.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import { type Fault, faultOf, type Task } from './result.ts';
@@ -59,36 +62,33 @@ export async function* eachNewContent(sources: readonly Source[], intake: Intake
     first.set(original.sha256, earlier ?? source);
     if (earlier)
       yield { outcome: { ...blank, source, id: original.sha256, status: 'duplicate', duplicateOf: earlier } };
-    else yield await unlessKnown(source, { original, attemptsBefore: 0, deliver: false }, intake);
+    else yield entryFor(source, original, await requestImport(intake.store, original.sha256, intake.build.version));
   }
 }
 
-async function unlessKnown(source: Source, task: Task, { store, build }: Intake): Promise<Entry> {
-  const id = task.original.sha256;
-  if (await store.stat(keys.record(id, build.version))) return { outcome: { ...blank, source, id, status: 'known' } };
-  const failed = await storedFailure(store, id, build.version);
-  if (failed === null) return { source, task };
-  // The bytes that the store had lost are at hand again.
-  if (failed.code === 'store_corrupt') return { source, task: { ...task, attemptsBefore: failed.attempts } };
-  return { outcome: { ...blank, source, id, status: 'failed', fault: faultIn(failed), failedBefore: true } };
-}
-
-/** Documents of a store, to be tried once more. */
-export async function* eachAgain(documents: readonly Again[], store: Store): AsyncIterable<Entry> {
-  for (const { id, name, size, attemptsBefore } of documents) {
-    const key = keys.original(id);
-    const path = store.filePath(key) ?? `${store.place}/${key}`;
-    const source = { path, name, relative: name, size };
-    const original = { path, name, sha256: id, size, stored: true };
-    yield { source, task: { original, attemptsBefore, deliver: false } };
+/** For `retry`: processes documents from their stored PDFs. */
+export async function* eachStored(
+  documents: readonly StoredDocument[],
+  { store, build }: Intake,
+): AsyncIterable<Entry> {
+  for (const document of documents) {
+    const { source, original } = storedSource(store, document);
+    yield entryFor(source, original, await requestRetry(store, document.id, build.version));
   }
 }
 
-export interface Again {
-  readonly id: string;
-  readonly name: string;
-  readonly size: number;
-  readonly attemptsBefore: number;
+export function storedSource(store: Store, { id, name, size }: StoredDocument): { source: Source; original: Original } {
+  const key = keys.original(id);
+  const path = store.filePath(key) ?? `${store.place}/${key}`;
+  return { source: { path, name, relative: name, size }, original: { path, name, sha256: id, size, stored: true } };
+}
+
+function entryFor(source: Source, original: Original, requested: Requested): Entry {
+  if (requested.status === 'needed')
+    return { source, task: { original, attemptsBefore: requested.attemptsBefore, deliver: false } };
+  const outcome: Outcome = { ...blank, source, id: original.sha256, status: requested.status };
+  if (requested.status === 'known') return { outcome };
+  return { outcome: { ...outcome, fault: faultIn(requested.failure), failedBefore: true } };
 }
 
 const blank = { fault: null, failedBefore: false, duplicateOf: null, summary: null } as const;

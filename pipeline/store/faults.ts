@@ -17,3 +17,25 @@ export function storeFault(error: unknown, what: string): MinutebookError {
   if (noRoom.has(errno)) return new MinutebookError('disk_full', `${what} failed: no space left.`, { cause: error });
   return new MinutebookError('store_unavailable', `${what} failed (${errno}).`, { cause: error });
 }
+
+/** Codes with which a file system or an S3 server refuses a write. */
+const writeRefused = new Set(['EROFS', 'EACCES', 'EPERM', 'AccessDenied']);
+
+/** True if a write failed because this user may only read the store. */
+export function isReadOnly(error: unknown): boolean {
+  return writeRefused.has(errnoOf(error instanceof MinutebookError ? error.cause : error) ?? '');
+}
+
+export function isCorruption(error: unknown): error is MinutebookError {
+  return error instanceof MinutebookError && error.code === 'store_corrupt';
+}
+
+/** Returns a `store_corrupt` error instead of throwing it. Other errors are thrown. */
+export async function orCorruption<Value>(reading: Promise<Value>): Promise<Value | MinutebookError> {
+  try {
+    return await reading;
+  } catch (error) {
+    if (isCorruption(error)) return error;
+    throw error;
+  }
+}

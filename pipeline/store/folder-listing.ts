@@ -17,17 +17,20 @@ export async function* listed(place: string, prefix: string): AsyncIterable<Stor
   }
 }
 
+/** Entries of a top-level folder that are read concurrently. Each is one document, with a few files. */
+const concurrentEntries = 32;
+
 async function* walk(place: string, folderKey: string, prefix: string): AsyncIterable<StoredObject> {
-  for (const entry of await entriesOf(path.join(place, folderKey))) {
-    const key = folderKey + entry;
-    const isFolder = key.endsWith('/');
-    if (!(key.startsWith(prefix) || (isFolder && prefix.startsWith(key)))) continue;
-    if (isFolder) yield* walk(place, key, prefix);
-    else {
-      const stats = await statUnlinked(path.join(place, key));
-      if (stats !== null) yield { key, size: stats.size };
-    }
-  }
+  const keys = (await entriesOf(path.join(place, folderKey)))
+    .map((entry) => folderKey + entry)
+    .filter((key) => key.startsWith(prefix) || (key.endsWith('/') && prefix.startsWith(key)));
+  const objectsAt = async (key: string): Promise<StoredObject[]> => {
+    if (key.endsWith('/')) return Array.fromAsync(walk(place, key, prefix));
+    const stats = await statUnlinked(path.join(place, key));
+    return stats === null ? [] : [{ key, size: stats.size }];
+  };
+  for (let start = 0; start < keys.length; start += concurrentEntries)
+    yield* (await Promise.all(keys.slice(start, start + concurrentEntries).map(objectsAt))).flat();
 }
 
 /** Names of files and folders (those with a `/` behind) in key order; none if the folder is missing. */

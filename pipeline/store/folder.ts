@@ -1,6 +1,7 @@
-// Objects into files of a folder: each is written under a temporary name, flushed, and only then given its own.
+// The folder store. Each object is written under a temporary name, flushed, and then published atomically.
+
 import { constants } from 'node:fs';
-import { type FileHandle, link, mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { checkBytes, checkedPieces, checksumOfKey } from './checked-pieces.ts';
@@ -9,10 +10,11 @@ import { listed } from './folder-listing.ts';
 import { type Incoming, openIncoming } from './incoming.ts';
 import { checkKey } from './keys.ts';
 import { linkRefused, statUnlinked } from './links.ts';
+import { publishIfAbsent } from './publish.ts';
 import type { Body, Store, StoredObject } from './store.ts';
 
-/** What `link` says on file systems that have no hard links (exFAT, many network shares). */
-const noHardLinks = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK']);
+/** How file systems that cannot flush a folder (some SMB and FUSE mounts) say so. */
+const noFolderFlush = new Set(['EINVAL', 'ENOTSUP', 'ENOSYS']);
 
 /**
  * Opens the store in the folder `root`, making the folder if `create` says so.
@@ -36,7 +38,7 @@ export async function openFolderStore(root: string, options: { create: boolean }
   };
   return {
     place,
-    putIfAbsent: (key, body) => attempt(`Writing ${key}`, () => writeOnce(place, fileOf(key), body, incoming)),
+    putIfAbsent: (key, body) => attempt(`Writing ${key}`, () => writeOnce(place, fileOf(key), key, body, incoming)),
     get: (key) => attempt(`Reading ${key}`, () => readWhole(place, fileOf(key), key)),
     open: (key) => attempt(`Reading ${key}`, () => openPieces(place, fileOf(key), key)),
     stat: (key) => attempt(`Looking up ${key}`, () => sizeOf(fileOf(key), key)),
@@ -55,37 +57,29 @@ async function makeRoot(place: string, create: boolean): Promise<void> {
     if (!create && errnoOf(error) === 'ENOENT')
       throw new MinutebookError(
         'bad_args',
-        `There is no store at ${place}. \`minutebook import FOLDER --store ${place}\` makes one.`,
+        `There is no store at ${place}. \`minutebook import FOLDER --store ${place}\` creates one.`,
       );
     throw storeFault(error, `Opening the store ${place}`);
   }
 }
 
-async function writeOnce(place: string, file: string, body: Body, incoming: Incoming): Promise<'written' | 'present'> {
+async function writeOnce(
+  place: string,
+  file: string,
+  key: string,
+  body: Body,
+  incoming: Incoming,
+): Promise<'written' | 'present'> {
   if (await statUnlinked(file)) return 'present';
   await makeFolders(place, path.dirname(file));
   const temporary = await incoming.write(body);
   try {
-    return (await nameIfAbsent(temporary, file)) ? 'written' : 'present';
+    if (!(await publishIfAbsent(temporary, file, key))) return 'present';
+    await flushFolder(path.dirname(file));
+    return 'written';
   } finally {
     await rm(temporary, { force: true });
   }
-}
-
-/** Gives a finished file its name unless another writer was first; true if it is ours. */
-async function nameIfAbsent(temporary: string, file: string): Promise<boolean> {
-  try {
-    await link(temporary, file);
-  } catch (error) {
-    const errno = errnoOf(error);
-    if (errno === 'EEXIST') return false;
-    if (errno === null || !noHardLinks.has(errno)) throw error;
-    // Without hard links the last of two writers at the same moment wins; both hold the bytes of the same key.
-    if (await statUnlinked(file)) return false;
-    await rename(temporary, file);
-  }
-  await flushFolder(path.dirname(file));
-  return true;
 }
 
 /** Makes the folders between the store and a file, flushing each new name; refuses to walk through symbolic links. */
@@ -108,6 +102,8 @@ async function flushFolder(folder: string): Promise<void> {
   const handle = await open(folder, constants.O_RDONLY);
   try {
     await handle.sync();
+  } catch (error) {
+    if (!noFolderFlush.has(errnoOf(error) ?? '')) throw error;
   } finally {
     await handle.close();
   }

@@ -1,8 +1,10 @@
-// Bytes into a finished, flushed file under a temporary name; and away with what a killed run left behind.
+// Writes temporary files inside a store, and removes those that killed processes left behind.
+
+import { randomUUID } from 'node:crypto';
 import { type FileHandle, mkdir, open, readdir, rm, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { errnoOf, storeFault } from './faults.ts';
+import { errnoOf, isReadOnly, storeFault } from './faults.ts';
 import type { Body } from './store.ts';
 
 /** Not a name that `keys.ts` allows, so no object can ever lie in it. */
@@ -23,14 +25,12 @@ export interface Incoming {
 export async function openIncoming(root: string): Promise<Incoming> {
   const folder = path.join(root, folderName);
   await sweep(folder).catch((error: unknown) => {
-    throw storeFault(error, `Opening ${folder}`);
+    if (!isReadOnly(error)) throw storeFault(error, `Opening ${folder}`);
   });
-  let written = 0;
   return {
     async write(body) {
       await mkdir(folder, { recursive: true });
-      written += 1;
-      const file = path.join(folder, `${host()}.${process.pid}.${Date.now()}.${written}`);
+      const file = path.join(folder, `${host()}.${process.pid}.${randomUUID()}`);
       await writeFlushed(file, body);
       return file;
     },
@@ -62,7 +62,7 @@ function host(): string {
 async function sweep(folder: string): Promise<void> {
   for (const name of await names(folder)) {
     const file = path.join(folder, name);
-    if (await isLeftOver(file, name)) await rm(file, { force: true });
+    if (await isLeftOver(file, name)) await rm(file, { recursive: true, force: true });
   }
 }
 

@@ -16,7 +16,9 @@ export const keys = {
   ocr: (id: string, ocrVersion: string, page: number) => `ocr/${id}/${ocrVersion}/${page}.json.gz`,
   record: (id: string, version: string) => `records/${id}/${version}.json`,
   text: (id: string, version: string) => `text/${id}/${version}.txt`,
-  failure: (id: string, version: string) => `failures/${id}/${version}.json`,
+  failure: (id: string, version: string, attemptsBefore = 0) =>
+    `failures/${id}/${version}${attemptsBefore > 0 ? `_${attemptsBefore}` : ''}.json`,
+  history: (id: string, entry: string) => `history/${id}/${entry}`,
   /** Made by one machine, written as record and text by another, and then removed. */
   staged: (id: string, version: string) => `staged/${id}/${version}.json.gz`,
   /** Pages that are not for keeping, from one machine to the next; removed when the document is extracted. */
@@ -28,13 +30,13 @@ export const keys = {
 export function checkKey(key: string): void {
   const parts = key.split('/');
   if (parts.length <= mostParts && parts.length > 1 && parts.every((part) => keyPart.test(part))) return;
-  throw new MinutebookError('bad_args', `${JSON.stringify(key)} is not a name that a store may hold.`);
+  throw new MinutebookError('bad_args', `${JSON.stringify(key)} is not a valid store key.`);
 }
 
-/** The document and version that a key of the form `room/<id>/<version>.<extension>` or `originals/<id>.pdf` is about. */
+/** The document and version that a key of the form `<folder>/<id>/<version>.<extension>` or `originals/<id>.pdf` is about. */
 export function partsOfKey(key: string): { id: string; version: string | null } | null {
   const [, id, file] = key.split('/');
-  if (id === undefined) return null;
+  if (id === undefined || (file !== undefined && !keyPart.test(file))) return null;
   const bare = file === undefined ? id.replace(/\.pdf$/, '') : id;
   if (!idPattern.test(bare)) return null;
   return { id: bare, version: file === undefined ? null : file.replace(/(\.json\.gz|\.json|\.txt)$/, '') };

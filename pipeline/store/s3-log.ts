@@ -12,13 +12,14 @@ export interface S3Logs {
   append(key: string, bytes: Uint8Array): Promise<void>;
   /** All lines, or null if there is no such log. */
   get(key: string): Promise<Uint8Array | null>;
+  open(key: string): Promise<AsyncIterable<Uint8Array> | null>;
   stat(key: string): Promise<StoredObject | null>;
   list(prefix: string): AsyncIterable<StoredObject>;
   delete(key: string): Promise<void>;
 }
 
 /** Only run logs are added to. */
-const room = 'runs/';
+const logPrefix = 'runs/';
 
 /** Digits of the number of a piece: a hundred thousand pieces are 6 GB. */
 const digits = 5;
@@ -27,7 +28,7 @@ const digits = 5;
 const pieceKey = /^(runs\/[^/]{1,200})\/\d{5}$/;
 
 export function isLogKey(key: string): boolean {
-  return key.startsWith(room);
+  return key.startsWith(logPrefix);
 }
 
 interface Tail {
@@ -59,6 +60,10 @@ export function openLogs(objects: S3Objects): S3Logs {
       const found = await Array.fromAsync(pieces(key), (piece) => objects.get(piece.key));
       return found.length === 0 ? objects.get(key) : Buffer.concat(found.flatMap((bytes) => bytes ?? []));
     },
+    async open(key) {
+      const found = await Array.fromAsync(pieces(key));
+      return found.length === 0 ? objects.open(key) : concatenated(objects, found);
+    },
     async stat(key) {
       const [log] = await Array.fromAsync(joined(pieces(key)));
       return log ?? objects.stat(key);
@@ -69,6 +74,10 @@ export function openLogs(objects: S3Objects): S3Logs {
       await objects.delete(key);
     },
   };
+}
+
+async function* concatenated(objects: S3Objects, pieces: readonly StoredObject[]): AsyncIterable<Uint8Array> {
+  for (const { key } of pieces) yield (await objects.get(key)) ?? new Uint8Array();
 }
 
 /** Pieces of a log follow each other in a listing; they are told as the one object they are. */

@@ -20,7 +20,7 @@ export async function openS3Store(address: string, service: S3Service, options: 
   await makeBucket(requests, bucket, service.region, options.create);
   const objects = openObjects(requests, { bucket, prefix });
   const logs = openLogs(objects);
-  const roomOf = (key: string) => {
+  const backendOf = (key: string) => {
     checkKey(key);
     return isLogKey(key) ? logs : objects;
   };
@@ -30,14 +30,11 @@ export async function openS3Store(address: string, service: S3Service, options: 
       checkKey(key);
       return objects.putIfAbsent(key, body);
     },
-    get: async (key) => roomOf(key).get(key),
-    async open(key) {
-      checkKey(key);
-      return objects.open(key);
-    },
-    stat: async (key) => roomOf(key).stat(key),
+    get: async (key) => backendOf(key).get(key),
+    open: async (key) => backendOf(key).open(key),
+    stat: async (key) => backendOf(key).stat(key),
     list: (start) => (isLogKey(start) || start === '' ? logs : objects).list(start),
-    delete: async (key) => roomOf(key).delete(key),
+    delete: async (key) => backendOf(key).delete(key),
     async append(key, bytes) {
       checkKey(key);
       return logs.append(key, bytes);
@@ -49,7 +46,8 @@ export async function openS3Store(address: string, service: S3Service, options: 
 async function makeBucket({ client, attempt }: S3Requests, bucket: string, region: string, create: boolean) {
   const what = `Opening the bucket ${bucket}`;
   if (await attempt(what, () => client.bucketExists(bucket))) return;
-  if (!create) throw new MinutebookError('bad_args', `There is no bucket ${bucket}. \`minutebook import\` makes one.`);
+  if (!create)
+    throw new MinutebookError('bad_args', `There is no bucket ${bucket}. \`minutebook import\` creates one.`);
   // Of several who make it at once, one is told that it is there.
   await attempt(what, () => client.makeBucket(bucket, region)).catch(async (error: unknown) => {
     if (!(await attempt(what, () => client.bucketExists(bucket)))) throw error;

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { minutesRecord } from '../../schemas/record.ts';
 import { extraction, pipeline, reading } from '../pipeline.ts';
 import { canonicalJson } from '../records/canonical-json.ts';
-import { storedRecord } from '../records/results.ts';
+import { storedRecord } from '../records/repository.ts';
 import { summarise } from '../records/summary.ts';
 import { faultOf, isTransient, type Part, partDone, type Result, type Task } from '../run/result.ts';
 import { type Extracted, emit } from '../stages/emit.ts';

@@ -8,7 +8,7 @@ import { openForReading } from '../../catalogue/database.ts';
 import { dumpOf } from '../../catalogue/dump.ts';
 import { type Update, updateCatalogue } from '../../catalogue/update.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import { decision, earlier, inventedRecord, inventedVersion, item, person, referral, section } from './invented.ts';
+import { decision, earlier, inventedRecord, item, person, referral, section } from './invented.ts';
 
 /** A folder that goes away with the test. */
 export function testFolder(): string {
@@ -22,7 +22,7 @@ export async function updated(
   file: string,
   more: { rebuild?: boolean; version?: string } = {},
 ): Promise<Update> {
-  return updateCatalogue({ store, file, version: inventedVersion, ...more });
+  return updateCatalogue({ store, file, ...more });
 }
 
 /** Runs `read` on an open catalogue. */

@@ -4,7 +4,7 @@ import { rowCounts } from '../../catalogue/counts.ts';
 import { recordRows } from '../../catalogue/rows/record-rows.ts';
 import { recordTables } from '../../catalogue/tables/tables.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { storedRecord } from '../../pipeline/records/results.ts';
+import { storedRecord } from '../../pipeline/records/repository.ts';
 import { eachNewContent } from '../../pipeline/run/entries.ts';
 import { buildWith, runDocuments } from '../../pipeline/run/run.ts';
 import { listSources } from '../../pipeline/run/sources.ts';

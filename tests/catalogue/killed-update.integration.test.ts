@@ -5,7 +5,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { dumped, testFolder, updated } from './archive.ts';
-import { inventedRecord, inventedVersion, item, keep, section } from './invented.ts';
+import { inventedRecord, item, keep, section } from './invented.ts';
 import { klithedeArchive } from './klithede.ts';
 
 const program = path.join(import.meta.dirname, 'children', 'updating.ts');
@@ -33,7 +33,7 @@ describe('a catalogue whose update is killed', () => {
         }),
       );
     for (const documents of [1, 150, 300]) {
-      const args = [program, path.join(folder, 'store'), grown, inventedVersion, String(documents)];
+      const args = [program, path.join(folder, 'store'), grown, String(documents)];
       expect(spawnSync(process.execPath, args).signal).toBe('SIGKILL');
       expect(dumped(grown), `killed after ${documents} documents`).toEqual(before);
     }

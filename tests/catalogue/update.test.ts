@@ -6,6 +6,7 @@ import { rowCounts } from '../../catalogue/counts.ts';
 import { openForWriting } from '../../catalogue/database.ts';
 import { recordRows } from '../../catalogue/rows/record-rows.ts';
 import { recordTables } from '../../catalogue/tables/tables.ts';
+import { requestImport } from '../../pipeline/records/requests.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
 import type { Failure } from '../../schemas/failure.ts';
@@ -67,27 +68,22 @@ describe('a catalogue', () => {
     expect(fs.readFileSync(file).equals(before)).toBe(true);
   });
 
-  it('takes the record of its own version before any other, and otherwise the last by name', async () => {
-    const folder = testFolder();
-    const store = openMemoryStore();
-    const title = (name: string) => inventedRecord({ name: 'one', items: [item(1, name)] });
-    for (const version of ['0.1.0-a', '0.1.0-c', '0.1.0-b']) await keep(store, title(`By ${version}`), version);
-    await updated(store, catalogueIn(folder), { version: '0.1.0-b' });
-    expect(rowsOf(catalogueIn(folder), 'SELECT title FROM items')).toEqual([{ title: 'By 0.1.0-b' }]);
-    await updated(store, catalogueIn(folder), { version: '0.1.0-other' });
-    expect(rowsOf(catalogueIn(folder), 'SELECT title FROM items')).toEqual([{ title: 'By 0.1.0-c' }]);
-  });
-
-  it('takes, of versions of other programs, the one that ran last', async () => {
+  it('follows the current record, also back to an earlier one', async () => {
     const file = catalogueIn(testFolder());
     const store = openMemoryStore();
-    for (const version of ['0.1.0-a', '0.1.0-c'])
+    for (const version of ['0.1.0-b', '0.1.0-a', '0.1.0-b']) {
+      await requestImport(store, sha256('one'), version);
       await keep(store, inventedRecord({ name: 'one', items: [item(1, version)] }), version);
-    const started = (version: string): string =>
-      `${JSON.stringify({ event: 'started', time: '2026-01-01T00:00:00.000Z', command: 'import', version, jobs: 1, documents: 1 })}\n`;
-    await store.append('runs/1.ndjson', Buffer.from(started('0.1.0-c') + started('0.1.0-a')));
-    await updated(store, file, { version: '0.1.0-other' });
-    expect(rowsOf(file, 'SELECT title FROM items')).toEqual([{ title: '0.1.0-a' }]);
+      await updated(store, file);
+      expect(rowsOf(file, 'SELECT title FROM items')).toEqual([{ title: version }]);
+    }
+  });
+
+  it('is built once when one process updates it concurrently', async () => {
+    const file = catalogueIn(testFolder());
+    const store = await storeOf(...linkedRecords);
+    const updates = await Promise.all([updated(store, file), updated(store, file)]);
+    expect(updates.map(({ added }) => added)).toEqual([4, 0]);
   });
 
   it('shows documents without a record, with the reason', async () => {

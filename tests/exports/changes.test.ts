@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { itemHashes, recordHash } from '../../exports/changes/content-hash.ts';
+import { itemHashes } from '../../exports/changes/content-hash.ts';
 import type { Change } from '../../exports/changes/entry.ts';
 import { openChangeFeed } from '../../exports/changes/feed.ts';
 import { exportLimits } from '../../exports/limits.ts';
-import { currentRecords } from '../../pipeline/records/current.ts';
-import { storedRecord } from '../../pipeline/records/results.ts';
+import { recordHash } from '../../pipeline/records/content-hash.ts';
+import { currentRecords, storedRecord } from '../../pipeline/records/repository.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { idOf, inventedRecord, item, keep, storeOf, version } from './invented.ts';
 
 const newer = '0.0.1-invented';
-const all = (store: Store, since: string | null = null, ours = version): Promise<Change[]> =>
-  Array.fromAsync(openChangeFeed(store, ours).eachSince(since));
+const all = (store: Store, since: string | null = null): Promise<Change[]> =>
+  Array.fromAsync(openChangeFeed(store).eachSince(since));
 
 const withItems = (name: string, titles: readonly string[], more: Partial<MinutesRecord> = {}): MinutesRecord =>
   inventedRecord(name, {
@@ -31,7 +31,7 @@ const madeBy = (record: MinutesRecord, pipelineVersion: string): MinutesRecord =
 describe('the change feed', () => {
   it('begins with every document and all its items, and then has nothing more', async () => {
     const store = await storeOf([withItems('a', ['One', 'Two']), withItems('b', ['Three'])]);
-    const feed = openChangeFeed(store, version);
+    const feed = openChangeFeed(store);
     const { changes, cursor, more } = await feed.since(null);
     expect(changes.map(({ op, document, items }) => [op, document, items])).toEqual(
       [
@@ -46,18 +46,18 @@ describe('the change feed', () => {
   it('does not tell of a new version that says the same', async () => {
     const record = withItems('a', ['One']);
     const store = await storeOf([record]);
-    const before = await openChangeFeed(store, version).head();
+    const before = await openChangeFeed(store).head();
     await keep(store, madeBy(record, 'newer'), newer);
-    expect(await all(store, before, newer)).toEqual([]);
-    expect(await all(store, null, newer)).toHaveLength(1);
+    expect(await all(store, before)).toEqual([]);
+    expect(await all(store, null)).toHaveLength(1);
   });
 
   it('tells which items say something else, which are new and which are gone', async () => {
     const store = await storeOf([withItems('a', ['One', 'Two', 'Three', 'Four'])]);
-    const before = await openChangeFeed(store, version).head();
+    const before = await openChangeFeed(store).head();
     const altered = withItems('a', ['One', 'Two, altered', 'Three']);
     await keep(store, altered, newer);
-    const [change, ...others] = await all(store, before, newer);
+    const [change, ...others] = await all(store, before);
     expect(others).toEqual([]);
     expect(change).toMatchObject({ op: 'upsert', version: newer, sha256: recordHash(altered), removed: ['i4'] });
     expect(change?.changed).toEqual([{ item: 'i2', sha256: itemHashes(altered).get('i2') }]);
@@ -67,20 +67,20 @@ describe('the change feed', () => {
     const open = withItems('a', ['One', 'Two']);
     const below = open.items.map((one) => (one.id === 'i2' ? { ...one, parent: 'i1', level: 2 } : one));
     const store = await storeOf([{ ...open, items: below }]);
-    const before = await openChangeFeed(store, version).head();
+    const before = await openChangeFeed(store).head();
     await keep(
       store,
       { ...open, items: below.map((one) => (one.id === 'i1' ? { ...one, public: false } : one)) },
       newer,
     );
-    const [change] = await all(store, before, newer);
+    const [change] = await all(store, before);
     expect(change?.changed.map((one) => one.item)).toEqual(['i1', 'i2']);
   });
 
   it('tells that a document is gone, with all the items it had, and when it is back', async () => {
     const record = withItems('a', ['One', 'Two']);
     const store = await storeOf([record]);
-    const first = await openChangeFeed(store, version).head();
+    const first = await openChangeFeed(store).head();
     await store.delete(keys.record(record.id, version));
     const [gone] = await all(store, first);
     expect(gone).toMatchObject({ op: 'delete', version: null, sha256: null, items: 0, removed: ['i1', 'i2'] });
@@ -90,7 +90,7 @@ describe('the change feed', () => {
 
   it('is the same in pages of any size', async () => {
     const store = await storeOf(Array.from({ length: 7 }, (_, i) => withItems(`d${i}`, ['One'])));
-    const feed = openChangeFeed(store, version);
+    const feed = openChangeFeed(store);
     const whole = await all(store);
     for (const size of [1, 2, 3, 7, 8]) {
       const gathered: Change[] = [];
@@ -106,11 +106,11 @@ describe('the change feed', () => {
   it('refuses a cursor of another store, and one that lies ahead', async () => {
     const store = await storeOf([withItems('a', ['One'])]);
     const other = await storeOf([withItems('a', ['One'])]);
-    const foreign = await openChangeFeed(other, version).head();
-    await expect(openChangeFeed(store, version).since(foreign)).rejects.toMatchObject({ code: 'bad_args' });
-    const ahead = `${(await openChangeFeed(store, version).head()).split('-')[0]}-99`;
-    await expect(openChangeFeed(store, version).since(ahead)).rejects.toMatchObject({ code: 'bad_args' });
-    await expect(openChangeFeed(store, version).since("0' OR 1=1")).rejects.toMatchObject({ code: 'bad_args' });
+    const foreign = await openChangeFeed(other).head();
+    await expect(openChangeFeed(store).since(foreign)).rejects.toMatchObject({ code: 'bad_args' });
+    const ahead = `${(await openChangeFeed(store).head()).split('-')[0]}-99`;
+    await expect(openChangeFeed(store).since(ahead)).rejects.toMatchObject({ code: 'bad_args' });
+    await expect(openChangeFeed(store).since("0' OR 1=1")).rejects.toMatchObject({ code: 'bad_args' });
   });
 });
 
@@ -133,7 +133,7 @@ describe('updaters of the change feed', () => {
 
   it('at the same time write every change once', async () => {
     const store = await storeOf(several);
-    await Promise.all(Array.from({ length: 5 }, () => openChangeFeed(store, version).head()));
+    await Promise.all(Array.from({ length: 5 }, () => openChangeFeed(store).head()));
     const changes = await all(store);
     expect(changes.map(({ document }) => document)).toEqual(several.map(({ id }) => id).sort());
     expect(new Set(changes.map(({ cursor }) => cursor)).size).toBe(several.length);
@@ -145,7 +145,7 @@ describe('updaters of the change feed', () => {
   ])('that are killed %s a write leave a feed that goes on', async (_, after) => {
     for (const at of [1, 2]) {
       const store = await storeOf(several);
-      await expect(openChangeFeed(dying(store, at, after), version).head()).rejects.toThrow('killed');
+      await expect(openChangeFeed(dying(store, at, after)).head()).rejects.toThrow('killed');
       expect((await all(store)).map(({ document }) => document)).toEqual(several.map(({ id }) => id).sort());
     }
   });
@@ -173,7 +173,7 @@ function takeIn(index: Map<string, string>, changes: readonly Change[]): void {
 
 async function itemsOf(store: Store): Promise<Map<string, string>> {
   const items = new Map<string, string>();
-  for await (const { id, version: current } of currentRecords(store, version)) {
+  for await (const { id, version: current } of currentRecords(store)) {
     const record = await storedRecord(store, id, current);
     for (const [one, sha256] of record ? itemHashes(record) : []) items.set(`${id}.${one}`, sha256);
   }
@@ -199,11 +199,11 @@ describe('an index that takes in the feed', () => {
             await keep(store, withItems(document, titles), `step-${String(number).padStart(2, '0')}`);
           else for (const { key } of room) await store.delete(key);
           if (!look) continue;
-          const page = await openChangeFeed(store, version).since(cursor);
+          const page = await openChangeFeed(store).since(cursor);
           takeIn(index, page.changes);
           cursor = page.cursor;
         }
-        takeIn(index, (await openChangeFeed(store, version).since(cursor)).changes);
+        takeIn(index, (await openChangeFeed(store).since(cursor)).changes);
         expect(index).toEqual(await itemsOf(store));
       }),
       { numRuns: 40 },

@@ -7,9 +7,8 @@ import { exportFormats } from '../../exports/formats.ts';
 import type { Selection } from '../../exports/selection/documents.ts';
 import { everything } from '../../exports/selection/filter.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import { version } from './invented.ts';
 
-export const selection: Selection = { filter: everything, onlyPublic: false, since: null, version };
+export const selection: Selection = { filter: everything, onlyPublic: false, since: null };
 
 export interface Exported {
   readonly folder: string;

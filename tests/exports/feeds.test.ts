@@ -98,7 +98,7 @@ async function altered(): Promise<{ store: Store; cursor: string; document: stri
     issues: [],
   });
   const store = await storeOf([before, inventedRecord('gone'), inventedRecord('untouched')]);
-  const cursor = await openChangeFeed(store, version).head();
+  const cursor = await openChangeFeed(store).head();
   const items = before.items.slice(0, 3).map((one) => {
     if (one.id === 'i1') return { ...one, title: 'Item 1, altered' };
     return one.id === 'i2' ? { ...one, public: false } : one;
@@ -111,7 +111,7 @@ async function altered(): Promise<{ store: Store; cursor: string; document: stri
 describe('what changed since a cursor', () => {
   it('is for OpenSearch exactly what has to be indexed and deleted', async () => {
     const { store, cursor, document } = await altered();
-    const { files } = await exported(store, 'opensearch', { onlyPublic: true, since: cursor, version: newer });
+    const { files } = await exported(store, 'opensearch', { onlyPublic: true, since: cursor });
     const { indexed, deleted } = readBulk(parts(files, /^bulk-/));
     expect([...indexed.keys()]).toEqual([`${document}_i1`]);
     const gone = ['i1', 'i2', 'i3'].map((id) => `${idOf('gone')}_${id}`);
@@ -121,16 +121,16 @@ describe('what changed since a cursor', () => {
   it('is the same for Meilisearch and Typesense', async () => {
     const { store, cursor, document } = await altered();
     const expected = [`${document}_i2`, `${document}_i4`];
-    const meilisearch = await exported(store, 'meilisearch', { onlyPublic: true, since: cursor, version: newer });
+    const meilisearch = await exported(store, 'meilisearch', { onlyPublic: true, since: cursor });
     expect(JSON.parse(meilisearch.text('deleted.json'))).toEqual(expect.arrayContaining(expected));
-    const typesense = await exported(store, 'typesense', { onlyPublic: true, since: cursor, version: newer });
+    const typesense = await exported(store, 'typesense', { onlyPublic: true, since: cursor });
     expect(typesense.text('deleted.ndjson')).toContain(JSON.stringify({ id: expected[0] }));
     expect(typesense.text('documents-00001.jsonl').trim().split('\n')).toHaveLength(1);
   });
 
   it('is for formats of whole documents the documents, and a list of what is gone', async () => {
     const { store, cursor, document } = await altered();
-    const { files, text } = await exported(store, 'popolo', { since: cursor, version: newer });
+    const { files, text } = await exported(store, 'popolo', { since: cursor });
     expect([...files.keys()].filter((name) => name.includes('/'))).toEqual([
       `${document.slice(0, 2)}/${document}.json`,
     ]);
@@ -139,8 +139,8 @@ describe('what changed since a cursor', () => {
 
   it('is nothing when nothing changed', async () => {
     const { store } = await altered();
-    const first = await exported(store, 'opensearch', { onlyPublic: true, version: newer });
-    const next = await exported(store, 'opensearch', { onlyPublic: true, since: first.summary.cursor, version: newer });
+    const first = await exported(store, 'opensearch', { onlyPublic: true });
+    const next = await exported(store, 'opensearch', { onlyPublic: true, since: first.summary.cursor });
     expect(next.text('bulk-00001.ndjson')).toBe('');
     expect(next.summary).toMatchObject({ documents: 0, removed: 0, cursor: first.summary.cursor });
   });

@@ -3,8 +3,6 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exportFormats } from '../../exports/formats.ts';
 import { hiddenSentences, hiddenText } from '../../fixtures/hostile/hidden.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/run/run.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { minutebook } from '../apps/command.ts';
@@ -31,8 +29,7 @@ describe('minutes with hidden sentences, read from their PDF', () => {
   it.each(exportFormats.filter(({ name }) => name !== 'parquet').map(({ name }) => name))(
     'go to %s without any of them',
     async (format) => {
-      const { version } = buildWith(defaultConfiguration);
-      const { files, summary } = await exported(store, format, { onlyPublic: true, version });
+      const { files, summary } = await exported(store, format, { onlyPublic: true });
       expect(summary.documents).toBe(1);
       const words = [...files.values()].map((content) => content.toString()).join('\n');
       const hidden = hiddenSentences.map(({ text }) => text).flatMap((text) => [text, text.split(' ')[0] ?? text]);

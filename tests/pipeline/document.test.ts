@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { storedFailure, storedRecord } from '../../pipeline/records/results.ts';
+import { storedFailure, storedRecord } from '../../pipeline/records/repository.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
@@ -18,6 +18,7 @@ import {
   sampleContext,
   sampleDocument,
   sampleLine,
+  sha256,
   writeOriginal,
 } from './samples.ts';
 
@@ -39,6 +40,10 @@ describe('processing a document', () => {
     expect(result).toMatchObject({ status: 'read', fault: null, summary: { grade: 'good', pages: 1 } });
     expect(await keysIn(store)).toEqual(
       [
+        keys.history(
+          original.sha256,
+          `sha256.${version}.${sha256((await store.get(keys.record(original.sha256, version))) ?? '')}`,
+        ),
         keys.original(original.sha256),
         keys.pages(original.sha256, readVersion),
         keys.record(original.sha256, version),

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { eachAgain } from '../../pipeline/run/entries.ts';
+import { storedSource } from '../../pipeline/run/entries.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -18,9 +18,8 @@ async function tryAgain(store: Store) {
     files.push(file);
     return sampleDocument(fs.readFileSync(file, 'utf8'));
   };
-  const [entry] = await Array.fromAsync(eachAgain([again], store));
-  if (entry === undefined || !('task' in entry)) throw new Error('There is nothing to try.');
-  return { result: await processDocument(entry.task, sampleLine, sampleContext(store, { read })), files };
+  const task = { original: storedSource(store, again).original, attemptsBefore: 0, deliver: false };
+  return { result: await processDocument(task, sampleLine, sampleContext(store, { read })), files };
 }
 
 describe('an original of a store that has no files', () => {

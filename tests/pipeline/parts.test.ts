@@ -64,28 +64,28 @@ describe('the parts of the way', () => {
     for (const kind of ['read', 'extract', 'emit'] as const)
       expect(await processPart(task, { kind }, context)).toMatchObject({ fault: null });
     expect(readings).toBe(1);
-    expect(await rooms(store)).toEqual(['originals', 'records', 'text']);
+    expect(await rooms(store)).toEqual(['history', 'originals', 'records', 'text']);
   });
 
   it('can be gone again at any moment', async () => {
     const store = await storeWithOriginal();
     for (const kind of ['read', 'read', 'extract', 'extract', 'emit', 'emit'] as const)
       expect(await go(store, kind)).toMatchObject({ status: 'read' });
-    expect(await rooms(store)).toEqual(['originals', 'pages', 'records', 'text']);
+    expect(await rooms(store)).toEqual(['history', 'originals', 'pages', 'records', 'text']);
   });
 
   it('leave nothing behind when a worker that stood still ends its part after all is done', async () => {
     const store = await storeWithOriginal();
     for (const kind of ['read', 'extract', 'emit', 'extract'] as const)
       expect(await go(store, kind)).toMatchObject({ status: 'read' });
-    expect(await rooms(store)).toEqual(['originals', 'pages', 'records', 'text']);
+    expect(await rooms(store)).toEqual(['history', 'originals', 'pages', 'records', 'text']);
   });
 
   it('make anew what was staged when it is lost or damaged', async () => {
     const store = await storeWithOriginal();
     await store.putIfAbsent(keys.staged(id, version), Buffer.from('half a'));
     expect(await go(store, 'emit')).toMatchObject({ status: 'read', notes: [expect.stringContaining('staged')] });
-    expect(await rooms(store)).toEqual(['originals', 'pages', 'records', 'text']);
+    expect(await rooms(store)).toEqual(['history', 'originals', 'pages', 'records', 'text']);
   });
 
   it('fail with a verdict of their own, and an original that is damaged is not read', async () => {

@@ -3,15 +3,16 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { findResult, storedFailure } from '../../pipeline/records/results.ts';
-import { statusOf, unfinishedIn } from '../../pipeline/records/status.ts';
+import { selectForRetry } from '../../pipeline/records/backlog.ts';
+import { findResult, storedFailure } from '../../pipeline/records/repository.ts';
+import { statusOf } from '../../pipeline/records/status.ts';
 import { verifyStore } from '../../pipeline/records/verification.ts';
 import { runBatch } from '../../pipeline/run/batch.ts';
 import {
   type Entry,
-  eachAgain,
   eachFile,
   eachNewContent,
+  eachStored,
   type Intake,
   type Outcome,
 } from '../../pipeline/run/entries.ts';
@@ -260,19 +261,14 @@ describe('a store after some runs', () => {
     expect([runs, lastRun]).not.toEqual([0, null]);
   });
 
-  it('takes everything for unfinished when the pipeline is newer', async () => {
-    expect(await statusOf(await filled(), '9.9.9')).toMatchObject({ read: 0, failed: 0, unfinished: 4, outdated: 2 });
+  it('reports records as outdated when the pipeline is newer', async () => {
+    expect(await statusOf(await filled(), '9.9.9')).toMatchObject({ read: 2, failed: 1, unfinished: 1, outdated: 2 });
   });
 
   it('tries failed and unfinished documents again from what it keeps', async () => {
     const store = await filled();
-    const unfinished = await Array.fromAsync(unfinishedIn(store, version));
-    expect(unfinished).toMatchObject([{ id: sha256('left'), name: `${sha256('left')}.pdf` }]);
-    const again = [
-      ...unfinished.map((document) => ({ ...document, attemptsBefore: 0 })),
-      { id: sha256('!not_pdf'), name: 'b.pdf', size: 8, attemptsBefore: 1 },
-    ];
-    const { statuses } = await runWith({ store, entries: ({ store }) => eachAgain(again, store) });
+    const { documents } = await selectForRetry(store, version);
+    const { statuses } = await runWith({ store, entries: (intake) => eachStored(documents, intake) });
     expect(statuses).toEqual({ [`${sha256('left')}.pdf`]: 'read', 'b.pdf': 'failed' });
     expect(await storedFailure(store, sha256('!not_pdf'), version)).toMatchObject({ attempts: 2 });
   });
@@ -280,10 +276,10 @@ describe('a store after some runs', () => {
   it('finds a document by the beginning of its id', async () => {
     const store = await filled();
     const id = sha256('Minutes');
-    expect(await findResult(store, id.slice(0, 8), version)).toMatchObject({ type: 'minutes', id });
-    expect(await findResult(store, sha256('!not_pdf').slice(0, 8), version)).toMatchObject({ type: 'failure' });
-    await expect(findResult(store, sha256('left'), version)).rejects.toMatchObject({ code: 'bad_args' });
-    await expect(findResult(store, 'ffffffff', version)).rejects.toMatchObject({ code: 'bad_args' });
+    expect(await findResult(store, id.slice(0, 8))).toMatchObject({ type: 'minutes', id });
+    expect(await findResult(store, sha256('!not_pdf').slice(0, 8))).toMatchObject({ type: 'failure' });
+    await expect(findResult(store, sha256('left'))).rejects.toMatchObject({ code: 'bad_args' });
+    await expect(findResult(store, 'ffffffff')).rejects.toMatchObject({ code: 'bad_args' });
   });
 
   it('is verified object by object', async () => {

@@ -1,17 +1,17 @@
 // `minutebook changes`: what an index has to take in since it last asked.
+
 import { once } from 'node:events';
 import { type Command, InvalidArgumentError } from 'commander';
 import pc from 'picocolors';
 import type { Change } from '../../../exports/changes/entry.ts';
 import { type ChangePage, openChangeFeed } from '../../../exports/changes/feed.ts';
 import { exportLimits } from '../../../exports/limits.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
 import { shownDigits } from '../report-view.ts';
 import { settingsOf } from '../settings.ts';
+import { warnOfStaleFeed } from '../stale-feed.ts';
 import { counted, print, printJson } from '../terminal.ts';
 
 interface ChangesOptions {
@@ -50,7 +50,7 @@ function limitFrom(text: string): number {
 
 async function listChanges({ store, since, limit, ndjson }: ChangesOptions, command: Command): Promise<void> {
   const opened = await openStore(store, { create: false });
-  const feed = openChangeFeed(opened, buildWith(defaultConfiguration).version);
+  const feed = openChangeFeed(opened, warnOfStaleFeed);
   if (ndjson && limit === undefined) return printLines(feed.eachSince(since ?? null));
   const page = await feed.since(since ?? null, limit);
   if (ndjson) return printLines(page.changes);

@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import pc from 'picocolors';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { storedRecord } from '../../../pipeline/records/results.ts';
+import { storedRecord } from '../../../pipeline/records/repository.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { reportOn } from '../../../pipeline/run/report.ts';
 import { buildWith, runDocuments } from '../../../pipeline/run/run.ts';

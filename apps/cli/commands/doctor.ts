@@ -129,6 +129,7 @@ async function ofStore(folder: string): Promise<Finding[]> {
   const place = await nearestFolder(folder);
   try {
     const free = await freeSpace(place);
+    if (place === path.resolve(folder)) await openStore(folder, { create: false });
     await probeStore(place);
     const store = place === path.resolve(folder) ? place : `${folder} does not exist yet, but can be made`;
     return [

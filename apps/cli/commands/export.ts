@@ -1,19 +1,19 @@
 // `minutebook export`: the records of a store in the shape that somebody else needs.
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import * as z from 'zod';
 import { type ExportSummary, exportStore } from '../../../exports/export.ts';
 import { exportFormats } from '../../../exports/formats.ts';
 import { countDocuments, type Selection } from '../../../exports/selection/documents.ts';
 import { keepHeapSmall } from '../../../exports/small-heap.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { startCounting } from '../counting.ts';
 import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
+import { warnOfStaleFeed } from '../stale-feed.ts';
 import { counted, print, printJson } from '../terminal.ts';
 
 const exportOptions = z.object({
@@ -96,7 +96,15 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   const counting = startCounting(await countDocuments(store, selection), settings, signal);
   try {
     const target = { out: options.out, settings: { baseUrl: options.baseUrl } };
-    const order = { store, format, selection, ...target, signal, onDocument: counting.add };
+    const order = {
+      store,
+      format,
+      selection,
+      ...target,
+      signal,
+      onDocument: counting.add,
+      onStaleFeed: warnOfStaleFeed,
+    };
     const summary = await exportStore(order).finally(counting.end);
     if (settings.json) printJson(summary);
     else if (!settings.quiet) print(summaryText(summary, options.out));
@@ -113,7 +121,6 @@ function selectionFrom(options: ExportOptions, publicByDefault: boolean): Select
     filter: { body, from, to: until, language },
     onlyPublic: options.public || (publicByDefault && !options.all),
     since,
-    version: buildWith(defaultConfiguration).version,
   };
 }
 

@@ -1,8 +1,8 @@
-// `minutebook reextract`: documents of a store once more, and what changes in their facts.
+// `minutebook reextract`: extracts stored documents again and shows how their facts change.
+
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { documentsWhere, whereColumns } from '../../../exports/selection/where.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
 import type { Difference } from '../../../pipeline/reextract/differences.ts';
 import { type Reextracted, reextract, type Selected, selectOutdated } from '../../../pipeline/reextract/reextract.ts';
@@ -14,10 +14,12 @@ import { changesText, differencesText } from '../differences-view.ts';
 import { addExamples } from '../examples.ts';
 import { exitCodeOf, tell } from '../exit.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
+import { limitOption } from '../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
 
-interface ReextractOptions extends CatalogueOptions {
+interface ReextractOptions extends CatalogueOptions, OcrOptions {
   readonly where: string;
   readonly apply?: true;
 }
@@ -25,15 +27,17 @@ interface ReextractOptions extends CatalogueOptions {
 export function addReextract(program: Command): void {
   const command = program
     .command('reextract')
-    .summary('extract documents of a store again, and see what changes')
+    .summary('extract stored documents again and show what changes')
     .description(
-      'Makes new records of documents whose record is of another version, and shows what changes in their facts. Pages ' +
-        'that were read and recognised before are not read again unless reading itself has changed. Nothing is kept until ' +
-        'you say --apply; then the new records stand beside the old ones and are the current ones. --where is a condition ' +
-        `in SQL over ${Object.keys(whereColumns).join(', ')}.`,
+      'Extracts documents again whose current record comes from another version or other options, and shows how their ' +
+        'facts change. Cached pages and OCR are reused where valid. With --apply the new records become current, and ' +
+        `the old ones stay in the store. --where is an SQL condition on ${Object.keys(whereColumns).join(', ')}.`,
     )
-    .option('--where <condition>', 'which documents', 'true')
-    .option('--apply', 'keep the new records');
+    .option('--where <condition>', 'select documents by an SQL condition', 'true')
+    .option('--apply', 'store the new records and make them current')
+    .addOption(ocrOption())
+    .addOption(ocrLanguagesOption())
+    .addOption(limitOption());
   addCatalogueOptions(command).action(reextractDocuments);
   addExamples(command, [
     [
@@ -42,9 +46,9 @@ export function addReextract(program: Command): void {
     ],
     [
       "reextract --where \"body like '%council%' and date >= '2020-01-01'\" --apply",
-      'makes new records and keeps them',
+      'stores new records for the matching documents',
     ],
-    ['reextract --where "failure = \'reader_timeout\'" --json', 'tells a program what would change'],
+    ['reextract --where "failure = \'reader_timeout\'" --json', 'reports what would change as JSON'],
   ]);
 }
 
@@ -53,7 +57,7 @@ async function reextractDocuments(options: ReextractOptions, command: Command): 
   const interruption = listenForInterruption();
   const store = await openStore(options.store, { create: false });
   const ids = await documentsWhere(await catalogueFile(options, command), options.where, interruption.signal);
-  const selected = await selectOutdated(store, ids, buildWith(defaultConfiguration));
+  const selected = await selectOutdated(store, ids, buildWith(configurationOf(options)));
   const gathered = gather(settings);
   const end = await extractAgain(options, settings, interruption, selected, gathered.add);
   if (settings.json) printJson(gathered.report(options.apply === true, selected));
@@ -74,7 +78,7 @@ async function extractAgain(
   return reextract({
     store: options.store,
     documents: chosen,
-    configuration: defaultConfiguration,
+    configuration: configurationOf(options),
     jobs: settings.jobs,
     signal,
     apply: options.apply === true,
@@ -85,7 +89,7 @@ async function extractAgain(
   }).finally(counting.end);
 }
 
-/** Shows documents as they come, or keeps them for a program. */
+/** Prints documents as they finish, or collects them for the JSON report. */
 function gather({ json, quiet }: Settings) {
   const documents: object[] = [];
   const changes = new Map<string, Record<Difference['change'], number>>();
@@ -116,9 +120,9 @@ function gather({ json, quiet }: Settings) {
     summary: (applied: boolean, { upToDate }: Selected): string =>
       [
         `${counted(done, 'document')} extracted again: ${counted(same, 'document')} with the same facts, ${counted(failed, 'failure')}; ` +
-          `${counted(upToDate, 'document')} up to date before.`,
+          `${counted(upToDate, 'document')} already up to date.`,
         ...[...changes].map(([kind, numbers]) => `  ${kind.padEnd(12)}${pc.dim(changesText(numbers))}`),
-        applied || done === 0 ? '' : 'Nothing was kept. --apply keeps the new records.',
+        applied || done === 0 ? '' : 'This was a preview. Add --apply to store the new records.',
       ]
         .filter((line) => line !== '')
         .join('\n'),

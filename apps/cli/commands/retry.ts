@@ -1,12 +1,10 @@
-// `minutebook retry`: documents of a store that failed or were left unfinished, once more.
+// `minutebook retry`: processes failed, unfinished and outdated documents again.
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { Configuration } from '../../../pipeline/config/configuration.ts';
-import { storedFailures } from '../../../pipeline/records/results.ts';
-import { unfinishedIn } from '../../../pipeline/records/status.ts';
-import { type Again, eachAgain } from '../../../pipeline/run/entries.ts';
+import { selectForRetry } from '../../../pipeline/records/backlog.ts';
+import { eachStored } from '../../../pipeline/run/entries.ts';
 import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
-import type { Store } from '../../../pipeline/store/store.ts';
 import { type ErrorCode, errorCode } from '../../../schemas/failure.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
@@ -14,7 +12,7 @@ import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from 
 import { storeOption, strictOption } from '../options.ts';
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
-import { notice } from '../terminal.ts';
+import { counted, notice } from '../terminal.ts';
 
 interface RetryOptions extends OcrOptions {
   readonly store: string;
@@ -25,10 +23,10 @@ interface RetryOptions extends OcrOptions {
 export function addRetry(program: Command): void {
   const command = program
     .command('retry')
-    .summary('try failed and unfinished documents again')
+    .summary('process failed, unfinished and outdated documents again')
     .description(
-      'Tries the documents of a store again that failed, or that have no result: because a run was interrupted, or because ' +
-        'minutebook is newer than their records. The originals are in the store, so nothing else is needed.',
+      'Processes the failed and unfinished documents in a store again, from the stored PDFs and with the options given ' +
+        'here. It also updates records that an older version made with the same options.',
     )
     .addOption(storeOption())
     .addOption(new Option('--code <code>', 'only documents that failed with this code').argParser(codeFrom))
@@ -38,8 +36,8 @@ export function addRetry(program: Command): void {
     .addOption(strictOption())
     .action(retry);
   addExamples(command, [
-    ['retry', 'tries everything in ./minutes-store that has no record'],
-    ['retry --code reader_timeout --jobs 1', 'tries the slow ones again, one at a time'],
+    ['retry', 'retries the documents in ./minutes-store'],
+    ['retry --code reader_timeout --jobs 1', 'retries the documents that timed out, one at a time'],
   ]);
 }
 
@@ -52,7 +50,13 @@ function codeFrom(text: string): ErrorCode {
 async function retry(options: RetryOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
   const configuration = configurationOf(options);
-  const documents = await toTryAgain(await openStore(options.store, { create: false }), configuration, options.code);
+  const store = await openStore(options.store, { create: false });
+  const { documents, otherOptions } = await selectForRetry(store, buildWith(configuration).version, options.code);
+  if (otherOptions > 0 && !settings.quiet)
+    notice(
+      `Skipping ${counted(otherOptions, 'outdated or pending document')} imported with other options. ` +
+        'Run retry with those options, or `minutebook reextract --apply` to use the defaults.',
+    );
   if (documents.length === 0 && !settings.json) {
     if (!settings.quiet) notice('There is nothing to try again.');
     return;
@@ -63,24 +67,9 @@ async function retry(options: RetryOptions, command: Command): Promise<void> {
     configuration,
     settings,
     total: documents.length,
-    entries: ({ store }) => eachAgain(documents, store),
+    entries: (intake) => eachStored(documents, intake),
     skipped: [],
     strict: options.strict ?? false,
     besideResults: false,
   });
-}
-
-/** Failures (of one code, if given), and without a code also what has no result at all. */
-async function toTryAgain(store: Store, configuration: Configuration, code: ErrorCode | undefined): Promise<Again[]> {
-  const { version } = buildWith(configuration);
-  const failures = await Array.fromAsync(storedFailures(store, version));
-  const failed = failures
-    .filter((failure) => code === undefined || failure.code === code)
-    .map(({ id, file, attempts }) => ({ id, name: file.name, size: file.size, attemptsBefore: attempts }));
-  if (code !== undefined) return failed;
-  const unfinished = await Array.fromAsync(unfinishedIn(store, version), (document) => ({
-    ...document,
-    attemptsBefore: 0,
-  }));
-  return [...failed, ...unfinished];
 }

@@ -1,19 +1,19 @@
 // `minutebook show`: one document as readable text.
+
 import { open, readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
-import * as z from 'zod';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { versionInUse } from '../../../pipeline/records/current.ts';
-import { findResult } from '../../../pipeline/records/results.ts';
+import { parseResult } from '../../../pipeline/records/migrations.ts';
+import { findResult } from '../../../pipeline/records/repository.ts';
 import { eachFile } from '../../../pipeline/run/entries.ts';
 import type { Result } from '../../../pipeline/run/result.ts';
-import { buildWith, runDocuments } from '../../../pipeline/run/run.ts';
+import { runDocuments } from '../../../pipeline/run/run.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
-import { errnoOf } from '../../../pipeline/store/faults.ts';
-import { type Failure, failure } from '../../../schemas/failure.ts';
-import { type MinutesRecord, minutesRecord } from '../../../schemas/record.ts';
+import { errnoOf, isCorruption } from '../../../pipeline/store/faults.ts';
+import type { Failure } from '../../../schemas/failure.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
 import { addExamples } from '../examples.ts';
 import { exitCodeOf } from '../exit.ts';
 import { listenForInterruption } from '../interruption.ts';
@@ -28,11 +28,11 @@ const idPrefix = /^[0-9a-f]{4,64}$/;
 export function addShow(program: Command): void {
   const command = program
     .command('show')
-    .summary('one document as readable text')
+    .summary('show one document as text')
     .description(
-      'Shows a document as text: from a PDF, from a record or failure in a JSON file, or from a store by its id.',
+      'Shows a document as text. Give a PDF, a JSON file with a record or failure, or the id of a stored document.',
     )
-    .argument('<id|file>', 'the first digits of an id, a PDF, or a JSON file of extract')
+    .argument('<id|file>', 'the first digits of an id, a PDF, or a JSON file written by extract')
     .addOption(storeOption())
     .action(async (subject: string, options: { store: string }, self: Command) => {
       const found = (await fromFile(subject)) ?? (await fromStore(subject, options.store));
@@ -40,8 +40,8 @@ export function addShow(program: Command): void {
       else print(found.type === 'minutes' ? recordText(found) : failureText(found));
     });
   addExamples(command, [
-    ['show minutes.pdf', 'reads a PDF and shows what it says'],
-    ['show 1f2e3d4c', 'shows a document of ./minutes-store'],
+    ['show minutes.pdf', 'extracts a PDF and shows the record'],
+    ['show 1f2e3d4c', 'shows a document in ./minutes-store'],
     ['show records/2024/june.json', 'shows what extract wrote'],
   ]);
 }
@@ -69,13 +69,12 @@ async function beginningOf(file: string): Promise<string | null> {
 
 async function fromJson(file: string): Promise<Found> {
   try {
-    return anyResult.parse(JSON.parse(await readFile(file, 'utf8')));
+    return parseResult(await readFile(file), file).result;
   } catch (error) {
-    throw new MinutebookError('bad_args', `${file} is neither a record nor a failure of minutebook.`, { cause: error });
+    if (!isCorruption(error)) throw error;
+    throw new MinutebookError('bad_args', `${file} is not a minutebook record or failure.`, { cause: error });
   }
 }
-
-const anyResult = z.discriminatedUnion('type', [minutesRecord, failure]);
 
 async function fromPdf(file: string): Promise<Found> {
   const results: Result[] = [];
@@ -94,14 +93,14 @@ async function fromPdf(file: string): Promise<Found> {
   process.exitCode = interruption.exitCode() ?? exitCodeOf(outcomes, false);
   const [result] = results;
   if (result?.failure) return result.failure;
-  if (result?.delivered) return anyResult.parse(JSON.parse(result.delivered.json));
+  if (result?.delivered) return parseResult(Buffer.from(result.delivered.json), file).result;
   const fault = stop ?? outcomes[0]?.fault;
-  throw new MinutebookError(fault?.code ?? 'internal', fault?.message ?? `Nothing came of ${file}.`);
+  throw new MinutebookError(fault?.code ?? 'internal', fault?.message ?? `${file} produced no result.`);
 }
 
 async function fromStore(subject: string, address: string): Promise<Found> {
   if (!idPrefix.test(subject))
-    throw new MinutebookError('bad_args', `There is no file ${subject}, and it is not the beginning of an id.`);
+    throw new MinutebookError('bad_args', `There is no file ${subject}, and it is not the start of a document id.`);
   const store = await openStore(address, { create: false });
-  return findResult(store, subject, await versionInUse(store, buildWith(defaultConfiguration)));
+  return findResult(store, subject);
 }

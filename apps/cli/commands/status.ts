@@ -1,12 +1,10 @@
-// `minutebook status`: how the documents of a store stand.
+// `minutebook status`: import progress and failures.
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { demandRedis } from '../../../pipeline/config/services.ts';
 import { statusOfBatch } from '../../../pipeline/queue/batch.ts';
-import { openIntake } from '../../../pipeline/queue/intake.ts';
 import { watchProgress } from '../../../pipeline/queue/progress.ts';
-import { versionInUse } from '../../../pipeline/records/current.ts';
 import { type StoreStatus, statusOf } from '../../../pipeline/records/status.ts';
 import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
@@ -23,26 +21,26 @@ import { counted, print, printJson } from '../terminal.ts';
 export function addStatus(program: Command): void {
   const command = program
     .command('status')
-    .summary('how the documents of a store stand')
+    .summary('show import progress and failures')
     .description(
-      'Says how many documents of a store were read, partly read, failed or left unfinished, and which to look at. With ' +
-        '--watch it shows what the workers of its queue are doing, until Ctrl-C.',
+      'Counts the read, partly read, failed, unfinished and outdated documents in a store, and lists those to review ' +
+        'first. With --watch, shows the progress of the queue until Ctrl-C.',
     )
     .addOption(storeOption())
-    .option('--watch', 'show the queue: how much waits, how fast it goes, time left, failures by code')
-    .option('--batch <id>', 'tell about the documents of one `minutebook enqueue` or upload')
+    .option('--watch', 'show the queue: backlog, throughput, time remaining and failures by code')
+    .option('--batch <id>', 'show the progress of one `minutebook enqueue` or upload')
     .action(async (options: StatusOptions, self: Command) => {
       const store = await openStore(options.store, { create: false });
       if (options.watch) return watchQueue(store, settingsOf(self).json);
-      if (options.batch !== undefined) return tellBatch(store, options.batch, settingsOf(self).json);
-      const standing = await statusOf(store, await versionInUse(store, buildWith(defaultConfiguration)));
-      if (settingsOf(self).json) printJson(standing);
-      else print(standingText(store.place, standing));
+      if (options.batch !== undefined) return showBatch(store, options.batch, settingsOf(self).json);
+      const status = await statusOf(store, buildWith(defaultConfiguration).version);
+      if (settingsOf(self).json) printJson(status);
+      else print(statusText(store.place, status));
     });
   addExamples(command, [
-    ['status', 'tells about ./minutes-store'],
-    ['status --store /srv/minutes --json', 'tells about another store, for a program'],
-    ['status --store s3://minutes --watch', 'shows the work of a cluster as it goes on'],
+    ['status', 'summarises ./minutes-store'],
+    ['status --store /srv/minutes --json', 'summarises another store as JSON'],
+    ['status --store s3://minutes --watch', 'follows the progress of a cluster'],
   ]);
 }
 
@@ -54,41 +52,38 @@ interface StatusOptions {
 
 async function watchQueue(store: Store, json: boolean): Promise<void> {
   const redis = await demandRedis();
-  const intake = await openIntake({ store, redis, configuration: defaultConfiguration, command: 'status' });
-  const watch = watchProgress(intake);
+  const { pipelineVersion } = buildWith(defaultConfiguration);
+  const watch = watchProgress({ redis, place: store.place, pipelineVersion });
   try {
     await showPulse(watch, json, listenForInterruption());
   } finally {
-    watch.close();
-    await intake.close();
+    await watch.close();
   }
 }
 
-async function tellBatch(store: Store, batch: string, json: boolean): Promise<void> {
-  const standing = await statusOfBatch(store, buildWith(defaultConfiguration).version, batch);
-  if (json) printJson(standing);
-  else print(batchText(standing));
+async function showBatch(store: Store, batch: string, json: boolean): Promise<void> {
+  const status = await statusOfBatch(store, batch);
+  if (json) printJson(status);
+  else print(batchText(status));
 }
 
-function standingText(place: string, standing: StoreStatus): string {
-  const { documents, bytes, runs, lastRun, outdated } = standing;
+function statusText(place: string, status: StoreStatus): string {
+  const { documents, bytes, runs, lastRun, outdated } = status;
   const megabytes = `${(bytes / 1e6).toLocaleString('en', { maximumFractionDigits: 1 })} MB`;
   const lastly = lastRun === null ? '' : `, the last on ${lastRun.slice(0, 16).replace('T', ' at ')} UTC`;
   return [
     `${pc.bold(place)}  ${counted(documents, 'document')}, ${megabytes}, ${counted(runs, 'run')}${lastly}`,
-    row('read', standing.read, pc.green, counted(standing.pages, 'page')),
-    row('partly read', standing.partlyRead, pc.yellow, 'some pages have no text or failed'),
-    row('failed', standing.failed, pc.red, 'minutebook failures'),
-    row('unfinished', standing.unfinished, pc.yellow, unfinishedRemark(outdated)),
-    gradesText(standing),
-    failuresText(standing.failures),
-    lookFirstText(standing.lookFirst),
+    row('read', status.read, pc.green, counted(status.pages, 'page')),
+    row('partly read', status.partlyRead, pc.yellow, 'some pages have no text or failed'),
+    row('failed', status.failed, pc.red, 'minutebook failures'),
+    row('unfinished', status.unfinished, pc.yellow, 'minutebook retry'),
+    row('outdated', outdated, pc.yellow, 'read by an older version; minutebook reextract shows what would change'),
+    row('pending', status.pending, pc.yellow, 'read, but a newer record is not finished'),
+    row('not updated', status.failedWithRecord, pc.yellow, 'read, but a later attempt failed; minutebook failures'),
+    gradesText(status),
+    failuresText(status.failures),
+    lookFirstText(status.lookFirst),
   ]
     .filter((part) => part !== '')
     .join('\n');
-}
-
-function unfinishedRemark(outdated: number): string {
-  const remark = 'minutebook retry';
-  return outdated === 0 ? remark : `${remark} · ${outdated.toLocaleString('en')} have a record of another version`;
 }

@@ -1,38 +1,54 @@
-// `minutebook verify`: is everything in a store as it was written?
+// `minutebook verify`: checks a store for damage.
+
 import type { Command } from 'commander';
 import pc from 'picocolors';
+import { journalHashes } from '../../../exports/changes/journal.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
 import { type Checked, verifyStore } from '../../../pipeline/records/verification.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
-import { counted, print, printJson } from '../terminal.ts';
+import { counted, print, printable, printJson } from '../terminal.ts';
 
 export function addVerify(program: Command): void {
   const command = program
     .command('verify')
-    .summary('check every object of a store')
+    .summary('check a store for damage')
     .description(
-      'Hashes every original again, and checks every record against its schema, its original and its canonical text. ' +
-        'Exits with 10 if anything is not as it was written.',
+      'Hashes every original, and checks every record against its checksum, its schema and its canonical text. ' +
+        'Exits with 10 if anything is damaged, and says how to repair it.',
     )
     .addOption(storeOption())
-    .action(async (options: { store: string }, self: Command) => {
+    .option('--repair', 'move damaged objects to quarantine/ in the store, so that retry or import can recreate them')
+    .action(async (options: { store: string; repair?: true }, self: Command) => {
       const store = await openStore(options.store, { create: false });
-      const checked = await Array.fromAsync(verifyStore(store));
+      const checked = await Array.fromAsync(
+        verifyStore(store, { journalHash: journalHashes(store), repair: options.repair === true }),
+      );
       const faults = checked.filter(({ fault }) => fault !== null);
-      if (settingsOf(self).json) printJson({ checked: checked.length, faults });
-      else print(text(checked.length, faults));
+      const unverified = checked.filter((one) => one.unverified).map(({ key }) => key);
+      if (settingsOf(self).json) printJson({ checked: checked.length, faults, unverified });
+      else print(text(checked.length, faults, unverified.length));
       if (faults.length > 0) process.exitCode = errorTable.store_corrupt.exitCode;
     });
   addExamples(command, [
-    ['verify --store /srv/minutes', 'checks that a store came through a move or a repair unharmed'],
+    ['verify --store /srv/minutes', 'checks a store after a move or a restore'],
+    ['verify --repair', 'quarantines damaged records; retry then extracts them again'],
   ]);
 }
 
-function text(checked: number, faults: readonly Checked[]): string {
-  const lines = faults.map(({ key, fault }) => `${pc.red('fault')} ${key}: ${fault}`);
-  const sum = faults.length === 0 ? pc.green('all as they were written') : pc.red(counted(faults.length, 'fault'));
-  return [...lines, `${counted(checked, 'object')} checked: ${sum}`].join('\n');
+function text(checked: number, faults: readonly Checked[], unverified: number): string {
+  const lines = faults.map(
+    ({ key, fault, advice }) => `${pc.red('fault')} ${printable(key)}: ${fault}\n  ${pc.dim(advice)}`,
+  );
+  const total = faults.length === 0 ? pc.green('no damage found') : pc.red(counted(faults.length, 'fault'));
+  lines.push(`${counted(checked, 'object')} checked: ${total}`);
+  if (unverified > 0)
+    lines.push(
+      pc.yellow(
+        `${counted(unverified, 'older record')} without a checksum: only the schema and the text could be checked.`,
+      ),
+    );
+  return lines.join('\n');
 }

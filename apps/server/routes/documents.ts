@@ -1,9 +1,11 @@
-// Ids of documents into their standing, record, text and original.
+// Routes for a document's status, current record, text and original.
 
 import { Readable } from 'node:stream';
 import { create as contentDisposition } from 'content-disposition';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { nameInResult } from '../../../pipeline/records/backlog.ts';
+import { documentState, type LoadedRecord, readRecord, readText } from '../../../pipeline/records/repository.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import { content, otherwise } from '../answers.ts';
@@ -12,33 +14,32 @@ import { documentPath, documentStanding } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
 
 export function addDocuments(app: App, premises: Premises): void {
-  addStanding(app, premises);
-  const { version } = premises.intake.build;
+  addStatus(app, premises);
   const plain: PlainApp = app.withTypeProvider();
   addResult(plain, premises, {
     url: '/v1/documents/:id/record',
     summary: 'The minutes record of a document',
     type: 'application/json',
     schema: minutesRecord,
-    keyOf: (id) => keys.record(id, version),
+    body: async (loaded) => loaded.json(),
   });
   addResult(plain, premises, {
     url: '/v1/documents/:id/text',
-    summary: 'The text of a document that the evidence of its record points into',
+    summary: 'The canonical text that the evidence in the record refers to',
     type: 'text/plain',
     schema: z.string(),
-    keyOf: (id) => keys.text(id, version),
+    body: ({ record }, version) => readText(premises.store, record, version),
   });
   addOriginal(plain, premises);
 }
 
-function addStanding(app: App, { intake }: Premises): void {
+function addStatus(app: App, { intake }: Premises): void {
   app.get(
     '/v1/documents/:id',
     {
       config: { scope: 'read' },
       schema: {
-        summary: 'How a document stands',
+        summary: 'The status of a document',
         params: documentPath,
         response: { 200: documentStanding, ...otherwise },
       },
@@ -56,19 +57,21 @@ interface ResultRoute {
   readonly summary: string;
   readonly type: string;
   readonly schema: z.ZodType;
-  keyOf(id: string): string;
+  body(loaded: LoadedRecord, version: string): Promise<Uint8Array>;
 }
 
-/** A result as it lies in the store, byte by byte. */
-function addResult(app: PlainApp, premises: Premises, { url, summary, type, schema, keyOf }: ResultRoute): void {
+/** Serves from the current record, whichever version produced it. */
+function addResult(app: PlainApp, premises: Premises, { url, summary, type, schema, body }: ResultRoute): void {
   const response = { 200: content(type, schema, summary), ...otherwise };
   app.get(
     url,
     { config: { scope: 'read' }, schema: { summary, params: documentPath, response } },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
-      const bytes = await premises.store.get(keyOf(id));
-      if (bytes === null) throw await reasonWithout(premises, id);
+      const { record } = await documentState(premises.store, id);
+      const loaded = await readRecord(premises.store, record);
+      if (record === null || loaded === null) throw await reasonWithout(premises, id);
+      const bytes = await body(loaded, record.version);
       return reply.type(`${type}; charset=utf-8`).send(Buffer.from(bytes));
     },
   );
@@ -82,19 +85,18 @@ async function reasonWithout({ intake, limits }: Premises, id: string): Promise<
   return new Refusal('not_ready', 'The document has not been read yet.', limits.retryAfterSeconds);
 }
 
-function addOriginal(app: PlainApp, { intake, store }: Premises): void {
+function addOriginal(app: PlainApp, { store }: Premises): void {
   const type = 'application/pdf';
-  const summary = 'The PDF as it came, as an attachment';
+  const summary = 'The original PDF, as an attachment';
   const response = { 200: content(type, z.string(), summary), ...otherwise };
   app.get(
     '/v1/documents/:id/original',
     { config: { scope: 'read' }, schema: { summary, params: documentPath, response } },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
+      const name = (await nameInResult(store, await documentState(store, id))) ?? `${id}.pdf`;
       const pieces = await store.open(keys.original(id));
       if (pieces === null) throw noDocument();
-      const standing = await intake.standing(id);
-      const name = standing !== null && 'name' in standing ? standing.name : `${id}.pdf`;
       return reply
         .header('content-disposition', contentDisposition(fileName(name)))
         .type(type)
@@ -103,7 +105,7 @@ function addOriginal(app: PlainApp, { intake, store }: Premises): void {
   );
 }
 
-/** Controls and what turns the direction of writing go, and whatever it was called, it is a PDF. */
+/** Replaces control, bidirectional and path characters, and ensures the `.pdf` extension. */
 function fileName(name: string): string {
   const plain = name.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}/\\:*?"<>|]/gu, '_').replace(/\.pdf$/i, '');
   return `${plain}.pdf`;

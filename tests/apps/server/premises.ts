@@ -28,7 +28,7 @@ export function premises(keys: readonly AccessKey[] = [], limits: Partial<Server
     intake: { build, ...queue, watch: () => ({ close: async () => undefined }), close: async () => undefined },
     store,
     keys,
-    feed: openChangeFeed(store, build.version),
+    feed: openChangeFeed(store),
     news: { listen: () => () => undefined, close: () => undefined },
     bucket: null,
     limits: { ...serverLimits, ...limits },

@@ -2,11 +2,10 @@
 import { updateCatalogue } from '../../../catalogue/update.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 
-const [address = '', file = '', version = '', killAfter = ''] = process.argv.slice(2);
+const [address = '', file = '', killAfter = ''] = process.argv.slice(2);
 await updateCatalogue({
   store: await openStore(address, { create: false }),
   file,
-  version,
   onProgress(done) {
     if (done === Number(killAfter)) process.kill(process.pid, 'SIGKILL');
   },

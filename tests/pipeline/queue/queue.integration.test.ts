@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { flateBomb } from '../../../fixtures/hostile/bombs.ts';
 import { jobIdOf, prefixOf } from '../../../pipeline/queue/jobs.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
-import { storedFailure } from '../../../pipeline/records/results.ts';
+import { storedFailure } from '../../../pipeline/records/repository.ts';
 import { end, fillFolder, start } from '../../apps/command.ts';
 import { type Cluster, descendantsOf, openCluster, recordsIn, until } from '../../servers/cluster.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';

@@ -31,7 +31,7 @@ describe('a sweep', () => {
     const { store, ids } = await filled(['done', 'failed', 'alive', 'lost', 'nameless']);
     const [done = '', failed = '', alive = '', lost = '', nameless = ''] = ids;
     await store.putIfAbsent(keys.record(done, version), Buffer.from('{}'));
-    await store.putIfAbsent(keys.record(lost, 'another-version'), Buffer.from('{}'));
+    await store.putIfAbsent(keys.record(lost, `0.0.1-older-${version.slice(-8)}`), Buffer.from('{}'));
     await store.putIfAbsent(keys.failure(failed, version), Buffer.from('{}'));
     const log = openRunLog(store);
     const taken = { event: 'taken', id: lost, path: '/minutes/lost.pdf', size: 4, duplicateOf: null } as const;

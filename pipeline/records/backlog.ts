@@ -1,0 +1,95 @@
+// Selects the stored documents that still need processing, for `retry` and for servers and workers.
+import type { ErrorCode } from '../../schemas/failure.ts';
+import { runEvents } from '../run/run-log.ts';
+import { orCorruption } from '../store/faults.ts';
+import type { Store } from '../store/store.ts';
+import { appendRequest } from './history.ts';
+import { currentResult, type DocumentState, listDocuments, readFailure } from './repository.ts';
+import { hasSameOptions, isOutdated } from './versions.ts';
+
+/** A document to process from its stored PDF. */
+export interface StoredDocument {
+  readonly id: string;
+  readonly name: string;
+  /** In bytes. */
+  readonly size: number;
+}
+
+/**
+ * True if a server or worker of `version` should process the document unasked: it has no result at all, it is waiting
+ * for this version, or an older pipeline processed it with the same options.
+ */
+export function isDue(document: DocumentState, version: string): boolean {
+  const { originalSize, records, failures, pending } = document;
+  if (originalSize === null || records.has(version) || failures.has(version)) return false;
+  return records.size + failures.size === 0 || pending === version || isUpgrade(document, version);
+}
+
+/**
+ * Call before processing a document that `isDue`. Only an upgrade enters the history. Any other result is either
+ * requested already, or a fallback that yields to the version a user is waiting for.
+ */
+export async function requestRefresh(store: Store, document: DocumentState, version: string): Promise<void> {
+  if (isUpgrade(document, version)) await appendRequest(store, document, version, 'refresh');
+}
+
+function isUpgrade({ pending, record, failure }: DocumentState, version: string): boolean {
+  const latest = pending ?? (record ?? failure)?.version;
+  return latest !== undefined && hasSameOptions(latest, version) && isOutdated(latest, version);
+}
+
+/** Requests and yields every document that `isDue`, in id order. */
+export async function* takeBacklog(store: Store, version: string): AsyncIterable<StoredDocument> {
+  const describe = documentDescriber(store);
+  for await (const document of listDocuments(store)) {
+    if (!isDue(document, version)) continue;
+    await requestRefresh(store, document, version);
+    yield describe(document);
+  }
+}
+
+export interface RetrySelection {
+  readonly documents: readonly StoredDocument[];
+  /** Outdated or pending documents that keep their record, because they were requested with other options. */
+  readonly otherOptions: number;
+}
+
+/** Failures of any version (of one code, if given). Without a code, also unfinished and outdated documents. */
+export async function selectForRetry(store: Store, version: string, code?: ErrorCode): Promise<RetrySelection> {
+  const describe = documentDescriber(store);
+  const documents: StoredDocument[] = [];
+  let otherOptions = 0;
+  for await (const document of listDocuments(store)) {
+    const { record, failure, pending } = document;
+    if (code !== undefined && (await readFailure(store, failure))?.code !== code) continue;
+    if (record === null || failure !== null) documents.push(await describe(document));
+    else if (pending === null && !isOutdated(record.version, version)) continue;
+    else if (hasSameOptions(pending ?? record.version, version)) documents.push(await describe(document));
+    else otherOptions += 1;
+  }
+  return { documents, otherOptions };
+}
+
+/** Names documents by the file they were first imported from. The run logs are read once, on first use. */
+export function documentDescriber(store: Store): (document: DocumentState) => Promise<StoredDocument> {
+  let logged: Promise<ReadonlyMap<string, string>> | null = null;
+  return async (document) => {
+    const { id, originalSize } = document;
+    logged ??= loggedNames(store);
+    const name = (await logged).get(id) ?? (await nameInResult(store, document)) ?? `${id}.pdf`;
+    return { id, name, size: originalSize ?? 0 };
+  };
+}
+
+/** The file name in the current result; null if there is none or it is damaged. */
+export async function nameInResult(store: Store, document: DocumentState): Promise<string | null> {
+  const result = await orCorruption(currentResult(store, document));
+  return result === null || result instanceof Error ? null : result.file.name;
+}
+
+async function loggedNames(store: Store): Promise<ReadonlyMap<string, string>> {
+  const names = new Map<string, string>();
+  for await (const event of runEvents(store))
+    if (event.event === 'taken' && !names.has(event.id)) names.set(event.id, event.name);
+  return names;
+}

@@ -1,0 +1,24 @@
+// The version of the store layout. A store has the format of its highest `format/<n>.json`, or format 1 if it has none.
+import { MinutebookError } from '../errors.ts';
+import { isReadOnly } from './faults.ts';
+import type { Store } from './store.ts';
+
+/** Raise this when the previous release would misread a store, or damage it by writing. Format 2 added `history/`. */
+const storeFormat = 2;
+
+/** Throws `upgrade_required` for a newer format. With `mark`, labels an older store as current unless it is read-only. */
+export async function checkFormat(store: Store, { mark }: { readonly mark: boolean }): Promise<void> {
+  const markers = await Array.fromAsync(store.list('format/'));
+  const found = Math.max(1, ...markers.map(({ key }) => Number(/^format\/(\d{1,9})\.json$/.exec(key)?.[1] ?? 1)));
+  if (found > storeFormat)
+    throw new MinutebookError(
+      'upgrade_required',
+      `The store ${store.place} has format ${found}, but this minutebook supports up to format ${storeFormat}.`,
+    );
+  if (!mark || found === storeFormat) return;
+  try {
+    await store.putIfAbsent(`format/${storeFormat}.json`, Buffer.from(`${JSON.stringify({ format: storeFormat })}\n`));
+  } catch (error) {
+    if (!isReadOnly(error)) throw error;
+  }
+}
