@@ -1,4 +1,4 @@
-// Labelled documents to the table of confidences in use: `npm run calibrate -- GOLD [INVENTED]` writes it and says how good it is.
+// `npm run calibrate`: fits the confidence weights to labelled documents and reports the calibration error.
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { featuresIn } from '../extractors/confidence/features.ts';
@@ -42,20 +42,17 @@ async function rawRecord({ pdf }: GoldDocument, { read }: ReaderPool): Promise<M
 }
 
 if (import.meta.main) {
-  const [goldFolder, inventedFolder] = process.argv.slice(2);
+  const [goldFolder, syntheticFolder] = process.argv.slice(2);
   if (goldFolder === undefined)
-    throw new MinutebookError(
-      'bad_args',
-      'Say where the gold records are, and if you like where invented ones are: npm run calibrate -- DIR [INVENTED]',
-    );
+    throw new MinutebookError('bad_args', 'Usage: npm run calibrate -- GOLD_DIR [SYNTHETIC_DIR]');
   const readers = await openReaderPool({ size: 1 });
   try {
     const templates = await judgedByTemplate(await readGold(goldFolder), readers);
-    const invented =
-      inventedFolder === undefined ? [] : await judgedByTemplate(await readGold(inventedFolder), readers);
+    const synthetic =
+      syntheticFolder === undefined ? [] : await judgedByTemplate(await readGold(syntheticFolder), readers);
     const { table, checks } = calibrate(
       templates,
-      invented.flatMap(({ facts }) => facts),
+      synthetic.flatMap(({ facts }) => facts),
     );
     await fs.writeFile(tableFile, tableText(calibrationTable.parse(table)));
     process.stdout.write(`${calibrationLines(checks).join('\n')}\n`);

@@ -72,7 +72,7 @@ async function filesBelow(directory: string, ending: string): Promise<string[]> 
 async function readJson<Schema extends z.ZodType>(file: string, schema: Schema): Promise<z.infer<Schema>> {
   const parsed = schema.safeParse(parseJson(file, await fs.readFile(file, 'utf8')));
   if (parsed.success) return parsed.data;
-  throw new MinutebookError('bad_args', `${file} does not follow its schema: ${z.prettifyError(parsed.error)}`);
+  throw new MinutebookError('bad_args', `${file} does not match its schema: ${z.prettifyError(parsed.error)}`);
 }
 
 function parseJson(file: string, text: string): unknown {

@@ -1,4 +1,4 @@
-// What leaving house styles out has shown → the lines that print it.
+// Formats the result of the vocabulary ablation.
 import type { LeftOut } from './house-styles.ts';
 
 const percent = (share: number | null): string => (share === null ? '–' : (100 * share).toFixed(1)).padStart(7);
@@ -8,9 +8,9 @@ const named = 8;
 
 export function houseStyleLines({ styles, whole, without }: LeftOut): string[] {
   const longest = Math.max(12, ...styles.map(({ template }) => template.length));
-  const head = `${'house style'.padEnd(longest)} docs  words off    all  without`;
+  const head = `${'template'.padEnd(longest)} docs    removed    all  without`;
   return [
-    'F1 in points, with all words of the languages, and without those that only the house style itself speaks for.',
+    'F1 in points, with all phrases and without those unique to the template.',
     head,
     ...styles.map(
       ({ template, documents, dropped, whole: all, without: less }) =>

@@ -1,4 +1,4 @@
-// `npm run leave-out -- GOLD`: how well each house style is read without the words that only it speaks for.
+// `npm run leave-out -- GOLD`: scores each template without the phrases unique to it.
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -13,12 +13,12 @@ import { houseStyleLines } from './house-style-text.ts';
 import { type Knowledge, type LabelledReading, leaveStylesOut } from './house-styles.ts';
 import { templateOf } from './leave-out.ts';
 
-const usage = `Say where the gold records are:
+const usage = `Usage:
 
-  npm run leave-out -- GOLD                     words that no other labelled document has are switched off
-  npm run leave-out -- GOLD --beside DIR        … and stay if a document of DIR, never labelled, has them
-  npm run leave-out -- GOLD --vocabulary FILE   … or if this list, older than the rules, has them
-  npm run leave-out -- GOLD --except scan       leaves out documents with this text in their names; may be repeated`;
+  npm run leave-out -- GOLD                     score each template without the phrases unique to it
+  npm run leave-out -- GOLD --beside DIR        keep phrases that occur in the unlabelled PDFs in DIR
+  npm run leave-out -- GOLD --vocabulary FILE   keep phrases listed in FILE
+  npm run leave-out -- GOLD --except scan       exclude documents whose name contains this text (repeatable)`;
 
 const options = {
   beside: { type: 'string' },

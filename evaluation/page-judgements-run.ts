@@ -1,4 +1,4 @@
-// The PDFs of a folder into a table of their pages by judgement, and how it agrees with the hand-checked list.
+// Reports which pages of a folder need OCR, and the agreement with the model-labelled list.
 //
 //     node evaluation/page-judgements-run.ts ../shared/corpus
 import process from 'node:process';
@@ -8,36 +8,36 @@ import {
   halfOf,
   type JudgedFolder,
   judgeFolder,
-  readCheckedPages,
+  readLabelledPages,
 } from './page-judgements.ts';
 
 const [folder = '../shared/corpus'] = process.argv.slice(2);
 const judged = await judgeFolder(folder);
-const checked = await readCheckedPages();
+const labelled = await readLabelledPages();
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
-print(`Pages of ${judged.size} documents by judgement`);
+print(`Pages of ${judged.size} documents by state of the text layer`);
 for (const [kind, count] of counts(judged)) print(`${String(count).padStart(6)}  ${kind}`);
-print('\nAgainst the list of pages a person has looked at');
-print(line('all', agreementOf(checked, judged)));
-for (const half of ['chosen on', 'held out'] as const) {
-  const pages = checked.filter((page) => halfOf(page) === half);
+print('\nAgreement with the model-labelled pages');
+print(line('all', agreementOf(labelled, judged)));
+for (const half of ['tuning', 'held out'] as const) {
+  const pages = labelled.filter((page) => halfOf(page) === half);
   print(line(half, agreementOf(pages, judged)));
 }
 print('\nBy kind');
-for (const kind of [...new Set(checked.map((page) => page.kind))].sort()) {
+for (const kind of [...new Set(labelled.map((page) => page.kind))].sort()) {
   const { pages, disagreements } = agreementOf(
-    checked.filter((page) => page.kind === kind),
+    labelled.filter((page) => page.kind === kind),
     judged,
   );
   print(
-    `${String(pages).padStart(6)}  ${kind}${disagreements.length === 0 ? '' : `, ${disagreements.length} judged otherwise`}`,
+    `${String(pages).padStart(6)}  ${kind}${disagreements.length === 0 ? '' : `, ${disagreements.length} disagree`}`,
   );
 }
-print('\nEvery disagreement');
-for (const { document, page, verdict, kind, judgement } of agreementOf(checked, judged).disagreements) {
+print('\nDisagreements');
+for (const { document, page, verdict, kind, judgement } of agreementOf(labelled, judged).disagreements) {
   print(
-    `  ${document} page ${page} (${kind}): ${verdict}, judged ${judgement?.layer ?? 'not'} ${judgement?.reason ?? ''}`,
+    `  ${document} page ${page} (${kind}): labelled ${verdict}, text layer ${judgement?.layer ?? 'not found'} ${judgement?.reason ?? ''}`,
   );
 }
 
@@ -52,5 +52,5 @@ function counts(folder: JudgedFolder): readonly (readonly [string, number])[] {
 
 function line(name: string, { pages, positives, precision, recall }: Agreement): string {
   const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
-  return `  ${name}: ${pages} pages, ${positives} to be recognised; precision ${percent(precision)}, recall ${percent(recall)}`;
+  return `  ${name}: ${pages} pages, ${positives} need OCR; precision ${percent(precision)}, recall ${percent(recall)}`;
 }

@@ -1,4 +1,4 @@
-// Judgements of pages and a hand-checked list of verdicts into how often they agree, and every page where they do not.
+// Compares the choice of pages for OCR with a model-labelled list of pages.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -11,20 +11,20 @@ import { openReaderPool } from '../pipeline/pdf/pool.ts';
 const nameLength = 12;
 
 /**
- * A page that a person has looked at. `readable`: its words can be read as they are. `recognise`: words are missing, or
+ * A model-labelled page. `readable`: its words can be read as they are. `recognise`: words are missing, or
  * one in twenty (one in fifty of a text that was never scanned) is not what is printed. `blank`: there is nothing to read.
  */
-const checkedPage = z.strictObject({
+const labelledPage = z.strictObject({
   document: z.string().length(nameLength).describe('the first digits of the SHA-256 of the PDF'),
   page: z.int().positive(),
   verdict: z.enum(['readable', 'recognise', 'blank']),
   kind: z.string().describe('what the page looks like'),
 });
-export type CheckedPage = z.infer<typeof checkedPage>;
+export type LabelledPage = z.infer<typeof labelledPage>;
 
-export async function readCheckedPages(): Promise<readonly CheckedPage[]> {
+export async function readLabelledPages(): Promise<readonly LabelledPage[]> {
   const file = path.join(import.meta.dirname, 'page-judgements.json');
-  return z.array(checkedPage).parse(JSON.parse(await readFile(file, 'utf8')));
+  return z.array(labelledPage).parse(JSON.parse(await readFile(file, 'utf8')));
 }
 
 /** Judgements by document, under the name that the list uses. */
@@ -55,14 +55,14 @@ export async function judgeFolder(folder: string, onDocument: () => void = () =>
 /** Reader processes: as many as the machines that check us have cores. */
 const readers = 2;
 
-export interface Disagreement extends CheckedPage {
+export interface Disagreement extends LabelledPage {
   /** Null where the page was not found. */
   readonly judgement: PageJudgement | null;
 }
 
 export interface Agreement {
   readonly pages: number;
-  /** Pages to be recognised, as a person says; of these, and of those we would recognise, how many are right. */
+  /** Pages labelled as needing OCR; precision and recall refer to these. */
   readonly positives: number;
   readonly precision: number;
   readonly recall: number;
@@ -70,8 +70,8 @@ export interface Agreement {
 }
 
 /** Compares what is recognised and what should be. */
-export function agreementOf(checked: readonly CheckedPage[], judged: JudgedFolder): Agreement {
-  const compared = checked.map((page) => {
+export function agreementOf(labelled: readonly LabelledPage[], judged: JudgedFolder): Agreement {
+  const compared = labelled.map((page) => {
     const judgement = judged.get(page.document)?.[page.page - 1] ?? null;
     return { page, judgement, should: page.verdict === 'recognise', does: (judgement?.regions.length ?? 0) > 0 };
   });
@@ -99,6 +99,6 @@ export function agreementOf(checked: readonly CheckedPage[], judged: JudgedFolde
 }
 
 /** The half on which thresholds were chosen, and the half that was only asked; a document is in one of them. */
-export function halfOf({ document }: CheckedPage): 'chosen on' | 'held out' {
-  return Number.parseInt(document.slice(0, 1), 16) % 2 === 0 ? 'chosen on' : 'held out';
+export function halfOf({ document }: LabelledPage): 'tuning' | 'held out' {
+  return Number.parseInt(document.slice(0, 1), 16) % 2 === 0 ? 'tuning' : 'held out';
 }

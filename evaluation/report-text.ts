@@ -1,4 +1,4 @@
-// A report to the lines a person reads: the table of groups, documents worst first, misses, reliability, parts left out.
+// Formats an evaluation report as text.
 import { type CalibrationCheck, methods } from './calibration.ts';
 import type { Miss } from './findings.ts';
 import type { LeaveOutReport, PartReport } from './leave-out.ts';
@@ -74,13 +74,13 @@ function weakestOf(tallies: Tallies): [string, number][] {
 
 function reliabilityLines(table: readonly Reliability[]): string[] {
   return [
-    'Confidence: what the records said, and how much of it was right',
-    heading('group', 'from', 'facts', 'said', 'right'),
+    'Calibration: mean confidence and share of correct facts, by confidence bin',
+    heading('group', 'from', 'facts', 'conf.', 'actual'),
     ...table.flatMap(({ group, facts, error, bins }) => [
       ...bins.map((bin) =>
         row(group.padEnd(width.group), bin.from.toFixed(1), bin.facts, percent(bin.said), percent(bin.right)),
       ),
-      `${group.padEnd(width.group)} ${facts} facts, mean distance of said and right: ${percent(error)} points`,
+      `${group.padEnd(width.group)} ${facts} facts, expected calibration error: ${percent(error)} points`,
     ]),
   ];
 }
@@ -116,10 +116,10 @@ function partLines(head: string, parts: readonly PartReport[], macro: number | n
   ];
 }
 
-/** How far said and right lie apart, by each way to make a probability, on templates that its fit has not seen. */
+/** The calibration error of each method on held-out templates. */
 export function calibrationLines(checks: readonly CalibrationCheck[]): string[] {
   return [
-    'On templates left out: mean distance of confidence and share right, in points; in brackets the log loss.',
+    'Expected calibration error in points (log loss in brackets), on held-out templates.',
     heading('group', 'facts', ...methods),
     ...checks.map(({ group, facts, errors, losses, chosen }) => {
       const cells = methods.map((method) => `${percent(errors[method])} (${losses[method]?.toFixed(3) ?? '–'})`);

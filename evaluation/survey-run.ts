@@ -30,10 +30,7 @@ async function surveyFile(file: string, folder: string, { read }: ReaderPool): P
 if (import.meta.main) {
   const [directory, ...except] = process.argv.slice(2);
   if (directory === undefined)
-    throw new MinutebookError(
-      'bad_args',
-      'Say where the PDFs are, and which folders in it to leave out: npm run survey -- DIR [FOLDER …]',
-    );
+    throw new MinutebookError('bad_args', 'Usage: npm run survey -- DIR [EXCLUDED_SUBFOLDER …]');
   const { sources } = await listSources([directory], null);
   const readers = await openReaderPool({ size: 1 });
   const surveyed: Surveyed[] = [];

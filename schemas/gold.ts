@@ -1,4 +1,4 @@
-// The gold record: what a careful reader finds in one PDF, in the words of ../shared/corpus/LABELLING.md.
+// The gold record: the labelled facts of one PDF, against which records are evaluated.
 import * as z from 'zod';
 import { clockTime, isoDate } from './printed.ts';
 import { attendanceRole, attendanceStatus, ballotOption, documentKind, outcome } from './record.ts';

@@ -41,7 +41,7 @@ const published: readonly Published[] = [
     name: 'gold',
     schema: gold.goldRecord,
     title: 'Gold record',
-    description: 'What a careful reader finds in one PDF of minutes; records are evaluated against it.',
+    description: 'The labelled facts of one PDF of minutes; records are evaluated against it.',
   },
 ];
 

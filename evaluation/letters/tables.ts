@@ -31,7 +31,7 @@ const isWord = /^\p{L}{1,24}$/u;
 
 async function weightsOf(language: Language): Promise<ReadonlyMap<string, number>> {
   const name = packages.get(language.code);
-  if (name === undefined) throw new RangeError(`No package holds words of ${language.code}`);
+  if (name === undefined) throw new RangeError(`No word list is installed for ${language.code}`);
   const folder = path.dirname(createRequire(import.meta.url).resolve(`@tesseract.js-data/${name}/package.json`));
   const listed = await wordsOf(path.join(folder, '4.0.0_best_int', `${name}.traineddata.gz`));
   const words = new Map<string, number>();

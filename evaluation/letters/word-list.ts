@@ -48,7 +48,7 @@ function lettersOf(part: Buffer): readonly string[] {
 }
 
 function graphOf(part: Buffer, letters: readonly string[]): Graph {
-  if (part.readInt16LE(0) !== magic) throw new RangeError('The word graph does not begin as it should');
+  if (part.readInt16LE(0) !== magic) throw new RangeError('The word graph has an invalid header');
   const letterCount = part.readInt32LE(2);
   const edges = new BigUint64Array(part.readInt32LE(6));
   for (let index = 0; index < edges.length; index += 1) edges[index] = part.readBigUInt64LE(header + edgeBytes * index);

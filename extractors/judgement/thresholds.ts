@@ -1,6 +1,6 @@
 // The numbers that the judgement of pages rests on, each with its unit and its reason.
 
-/** Shares are 0..1. Chosen on one half of the hand-checked pages (evaluation/page-judgements.json), tried on the other. */
+/** Shares are 0..1. Chosen on one half of the model-labelled pages (evaluation/page-judgements.json), tried on the other. */
 export const judgementThresholds = {
   /** Squares a side of the page is cut into to see what pictures cover: 1.5 cm wide on A4, narrower than any strip. */
   squares: 40,

@@ -44,6 +44,8 @@ describe('leaving out what only one house style speaks for', () => {
   it('leaves words that a vocabulary has', () => {
     const [alone] = knowing('').styles;
     const kept = new Set(knowing(alone?.dropped.join('\n') ?? '').styles[0]?.dropped);
-    expect(alone?.dropped.filter((word) => /^\p{L}+$/u.test(word) && kept.has(word))).toEqual([]);
+    const words = alone?.dropped.filter((word) => /^\p{L}+$/u.test(word)) ?? [];
+    expect(words).not.toEqual([]);
+    expect(words.filter((word) => kept.has(word))).toEqual([]);
   });
 });

@@ -15,6 +15,7 @@ it('the tables of the first languages are those the words make (if not: npm run 
     checked += 1;
     if (checked === 2) break;
   }
+  expect(checked).toBe(2);
 });
 
 it('the words of a language come out of its trained data, whole', async () => {

@@ -1,7 +1,7 @@
 // Compares the choice of pages for OCR with model-labelled pages of the corpus.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { agreementOf, halfOf, judgeFolder, readCheckedPages } from '../../evaluation/page-judgements.ts';
+import { agreementOf, halfOf, judgeFolder, readLabelledPages } from '../../evaluation/page-judgements.ts';
 import { shared, whereShared } from '../shared.ts';
 
 const corpus = path.join(shared, 'corpus');
@@ -9,11 +9,11 @@ const corpus = path.join(shared, 'corpus');
 const least = 0.98;
 
 describe.skipIf(!whereShared(corpus))('the corpus (skipped where ../shared is absent)', () => {
-  it(`is judged as a person does: precision and recall of ${100 * least} % and more, in both halves`, async () => {
-    const [checked, judged] = await Promise.all([readCheckedPages(), judgeFolder(corpus)]);
-    for (const half of ['chosen on', 'held out'] as const) {
+  it(`agrees with the model-labelled pages: precision and recall of ${100 * least} % and more, in both halves`, async () => {
+    const [labelled, judged] = await Promise.all([readLabelledPages(), judgeFolder(corpus)]);
+    for (const half of ['tuning', 'held out'] as const) {
       const { precision, recall } = agreementOf(
-        checked.filter((page) => halfOf(page) === half),
+        labelled.filter((page) => halfOf(page) === half),
         judged,
       );
       expect({ precision: precision >= least, recall: recall >= least }, half).toEqual({

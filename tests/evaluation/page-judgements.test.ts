@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { agreementOf, type CheckedPage, halfOf, readCheckedPages } from '../../evaluation/page-judgements.ts';
+import { agreementOf, halfOf, type LabelledPage, readLabelledPages } from '../../evaluation/page-judgements.ts';
 
 describe('agreement', () => {
-  const checked: CheckedPage[] = (['recognise', 'recognise', 'readable', 'blank'] as const).map((verdict, index) => ({
+  const labelled: LabelledPage[] = (['recognise', 'recognise', 'readable', 'blank'] as const).map((verdict, index) => ({
     document: '0123456789ab',
     page: index + 1,
     verdict,
@@ -18,23 +18,23 @@ describe('agreement', () => {
     }));
 
   it('counts pages recognised in vain, and pages missed', () => {
-    const agreement = agreementOf(checked, new Map([['0123456789ab', judged(true, false, true, false)]]));
+    const agreement = agreementOf(labelled, new Map([['0123456789ab', judged(true, false, true, false)]]));
     expect(agreement).toMatchObject({ pages: 4, positives: 2, precision: 0.5, recall: 0.5 });
     expect(agreement.disagreements.map(({ page }) => page)).toEqual([2, 3]);
   });
 
   it('names pages that were not found', () => {
-    expect(agreementOf(checked, new Map()).disagreements).toHaveLength(4);
+    expect(agreementOf(labelled, new Map()).disagreements).toHaveLength(4);
   });
 });
 
 describe('the list', () => {
   it('has each page once, of every verdict, in both halves', async () => {
-    const checked = await readCheckedPages();
-    expect(new Set(checked.map(({ document, page }) => `${document} ${page}`)).size).toBe(checked.length);
-    expect(checked.length).toBeGreaterThanOrEqual(150);
-    for (const half of ['chosen on', 'held out'] as const) {
-      expect(new Set(checked.filter((page) => halfOf(page) === half).map(({ verdict }) => verdict)).size).toBe(3);
+    const labelled = await readLabelledPages();
+    expect(new Set(labelled.map(({ document, page }) => `${document} ${page}`)).size).toBe(labelled.length);
+    expect(labelled.length).toBeGreaterThanOrEqual(150);
+    for (const half of ['tuning', 'held out'] as const) {
+      expect(new Set(labelled.filter((page) => halfOf(page) === half).map(({ verdict }) => verdict)).size).toBe(3);
     }
   });
 });

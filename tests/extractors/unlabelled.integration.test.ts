@@ -1,8 +1,7 @@
-// Every unlabelled document ends as a valid record or a typed failure; what cannot be read is said, and what is no minutes.
+// Every unlabelled document gives a valid record that reports missing text and documents that are not minutes.
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { MinutebookError } from '../../pipeline/errors.ts';
 import { openReaderPool, type ReaderPool } from '../../pipeline/pdf/pool.ts';
 import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
@@ -22,16 +21,11 @@ describe.skipIf(!present)('the unlabelled documents (skipped without ../shared)'
     await pool.close();
   });
 
-  async function recordOf(file: string): Promise<MinutesRecord | null> {
-    try {
-      const original = { sha256: '0'.repeat(64), name: path.basename(file), size: 1 };
-      const { record, text } = await extractPages(await pool.read(file), original);
-      expect(misreadings(record, text), file).toEqual([]);
-      return minutesRecord.parse(record);
-    } catch (error) {
-      if (error instanceof MinutebookError) return null;
-      throw error;
-    }
+  async function recordOf(file: string): Promise<MinutesRecord> {
+    const original = { sha256: '0'.repeat(64), name: path.basename(file), size: 1 };
+    const { record, text } = await extractPages(await pool.read(file), original);
+    expect(misreadings(record, text), file).toEqual([]);
+    return minutesRecord.parse(record);
   }
 
   it.each(folders)('in %s end as records that are valid and say what they lack', async (folder) => {
@@ -39,9 +33,9 @@ describe.skipIf(!present)('the unlabelled documents (skipped without ../shared)'
       .readdirSync(path.join(corpus, folder))
       .filter((name) => name.endsWith('.pdf'))
       .sort();
+    expect(files).not.toEqual([]);
     for (const name of files) {
       const record = await recordOf(path.join(corpus, folder, name));
-      if (!record) continue;
       const codes = record.issues.map(({ code }) => code);
       if (record.extraction.coverage.characters === 0) expect(codes, name).toContain('PAGE_WITHOUT_TEXT');
       else if (folder === 'not-minutes') expect(['other', 'agenda'], name).toContain(record.documentKind);

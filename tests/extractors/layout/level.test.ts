@@ -31,5 +31,6 @@ it('reads the lines of a sheet that was scanned askew one after the other', () =
 
 it('leaves level pages as they are', () => {
   const [page] = documentOf(lines).pages;
-  if (page) expect(levelled(page)).toBe(page);
+  if (page === undefined) throw new Error('The document has no page.');
+  expect(levelled(page)).toBe(page);
 });

@@ -51,7 +51,9 @@ describe('phrases', () => {
   });
 
   it('of every language can be compiled', () => {
-    for (const { language } of lexicons) for (const phrase of phrasesOf(language)) new Phrase(true, phrase).isIn('x');
+    const phrases = lexicons.flatMap(({ language }) => phrasesOf(language));
+    expect(phrases).not.toEqual([]);
+    for (const phrase of phrases) expect(() => new Phrase(true, phrase).isIn('x'), phrase).not.toThrow();
   });
 });
 

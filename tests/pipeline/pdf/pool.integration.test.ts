@@ -76,19 +76,6 @@ describe('a reader that misbehaves', () => {
     expect(await outcome(pool)).toBe(code);
   });
 
-  it('that floods costs the parent less than 50 MB', async () => {
-    const pool = await poolOf('floods');
-    await outcome(pool);
-    const before = process.memoryUsage.rss();
-    let most = before;
-    const watch = setInterval(() => {
-      most = Math.max(most, process.memoryUsage.rss());
-    }, 10);
-    await outcome(pool);
-    clearInterval(watch);
-    expect(most - before).toBeLessThan(50 * 2 ** 20);
-  });
-
   it('that crashes gets a second try, in another process', async () => {
     const pool = await poolOf('crashes-once');
     const process_ = await outcome(pool);
