@@ -1,12 +1,13 @@
 // The options by which a user says which pages are recognised, and in which languages, into the configuration.
 import { InvalidArgumentError, Option } from 'commander';
-import type { Configuration } from '../../pipeline/config/configuration.ts';
+import { type Configuration, type OcrEngine, ocrEngines } from '../../pipeline/config/configuration.ts';
 import { type LimitOverrides, resolveLimits } from '../../pipeline/config/limit-overrides.ts';
 import { type OcrLanguage, ocrLanguage } from '../../pipeline/ocr/languages.ts';
 
 export interface OcrOptions {
   readonly ocr: Configuration['ocr'];
   readonly ocrLanguages?: readonly OcrLanguage[];
+  readonly ocrEngine?: OcrEngine;
   readonly limit?: LimitOverrides;
 }
 
@@ -17,6 +18,11 @@ export const ocrOption = (): Option =>
   )
     .choices(['auto', 'never', 'force'])
     .default('auto');
+
+export const ocrEngineOption = (): Option =>
+  new Option('--ocr-engine <name>', 'OCR engine; native runs the installed tesseract program')
+    .choices(ocrEngines)
+    .default('tesseract.js');
 
 export const ocrLanguagesOption = (): Option =>
   new Option(
@@ -37,6 +43,11 @@ function languagesFrom(list: string): readonly OcrLanguage[] {
 }
 
 /** What is left out stays out, so that the same choices always make the same configuration. */
-export function configurationOf({ ocr, ocrLanguages, limit = {} }: OcrOptions): Configuration {
-  return { ocr, ...resolveLimits(limit), ...(ocrLanguages === undefined ? {} : { ocrLanguages }) };
+export function configurationOf({ ocr, ocrLanguages, ocrEngine, limit = {} }: OcrOptions): Configuration {
+  return {
+    ocr,
+    ...resolveLimits(limit),
+    ...(ocrLanguages === undefined ? {} : { ocrLanguages }),
+    ...(ocrEngine === 'native' && { ocrEngine }),
+  };
 }

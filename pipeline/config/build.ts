@@ -1,9 +1,10 @@
-// Versions of the stages and the configuration into the names under which results are kept.
+// Derives the versions in store keys from the stage versions and the configuration.
 import { createHash } from 'node:crypto';
 import packageFile from '../../package.json' with { type: 'json' };
+import { nativeVersion } from '../ocr/engine/native-version.ts';
 import type { Configuration } from './configuration.ts';
 
-/** Hex digits of a digest in a version: enough that two builds of one project do not meet. */
+/** Hex digits of a digest in a version: enough that two builds of one project do not collide. */
 const digestLength = 8;
 
 export interface StageLabel {
@@ -12,35 +13,37 @@ export interface StageLabel {
   readonly version: string;
 }
 
-/** Who made a result: the same PDF and the same build give the same bytes. */
+/** Identifies what produced a result: the same PDF and the same build give the same bytes. */
 export interface Build {
   /** Package version and digest of the versions of all stages, such as `0.1.0-1f2e3d4c`. */
   readonly pipelineVersion: string;
-  /** SHA-256 of the configuration as canonical JSON. */
+  /** SHA-256 of the configuration as canonical JSON, including the version of a native OCR engine. */
   readonly configHash: string;
   /** Names the page models that a reader of this version and configuration makes. */
   readonly readVersion: string;
-  /** Names recognised pages, together with the languages they were recognised in. */
+  /** Names cached OCR pages, together with their languages. */
   readonly ocrVersion: string;
   /** Names records, texts and failures: pipeline version and configuration in one. */
   readonly version: string;
 }
 
 /**
- * The build that a list of stages makes with a configuration. The version of page models covers only what can change
- * them: the stages up to `read`, and the limits. So a later stage may be improved without reading everything again. In
- * the same way the version of recognised pages covers the stage `recognise` alone: it works on the PDF itself.
+ * Each cache version covers only what can change the cached object, so a later stage can change without reading or
+ * running OCR again. With the native engine this asks `tesseract` for its version, and throws `bad_args` if it is missing.
  */
-export function describeBuild(stages: readonly StageLabel[], configuration: Configuration): Build {
+export function describeBuild(stages: readonly StageLabel[], { ocrEngine, ...configuration }: Configuration): Build {
   const untilRead = stages.slice(0, stages.findIndex((stage) => stage.name === 'read') + 1);
-  const recognising = stages.filter((stage) => stage.name === 'recognise');
+  const ocrStages = stages.filter((stage) => stage.name === 'recognise');
   const pipelineVersion = `${packageFile.version}-${short(labelsOf(stages))}`;
-  const configHash = digest(sortedJson(configuration));
+  const engine = ocrEngine === 'native' ? { ocrEngine: `native ${nativeVersion()}` } : {};
+  const configHash = digest(sortedJson({ ...configuration, ...engine }));
+  // The other OCR limits only kill a process, and a page that fails that way is never cached.
+  const { imageMegapixels, pictureMegapixels, pageImages } = configuration.ocrLimits ?? {};
   return {
     pipelineVersion,
     configHash,
     readVersion: short(labelsOf(untilRead) + sortedJson(configuration.limits)),
-    ocrVersion: short(labelsOf(recognising) + sortedJson(configuration.ocrLimits ?? {})),
+    ocrVersion: short(labelsOf(ocrStages) + sortedJson({ imageMegapixels, pictureMegapixels, pageImages, ...engine })),
     version: `${pipelineVersion}-${configHash.slice(0, digestLength)}`,
   };
 }

@@ -3,6 +3,9 @@ import type { OcrLimits, ReadLimits } from '../limits.ts';
 import type { OcrLanguage } from '../ocr/languages.ts';
 import type { WorkerLimits } from '../workers/limits.ts';
 
+export const ocrEngines = ['tesseract.js', 'native'] as const;
+export type OcrEngine = (typeof ocrEngines)[number];
+
 export interface Configuration {
   /**
    * `auto`: pages, or parts of them, that have no true text layer are recognised. `never`: text layers only. `force`:
@@ -11,6 +14,8 @@ export interface Configuration {
   readonly ocr: 'auto' | 'never' | 'force';
   /** Languages to recognise pages in, most likely first; left out, each document's own. */
   readonly ocrLanguages?: readonly OcrLanguage[];
+  /** `native` runs the installed `tesseract` program. Defaults to `tesseract.js`. */
+  readonly ocrEngine?: OcrEngine;
   /** Limits that differ from the tables in `pipeline/limits.ts`. */
   readonly limits: Partial<ReadLimits>;
   readonly ocrLimits?: Partial<OcrLimits>;

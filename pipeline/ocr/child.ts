@@ -1,25 +1,27 @@
-// Entry of a recogniser process: one order per line on standard input into one page per line on standard output.
+// Entry point of an OCR process: reads one request per line of standard input and prints one page per line.
 import { createInterface } from 'node:readline';
 import { sendLine } from '../sandbox/message-lines.ts';
+import type { Engine } from './engine/engine.ts';
+import { openNative } from './engine/native.ts';
 import { openTesseractJs } from './engine/tesseract-js.ts';
 import type { OcrChildRequest, OcrMessage } from './messages.ts';
-import { openRecogniser } from './process-page.ts';
+import { processPage } from './process-page.ts';
 import { PictureFault } from './render/page-image.ts';
 
-const send: (line: OcrMessage) => void = sendLine;
+const send: (message: OcrMessage) => void = sendLine;
 
-const engine = openTesseractJs();
-const recogniser = openRecogniser(engine);
+/** All requests of a pool name the same engine. */
+let engine: Engine | null = null;
 
-async function answer(order: OcrChildRequest): Promise<void> {
+send({ kind: 'ready' });
+for await (const line of createInterface({ input: process.stdin })) {
+  const request: OcrChildRequest = JSON.parse(line);
+  engine ??= request.engine === 'native' ? openNative(request.hasSetpriv) : openTesseractJs();
   try {
-    send({ kind: 'page', page: await recogniser.recognise(order) });
+    send({ kind: 'page', page: await processPage(request, engine) });
   } catch (error) {
     if (!(error instanceof PictureFault)) throw error;
     send({ kind: 'failed', code: error.code, message: error.message });
   }
 }
-
-send({ kind: 'ready' });
-for await (const line of createInterface({ input: process.stdin })) await answer(JSON.parse(line));
-await engine.close();
+await engine?.close();

@@ -1,5 +1,6 @@
 // The lines a recogniser process and its parent exchange: one JSON object each, checked by the parent.
 import * as z from 'zod';
+import type { OcrEngine } from '../config/configuration.ts';
 import type { OcrLimits } from '../limits.ts';
 import { ocrPage } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
@@ -15,4 +16,7 @@ export type OcrMessage = z.infer<typeof ocrMessage>;
 /** To a recogniser. */
 export interface OcrChildRequest extends OcrRequest {
   readonly limits: OcrLimits;
+  readonly engine: OcrEngine;
+  /** Whether `setpriv` works on this machine. */
+  readonly hasSetpriv: boolean;
 }

@@ -1,8 +1,10 @@
 // Runs OCR on PDF pages in a pool of sandboxed processes.
 import path from 'node:path';
+import type { OcrEngine } from '../config/configuration.ts';
 import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
 import { type OcrLimits, ocrLimits, readLimits } from '../limits.ts';
+import { describeSandbox } from '../sandbox/sandbox.ts';
 import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
 import { messageIn } from '../sandbox/sandboxed-child.ts';
 import type { Exchange } from '../sandbox/supervisor.ts';
@@ -24,6 +26,8 @@ export interface OcrPool {
 export interface OcrPoolOptions {
   /** Pages processed at the same time. */
   readonly size: number;
+  /** Defaults to `tesseract.js`. */
+  readonly engine?: OcrEngine | undefined;
   /** Limits that differ from `ocrLimits`. */
   readonly limits?: Partial<OcrLimits>;
   /** For tests: a replacement for the OCR program. */
@@ -32,12 +36,20 @@ export interface OcrPoolOptions {
 
 /**
  * Rendering (`@napi-rs/canvas`) is a native addon. It gets only numbers and pixels, and its process has no network, but
- * Node's permission model does not cover it.
+ * Node's permission model does not cover it. tesseract.js needs a thread, and the native engine a child process.
  */
-const permissions = ['--allow-addons', '--allow-worker'];
+const permissions: Readonly<Record<OcrEngine, readonly string[]>> = {
+  'tesseract.js': ['--allow-addons', '--allow-worker'],
+  native: ['--allow-addons', '--allow-child-process'],
+};
 
 /** Opens the pool. Processes start on first use, because most documents have a text layer. */
-export async function openOcrPool({ size, limits, program }: OcrPoolOptions): Promise<OcrPool> {
+export async function openOcrPool({
+  size,
+  engine = 'tesseract.js',
+  limits,
+  program,
+}: OcrPoolOptions): Promise<OcrPool> {
   const ocr = { ...ocrLimits, ...limits };
   const pool = await openSandboxPool({
     size,
@@ -50,13 +62,14 @@ export async function openOcrPool({ size, limits, program }: OcrPoolOptions): Pr
     outOfMemoryShare: 0.7,
     // pdf.js reserves the whole file's length though it reads only parts, and may still hold the previous file.
     reservedBytes: 2 * readLimits.fileBytes,
-    permissions,
+    permissions: permissions[engine],
   });
+  const hasSetpriv = (await describeSandbox()).endsWithParent;
   return {
     async recognise(request, signal) {
       try {
         return await pool.send(
-          () => ocrExchange({ ...request, path: path.resolve(request.path), limits: ocr }),
+          () => ocrExchange({ ...request, path: path.resolve(request.path), limits: ocr, engine, hasSetpriv }),
           signal,
         );
       } catch (error) {

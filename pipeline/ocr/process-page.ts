@@ -11,29 +11,25 @@ import { type PagePicture, PictureFault, pagePicture } from './render/page-image
 import { type DrawablePdf, openDrawableFile } from './render/pdf-drawing.ts';
 import { resolutionOf } from './render/placed-image.ts';
 
-export interface Recogniser {
-  /** Rejects with a `PictureFault` when the page itself is at fault. */
-  recognise(order: OcrChildRequest): Promise<OcrPage>;
-}
+const pdfCache = openPdfCache();
 
-export function openRecogniser(engine: Engine): Recogniser {
-  const shelf = openShelf();
+/** Processes one page at a time. Rejects with a `PictureFault` when the page itself is the problem. */
+export async function processPage(
+  { path, page, images, languages, limits }: OcrChildRequest,
+  engine: Engine,
+): Promise<OcrPage> {
+  const drawn = await pictureOf(await pdfCache.pdf(path, limits), page, images, limits);
+  const reading = await readPicture(drawn.placed, engine, languages);
   return {
-    async recognise({ path, page, images, languages, limits }) {
-      const drawn = await pictureOf(await shelf.pdf(path, limits), page, images, limits);
-      const reading = await readPicture(drawn.placed, engine, languages);
-      return {
-        page,
-        languages: [...languages],
-        // What can be seen is read all the same.
-        failed: drawn.damaged ? 'malformed' : null,
-        turn: reading.turn,
-        skew: reading.skew,
-        resolution: Math.round(resolutionOf(drawn.placed)),
-        ...wordsInPoints(reading),
-        rules: rulesInPicture(reading.ink, reading.placed),
-      };
-    },
+    page,
+    languages: [...languages],
+    // What can be seen is read all the same.
+    failed: drawn.damaged ? 'malformed' : null,
+    turn: reading.turn,
+    skew: reading.skew,
+    resolution: Math.round(resolutionOf(drawn.placed)),
+    ...wordsInPoints(reading),
+    rules: rulesInPicture(reading.ink, reading.placed),
   };
 }
 
@@ -46,12 +42,12 @@ async function pictureOf(pdf: DrawablePdf, page: number, images: number, limits:
   }
 }
 
-interface Shelf {
+interface PdfCache {
   pdf(path: string, limits: OcrLimits): Promise<DrawablePdf>;
 }
 
 /** Holds the last PDF open: its other pages are likely to follow. */
-function openShelf(): Shelf {
+function openPdfCache(): PdfCache {
   let held: { readonly file: string; readonly pdf: DrawablePdf } | null = null;
   return {
     async pdf(path, limits) {

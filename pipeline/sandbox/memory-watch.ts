@@ -27,15 +27,18 @@ export function watchMemory(pid: number, most: number, exceeded: () => void): Me
 
 const pageBytes = 4_096;
 
-/** Second number of `/proc/PID/statm`: resident pages. A process that has just ended holds nothing. */
+/** Includes child processes. The second number of `statm` is resident pages; a process that has exited holds none. */
 async function residentLinux(pid: number): Promise<number> {
-  const text = await readFile(`/proc/${pid}/statm`, 'utf8').catch(() => '');
-  return Number(text.split(' ')[1] ?? 0) * pageBytes;
+  const read = (file: string): Promise<string> => readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => '');
+  const [statm, children] = await Promise.all([read('statm'), read(`task/${pid}/children`)]);
+  const ofChildren = await Promise.all((children.match(/\d{1,10}/g) ?? []).map(Number).map(residentLinux));
+  return ofChildren.reduce((sum, bytes) => sum + bytes, Number(statm.split(' ')[1] ?? 0) * pageBytes);
 }
 
-/** `ps` counts in kibibytes. */
+/** Includes child processes. `ps` counts in kibibytes. */
 async function residentElsewhere(pid: number): Promise<number> {
-  const asked = promisify(execFile)('ps', ['-o', 'rss=', '-p', String(pid)]);
+  const asked = promisify(execFile)('ps', ['-A', '-o', 'pid=', '-o', 'ppid=', '-o', 'rss=']);
   const { stdout } = await asked.catch(() => ({ stdout: '' }));
-  return Number(stdout.trim() || 0) * 1024;
+  const rows = stdout.split('\n').map((row) => (row.match(/\d{1,16}/g) ?? []).map(Number));
+  return rows.reduce((sum, [id, parent, size = 0]) => (id === pid || parent === pid ? sum + size * 1024 : sum), 0);
 }

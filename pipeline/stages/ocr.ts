@@ -54,12 +54,18 @@ async function recognisedPages(
   const imagesOn = (page: number): number =>
     judged.document.pages.find(({ number }) => number === page)?.images.length ?? 0;
   const tooLarge = pagesTooLarge(judged, context.configuration);
-  const look = async (page: number, languages: readonly OcrLanguage[]): Promise<OcrPage> =>
-    tooLarge.has(page)
-      ? failedPage(page, [...languages], 'limit')
-      : keptOrNew({ path: original.path, page, languages, images: imagesOn(page) }, original, context);
-  const languages = await languagesOf(judged, pagesNeedingOcr(judged, context.configuration), context, look);
-  return Promise.all(numbers.map((page) => look(page, languages)));
+  // Language detection may already have read a page, and `extract` has no store to cache it in.
+  const results = new Map<string, Promise<OcrPage>>();
+  const readPage = async (page: number, languages: readonly OcrLanguage[]): Promise<OcrPage> => {
+    if (tooLarge.has(page)) return failedPage(page, [...languages], 'limit');
+    const key = `${page} ${languages.join('+')}`;
+    const request = { path: original.path, page, languages, images: imagesOn(page) };
+    const result = results.get(key) ?? keptOrNew(request, original, context);
+    results.set(key, result);
+    return result;
+  };
+  const languages = await languagesOf(judged, pagesNeedingOcr(judged, context.configuration), context, readPage);
+  return Promise.all(numbers.map((page) => readPage(page, languages)));
 }
 
 /** Pages with an image of more dots than may be unpacked: told from its size alone. */

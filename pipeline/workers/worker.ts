@@ -53,7 +53,11 @@ async function run(task: Task): Promise<Result> {
 
 async function openWorker({ store: address, configuration, ocrProcesses }: WorkerSettings): Promise<Worker> {
   const store = await openStore(address, { create: false });
-  const ocr = await openOcrPool({ size: ocrProcesses, limits: configuration.ocrLimits ?? {} });
+  const ocr = await openOcrPool({
+    size: ocrProcesses,
+    engine: configuration.ocrEngine,
+    limits: configuration.ocrLimits ?? {},
+  });
   const readers = await openReaderPool({ size: 1, limits: configuration.limits });
   // The stages load while the reader starts.
   const { processTask } = await import('./parts.ts');

@@ -1,12 +1,14 @@
-// `minutebook doctor`: what this machine offers, and what would go wrong before it does.
+// `minutebook doctor`: checks the machine, the store and the queue before an import.
 import { access } from 'node:fs/promises';
 import path from 'node:path';
 import type { Command } from 'commander';
 import pc from 'picocolors';
+import type { OcrEngine } from '../../../pipeline/config/configuration.ts';
 import { describeMachine, freeSpace } from '../../../pipeline/config/machine.ts';
 import { configuredServices } from '../../../pipeline/config/services.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
 import { installedLanguages } from '../../../pipeline/ocr/engine/language-data.ts';
+import { nativeVersion } from '../../../pipeline/ocr/engine/native-version.ts';
 import { ocrLanguage } from '../../../pipeline/ocr/languages.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
 import { describeSandbox } from '../../../pipeline/sandbox/sandbox.ts';
@@ -14,6 +16,7 @@ import { openStore } from '../../../pipeline/store/address.ts';
 import { probeStore } from '../../../pipeline/store/probe.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import { addExamples } from '../examples.ts';
+import { ocrEngineOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { print, printable, printJson } from '../terminal.ts';
@@ -33,16 +36,18 @@ export function addDoctor(program: Command): void {
     .command('doctor')
     .summary('check this machine and the store')
     .description(
-      'Says which protections the reader of PDFs runs behind on this machine, in which languages it can read scans, ' +
-        'whether the store can be written, how many documents the machine should read at a time, and whether the queue ' +
-        'server is fit, where MINUTEBOOK_REDIS_URL names one. Exits with 10 if an import or a worker could not work.',
+      'Reports the sandbox protections of this machine, the OCR engines and languages, whether the store is writable, ' +
+        'a safe number of jobs, and the state of the queue server if MINUTEBOOK_REDIS_URL is set. ' +
+        'Exits with 10 if an import or a worker would fail.',
     )
     .addOption(storeOption())
-    .action(async (options: { store: string }, self: Command) => {
+    .addOption(ocrEngineOption())
+    .action(async (options: { store: string; ocrEngine: OcrEngine }, self: Command) => {
       const findings = [
         ...ofMachine(),
         ...(await ofSandbox()),
-        ofRecogniser(),
+        ofOcrLanguages(),
+        ofNativeOcr(options.ocrEngine === 'native'),
         ...(await ofStore(options.store)),
         ...(await ofQueue()),
       ];
@@ -92,17 +97,17 @@ async function ofQueue(): Promise<Finding[]> {
   const { redis } = await configuredServices();
   if (redis === null) return [];
   return [
-    await unlessFaulty('queue', async () => {
+    await findingOf('queue', async () => {
       await demandFitRedis(redis);
       return `${redis.host} answers and throws no jobs away`;
     }),
   ];
 }
 
-/** What was found, or the fault with its advice. */
-async function unlessFaulty(subject: string, look: () => Promise<string>): Promise<Finding> {
+/** The result of a check, or its error with its advice. */
+async function findingOf(subject: string, check: () => Promise<string>): Promise<Finding> {
   try {
-    return { subject, verdict: 'good', says: await look() };
+    return { subject, verdict: 'good', says: await check() };
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
     return { subject, verdict: 'bad', says: `${error.message} ${error.row.advice}` };
@@ -110,12 +115,12 @@ async function unlessFaulty(subject: string, look: () => Promise<string>): Promi
 }
 
 /** Without language data scans stay unread; everything else goes on. */
-function ofRecogniser(): Finding {
+function ofOcrLanguages(): Finding {
   const installed = installedLanguages();
   const missing = ocrLanguage.options.filter((language) => !installed.includes(language));
   const packages = missing.map((language) => `@tesseract.js-data/${language}`).join(' ');
   return missing.length === 0
-    ? { subject: 'recogniser', verdict: 'good', says: `reads scans in ${installed.join(', ')}` }
+    ? { subject: 'recogniser', verdict: 'good', says: `tesseract.js reads scans in ${installed.join(', ')}` }
     : {
         subject: 'recogniser',
         verdict: 'poor',
@@ -123,9 +128,21 @@ function ofRecogniser(): Finding {
       };
 }
 
+/** The native engine is optional, so its absence is a problem only when it is asked for. */
+function ofNativeOcr(required: boolean): Finding {
+  const subject = 'native OCR';
+  try {
+    return { subject, verdict: 'good', says: `${nativeVersion()}, for --ocr-engine native` };
+  } catch (error) {
+    if (!(error instanceof MinutebookError)) throw error;
+    if (required) return { subject, verdict: 'bad', says: error.message };
+    return { subject, verdict: 'good', says: `not available (optional). ${error.message}` };
+  }
+}
+
 async function ofStore(folder: string): Promise<Finding[]> {
   if (isS3Address(folder))
-    return [await unlessFaulty('store', async () => `${(await openStore(folder, { create: false })).place} answers`)];
+    return [await findingOf('store', async () => `${(await openStore(folder, { create: false })).place} answers`)];
   const place = await nearestFolder(folder);
   try {
     const free = await freeSpace(place);

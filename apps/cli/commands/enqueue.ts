@@ -12,7 +12,7 @@ import { awaitBatch, batchText } from '../batch-view.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { row } from '../report-view.ts';
 import { type Settings, settingsOf } from '../settings.ts';
@@ -36,6 +36,7 @@ export function addEnqueue(program: Command): void {
     .argument('<pdf|folder|s3-prefix...>', 'PDFs, folders with PDFs at any depth, and s3://bucket/prefix')
     .addOption(storeOption())
     .addOption(ocrOption())
+    .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .addOption(

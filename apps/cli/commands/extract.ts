@@ -8,7 +8,7 @@ import { listSources } from '../../../pipeline/run/sources.ts';
 import { toFolder, toStandardOutput } from '../delivery.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { strictOption } from '../options.ts';
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
@@ -32,6 +32,7 @@ export function addExtract(program: Command): void {
     .option('--out <dir>', 'write files below this folder')
     .option('--text', 'also write the canonical text that the records point into (needs --out)')
     .addOption(ocrOption())
+    .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .addOption(strictOption())

@@ -6,7 +6,7 @@ import { openStore } from '../../../pipeline/store/address.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption, strictOption } from '../options.ts';
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
@@ -28,6 +28,7 @@ export function addImport(program: Command): void {
     .argument('<pdf|folder...>', 'PDFs, and folders with PDFs at any depth')
     .addOption(storeOption())
     .addOption(ocrOption())
+    .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .addOption(strictOption())

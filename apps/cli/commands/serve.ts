@@ -4,7 +4,7 @@ import { configuredServices } from '../../../pipeline/config/services.ts';
 import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../server/access-keys.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, print, printJson } from '../terminal.ts';
@@ -33,6 +33,7 @@ export function addServe(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(ocrOption())
+    .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .option('--host <address>', 'address to listen on; 0.0.0.0 for all of this machine', '127.0.0.1')

@@ -8,7 +8,7 @@ import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
@@ -24,6 +24,7 @@ export function addSweep(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(ocrOption())
+    .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .action(sweepStore);

@@ -8,7 +8,7 @@ import { queueLimits } from '../../../pipeline/queue/limits.ts';
 import { openWorkerNode, type WorkerNodeEvent } from '../../../pipeline/queue/worker-node.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, oneLine, printable } from '../terminal.ts';
@@ -30,6 +30,7 @@ export function addWork(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(ocrOption())
+    .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .addOption(

@@ -169,6 +169,15 @@ describe('the language of recognition', () => {
     expect(asked()).toEqual(['2 eng', '3 dan']);
   });
 
+  it('costs an English scan no second pass, even without a cache', async () => {
+    store = { ...store, get: async () => null };
+    const english = 'the board was of the view that it is to be on the agenda and for the council with '
+      .repeat(3)
+      .trim();
+    await run(judgedDocument(2, [1, 2], null), contextWith(defaultConfiguration, english));
+    expect(asked()).toEqual(['1 eng', '2 eng']);
+  });
+
   it('is several at once where a first look at three pages tells nothing', async () => {
     await run(judgedDocument(4, [1, 2, 3, 4], null), contextWith(defaultConfiguration, '12 34'));
     expect(asked().slice(0, 3)).toEqual(['1 eng', '2 eng', '3 eng']);
@@ -181,6 +190,18 @@ describe('the version of recognised pages', () => {
     describeBuild(stages, configuration).ocrVersion;
   const raised = (name: string) =>
     pipeline.stages.map((stage) => (stage.name === name ? { ...stage, version: 'next' } : stage));
+
+  it('is that of minutebook 0.1.0 under the default engine, as is the version of page models', () => {
+    const build = describeBuild(pipeline.stages, defaultConfiguration);
+    expect(build).toMatchObject({ ocrVersion: 'd389841e', readVersion: '04bbcd80' });
+    expect(build.configHash.slice(0, 8)).toBe('fcc76698');
+    expect(describeBuild(pipeline.stages, { ...defaultConfiguration, ocrEngine: 'tesseract.js' })).toEqual(build);
+  });
+
+  it('does not change with time and memory limits', () => {
+    const ocrLimits = { pageSeconds: 600, memoryBytes: 2e9, heapMebibytes: 800 };
+    expect(versionWith(pipeline.stages, { ...defaultConfiguration, ocrLimits })).toBe(versionWith(pipeline.stages));
+  });
 
   it('changes with recognition and its limits, and with nothing else', () => {
     const now = versionWith(pipeline.stages);
