@@ -7,7 +7,7 @@
 #   4. Start:   docker compose up -d                  more workers: WORKERS=8 docker compose up -d
 #   5. Use:     curl -H "Authorization: Bearer <key>" -F files=@minutes.pdf http://127.0.0.1:8080/v1/documents
 #
-# Nothing but the server can be reached from outside, and that only from this machine: put a proxy with TLS before it.
+# Only the server is exposed, and only on localhost. Add a TLS proxy for remote clients.
 name: minutebook
 
 x-minutebook: &minutebook
@@ -20,23 +20,23 @@ x-minutebook: &minutebook
   volumes: [/scratch]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  # Uploads get 12 seconds to end, documents in hand 25.
+  # On shutdown, active uploads get 12 seconds and active documents 25.
   stop_grace_period: 35s
   depends_on:
     redis: { condition: service_healthy }
     s3: { condition: service_healthy }
 
 x-services: &services
-  MINUTEBOOK_REDIS_URL: redis://:${REDIS_PASSWORD:?write it into .env}@redis:6379
+  MINUTEBOOK_REDIS_URL: redis://:${REDIS_PASSWORD:?set it in .env}@redis:6379
   MINUTEBOOK_S3_ENDPOINT: http://s3:7070
-  MINUTEBOOK_S3_ACCESS_KEY: ${S3_ACCESS_KEY:?write it into .env}
-  MINUTEBOOK_S3_SECRET_KEY: ${S3_SECRET_KEY:?write it into .env}
+  MINUTEBOOK_S3_ACCESS_KEY: ${S3_ACCESS_KEY:?set it in .env}
+  MINUTEBOOK_S3_SECRET_KEY: ${S3_SECRET_KEY:?set it in .env}
 
 services:
   redis:
     image: valkey/valkey:8.1.11-alpine
     restart: unless-stopped
-    # Jobs are never thrown away (noeviction), and survive a restart (append-only file, at most a second is lost; a sweep
+    # Jobs are never evicted (noeviction), and survive a restart (append-only file, at most a second is lost; a sweep
     # finds the rest).
     command:
       - sh
@@ -45,8 +45,8 @@ services:
         exec valkey-server --requirepass "$$REDIS_PASSWORD" --maxmemory-policy noeviction --appendonly yes
         --appendfsync everysec --save "" --dir /data
     environment:
-      REDIS_PASSWORD: ${REDIS_PASSWORD:?write it into .env}
-      REDISCLI_AUTH: ${REDIS_PASSWORD:?write it into .env}
+      REDIS_PASSWORD: ${REDIS_PASSWORD:?set it in .env}
+      REDISCLI_AUTH: ${REDIS_PASSWORD:?set it in .env}
     volumes: [redis:/data]
     read_only: true
     tmpfs: [/tmp]
@@ -64,8 +64,8 @@ services:
     restart: unless-stopped
     command: ["--port", ":7070", "--health", "/health", "--keep-alive", "--quiet", posix, /data]
     environment:
-      ROOT_ACCESS_KEY: ${S3_ACCESS_KEY:?write it into .env}
-      ROOT_SECRET_KEY: ${S3_SECRET_KEY:?write it into .env}
+      ROOT_ACCESS_KEY: ${S3_ACCESS_KEY:?set it in .env}
+      ROOT_SECRET_KEY: ${S3_SECRET_KEY:?set it in .env}
     volumes: [objects:/data]
     read_only: true
     tmpfs: [/tmp]
@@ -103,9 +103,9 @@ services:
     <<: *minutebook
     command: [work, --store, "s3://minutes", --jobs, "${JOBS_PER_WORKER:-1}"]
     environment: *services
-    # No way out: whatever a PDF might make of a reader, there is nothing to be reached but queue and store.
+    # No outside access, in case a PDF compromises a reader process.
     networks: [inside]
-    # One document at a time takes a reader, a recogniser and what is made of their pages.
+    # Each job needs a PDF reader, an OCR engine and the page models.
     mem_limit: 3g
     pids_limit: 256
     deploy:

@@ -1,4 +1,4 @@
-// The tables and views into docs/catalogue.md: `node catalogue/documentation.ts --write` brings it up to date.
+// Generates docs/catalogue.md: `node catalogue/documentation.ts --write`.
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Column, Table } from './tables/column.ts';
@@ -8,7 +8,7 @@ import { views } from './tables/views.ts';
 const folder = path.join(import.meta.dirname, '..', 'docs');
 const file = path.join(folder, 'catalogue.md');
 
-/** Written by hand: what the catalogue is, how people are linked, how a search works. */
+/** The introduction: what the catalogue is, how people are linked, how a search works. */
 const prefaceFile = path.join(import.meta.dirname, 'preface.md');
 
 /** The page: the preface, then every table with its columns, then the views. */
@@ -16,9 +16,9 @@ export async function catalogueDocumentation(): Promise<string> {
   const preface = (await readFile(prefaceFile, 'utf8')).trimEnd();
   return `${[
     preface,
-    '## Tables read off records',
+    '## Record tables',
     ...recordTables.map(tableText),
-    '## Tables of what belongs together',
+    '## Link tables',
     ...linkTables.map(tableText),
     '## Views',
     viewsText(),
@@ -39,7 +39,7 @@ function typeText({ type, nullable, refers }: Column): string {
 
 function viewsText(): string {
   const rows = views.map(({ name, note }) => `| \`${name}\` | ${note} |`);
-  return ['| view | what it gives |', '|---|---|', ...rows].join('\n');
+  return ['| view | contents |', '|---|---|', ...rows].join('\n');
 }
 
 if (import.meta.main) {

@@ -21,7 +21,7 @@ export type Outcome = z.infer<typeof outcome>;
 
 export const amount = z.strictObject({
   value: z.number().describe('in units of the currency'),
-  currency: z.string().nullable().describe('ISO 4217, null if the paper does not say'),
+  currency: z.string().nullable().describe('ISO 4217, null if not stated'),
   verbatim: text.describe('as printed'),
 });
 export type Amount = z.infer<typeof amount>;
@@ -43,9 +43,9 @@ export const decision = z.strictObject({
   outcome: outcome.describe(
     'noted: taken note of; recommended: this body recommends to another that decides; referred: sent to another body or back for work; returned: sent back to where it came from',
   ),
-  outcomeVerbatim: text.nullable().describe('the words that decided the outcome'),
+  outcomeVerbatim: text.nullable().describe('the words that state the outcome'),
   votes: z.array(z.string()).describe('ids of votes'),
-  dissent: z.array(dissent).describe('who wanted it recorded that they disagree'),
+  dissent: z.array(dissent).describe('recorded dissent'),
   amounts: z.array(amount),
   confidence,
   evidence: evidenceList,
@@ -101,12 +101,12 @@ export const vote = z.strictObject({
   motion: text.nullable().describe('verbatim'),
   mover: text.nullable().describe('name as printed'),
   seconder: text.nullable().describe('name as printed'),
-  method: voteMethod.nullable().describe('null if not said'),
+  method: voteMethod.nullable().describe('null if not stated'),
   counts: voteCounts.describe('null = not printed'),
-  majority: z.enum(['unanimous', 'majority', 'qualified', 'casting-vote']).nullable().describe('null if not said'),
-  result: z.enum(['pass', 'fail', 'tied']).nullable().describe('null if not said'),
-  resultVerbatim: text.nullable().describe('the words that tell the result'),
-  ballots: z.array(ballot).describe('votes with a name'),
+  majority: z.enum(['unanimous', 'majority', 'qualified', 'casting-vote']).nullable().describe('null if not stated'),
+  result: z.enum(['pass', 'fail', 'tied']).nullable().describe('null if not stated'),
+  resultVerbatim: text.nullable().describe('the words that state the result'),
+  ballots: z.array(ballot).describe('individual votes by name'),
   appliesTo: z.array(z.string()).describe('item ids, for a consent block'),
   reconciliation: z.strictObject({
     status: z.enum(['consistent', 'mismatch', 'incomplete']),

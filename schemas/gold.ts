@@ -39,7 +39,7 @@ export type GoldVote = z.infer<typeof goldVote>;
 export const goldAttachment = z.strictObject({
   name: printed,
   reference: printed.nullable(),
-  public: z.boolean().nullable().describe('null = not said'),
+  public: z.boolean().nullable().describe('null if not stated'),
 });
 export type GoldAttachment = z.infer<typeof goldAttachment>;
 
@@ -48,7 +48,7 @@ export const goldItem = z.strictObject({
   title: printed,
   level: z.union([z.literal(1), z.literal(2)]),
   page: z.int().positive().describe('1-based PDF page of the heading in the body'),
-  public: z.boolean().nullable().describe('null = not said'),
+  public: z.boolean().nullable().describe('null if not stated'),
   caseNumber: printed.nullable(),
   decisions: z.array(goldDecision).optional(),
   votes: z.array(goldVote).optional(),
@@ -65,6 +65,6 @@ export const goldRecord = z.strictObject({
   attendance: z.array(goldPerson).optional(),
   items: z.array(goldItem).optional(),
   attachments: z.array(goldAttachment).optional(),
-  doubts: z.string().optional().describe('what a second reader might decide otherwise'),
+  doubts: z.string().optional().describe('notes on uncertain labels'),
 });
 export type GoldRecord = z.infer<typeof goldRecord>;

@@ -24,7 +24,7 @@ export type SectionRole = z.infer<typeof sectionRole>;
 export const section = z.strictObject({
   role: sectionRole,
   heading: text.nullable().describe('as printed, null for text without one'),
-  text: z.string().describe('the whole text, nothing left out'),
+  text: z.string().describe('the full text'),
   evidence: evidenceList,
 });
 export type Section = z.infer<typeof section>;
@@ -36,17 +36,17 @@ export const attachment = z.strictObject({
   reference: text.nullable().describe('document or journal number printed with it'),
   caseNumber: text.nullable(),
   fileName: text.nullable().describe('when the name ends in a file extension'),
-  public: z.boolean().nullable().describe('null = not said'),
+  public: z.boolean().nullable().describe('null if not stated'),
   pages: z.int().positive().nullable().describe('number of pages, as printed'),
-  url: z.string().nullable().describe('of a link on the name'),
-  embeddedFile: z.string().nullable().describe('name of the file embedded in the PDF that it is'),
+  url: z.string().nullable().describe('target of a link on the name'),
+  embeddedFile: z.string().nullable().describe('name of the matching file embedded in the PDF'),
   confidence,
   evidence: evidenceList,
 });
 export type Attachment = z.infer<typeof attachment>;
 
 export const historyEntry = z.strictObject({
-  body: text.nullable().describe('that handled it earlier, as printed'),
+  body: text.nullable().describe('body that handled it earlier, as printed'),
   date: isoDate.nullable().describe('ISO 8601'),
   itemNumber: text.nullable().describe('as printed'),
   text: z.string().describe('verbatim'),
@@ -90,10 +90,10 @@ export const item = z.strictObject({
   number: text.nullable().describe('as printed, without the word for item and trailing punctuation'),
   order: z.int().positive().describe('1, 2, … in printed order'),
   level: z.int().positive().describe('1 for a top item, 2 for a sub-item'),
-  parent: z.string().nullable().describe('id of the item it is a sub-item of'),
+  parent: z.string().nullable().describe('id of the parent item'),
   title: text.describe('whole heading as printed, joined over lines'),
-  classification: itemClassification.nullable().describe('null if it cannot be told'),
-  public: z.boolean().nullable().describe('null = not said'),
+  classification: itemClassification.nullable().describe('null if undetermined'),
+  public: z.boolean().nullable().describe('null if not stated'),
   closedReason: text.nullable().describe('why the public was excluded, as printed'),
   offAgenda: z.boolean().describe('true if it was added at the meeting'),
   caseNumber: text.nullable().describe('as printed with the item'),
@@ -104,8 +104,8 @@ export const item = z.strictObject({
   attachments: z.array(attachment),
   history: z.array(historyEntry).describe('earlier handling of the same matter'),
   referrals: z.array(referral).describe('bodies it goes to next'),
-  actions: z.array(action).describe('what somebody is to do'),
-  recusals: z.array(text).describe('names of those who stepped out for it'),
+  actions: z.array(action).describe('action items'),
+  recusals: z.array(text).describe('names of recused people'),
   presentIds: z
     .array(z.string())
     .nullable()

@@ -8,13 +8,13 @@ export const classification = z.enum(['ordinary', 'extraordinary', 'constitutive
 export const quorum = z.strictObject({
   required: z.int().nullable().describe('members needed, as printed'),
   present: z.int().nullable().describe('members present, as printed'),
-  met: z.boolean().nullable().describe('what the paper says of it'),
+  met: z.boolean().nullable().describe('whether the document states that the quorum was met'),
 });
 
 export const meeting = z.strictObject({
   organization: text.nullable().describe('municipality, company or association, as printed'),
   body: text.nullable().describe('council, committee or general meeting, as printed'),
-  classification: classification.nullable().describe('kind of meeting, null if the paper does not say'),
+  classification: classification.nullable().describe('kind of meeting, null if not stated'),
   number: text.nullable().describe("the meeting's or protocol's own number, as printed"),
   date: isoDate.nullable().describe('the day the meeting began, ISO 8601'),
   startTime: clockTime.nullable().describe('24 h HH:MM'),
@@ -23,7 +23,7 @@ export const meeting = z.strictObject({
   title: text.nullable().describe('heading of the document, as printed'),
   chair: z.string().nullable().describe('id of the attendance entry'),
   secretary: z.string().nullable().describe('id of the attendance entry'),
-  quorum: quorum.nullable().describe('null if the paper does not speak of it'),
+  quorum: quorum.nullable().describe('null if not mentioned'),
   previousMeeting: isoDate.nullable().describe('ISO 8601'),
   nextMeeting: isoDate.nullable().describe('ISO 8601'),
   confidence: z.record(z.string(), confidence).describe('by field: date, body, …'),
@@ -56,7 +56,7 @@ export const attendance = z.strictObject({
   name: text.describe('without titles, party letters, roles and contact data'),
   verbatim: text.describe('the entry as printed'),
   party: text.nullable().describe('as printed'),
-  organization: text.nullable().describe('what or whom the person stands for'),
+  organization: text.nullable().describe('whom the person represents'),
   role: attendanceRole,
   title: text.nullable().describe('post or profession, as printed'),
   status: attendanceStatus.describe(

@@ -27,9 +27,9 @@ export const word = z.strictObject({
   turned: z
     .literal([90, 180, 270])
     .optional()
-    .describe('clockwise degrees the word is turned on the displayed page; left out when upright'),
+    .describe('clockwise rotation on the displayed page, in degrees; omitted when upright'),
   hidden: hiddenReason.optional(),
-  confidence: z.number().optional().describe('0..1, only for words that were recognised by OCR'),
+  confidence: z.number().optional().describe('0..1, only for words read by OCR'),
 });
 export type Word = z.infer<typeof word>;
 
@@ -86,29 +86,29 @@ export const pageModel = z.strictObject({
   height: z.number(),
   rotation: z.literal([0, 90, 180, 270]),
   textSource,
-  textTrust: z.number().min(0).max(1).describe('0..1: how far the text layer can be believed'),
-  layerFinding: layerFinding.optional().describe('left out before the page is judged, and for plain text'),
+  textTrust: z.number().min(0).max(1).describe('reliability of the text layer, 0..1'),
+  layerFinding: layerFinding.optional().describe('omitted before the text layer is assessed, and for ordinary text'),
   ocrConfidence: z.number().min(0).max(1).nullable(),
-  failed: z.string().nullable().describe('set when the page could not be read: a code of the error table'),
+  failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),
   rules: z.array(rule),
   areas: z.array(area),
   images: z.array(image),
   links: z.array(link),
-  outlineRows: z.array(outlineRow).optional().describe('left out where there are none'),
+  outlineRows: z.array(outlineRow).optional().describe('omitted when empty'),
   twinGlyphs: z
     .int()
     .positive()
     .optional()
-    .describe('glyphs printed under the letter of another glyph of their font; left out where there are none'),
+    .describe('number of glyphs that map to the same character as another glyph of their font; omitted when zero'),
 });
 export type PageModel = z.infer<typeof pageModel>;
 
 export const outlineEntry = z.strictObject({
   title: z.string(),
   level: z.int().positive(),
-  page: z.int().positive().nullable().describe('1-based page it points to, null if it points nowhere we can tell'),
+  page: z.int().positive().nullable().describe('1-based target page, null if unresolved'),
 });
 
 /** What is known of the file as a whole. */

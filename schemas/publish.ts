@@ -23,13 +23,13 @@ const published: readonly Published[] = [
     schema: record.minutesRecord,
     title: 'Minutes record',
     description:
-      'What one PDF of minutes becomes: its facts as printed and normalised, with evidence and calibrated confidence.',
+      'The facts extracted from one PDF of minutes, verbatim and normalised, with evidence and ' + 'calibrated confidence.',
   },
   {
     name: 'pages',
     schema: pages.readDocument,
     title: 'Pages',
-    description: 'What the reader hands over for one PDF: words, rules, areas, images and links with their places.',
+    description: 'The page model of one PDF: words, ruling lines, areas, images and links with their coordinates.',
   },
   {
     name: 'failure',

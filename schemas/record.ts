@@ -19,7 +19,7 @@ export const approvalStatus = z.enum(['draft', 'provisional', 'approved', 'corre
 export type ApprovalStatus = z.infer<typeof approvalStatus>;
 
 export const file = z.strictObject({
-  name: z.string().describe('file name as it was given: a label, not the identity'),
+  name: z.string().describe('file name at import; not an identifier'),
   size: z.int().nonnegative().describe('bytes'),
   sha256: z.string().describe('of the PDF bytes, hex'),
   mediaType: z.literal('application/pdf'),
@@ -29,7 +29,7 @@ export const file = z.strictObject({
   creator: z.string().nullable().describe('program the document was written with, from the metadata of the PDF'),
   producer: z.string().nullable().describe('program that made the PDF, from its metadata'),
   createdAt: z.string().nullable().describe('ISO 8601 as far as the PDF gives it'),
-  encrypted: z.boolean().describe('true if it is encrypted and could be read all the same'),
+  encrypted: z.boolean().describe('true if the PDF is encrypted but opens without a password'),
   attachmentsEmbedded: z.array(z.string()).describe('names of files embedded in the PDF; they are never opened'),
 });
 export type FileFacts = z.infer<typeof file>;
@@ -39,16 +39,16 @@ export const coverage = z.strictObject({
   textPages: z.int().nonnegative().describe('pages read from their text layer'),
   ocrPages: z.int().nonnegative().describe('pages read by OCR'),
   mixedPages: z.int().nonnegative().describe('pages read from both'),
-  blankPages: z.int().nonnegative().describe('pages with nothing on them'),
+  blankPages: z.int().nonnegative().describe('blank pages'),
   failedPages: z.array(z.int().positive()).describe('1-based numbers of pages that could not be read'),
   characters: z
     .int()
     .nonnegative()
-    .describe('characters of body text in the canonical text, running heads and feet left out'),
+    .describe('characters of body text in the canonical text, excluding running headers and footers'),
   charactersAssigned: z
     .int()
     .nonnegative()
-    .describe('characters that belong to head, attendance, an item or an attachment'),
+    .describe('characters that belong to the meeting header, attendance, an item or an attachment'),
 });
 export type Coverage = z.infer<typeof coverage>;
 
@@ -71,7 +71,7 @@ export const extraction = z.strictObject({
     }),
   ),
   textSha256: z.string().describe('of the canonical text, hex'),
-  grade: grade.describe('how much of the document was read and understood'),
+  grade: grade.describe('overall extraction quality'),
 });
 export type Extraction = z.infer<typeof extraction>;
 
@@ -82,16 +82,16 @@ export const minutesRecord = z.strictObject({
     .regex(/^[0-9a-f]{64}$/)
     .describe('SHA-256 of the PDF bytes'),
   type: z.literal('minutes'),
-  language: z.string().describe('BCP 47; "und" when it could not be told'),
+  language: z.string().describe('BCP 47; "und" if undetermined'),
   documentKind: documentKind.describe('an agenda gets items but no decisions'),
-  approvalStatus: approvalStatus.describe('as the paper says of itself'),
+  approvalStatus: approvalStatus.describe('as stated in the document'),
   file,
   extraction,
   meeting,
   attendance: z.array(attendance),
-  attendanceChanges: z.array(attendanceChange).describe('who came, left or stepped out during the meeting'),
+  attendanceChanges: z.array(attendanceChange).describe('arrivals, departures and recusals'),
   items: z.array(item).describe('flat, in printed order; sub-items point to their parent'),
   attachments: z.array(attachment).describe('those listed for the document as a whole'),
-  issues: z.array(issue).describe('what a person should look at'),
+  issues: z.array(issue).describe('findings that need review'),
 });
 export type MinutesRecord = z.infer<typeof minutesRecord>;

@@ -1,17 +1,17 @@
-// Descriptions of columns into the types of rows: one source for SQL, documentation and TypeScript.
+// Defines table and column descriptors, the single source for the SQL, the documentation and the row types.
 
 /** `flag` is 1 or 0; `date` is ISO 8601, `time` is 24 h HH:MM, `json` an array or object as JSON text. */
 export type ColumnType = 'text' | 'integer' | 'real' | 'flag' | 'date' | 'time' | 'json';
 
 export interface Column {
   readonly type: ColumnType;
-  /** One sentence for people; it stands in docs/catalogue.md and in the table `column_notes`. */
+  /** Description for docs/catalogue.md and the `column_notes` table. */
   readonly note: string;
-  /** Null means that the paper does not say, or that it could not be told. */
+  /** Null means not stated in the document, or not detected. */
   readonly nullable: boolean;
   /** The table whose `id` it holds. */
   readonly refers: string | null;
-  /** `owner`: the row goes when that one goes; `link`: only the reference goes. */
+  /** On deletion of the referenced row: `owner` deletes this row too; `link` sets the column to null. */
   readonly tie: 'owner' | 'link' | null;
 }
 
@@ -21,7 +21,7 @@ export interface Table {
   readonly note: string;
   /** The first column is the primary key. */
   readonly columns: Readonly<Record<string, Column>>;
-  /** Columns that questions begin with, beside those that refer to other tables. */
+  /** Columns to index in addition to the foreign keys. */
   readonly indices: readonly string[];
 }
 
@@ -32,7 +32,7 @@ type Plain<Of extends Column> = Of['type'] extends 'integer' | 'real'
     : string;
 type Value<Of extends Column> = Of['nullable'] extends true ? Plain<Of> | null : Plain<Of>;
 
-/** The row of a table, by column: what SQLite takes and gives back. */
+/** The row type of a table, as SQLite stores it. */
 export type Row<Of extends Table> = { readonly [Name in keyof Of['columns']]: Value<Of['columns'][Name]> };
 
 /** A table, with its literal types kept for `Row`. */
@@ -50,30 +50,30 @@ export function optional<const Type extends ColumnType>(type: Type, note: string
   return { type, note, nullable: true, refers: null, tie: null } as const;
 }
 
-/** The row of `refers` that this row belongs to. */
+/** A foreign key to the row that owns this one. */
 export function owner<const Name extends string>(refers: Name, note: string) {
   return { type: 'text', note, nullable: false, refers, tie: 'owner' } as const;
 }
 
-/** The same where a row may stand without. */
+/** A nullable `owner`. */
 export function optionalOwner<const Name extends string>(refers: Name, note: string) {
   return { type: 'text', note, nullable: true, refers, tie: 'owner' } as const;
 }
 
-/** A row elsewhere that this one was linked to, null where no link is certain. */
+/** A foreign key set by linking; null when the link is uncertain. */
 export function link<const Name extends string>(refers: Name, note: string) {
   return { type: 'text', note, nullable: true, refers, tie: 'link' } as const;
 }
 
-/** Where the fact is printed: the first of its places; the record has them all. */
+/** The first location of a fact. The record has all locations. */
 export const place = {
-  page: optional('integer', 'page of the PDF on which it is printed, from 1'),
+  page: optional('integer', '1-based PDF page'),
   box: optional('json', '[x, y, width, height] on that page, in points from the top left'),
-  text_start: optional('integer', 'where it begins in the canonical text, in UTF-16 units'),
-  text_end: optional('integer', 'where that first place ends'),
+  text_start: optional('integer', 'start offset in the canonical text, in UTF-16 units'),
+  text_end: optional('integer', 'end offset of the first location'),
 } as const;
 
-/** The same for texts that may run over pages. */
+/** All locations of a text that may span pages. */
 export const places = column('json', '[{page, box, start, end}], one for each page it is printed on');
 
-export const confidence = column('real', '0 to 1: of the facts with 0.9, nine in ten are right');
+export const confidence = column('real', 'estimated probability that the fact is correct, 0 to 1');

@@ -1,4 +1,4 @@
-// Descriptions of tables into the SQL that makes them.
+// Generates SQL definitions from table descriptors.
 import type { Column, ColumnType, Table } from './column.ts';
 
 const sqlTypes: Readonly<Record<ColumnType, string>> = {
@@ -11,7 +11,7 @@ const sqlTypes: Readonly<Record<ColumnType, string>> = {
   json: 'TEXT',
 };
 
-/** The statement that makes a table. Names are our own; nothing of a document is in it. */
+/** The CREATE TABLE statement. It contains no document text. */
 export function definitionOf({ name, columns }: Table): string {
   const lines = Object.entries(columns).map(([columnName, column], index) =>
     columnDefinition(columnName, column, index),
@@ -19,7 +19,7 @@ export function definitionOf({ name, columns }: Table): string {
   return `CREATE TABLE ${name} (\n  ${lines.join(',\n  ')}\n) STRICT`;
 }
 
-/** The statements that make its indices: what refers to other tables, and what questions begin with. */
+/** CREATE INDEX statements for foreign keys and declared indices. */
 export function indicesOf({ name, columns, indices }: Table): string[] {
   const referring = Object.entries(columns).flatMap(([column, { refers }], index) =>
     refers !== null && index > 0 ? [column] : [],
@@ -29,7 +29,7 @@ export function indicesOf({ name, columns, indices }: Table): string[] {
   );
 }
 
-/** Some columns have names that SQL uses too. */
+/** Some column names are SQL keywords. */
 export function quoted(column: string): string {
   return `"${column}"`;
 }
@@ -43,7 +43,7 @@ function columnDefinition(name: string, { type, nullable, refers, tie }: Column,
   return parts.join(' ');
 }
 
-/** Links may lead to documents that come later or go earlier; they are only checked when all is written. */
+/** A link target may be inserted later or deleted earlier, so constraints are checked at commit. */
 function onDelete(tie: Column['tie']): string {
   return tie === 'owner' ? 'ON DELETE CASCADE' : 'ON DELETE SET NULL';
 }

@@ -1,15 +1,15 @@
-// The tables of bodies, their meetings, and who was there.
+// The tables of bodies, meetings, people and attendance.
 import { column, confidence, link, optional, owner, place, type Row, table } from './column.ts';
 
 export const bodies = table({
   name: 'bodies',
-  note: 'One council, committee or general meeting, over all its meetings and spellings.',
+  note: 'One council, committee or general meeting, across its meetings and spellings.',
   columns: {
     id: column('text', 'folded names of organization and body: `klithede-kommune/kommunalbestyrelsen`'),
-    scope: column('text', 'what its meetings were looked for within: as in `meetings`'),
+    scope: column('text', 'linking scope, as in `meetings`'),
     organization_key: column('text', 'folded name of the organization; the id itself where none is printed'),
-    organization: optional('text', 'municipality, company or association: the spelling printed most'),
-    name: column('text', 'the spelling printed most'),
+    organization: optional('text', 'municipality, company or association: most frequent spelling'),
+    name: column('text', 'most frequent spelling'),
     names: column('json', 'all spellings, the most frequent first'),
   },
   indices: ['scope', 'organization_key'],
@@ -21,26 +21,26 @@ export const meetings = table({
   note: 'The meeting that a document reports. Its id is that of the document.',
   columns: {
     id: owner('documents', 'id of the document'),
-    scope: optional('text', 'folded organization, or body where none is printed: links are only sought within it'),
+    scope: optional('text', 'folded organization, or body where none is printed: links are made only within it'),
     body_id: link('bodies', 'the body, null if its name is not printed'),
     organization: optional('text', 'municipality, company or association, as printed'),
     body: optional('text', 'council, committee or general meeting, as printed'),
     classification: optional('text', '`ordinary`, `extraordinary`, `constitutive`, `joint` or `other`'),
     number: optional('text', 'as printed'),
-    date: optional('date', 'the day it began'),
-    start_time: optional('time', 'when it began'),
-    end_time: optional('time', 'when it ended'),
+    date: optional('date', 'start date'),
+    start_time: optional('time', 'start time'),
+    end_time: optional('time', 'end time'),
     location: optional('text', 'as printed'),
     title: optional('text', 'heading of the document, as printed'),
     chair: link('attendance', 'who chaired it'),
     secretary: link('attendance', 'who wrote the minutes'),
     quorum_required: optional('integer', 'members required, as printed'),
     quorum_present: optional('integer', 'members present, as printed'),
-    quorum_met: optional('flag', 'what the paper says of it'),
+    quorum_met: optional('flag', 'whether the document states that the quorum was met'),
     previous_meeting: optional('date', 'as printed'),
     next_meeting: optional('date', 'as printed'),
-    date_confidence: optional('real', '0 to 1, of the date'),
-    body_confidence: optional('real', '0 to 1, of the body'),
+    date_confidence: optional('real', 'confidence of the date, 0 to 1'),
+    body_confidence: optional('real', 'confidence of the body, 0 to 1'),
     date_page: optional('integer', 'page on which the date is printed'),
     body_page: optional('integer', 'page on which the body is printed'),
   },
@@ -50,18 +50,18 @@ export type MeetingRow = Row<typeof meetings>;
 
 export const people = table({
   name: 'people',
-  note: 'One person over all meetings of one body. Who cannot be told for certain is in none.',
+  note: 'One person across the meetings of one body. Ambiguous attendance entries stay unlinked.',
   columns: {
     id: column('text', 'body and folded name: `klithede-kommune/kommunalbestyrelsen/anna-holm`'),
     body_id: owner('bodies', 'the body'),
-    name: column('text', 'the spelling printed most'),
+    name: column('text', 'most frequent spelling'),
     names: column('json', 'all spellings, the most frequent first'),
     parties: column('json', 'all parties printed with the name, the most frequent first'),
     first_date: optional('date', 'first meeting with this person'),
     last_date: optional('date', 'last meeting with this person'),
     across: optional(
       'text',
-      'one name for the entries of several bodies of one organization that have equal full name and party',
+      'key shared by people with the same full name and party in several bodies of one organization',
     ),
   },
   indices: ['name', 'across'],
@@ -70,7 +70,7 @@ export type PersonRow = Row<typeof people>;
 
 export const attendance = table({
   name: 'attendance',
-  note: 'One person at one meeting, or missing from it.',
+  note: 'One person present at or absent from one meeting.',
   columns: {
     id: column('text', 'document id and id in the record: `….p1`'),
     meeting: owner('meetings', 'the meeting'),
@@ -78,16 +78,16 @@ export const attendance = table({
     name: column('text', 'without titles and party letters'),
     verbatim: column('text', 'the entry as printed'),
     party: optional('text', 'as printed'),
-    organization: optional('text', 'what or whom the person stands for'),
+    organization: optional('text', 'whom the person represents'),
     role: column(
       'text',
       '`chair`, `vice-chair`, `secretary`, `keeper-of-minutes`, `teller`, `member`, `substitute`, `staff`, `guest`, `unknown`',
     ),
     title: optional('text', 'post or profession, as printed'),
     status: column('text', '`present`, `absent`, `excused`, `substituted`, `partial`, `remote`, `unknown`'),
-    substitute_for: link('attendance', 'whom a substitute sat for'),
-    person: link('people', 'the person over all meetings'),
-    person_reason: optional('text', 'why this entry is that person, or why it is nobody'),
+    substitute_for: link('attendance', 'the person a substitute replaced'),
+    person: link('people', 'the person across meetings'),
+    person_reason: optional('text', 'why the entry was or was not linked'),
     confidence,
     ...place,
   },
@@ -97,12 +97,12 @@ export type AttendanceRow = Row<typeof attendance>;
 
 export const attendanceChanges = table({
   name: 'attendance_changes',
-  note: 'Somebody came, left, or stepped out.',
+  note: 'An arrival, departure or recusal.',
   columns: {
     id: column('text', 'document id and running number: `….c1`'),
     meeting: owner('meetings', 'the meeting'),
     position: column('integer', '1, 2, … as in the record'),
-    attendance: link('attendance', 'who it was'),
+    attendance: link('attendance', 'the attendance entry'),
     verbatim: column('text', 'the sentence as printed'),
     change: column('text', '`arrival`, `departure` or `recusal`'),
     item: link('items', 'the item at which it happened'),

@@ -1,4 +1,4 @@
-// All tables of the catalogue, in the order in which people read about them.
+// Lists the catalogue tables in documentation order.
 import type { Table } from './column.ts';
 import { ballots, decisions, votes } from './decisions.ts';
 import { documents, failures, issues } from './documents.ts';
@@ -6,7 +6,7 @@ import { actions, cases, history, referrals } from './handling.ts';
 import { attachments, items, sections } from './items.ts';
 import { attendance, attendanceChanges, bodies, meetings, people } from './meetings.ts';
 
-/** The tables whose rows are read off one record; they go and come with their document. */
+/** Tables derived from a single record. Their rows are added and deleted with the document. */
 export const recordTables = [
   documents,
   meetings,

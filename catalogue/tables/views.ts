@@ -1,4 +1,4 @@
-// Views that answer the common questions, as SQL with a sentence each.
+// Defines the SQL views for common queries.
 
 export interface View {
   readonly name: string;
@@ -6,7 +6,7 @@ export interface View {
   readonly sql: string;
 }
 
-/** What most questions want beside a fact: whose meeting, when, under which item. */
+/** Context columns that most views share. */
 const meetingColumns = 'm.organization, m.body, m.date, d.language';
 const itemColumns = 'i.id AS item, i.number AS item_number, i.title, i.case_number, i.closed, i.meeting';
 const throughItem = `JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id`;
@@ -29,7 +29,7 @@ export const views: readonly View[] = [
   },
   {
     name: 'decision_amounts',
-    note: 'Amounts of money that stand in decisions, one row each.',
+    note: 'Amounts of money in decisions, one row each.',
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome,
       json_extract(a.value, '$.value') AS value, json_extract(a.value, '$.currency') AS currency,
       json_extract(a.value, '$.verbatim') AS verbatim, x.page
@@ -44,7 +44,7 @@ export const views: readonly View[] = [
   },
   {
     name: 'attendance_rate',
-    note: 'How often a person of a body was there, by year. Staff and guests do not count; who came late or left early was there.',
+    note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present.',
     sql: `SELECT p.id AS person, p.name, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
       count(*) AS meetings, sum(a.status IN ('present', 'partial', 'remote')) AS present,
       round(100.0 * sum(a.status IN ('present', 'partial', 'remote')) / count(*), 1) AS percent
@@ -61,7 +61,7 @@ export const views: readonly View[] = [
   },
   {
     name: 'open_actions',
-    note: 'What somebody is to do with no deadline, or one that lies behind the last meeting of that body in this catalogue.',
+    note: 'Actions with no deadline, or a deadline after the latest catalogued meeting of the body.',
     sql: `SELECT x.id AS action, ${meetingColumns}, ${itemColumns}, x.text, x.responsible, x.deadline, x.page
       FROM actions x ${throughItem}
       WHERE x.deadline IS NULL OR m.date IS NULL
