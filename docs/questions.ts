@@ -57,7 +57,9 @@ GROUP BY year`,
   },
   {
     asks: 'Which bodies handled a case?',
-    note: '`minutebook case NUMBER` shows the same as a thread. The finance committee prints no case number, ' + 'so its items are linked through the referral.',
+    note:
+      '`minutebook case NUMBER` shows the same as a thread. The finance committee prints no case number, ' +
+      'so its items are linked through the referral.',
     sql: `SELECT date, body, outcomes, case_reason
 FROM case_threads
 WHERE number = '05.01.00-P20-9-22'`,
@@ -72,7 +74,9 @@ ORDER BY days DESC, number`,
   },
   {
     asks: 'Which actions are still open?',
-    note: 'An action is open if it has no deadline, or one after the latest catalogued meeting of the body. ' + 'The current date is not used.',
+    note:
+      'An action is open if it has no deadline, or one after the latest catalogued meeting of the body. ' +
+      'The current date is not used.',
     sql: `SELECT responsible, text, deadline, title
 FROM open_actions
 ORDER BY deadline, title`,

@@ -1,8 +1,8 @@
-// The one table of errors: code → retry, exit code, HTTP status, advice. The command line, queue and server derive from it.
+// The error table: code → retry, exit code, HTTP status, advice. The command line, queue and server derive from it.
 import type { ErrorCode } from '../schemas/failure.ts';
 
 export interface ErrorRow {
-  /** `never`: a fault of the document or of us; `once-alone`: once more in a fresh reader; `backoff`: the environment's fault. */
+  /** `never`: bad input or a bug; `once-alone`: retry once in a new reader process; `backoff`: a transient error. */
   readonly retry: 'never' | 'once-alone' | 'backoff';
   readonly exitCode: number;
   readonly httpStatus: number;
@@ -17,7 +17,7 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     retry: never,
     exitCode: 2,
     httpStatus: 415,
-    advice: 'Check that the file is a whole PDF; copy or download it again.',
+    advice: 'Check that the file is a complete PDF; copy or download it again.',
   },
   encrypted: { retry: never, exitCode: 3, httpStatus: 422, advice: 'Save a copy without a password and import that.' },
   malformed: {
@@ -36,38 +36,48 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     retry: never,
     exitCode: 6,
     httpStatus: 413,
-    advice: 'Split the document, or raise the limit named in the message.',
+    advice:
+      'If a PDF is too large, split it or raise the limit with --limit NAME=VALUE (such as fileBytes=2000000000).',
   },
   reader_timeout: {
     retry: 'once-alone',
     exitCode: 7,
     httpStatus: 422,
-    advice: 'Re-save the PDF; minutebook retry tries it again.',
+    advice:
+      'Allow more time with --limit totalSeconds=600 --limit budgetSeconds=580 ' +
+      '(for one slow page: stallSeconds or ocr.pageSeconds), or re-save the PDF.',
   },
   reader_memory: {
     retry: 'once-alone',
     exitCode: 7,
     httpStatus: 422,
-    advice: 'Re-save the PDF; it needs more memory than a reader may take.',
+    advice:
+      'Allow more memory with --limit memoryBytes=2000000000 --limit heapMebibytes=1024 (for OCR: ' +
+      'ocr.memoryBytes), or re-save the PDF.',
   },
   reader_crash: {
     retry: 'once-alone',
     exitCode: 7,
     httpStatus: 422,
-    advice: 'Re-save the PDF; minutebook retry tries it again.',
+    advice: 'Run minutebook retry, or re-save the PDF in a viewer and import the copy.',
   },
-  partial: { retry: never, exitCode: 8, httpStatus: 200, advice: 'Look at the issues of the record.' },
+  partial: {
+    retry: never,
+    exitCode: 8,
+    httpStatus: 200,
+    advice: 'Check the issues in the record for the affected pages.',
+  },
   invalid_output: {
     retry: never,
     exitCode: 9,
     httpStatus: 500,
-    advice: 'This is our fault: please report it with the document.',
+    advice: 'This is a bug in minutebook. Please report it with the document.',
   },
   store_unavailable: {
     retry: 'backoff',
     exitCode: 10,
     httpStatus: 503,
-    advice: 'Check that the store can be reached and written, then run the command again.',
+    advice: 'Check that the store is reachable and writable, then run the command again.',
   },
   store_corrupt: {
     retry: never,
@@ -85,25 +95,25 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     retry: 'backoff',
     exitCode: 10,
     httpStatus: 503,
-    advice: 'Check that the queue server runs, then try again.',
+    advice: 'Check that the queue server is running, then try again.',
   },
   disk_full: {
     retry: 'backoff',
     exitCode: 10,
     httpStatus: 503,
-    advice: 'Free some disk space, then run the command again: it goes on where it stopped.',
+    advice: 'Free some disk space, then run the command again to resume.',
   },
   nondeterministic: {
     retry: never,
     exitCode: 15,
     httpStatus: 500,
-    advice: 'Two runs gave different bytes. This is our fault: please report it with the document.',
+    advice: 'Two runs gave different output. This is a bug in minutebook. Please report it with the document.',
   },
   internal: {
     retry: never,
     exitCode: 15,
     httpStatus: 500,
-    advice: 'This is our fault: please report it with the document.',
+    advice: 'This is a bug in minutebook. Please report it with the document.',
   },
 };
 

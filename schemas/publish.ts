@@ -23,7 +23,8 @@ const published: readonly Published[] = [
     schema: record.minutesRecord,
     title: 'Minutes record',
     description:
-      'The facts extracted from one PDF of minutes, verbatim and normalised, with evidence and ' + 'calibrated confidence.',
+      'The facts extracted from one PDF of minutes, verbatim and normalised, with evidence and ' +
+      'calibrated confidence.',
   },
   {
     name: 'pages',

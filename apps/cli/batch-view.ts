@@ -16,10 +16,10 @@ const lineEvery = 10;
 
 export function batchText(standing: BatchStatus): string {
   return [
-    row('done', standing.done, pc.green, 'have their record'),
+    row('done', standing.done, pc.green, 'have a record'),
     row('failed', standing.failed, pc.red, 'minutebook failures'),
-    row('left', standing.left, pc.yellow, 'in the queue or in work'),
-    row('refused', standing.refused, pc.red, 'were not taken'),
+    row('left', standing.left, pc.yellow, 'queued or in progress'),
+    row('refused', standing.refused, pc.red, 'not imported'),
     failuresText(standing.failures),
   ]
     .filter((part) => part !== '')

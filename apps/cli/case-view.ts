@@ -21,14 +21,14 @@ function stepText(step: Step): string {
     wrapped(pc.bold(oneLine(step.title, longestDecision)), 2),
     ...step.decisions.map(({ outcome, text }) => wrapped(`${pc.green(outcome)} ${cut(printable(text))}`, 4)),
     ...step.ways.map((way) => wrapped(wayText(way), 4)),
-    `  ${pc.dim(`${step.document.slice(0, shownDigits)} p. ${step.page} · here by ${oneLine(step.reason)}`)}`,
+    `  ${pc.dim(`${step.document.slice(0, shownDigits)} p. ${step.page} · linked: ${oneLine(step.reason)}`)}`,
   ];
   return lines.join('\n');
 }
 
 function wayText({ kind, body, date, item, reason }: Way): string {
-  const what = kind === 'referral' ? 'goes to' : 'handled before by';
-  const link = item === null ? pc.dim(`(${oneLine(reason ?? 'not looked for')})`) : pc.dim('→ in this thread');
+  const what = kind === 'referral' ? 'referred to' : 'previously handled by';
+  const link = item === null ? pc.dim(`(${oneLine(reason ?? 'not linked')})`) : pc.dim('→ in this thread');
   return `${pc.dim(what)} ${oneLine(body ?? 'the same body')}${date === null ? '' : ` ${date}`} ${link}`;
 }
 

@@ -26,11 +26,11 @@ export function addCatalogueOptions(command: Command): Command {
   return command
     .addOption(storeOption())
     .addOption(catalogueOption())
-    .option('--no-update', 'ask the catalogue as it is, without looking for new documents first');
+    .option('--no-update', 'use the catalogue without updating it first');
 }
 
 export const catalogueOption = (): Option =>
-  new Option('--catalogue <file>', 'file of the catalogue (default: catalogue.sqlite in the folder of the store)');
+  new Option('--catalogue <file>', 'catalogue file (default: catalogue.sqlite in the store folder)');
 
 /** The catalogue as a file, up to date unless the user does not want to wait for that. */
 export async function catalogueFile(options: CatalogueOptions, self: Command): Promise<string> {
@@ -61,7 +61,10 @@ export async function withCatalogue<Result>(
 async function existing({ store, catalogue }: CatalogueOptions): Promise<string> {
   const file = catalogue ?? catalogueFileOf(await openStore(store, { create: false }), null, { update: false });
   if ((await statusOfFile(file)) === 'catalogue') return file;
-  throw new MinutebookError('bad_args', `${file} is no catalogue. \`minutebook catalogue\` makes one from a store.`);
+  throw new MinutebookError(
+    'bad_args',
+    `${file} is not a catalogue. \`minutebook catalogue\` builds one from a store.`,
+  );
 }
 
 export interface TimedUpdate extends Update {
@@ -96,7 +99,7 @@ function sentenceOf({ file, built, added, changed, removed }: Update, seconds: n
     removed > 0 ? `${counted(removed, 'document')} removed` : null,
   ];
   const what = parts.filter((part) => part !== null).join(', ');
-  return `Catalogue ${printable(file)} ${built ? 'made' : 'updated'}: ${what} in ${seconds.toFixed(1)} s.`;
+  return `Catalogue ${printable(file)} ${built ? 'built' : 'updated'}: ${what} in ${seconds.toFixed(1)} s.`;
 }
 
 /** Updates of fewer documents are over before a bar could be read. */

@@ -18,7 +18,7 @@ const signs = { added: pc.green('+'), removed: pc.red('-'), altered: pc.yellow('
 export function differencesText({ document, differences, outcome }: Reextracted): string {
   const head = `${pc.cyan(document.id.slice(0, shownDigits))}  ${oneLine(document.name, mostOfName)}`;
   if (outcome.fault !== null) return `${head}  ${pc.red(outcome.fault.code)} ${oneLine(outcome.fault.message)}`;
-  if (differences === null) return `${head}  ${pc.green('a first record')}`;
+  if (differences === null) return `${head}  ${pc.green('new record')}`;
   if (differences.length === 0) return '';
   const lines = differences.slice(0, mostLines).map((difference) => `  ${lineOf(difference)}`);
   const more = differences.length - mostLines;

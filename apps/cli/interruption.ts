@@ -24,7 +24,7 @@ export function listenForInterruption(): Interruption {
     if (first === null) {
       first = { name, at: performance.now() };
       controller.abort();
-      notice('Stopping. What is done is kept; once more stops at once.');
+      notice('Stopping. Finished documents are saved. Press Ctrl-C again to stop immediately.');
     } else if (performance.now() - first.at > echoWithin) process.exit(exitCodes[name]);
   };
   process.on('SIGINT', onSignal);

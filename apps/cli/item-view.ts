@@ -33,7 +33,7 @@ export function itemText(item: Item, record: MinutesRecord): string {
     ...item.attachments.map((attachment) => fact(`${pc.dim('attachment')} ${attachmentLine(attachment)}`)),
     ...item.referrals.map(referralText).map(fact),
     ...item.actions.map(actionText).map(fact),
-    ...item.recusals.map((name) => fact(`${pc.dim('stepped out')} ${oneLine(name)}`)),
+    ...item.recusals.map((name) => fact(`${pc.dim('recused')} ${oneLine(name)}`)),
   ].join('\n');
 }
 
@@ -93,12 +93,12 @@ function ballotLines(ballots: readonly Ballot[]): string[] {
 }
 
 function referralText({ body, date }: Referral): string {
-  return `${pc.dim('goes to')} ${oneLine(body)}${date === null ? '' : ` ${date}`}`;
+  return `${pc.dim('referred to')} ${oneLine(body)}${date === null ? '' : ` ${date}`}`;
 }
 
 function actionText({ text, responsible }: Action): string {
   const person = responsible === null ? '' : `${oneLine(responsible)}: `;
-  return `${pc.dim('to do')} ${person}${oneLine(text, longestText)}`;
+  return `${pc.dim('action')} ${person}${oneLine(text, longestText)}`;
 }
 
 function cut(text: string): string {

@@ -7,7 +7,7 @@ import { wrapped } from './wrapping.ts';
 /** Body and organization, then when and where. */
 export function meetingText(meeting: Meeting): string {
   const name = [meeting.body, meeting.organization].filter((part) => part !== null).map((part) => oneLine(part));
-  const heading = name.length > 0 ? name.join(' · ') : oneLine(meeting.title ?? 'A meeting whose body is not named');
+  const heading = name.length > 0 ? name.join(' · ') : oneLine(meeting.title ?? 'Meeting of an unnamed body');
   const times = [meeting.startTime, meeting.endTime].filter((time) => time !== null).join('–');
   const number = meeting.number === null ? null : `no. ${oneLine(meeting.number)}`;
   const facts = [meeting.classification, number, meeting.date ?? 'no date', times, meeting.location];

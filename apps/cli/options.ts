@@ -3,6 +3,6 @@ import { Option } from 'commander';
 
 /** Where records are kept unless the user says otherwise. */
 export const storeOption = (): Option =>
-  new Option('--store <place>', 'folder of the store, or s3://bucket/prefix').default('./minutes-store');
+  new Option('--store <place>', 'store folder or s3://bucket/prefix').default('./minutes-store');
 
-export const strictOption = (): Option => new Option('--strict', 'exit with 8 when a document was read only partly');
+export const strictOption = (): Option => new Option('--strict', 'exit with 8 if a document was only partly read');

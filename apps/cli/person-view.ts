@@ -31,7 +31,7 @@ function personText(person: PersonAccount): string {
   ];
   return [
     `${pc.bold(oneLine(name))}${party === '' ? '' : ` (${party})`}  ${facts.filter((part) => part !== '').join(' · ')}`,
-    spellings.length === 0 ? '' : wrapped(`${pc.dim('also printed')} ${spellings.join(', ')}`, 2),
+    spellings.length === 0 ? '' : wrapped(`${pc.dim('also spelled')} ${spellings.join(', ')}`, 2),
     elsewhere.length === 0 ? '' : wrapped(`${pc.dim('also in')} ${elsewhere.map((id) => oneLine(id)).join(', ')}`, 2),
     wrapped(`${pc.dim('linked by')} ${person.links.map(({ reason, count }) => `${reason} (${count})`).join(', ')}`, 2),
     attendanceText(person),
@@ -61,7 +61,7 @@ function ballotsText({ ballots }: PersonAccount): string {
   return [
     `  ${pc.dim('votes')} ${sum.join(', ')}`,
     ...lines,
-    ...(more > 0 ? [pc.dim(`    and ${counted(more, 'more vote')}; --json has all`)] : []),
+    ...(more > 0 ? [pc.dim(`    and ${counted(more, 'more vote')}; --json shows all`)] : []),
   ].join('\n');
 }
 
@@ -74,7 +74,7 @@ function unlinkedText(unlinked: NamedPeople['unlinked']): string {
     );
   const more = unlinked.length - lines.length;
   return [
-    pc.bold('This name stands elsewhere too, and it is not certain whose it is there:'),
+    pc.bold('Entries with this name that could not be linked to a person:'),
     ...lines,
     ...(more > 0 ? [pc.dim(`  and ${more} more`)] : []),
   ].join('\n');

@@ -9,19 +9,19 @@ type AddCommand = (program: Command) => void;
 
 /** All commands in the order of the help. Each is loaded when it is needed, so that none waits for the parts of another. */
 const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddCommand>>>>> = {
-  'Read PDFs:': {
+  'Process PDFs:': {
     extract: async () => (await import('./commands/extract.ts')).addExtract,
     import: async () => (await import('./commands/import.ts')).addImport,
     retry: async () => (await import('./commands/retry.ts')).addRetry,
     reextract: async () => (await import('./commands/reextract.ts')).addReextract,
   },
-  'Look at results:': {
+  'Inspect results:': {
     show: async () => (await import('./commands/show.ts')).addShow,
     status: async () => (await import('./commands/status.ts')).addStatus,
     failures: async () => (await import('./commands/failures.ts')).addFailures,
     verify: async () => (await import('./commands/verify.ts')).addVerify,
   },
-  'Ask about many:': {
+  'Search and query:': {
     search: async () => (await import('./commands/search.ts')).addSearch,
     query: async () => (await import('./commands/query.ts')).addQuery,
     case: async () => (await import('./commands/case.ts')).addCase,
@@ -29,20 +29,20 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     stats: async () => (await import('./commands/stats.ts')).addStats,
     catalogue: async () => (await import('./commands/catalogue.ts')).addCatalogue,
   },
-  'Many machines:': {
+  'Server and cluster:': {
     enqueue: async () => (await import('./commands/enqueue.ts')).addEnqueue,
     work: async () => (await import('./commands/work.ts')).addWork,
     sweep: async () => (await import('./commands/sweep.ts')).addSweep,
     serve: async () => (await import('./commands/serve.ts')).addServe,
   },
-  'Hand on:': {
+  'Export and update:': {
     export: async () => (await import('./commands/export.ts')).addExport,
     changes: async () => (await import('./commands/changes.ts')).addChanges,
   },
   'Measure:': {
     evaluate: async () => (await import('./commands/evaluate.ts')).addEvaluate,
   },
-  'Get to know minutebook:': {
+  'Try and diagnose:': {
     demo: async () => (await import('./commands/demo.ts')).addDemo,
     doctor: async () => (await import('./commands/doctor.ts')).addDoctor,
   },
@@ -53,7 +53,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
  */
 export async function buildProgram(named = ''): Promise<Command> {
   const program = new Command('minutebook')
-    .description('Turns minutes PDFs into structured records in which every fact is shown on the page.')
+    .description('Converts minutes PDFs to structured records, with the page location of every fact.')
     .version(packageFile.version, '--version', 'print the version')
     .helpOption('-h, --help', 'print this help')
     .helpCommand(false)
@@ -69,7 +69,7 @@ export async function buildProgram(named = ''): Promise<Command> {
   addExamples(program, [
     ['demo', 'shows what a record looks like'],
     ['extract minutes.pdf', 'prints the record of one PDF'],
-    ['import minutes/', 'reads a folder into ./minutes-store; the same command goes on after an interruption'],
+    ['import minutes/', 'imports a folder into ./minutes-store; repeat it to resume after an interruption'],
   ]);
   return program.addHelpText('after', `\n${exitCodes()}`);
 }
@@ -81,8 +81,8 @@ function exitCodes(): string {
     .sort(([one], [other]) => one - other)
     .map(([exitCode, codes]) => `  ${String(exitCode).padStart(3)}  ${codes.map(([code]) => code).join(', ')}`);
   return [
-    'Exit codes (of several documents: the highest):',
-    '    0  all went well',
+    'Exit codes (the highest applies when there are several documents):',
+    '    0  success',
     ...rows,
     '  130  interrupted by Ctrl-C (143 by SIGTERM)',
   ].join('\n');

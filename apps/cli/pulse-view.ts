@@ -28,14 +28,15 @@ export async function showPulse(watch: ProgressWatch, json: boolean, { signal }:
 export function pulseText(pulse: ClusterProgress): string {
   const { documentsPerSecond, pagesPerSecond, secondsLeft, left, done, workers } = pulse;
   const speed = `${documentsPerSecond.toFixed(1)} documents/s, ${pagesPerSecond.toFixed(1)} pages/s`;
-  const end = left === 0 ? 'nothing left' : secondsLeft === null ? 'no speed yet' : `about ${spanOf(secondsLeft)} left`;
+  const end =
+    left === 0 ? 'nothing left' : secondsLeft === null ? 'no estimate yet' : `about ${spanOf(secondsLeft)} left`;
   const lines = queueNames.map((name) => {
     const { waiting, active, delayed } = pulse.depth[name];
-    const numbers = [`${waiting} waiting`, `${active} in work`, `${delayed} to be tried again`];
+    const numbers = [`${waiting} waiting`, `${active} active`, `${delayed} awaiting retry`];
     return `${name.padEnd(9)}${numbers.join(pc.dim(' · '))}`;
   });
   return [
-    `${pc.bold(counted(left, 'document'))} to do · ${done} done since this began · ${speed} · ${end}`,
+    `${pc.bold(counted(left, 'document'))} remaining · ${done} done while watching · ${speed} · ${end}`,
     `${counted(workers, 'worker')}${workers === 0 ? pc.yellow(': start `minutebook work`') : ''}`,
     ...lines,
     ...Object.entries(pulse.failures).map(([code, count]) => `${pc.red('failed')}   ${count} ${code}`),

@@ -17,7 +17,7 @@ export function recordText(record: MinutesRecord): string {
     attendanceText(record.attendance, record.attendanceChanges),
     ...record.items.map((item) => itemText(item, record)),
     list('Attachments', record.attachments.map(attachmentLine)),
-    list('Worth a look', record.issues.filter(({ severity }) => severity !== 'info').map(issueLine)),
+    list('Issues', record.issues.filter(({ severity }) => severity !== 'info').map(issueLine)),
   ]
     .filter((part) => part !== '')
     .join('\n\n');

@@ -19,16 +19,16 @@ export function reportText(report: Report, skipped: readonly Skipped[], seconds:
     row('read', report.read, pc.green, `${counted(report.pages, 'page')} in ${spanOf(seconds)}`),
     row('partly read', report.partlyRead, pc.yellow, 'some pages have no text or failed'),
     row('failed', report.failed, pc.red, ''),
-    row('known', report.known, pc.dim, 'in the store before'),
-    row('duplicates', report.duplicates.length, pc.dim, 'same bytes as another file'),
-    row('left', report.left, pc.yellow, 'not done; run the same command again'),
+    row('known', report.known, pc.dim, 'already in the store'),
+    row('duplicates', report.duplicates.length, pc.dim, 'identical to another file'),
+    row('left', report.left, pc.yellow, 'run the same command again to resume'),
     skippedText(skipped),
     gradesText(report),
     failuresText(report.failures),
     duplicatesText(report.duplicates),
     lookFirstText(report.lookFirst),
   ].filter((part) => part !== '');
-  return lines.length === 0 ? 'There are no PDFs.' : lines.join('\n');
+  return lines.length === 0 ? 'No PDFs found.' : lines.join('\n');
 }
 
 /** A count with its label; nothing for none. */
@@ -64,7 +64,7 @@ function duplicatesText(duplicates: Report['duplicates']): string {
   if (duplicates.length === 0) return '';
   const lines = duplicates.slice(0, mostExamples).map(({ name, of }) => `    ${oneLine(name)} = ${oneLine(of)}`);
   const more = duplicates.length - lines.length;
-  return ['\nsame bytes', ...lines, ...(more > 0 ? [pc.dim(`    and ${more} more`)] : [])].join('\n');
+  return ['\nidentical files', ...lines, ...(more > 0 ? [pc.dim(`    and ${more} more`)] : [])].join('\n');
 }
 
 /** What was not taken, by reason. Files that are no PDFs are expected; folders that could not be opened are named. */
@@ -73,7 +73,10 @@ function skippedText(skipped: readonly Skipped[]): string {
   return [...byReason]
     .map(([reason, files]) => {
       const names = reason === 'cannot be opened' ? files.map(({ path }) => `\n    ${printable(path)}`).join('') : '';
-      return `${'passed over'.padEnd(columnWidth)}${files.length.toLocaleString('en').padStart(7)}  ${pc.dim(reason)}${names}`;
+      return (
+        `${'ignored'.padEnd(columnWidth)}${files.length.toLocaleString('en').padStart(7)}  ` +
+        `${pc.dim(reason)}${names}`
+      );
     })
     .join('\n');
 }
@@ -85,5 +88,5 @@ export function lookFirstText(documents: readonly NamedSummary[]): string {
     ({ id, name, summary }) =>
       `    ${pc.cyan(id.slice(0, shownDigits))}  ${summary.grade.padEnd(9)}  ${oneLine(name, 50)}  ${pc.dim(summary.codes.join(' '))}`,
   );
-  return ['\nlook at these first (minutebook show ID)', ...lines].join('\n');
+  return ['\nreview these first (minutebook show ID)', ...lines].join('\n');
 }

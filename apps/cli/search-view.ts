@@ -9,8 +9,7 @@ import { wrapped } from './wrapping.ts';
 
 /** All hits, and how many there are besides. */
 export function foundText({ hits, total }: Found): string {
-  if (hits.length === 0)
-    return 'Nothing found. Fewer words, a beginning with a star (kloak*), or no filters find more.';
+  if (hits.length === 0) return 'Nothing found. Try fewer words, a prefix (kloak*) or fewer filters.';
   const more = total - hits.length;
   const many = total >= searchLimits.ranked ? 'More than ' : '';
   const rest = more > 0 ? pc.dim(`\n\n${many}${counted(more, 'more item')}; --limit shows more.`) : '';
@@ -25,7 +24,7 @@ function hitText(hit: Hit): string {
     hit.outcomes.length === 0 ? null : [...new Set(hit.outcomes)].join(', '),
     hit.closed ? pc.magenta('closed') : null,
     hit.caseNumber === null ? null : pc.dim(`case ${oneLine(hit.caseNumber)}`),
-    hit.byCompound ? pc.dim('as part of a longer word') : null,
+    hit.byCompound ? pc.dim('in a compound word') : null,
   ].filter((mark) => mark !== null);
   const page = snippet?.page ?? hit.page;
   const evidence = `${document.slice(0, shownDigits)} p. ${page}${boxText(snippet === null ? hit.box : snippet.box)}`;

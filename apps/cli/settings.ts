@@ -18,7 +18,7 @@ export function addSettings(program: Command): void {
   program
     .option('--json', 'print results as JSON')
     .option('--quiet', 'print results and errors only')
-    .option('--jobs <n>', 'documents at the same time (default: one per core)', jobsFrom);
+    .option('--jobs <n>', 'documents to process in parallel (default: one per core)', jobsFrom);
 }
 
 /** What the user chose, wherever on the line it stood. */

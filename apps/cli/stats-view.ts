@@ -22,7 +22,8 @@ export function statisticsText(statistics: Statistics): string {
     facts.map((table) => `${number(table).toLocaleString('en')} ${table}`).join(' · '),
     chart('documents', statistics.documents),
     chart('pages', pageCounts(statistics)),
-    `${pc.bold('coverage')}\n  ${labelText('text in facts', labelWidth)} ${percent(coverage.assigned, coverage.characters)}`,
+    `${pc.bold('coverage')}\n` +
+      `  ${labelText('text assigned', labelWidth)} ${percent(coverage.assigned, coverage.characters)}`,
     chart('grades', statistics.grades),
     chart('languages', statistics.languages),
     chart(`years${withoutText(statistics.meetingsWithoutDate, 'a date')}`, statistics.years),

@@ -53,7 +53,8 @@ function keyFrom(line: string, number: number): AccessKey {
     return { name: hash.slice(0, nameDigits), hash: Buffer.from(hash, 'hex'), scopes: new Set(granted) };
   throw new MinutebookError(
     'bad_args',
-    `Line ${number} of the API keys must be a SHA-256 and scopes (${scopes.join(', ')}); \`minutebook serve --new-key read,write\` makes one.`,
+    `Line ${number} of the API keys must be a SHA-256 and scopes (${scopes.join(', ')}); \`minutebook ` +
+      'serve --new-key read,write` creates one.',
   );
 }
 
@@ -64,7 +65,8 @@ export async function configuredKeys(file: string | undefined, environment = pro
   if (keys.length > 0) return keys;
   throw new MinutebookError(
     'bad_args',
-    'There are no API keys: make one with `minutebook serve --new-key read,write`, put its line into a file, and name the file with --keys.',
+    'No API keys are configured. Create one with `minutebook serve --new-key read,write >> keys.txt` ' +
+      'and start the server with --keys keys.txt.',
   );
 }
 
@@ -74,7 +76,7 @@ async function textOf(file: string): Promise<string> {
   } catch (error) {
     const errno = errnoOf(error);
     if (errno === null) throw error;
-    throw new MinutebookError('bad_args', `The file of API keys ${file} cannot be read (${errno}).`, { cause: error });
+    throw new MinutebookError('bad_args', `The API key file ${file} cannot be read (${errno}).`, { cause: error });
   }
 }
 

@@ -35,7 +35,7 @@ export function openBucketDoor(
 ): BucketDoor {
   const { bucket: own, prefix } = s3AddressOf(address);
   if (`s3://${own}/${prefix}`.startsWith(`${storePlace}/`))
-    throw new MinutebookError('bad_args', 'The bucket to take documents from must not lie in the store.');
+    throw new MinutebookError('bad_args', 'The --take-from location must be outside the store.');
   const { client, attempt } = openRequests(service);
   const signer = publicEndpoint === null ? client : openRequests({ ...service, endpoint: publicEndpoint }).client;
   const uploads = `${prefix}uploads/`;
@@ -53,7 +53,7 @@ export function openBucketDoor(
       const upload = randomUUID();
       const seconds = limits.presignedSeconds;
       const expires = new Date(Date.now() + seconds * 1000).toISOString();
-      const url = await attempt('Signing an address', () => signer.presignedPutObject(own, keyOf(upload), seconds));
+      const url = await attempt('Presigning a URL', () => signer.presignedPutObject(own, keyOf(upload), seconds));
       return { upload, url, expires };
     },
     openUpload: (upload) => open(own, keyOf(upload)),

@@ -32,7 +32,7 @@ export async function addGate(app: App, keys: readonly AccessKey[], limits: Serv
     const verdict = await allowed(request);
     // `isAllowed` speaks of a list of exceptions, which there is none of.
     if (!verdict.isAllowed && verdict.isExceeded)
-      throw new Refusal('too_often', 'There were too many requests in the last minute.', verdict.ttlInSeconds);
+      throw new Refusal('too_often', 'Too many requests in the last minute.', verdict.ttlInSeconds);
     demandScope(request);
   };
   // Answered here and not thrown: routes of others may have handlers of errors of their own.
@@ -51,8 +51,7 @@ function whoAsks({ accessKey, ip }: FastifyRequest): string {
 }
 
 function demandScope({ accessKey, routeOptions }: FastifyRequest): void {
-  if (accessKey === null)
-    throw new Refusal('no_key', 'This needs an API key, and the request shows none that is known.');
+  if (accessKey === null) throw new Refusal('no_key', 'The API key is missing or unknown.');
   const scope = routeOptions.config.scope ?? 'admin';
-  if (!accessKey.scopes.has(scope)) throw new Refusal('no_scope', `This needs a key with the scope “${scope}”.`);
+  if (!accessKey.scopes.has(scope)) throw new Refusal('no_scope', `This route needs a key with the scope “${scope}”.`);
 }

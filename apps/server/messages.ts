@@ -16,7 +16,7 @@ const documentId = z
 const batchId = z
   .string()
   .regex(/^\d{8}T\d{6}Z-[0-9a-f]{6}$/)
-  .describe('from the answer to an upload');
+  .describe('from the upload response');
 export const documentPath = z.strictObject({ id: documentId });
 export const batchPath = z.strictObject({ id: batchId });
 
@@ -24,7 +24,7 @@ export const batchPath = z.strictObject({ id: batchId });
 export const receipt = z.strictObject({
   result: z.literal('taken'),
   id: documentId,
-  name: z.string().describe('the label of the document: the last part of the name it came with'),
+  name: z.string().describe('base name of the uploaded file'),
 });
 
 const refused = z.strictObject({
@@ -38,7 +38,7 @@ export type Verdict = z.infer<typeof verdict>;
 
 export const uploadAnswer = z.strictObject({
   batch: batchId,
-  documents: z.array(verdict).describe('in the order in which they came'),
+  documents: z.array(verdict).describe('in upload order'),
 });
 
 export const documentStanding = z.discriminatedUnion('status', [
@@ -51,7 +51,7 @@ export const documentStanding = z.discriminatedUnion('status', [
   }),
   z.strictObject({ id: documentId, status: z.literal('failed'), name: z.string(), failure }),
   z.strictObject({ id: documentId, status: z.enum(['queued', 'working']), queue: z.enum(queueNames) }),
-  z.strictObject({ id: documentId, status: z.literal('unqueued').describe('the next sweep takes it') }),
+  z.strictObject({ id: documentId, status: z.literal('unqueued').describe('will be queued by the next sweep') }),
 ]);
 
 const failureGroup = z.strictObject({
@@ -67,18 +67,18 @@ const failureGroup = z.strictObject({
 export const batchStanding = z.strictObject({
   batch: batchId,
   documents: z.int().nonnegative(),
-  done: z.int().nonnegative().describe('have a record'),
+  done: z.int().nonnegative().describe('documents with a record'),
   failed: z.int().nonnegative(),
   failures: z.array(failureGroup).readonly(),
-  left: z.int().nonnegative().describe('neither of both yet'),
-  refused: z.int().nonnegative().describe('files that were not taken, such as one that is no PDF'),
+  left: z.int().nonnegative().describe('documents with no record or failure yet'),
+  refused: z.int().nonnegative().describe('rejected files, such as non-PDFs'),
   closed: z.boolean().describe('false while documents are still being added'),
 });
 
 export const presigned = z.strictObject({
   upload: z.uuid(),
   method: z.literal('PUT'),
-  url: z.url().describe('send the bytes there, without a key of this server'),
+  url: z.url().describe('presigned upload URL; needs no API key'),
   expires: z.iso.datetime(),
 });
 export const uploadPath = z.strictObject({ upload: z.uuid() });
@@ -106,14 +106,14 @@ export const noticeAnswer = z.strictObject({
 export type NoticeVerdict = z.infer<typeof noticeAnswer>['documents'][number];
 
 export const changesQuery = z.strictObject({
-  since: z.string().max(40).optional().describe('cursor of the page before; left out, from the beginning'),
+  since: z.string().max(40).optional().describe('cursor of the previous page; omit to start from the beginning'),
   limit: z.coerce.number().int().min(1).max(10_000).optional(),
 });
 const change = journalEntry.extend({ cursor: z.string(), op: z.enum(['upsert', 'delete']) });
 export const changePage = z.strictObject({
   changes: z.array(change).readonly(),
-  cursor: z.string().describe('hand it in the next time'),
-  more: z.boolean().describe('true if there are more changes at once'),
+  cursor: z.string().describe('pass as `since` in the next request'),
+  more: z.boolean().describe('true if another page is available'),
 });
 
 export const health = z.strictObject({ status: z.enum(['ok', 'away']) });

@@ -33,7 +33,7 @@ export function openMetrics({ intake, news }: Pick<Premises, 'intake' | 'news'>)
     labelNames: ['queue', 'state'],
     registers,
   });
-  const workers = new Gauge({ name: 'minutebook_workers', help: 'Workers at work', registers });
+  const workers = new Gauge({ name: 'minutebook_workers', help: 'Running workers', registers });
   news.listen((event) => count(event, work));
   return {
     contentType: registry.contentType,
@@ -52,20 +52,20 @@ function workMetrics(registry: Registry) {
   return {
     documents: new Counter({
       name: 'minutebook_documents_total',
-      help: 'Documents that were done, by status',
+      help: 'Processed documents, by status',
       labelNames: ['status'],
       registers,
     }),
     failures: new Counter({
       name: 'minutebook_failures_total',
-      help: 'Documents that failed, by code',
+      help: 'Failed documents, by error code',
       labelNames: ['code'],
       registers,
     }),
-    pages: new Counter({ name: 'minutebook_pages_total', help: 'Pages of documents that were done', registers }),
+    pages: new Counter({ name: 'minutebook_pages_total', help: 'Pages of processed documents', registers }),
     stages: new Histogram({
       name: 'minutebook_stage_seconds',
-      help: 'Time a document took in a stage',
+      help: 'Stage duration per document',
       labelNames: ['stage'],
       buckets: stageBuckets,
       registers,

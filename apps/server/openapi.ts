@@ -35,7 +35,7 @@ export async function addOpenApi(app: App): Promise<void> {
       info: {
         title: 'minutebook',
         version: packageFile.version,
-        description: 'Takes minutes as PDFs, and gives structured records in which every fact is shown on the page.',
+        description: 'Converts minutes PDFs to structured records, with the page location of every fact.',
       },
       components: { securitySchemes: { key: { type: 'http', scheme: 'bearer' } } },
       security: [{ key: [] }],
@@ -53,7 +53,7 @@ const putOff = new Set(['429', '503']);
 
 /** How long to wait stands in a header, of which the schemas of the routes cannot speak. */
 function withWaits(document: OpenApi): OpenApi {
-  const seconds = { description: 'seconds to wait before the next try', schema: { type: 'integer' } };
+  const seconds = { description: 'seconds to wait before retrying', schema: { type: 'integer' } };
   for (const path of Object.values(document.paths ?? {}))
     for (const operation of Object.values<unknown>(path ?? {}))
       for (const [status, answer] of Object.entries<object>({ ...responsesOf(operation) }))

@@ -57,9 +57,9 @@ async function beforeLong<Value>(awaited: Promise<Value>, seconds: number): Prom
 }
 
 function tooSlow(): Refusal {
-  return new Refusal('too_slow', 'The upload came too slowly.');
+  return new Refusal('too_slow', 'The upload was too slow.');
 }
 
 function tooLong({ uploadBytes }: ServerLimits): MinutebookError {
-  return new MinutebookError('limit', `The upload has more than ${uploadBytes.toLocaleString('en')} bytes in all.`);
+  return new MinutebookError('limit', `The upload exceeds ${uploadBytes.toLocaleString('en')} bytes in total.`);
 }

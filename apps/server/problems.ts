@@ -28,8 +28,8 @@ export const problemType = 'application/problem+json';
 
 /** What the table says to people at a terminal, for those who speak HTTP. */
 const advice: Partial<Record<ErrorCode, string>> = {
-  bad_args: 'See /openapi.json for what is expected.',
-  internal: 'This is our fault: please report it with the time and the request.',
+  bad_args: 'See /openapi.json for the request format.',
+  internal: 'This is a bug in minutebook. Please report it with the time and the request.',
 };
 
 /** The row of a code, whichever table it stands in. */
@@ -64,10 +64,7 @@ function troubleOf(error: unknown, limits: ServerLimits): Trouble {
   const { code, message } = fromFastify(error) ?? faultOf(error, 'request');
   const { retry, httpStatus } = errorTable[code];
   return {
-    problem: problemFor(
-      code,
-      error instanceof MinutebookError || code !== 'internal' ? message : 'Something unforeseen.',
-    ),
+    problem: problemFor(code, error instanceof MinutebookError || code !== 'internal' ? message : 'Unexpected error.'),
     retryAfterSeconds: retry === 'backoff' ? limits.retryAfterSeconds : null,
     ours: httpStatus === 500,
   };
@@ -78,7 +75,7 @@ function fromFastify(error: unknown): { code: ErrorCode; message: string } | nul
   if (hasZodFastifySchemaValidationErrors(error)) {
     const [first] = error.validation;
     const place = `${error.validationContext ?? 'request'}${first?.instancePath ?? ''}`;
-    return { code: 'bad_args', message: `${place}: ${first?.message ?? 'not as expected'}` };
+    return { code: 'bad_args', message: `${place}: ${first?.message ?? 'invalid value'}` };
   }
   const status = z.object({ statusCode: z.int().min(400).max(499), message: z.string() }).safeParse(error);
   if (!status.success) return null;

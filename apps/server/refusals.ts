@@ -10,12 +10,12 @@ interface RefusalRow {
 
 export const refusalTable = {
   no_key: { httpStatus: 401, advice: 'Send a key: `Authorization: Bearer <key>`.' },
-  no_scope: { httpStatus: 403, advice: 'Use a key with the scope that is named in the message.' },
-  not_found: { httpStatus: 404, advice: 'Look at /openapi.json for addresses; ids are those of receipts.' },
-  not_ready: { httpStatus: 404, advice: 'Ask again later; the standing of the document says what it waits for.' },
-  too_slow: { httpStatus: 408, advice: 'Send it again over a faster line, or in smaller uploads.' },
-  too_often: { httpStatus: 429, advice: 'Wait as long as Retry-After says.' },
-  full: { httpStatus: 503, advice: 'Wait as long as Retry-After says, then send it again: nothing is lost by that.' },
+  no_scope: { httpStatus: 403, advice: 'Use a key with the scope named in the message.' },
+  not_found: { httpStatus: 404, advice: 'See /openapi.json for the routes, and use the ids from the upload response.' },
+  not_ready: { httpStatus: 404, advice: 'Try again later. GET /v1/documents/{id} shows the status of the document.' },
+  too_slow: { httpStatus: 408, advice: 'Retry over a faster connection, or split the upload.' },
+  too_often: { httpStatus: 429, advice: 'Retry after the time in the Retry-After header.' },
+  full: { httpStatus: 503, advice: 'Repeat the request after the time in the Retry-After header.' },
 } as const satisfies Readonly<Record<string, RefusalRow>>;
 
 export type RefusalCode = keyof typeof refusalTable;

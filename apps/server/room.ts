@@ -20,8 +20,8 @@ export function openRoom(intake: Pick<ServerIntake, 'depth'>, limits: ServerLimi
   return {
     async enter() {
       if ((await waiting()) >= limits.waitingDocuments)
-        throw new Refusal('full', 'Too many documents wait already.', limits.retryAfterSeconds);
-      if (uploads >= limits.uploadsAtOnce) throw new Refusal('full', 'Too many uploads are under way already.', 1);
+        throw new Refusal('full', 'Too many documents are waiting.', limits.retryAfterSeconds);
+      if (uploads >= limits.uploadsAtOnce) throw new Refusal('full', 'Too many uploads are in progress.', 1);
       uploads += 1;
       return () => {
         uploads -= 1;

@@ -65,7 +65,7 @@ export async function buildServer({ premises, board, logLevel }: ServerOptions):
   premises.news.listen((event) => app.log.info(wordOf(event), 'work'));
   app.setErrorHandler((error, request, reply) => answerError(error, request, reply, limits));
   app.setNotFoundHandler((request, reply) =>
-    answerError(new Refusal('not_found', 'There is nothing at this address.'), request, reply, limits),
+    answerError(new Refusal('not_found', 'There is no such route.'), request, reply, limits),
   );
   await addOpenApi(app);
   addHealth(app, premises);

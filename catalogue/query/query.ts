@@ -56,9 +56,10 @@ export async function* ask({ file, sql, seconds = limits.querySeconds, signal }:
     if (stopped)
       throw new MinutebookError(
         'limit',
-        `The query took longer than ${seconds} s and was stopped. Ask for less, or allow more with --timeout.`,
+        `The query took longer than ${seconds} s and was stopped. Narrow the query or raise --timeout.`,
       );
-    if (!isWhole) throw new MinutebookError('limit', 'The query needed more memory than it may take and was stopped.');
+    if (!isWhole)
+      throw new MinutebookError('limit', 'The query exceeded its memory limit. Select fewer rows or columns.');
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener('abort', stop);
@@ -73,6 +74,7 @@ function messageOf(line: string): QueryMessage {
 function refused(problem: string): MinutebookError {
   return new MinutebookError(
     'bad_args',
-    `The query cannot be run: ${problem}. It may read only; \`minutebook query\` without SQL lists the tables.`,
+    `The query cannot be run: ${problem}. Queries are read-only; \`minutebook query\` without SQL lists ` +
+      'the tables.',
   );
 }

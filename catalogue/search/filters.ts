@@ -62,7 +62,7 @@ function heldBy(db: DatabaseSync, column: 'body_id' | 'scope', names: readonly s
 
 function checkedDay(text: string): string {
   if (dayPattern.test(text)) return text;
-  throw new MinutebookError('bad_args', `${JSON.stringify(text)} is no date; write 2010, 2010-05 or 2010-05-31.`);
+  throw new MinutebookError('bad_args', `${JSON.stringify(text)} is not a date; use 2010, 2010-05 or 2010-05-31.`);
 }
 
 /** Ids of the bodies whose name, in any spelling, holds all these words. */
@@ -113,6 +113,6 @@ const shownNames = 8;
 
 function unknown(what: string, name: string, known: readonly string[]): MinutebookError {
   const names = [...new Set(known)].slice(0, shownNames).map((one) => JSON.stringify(one));
-  const here = names.length === 0 ? 'There are none here.' : `Here are, among others: ${names.join(', ')}.`;
-  return new MinutebookError('bad_args', `No ${what} here is called ${JSON.stringify(name)}. ${here}`);
+  const here = names.length === 0 ? 'The catalogue has none.' : `Known names include: ${names.join(', ')}.`;
+  return new MinutebookError('bad_args', `No ${what} matches ${JSON.stringify(name)}. ${here}`);
 }

@@ -31,13 +31,13 @@ interface Piece {
 /** Throws `bad_args` with what to do when there is nothing to look for, or a sign is out of place. */
 export function parseQuery(typed: string): Query {
   if (typed.length > searchLimits.queryCharacters)
-    throw unclear(`It has more than ${searchLimits.queryCharacters} characters; a few words find more.`);
+    throw unclear(`It has more than ${searchLimits.queryCharacters} characters; shorten it.`);
   const wanted: Term[][] = [];
   const excluded: Term[] = [];
   let either = false;
   for (const piece of piecesOf(typed.normalize('NFC'))) {
     if (piece.text === 'OR' && !piece.quoted && !piece.excluded) {
-      if (wanted.length === 0) throw unclear('OR stands between two words.');
+      if (wanted.length === 0) throw unclear('OR needs a word on each side.');
       either = true;
       continue;
     }
@@ -48,18 +48,18 @@ export function parseQuery(typed: string): Query {
     else wanted.push([term]);
     either = false;
   }
-  if (either) throw unclear('OR stands between two words.');
+  if (either) throw unclear('OR needs a word on each side.');
   if (wanted.length === 0)
-    throw unclear(excluded.length > 0 ? 'It only says what is not wanted.' : 'There is no word in it.');
+    throw unclear(excluded.length > 0 ? 'It contains only excluded words.' : 'It contains no words.');
   if (wanted.flat().length + excluded.length > searchLimits.terms)
-    throw unclear(`It has more than ${searchLimits.terms} words; a few find more.`);
+    throw unclear(`It has more than ${searchLimits.terms} words; use fewer.`);
   return { wanted, excluded };
 }
 
 /** Given the characters, parts them at spaces outside quotes. */
 function piecesOf(typed: string): Piece[] {
   const quotes = typed.match(/["“”„«»]/g)?.length ?? 0;
-  if (quotes % 2 === 1) throw unclear('A quote is not closed; a phrase stands between two of them.');
+  if (quotes % 2 === 1) throw unclear('A quote is not closed.');
   const pieces: Piece[] = [];
   for (const [, minus, phrase, bare] of typed.matchAll(/(-?)(?:["“”„«»]([^"“”„«»]*)["“”„«»]|([^\s"“”„«»]+))/g)) {
     const text = phrase ?? bare ?? '';
@@ -73,8 +73,8 @@ function termOf({ text, quoted }: Piece): Term | null {
   const [first] = words;
   const isPrefix = !quoted && text.endsWith('*');
   if (isPrefix && (words.at(-1) ?? '').length < searchLimits.prefixLetters)
-    throw unclear(`${text} is too short: at least ${searchLimits.prefixLetters} letters stand before a star.`);
-  if (!quoted && /\*./.test(text)) throw unclear(`In ${text} the star is not at the end.`);
+    throw unclear(`${text} is too short: a prefix needs at least ${searchLimits.prefixLetters} letters.`);
+  if (!quoted && /\*./.test(text)) throw unclear(`In ${text}, * must be at the end.`);
   if (first === undefined) return null;
   if (isPrefix) return { kind: 'prefix', words };
   return { kind: quoted || words.length > 1 ? 'phrase' : 'word', words };
@@ -86,6 +86,6 @@ function lettersOf(text: string): string[] {
 }
 
 function unclear(what: string): MinutebookError {
-  const signs = 'Write words, "a phrase", a beginning*, -unwanted, one OR another.';
-  return new MinutebookError('bad_args', `This search is not clear. ${what} ${signs}`);
+  const signs = 'Syntax: words, "a phrase", prefix*, -excluded, one OR another.';
+  return new MinutebookError('bad_args', `Invalid search. ${what} ${signs}`);
 }

@@ -5,7 +5,7 @@ import { akomaNtosoDocument } from './minutes.ts';
 
 export const akomaNtoso: ExportFormat = {
   name: 'akoma-ntoso',
-  summary: 'Akoma Ntoso 3.0 XML (OASIS LegalDocML), one file a document',
+  summary: 'Akoma Ntoso 3.0 XML (OASIS LegalDocML), one file per document',
   publicByDefault: false,
   open: async (folder) => documentFiles(folder, 'xml', akomaNtosoDocument),
 };

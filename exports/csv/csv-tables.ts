@@ -8,7 +8,7 @@ import { type Cell, csvLine } from './csv.ts';
 
 export const csv: ExportFormat = {
   name: 'csv',
-  summary: 'the tables of the catalogue as CSV (RFC 4180), described by a datapackage.json',
+  summary: 'catalogue tables as CSV (RFC 4180), with datapackage.json',
   publicByDefault: false,
   async open(folder) {
     await folder.put('datapackage.json', `${JSON.stringify(dataPackage(), null, 2)}\n`);

@@ -47,7 +47,7 @@ export const settings = {
 
 export const meilisearch: ExportFormat = {
   name: 'meilisearch',
-  summary: 'documents for Meilisearch, one an item, with the settings of the index',
+  summary: 'Meilisearch documents, one per item, with index settings',
   publicByDefault: true,
   async open(folder) {
     await folder.put('settings.json', `${JSON.stringify(settings, null, 2)}\n`);

@@ -6,7 +6,7 @@ import { itemLine } from './item-line.ts';
 
 export const ndjson: ExportFormat = {
   name: 'ndjson',
-  summary: 'records.ndjson, one line a record, and items.ndjson, one line an item',
+  summary: 'records.ndjson and items.ndjson, one record or item per line',
   publicByDefault: false,
   open: openNdjson,
 };

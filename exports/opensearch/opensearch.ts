@@ -8,7 +8,7 @@ import { indexName, indexTemplate, languageAnalyzers } from './index-template.ts
 
 export const opensearch: ExportFormat = {
   name: 'opensearch',
-  summary: 'bulk requests for OpenSearch and Elasticsearch, one document an item, with an index template',
+  summary: 'OpenSearch and Elasticsearch bulk requests, with an index template',
   publicByDefault: true,
   async open(folder) {
     await folder.put('index-template.json', `${JSON.stringify(indexTemplate(), null, 2)}\n`);

@@ -87,12 +87,13 @@ async function replace(target: string, temporary: string): Promise<void> {
 async function demandReplaceable(target: string): Promise<void> {
   const stats = await statUnlinked(target);
   if (stats === null) return;
-  if (!stats.isDirectory()) throw new MinutebookError('bad_args', `${target} is a file; name a folder for the export.`);
+  if (!stats.isDirectory())
+    throw new MinutebookError('bad_args', `${target} is a file; choose a folder for the export.`);
   const names = await readdir(target);
   if (names.length === 0 || names.includes(manifestName)) return;
   throw new MinutebookError(
     'bad_args',
-    `${target} holds something else than an export; name a folder that is empty or not there yet.`,
+    `${target} contains files that are not an export; choose a new or empty folder.`,
   );
 }
 

@@ -9,7 +9,7 @@ import { tabularWriter } from '../tabular/tabular-writer.ts';
 
 export const parquet: ExportFormat = {
   name: 'parquet',
-  summary: 'the tables of the catalogue as Parquet, for DuckDB, pandas, Spark …',
+  summary: 'catalogue tables as Parquet, for DuckDB, pandas, Spark …',
   publicByDefault: false,
   open: (folder) => tabularWriter(folder, writeTable),
 };

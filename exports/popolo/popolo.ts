@@ -5,7 +5,7 @@ import { popoloDocument } from './document.ts';
 
 export const popolo: ExportFormat = {
   name: 'popolo',
-  summary: 'Popolo JSON: people, organizations, events, motions and votes, one file a document',
+  summary: 'Popolo JSON: people, organizations, events, motions and votes, one file per document',
   publicByDefault: false,
   open: async (folder) =>
     documentFiles(folder, 'json', (record) => `${JSON.stringify(popoloDocument(record), null, 2)}\n`),

@@ -49,7 +49,7 @@ export const collectionSchema = {
 
 export const typesense: ExportFormat = {
   name: 'typesense',
-  summary: 'documents for Typesense, one an item, with the schema of the collection',
+  summary: 'Typesense documents, one per item, with the collection schema',
   publicByDefault: true,
   async open(folder) {
     await folder.put('schema.json', `${JSON.stringify(collectionSchema, null, 2)}\n`);

@@ -34,7 +34,7 @@ describe('the commands of a cluster', () => {
 
   it('queue a folder, say that nobody works, and refuse nothing that a reader must judge', async () => {
     const { code, stdout, stderr } = await run('enqueue', minutes);
-    expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining('Nobody works on it yet') });
+    expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining('No workers are running') });
     expect(stdout).toMatch(/^batch \S+\nqueued +7$/m);
   });
 

@@ -21,19 +21,19 @@ const plainText = (shown: ClusterProgress): string => stripVTControlCharacters(p
 describe('the pulse of a cluster', () => {
   it('tells what waits, how fast it goes, how long it takes and what failed', () => {
     expect(plainText(pulse).replaceAll(/ +/g, ' ').split('\n')).toEqual([
-      '93 documents to do · 7 done since this began · 1.5 documents/s, 12.3 pages/s · about 1 min 2 s left',
+      '93 documents remaining · 7 done while watching · 1.5 documents/s, 12.3 pages/s · about 1 min 2 s left',
       '2 workers',
-      'read 90 waiting · 2 in work · 1 to be tried again',
-      'ocr 0 waiting · 0 in work · 0 to be tried again',
-      'extract 0 waiting · 0 in work · 0 to be tried again',
-      'emit 0 waiting · 0 in work · 0 to be tried again',
+      'read 90 waiting · 2 active · 1 awaiting retry',
+      'ocr 0 waiting · 0 active · 0 awaiting retry',
+      'extract 0 waiting · 0 active · 0 awaiting retry',
+      'emit 0 waiting · 0 active · 0 awaiting retry',
       'failed 3 encrypted',
     ]);
   });
 
   it('says what to do when nobody works', () => {
     expect(plainText({ ...pulse, workers: 0, secondsLeft: null })).toMatch(
-      /no speed yet\n0 workers: start `minutebook work`/,
+      /no estimate yet\n0 workers: start `minutebook work`/,
     );
   });
 });

@@ -107,10 +107,10 @@ describe('a record as text', () => {
         '    attachment 1 Accounts 2023 (ref. 12/345, closed)',
         '',
         '  a  Reserves  closed under 1 p. 1',
-        '      goes to Finance 2024-04-01',
-        '      to do B. Millrace: write to the auditor',
+        '      referred to Finance 2024-04-01',
+        '      action B. Millrace: write to the auditor',
         '',
-        'Worth a look',
+        'Issues',
         '  NO_DATE No date.',
       ].join('\n'),
     );
@@ -120,7 +120,7 @@ describe('a record as text', () => {
     const bare = sampleRecord({ sha256: 'a'.repeat(64), name: 'scan.pdf', size: 1 });
     const meeting = { ...bare.meeting, organization: null, body: null, date: null, number: null };
     const text = stripVTControlCharacters(recordText({ ...bare, meeting }));
-    expect(text).toContain('A meeting whose body is not named');
+    expect(text).toContain('Meeting of an unnamed body');
     expect(text).toContain('no date');
   });
 

@@ -35,7 +35,7 @@ describe('the command line', () => {
   it('makes the catalogue before the first answer, says so, and is silent when nothing changed', async () => {
     const first = await minutebook(['search', 'kloakering', '--store', store]);
     expect(first.code).toBe(0);
-    expect(first.stderr).toMatch(/Catalogue .*catalogue\.sqlite made: 28 documents added in \d/);
+    expect(first.stderr).toMatch(/Catalogue .*catalogue\.sqlite built: 28 documents added in \d/);
     expect(first.stdout).toContain('[spildevandskloakering]');
     const second = await minutebook(['search', 'kloakering', '--store', store]);
     expect(second.stderr).toBe('');

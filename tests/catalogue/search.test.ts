@@ -169,11 +169,11 @@ describe('a search', () => {
     ['"open', /quote is not closed/],
     ['*', /too short/],
     ['a*', /too short/],
-    ['kl*ak', /star is not at the end/],
-    ['-only', /only says what is not wanted/],
+    ['kl*ak', /must be at the end/],
+    ['-only', /only excluded words/],
     ['…', /no word/],
-    ['OR b', /between two words/],
-    ['a OR', /between two words/],
+    ['OR b', /a word on each side/],
+    ['a OR', /a word on each side/],
     ['x'.repeat(2000), /more than 1000 characters/],
     [Array.from({ length: 40 }, (_, at) => `w${at}`).join(' '), /more than 32 words/],
   ])('for %s says what is unclear', (typed, message) => {
@@ -203,10 +203,10 @@ describe('a search', () => {
   });
 
   it.each<[Filters, RegExp]>([
-    [{ body: 'Nowhere' }, /No body here is called "Nowhere"/],
-    [{ organization: `' OR 1=1` }, /No organization here/],
-    [{ from: '20x' }, /is no date/],
-    [{ to: `2020'; --` }, /is no date/],
+    [{ body: 'Nowhere' }, /No body matches "Nowhere"/],
+    [{ organization: `' OR 1=1` }, /No organization matches/],
+    [{ from: '20x' }, /is not a date/],
+    [{ to: `2020'; --` }, /is not a date/],
   ])('with %j says what is wrong', (filters, message) => {
     expect(() => found('cykelsti', filters)).toThrow(message);
   });

@@ -126,7 +126,7 @@ describe('minutebook export', () => {
       '--quiet',
     ]);
     expect(code).toBe(1);
-    expect(stderr).toContain('something else than an export');
+    expect(stderr).toContain('files that are not an export');
     expect(fs.readdirSync(out('mine'))).toEqual(['letter.txt']);
   });
 

@@ -11,24 +11,24 @@ import { print, printJson } from '../terminal.ts';
 export function addCase(program: Command): void {
   const command = program
     .command('case')
-    .summary('the way of a case through the bodies')
+    .summary('show the history of a case')
     .description(
-      'Shows every meeting that handled a case, oldest first: what was decided, where it was sent, and where it came ' +
-        'from. Items belong to a case by its number, or because one refers to the other.',
+      'Shows every meeting that handled a case, oldest first, with its decisions, referrals and earlier ' +
+        'handling. Items belong to a case if they share its number or refer to each other.',
     )
-    .argument('<number>', 'case number as printed, or its beginning; spaces and capitals do not matter');
+    .argument('<number>', 'case number or a prefix of it; spaces and letter case are ignored');
   addCatalogueOptions(command).action(async (number: string, options: CatalogueOptions, self: Command) => {
     const threads = await withCatalogue(options, self, (db) => caseThreads(db, number));
     if (settingsOf(self).json) printJson(threads);
     else if (threads.length === 0)
       throw new MinutebookError(
         'bad_args',
-        `No case here has the number ${number}. \`minutebook search\` finds words.`,
+        `No case has the number ${number}. Use \`minutebook search\` to search the text.`,
       );
     else print(threads.map(threadText).join('\n\n\n'));
   });
   addExamples(command, [
     ['case 05.04.00-P20-3-23', 'shows one case'],
-    ['case 05.04.00 --store /srv/minutes', 'shows all cases whose number begins so'],
+    ['case 05.04.00 --store /srv/minutes', 'shows all cases with this number prefix'],
   ]);
 }

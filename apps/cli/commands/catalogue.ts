@@ -18,15 +18,15 @@ interface CommandOptions {
 export function addCatalogue(program: Command): void {
   const command = program
     .command('catalogue')
-    .summary('make or update the SQLite file for search and SQL')
+    .summary('build or update the SQLite catalogue')
     .description(
-      'Makes a SQLite file of all records of a store, or takes up what is new, changed or gone since the last time. ' +
-        'search, query, stats, case and person do this themselves before they answer. The file opens in sqlite3, ' +
-        'Datasette and DuckDB; its tables are described in docs/catalogue.md.',
+      'Builds a SQLite file from the records of a store, or updates it incrementally. search, query, ' +
+        'stats, case and person do this automatically. The file opens in sqlite3, Datasette and DuckDB; ' +
+        'its tables are described in docs/catalogue.md.',
     )
     .addOption(storeOption())
     .addOption(catalogueOption())
-    .option('--rebuild', 'make it anew from nothing')
+    .option('--rebuild', 'rebuild from scratch')
     .action(async (options: CommandOptions, self: Command) => {
       const updated = await update(options, self, options.rebuild ?? false);
       const db = openForReading(updated.file);
@@ -36,9 +36,9 @@ export function addCatalogue(program: Command): void {
       else print(catalogueText(updated, rows));
     });
   addExamples(command, [
-    ['catalogue', 'makes or updates ./minutes-store/catalogue.sqlite'],
-    ['catalogue --store /srv/minutes --catalogue minutes.sqlite', 'keeps it in another file'],
-    ['catalogue --rebuild --json', 'makes it anew and tells a program what is in it'],
+    ['catalogue', 'builds or updates ./minutes-store/catalogue.sqlite'],
+    ['catalogue --store /srv/minutes --catalogue minutes.sqlite', 'writes the catalogue to another file'],
+    ['catalogue --rebuild --json', 'rebuilds it and prints a summary as JSON'],
   ]);
 }
 

@@ -24,21 +24,21 @@ interface ChangesOptions {
 export function addChanges(program: Command): void {
   const command = program
     .command('changes')
-    .summary('what changed since a cursor')
+    .summary('list changes since a cursor')
     .description(
-      'Lists documents whose facts are new, have changed (upsert) or are gone (delete), oldest change first, with the ' +
-        'items that changed and hashes of what they say. A record that says the same as before is no change, whatever ' +
-        'version made it. Keep the cursor with what you took in, and go on from there.',
+      'Lists new or changed (upsert) and removed (delete) documents, oldest change first, with the ' +
+        'changed items and their content hashes. A new record version with the same content is not a ' +
+        'change. Save the cursor and pass it to --since next time.',
     )
     .addOption(storeOption())
-    .option('--since <cursor>', 'cursor of an earlier answer (default: from the beginning)')
-    .option('--limit <n>', `most changes to list, up to ${exportLimits.mostChangesPerPage}`, limitFrom)
-    .option('--ndjson', 'one line of JSON for each change, all of them unless --limit is given')
+    .option('--since <cursor>', 'cursor from an earlier call (default: from the beginning)')
+    .option('--limit <n>', `maximum number of changes, up to ${exportLimits.mostChangesPerPage}`, limitFrom)
+    .option('--ndjson', 'print one JSON line per change; all changes unless --limit is given')
     .action(listChanges);
   addExamples(command, [
     ['changes', 'lists all documents of ./minutes-store as changes since the beginning'],
-    ['changes --since 5a1d9c02-118 --json', 'lists what came after, and the cursor to go on with'],
-    ['changes --ndjson | jq -r "select(.op == \\"delete\\") | .document"', 'names the documents that are gone'],
+    ['changes --since 5a1d9c02-118 --json', 'lists later changes and the next cursor'],
+    ['changes --ndjson | jq -r "select(.op == \\"delete\\") | .document"', 'prints the ids of removed documents'],
   ]);
 }
 
@@ -67,12 +67,12 @@ function pageText({ changes, cursor, more }: ChangePage): string {
   const lines = changes.map(changeText);
   const next = `minutebook changes --since ${cursor}`;
   if (lines.length === 0) return `Nothing has changed. ${pc.dim(next)}`;
-  return [...lines, pc.dim(more ? `There is more: ${next}` : `Later changes: ${next}`)].join('\n');
+  return [...lines, pc.dim(more ? `More changes: ${next}` : `Later changes: ${next}`)].join('\n');
 }
 
 function changeText({ op, document, items, changed, removed }: Change): string {
   const id = pc.cyan(document.slice(0, shownDigits));
-  if (op === 'delete') return `${pc.red('delete')}  ${id}  ${counted(removed.length, 'item')} gone`;
-  const gone = removed.length > 0 ? `, ${removed.length} gone` : '';
+  if (op === 'delete') return `${pc.red('delete')}  ${id}  ${counted(removed.length, 'item')} removed`;
+  const gone = removed.length > 0 ? `, ${removed.length} removed` : '';
   return `${pc.green('upsert')}  ${id}  ${changed.length} of ${counted(items, 'item')} new or changed${gone}`;
 }

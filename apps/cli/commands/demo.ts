@@ -27,10 +27,8 @@ const samples = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'go
 export function addDemo(program: Command): void {
   const command = program
     .command('demo')
-    .summary('see it work on sample minutes')
-    .description(
-      'Imports the sample minutes that come with minutebook into a temporary store, and shows one record as text.',
-    )
+    .summary('run on sample minutes')
+    .description('Imports the bundled sample minutes into a temporary store and shows one record as text.')
     .action(async (_: unknown, self: Command) => {
       const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-demo-'));
       await demonstrate(folder, settingsOf(self)).finally(() => rm(folder, { recursive: true, force: true }));
@@ -72,10 +70,10 @@ async function sampleSources(): Promise<readonly Source[]> {
 async function showOne(folder: string, id: string, report: string, settings: Settings): Promise<void> {
   const store = await openStore(folder, { create: false });
   const record = await storedRecord(store, id, buildWith(defaultConfiguration).version);
-  if (record === null) throw new MinutebookError('store_corrupt', 'The record of the sample is gone.');
+  if (record === null) throw new MinutebookError('store_corrupt', 'The sample record is missing from the store.');
   if (settings.json) return printJson(record);
   print(recordText(record));
   if (settings.quiet) return;
   notice(`\n${pc.dim('—'.repeat(40))}\n${report}`);
-  notice(`\nNow yours: ${pc.cyan('minutebook import FOLDER')}, or ${pc.cyan('minutebook show FILE.pdf')}`);
+  notice(`\nTry your own files: ${pc.cyan('minutebook import FOLDER')}, or ${pc.cyan('minutebook show FILE.pdf')}`);
 }

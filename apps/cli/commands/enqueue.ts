@@ -27,27 +27,32 @@ interface EnqueueOptions extends OcrOptions {
 export function addEnqueue(program: Command): void {
   const command = program
     .command('enqueue')
-    .summary('put PDFs into the queue')
+    .summary('add PDFs to the queue')
     .description(
-      'Puts PDFs into the store and queues them for `minutebook work`, as one batch. They may lie on this machine or in ' +
-        'a bucket. The same bytes are one document and one job, however often they come. A run that was interrupted ' +
-        'goes on when the same command is given again.',
+      'Stores PDFs from this machine or an S3 bucket and queues them as one batch for `minutebook ' +
+        'work`. Identical files share one document and one job. Repeat the command to resume an ' +
+        'interrupted run.',
     )
-    .argument('<pdf|folder|s3-prefix...>', 'PDFs, folders with PDFs at any depth, and s3://bucket/prefix')
+    .argument('<pdf|folder|s3-prefix...>', 'PDF files, folders (searched recursively) or s3://bucket/prefix')
     .addOption(storeOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .addOption(
-      new Option('--priority <which>', 'interactive goes before bulk').choices(['interactive', 'bulk']).default('bulk'),
+      new Option('--priority <which>', 'interactive jobs run before bulk jobs')
+        .choices(['interactive', 'bulk'])
+        .default('bulk'),
     )
-    .option('--wait', 'wait until every document has its result, and report on them')
+    .option('--wait', 'wait for all results and print a report')
     .action(enqueuePaths);
   addExamples(command, [
-    ['enqueue minutes/ --store s3://minutes', 'queues every PDF below minutes/'],
+    ['enqueue minutes/ --store s3://minutes', 'queues every PDF under minutes/'],
     ['enqueue s3://scans/2024/ --store s3://minutes', 'queues the PDFs of another bucket'],
-    ['enqueue urgent.pdf --store s3://minutes --priority interactive --wait', 'goes first, and tells the result'],
+    [
+      'enqueue urgent.pdf --store s3://minutes --priority interactive --wait',
+      'queues a PDF ahead of bulk jobs and waits for the result',
+    ],
   ]);
 }
 
@@ -97,7 +102,7 @@ async function admitAll(paths: string[], { priority }: EnqueueOptions, door: Adm
     const all = tally.queued + tally.known + tally.failed + tally.refused;
     if (settings.quiet) return;
     if ('fault' in admission) notice(`${pc.red('refused')} ${oneLine(admission.name)}: ${admission.fault.message}`);
-    if (all % lineEvery === 0) notice(`${counted(all, 'file')} taken`);
+    if (all % lineEvery === 0) notice(`${counted(all, 'file')} accepted`);
   };
   await enqueue({ intake, batch, paths, priority, place, signal: interruption.signal, onAdmission });
   return tally;
@@ -128,14 +133,14 @@ async function show(
   for (const line of rows(tally)) print(line);
   if (standing !== null) return print(batchText(standing));
   if (tally.queued > 0 && (await intake.workers()) === 0)
-    notice(pc.yellow('Nobody works on it yet: start `minutebook work` on one machine or more.'));
+    notice(pc.yellow('No workers are running. Start `minutebook work` on at least one machine.'));
 }
 
 function rows({ queued, known, failed, refused }: Omit<Tally, 'exitCode'>): string[] {
   return [
     row('queued', queued, pc.green, ''),
-    row('known', known, pc.dim, 'in the store before'),
+    row('known', known, pc.dim, 'already in the store'),
     row('failed', failed, pc.red, 'in an earlier run; minutebook failures'),
-    row('refused', refused, pc.red, 'not taken'),
+    row('refused', refused, pc.red, 'not imported'),
   ].filter((line) => line !== '');
 }

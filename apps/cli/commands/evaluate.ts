@@ -24,27 +24,27 @@ interface EvaluateOptions {
 export function addEvaluate(program: Command): void {
   const command = program
     .command('evaluate')
-    .summary('measure records against gold')
+    .summary('score records against gold labels')
     .description(
-      'Compares records with what a careful reader found: precision, recall and F1 of each group of facts, documents ' +
-        'worst first, and how far the confidence of the records can be believed. Without --out, the PDFs beside the gold ' +
-        'records are extracted first. What counts as right stands in docs/evaluation.md.',
+      'Compares records with gold labels. Reports precision, recall and F1 per fact group, scores per ' +
+        'document (worst first) and confidence calibration. Without --out, the PDFs next to the gold ' +
+        'files are extracted first. docs/evaluation.md defines the scoring.',
     )
-    .requiredOption('--gold <dir>', 'folder with NAME.gold.json files, at any depth')
+    .requiredOption('--gold <dir>', 'folder with NAME.gold.json files (searched recursively)')
     .option('--out <dir>', 'folder with extracted NAME.json files')
-    .option('--only <text>', 'take only gold records with this text in their path')
-    .option('--verbose', 'list every fact that was missed or is too much')
-    .option('--leave-out', 'also show each folder and each template alone, and all others without it')
+    .option('--only <text>', 'only gold files whose path contains this text')
+    .option('--verbose', 'list every missed or spurious fact')
+    .option('--leave-out', 'also score each folder and template separately, and the rest without it')
     .addOption(
-      new Option('--ocr <when>', 'without --out: recognise pages, or read text layers only')
+      new Option('--ocr <when>', 'without --out: use OCR, or text layers only')
         .choices(['auto', 'never'])
         .default('auto'),
     )
     .action(async (options: EvaluateOptions, self: Command) => evaluateGold(options, settingsOf(self)));
   addExamples(command, [
-    ['evaluate --gold labelled/', 'extracts the PDFs beside the gold records, and measures the result'],
-    ['evaluate --gold labelled/ --out records/ --verbose', 'measures records made before, and lists every miss'],
-    ['evaluate --gold labelled/ --only /da/ --json', 'prints the numbers of one folder as JSON'],
+    ['evaluate --gold labelled/', 'extracts the PDFs next to the gold files and scores the records'],
+    ['evaluate --gold labelled/ --out records/ --verbose', 'scores existing records and lists every error'],
+    ['evaluate --gold labelled/ --only /da/ --json', 'prints the scores of one folder as JSON'],
   ]);
 }
 

@@ -35,35 +35,26 @@ export function addExport(program: Command): void {
   const names = exportFormats.map(({ name }) => name);
   const command = program
     .command('export')
-    .summary('records as CSV, Parquet, search feeds, open standards')
+    .summary('export records as CSV, Parquet, search feeds or open standards')
     .description(
-      'Writes the current records of a store into a folder, in one of these formats:\n\n' +
-        `${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\n` +
-        'The folder appears when all of it is written, in the place of an earlier export. --public leaves out closed ' +
-        'items and attachments, what a reader of the page does not see, and personal numbers; the feeds of search ' +
-        'engines are always public unless --all says otherwise.',
+      `Writes the current records of a store into a folder, in one of these formats:\n\n${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nThe folder is written atomically and replaces an earlier export. --public excludes closed items and attachments, PDF metadata and personal identity numbers. Search feeds are public unless --all is given.`,
     )
     .addOption(storeOption())
-    .addOption(new Option('--to <format>', 'what to write').choices(names).makeOptionMandatory())
-    .requiredOption('--out <dir>', 'folder to write to: empty, not there yet, or an earlier export')
-    .option('--body <name>', 'only bodies with this in their name')
-    .option('--from <date>', 'only meetings on this day or later (2024-01-31)', dayFrom)
-    .option('--until <date>', 'only meetings on this day or earlier', dayFrom)
+    .addOption(new Option('--to <format>', 'export format').choices(names).makeOptionMandatory())
+    .requiredOption('--out <dir>', 'output folder: new, empty or an earlier export')
+    .option('--body <name>', 'only bodies whose name contains this text')
+    .option('--from <date>', 'only meetings on or after this date (2024-01-31)', dayFrom)
+    .option('--until <date>', 'only meetings on or before this date', dayFrom)
     .option('--language <code>', 'only minutes in this language (da, en …)')
-    .option('--since <cursor>', 'only what changed since an earlier export; its export.json tells the cursor')
-    .option(
-      '--base-url <url>',
-      'where OParl objects will be found: their ids begin with it',
-      addressFrom,
-      unknownAddress,
-    )
-    .addOption(new Option('--public', 'only what anyone may read').conflicts('all'))
-    .option('--all', 'closed items and attachments as well, and texts as they are')
+    .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
+    .option('--base-url <url>', 'URL prefix of OParl object ids', addressFrom, unknownAddress)
+    .addOption(new Option('--public', 'only the public part of each record').conflicts('all'))
+    .option('--all', 'include closed items, closed attachments and unmasked text')
     .action(exportRecords);
   addExamples(command, [
     ['export --to parquet --out tables/', 'writes the tables of ./minutes-store for DuckDB or pandas'],
     ['export --to opensearch --out feed/ --language da', 'writes bulk requests with the public part of Danish minutes'],
-    ['export --to opensearch --out feed/ --since 5a1d9c02-118', 'writes what an index has to take in since then'],
+    ['export --to opensearch --out feed/ --since 5a1d9c02-118', 'writes the index updates since that cursor'],
     ['export --to akoma-ntoso --out xml/ --body council --from 2020-01-01 --public', 'writes XML for an archive'],
   ]);
 }
@@ -73,21 +64,21 @@ const unknownAddress = 'https://minutebook.invalid/oparl/';
 
 function addressFrom(text: string): string {
   if (URL.canParse(text) && /^https?:\/\//u.test(text)) return text.endsWith('/') ? text : `${text}/`;
-  throw new InvalidArgumentError('It must be an address such as https://example.org/oparl/.');
+  throw new InvalidArgumentError('It must be a URL such as https://example.org/oparl/.');
 }
 
 const day = z.iso.date();
 
 function dayFrom(text: string): string {
   if (day.safeParse(text).success) return text;
-  throw new InvalidArgumentError('It must be a day such as 2024-01-31.');
+  throw new InvalidArgumentError('It must be a date such as 2024-01-31.');
 }
 
 async function exportRecords(_: unknown, command: Command): Promise<void> {
   const options = exportOptions.parse(command.opts());
   const settings = settingsOf(command);
   const format = exportFormats.find(({ name }) => name === options.to);
-  if (format === undefined) throw new MinutebookError('bad_args', `There is no format ${options.to}.`);
+  if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${options.to}.`);
   const store = await openStore(options.store, { create: false });
   const selection = selectionFrom(options, format.publicByDefault);
   keepHeapSmall();
@@ -128,9 +119,9 @@ function summaryText(summary: ExportSummary, out: string): string {
   const { documents, items, removed, passed, cursor } = summary;
   return [
     `${counted(documents, 'document')} with ${counted(items, 'item')} written to ${out} (${summary.public ? 'public part' : 'everything'}).`,
-    removed > 0 ? `Of ${counted(removed, 'document')} something is to be taken out.` : '',
-    passed > 0 ? `${counted(passed, 'document')} left out by the filter.` : '',
-    `What changes from now on: --since ${cursor}`,
+    removed > 0 ? `${counted(removed, 'document')} with deletions.` : '',
+    passed > 0 ? `${counted(passed, 'document')} excluded by the filter.` : '',
+    `Next incremental export: --since ${cursor}`,
   ]
     .filter((line) => line !== '')
     .join('\n');

@@ -22,15 +22,15 @@ interface ExtractOptions extends OcrOptions {
 export function addExtract(program: Command): void {
   const command = program
     .command('extract')
-    .summary('turn PDFs into JSON records')
+    .summary('convert PDFs to JSON records')
     .description(
-      'Turns PDFs into records without keeping a store. With --out, NAME.pdf becomes DIR/NAME.json, in the folders of the ' +
-        'input (below the name of each, when several folders are given); a document that failed becomes ' +
-        'NAME.failure.json. Without --out, one PDF is printed as JSON, and several as one line of JSON each.',
+      'Converts PDFs to records without a store. With --out, NAME.pdf becomes DIR/NAME.json, or ' +
+        'NAME.failure.json if it fails. The input folder structure is kept; several input folders each ' +
+        'get a subfolder. Without --out, one PDF is printed as JSON and several as one JSON line each.',
     )
-    .argument('<pdf|folder...>', 'PDFs, and folders with PDFs at any depth')
-    .option('--out <dir>', 'write files below this folder')
-    .option('--text', 'also write the canonical text that the records point into (needs --out)')
+    .argument('<pdf|folder...>', 'PDF files or folders (searched recursively)')
+    .option('--out <dir>', 'output folder')
+    .option('--text', 'also write the canonical text that evidence offsets refer to (needs --out)')
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
@@ -39,8 +39,8 @@ export function addExtract(program: Command): void {
     .action(extractPaths);
   addExamples(command, [
     ['extract minutes.pdf', 'prints the record of one PDF'],
-    ['extract minutes/ --out records/', 'writes a record for every PDF below minutes/'],
-    ['extract scans/ --ocr-languages swe,fin', 'recognises scanned pages in Swedish and Finnish'],
+    ['extract minutes/ --out records/', 'writes a record for every PDF under minutes/'],
+    ['extract scans/ --ocr-languages swe,fin', 'runs OCR in Swedish and Finnish'],
     ['extract minutes/ | jq -r .meeting.date', 'prints the date of every meeting'],
   ]);
 }

@@ -19,13 +19,13 @@ interface ImportOptions extends OcrOptions {
 export function addImport(program: Command): void {
   const command = program
     .command('import')
-    .summary('read PDFs into a store')
+    .summary('import PDFs into a store')
     .description(
-      'Reads all PDFs of files and folders into a store. What the store has already is not read again, so a run that ' +
-        'was interrupted goes on where it stopped when the same command is given again. The same bytes under two names ' +
-        'are one document.',
+      'Imports PDF files and folders into a store. Documents that already have a result are skipped, so ' +
+        'repeating the command resumes an interrupted run. Identical files are stored once, whatever ' +
+        'their names.',
     )
-    .argument('<pdf|folder...>', 'PDFs, and folders with PDFs at any depth')
+    .argument('<pdf|folder...>', 'PDF files or folders (searched recursively)')
     .addOption(storeOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
@@ -34,12 +34,12 @@ export function addImport(program: Command): void {
     .addOption(strictOption())
     .action(importPaths);
   addExamples(command, [
-    ['import minutes/', 'reads every PDF below minutes/ into ./minutes-store'],
+    ['import minutes/', 'imports every PDF under minutes/ into ./minutes-store'],
     [
       'import scans/ 2024.pdf --store /srv/minutes --jobs 8',
-      'reads a folder and a file into another store, eight at a time',
+      'imports a folder and a file into another store, eight at a time',
     ],
-    ['import minutes/ --json --quiet > report.json', 'keeps the report for a program'],
+    ['import minutes/ --json --quiet > report.json', 'saves the report as JSON'],
   ]);
 }
 

@@ -29,15 +29,15 @@ const mostSeconds = 86_400;
 export function addQuery(program: Command): void {
   const command = program
     .command('query')
-    .summary('ask the catalogue in SQL')
+    .summary('query the catalogue with SQL')
     .description(
-      'Answers a question in SQL (SQLite) from the catalogue. It can only be read: whatever is asked, nothing is ' +
-        'changed, no other file is opened, and what takes too long is stopped. Without SQL it lists the tables and ' +
-        'views; docs/catalogue.md describes every column, docs/questions.md has worked questions.',
+      'Runs a read-only SQLite query on the catalogue. The query cannot open other files and has a time ' +
+        'limit. Without SQL, lists the tables and views. docs/catalogue.md describes every column and ' +
+        'docs/questions.md has examples.',
     )
     .argument('[sql]', 'one SELECT; - reads it from standard input')
-    .addOption(new Option('--format <format>', 'how to print the rows (default: table)').choices(formats))
-    .option('--timeout <seconds>', 'stop after so many seconds', secondsFrom, limits.querySeconds);
+    .addOption(new Option('--format <format>', 'output format (default: table)').choices(formats))
+    .option('--timeout <seconds>', 'time limit in seconds', secondsFrom, limits.querySeconds);
   addCatalogueOptions(command).action(async (sql: string | undefined, options: QueryOptions, self: Command) => {
     if (sql === undefined) return print(tablesText());
     const format = options.format ?? (settingsOf(self).json ? 'json' : 'table');
@@ -46,8 +46,8 @@ export function addQuery(program: Command): void {
   addExamples(command, [
     ['query', 'lists tables and views'],
     ['query "select outcome, count(*) from decisions group by outcome"', 'counts outcomes'],
-    ['query "select * from rejected_proposals" --format csv > rejected.csv', 'a table for a spreadsheet'],
-    ['query - --format json < question.sql', 'reads the question from a file'],
+    ['query "select * from rejected_proposals" --format csv > rejected.csv', 'saves the result as CSV'],
+    ['query - --format json < question.sql', 'reads the query from a file'],
   ]);
 }
 
@@ -89,7 +89,7 @@ function tableWriter(): Writer {
     async end() {
       print(tableText(columns, kept.slice(0, limits.shownRows)));
       if (kept.length > limits.shownRows)
-        notice(pc.dim(`The first ${counted(limits.shownRows, 'row')}; --format csv or json has all of them.`));
+        notice(pc.dim(`Showing the first ${counted(limits.shownRows, 'row')}; use --format csv or json for all rows.`));
       else notice(pc.dim(counted(kept.length, 'row')));
     },
   };

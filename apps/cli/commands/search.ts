@@ -26,22 +26,22 @@ const mostHits = 1000;
 export function addSearch(program: Command): void {
   const command = program
     .command('search')
-    .summary('find items by their words')
+    .summary('search the text of items')
     .description(
-      'Finds items by the words in their titles, decisions and text. All words must be there, in any form: `vej` finds ' +
-        '`vejene`, `soenderbaek` finds `Sønderbæk`, and after these come compounds (`kloakering` finds ' +
-        '`spildevandskloakering`). "A phrase" stands as it is, a beginning ends in a star (lokalplan*), -word must not ' +
-        'be there, and OR stands between words of which one is enough.',
+      'Searches the titles, decisions and text of items. All words must match, in any inflection or ' +
+        'spelling: `vej` finds `vejene` and `soenderbaek` finds `Sønderbæk`. Compounds rank last ' +
+        '(`kloakering` finds `spildevandskloakering`). Use "quotes" for an exact phrase, lokalplan* for a ' +
+        'prefix, -word to exclude a word, and OR between alternatives.',
     )
-    .argument('<words...>', 'what to look for; put phrases in quotes twice: \'"ny cykelsti"\'')
+    .argument('<words...>', 'search terms; protect phrase quotes from the shell: \'"ny cykelsti"\'')
     .option('--body <name>', 'only this body, or bodies whose name has these words')
     .option('--organization <name>', 'only this municipality, company or association')
-    .option('--from <date>', 'from this day, month or year on: 2010, 2010-05 or 2010-05-31')
-    .option('--to <date>', 'to the end of this day, month or year')
-    .addOption(new Option('--outcome <outcome>', 'only items with such a decision').choices(outcome.options))
+    .option('--from <date>', 'earliest year, month or day: 2010, 2010-05 or 2010-05-31')
+    .option('--to <date>', 'latest year, month or day (inclusive)')
+    .addOption(new Option('--outcome <outcome>', 'only items with a decision of this outcome').choices(outcome.options))
     .option('--language <code>', 'only documents in this language: da, en, …')
-    .option('--public', 'leave out items that were closed to the public')
-    .option('--limit <n>', 'so many items', limitFrom, usualLimit);
+    .option('--public', 'exclude items that were closed to the public')
+    .option('--limit <n>', 'maximum number of results', limitFrom, usualLimit);
   addCatalogueOptions(command).action(async (words: string[], options: SearchOptions, self: Command) => {
     const { limit, public: publicOnly, ...filters } = options;
     const found = await withCatalogue(options, self, (db) =>
@@ -52,12 +52,12 @@ export function addSearch(program: Command): void {
   });
   addExamples(command, [
     ['search kloakering', 'finds the word, its forms and its compounds'],
-    ['search kloakering --body Byrådet --from 2010 --outcome rejected', 'what the council rejected since 2010'],
     [
-      'search \'"ny cykelsti"\' skole* -sommerhus --limit 50',
-      'a phrase, a beginning, and a word that must not be there',
+      'search kloakering --body Byrådet --from 2010 --outcome rejected',
+      'finds what the council has rejected since 2010',
     ],
-    ['search budget --json | jq -r ".hits[].document"', 'names the documents'],
+    ['search \'"ny cykelsti"\' skole* -sommerhus --limit 50', 'combines a phrase, a prefix and an excluded word'],
+    ['search budget --json | jq -r ".hits[].document"', 'prints the document ids'],
   ]);
 }
 

@@ -23,36 +23,40 @@ interface ServeOptions extends OcrOptions {
 export function addServe(program: Command): void {
   const command = program
     .command('serve')
-    .summary('take PDFs and give records over HTTP')
+    .summary('run the HTTP API')
     .description(
-      'Takes PDFs by upload, by an address to put them to, or on a notice of a bucket, and gives their records, texts and ' +
-        'originals. Where MINUTEBOOK_REDIS_URL names a queue, they are read by `minutebook work` on any machine; ' +
-        'otherwise this process reads them. What it can do stands in /openapi.json. Every request needs an API ' +
-        'key with the right scope; of keys only hashes are kept, in a file or in MINUTEBOOK_API_KEYS. It speaks plain ' +
-        'HTTP: for anything but this machine, put a proxy with TLS before it. SIGTERM ends it in good order.',
+      'Accepts PDFs by upload, presigned URL or S3 event notification, and serves their records, texts ' +
+        'and originals. If MINUTEBOOK_REDIS_URL is set, `minutebook work` processes the documents; ' +
+        'otherwise the server does. /openapi.json describes the API. Requests need an API key with the ' +
+        'right scope; only key hashes are stored, in a file or in MINUTEBOOK_API_KEYS. The server uses ' +
+        'plain HTTP, so add a TLS proxy for remote clients. SIGTERM starts a graceful shutdown.',
     )
     .addOption(storeOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
-    .option('--host <address>', 'address to listen on; 0.0.0.0 for all of this machine', '127.0.0.1')
-    .option('--port <n>', 'port to listen on, 0 for any that is free', portFrom, 8080)
-    .addOption(new Option('--keys <file>', 'file with one line for each API key').env('MINUTEBOOK_API_KEYS_FILE'))
-    .option('--take-from <place>', 's3://bucket/prefix that notices tell of, and that presigned uploads go to')
+    .option('--host <address>', 'address to listen on; 0.0.0.0 for all interfaces', '127.0.0.1')
+    .option('--port <n>', 'port to listen on; 0 for any free port', portFrom, 8080)
+    .addOption(new Option('--keys <file>', 'file with one API key hash per line').env('MINUTEBOOK_API_KEYS_FILE'))
+    .option('--take-from <place>', 's3://bucket/prefix for S3 event notifications and presigned uploads')
     .addOption(
-      new Option('--public-s3 <url>', 'where clients reach the S3 server, if not where this server does')
+      new Option('--public-s3 <url>', 'S3 URL for clients, if it differs from the one this server uses')
         .env('MINUTEBOOK_S3_PUBLIC_ENDPOINT')
         .argParser(urlFrom),
     )
-    .option('--most-waiting <n>', 'waiting documents from which on uploads are put off (503)', countFrom)
-    .option('--new-key <scopes>', `make a key with some of ${scopes.join(',')}, and exit`, newKeyFrom)
+    .option(
+      '--max-waiting, --most-waiting <n>',
+      'maximum number of waiting documents before uploads get 503',
+      countFrom,
+    )
+    .option('--new-key <scopes>', `create a key with the given scopes (${scopes.join(',')}) and exit`, newKeyFrom)
     .action(run);
   addExamples(command, [
-    ['serve --new-key read,write', 'makes a key, and the line for the file of keys'],
-    ['serve --keys keys.txt', 'takes and reads PDFs on this machine alone, into ./minutes-store'],
+    ['serve --new-key read,write', 'creates a key and prints its line for the key file'],
+    ['serve --keys keys.txt', 'accepts and processes PDFs locally, in ./minutes-store'],
     ['serve --store s3://minutes --keys keys.txt', 'serves a cluster on http://127.0.0.1:8080'],
-    ['serve --store s3://minutes --keys keys.txt --take-from s3://scans', 'also takes what is put into a bucket'],
+    ['serve --store s3://minutes --keys keys.txt --take-from s3://scans', 'also imports PDFs added to a bucket'],
   ]);
 }
 
@@ -92,7 +96,9 @@ function makeKey(granted: readonly Scope[], json: boolean): void {
   }
   print(line);
   notice(
-    `The key is shown this once; give it to whoever is to use it:\n${key}\nThe line above belongs in the file of keys.`,
+    'Save this API key; it is shown only once:\n' +
+      `${key}\n` +
+      'Add the line with its hash (standard output) to the key file.',
   );
 }
 
@@ -120,11 +126,11 @@ function countFrom(text: string): number {
 function urlFrom(text: string): URL {
   const url = URL.parse(text);
   if (url !== null && ['http:', 'https:'].includes(url.protocol)) return url;
-  throw new InvalidArgumentError('It must be an address that begins with http:// or https://.');
+  throw new InvalidArgumentError('It must be a URL that starts with http:// or https://.');
 }
 
 function newKeyFrom(list: string): Scope[] {
   const granted = scopesFrom(list);
   if (granted !== null) return granted;
-  throw new InvalidArgumentError(`It must be some of ${scopes.join(',')}, with commas between them.`);
+  throw new InvalidArgumentError(`It must be a comma-separated list from ${scopes.join(',')}.`);
 }

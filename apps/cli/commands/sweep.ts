@@ -16,11 +16,11 @@ import { counted, print, printJson } from '../terminal.ts';
 export function addSweep(program: Command): void {
   const command = program
     .command('sweep')
-    .summary('queue again what was lost')
+    .summary('requeue unfinished documents')
     .description(
-      'Queues every document of a store that has neither a record nor a failure of this version, and no job: because the ' +
-        'queue server lost its memory, or minutebook is newer than its records. `minutebook work` does the same by itself ' +
-        'every five minutes.',
+      'Queues every stored document that has no job and no record or failure of this version, for ' +
+        'example after Redis lost data or minutebook was upgraded. `minutebook work` does this ' +
+        'automatically every five minutes.',
     )
     .addOption(storeOption())
     .addOption(ocrOption())
@@ -28,7 +28,7 @@ export function addSweep(program: Command): void {
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .action(sweepStore);
-  addExamples(command, [['sweep --store s3://minutes', 'after the queue server was replaced, or after an update']]);
+  addExamples(command, [['sweep --store s3://minutes', 'requeues documents after replacing Redis or upgrading']]);
 }
 
 async function sweepStore(options: OcrOptions & { readonly store: string }, command: Command): Promise<void> {
@@ -41,7 +41,7 @@ async function sweepStore(options: OcrOptions & { readonly store: string }, comm
     const swept = await sweep(store, build, queues);
     const { originals, unfinished, queued } = swept;
     if (settingsOf(command).json) printJson(swept);
-    else print(`${counted(originals, 'document')}, ${unfinished} without a result, ${queued} of them queued again.`);
+    else print(`${counted(originals, 'document')}, ${unfinished} without a result, ${queued} requeued.`);
   } finally {
     await queues.close();
   }

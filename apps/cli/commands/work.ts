@@ -21,12 +21,12 @@ interface WorkOptions extends OcrOptions {
 export function addWork(program: Command): void {
   const command = program
     .command('work')
-    .summary('serve the queue on this machine')
+    .summary('run a queue worker')
     .description(
-      'Takes documents from the queue and puts their records into the store, until it is stopped by Ctrl-C or SIGTERM: ' +
-        'then it finishes what is in hand, puts the rest back within half a minute, and exits with 0. Start it on as many ' +
-        'machines as you like; all need the same version of minutebook, the same store, and the same MINUTEBOOK_REDIS_URL. ' +
-        'Every five minutes one of them sweeps: what has no result and no job is queued again.',
+      'Processes queued documents and stores their records. On Ctrl-C or SIGTERM it finishes or ' +
+        'requeues active jobs within 30 seconds and exits with 0. Any number of machines can run workers; ' +
+        'all need the same minutebook version, store and MINUTEBOOK_REDIS_URL. Every five minutes one ' +
+        'worker requeues documents that have no result and no job.',
     )
     .addOption(storeOption())
     .addOption(ocrOption())
@@ -34,14 +34,14 @@ export function addWork(program: Command): void {
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .addOption(
-      new Option('--stages <list>', `only some of ${queueNames.join(',')}`)
+      new Option('--stages <list>', `stages to run, from ${queueNames.join(',')}`)
         .argParser(stagesFrom)
         .default(queueNames, 'all'),
     )
     .action(work);
   addExamples(command, [
-    ['work --store s3://minutes', 'serves the queue of a store on S3, one document per core'],
-    ['work --store s3://minutes --stages ocr --jobs 16', 'a machine that only recognises pages'],
+    ['work --store s3://minutes', 'processes the queue of an S3 store, one document per core'],
+    ['work --store s3://minutes --stages ocr --jobs 16', 'runs only OCR on this machine'],
   ]);
 }
 
@@ -49,7 +49,7 @@ function stagesFrom(text: string): QueueName[] {
   const given = text.split(',');
   const stages = queueNames.filter((name) => given.includes(name));
   if (stages.length === given.length) return stages;
-  throw new InvalidArgumentError(`It must be some of ${queueNames.join(',')}, with commas between them.`);
+  throw new InvalidArgumentError(`It must be a comma-separated list from ${queueNames.join(',')}.`);
 }
 
 async function work(options: WorkOptions, command: Command): Promise<void> {
@@ -63,9 +63,9 @@ async function work(options: WorkOptions, command: Command): Promise<void> {
     jobs,
     tell: (word) => show(word, { json, quiet }),
   });
-  if (!quiet) notice(`Working on ${options.store}, ${jobs} at a time. Ctrl-C ends in good order.`);
+  if (!quiet) notice(`Working on ${options.store}, ${jobs} at a time. Press Ctrl-C to shut down gracefully.`);
   await stop;
-  if (!quiet) notice('Stopping: finishing what is in hand.');
+  if (!quiet) notice('Stopping: finishing active jobs.');
   // Should queue or store be away as well, nothing more can be put back: the jobs come back by themselves.
   setTimeout(() => process.exit(0), queueLimits.lastMilliseconds).unref();
   await workshop.close();
@@ -97,8 +97,10 @@ function lineOf(word: WorkerNodeEvent): string | null {
   if (word.kind === 'failed')
     return `${pc.red('failed')} ${oneLine(word.data.name)}: ${word.fault.code} ${oneLine(word.fault.message)}`;
   if (word.kind === 'store')
-    return word.state === 'away' ? pc.yellow('The store does not answer; waiting for it.') : 'The store is back.';
+    return word.state === 'away'
+      ? pc.yellow('The store is unavailable; waiting for it.')
+      : 'The store is available again.';
   if (word.kind === 'trouble') return pc.yellow(printable(word.message));
-  if (word.kind === 'swept' && word.swept.queued > 0) return `Swept: ${word.swept.queued} documents queued again.`;
+  if (word.kind === 'swept' && word.swept.queued > 0) return `Sweep: ${word.swept.queued} documents requeued.`;
   return null;
 }

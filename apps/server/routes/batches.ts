@@ -14,7 +14,7 @@ export function addBatches(app: App, premises: Premises): void {
     {
       config: { scope: 'read' },
       schema: {
-        summary: 'How the documents of one upload stand',
+        summary: 'Get the status of a batch',
         params: batchPath,
         response: { 200: batchStanding, ...otherwise },
       },
@@ -29,9 +29,10 @@ export function addBatches(app: App, premises: Premises): void {
 
 function addEvents(app: PlainApp, premises: Premises): void {
   let open = 0;
-  const summary = 'The same as server-sent events, until every document has its result';
+  const summary = 'Stream batch progress as server-sent events';
   const description =
-    'Events: `standing` first and now and then, `document` for each that is done, `end` at the end. The data of each is JSON.';
+    'Events: `standing` (the batch status, at the start and periodically), `document` for each finished ' +
+    'document, and `end` when all are finished. Event data is JSON.';
   const response = { 200: content('text/event-stream', z.string(), summary), ...otherwise };
   app.get(
     '/v1/batches/:id/events',
@@ -40,7 +41,7 @@ function addEvents(app: PlainApp, premises: Premises): void {
       const { id } = batchPath.parse(request.params);
       await demandBatch(premises, id);
       if (open >= premises.limits.streamsAtOnce)
-        throw new Refusal('full', 'Too many streams are open already.', premises.limits.retryAfterSeconds);
+        throw new Refusal('full', 'Too many event streams are open.', premises.limits.retryAfterSeconds);
       open += 1;
       const stream = Readable.from(batchStream(premises, id));
       stream.once('close', () => {

@@ -15,8 +15,8 @@ export function addBucketNotices(app: App, premises: Premises, room: Room): void
     {
       config: { scope: 'events' },
       schema: {
-        summary: 'Tell of new objects in the bucket that documents are taken from',
-        description: 'The answer comes when all of them are safe in the store and queued; send it again after a 503.',
+        summary: 'Receive an S3 event notification',
+        description: 'Responds once all new objects are stored and queued. Resend the notification after a 503.',
         body: bucketNotice,
         response: { 200: noticeAnswer, ...otherwise },
       },
@@ -41,10 +41,10 @@ export function addBucketNotices(app: App, premises: Premises, room: Room): void
 async function follow({ intake, bucket }: Premises, event: string, from: string, key: string): Promise<NoticeVerdict> {
   const name = key.split('/').at(-1) ?? key;
   const pass = (reason: string): NoticeVerdict => ({ result: 'passed-over', name, reason });
-  if (!created.test(event)) return pass('It tells of nothing new.');
-  if (bucket?.leadsTo(from, key) !== true) return pass('Documents are not taken from there.');
+  if (!created.test(event)) return pass('The event is not an object creation.');
+  if (bucket?.leadsTo(from, key) !== true) return pass('The object is outside the --take-from location.');
   const pieces = await bucket.open(from, key);
-  return pieces === null ? pass('It is not there any more.') : take(intake, pieces, name);
+  return pieces === null ? pass('The object no longer exists.') : take(intake, pieces, name);
 }
 
 /** Keys come as in a form: percent signs, and `+` for a space. */

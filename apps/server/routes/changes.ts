@@ -9,8 +9,8 @@ export function addChangeRoute(app: App, { feed }: Premises): void {
     {
       config: { scope: 'read' },
       schema: {
-        summary: 'What became of documents since a cursor',
-        description: 'An index that takes these in, in their order, has exactly the documents of the store.',
+        summary: 'List changes since a cursor',
+        description: 'Apply the changes in order to keep an index in sync with the store.',
         querystring: changesQuery,
         response: { 200: changePage, ...otherwise },
       },

@@ -13,12 +13,18 @@ export function addHealth(app: App, premises: Premises): void {
   const isReady = remembered(seconds, () => answers(premises));
   app.get(
     '/healthz',
-    { schema: { summary: 'Is the server alive?', security: [], response: { 200: health } } },
+    { schema: { summary: 'Check liveness', security: [], response: { 200: health } } },
     async (_request, reply) => reply.code(200).send({ status: 'ok' }),
   );
   app.get(
     '/readyz',
-    { schema: { summary: 'Do store and queue answer?', security: [], response: { 200: health, 503: health } } },
+    {
+      schema: {
+        summary: 'Check that the store and queue are available',
+        security: [],
+        response: { 200: health, 503: health },
+      },
+    },
     async (_request, reply) =>
       (await isReady()) ? reply.code(200).send({ status: 'ok' }) : reply.code(503).send({ status: 'away' }),
   );

@@ -15,8 +15,8 @@ export function addPresigned(app: App, { intake, bucket }: Premises, room: Room)
     {
       config: { scope: 'write' },
       schema: {
-        summary: 'Ask for an address to put a large PDF to',
-        description: 'PUT the bytes to the address, then tell it with POST /v1/uploads/{upload}/complete.',
+        summary: 'Create a presigned URL for a large PDF',
+        description: 'PUT the file to the URL, then call POST /v1/uploads/{upload}/complete.',
         response: { 201: presigned, ...otherwise },
       },
     },
@@ -30,7 +30,7 @@ export function addPresigned(app: App, { intake, bucket }: Premises, room: Room)
     {
       config: { scope: 'write' },
       schema: {
-        summary: 'Take the PDF that was put to an address',
+        summary: 'Complete a presigned upload',
         params: uploadPath,
         body: uploadName,
         response: { 202: receipt, ...otherwise },
@@ -42,7 +42,7 @@ export function addPresigned(app: App, { intake, bucket }: Premises, room: Room)
       try {
         const pieces = await door.openUpload(upload);
         if (pieces === null)
-          throw new Refusal('not_found', 'Nothing was put to this address, or it was taken already.');
+          throw new Refusal('not_found', 'No file was uploaded to this URL, or the upload is already complete.');
         const verdict = await take(intake, pieces, body.name);
         await door.removeUpload(upload);
         if (verdict.result === 'refused')
@@ -58,5 +58,8 @@ export function addPresigned(app: App, { intake, bucket }: Premises, room: Room)
 
 function demandDoor(bucket: BucketDoor | null): BucketDoor {
   if (bucket !== null) return bucket;
-  throw new MinutebookError('bad_args', 'This server takes nothing from a bucket: it was started without --take-from.');
+  throw new MinutebookError(
+    'bad_args',
+    'Bucket imports are disabled. Start the server with --take-from to enable them.',
+  );
 }

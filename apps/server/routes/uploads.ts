@@ -22,8 +22,8 @@ export function addUploads(app: App, premises: Premises, room: Room): void {
       schema: {
         summary: 'Upload PDFs',
         description:
-          'Every file gets its own verdict, in the order in which they came; a single one that is refused is answered with ' +
-          'its problem. Equal bytes have equal ids, so it does no harm to send them again.',
+          'Returns one result per file, in upload order. A single rejected file gets an error response. ' +
+          'Identical files have the same id, so repeating an upload is safe.',
         consumes: ['multipart/form-data'],
         body: files,
         response: { 202: uploadAnswer, ...otherwise },
@@ -36,7 +36,7 @@ export function addUploads(app: App, premises: Premises, room: Room): void {
       try {
         const answer = await takeAll(request, premises);
         const [first, second] = answer.documents;
-        if (first === undefined) throw new MinutebookError('bad_args', 'The upload has no file in it.');
+        if (first === undefined) throw new MinutebookError('bad_args', 'The upload contains no file.');
         if (first.result === 'taken' || second !== undefined) return await reply.code(202).send(answer);
         return sendTrouble(reply, { problem: first.problem, retryAfterSeconds: null, ours: false });
       } finally {
