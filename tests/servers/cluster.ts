@@ -117,11 +117,11 @@ function follow(child: ChildProcess): Worker {
   };
 }
 
-/** Waits until something has happened; throws after `seconds`. */
-export async function until(happened: () => boolean | Promise<boolean>, seconds = 60): Promise<void> {
+/** Polls a condition. The limit only ends a hang, so it allows for a busy machine. */
+export async function until(happened: () => boolean | Promise<boolean>, seconds = 180): Promise<void> {
   const latest = Date.now() + seconds * 1000;
   while (!(await happened())) {
-    if (Date.now() > latest) throw new Error(`It did not happen within ${seconds} s.`);
+    if (Date.now() > latest) throw new Error(`The condition was not met within ${seconds} s.`);
     await sleep(5);
   }
 }

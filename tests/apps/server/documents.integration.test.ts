@@ -16,10 +16,8 @@ const good = new Uint8Array(fs.readFileSync(path.join(golden, 'en-parish', 'sour
 const id = sha256(good);
 const poison = '%PDF-1.7\nnothing more of it';
 const poisonId = sha256(poison);
-/** Milliseconds: a test that hangs should not hold up the others. */
-const timeout = 60_000;
 
-describe('documents of a server', { timeout }, () => {
+describe('documents of a server', () => {
   let redis: RedisServer;
   let cluster: Cluster;
   let site: Site;

@@ -16,12 +16,10 @@ import { form } from './site.ts';
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-serve-'));
 const store = path.join(scratch, 'store');
 const keyFile = path.join(scratch, 'keys');
-/** Milliseconds: a test that hangs should not hold up the others. */
-const timeout = 60_000;
 
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
 
-describe('minutebook serve', { timeout }, () => {
+describe('minutebook serve', () => {
   it('makes a key of which only the hash has to be kept', async () => {
     const { code, stdout } = await minutebook(['serve', '--new-key', 'read,write', '--json']);
     const made: unknown = JSON.parse(stdout);
@@ -41,7 +39,7 @@ describe('minutebook serve', { timeout }, () => {
   });
 });
 
-describe('the end of a server', { timeout }, () => {
+describe('the end of a server', () => {
   let redis: RedisServer;
   const made = newKey(['write'], '');
 

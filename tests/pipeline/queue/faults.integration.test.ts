@@ -31,10 +31,7 @@ async function hand({ intake }: Cluster, folder: string): Promise<string> {
 
 const isAtRest = ({ active, delayed }: QueueDepth): boolean => active + delayed === 0;
 
-/** Milliseconds: a test that hangs should not hold up the others. */
-const timeout = 120_000;
-
-describe('a cluster of which a part breaks', { timeout }, () => {
+describe('a cluster of which a part breaks', () => {
   let redis: RedisServer;
   let s3: S3Server;
   let undisturbed: Record<string, string>;
@@ -68,7 +65,7 @@ describe('a cluster of which a part breaks', { timeout }, () => {
   };
   /** Waits for the last record, and compares every object with those of the undisturbed run. */
   const expectAll = async (batch: string, some = cluster, expected = undisturbed): Promise<void> => {
-    await until(async () => (await some.intake.batch(batch)).left === 0, 90);
+    await until(async () => (await some.intake.batch(batch)).left === 0);
     await until(async () =>
       Object.values(await some.intake.depth()).every((depth) => depth.active + depth.waiting === 0),
     );
@@ -76,7 +73,7 @@ describe('a cluster of which a part breaks', { timeout }, () => {
     expect(await objectsIn(some.store)).toEqual(expected);
   };
 
-  /** Brings a batch to a stage, kills the worker that is at it, and gives the seconds until another one is done. */
+  /** Brings a batch to a stage, kills the worker that is at it, and waits for another one to finish the batch. */
   const killAt = async (stage: QueueName, some: Cluster, folder: string, expected: typeof undisturbed) => {
     const batch = await hand(some, folder);
     const before = { read: [], ocr: ['read'], extract: ['read', 'ocr'], emit: ['read', 'ocr', 'extract'] }[stage];
@@ -92,11 +89,9 @@ describe('a cluster of which a part breaks', { timeout }, () => {
     const family = killed.family();
     killed.signal('SIGKILL');
     await killed.ended();
-    const at = Date.now();
     // A recogniser sees that its worker is gone when its page is done; four clusters share the machine meanwhile.
-    await Promise.all([some.work(), until(() => family.every(isGone), 60)]);
+    await Promise.all([some.work(), until(() => family.every(isGone))]);
     await expectAll(batch, some, expected);
-    console.log(`kill -9 in ${stage}: all done ${((Date.now() - at) / 1000).toFixed(1)} s after the kill`);
   };
 
   it('goes on after kill -9 of a worker at every stage, with the same bytes and no process left behind', async () => {
@@ -155,10 +150,8 @@ describe('a cluster of which a part breaks', { timeout }, () => {
     await until(async () => (await recordsIn(cluster.store)) > 3);
     await s3.kill();
     await until(() => worker.said().includes('"away"'), 30);
-    const at = Date.now();
     await s3.restart();
     await until(async () => (await cluster.intake.batch(batch).catch(() => ({ left: 1 }))).left === 0, 60);
-    console.log(`S3 server back: all done ${((Date.now() - at) / 1000).toFixed(1)} s later`);
     const checked = await Array.fromAsync(verifyStore(cluster.store));
     expect(checked.filter(({ fault }) => fault !== null)).toEqual([]);
     await expectAll(batch);

@@ -14,10 +14,8 @@ import { type RedisServer, startRedis } from '../../servers/redis.ts';
 const documents = 20;
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-queue-'));
 const minutes = path.join(scratch, 'minutes');
-/** Milliseconds: a test that hangs should not hold up the others. */
-const timeout = 120_000;
 
-describe('the queue', { timeout }, () => {
+describe('the queue', () => {
   let redis: RedisServer;
   let cluster: Cluster;
 
