@@ -1,4 +1,4 @@
-// The meetings of one scope into bodies: the same body over its spellings, unnamed organizations told apart by members.
+// Groups the meetings of a scope into bodies, by name or, if no organization is printed, by shared members.
 import { stemOf } from '../search/stems.ts';
 import type { BodyRow } from '../tables/meetings.ts';
 import { byFrequency, mostFrequent } from './frequency.ts';
@@ -11,7 +11,7 @@ export interface MeetingOfScope {
   readonly language: string;
   readonly organization: string | null;
   readonly body: string | null;
-  /** Folded full names of those who belong to it. */
+  /** Folded full names of the members. */
   readonly members: ReadonlySet<string>;
 }
 
@@ -21,10 +21,10 @@ export interface LinkedBodies {
   readonly bodyOf: ReadonlyMap<string, BodyRow>;
 }
 
-/** Hex digits of a document's id that tell two unnamed organizations apart. */
+/** Length of the document id prefix that distinguishes unnamed organizations. */
 const clusterDigits = 12;
 
-/** Given the meetings of a scope, oldest first, tells which body each is a meeting of. */
+/** Assigns each meeting of a scope, given oldest first, to a body. */
 export function linkBodies(scope: string, meetings: readonly MeetingOfScope[]): LinkedBodies {
   const named = meetings.filter(({ body }) => bodyKey(body ?? '', '') !== '');
   const groups = scope.startsWith('-/') ? clustersOf(named) : groupsByName(named);
@@ -37,14 +37,14 @@ export function linkBodies(scope: string, meetings: readonly MeetingOfScope[]): 
   return { bodies, bodyOf };
 }
 
-/** A body's name with its words as stems: with and without the article at its end it is one body. */
+/** The stemmed name, so that a suffixed article makes no difference. */
 export function bodyKey(name: string, language: string): string {
   return nameWords(name)
     .map((word) => stemOf(word, language))
     .join(' ');
 }
 
-/** One name is one body in whatever language it was read; two names are one where a language has one stem for both. */
+/** Groups identical names in any language, and different names that have the same stem in one language. */
 function groupsByName(meetings: readonly MeetingOfScope[]): (readonly MeetingOfScope[])[] {
   const named = Map.groupBy(meetings, ({ body }) => bodyKey(body ?? '', ''));
   const groups = new Map<string, Set<string>>();
@@ -62,7 +62,7 @@ interface Cluster {
   readonly meetings: readonly MeetingOfScope[];
 }
 
-/** Many associations have a "board": without the name of one, only the same people make it the same board. */
+/** Many associations have a "board". Without an organization name, only shared members identify it. */
 function clustersOf(meetings: readonly MeetingOfScope[]): (readonly MeetingOfScope[])[] {
   const clusters = new Set<Cluster>();
   const withMember = new Map<string, Set<Cluster>>();
@@ -82,7 +82,7 @@ function clustersOf(meetings: readonly MeetingOfScope[]): (readonly MeetingOfSco
   return [...clusters].map((cluster) => cluster.meetings);
 }
 
-/** The clusters that have enough of these people, found by the people they share. */
+/** The clusters that share enough of these members. */
 function clustersSharing(
   members: ReadonlySet<string>,
   withMember: ReadonlyMap<string, ReadonlySet<Cluster>>,

@@ -1,4 +1,4 @@
-// The meetings of a scope, as they stand in the catalogue, into rows of bodies.
+// Writes the bodies of a scope to the catalogue.
 import type { DatabaseSync } from 'node:sqlite';
 import { insertInto } from '../inserts.ts';
 import { bodies as bodiesTable } from '../tables/meetings.ts';
@@ -7,7 +7,7 @@ import { isFullName, nameForm } from './name-forms.ts';
 import { nameWords } from './names.ts';
 import { textOrNull } from './values.ts';
 
-/** Writes them, ties the meetings to them, and hands them over. */
+/** Inserts the bodies, links their meetings and returns the result. */
 export function writeBodies(db: DatabaseSync, scope: string): LinkedBodies {
   const linked = linkBodies(scope, meetingsIn(db, scope));
   insertInto(db, bodiesTable)(linked.bodies);

@@ -1,4 +1,4 @@
-// The items of a scope, and what they say of where they go and were, into rows of cases and links between items.
+// Writes the cases of a scope and the links between its items.
 import type { DatabaseSync } from 'node:sqlite';
 import { insertInto } from '../inserts.ts';
 import { type CaseRow, cases as casesTable } from '../tables/handling.ts';

@@ -1,4 +1,4 @@
-// Items of one organization, and what leads from one to another, into cases.
+// Groups items into cases by case number and by links between items.
 
 export interface CaseItem {
   readonly id: string;
@@ -7,7 +7,7 @@ export interface CaseItem {
   readonly title: string;
 }
 
-/** `from` says that it goes on at, or comes from, `to`. */
+/** `from` is referred to, or was previously handled as, `to`. */
 export interface Lead {
   readonly from: string;
   readonly to: string;
@@ -21,10 +21,10 @@ export interface LinkedCase {
   readonly items: readonly { readonly item: CaseItem; readonly reason: string }[];
 }
 
-/** A number of fewer signs is an item's, or a slip. */
+/** A shorter value is an item number or an extraction error. */
 const shortestNumber = 3;
 
-/** A case number as it is compared: `05.04.00-P20-3-23` and `05.04.00 – p20-3-23` are one. Null if it is none. */
+/** Normalises a case number, so that `05.04.00-P20-3-23` equals `05.04.00 – p20-3-23`. Null if implausible. */
 export function numberKey(printed: string): string | null {
   const key = printed
     .normalize('NFKC')
@@ -35,8 +35,8 @@ export function numberKey(printed: string): string | null {
 }
 
 /**
- * Given the items of a scope, oldest first, gives its cases: items with one number are one case, and an item without
- * joins that of the items which it leads to or comes from. Items that lead to two cases join none.
+ * Groups the items of a scope, given oldest first, by case number. An item without a number joins the case of
+ * its linked items, unless they belong to several cases.
  */
 export function linkCases(items: readonly CaseItem[], leads: readonly Lead[]): LinkedCase[] {
   const drafts = new Map<string, { item: CaseItem; reason: string }[]>();
@@ -72,9 +72,9 @@ function linkedCase(id: string, members: LinkedCase['items'], order: ReadonlyMap
 }
 
 interface Group {
-  /** Items without a number that lead to each other, in the order of the input. */
+  /** Connected items without a case number, in input order. */
   readonly items: readonly CaseItem[];
-  /** Items with a number that they lead to or come from. */
+  /** Adjacent items that have a case number. */
   readonly neighbours: ReadonlySet<string>;
 }
 
@@ -98,7 +98,7 @@ function groupsOf(items: readonly CaseItem[], leads: readonly Lead[], caseOf: Re
   return groups;
 }
 
-/** Items reached from one through items without a number, and the numbered ones at which this ends. */
+/** Traverses items without a case number; returns them and the numbered items at the boundary. */
 function walk(start: string, beside: ReadonlyMap<string, readonly string[]>, caseOf: ReadonlyMap<string, string>) {
   const inside = new Set([start]);
   const border = new Set<string>();

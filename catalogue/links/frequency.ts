@@ -1,6 +1,6 @@
-// Spellings as they were met into a list, the most frequent first.
+// Ranks spellings by frequency.
 
-/** Distinct values by how often they occur; of equally frequent ones the first in the alphabet comes first. */
+/** Distinct values, most frequent first; ties are alphabetical. */
 export function byFrequency(values: Iterable<string>): string[] {
   const counts = new Map<string, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
@@ -9,7 +9,7 @@ export function byFrequency(values: Iterable<string>): string[] {
     .map(([value]) => value);
 }
 
-/** The first of them, or `otherwise` if there are none. */
+/** The most frequent value, or `otherwise` if there are none. */
 export function mostFrequent(values: Iterable<string>, otherwise: string): string {
   return byFrequency(values)[0] ?? otherwise;
 }

@@ -1,10 +1,10 @@
-// "It goes to the finance committee on 6 December" into the item of that meeting, where it is there and certain.
+// Resolves a reference such as "It goes to the finance committee on 6 December" to an item of that meeting.
 import { bodyKey } from './bodies.ts';
 import { numberKey } from './cases.ts';
 import { nameWords } from './names.ts';
 import { rules } from './rules.ts';
 
-/** An item that something may lead to. */
+/** A possible link target. */
 export interface Destination {
   readonly id: string;
   readonly number: string | null;
@@ -18,16 +18,16 @@ export interface MeetingOnDay {
   readonly items: readonly Destination[];
 }
 
-/** What an item says of where it goes, or was. */
+/** A referral or history entry. */
 export interface Mention {
-  /** The item that says it. */
+  /** The item that contains it. */
   readonly of: Destination;
   readonly language: string;
   /** As printed; null means the same body. */
   readonly body: string | null;
   readonly ownBody: string;
   readonly date: string | null;
-  /** Number of the item there, as printed. */
+  /** Number of the target item, as printed. */
   readonly itemNumber: string | null;
 }
 
@@ -36,7 +36,7 @@ export interface Found {
   readonly reason: string;
 }
 
-/** Finds the item. `meetingsOn` are all meetings of the scope on that day but the one that says it. */
+/** Finds the target item. `meetingsOn` are the other meetings of the scope on that day. */
 export function findMentioned(mention: Mention, meetingsOn: readonly MeetingOnDay[]): Found {
   if (mention.date === null) return { item: null, reason: 'no date is printed' };
   const fitting = meetingsOf(mention, meetingsOn);
@@ -46,7 +46,7 @@ export function findMentioned(mention: Mention, meetingsOn: readonly MeetingOnDa
   return itemIn(meeting, mention);
 }
 
-/** Bodies of the very name, otherwise those whose name holds all its words or all of whose words it holds. */
+/** Prefers an exact body name; otherwise one name must contain all words of the other. */
 function meetingsOf(mention: Mention, meetingsOn: readonly MeetingOnDay[]): readonly MeetingOnDay[] {
   const wanted = bodyKey(mention.body ?? mention.ownBody, mention.language);
   const keyed = meetingsOn.map((meeting) => ({ meeting, key: bodyKey(meeting.body, mention.language) }));
@@ -85,7 +85,7 @@ function itemIn({ items }: MeetingOnDay, { of, itemNumber }: Mention): Found {
   return { item: null, reason: 'the meeting is here, but none of its items is it for certain' };
 }
 
-/** Share of the words of two titles that both have: 0 to 1. */
+/** Jaccard similarity of the words of two titles. */
 function likeness(one: string, other: string): number {
   const [words, others] = [new Set(nameWords(one)), new Set(nameWords(other))];
   const shared = words.intersection(others).size;

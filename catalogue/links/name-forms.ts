@@ -1,4 +1,4 @@
-// Two names into the way in which they may be the same one: initials, a middle name left out, a misread letter.
+// Compares name variants: initials, an omitted middle name or a misread letter.
 import { rules } from './rules.ts';
 
 /** The words of a name: `given` before `family`. */
@@ -19,7 +19,7 @@ export function isFullName({ given }: NameForm): boolean {
   return (given[0]?.length ?? 0) > 1;
 }
 
-/** True if `short` is `full` with names as initials or left out behind the first: `J. Hansen`, `Jens P. Hansen`. */
+/** True if `short` is `full` with initials or omitted middle names: `J. Hansen`, `Jens P. Hansen`. */
 export function abbreviates(short: NameForm, full: NameForm): boolean {
   const [first = '', ...middle] = short.given;
   const [fullFirst = '', ...fullMiddle] = full.given;
@@ -37,7 +37,7 @@ function fitsWord(word: string, full: string): boolean {
   return word === full || (word.length === 1 && full.startsWith(word));
 }
 
-/** Letters that print and recognition mistake for each other. */
+/** Character pairs that OCR confuses. */
 const lookAlikes = new Set(['il', 'i1', 'l1', 'o0', 'ce', 'bh', 'nu', 'ft', 'ij', 'vy', 'gq', 's5', 'hn']);
 
 /** True if two names differ in one letter that is easily misread, or in `rn` for `m`. */

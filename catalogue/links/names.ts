@@ -1,6 +1,6 @@
-// Names as printed into keys under which two spellings of one name meet.
+// Normalises names to keys that match across spellings.
 
-/** Letters that have a second spelling without their mark; both are one name. */
+/** Conventional ASCII transliterations. */
 const spelledOut: ReadonlyMap<string, string> = new Map([
   ['ø', 'oe'],
   ['ö', 'oe'],
@@ -16,12 +16,12 @@ const spelledOut: ReadonlyMap<string, string> = new Map([
   ['đ', 'd'],
 ]);
 
-/** Characters of a name that count; longer ones are no names. */
+/** Names are truncated to this many characters. */
 const longestName = 200;
 
 /**
- * The words of a name in small letters, marks spelled out or left out: `Søren J. Müller-Holm` → soeren, j, mueller, holm.
- * Nothing is taken together that could be two names: `Moe` is not `Mo`.
+ * The words of a name in lowercase, with diacritics transliterated or removed: `Søren J. Müller-Holm` →
+ * soeren, j, mueller, holm. Distinct names stay distinct: `Moe` is not `Mo`.
  */
 export function nameWords(name: string): string[] {
   const lower = name.slice(0, longestName).normalize('NFC').toLowerCase();
@@ -34,14 +34,14 @@ export function nameWords(name: string): string[] {
   );
 }
 
-/** The same as one word for ids: `Klithede Kommune` → `klithede-kommune`. */
+/** A slug for ids: `Klithede Kommune` → `klithede-kommune`. */
 export function slug(name: string): string {
   return nameWords(name).join('-');
 }
 
 /**
- * What the links of a meeting are sought within: its organization. Where none is printed, all bodies of the same name are
- * looked at together, and told apart by who sits in them (`bodies.ts`). Null if neither is printed.
+ * The scope within which a meeting is linked: its organization or, if none is printed, all bodies of the same
+ * name, which `bodies.ts` separates by membership. Null if neither is printed.
  */
 export function scopeOf({ organization, body }: { organization: string | null; body: string | null }): string | null {
   const ofOrganization = slug(organization ?? '');

@@ -1,4 +1,4 @@
-// The attendance of each body of a scope into rows of people, and into links to them.
+// Writes the people of a scope and links attendance and ballots to them.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { insertInto } from '../inserts.ts';
 import { type PersonRow, people as peopleTable } from '../tables/meetings.ts';
@@ -21,7 +21,7 @@ export function writePeople(db: DatabaseSync, scope: string): void {
 }
 
 interface DraftRow extends PersonRow {
-  /** What `across` will be if another body has the same. */
+  /** The value for `across` if another body shares it. */
   readonly everywhere: string | null;
 }
 

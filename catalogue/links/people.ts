@@ -1,4 +1,4 @@
-// The attendance of one body into people: one over spellings, roles and parties, nobody where it is not certain.
+// Links the attendance entries of one body to people. Ambiguous entries stay unlinked.
 import { byFrequency } from './frequency.ts';
 import { abbreviates, isFullName, isOneMisread, type NameForm, nameForm } from './name-forms.ts';
 import { nameWords } from './names.ts';
@@ -13,7 +13,7 @@ export interface Entry {
 }
 
 export interface LinkedPerson {
-  /** Folded name, with the party behind it where two people of the body have this name. */
+  /** Folded name, followed by the party if two people of the body have this name. */
   readonly key: string;
   readonly entries: readonly { readonly entry: Entry; readonly reason: string }[];
 }
@@ -23,7 +23,7 @@ export interface LinkedPeople {
   readonly unlinked: readonly { readonly entry: Entry; readonly reason: string }[];
 }
 
-/** A person in the making: all entries of one key, and keys that turned out to be the same. */
+/** The entries merged into one person so far. */
 interface Draft {
   readonly key: string;
   readonly words: readonly string[];
@@ -34,9 +34,10 @@ interface Draft {
 }
 
 /**
- * Links by these rules, the safest first: the same full name; a middle name left out, in the same party; one letter
- * misread, in the same party and term; initials and surname, in the same party and term; and where a body prints somebody
- * in one short way only, that way. Two who were at one meeting are two, and what fits two people fits nobody.
+ * Links by these rules, the safest first: the same full name; a middle name left out, in the same party; one
+ * letter misread, in the same party and term; initials and surname, in the same party and term; a short form
+ * that the body uses consistently. People at the same meeting are never merged, and ambiguous entries stay
+ * unlinked.
  */
 export function linkPeople(entries: readonly Entry[]): LinkedPeople {
   const unlinked: Unlinked[] = [];
@@ -90,7 +91,7 @@ function addInitials(known: readonly Draft[], form: NameForm, entry: Entry): Unl
   return [];
 }
 
-/** One of them at each meeting, and never more years between two meetings than a term has. */
+/** At most one entry per meeting, and no gap longer than a term of office. */
 function isOneTerm(group: readonly Entry[]): boolean {
   const years = group.flatMap(({ date }) => (date === null ? [] : [yearOf(date)])).sort((one, other) => one - other);
   const gaps = years.map((year, at) => year - (years[at - 1] ?? year));
@@ -107,7 +108,7 @@ function groupsByName(entries: readonly Entry[]): [string, Entry[]][] {
   return [...groups].sort(([one], [other]) => (one < other ? -1 : 1));
 }
 
-/** One draft for a name, or one for each party where two of that name sat in one meeting. Returns who is neither. */
+/** Creates one draft per name, or per party if namesakes attended one meeting. Returns the unlinked entries. */
 function addFullNames(drafts: Map<string, Draft>, words: string, form: NameForm, group: readonly Entry[]): Unlinked[] {
   const twice = [...Map.groupBy(group, ({ meeting }) => meeting).values()].some(
     (together) => new Set(together.map(({ party }) => folded(party))).size > 1 && together.length > 1,
@@ -138,7 +139,7 @@ function add(draft: Draft, entry: Entry, reason: string): void {
 
 type SameRule = (lesser: Draft, known: Draft) => boolean;
 
-/** Joins until no rule joins more: what was between two spellings may be one of them now. */
+/** Merges to a fixed point, because one merge can resolve another ambiguity. */
 function joinAll(drafts: Map<string, Draft>, isSame: SameRule, reason: string): void {
   for (let before = Number.POSITIVE_INFINITY; drafts.size < before; ) {
     before = drafts.size;
@@ -146,7 +147,7 @@ function joinAll(drafts: Map<string, Draft>, isSame: SameRule, reason: string): 
   }
 }
 
-/** Joins each draft to the one other that the rule says it is; what fits several stays as it is. */
+/** Merges each draft that matches exactly one other. */
 function joinOnce(drafts: Map<string, Draft>, isSame: SameRule, reason: string): void {
   const byWord = Map.groupBy(
     [...drafts.values()].flatMap((draft) => [...new Set(draft.words)].map((word) => ({ word, draft }))),

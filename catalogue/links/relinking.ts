@@ -1,12 +1,12 @@
-// The scopes in which documents changed into their bodies, people and cases, all of them found anew.
+// Recomputes the bodies, people and cases of scopes whose documents changed.
 import type { DatabaseSync } from 'node:sqlite';
 import { writeBodies } from './body-writing.ts';
 import { writeCases } from './case-writing.ts';
 import { writePeople } from './people-writing.ts';
 
 /**
- * Finds all links within these scopes from the rows of documents alone, so that it makes no difference in which order,
- * or in how many updates, the documents came.
+ * Derives all links from the document rows alone, so the result does not depend on the order or number of
+ * updates.
  */
 export function relink(db: DatabaseSync, scopes: ReadonlySet<string>): void {
   const forget = forgetting(db);
@@ -18,7 +18,7 @@ export function relink(db: DatabaseSync, scopes: ReadonlySet<string>): void {
   }
 }
 
-/** Takes away what an earlier update found. */
+/** Returns a function that removes the existing links of a scope. */
 function forgetting(db: DatabaseSync): (scope: string) => void {
   const inScope = 'SELECT id FROM meetings WHERE scope = ?';
   const items = `SELECT id FROM items WHERE meeting IN (${inScope})`;

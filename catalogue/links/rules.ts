@@ -1,4 +1,4 @@
-// How sure a link between documents must be, with reasons.
+// Thresholds for linking documents.
 
 export const rules = {
   /** Full names that two meetings of an unnamed organization must share to be of one body: two may be chance or staff. */
@@ -7,16 +7,16 @@ export const rules = {
   sharedPart: 0.5,
   /** Years around a person's known meetings in which initials or a misread letter may mean that person: one term. */
   yearsAround: 4,
-  /** Times a name must be printed before another spelling is taken for a slip of it. */
+  /** Occurrences of a name needed before a variant counts as a misspelling. */
   slipKnown: 3,
-  /** A slip is rare: at most this often for each time that the right name is printed. */
+  /** Maximum frequency of a misspelling relative to the correct name. */
   slipRate: 0.2,
-  /** Letters of the shortest name in which one letter is little: shorter ones are other names. */
+  /** Minimum name length; in shorter names one letter makes a different name. */
   slipLetters: 8,
-  /** Share of words that two titles must have in common to be one matter … */
+  /** Title similarity needed to link two items. */
   sameTitle: 0.6,
-  /** … and that are enough where the number of the item agrees too. */
+  /** Title similarity needed when the item number also matches. */
   sameTitleWithNumber: 0.3,
-  /** By how much the best title must be better than the next. */
+  /** Required margin of the best title over the runner-up. */
   titleLead: 0.1,
 } as const;

@@ -1,4 +1,4 @@
-// Values as SQLite gives them back into the types of our columns.
+// Narrows SQLite values to column types.
 import type { SQLOutputValue } from 'node:sqlite';
 
 /** The text of a column that may be null. */

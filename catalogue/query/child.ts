@@ -1,4 +1,5 @@
-// A question in SQL on standard input into rows on standard output; it runs in a process of its own that can be stopped.
+// Child process that reads SQL from standard input and writes rows to standard output, so a query can be
+// killed.
 
 import type { SQLOutputValue } from 'node:sqlite';
 import { text } from 'node:stream/consumers';
@@ -6,10 +7,10 @@ import { openForReading } from '../database.ts';
 import type { QueryMessage, QueryValue } from './messages.ts';
 import { allowReadingOnly } from './permissions.ts';
 
-/** Rows of one line: few enough to stop soon, many enough not to wait for each other. */
+/** Rows per message: small enough to stop promptly, large enough to limit overhead. */
 const batch = 200;
 
-/** Characters of one value or statement: a question that builds longer texts is a mistake or an attack. */
+/** Maximum length of a value or statement; longer ones are a mistake or an attack. */
 const longestValue = 16_000_000;
 
 function say(message: QueryMessage): Promise<void> {

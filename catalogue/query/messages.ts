@@ -1,4 +1,4 @@
-// What the process that answers a question says to the one that asked, line by line.
+// Defines the JSON lines that the query process sends to its parent.
 import * as z from 'zod';
 
 const value = z.union([z.string(), z.number(), z.null()]);

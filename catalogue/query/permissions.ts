@@ -1,4 +1,4 @@
-// What a question in SQL asks SQLite to do into yes or no: it may read, and nothing else.
+// Restricts a SQLite connection to reading.
 import { constants, type DatabaseSync } from 'node:sqlite';
 
 const reading: ReadonlySet<number> = new Set([
@@ -18,12 +18,12 @@ const describing = new Set([
   'data_version',
 ]);
 
-/** Functions that reach out of the database. */
+/** Functions with access beyond the database. */
 const reachingOut = new Set(['load_extension', 'fts3_tokenizer']);
 
 /**
- * Lets an open database only be read. Without this a question could still attach another file of the same user, which a
- * read-only file and `query_only` do not prevent.
+ * Installs the read-only authoriser. Without it a query could still attach another file of the same user,
+ * which a read-only file and `query_only` do not prevent.
  */
 export function allowReadingOnly(db: DatabaseSync): void {
   db.setAuthorizer((action, first, second) =>

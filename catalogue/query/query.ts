@@ -1,4 +1,4 @@
-// A question in SQL into rows, from a process that may only read and is stopped when it takes too long.
+// Runs a SQL query in a read-only child process with a time limit.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -19,12 +19,12 @@ export interface Question {
 /** The names of the columns, then rows as they come. */
 export type Answer = { readonly columns: readonly string[] } | { readonly rows: readonly (readonly QueryValue[])[] };
 
-/** Mebibytes of JavaScript that the process may hold; rows pass through it in small batches. */
+/** Heap limit of the child; rows pass through it in small batches. */
 const heapMebibytes = 256;
 
 /**
- * Asks a catalogue. Rejects with `bad_args` when the SQL cannot be run, or would write, and with `limit` when it took
- * longer than `seconds`. Ends the process when the caller takes no more rows.
+ * Queries a catalogue. Rejects with `bad_args` when the SQL cannot be run, or would write, and with `limit`
+ * when it took longer than `seconds`. Ends the process when the caller stops iterating.
  */
 export async function* ask({ file, sql, seconds = limits.querySeconds, signal }: Question): AsyncGenerator<Answer> {
   const program = programPath('query');

@@ -1,4 +1,4 @@
-// The decisions, votes and ballots of an item into rows.
+// Builds the decision, vote and ballot rows of an item.
 import type { Item, Vote } from '../../schemas/record.ts';
 import type { BallotRow, DecisionRow, VoteRow } from '../tables/decisions.ts';
 import type { Ids } from './ids.ts';

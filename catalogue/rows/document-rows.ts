@@ -1,4 +1,4 @@
-// A document as it stands in the store into its row, its failure and its issues.
+// Builds the document, failure and issue rows.
 import { summarise } from '../../pipeline/records/summary.ts';
 import type { Failure } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -6,7 +6,7 @@ import type { DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
 import type { Ids } from './ids.ts';
 import { placeOf } from './places.ts';
 
-/** What is the same for every document without a record. */
+/** Defaults for a document without a record. */
 const unknown = {
   language: null,
   kind: null,

@@ -1,4 +1,4 @@
-// Where the matter of an item came from, where it goes, and what is to be done, into rows.
+// Builds the history, referral and action rows of an item.
 import type { Item } from '../../schemas/record.ts';
 import type { ActionRow, HistoryRow, ReferralRow } from '../tables/handling.ts';
 import type { Ids } from './ids.ts';

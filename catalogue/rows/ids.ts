@@ -1,4 +1,4 @@
-// Ids inside a record into ids that are unique in the catalogue: those of the record behind that of the document.
+// Makes record ids unique in the catalogue by prefixing the document id.
 import type { MinutesRecord } from '../../schemas/record.ts';
 
 export interface Ids {
@@ -9,7 +9,7 @@ export interface Ids {
   item(id: string | null): string | null;
 }
 
-/** The ids of one record. A reference that leads nowhere becomes null: the catalogue only holds links that hold. */
+/** The ids of one record. Dangling references become null. */
 export function idsOf(record: MinutesRecord): Ids {
   const of = (id: string): string => `${record.id}.${id}`;
   const people = new Set(record.attendance.map(({ id }) => id));

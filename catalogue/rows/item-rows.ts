@@ -1,10 +1,10 @@
-// The items of a record, and their text and papers, into rows.
+// Builds the item, section and attachment rows.
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import type { AttachmentRow, ItemRow, SectionRow } from '../tables/items.ts';
 import type { Ids } from './ids.ts';
 import { flag, optionalFlag, placeOf, placesOf } from './places.ts';
 
-/** Ids of the items that were closed to the public, or stand under one that was. */
+/** Ids of closed items and their descendants. */
 export function closedItems(items: readonly Item[]): ReadonlySet<string> {
   const closed = new Set<string>();
   for (const item of items)

@@ -1,4 +1,4 @@
-// The meeting of a record, and who was there, into rows.
+// Builds the meeting and attendance rows.
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { scopeOf } from '../links/names.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';

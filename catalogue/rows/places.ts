@@ -1,4 +1,4 @@
-// Evidence of a fact into the four columns that say where it is printed.
+// Converts evidence to the location columns.
 import type { Evidence } from '../../schemas/evidence.ts';
 
 interface Place {
@@ -8,13 +8,13 @@ interface Place {
   readonly text_end: number | null;
 }
 
-/** The first place of a fact; all null for a fact without evidence. */
+/** The first location of a fact; all null for a fact without evidence. */
 export function placeOf([first]: readonly Evidence[]): Place {
   if (first === undefined) return { page: null, box: null, text_start: null, text_end: null };
   return { page: first.page, box: JSON.stringify(first.box), text_start: first.start, text_end: first.end };
 }
 
-/** All places of a fact as JSON. */
+/** All locations of a fact as JSON. */
 export function placesOf(evidence: readonly Evidence[]): string {
   return JSON.stringify(evidence.map(({ page, box, start, end }) => ({ page, box, start, end })));
 }
@@ -24,7 +24,7 @@ export function flag(value: boolean): 0 | 1 {
   return value ? 1 : 0;
 }
 
-/** The same for what the paper may not say. */
+/** A nullable flag. */
 export function optionalFlag(value: boolean | null): 0 | 1 | null {
   return value === null ? null : flag(value);
 }

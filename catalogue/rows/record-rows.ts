@@ -1,4 +1,4 @@
-// A record into its rows in every table.
+// Builds all catalogue rows of a record.
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { BallotRow, DecisionRow, VoteRow } from '../tables/decisions.ts';
 import type { DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
@@ -79,7 +79,7 @@ export function recordRows(record: MinutesRecord, version: string, sha256: strin
   };
 }
 
-/** Looked at before writing: taking back half a document would make the search index write out what it gathered. */
+/** Checked before writing, because rolling back half a document would flush the search index buffer. */
 export function hasRepeatedIds(rows: DocumentRows): boolean {
   return Object.values(rows).some(
     (group: readonly { readonly id: string }[]) => new Set(group.map(({ id }) => id)).size < group.length,

@@ -1,9 +1,9 @@
-// A word into the longer words that it is a part of, in languages that write compounds as one word.
+// Finds the compounds that contain a word, in languages with closed compounds.
 import type { DatabaseSync } from 'node:sqlite';
 import { searchLimits } from './limits.ts';
 import { stemOf } from './stems.ts';
 
-/** Letters that join the parts: `spildevand|s|kloakering`. */
+/** Linking elements: `spildevand|s|kloakering`. */
 const joints: Readonly<Record<string, readonly string[]>> = {
   da: ['', 's', 'e', 'n'],
   no: ['', 's', 'e', 'n'],
@@ -13,12 +13,13 @@ const joints: Readonly<Record<string, readonly string[]>> = {
   fi: ['', 'n'],
 };
 
-/** Finds compounds in the list of words. */
+/** Finds compounds in the vocabulary. */
 export type FindCompounds = (word: string, language: string) => string[];
 
 /**
- * Given a folded word, finds words of that language that hold it (or its stem) and whose other parts are words of their
- * own: `spildevandskloakering` for `kloakering`, but not `transport` for `sport`. Of a long word any other part will do.
+ * Given a folded word, finds words of that language that contain it (or its stem) and whose other parts are
+ * words of their own: `spildevandskloakering` for `kloakering`, but not `transport` for `sport`. For a long
+ * word the other parts are not checked.
  */
 export function compoundFinder(db: DatabaseSync): FindCompounds {
   const holding = db.prepare(
@@ -61,12 +62,12 @@ function isCompound(candidate: string, parts: Parts): boolean {
   return false;
 }
 
-/** `spildevands`: a word of its own, with or without what joins it to the next. */
+/** `spildevands`: a word with an optional linking element. */
 function endsAsPart(head: string, { joining, isWord }: Parts): boolean {
   return joining.some((joint) => head.endsWith(joint) && isWord(head.slice(0, head.length - joint.length)));
 }
 
-/** `kloakeringsplan`: the word, what joins it, and another word. */
+/** `kloakeringsplan`: the word, a linking element and another word. */
 function beginsWith(tail: string, { word, core, joining, isWord }: Parts): boolean {
   return [word, core].some((form) =>
     joining.some((joint) => tail.startsWith(form + joint) && isWord(tail.slice(form.length + joint.length))),

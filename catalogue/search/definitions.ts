@@ -1,9 +1,9 @@
-// The tables of the search: the words of each item, and a list of all words that occur.
+// Defines the full-text search tables.
 
 /**
- * `search_items` has what a search is restricted by beside the number of the item, so that each match costs one look.
- * `search_index` has one row for each item, in folded words; the texts themselves stay in their tables, so it holds no
- * content of its own. `search_words` are all words with their stems; `search_fragments` finds them by any three letters.
+ * `search_items` holds the filter columns by item key, so a match costs one lookup. `search_index` is
+ * contentless, with one row of folded words per item. `search_words` is the vocabulary with stems, and
+ * `search_fragments` its trigram index.
  */
 export const searchDefinitions: readonly string[] = [
   `CREATE TABLE search_items (key INTEGER PRIMARY KEY, item TEXT NOT NULL UNIQUE REFERENCES items(id), meeting TEXT NOT NULL,

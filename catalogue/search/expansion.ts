@@ -1,4 +1,4 @@
-// Terms of a query into the expressions of FTS5 that stand for them, and into what is to be marked in a text.
+// Expands query terms to FTS5 expressions and to the words to highlight.
 import type { DatabaseSync } from 'node:sqlite';
 import { compoundFinder } from './compounds.ts';
 import { foldingLanguages, foldingsFor, foldWord } from './letters.ts';
@@ -6,23 +6,23 @@ import { searchLimits } from './limits.ts';
 import type { Query, Term } from './query-syntax.ts';
 import { stemmedLanguages, stemOf } from './stems.ts';
 
-/** What stands for one term. */
+/** The expansion of one term. */
 export interface Expansion {
   readonly term: Term;
   /** Words that are the term or a form of it. */
   readonly forms: ReadonlySet<string>;
-  /** Longer words that it is a part of. */
+  /** Compounds that contain the term. */
   readonly compounds: ReadonlySet<string>;
 }
 
 export interface ExpandedQuery {
   readonly wanted: readonly (readonly Expansion[])[];
-  /** For MATCH: forms only, and with compounds. Both are made of letters, digits and our own signs. */
+  /** For MATCH: forms only, and with compounds. Both are made of letters, digits and generated operators. */
   readonly narrow: string;
   readonly wide: string;
 }
 
-/** Languages whose words are looked at: all, or the one that is asked for. */
+/** Languages searched when there is no language filter. */
 const allLanguages: readonly string[] = [...new Set([...stemmedLanguages, ...foldingLanguages])];
 
 export function expandQuery(db: DatabaseSync, query: Query, language: string | null): ExpandedQuery {
@@ -49,7 +49,8 @@ function expander(db: DatabaseSync, languages: readonly string[]): (term: Term) 
     for (const language of languages) {
       for (const folded of foldingsFor(word, language)) {
         forms.add(folded);
-        // Some stems go one step too far: `budget` has `budg`, `budgettet` has `budget`. So a stem may be the word itself.
+        // Some words are over-stemmed: `budget` has `budg`, `budgettet` has `budget`. So a stem may be the
+        // word itself.
         const found = formsOf.all(language, stemOf(folded, language), folded, searchLimits.wordsPerTerm);
         for (const row of found) forms.add(String(row.word));
         for (const compound of findCompounds(folded, language)) compounds.add(compound);
@@ -59,7 +60,7 @@ function expander(db: DatabaseSync, languages: readonly string[]): (term: Term) 
   };
 }
 
-/** Every word stands in quotes, and holds letters and digits only, so nothing that was typed is a sign to FTS5. */
+/** Words are quoted and alphanumeric, so user input never becomes FTS5 syntax. */
 function expressionOf({ term, forms, compounds }: Expansion, withCompounds: boolean): string {
   if (term.kind === 'word') {
     const words = [...forms, ...(withCompounds ? compounds : [])].slice(0, searchLimits.wordsPerTerm);
@@ -69,7 +70,7 @@ function expressionOf({ term, forms, compounds }: Expansion, withCompounds: bool
   return [...phrasesOf(term)].map((phrase) => `"${phrase}"${star}`).join(' OR ');
 }
 
-/** The words of a phrase in each way of folding. */
+/** The phrase under each language's folding. */
 export function phrasesOf({ words }: Term): ReadonlySet<string> {
   return new Set(foldingLanguages.map((language) => words.map((word) => foldWord(word, language)).join(' ')));
 }

@@ -1,4 +1,4 @@
-// What a user restricts a search to into conditions of SQL with bound values.
+// Converts search filters to SQL conditions with bound values.
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { bodyKey } from '../links/bodies.ts';
@@ -9,13 +9,13 @@ export interface Filters {
   /** Name of a body, or words of it. */
   readonly body?: string | undefined;
   readonly organization?: string | undefined;
-  /** ISO date, month or year; both ends belong to it. */
+  /** ISO date, month or year; inclusive. */
   readonly from?: string | undefined;
   readonly to?: string | undefined;
   readonly outcome?: string | undefined;
   /** BCP 47. */
   readonly language?: string | undefined;
-  /** Leave out what was closed to the public. */
+  /** Exclude closed items. */
   readonly publicOnly?: boolean | undefined;
 }
 
@@ -27,10 +27,10 @@ export interface Condition {
 
 const dayPattern = /^\d{4}(?:-\d{2}(?:-\d{2})?)?$/;
 
-/** Behind every digit and dash: `2010~` is later than each day of 2010. */
+/** Sorts after every digit and dash: `2010~` is later than each day of 2010. */
 const afterAll = '~';
 
-/** The conditions that all must hold. Throws `bad_args` for what is no date, or a body that is not here. */
+/** Conditions to combine with AND. Throws `bad_args` for an invalid date or an unknown body. */
 export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
   const conditions: Condition[] = [];
   const add = (sql: string, ...values: SQLInputValue[]): void => void conditions.push({ sql, values });
@@ -45,8 +45,8 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
 }
 
 /**
- * Items of some meetings. Where these are few of all, the numbers of their items are gathered first, and a match that is
- * none of them costs no look at its row.
+ * Restricts to some meetings. If they are few, their item keys are collected first, which saves a row lookup
+ * for every other match.
  */
 function heldBy(db: DatabaseSync, column: 'body_id' | 'scope', names: readonly string[]): Condition {
   const values = [JSON.stringify(names)];
@@ -65,7 +65,7 @@ function checkedDay(text: string): string {
   throw new MinutebookError('bad_args', `${JSON.stringify(text)} is not a date; use 2010, 2010-05 or 2010-05-31.`);
 }
 
-/** Ids of the bodies whose name, in any spelling, holds all these words. */
+/** Ids of the bodies whose name, in any spelling, contains all these words. */
 function bodiesNamed(db: DatabaseSync, name: string): string[] {
   const rows = db
     .prepare(
@@ -108,7 +108,7 @@ function scopesNamed(db: DatabaseSync, name: string): string[] {
   return fitting.map(({ scope }) => String(scope));
 }
 
-/** Names shown to somebody whose word fits none. */
+/** Names to suggest when none matches. */
 const shownNames = 8;
 
 function unknown(what: string, name: string, known: readonly string[]): MinutebookError {

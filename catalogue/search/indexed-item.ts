@@ -1,4 +1,4 @@
-// An item with its decisions and sections into the folded words that the index holds.
+// Tokenises an item with its decisions and sections for the search index.
 import type { DecisionRow } from '../tables/decisions.ts';
 import type { ItemRow, SectionRow } from '../tables/items.ts';
 import { wordsOf } from './letters.ts';
@@ -19,7 +19,7 @@ export interface IndexedItem {
   readonly text: readonly string[];
 }
 
-/** The same item gives the same words, when it is added and when it is taken out again. */
+/** Must be deterministic: deleting from a contentless index needs the words that were inserted. */
 export function indexedItem({ language, title, decisions, sections }: SearchedItem): IndexedItem {
   const words = (text: string): string[] => wordsOf(text, language);
   return {

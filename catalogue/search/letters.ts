@@ -1,13 +1,13 @@
-// Words as printed into the plain letters under which they are indexed, by language.
+// Tokenises text and folds case and diacritics by language.
 
 interface Letters {
-  /** Letters that this language takes for others; all further marks are left out. */
+  /** Language-specific replacements; other diacritics are removed. */
   readonly marked: Readonly<Record<string, string>>;
-  /** Two letters that this language also writes as one with a mark: `oe` is `ø`, and both are indexed as `o`. */
+  /** Digraphs that also have a one-letter spelling: `oe` is `ø`, and both are indexed as `o`. */
   readonly pairs: Readonly<Record<string, string>>;
 }
 
-/** Letters that are no base letter with a mark in Unicode. */
+/** Letters that have no Unicode decomposition. */
 const everywhere: Readonly<Record<string, string>> = {
   ø: 'o',
   æ: 'ae',
@@ -30,16 +30,16 @@ const byLanguage: Readonly<Record<string, Letters>> = {
 
 const plain: Letters = { marked: {}, pairs: {} };
 
-/** Marked letters as they are written where there are none: in addresses, old systems, and by hand. */
+/** Conventional ASCII transliterations, as used in addresses and older systems. */
 const spelledOut: Readonly<Record<string, string>> = { å: 'aa', ø: 'oe', ö: 'oe', ä: 'ae', ü: 'ue' };
 
-/** Letters of a word that count: what is longer is no word. */
+/** Words are truncated to this many characters. */
 const longestWord = 64;
 
-/** The languages whose foldings differ; what is not here is folded like the last one. */
+/** Languages with distinct folding. The last is the default. */
 export const foldingLanguages = [...Object.keys(byLanguage), 'und'] as const;
 
-/** A word in the letters of the index: `Sønderbæk`, `Soenderbaek` → sonderbaek in Danish. */
+/** Folds a word for the index: `Sønderbæk`, `Soenderbaek` → sonderbaek in Danish. */
 export function foldWord(word: string, language: string): string {
   const { marked, pairs } = byLanguage[language] ?? plain;
   const lower = word.slice(0, longestWord).normalize('NFC').toLowerCase();
@@ -49,8 +49,8 @@ export function foldWord(word: string, language: string): string {
 }
 
 /**
- * All foldings under which a searched word may stand in texts of a language. A text of a language without pairs may hold
- * the name `Soender` or `Sønder`, whichever of them was asked for.
+ * All foldings under which a searched word may occur in texts of a language. A text of a language without
+ * digraphs may contain the name `Soender` or `Sønder`, whichever of them was searched for.
  */
 export function foldingsFor(word: string, language: string): ReadonlySet<string> {
   if (language in byLanguage) return new Set([foldWord(word, language)]);
@@ -67,7 +67,7 @@ export interface Token {
   readonly end: number;
 }
 
-/** The words of a text in the order of the text, folded, with their places in it. */
+/** The folded words of a text, in order, with their offsets. */
 export function tokensOf(text: string, language: string): Token[] {
   const tokens: Token[] = [];
   const fold = remembering(language);
@@ -76,12 +76,12 @@ export function tokensOf(text: string, language: string): Token[] {
   return tokens;
 }
 
-/** Words that are remembered for each language: the frequent ones are among them, and they take about 20 MB. */
+/** Cache entries per language: enough for the frequent words, about 20 MB. */
 const mostRemembered = 100_000;
 
 const remembered = new Map<string, Map<string, string>>();
 
-/** `foldWord` for one language that folds the same word only once. */
+/** Memoised `foldWord` for one language. */
 function remembering(language: string): (word: string) => string {
   const known = remembered.get(language) ?? new Map<string, string>();
   remembered.set(language, known);

@@ -1,4 +1,4 @@
-// The words of a text into those that a query is about.
+// Finds the tokens of a text that match a query.
 import type { Expansion } from './expansion.ts';
 import { phrasesOf } from './expansion.ts';
 import type { Token } from './letters.ts';
@@ -6,7 +6,7 @@ import type { Token } from './letters.ts';
 /** A run of words that matches: indices into the tokens, and which part of the query it is. */
 export interface Match {
   readonly from: number;
-  /** Behind the last. */
+  /** Exclusive. */
   readonly to: number;
   readonly part: number;
 }
@@ -24,7 +24,7 @@ export function matchesIn(tokens: readonly Token[], wanted: readonly (readonly E
   return matches;
 }
 
-/** How many words from an index on are the term: 0 for none. */
+/** Length in tokens of the match at an index; 0 for none. */
 type LengthAt = (tokens: readonly Token[], index: number) => number;
 
 function finderOf({ term, forms, compounds }: Expansion): LengthAt {

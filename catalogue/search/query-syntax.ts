@@ -1,4 +1,4 @@
-// What a user typed into words, phrases and prefixes; anything may be typed, and nothing of it is ever executed.
+// Parses search input into words, phrases and prefixes. The input is never executed.
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { wordsOf } from './letters.ts';
 import { searchLimits } from './limits.ts';
@@ -7,18 +7,18 @@ import { searchLimits } from './limits.ts';
  *   kloakering "ny cykelsti" lokalplan* -sommerhus skole OR børnehave
  *   word       phrase        prefix     excluded   either of them
  *
- * A single word in quotes stands as it is: none of its other forms is looked for.
+ * A quoted single word matches exactly, without inflected forms.
  */
 export interface Term {
   readonly kind: 'word' | 'phrase' | 'prefix';
-  /** As typed, in pieces of letters and digits; a prefix ends in the last. */
+  /** Alphanumeric tokens as typed. In a prefix term, the last is the prefix. */
   readonly words: readonly string[];
 }
 
 export interface Query {
-  /** One of each must be there. */
+  /** One term of each group must match. */
   readonly wanted: readonly (readonly Term[])[];
-  /** None of these may be there. */
+  /** None of these may match. */
   readonly excluded: readonly Term[];
 }
 
@@ -28,7 +28,7 @@ interface Piece {
   readonly excluded: boolean;
 }
 
-/** Throws `bad_args` with what to do when there is nothing to look for, or a sign is out of place. */
+/** Throws `bad_args` with advice for an empty query or a syntax error. */
 export function parseQuery(typed: string): Query {
   if (typed.length > searchLimits.queryCharacters)
     throw unclear(`It has more than ${searchLimits.queryCharacters} characters; shorten it.`);
@@ -56,7 +56,7 @@ export function parseQuery(typed: string): Query {
   return { wanted, excluded };
 }
 
-/** Given the characters, parts them at spaces outside quotes. */
+/** Splits at spaces outside quotes. */
 function piecesOf(typed: string): Piece[] {
   const quotes = typed.match(/["“”„«»]/g)?.length ?? 0;
   if (quotes % 2 === 1) throw unclear('A quote is not closed.');
@@ -80,7 +80,7 @@ function termOf({ text, quoted }: Piece): Term | null {
   return { kind: quoted || words.length > 1 ? 'phrase' : 'word', words };
 }
 
-/** `05.04.00-P20` is looked for as its pieces behind each other. */
+/** `05.04.00-P20` is searched as a phrase of its tokens. */
 function lettersOf(text: string): string[] {
   return text.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu) ?? [];
 }

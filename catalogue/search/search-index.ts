@@ -1,9 +1,9 @@
-// Items into the search index of an open catalogue, and out of it.
+// Adds items to the search index and removes them.
 import type { DatabaseSync } from 'node:sqlite';
 import { type IndexedItem, indexedItem, type SearchedItem } from './indexed-item.ts';
 import { openVocabulary } from './vocabulary.ts';
 
-/** What a search may be restricted by, beside language and outcomes. */
+/** Filter columns other than language and outcomes. */
 export interface Circumstances {
   readonly meeting: string;
   readonly date: string | null;
@@ -12,9 +12,9 @@ export interface Circumstances {
 
 export interface SearchIndex {
   add(item: SearchedItem, circumstances: Circumstances): void;
-  /** Takes out all items of a document that is still in the catalogue. */
+  /** Removes all items of a document that is still in the catalogue. */
   removeDocument(document: string): void;
-  /** Brings the list of words up to date; nothing is complete before. */
+  /** Flushes the vocabulary. The index is incomplete until then. */
   finish(): void;
 }
 

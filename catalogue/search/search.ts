@@ -1,4 +1,4 @@
-// A query into the items that it is about, best first, each with a snippet and the place on the page.
+// Runs a search and returns ranked items with snippets and page locations.
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
 import { textOrNull } from '../links/values.ts';
@@ -23,21 +23,21 @@ export interface Hit {
   /** Of the heading: page, and [x, y, width, height] on it. */
   readonly page: number;
   readonly box: Box | null;
-  /** Null where only the title matches, or the parts of the query stand in different texts. */
+  /** Null where only the title matches, or the parts of the query are in different texts. */
   readonly snippet: Snippet | null;
-  /** True if it was only found by longer words that the query is a part of. */
+  /** True if it matched only through a compound. */
   readonly byCompound: boolean;
 }
 
 export interface Found {
   readonly hits: readonly Hit[];
-  /** Items that match; `searchLimits.ranked` means so many or more. */
+  /** Items that match; `searchLimits.ranked` means that many or more. */
   readonly total: number;
 }
 
 /**
- * Searches an open catalogue. What was typed is data; `bad_args` says what is unclear in it.
- * Items that hold the words, or forms of them, come before those that only hold compounds of them.
+ * Searches an open catalogue; throws `bad_args` for invalid syntax. Matches of the words or their inflections
+ * rank before matches in compounds.
  */
 export function search(db: DatabaseSync, typed: string, filters: Filters, limit: number): Found {
   const query = expandQuery(db, parseQuery(typed), filters.language ?? null);
@@ -56,7 +56,7 @@ export function search(db: DatabaseSync, typed: string, filters: Filters, limit:
   };
 }
 
-/** A question to the index: what must match, and what the items are restricted to. */
+/** An FTS5 expression with filter conditions. */
 interface Asked {
   readonly expression: string;
   readonly conditions: readonly Condition[];
@@ -65,15 +65,15 @@ interface Asked {
 interface Ranking {
   /** Ids of the best, best first. */
   readonly items: readonly string[];
-  /** Of all that match; `searchLimits.ranked` means so many or more. */
+  /** Number of matches; `searchLimits.ranked` means that many or more. */
   readonly total: number;
 }
 
 const rank = `bm25(search_index, ${columnWeights.title}, ${columnWeights.decisions}, ${columnWeights.text})`;
 
 /**
- * The best items. Of very many matches those in titles are ranked, where there are enough: a title weighs most, and
- * comparing all would take a second.
+ * The top items. With very many matches, only title matches are ranked if there are enough: titles weigh
+ * most, and ranking everything would take a second.
  */
 function ranked(db: DatabaseSync, asked: Asked, limit: number): Ranking {
   const found = matches(db, asked);
@@ -85,14 +85,14 @@ function ranked(db: DatabaseSync, asked: Asked, limit: number): Ranking {
   return { items: isEnough ? best(db, titled, inTitles, limit) : best(db, asked, found, limit), total };
 }
 
-/** Rows of the index that match, in its order; one more than are ranked tells that there are more. */
+/** Matching row ids in index order. One extra row reveals that the ranking limit is exceeded. */
 function matches(db: DatabaseSync, asked: Asked): number[] {
   const { sql, values } = matching('f.rowid AS key', asked);
   const rows = db.prepare(`${sql} LIMIT ?`).all(...values, searchLimits.ranked + 1);
   return rows.map(({ key }) => Number(key));
 }
 
-/** Equal ranks are put in the order of the ids, which say nothing of when an item came. */
+/** Ties are ordered by id, which is independent of import order. */
 function best(db: DatabaseSync, asked: Asked, found: readonly number[], limit: number): string[] {
   const last = found.at(-1);
   if (last === undefined) return [];

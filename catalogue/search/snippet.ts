@@ -1,4 +1,4 @@
-// The texts of an item that was found into the few words around what was looked for, with the place on the page.
+// Builds the highlighted snippet of a search hit, with its page location.
 import * as z from 'zod';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
 import type { Expansion } from './expansion.ts';
@@ -30,7 +30,7 @@ export interface Snippet extends Marked {
   readonly box: Box | null;
 }
 
-/** Decisions before sections where both hold as much of the query. */
+/** Decisions win over sections that match equally many query terms. */
 const kindWeights: Readonly<Record<Passage['kind'], number>> = { title: 0, section: 1, decision: 2 };
 const partWeight = 10;
 
@@ -79,7 +79,7 @@ function cut(passage: Passage, tokens: Tokens, matches: readonly Match[]): Snipp
   };
 }
 
-/** Index of the word from which on a snippet holds the most parts of the query. */
+/** Start index of the window that contains the most query terms. */
 function densest(matches: readonly Match[]): number {
   let best = { from: matches[0]?.from ?? 0, parts: 0 };
   for (const { from } of matches) {
@@ -91,7 +91,7 @@ function densest(matches: readonly Match[]): number {
   return best.from;
 }
 
-/** Ranges in order, those that meet as one. */
+/** Sorted ranges, with overlapping ones merged. */
 function rangesOf(tokens: Tokens, matches: readonly Match[], shift: number): [number, number][] {
   const ranges: [number, number][] = [];
   for (const { from, to } of matches) {
@@ -105,7 +105,7 @@ function rangesOf(tokens: Tokens, matches: readonly Match[], shift: number): [nu
 
 const placesSchema = z.array(z.object({ page: z.int(), box: boxSchema, start: z.int(), end: z.int() }));
 
-/** The page of a character of a passage: a text over two pages is on each with as many characters as its places say. */
+/** The page of a character offset, estimated from the length of the passage on each page. */
 function placeAt({ text, places }: Passage, at: number): { page: number | null; box: Box | null } {
   const known = placesSchema.parse(JSON.parse(places));
   const printed = known.reduce((sum, { start, end }) => sum + end - start, 0);

@@ -1,4 +1,4 @@
-// Folded words into the stems that their inflected forms share, by language (Snowball).
+// Stems folded words with the Snowball stemmer of their language.
 import { stemmer as danish } from '@orama/stemmers/danish';
 import { stemmer as dutch } from '@orama/stemmers/dutch';
 import { stemmer as english } from '@orama/stemmers/english';
@@ -23,7 +23,7 @@ const stemmers: Readonly<Record<string, (word: string) => string>> = {
   sv: swedish,
 };
 
-/** Languages that have stems: texts of others are found by their words as they are. */
+/** Languages with a stemmer. Others are searched unstemmed. */
 export const stemmedLanguages: readonly string[] = Object.keys(stemmers);
 
 /** The stem of a folded word; the word itself where the language has none, and for numbers. */

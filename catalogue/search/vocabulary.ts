@@ -1,11 +1,11 @@
-// Words of added and removed items into the list of all words, with their stems and the number of items that have them.
+// Maintains the vocabulary: each word with its stem and item count.
 import type { DatabaseSync } from 'node:sqlite';
 import { stemOf } from './stems.ts';
 
 export interface Vocabulary {
   /** Notes that an item with these words was added (1) or removed (-1). */
   count(language: string, words: ReadonlySet<string>, change: 1 | -1): void;
-  /** Writes what was noted. Each word is written once, however many items have it. */
+  /** Flushes the counts, writing each word once. */
   write(): void;
 }
 

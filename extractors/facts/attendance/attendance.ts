@@ -1,4 +1,4 @@
-// The segmented document → who was there, as what, who came and left, and the text that says so.
+// Extracts attendance from a segmented document: people, roles, changes and the supporting text.
 import type { Attendance, AttendanceChange } from '../../../schemas/record.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { fold } from '../../text/folding.ts';
@@ -15,11 +15,11 @@ export interface AttendanceFacts {
   /** `p1`… in printed order. */
   readonly attendance: Attendance[];
   readonly changes: AttendanceChange[];
-  /** Text that states attendance: no decision, and accounted for in coverage. */
+  /** Attendance text, which is excluded from decisions and counted in coverage. */
   readonly statements: Span[];
 }
 
-/** Reads attendance. Pure. The rules of status and role are those by which the gold records are labelled. */
+/** Pure. Status and role follow the labelling conventions of the gold records. */
 export function attendanceOf(segmented: Segmented): AttendanceFacts {
   const { mentions, passages, signers, spans } = gather(segmented);
   const movements = [...remarkedMovements(mentions, segmented), ...movementsOf(segmented, passages)];
@@ -35,7 +35,7 @@ export function attendanceOf(segmented: Segmented): AttendanceFacts {
   };
 }
 
-/** A signature or letterhead tells the office of someone who was there, where nobody else holds it. */
+/** A signature or letterhead gives an attendee an office that nobody else holds. */
 function takeSignatures(people: readonly Person[], signers: readonly Mention[]): void {
   for (const signer of signers) {
     const { person: name, standing } = signer;

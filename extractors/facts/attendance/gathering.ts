@@ -1,4 +1,4 @@
-// The segmented document → every mention of a person in a statement of attendance, by all rules.
+// Runs all attendance rules and collects their mentions of people.
 import type { Segmented } from '../../segment/model.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Chunk, chunksOf } from './chunks/chunks.ts';
@@ -21,14 +21,14 @@ import { attendanceThresholds as t } from './thresholds.ts';
 
 export interface Gathering {
   readonly mentions: readonly Mention[];
-  /** Stretches of the zone in which sentences were looked for. */
+  /** Spans of the zone that were searched for sentences. */
   readonly passages: readonly ZoneBlock[];
-  /** People whose office is printed where it says nothing of presence. */
+  /** People printed with an office but no attendance status. */
   readonly signers: readonly Mention[];
   readonly spans: readonly Span[];
 }
 
-/** Far apart numbers, so that lists of different rules are never taken for one. */
+/** Widely spaced ids keep the lists of different rules distinct. */
 const firstListOf = {
   lists: 0,
   sentences: 1e9,
@@ -91,7 +91,7 @@ export function gather(segmented: Segmented): Gathering {
   };
 }
 
-/** Lists, apart from what sentences have told already. */
+/** Lists, excluding text already matched as sentences. */
 function listsOutside(told: readonly Span[], chunks: readonly Chunk[], segmented: Segmented): Statements {
   const open = chunks.flatMap((chunk) => {
     const { value } = chunk;
@@ -102,7 +102,7 @@ function listsOutside(told: readonly Span[], chunks: readonly Chunk[], segmented
   return listedPeople(unstacked(withoutDialogue(open, segmented.layout.text)), segmented, firstListOf.lists);
 }
 
-/** An office before a colon again and again is someone speaking, not a label. */
+/** An office that repeatedly precedes a colon is a speaker, not a label. */
 function withoutDialogue(chunks: readonly Chunk[], text: string): Chunk[] {
   const speaks = ({ label, labelSpan }: Chunk) =>
     label?.kind === 'office' && labelSpan !== null && /:\s{0,3}$/u.test(sliceOf(text, labelSpan));
@@ -116,12 +116,12 @@ function withoutDialogue(chunks: readonly Chunk[], text: string): Chunk[] {
   );
 }
 
-/** "ROLL CALL", and nothing behind it: the clerk who speaks next calls the roll. */
+/** "ROLL CALL", and nothing after it: the clerk who speaks next calls the roll. */
 function isBareList(chunk: Chunk | undefined): boolean {
   return chunk?.label?.kind === 'list' && chunk.value.end <= chunk.value.start + 1;
 }
 
-/** The text of a chunk as a stretch of its paragraph: sentences do not run over labels. */
+/** A chunk's value as a span of its paragraph, so that sentences do not cross labels. */
 function passageOf({ zone, value }: Chunk): ZoneBlock {
   return { ...zone, start: value.start, end: value.end };
 }
@@ -130,7 +130,7 @@ function isWithin(block: ZoneBlock, spans: readonly Span[]): boolean {
   return spans.some((span) => span.start < block.end && span.end > block.start);
 }
 
-/** A substitute told by a remark behind a listed name is not read again from the sentence. */
+/** A substitute given in a remark after a listed name is not read again from the sentence. */
 function isListed({ person, substituteFor }: Mention, lists: readonly Mention[]): boolean {
   const absent = substituteFor ?? person;
   return lists.some((list) => list.substituteFor?.nameSpan.start === absent.nameSpan.start);

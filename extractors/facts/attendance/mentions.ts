@@ -1,4 +1,4 @@
-// One person named in one statement of attendance: what the rules hand over to be merged into people.
+// Defines a mention: one person in one attendance statement, before mentions are merged into people.
 import type { AttendanceStatus } from '../../../schemas/record.ts';
 import type { ListOf, RemarkMeaning } from '../../languages/attendance-words.ts';
 import type { NameSpan } from '../../text/names.ts';
@@ -8,13 +8,13 @@ import type { Standing } from './offices/roles.ts';
 export interface Mention {
   readonly person: NameSpan;
   readonly status: AttendanceStatus;
-  /** What the list or sentence alone says, without the remarks behind the name. */
+  /** What the list or sentence alone says, without the remarks after the name. */
   readonly listed: AttendanceStatus;
   readonly of: ListOf;
   readonly standing: Standing;
-  /** The absent person this one sits for, as printed. */
+  /** The absent person this one replaces, as printed. */
   readonly substituteFor: NameSpan | null;
-  /** What a remark behind the name says. */
+  /** What a remark after the name says. */
   readonly remarks: readonly { readonly meaning: RemarkMeaning; readonly span: Span }[];
   /** Mentions of one list are different people. */
   readonly list: number;

@@ -1,4 +1,4 @@
-// An item → its decisions and votes.
+// Extracts the decisions and votes of an item.
 import type { Decision, Vote } from '../../../schemas/record.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { hasPhrase } from '../../text/phrase.ts';
@@ -43,7 +43,10 @@ export function decisionsOf(item: ItemSegment, segmented: Segmented, context: Fa
   return { decisions, votes };
 }
 
-/** News under a decision label decide nothing: "4. Meddelelser. Beslutning: Der er temadag den 24. marts." */
+/**
+ * Announcements under a decision label are not decisions: "4. Meddelelser. Beslutning: Der er temadag den 24.
+ * marts."
+ */
 function isInformation(item: ItemSegment, segmented: Segmented): boolean {
   return classificationOf(item, segmented) === 'information';
 }
@@ -58,8 +61,8 @@ function ownOutcome({ matter }: Reading, segmented: Segmented, context: FactCont
 }
 
 /**
- * The sentence that leans on another tells the outcome, whatever the other speaks of: "… til neste møte. Godkjent."; of
- * several votes the last.
+ * The deciding sentence gives the outcome, not its antecedent: "… til neste møte. Godkjent." With several
+ * votes, the last counts.
  */
 function outcomeOf(matter: Matter, segmented: Segmented): FoundOutcome | null {
   const { kind, deciding, texts, said, vote, earlier } = matter;
@@ -151,16 +154,16 @@ function failed(vote: Vote | null, { vote: { spans }, texts }: Matter, outcome: 
   return !adopts || outside || spans.some(({ end }) => end > outcome.span.start);
 }
 
-/** What became of a matter where no word tells it. */
+/** The default outcome when none is stated. */
 function untoldOutcome({ kind, open }: Matter): Decision['outcome'] {
   if (open) return 'unknown';
   return kind === 'elected' ? 'elected' : 'adopted';
 }
 
-/** Share of confidence left where no word tells the outcome. */
+/** Confidence factor when no outcome is stated. */
 const untold = 0.85;
 
-/** Raw confidence by how a decision was found: a label says so itself, a soft sentence leaves doubt. */
+/** Raw confidence by detection method: highest for a label, lower for an informal sentence. */
 function confidenceOf({ matter, labelled }: Reading): number {
   if (labelled) return 0.95;
   const told = matter.vote.held ? 0.1 : 0;

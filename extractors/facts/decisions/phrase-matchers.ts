@@ -1,4 +1,4 @@
-// A language's words for decisions → compiled phrase books.
+// Compiles the decision vocabulary of a language into phrase matchers.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { findPhrases, type PhraseBook, type PhraseMatch, phraseBook } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
@@ -38,7 +38,7 @@ export function overlaps(a: Span, b: Span): boolean {
   return a.start < b.end && b.start < a.end;
 }
 
-/** The matches of a book that no phrase of another book overlaps. */
+/** The matches that no excluding phrase overlaps. */
 export function unbarred<T>(
   book: PhraseBook<T>,
   bars: PhraseBook<true>,

@@ -1,8 +1,8 @@
-// Finds what only announces the items: contents lists, and an agenda printed before the minutes proper.
+// Detects tables of contents and agendas printed before the minutes proper.
 //
-//   Dagsorden:                 ← agenda head
-//   1. Valg af dirigent        ← announced
-//   2. Regnskab                ← announced
+//   Dagsorden:                 ← agenda heading
+//   1. Valg af dirigent        ← agenda entry
+//   2. Regnskab                ← agenda entry
 //   1. Valg af dirigent        ← the item
 //   A. Holm blev valgt.
 import type { Lexicon } from '../../languages/lexicon.ts';
@@ -14,7 +14,7 @@ import { segmentThresholds as t } from '../thresholds.ts';
 
 const agendaHeads = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.agenda]]));
 
-/** Given the candidates, returns those that are entries of an announcement: they come again further down. */
+/** Returns the candidates that are agenda entries, identified by being repeated later. */
 export function announcedCandidates(
   layout: Layout,
   folded: string,
@@ -43,7 +43,7 @@ export function announcedCandidates(
   return announced;
 }
 
-/** Entries that count on below the head of a further group: `Closed items`, `5. Sale of land`. */
+/** Entries that continue the numbering under another group heading: `Closed items`, `5. Sale of land`. */
 function groupsBelow(folded: string, candidates: readonly Candidate[], end: Candidate): Candidate[] {
   const more: Candidate[] = [];
   let last = end;
@@ -92,7 +92,7 @@ function agendaHeadBefore(layout: Layout, folded: string, lexicon: Lexicon, run:
   return layout.blocks.slice(Math.max(0, at - 3), at).some((block) => isAgendaHead(folded, lexicon, block));
 }
 
-/** Candidates right above the entries that are the agenda's own head. */
+/** The agenda's own headings, directly above its entries. */
 function headsAbove(
   layout: Layout,
   folded: string,
@@ -114,7 +114,7 @@ function isAgendaHead(folded: string, lexicon: Lexicon, block: Block): boolean {
   return hasPhrase(agendaHeads(lexicon), text);
 }
 
-/** The same number and much the same words; without numbers, the same words as far as they go. */
+/** The same number and a similar title; without numbers, one title is a prefix of the other. */
 export function comesAgain(folded: string, entry: Candidate, other: Candidate): boolean {
   if (entry.mark?.text !== other.mark?.text) return false;
   const [a, b] = [titleOf(folded, entry), titleOf(folded, other)];
@@ -126,7 +126,7 @@ function titleOf(folded: string, candidate: Candidate): string {
   return folded.slice(candidate.title.start, candidate.title.end);
 }
 
-/** Share of words two titles have in common, by the shorter one: lists cut titles short. */
+/** Word overlap relative to the shorter title, because agendas abbreviate titles. */
 export function likeness(a: string, b: string): number {
   const x = wordsOf(a);
   const y = wordsOf(b);

@@ -1,8 +1,8 @@
-// Finds where papers appended to the minutes begin: pages that open with nothing but the word for an attachment and its number.
+// Finds where appendices begin, usually at a page that opens with a numbered attachment label.
 //
 //   The meeting closed at 9 pm.
 //   ───────────────────────────── next page
-//   Annex I                              ← from here on nothing is business of the meeting
+//   Annex I                              ← the appendix starts here
 //   BUDGET FOR 2005
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
@@ -13,7 +13,7 @@ import { likeness } from '../numbering/chain.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 interface Headings {
-  /** All that may head items. */
+  /** All item heading candidates. */
   readonly open: readonly Candidate[];
   /** Titles of further meetings. */
   readonly furtherHeads: readonly Block[];
@@ -24,7 +24,7 @@ interface Headings {
 const nouns = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.attachments.nouns]]));
 const endings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
 
-/** Returns the block index from which papers are appended; Infinity where none are. */
+/** The block index of the first appendix; Infinity if there is none. */
 export function appendedFrom(layout: Layout, folded: string, lexicon: Lexicon, headings: Headings): number {
   const at = layout.blocks.findIndex((block, i) => opensPage(layout, i) && isPaperLabel(folded, lexicon, block));
   const label = layout.blocks[at];
@@ -34,8 +34,7 @@ export function appendedFrom(layout: Layout, folded: string, lexicon: Lexicon, h
 }
 
 /**
- * The page behind the one on which the meeting ended, where it opens with a title and its numbers do not go on from those
- * of the items:
+ * The page after the meeting closed, if it opens with a title and does not continue the item numbering:
  *
  *   9 Close      The meeting closed at 9 pm.
  *   ───────────────────────────── next page
@@ -62,7 +61,7 @@ function numberOf(candidate: Candidate | undefined): number | undefined {
   return candidate?.mark?.value[0];
 }
 
-/** The first text of a page behind the first one. */
+/** Whether the block is the first on its page, other than on the first page. */
 export function opensPage({ blocks }: Layout, at: number): boolean {
   const [before, block] = [blocks[at - 1], blocks[at]];
   return before !== undefined && block !== undefined && firstLine(before).page < firstLine(block).page;
@@ -79,7 +78,7 @@ export function isPaperLabel(folded: string, lexicon: Lexicon, { start, end, cel
   );
 }
 
-/** `Appendix A – Map of the harbour`: a title that names a paper by its number, and no business. */
+/** `Appendix A – Map of the harbour`: the title of a numbered appendix, not of an item. */
 export function titlesPaper(folded: string, lexicon: Lexicon, { start, end }: Span): boolean {
   const text = folded.slice(start, end);
   const noun = startsWithPhrase(nouns(lexicon), text);

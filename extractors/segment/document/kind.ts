@@ -1,4 +1,4 @@
-// The segmented text → what kind of document it is: minutes, decision list, agenda or something else.
+// Classifies a document as minutes, decision list, agenda or other.
 import type { DocumentKind } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
@@ -11,15 +11,15 @@ const kindBooks = perLexicon(({ language }: Lexicon) => ({
   held: phraseBook([[true, language.items.held]]),
 }));
 
-/** How much of the head is looked at for a title. */
+/** Characters of the header searched for a title. */
 const headLength = 2500;
 
-/** Below this share of items under the title of an agenda, decisions are drafts; minutes decide on most of theirs. */
+/** In a document titled as an agenda, decisions on fewer than this share of items are drafts. */
 const draftShare = 0.3;
 
 /**
- * Decides by the filled-in text first, then by the title: titles lie (vocabulary T18). The packet of an agenda
- * prints a few resolutions to be adopted in full.
+ * Uses the content as well as the title, because titles are unreliable. An agenda packet may print a few
+ * draft resolutions in full.
  */
 export function documentKindOf(
   layout: Layout,

@@ -1,29 +1,29 @@
-// Text → its language, by the small words of each language we know.
+// Detects the language of a text by counting function words.
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { letterRuns } from '../../text/signs.ts';
 
 export interface LanguageGuess {
   readonly lexicon: Lexicon;
-  /** Share of the words that are small words of the language: 0..1. Real text has 0.2 and more. */
+  /** Share of function words, 0..1. Real text has at least 0.2. */
   readonly share: number;
 }
 
-/** Below this share of small words a text is of no language we know. */
+/** Below this share of function words the language is unknown. */
 const floor = 0.08;
-/** Words looked at: enough to be sure, few enough to be quick. */
+/** Words sampled: enough to be reliable, few enough to be fast. */
 const sample = 4000;
 /** Letters of the longest word. */
 const longestWord = 30;
 
 interface SmallWords {
   readonly places: ReadonlyMap<string, readonly number[]>;
-  /** Letters of the longest of them: longer words need not be looked up. */
+  /** Length of the longest function word; longer words skip the lookup. */
   readonly longest: number;
 }
 
 const kept = new WeakMap<readonly Lexicon[], SmallWords>();
 
-/** The small words of all languages, each with the places of those that have it. */
+/** Maps each function word to the indices of the languages that have it. */
 function smallWords(lexicons: readonly Lexicon[]): SmallWords {
   const before = kept.get(lexicons);
   if (before) return before;

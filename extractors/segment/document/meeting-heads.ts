@@ -1,4 +1,4 @@
-// Finds the heads of further meetings inside one document: a title that says "minutes", with a date close below.
+// Finds further meetings in one document by their headers: a "minutes" title with a date close below.
 //
 //   MINUTES OF THE SPECIAL CITY COUNCIL MEETING
 //   TUESDAY, JUNE 3, 2008 - 7:29 P.M.
@@ -20,7 +20,7 @@ export interface MeetingHeads {
   readonly further: readonly Block[];
 }
 
-/** Given the laid-out document and the lines that head decisions by body and day, returns the titles of minutes in it. */
+/** Returns the titles of minutes, excluding the body-and-date lines that introduce decisions. */
 export function meetingHeads(layout: Layout, folded: string, lexicon: Lexicon, days: ReadonlySet<Block>): MeetingHeads {
   const heads = layout.blocks.flatMap((block, at) =>
     !days.has(block) && isHead(layout, folded, lexicon, block, at) ? [{ block, at }] : [],
@@ -49,7 +49,10 @@ export function isMinutesTitle(folded: string, lexicon: Lexicon, at: number, run
   return told && startsWithPhrase(titles(lexicon), folded) !== null;
 }
 
-/** Below `Minutes`, a word alone, the day stands in a line of the title: "Those of 4 February were approved." is text. */
+/**
+ * Below the single word `Minutes`, the date must be in a title line: "Those of 4 February were approved." is
+ * body text.
+ */
 function dateBelow(layout: Layout, folded: string, lexicon: Lexicon, at: number, alone: boolean): string | null {
   const near = layout.blocks
     .slice(at, at + t.meetingHeadDate)

@@ -1,21 +1,21 @@
-// When a recognised word may be held for another one: the measures of `misread-words.ts`.
+// Thresholds for the OCR correction in `misread-words.ts`.
 
-/** When a recognised word may be held for another one. Confidences (0..1) are those of the recogniser for the whole word. */
+/** Confidences (0..1) are those of the OCR engine for the whole word. */
 export const misreadThresholds = {
-  /** At this confidence and above a word is what it was read as: of words so sure next to none is misread. */
+  /** Words at or above this confidence are almost never misread and are not corrected. */
   sureWord: 0.93,
-  /** Below it a word may also differ by letters that do not look alike. */
+  /** Below this confidence, edits other than confusable characters are allowed. */
   doubtfulWord: 0.8,
-  /** Letters of a word that may be meant for one that looks like it; a digit among the letters tells shorter ones as well. */
+  /** Minimum length for correction. Shorter words qualify if they contain a digit. */
   shortWord: 5,
-  /** … and of one that was hardly read: below this confidence. */
+  /** Minimum length for words below the following confidence. */
   shortestWord: 4,
   hardlyRead: 0.6,
-  /** A word of the document itself is one that others may be meant for when it stands there so often without doubt. */
+  /** Confident occurrences that make a word of the document a correction target. */
   ownWord: 2,
-  /** Letters of a word that may differ so by one letter: among shorter ones too many are one letter apart. */
+  /** Minimum length for edit distance 1; too many shorter words are one edit apart. */
   slipWord: 7,
-  /** Letters of a word that may differ by so many. */
+  /** Minimum length for the following edit distance. */
   longWord: 11,
   slipsOfLong: 2,
 } as const;

@@ -1,9 +1,9 @@
-// Folded text → the same, of equal length, with words of recognised pages written as the language's phrases have them.
+// Corrects OCR errors in the folded text against the vocabulary, preserving offsets.
 //
 //   Forrnand: Bo Ek     →   " formand: bo ek"         den l7. dccember   →   den 17. december
 //
-// Evidence and values are cut from the text as it was recognised; only what phrases and patterns are held against is
-// mended. Words of a text layer stay as they are.
+// The corrected text is used only for matching. Evidence and values come from the original OCR text.
+// Text-layer words are never changed.
 import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
@@ -13,7 +13,7 @@ import { skeletonOf, withDigits } from '../../text/look-alikes.ts';
 import type { Span } from '../../text/span.ts';
 import { misreadThresholds as t } from './misread-thresholds.ts';
 
-/** Given a layout, its folded text and its language, returns the text to hold phrases against. */
+/** Returns the corrected text for phrase matching. */
 export function mended(layout: Layout, folded: string, lexicon: Lexicon): string {
   const words = recognisedWords(layout, folded);
   if (words.length === 0) return folded;
@@ -28,10 +28,10 @@ export function mended(layout: Layout, folded: string, lexicon: Lexicon): string
   return pieces.join('');
 }
 
-/** A printed word: parts of one that was broken at a line's end are together. */
+/** An OCR word, rejoined if it was hyphenated at a line break. */
 interface Recognised extends Span {
   readonly folded: string;
-  /** 0..1: of its least sure part. */
+  /** The lowest confidence of its parts, 0..1. */
   readonly confidence: number;
 }
 
@@ -67,16 +67,16 @@ function menderOf(lexicon: Lexicon, words: readonly Recognised[]): (word: Recogn
   };
 }
 
-/** Letters, and the digits and signs that letters are taken for. */
+/** Letters, and the digits and symbols that OCR confuses with them. */
 const letterRun = /(?<![\p{L}\p{N}])[\p{L}01568|!§$€]{3,40}(?![\p{L}\p{N}])/gu;
 
-/** No word has a digit among its letters: there, and where hardly a letter is sure, fewer of them tell which one is meant. */
+/** Shorter words qualify if they contain a digit or have very low confidence. */
 function isLongEnough(letters: string, confidence: number): boolean {
   if (confidence < t.hardlyRead && letters.length >= t.shortestWord) return true;
   return letters.length >= t.shortWord || /\p{L}[\d§$€]\p{L}|^[\d§$€]\p{L}{2}|\p{L}{2}[\d§$€]$/u.test(letters);
 }
 
-/** Words that were read without doubt, and how often: words of their own, however like another they look. */
+/** Counts high-confidence words. These are never corrected, however similar to another word. */
 function wordsReadForSure(words: readonly Recognised[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { folded, confidence } of words) {
@@ -94,7 +94,7 @@ function beginnings(word: string): string[] {
   return Array.from({ length: Math.max(0, word.length - t.shortWord + 1) }, (_, i) => word.slice(0, word.length - i));
 }
 
-/** The words of a language by how they look and by how long they are; null where two look alike. */
+/** The vocabulary indexed by visual skeleton and by length; null where two words share a skeleton. */
 interface Shapes {
   readonly whole: ReadonlyMap<string, string | null>;
   readonly open: ReadonlyMap<string, string | null>;
@@ -102,7 +102,7 @@ interface Shapes {
 }
 
 interface OwnShapes extends Shapes {
-  /** The same of the document's own words. */
+  /** The same index for words of the document. */
   readonly own: ReadonlyMap<string, string | null>;
 }
 
@@ -120,7 +120,7 @@ function bySkeleton(words: Iterable<string>): Map<string, string | null> {
   return found;
 }
 
-/** The only word, or beginning of words, of language or document that looks like the letters and takes no more room. */
+/** The unique word or prefix, from vocabulary or document, that has the same skeleton and is no longer. */
 function lookAlike({ whole, open, own }: OwnShapes, letters: string): string | null {
   const fits = (word: string | null | undefined, room: number): word is string => !!word && word.length <= room;
   const exact = whole.get(skeletonOf(letters));
@@ -133,7 +133,7 @@ function lookAlike({ whole, open, own }: OwnShapes, letters: string): string | n
   return fits(repeated, letters.length) ? repeated : null;
 }
 
-/** The only word of the same length, or one letter shorter, within as many slips as its length allows. */
+/** The only word of the same length, or one letter shorter, within the edit distance that its length allows. */
 function nearest({ byLength }: Shapes, letters: string): string | null {
   const most = letters.length >= t.longWord ? t.slipsOfLong : letters.length >= t.slipWord ? 1 : 0;
   if (most === 0) return null;

@@ -1,4 +1,4 @@
-// Finds where the meeting ends in the text: signatures, certificates and what is appended to the minutes.
+// Finds where the meeting ends in the text: signatures, certificates and appendices.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
 import { hasPhrase, phraseBook, startsWithPhrase } from '../../text/phrase.ts';
@@ -7,7 +7,7 @@ import { titlesPaper } from './appended-papers.ts';
 
 const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.closings]]));
 
-/** Given where the last heading stands (block index), returns the offset at which the tail begins. */
+/** Given the block index of the last heading, returns the offset at which the tail begins. */
 export function tailStart(layout: Layout, folded: string, lexicon: Lexicon, lastHeading: number): number {
   const from = Math.max(lastHeading + 1, 0);
   let over = false;
@@ -21,7 +21,7 @@ export function tailStart(layout: Layout, folded: string, lexicon: Lexicon, last
   return layout.bodyEnd;
 }
 
-/** "The meeting closed at 9 pm.": a list of attachments below it is the document's. */
+/** "The meeting closed at 9 pm.": an attachment list after it belongs to the whole document. */
 const endings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
 
 /** `______________` or `…………` for a signature. */

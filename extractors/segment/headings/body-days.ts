@@ -1,5 +1,4 @@
-// Blocks → those that name a body and a day and nothing else, where such a line comes again: what stands below is what that
-// body decided on that day.
+// Finds recurring body-and-date lines, each of which introduces that body's decision on that date.
 //
 //   FINANCE COMMITTEE, 12 FEBRUARY 2014:
 //   Recommended.
@@ -16,12 +15,12 @@ const bodyBook = perLexicon(({ language: { meeting } }: Lexicon) =>
   phraseBook(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
 );
 
-/** Words that may stand between a body and its day, and behind: "i mødet den", "kl." */
+/** Words allowed between the body and the date, and after the date: "i mødet den", "kl." */
 const besideDay = perLexicon(({ language: { meeting } }: Lexicon) =>
   phraseBook([[true, [...meeting.links, ...meeting.articles, ...meeting.meetings]]]),
 );
 
-/** Given the laid-out document, returns the blocks that head the decision of a body and day; none where no line comes again. */
+/** Returns the body-and-date blocks, or none if no such line recurs. */
 export function bodyDays(layout: Layout, folded: string, lexicon: Lexicon): Set<Block> {
   const short = layout.blocks.filter((block) => mayNameDay(layout, block));
   const textOf = ({ start, end }: Block) => folded.slice(start, end);

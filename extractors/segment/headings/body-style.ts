@@ -1,11 +1,11 @@
-// The laid-out document → what its text looks like, page by page: headings stand out from it.
+// Measures the font style of the body text, against which headings are detected.
 import type { Layout, Line } from '../../layout/model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import type { BodyLook } from './heading.ts';
 
 /**
- * Given the document, returns the look of its text as headings of a page (1-based) are measured by it. A page set in
- * larger letters throughout, as minutes before an annex in small print, is measured by its own size.
+ * Returns the body style for a 1-based page. A page in larger type throughout, such as minutes before an
+ * annex in small print, uses its own size.
  */
 export function bodyLooks(layout: Layout): (page: number) => BodyLook {
   const lines = layout.blocks.flatMap((block) => block.lines);
@@ -37,7 +37,7 @@ function bodyLook(lines: readonly Line[], width: number, shifts: ReadonlyMap<Lin
   };
 }
 
-/** The value that most letters have. */
+/** The mode, weighted by character count. */
 function commonest(lines: readonly Line[], key: (line: Line) => number): number {
   const weights = new Map<number, number>();
   for (const line of lines) {

@@ -1,4 +1,4 @@
-// Blocks → candidates for item headings, each with the signs that speak for it.
+// Finds and scores item heading candidates.
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import {
@@ -48,13 +48,13 @@ export function candidatesOf(layout: Layout, folded: string, lexicon: Lexicon): 
   return led.size > 0 ? besideLabels(found, ({ at }) => led.has(layout.blocks[at])) : found;
 }
 
-/** On a page of which hardly half can be read, a drawing or handwriting, nothing is told from headings. */
+/** Pages with very low OCR confidence, such as drawings or handwriting, yield no headings. */
 function isIllegible({ pages }: Layout, block: Block): boolean {
   const sure = pages[firstLine(block).page - 1]?.ocrConfidence ?? null;
   return sure !== null && sure < t.legiblePage;
 }
 
-/** A heading over two lines, centred or in one cell: the same look, close below, nothing between. */
+/** A heading over two lines, centred or in one cell: the same style, close below, nothing between. */
 function isSecondLine(layout: Layout, above: Candidate, below: Candidate): boolean {
   if (above.mark || below.mark || below.at !== above.at + above.blocks || above.runIn) return false;
   const [a, b] = [above.look, below.look];
@@ -118,7 +118,10 @@ function candidateAt(
   return { ...candidate, score, prose: isNumberedProse(candidate, context), stopped };
 }
 
-/** `Motion no. 19/2018, of the mayor: asks for …`: a word, a number and a comma name a paper, and all of it is the title. */
+/**
+ * `Motion no. 19/2018, of the mayor: asks for …`: a word, a number and a comma name a document, and all of it
+ * is the title.
+ */
 function isOfPaper({ word, end }: NumberMark, printed: string): boolean {
   return word !== '' && /^\s?,/u.test(printed.slice(end, end + 2));
 }
@@ -138,13 +141,13 @@ function rowStart({ blocks }: Layout, folded: string, at: number): number {
   return start;
 }
 
-/** `Decision 12` above `Subject: The lease`: where the title begins, behind a one-word label. */
+/** `Decision 12` above `Subject: The lease`: where the title begins, after a one-word label. */
 function behindLabel(folded: string, block: Block): number {
   const label = /^\p{L}{2,12}\s?:\s{1,3}(?=\S)/u.exec(folded.slice(block.start, Math.min(block.end, block.start + 30)));
   return block.start + (label?.[0].length ?? 0);
 }
 
-/** `● **The lease**`: a heading in bold begins behind the large sign before it; small ones open entries of a list. */
+/** `● **The lease**`: a bold heading starts after a large bullet. Small bullets mark list entries. */
 function behindBullet(folded: string, block: Block): number {
   const beginning = folded.slice(block.start, Math.min(block.end, block.start + 8));
   const bullet = firstLine(block).bold ? /^[●■►➤❖◆]\s{1,4}(?=\S)/u.exec(beginning) : null;
@@ -152,8 +155,9 @@ function behindBullet(folded: string, block: Block): number {
 }
 
 /**
- * Where the title of a numbered heading stands: in its own block, or below or beside a number that stands alone, behind
- * a case number at most; beside `Item 3:` it may begin with a number of its own, `1. supplement`. Null where a number stands alone and no title follows.
+ * The block with the title of a numbered heading: its own, or one below or beside a lone number, skipping a
+ * case number. Beside `Item 3:` the title may itself start with a number (`1. supplement`). Null if no title
+ * follows.
  */
 function titleBlock(
   layout: Layout,
@@ -190,7 +194,7 @@ function isFileNumber(text: string): boolean {
   return /^\s?\d{2,4}[./]\d{1,3}(?:[./:-]\d{1,4}){0,3}\s{0,2}$/u.test(text);
 }
 
-/** `§ 46        Dnr BMN 2024-000118` above the title: in the row of the number stands that of the case. */
+/** `§ 46        Dnr BMN 2024-000118` above the title: the case number shares the row of the item number. */
 function isCaseNumber({ text }: Layout, folded: string, lexicon: Lexicon, { start, end }: Block): boolean {
   const label = startsWithPhrase(caseLabels(lexicon), folded.slice(start, end));
   if (!label || end - start > t.caseNumberChars) return false;
@@ -230,13 +234,13 @@ function lookOf(block: Block, layout: Layout, title: Span, body: BodyLook, above
   };
 }
 
-/** `… thanked all. **REPORTS.**`: a heading inside a line of text; where in the line it begins tells nothing. */
+/** `… thanked all. **REPORTS.**`: a heading inside a line of text, whose indent is meaningless. */
 function beginsInside(line: Line, above: Line): boolean {
   const gap = line.box[0] - right(above.box);
   return line.page === above.page && line.baseline === above.baseline && gap >= 0 && gap < rows.blankEm * line.size;
 }
 
-/** `OLD BUSINESS` above `Skate park hours`, one narrow heading: its first line tells how it is set. */
+/** `OLD BUSINESS` above `Skate park hours`, one narrow heading: its first line determines its style. */
 function opensInCapitals({ lines }: Block, words: Line['words']): boolean {
   if (lines.length < 2 || lines.some((line) => line.words.length > t.narrowWords)) return false;
   const text = words.map(({ word }) => word.text).join(' ');
@@ -247,7 +251,10 @@ function middleOf({ from, to }: PrintColumn): number {
   return (from + to) / 2;
 }
 
-/** The size of a line; of a recognised one that is no larger than the text, that of the text: it is a size badly measured. */
+/**
+ * The font size of a line. OCR sizes are imprecise, so one not clearly larger than the body size counts as
+ * equal.
+ */
 function sizeBeside({ source, size }: Line, body: BodyLook): number {
   return source === 'ocr' && size <= (1 + t.scannedSize) * body.size ? body.size : size;
 }

@@ -1,4 +1,4 @@
-// Plain heading candidates → families that look alike, best first.
+// Groups unnumbered heading candidates into families of one style, best first.
 
 import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
 import type { Candidate } from './heading.ts';
@@ -8,26 +8,29 @@ export interface Family {
   readonly score: number;
 }
 
-/** Leads without style are headings only in a row of different ones: a speaker's name comes again and again. */
+/** Unstyled run-in leads count as headings only in a long enough series; a few may be speaker names. */
 function isLooseRow(members: readonly Candidate[]): boolean {
   if (members.some(({ score }) => score > headingPoints.lead)) return false;
   return members.length < t.leadRow;
 }
 
-/** A heading has text under it: a family of which more than this share stand line on line is a form or an address. */
+/** Headings have text under them. A family with more than this share on adjacent lines is a form or an address. */
 const crowdedShare = 0.5;
 
-/** A family with this share of ritual titles is one of headings, crowded or not. */
+/** A family with this share of standard agenda titles counts as headings even if crowded. */
 const ritualShare = 0.3;
 
-/** True where most members stand directly above or below another plain candidate. */
+/** True where most members are directly above or below another plain candidate. */
 function isCrowded(members: readonly Candidate[], places: ReadonlySet<number>): boolean {
   const crowded = members.filter(({ at, runIn }) => !runIn && (places.has(at - 1) || places.has(at + 1)));
   const rituals = members.filter(({ ritual }) => ritual).length;
   return members.length > 2 && crowded.length > crowdedShare * members.length && rituals < ritualShare * members.length;
 }
 
-/** The members' points; a family with ritual titles among them counts for more than a longer one of other bold lines. */
+/**
+ * The summed scores, weighted so that a family with standard agenda titles beats a longer one of other bold
+ * lines.
+ */
 function scoreOf(members: readonly Candidate[]): number {
   const sum = members.reduce((total, member) => total + member.score, 0);
   return sum * (plainWeight + members.filter(({ ritual }) => ritual).length / members.length);
@@ -35,7 +38,7 @@ function scoreOf(members: readonly Candidate[]): number {
 
 const plainWeight = 0.5;
 
-/** Given unnumbered candidates, returns families of like look: bold, capitals, underline, size, run-in. */
+/** Groups unnumbered candidates by bold, capitals, underline, size and run-in. */
 export function familiesOf(candidates: readonly Candidate[]): Family[] {
   const byLook = new Map<string, Candidate[]>();
   for (const candidate of candidates) {

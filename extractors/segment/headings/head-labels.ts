@@ -1,4 +1,4 @@
-// A heading's words → whether they are a label of the head: a date, a place, a list of people, an office, the agenda.
+// Detects labels of the meeting header that resemble headings: date, location, attendance, office or agenda.
 //
 //   Mødested: Byrådssalen      Referent: A. Holm      Present      Agenda
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
@@ -16,8 +16,8 @@ const labels = perLexicon(({ language: { meeting, attendance, items } }: Lexicon
 );
 
 /**
- * Given folded words and what is printed behind them, returns true where all of them together are such a label. Words
- * for people need a colon: "Management" may head an item.
+ * Whether the folded words are exactly such a label. Labels for people need a following colon, because
+ * "Management" may be an item title.
  */
 export function isHeadLabel(words: string, behind: string, lexicon: Lexicon): boolean {
   const bare = words.replace(/[\s:.]{1,9}$/u, '');
@@ -31,7 +31,10 @@ export function headsPeople(words: string, lexicon: Lexicon): boolean {
   return bare.length <= longest && wholeIn(labels(lexicon), bare) !== null;
 }
 
-/** `CONVENE: The meeting was called to order at 7:05 p.m.`: behind a head of people stand names, not mostly small words. */
+/**
+ * `CONVENE: The meeting was called to order at 7:05 p.m.`: mostly lowercase words follow, so this is not a
+ * list of names.
+ */
 export function leadsSentence(behind: string): boolean {
   const words = behind.match(/\p{L}{2,40}/gu) ?? [];
   const small = words.filter((word) => /^\p{Ll}/u.test(word));
@@ -39,9 +42,8 @@ export function leadsSentence(behind: string): boolean {
 }
 
 /**
- * `CLERK: …`, `SUPERVISOR: …`, `ASSESSOR: …`: offices whose reports are items, one after the other. Given all candidates,
- * labels of the head among them and those that are no headings, returns the labels without such in capitals that stand
- * between headings of their look.
+ * `CLERK: …`, `SUPERVISOR: …`, `ASSESSOR: …`: consecutive officers' reports are items. Returns the header
+ * labels except uppercase ones between headings of the same style.
  */
 export function withoutRowHeads(
   all: readonly Candidate[],

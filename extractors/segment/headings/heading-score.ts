@@ -1,4 +1,4 @@
-// A heading candidate → points: how much speaks for its being the heading of an item.
+// Scores how likely a candidate is to be an item heading.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout, lastLine } from '../../layout/model.ts';
 import { findDates } from '../../text/dates.ts';
@@ -21,11 +21,11 @@ export interface HeadingContext {
   readonly body: BodyLook;
   /** The block that holds the title. */
   readonly block: Block;
-  /** It stands behind a label that all headings have. */
+  /** It follows a label that all headings share. */
   readonly led: boolean;
 }
 
-/** Adds up the signs; null where it can be no heading at all. */
+/** Sums the feature scores; null if it cannot be a heading. */
 export function headingScore(candidate: UnscoredHeading, context: HeadingContext): number | null {
   return candidate.mark === null ? plainScore(candidate, context) : numberedScore(candidate, context);
 }
@@ -57,7 +57,7 @@ function plainScore(candidate: UnscoredHeading, context: HeadingContext): number
   );
 }
 
-/** Capitals line on line between rows of a table: one of them without a value. */
+/** An uppercase line tightly between table rows is a row without a value. */
 function isAmongRows({ at, blocks, look }: UnscoredHeading, { layout, block }: HeadingContext): boolean {
   const [above, below] = [layout.blocks[at - 1], layout.blocks[at + blocks]];
   if (look.bold || look.underlined || block.cell || !above?.cell || !below?.cell) return false;
@@ -71,7 +71,7 @@ function opensEntry(title: string): boolean {
   return /^[\p{Ll}\p{S}•▪‣◦·*–—(\p{Co}]/u.test(title) || /^[-–—]\s/u.test(title);
 }
 
-/** `**In April** we wrote to the council`: the sentence goes on behind the bold words. */
+/** `**In April** we wrote to the council`: the sentence continues after the bold words. */
 function runsOn({ title }: UnscoredHeading, { layout }: HeadingContext): boolean {
   return /^\s{0,2}[\p{Ll},]/u.test(layout.text.slice(title.end, title.end + 4));
 }
@@ -109,12 +109,12 @@ function isDecisionLabel(title: string, lexicon: Lexicon): boolean {
   return labelRole(title.replace(/[\s:]{1,3}$/u, ''), lexicon) === 'decision';
 }
 
-/** `Punkt 3`, `§ 42`, `42 §`: the number says that it is an item's. */
+/** `Punkt 3`, `§ 42`, `42 §`: the marker explicitly denotes an item. */
 function isItemMark({ mark }: UnscoredHeading): boolean {
   return mark !== null && (mark.word !== '' || mark.close === '§');
 }
 
-/** Signs that differ by the form of the number. */
+/** Features that depend on the numeral type. */
 function numeralSigns(candidate: UnscoredHeading, context: HeadingContext, styled: number): [boolean, number][] {
   const { mark } = candidate;
   const arabic = mark?.numeral === 'arabic';
@@ -128,8 +128,8 @@ function numeralSigns(candidate: UnscoredHeading, context: HeadingContext, style
 }
 
 /**
- * `The chair proposes,` / `1. that the plan be approved`: in small letters, set in deeper than the text or behind a
- * sentence that goes on, an entry of a list.
+ * `The chair proposes,` / `1. that the plan be approved`: a lowercase list entry, indented or continuing a
+ * sentence.
  */
 function isClause({ at, mark, title, look }: UnscoredHeading, { layout, body }: HeadingContext): boolean {
   if (mark?.word !== '' || !/^\p{Ll}/u.test(layout.text.slice(title.start, title.start + 2))) return false;
@@ -162,7 +162,7 @@ function titleOf(candidate: UnscoredHeading, { folded }: HeadingContext): string
   return folded.slice(candidate.title.start, candidate.title.end);
 }
 
-/** The title as printed, as far as its beginning tells. */
+/** The start of the title, as printed. */
 function printedTitle({ title }: UnscoredHeading, { layout }: HeadingContext): string {
   return layout.text.slice(title.start, Math.min(title.end, title.start + 40));
 }
@@ -174,7 +174,7 @@ function isNever(title: string, lexicon: Lexicon): boolean {
   return found.phrase.endsWith('…') || found.end >= title.replace(/[\s:.]{1,9}$/u, '').length - 1;
 }
 
-/** `No. 12 of 3 May`: the act of that number and day, not the item. */
+/** `No. 12 of 3 May`: the number and date of an act, not an item. */
 function isDay(title: string, { calendar }: Lexicon): boolean {
   const behind = title.replace(/^\p{Ll}{1,4}\s{1,2}(?=\d)/u, '');
   const [, day = '', month = ''] =
@@ -182,7 +182,7 @@ function isDay(title: string, { calendar }: Lexicon): boolean {
   return day !== '' && calendar.months.has(month);
 }
 
-/** `27. november 2015 kl. 16`: a day, not a number. */
+/** `27. november 2015 kl. 16`: a date, not an item number. */
 function isDate(candidate: UnscoredHeading, context: HeadingContext): boolean {
   const { mark, number } = candidate;
   const { folded, lexicon } = context;
@@ -193,18 +193,18 @@ function isDate(candidate: UnscoredHeading, context: HeadingContext): boolean {
   return findDates(beginning, lexicon.calendar).some(({ start, end }) => start === 0 && end > mark.text.length + 2);
 }
 
-/** `A. None`: an empty place in a list. */
+/** `A. None`: an empty list entry. */
 function saysNone(title: string, { language }: Lexicon): boolean {
   const said = title.replace(/[\s.]{1,9}$/u, '');
   return language.general.none.some((none) => none === said);
 }
 
-/** A numbered paragraph rather than a heading: many words, most of them behind the title or in one long sentence. */
+/** A numbered paragraph rather than a heading: many words, most of them after the title or in one long sentence. */
 function isProse({ ritual }: UnscoredHeading, { layout, block }: HeadingContext): boolean {
   return !ritual && blankParts(layout.text.slice(block.start, block.end)) > t.proseWords;
 }
 
-/** A numbered block without style whose title is a sentence: paragraphs of a report are numbered so. */
+/** An unstyled numbered block whose title is a sentence, as in the paragraphs of a report. */
 export function isNumberedProse(candidate: UnscoredHeading, context: HeadingContext): boolean {
   const { mark, ritual } = candidate;
   if (mark?.numeral !== 'arabic' || mark.word !== '' || mark.value.length > 1 || ritual) return false;
@@ -225,12 +225,12 @@ function isReference(candidate: UnscoredHeading, { folded }: HeadingContext): bo
   return candidate.mark?.word !== '' && folded[candidate.heading.start] === '(';
 }
 
-/** A heading without a number or text behind it is told by its style: nothing else needs to be asked of plain text. */
+/** A heading that is neither numbered nor run-in must be styled, so plain text can be rejected early. */
 export function isStyled(look: Look, body: BodyLook): boolean {
   return styleScore(look, body) >= 1;
 }
 
-/** What bold, capitals, an underline and a larger size are worth. */
+/** The score for bold, capitals, underline and larger size. */
 function styleScore(look: Look, body: BodyLook): number {
   let score = 0;
   if (look.bold) score += points.bold;
@@ -240,7 +240,7 @@ function styleScore(look: Look, body: BodyLook): number {
   return score;
 }
 
-/** White above a heading, or a heading that begins its page. */
+/** The score for space above the heading, or for starting a page. */
 function gapScore(candidate: UnscoredHeading, { layout, block }: HeadingContext): number {
   const line = firstLine(block);
   const previous = layout.blocks[candidate.at - 1]?.lines.at(-1);

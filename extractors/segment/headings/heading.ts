@@ -1,9 +1,9 @@
-// What a heading candidate is: its number mark, title and look, and the points that speak for it.
+// Defines heading candidates: number marker, title, font style and score.
 import { inkCount, letterCount } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
 import type { NumberMark } from '../numbering/marks.ts';
 
-/** How a heading looks; headings of one level look alike. */
+/** The font style of a heading, shared by headings of one level. */
 export interface Look {
   readonly bold: boolean;
   readonly caps: boolean;
@@ -15,7 +15,7 @@ export interface Look {
   readonly centred: boolean;
 }
 
-/** What the text looks like: headings stand out from it. */
+/** The font style of the body text. */
 export interface BodyLook {
   readonly size: number;
   /** Letters of at least this size (points) stand out: most of the text is set smaller. */
@@ -37,7 +37,7 @@ export interface UnscoredHeading {
   readonly look: Look;
   /** The title ends inside the block: text follows on the same line. */
   readonly runIn: boolean;
-  /** The title is one that minutes in general have. */
+  /** The title is a standard agenda title. */
   readonly ritual: boolean;
 }
 
@@ -45,7 +45,7 @@ export interface Candidate extends UnscoredHeading {
   readonly score: number;
   /** A numbered sentence without style: a paragraph with a number rather than a heading. */
   readonly prose: boolean;
-  /** Its title is so many words and a full stop that it may be a sentence. */
+  /** The title's length and full stop suggest a sentence. */
   readonly stopped: boolean;
 }
 
@@ -53,7 +53,7 @@ export interface Candidate extends UnscoredHeading {
 export interface Heading {
   readonly candidate: Candidate;
   readonly level: number;
-  /** 0..1, raw: how far the outline without it falls behind. */
+  /** Uncalibrated, 0..1: the margin over the best outline without it. */
   readonly confidence: number;
 }
 
@@ -66,17 +66,17 @@ export interface OutlineInput {
   readonly titles: readonly Candidate[];
   /** Whether a list of people, one a line, begins at a block, by its index. */
   readonly opensRoster: (at: number) => boolean;
-  /** Plain headings that may as well open the list of those present or absent. */
+  /** Unnumbered headings that may instead introduce an attendance list. */
   readonly rolls: ReadonlySet<Candidate>;
   /** True where the document's plain headings are mostly section labels. */
   readonly labelled: boolean;
-  /** Numbered sentences that each put a motion: business of its own, however it is worded. */
+  /** Numbered sentences that each put a motion, and so are separate items whatever their wording. */
   readonly motions: ReadonlySet<Candidate>;
   /** Indices of the blocks that label a decision or recommendation: numbers below them are its points. */
   readonly decisive: readonly number[];
 }
 
-/** "Fees 2022" has six letters in ten signs, a case number hardly any. */
+/** "Fees 2022" has six letters in ten characters, a case number hardly any. */
 const letterShare = 0.45;
 
 /** A title has a word and more letters than digits: "EMN-2023-009832" is a case number; one in brackets is not weighed. */

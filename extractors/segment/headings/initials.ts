@@ -1,4 +1,4 @@
-// Headings numbered with a letter → those whose letter is the initial of a person that the text names elsewhere.
+// Detects lettered headings whose letter is really the initial of a person named elsewhere.
 //
 //   A. Holm – We met on the 5th.          … the plan – seconded by A. Holm
 import type { Candidate } from './heading.ts';

@@ -1,4 +1,4 @@
-// Candidates for headings → those that number people, each with an office before the name: no items.
+// Detects numbered attendance rows (office, then name) that resemble item headings.
 //
 //   Present:
 //   1.) Chairman        Anna Holm
@@ -10,10 +10,10 @@ import { sameRow } from '../tables/lone-cells.ts';
 import { headsPeople } from './head-labels.ts';
 import type { Candidate } from './heading.ts';
 
-/** Rows from which on they are a list: a single one may be an item, "4. Treasurer". */
+/** Minimum rows of a list: a single one may be an item, "4. Treasurer". */
 const fewestRows = 2;
 
-/** Given all candidates, returns the numbered ones whose title is an office, with a whole name in the next cell. */
+/** Given all candidates, returns the numbered ones whose title is an office, with a full name in the next cell. */
 export function numberedPeople(
   layout: Layout,
   folded: string,

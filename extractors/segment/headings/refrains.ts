@@ -1,4 +1,4 @@
-// Heading candidates → those that only look like headings: results, speakers and entries printed again and again alike.
+// Detects false headings: repeated results, speaker names and attachment entries.
 //
 //   GRANTED          Mr. Holm: I move …      Attachments
 //   GRANTED          Mrs. Lund: Seconded.    1. Letter from the school
@@ -9,7 +9,10 @@ import { sectionLabel } from '../sections/labels.ts';
 import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
 import type { Candidate } from './heading.ts';
 
-/** Plain headings printed again and again alike: a result, a form word (`Vote: unanimous`); leads of which any comes again name speakers. */
+/**
+ * Repeated unnumbered headings, such as results or form labels (`Vote: unanimous`). Run-in leads are speakers
+ * if any of them repeats.
+ */
 export function refrains(folded: string, candidates: readonly Candidate[]): Set<Candidate> {
   const plain = candidates.filter(({ mark }) => mark === null);
   const counts = new Map<string, number>();

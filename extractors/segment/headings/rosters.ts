@@ -1,6 +1,6 @@
-// A block → whether a list of people begins at it: a short line with a whole name, and another such line below.
+// Detects the start of a list of people: two consecutive short lines with full names.
 //
-//   Ordinarie ledamöter       ← the head of a list, not of an item
+//   Ordinarie ledamöter       ← a list label, not an item
 //   Ann Holm    Nyval 2 år
 //   Bo Ek       Omval 1 år
 import type { Lexicon } from '../../languages/lexicon.ts';
@@ -9,7 +9,7 @@ import { listParts } from '../../text/names.ts';
 import { partCount } from '../../text/signs.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
-/** Given the layout, returns whether such a list begins at a block: names take long to tell, and few blocks are asked about. */
+/** Returns a lazy predicate on block indices, because name parsing is slow and few blocks are tested. */
 export function rosterTeller(layout: Layout, lexicon: Lexicon): (at: number) => boolean {
   const { blocks } = layout;
   const isRow = (at: number) => blocks[at]?.lines.length === 1 && opensRow(blocks, at);
@@ -22,7 +22,7 @@ export function rosterTeller(layout: Layout, lexicon: Lexicon): (at: number) => 
   };
 }
 
-/** The block begins a printed row: none before it stands on its baseline. */
+/** The block begins a printed row: no earlier block shares its baseline. */
 function opensRow(blocks: readonly Block[], at: number): boolean {
   const [block, before] = [blocks[at], blocks[at - 1]];
   if (!block || !before) return block !== undefined;
@@ -30,7 +30,7 @@ function opensRow(blocks: readonly Block[], at: number): boolean {
   return line.page !== above.page || Math.abs(line.baseline - above.baseline) > t.rowPt;
 }
 
-/** Two words with capitals: most lines that name nobody are told by that alone. */
+/** Fast pre-check: a full name needs two capitalised words. */
 const twoCapitals = /(?<!\p{L})\p{Lu}.{0,80}?(?<!\p{L})\p{Lu}/su;
 
 function isPerson(layout: Layout, lexicon: Lexicon, block: Block | undefined): boolean {

@@ -1,4 +1,4 @@
-// Plain heading candidates → those that only tell of a vote: how it went, or that its tally follows.
+// Detects heading candidates that only report a vote result or introduce a tally.
 //
 //   MOTION CARRIED.      Roll call vote as follows: Ek, yes; Lund, yes      AGAINST: 12      Nay:  1 - Holm
 //   ABSTENTIONS ⇥ 2 (Ek ; Holm)
@@ -28,12 +28,12 @@ const books = perLexicon(({ language: { votes } }: Lexicon) => ({
   beside: phraseBook(votes.beside),
 }));
 
-/** Longest line (characters) that tells of nothing else. */
+/** Maximum length of such a line, in characters. */
 const longest = 60;
 
 /**
- * Given candidates and the folded text, returns those that are such a line from end to end; of those with a number the
- * ones whose number counts votes. A ritual title ("Roll call") leads to a tally only as the plain beginning of a line.
+ * Returns the candidates that are entirely a vote line, or whose number is a vote count. A standard agenda
+ * title ("Roll call") introduces a tally only as an unstyled run-in.
  */
 export function votesAsHeadings(folded: string, lexicon: Lexicon, candidates: readonly Candidate[]): Set<Candidate> {
   const { results, verdicts, leads, options, beside } = books(lexicon);
@@ -63,14 +63,14 @@ export function votesAsHeadings(folded: string, lexicon: Lexicon, candidates: re
   return new Set([...candidates.filter(isVote), ...secondedMotions(folded, lexicon, candidates)]);
 }
 
-/** `Ayes: Ek, Holm, Lund (3); Nays: (0)`: an option, a colon and who voted so, however many. */
+/** `Ayes: Ek, Holm, Lund (3); Nays: (0)`: an option, a colon and any number of voters. */
 function listsVoters(bare: string, options: PhraseBook<BallotOption>): boolean {
   const label = /^\p{L}[\p{L} ]{1,20}(?=:\s)/u.exec(bare)?.[0];
   const option = label === undefined ? null : wholeIn(options, label);
   return option?.meaning === 'yes' || option?.meaning === 'no';
 }
 
-/** How far (characters) behind the beginning of a motion it is seconded. */
+/** Maximum distance from the start of a motion to its seconder, in characters. */
 const secondedWithin = 240;
 
 /** Numbered sentences that each put a motion which is seconded: `5.2 On motion of A. Ek, seconded by B. Lund, the board …`. */
@@ -101,14 +101,14 @@ function secondedMotions(folded: string, lexicon: Lexicon, candidates: readonly 
   return [...found, ...seconds];
 }
 
-/** `NEW COURSES APPROVED`, `MINUTES APPROVED AS CORRECTED`: in capitals between numbered items, what was decided. */
+/** `NEW COURSES APPROVED`, `MINUTES APPROVED AS CORRECTED`: an uppercase decision between numbered items. */
 function endsDecided(bare: string, verdicts: PhraseBook<unknown>): boolean {
   return findPhrases(verdicts, bare).some(
     ({ start, end }) => start > 0 && /^(?:\s\p{L}{2,3}\s.{3,30})?$/u.test(bare.slice(end)),
   );
 }
 
-/** A result is all that is printed, or what follows it says by whom and with how many votes. */
+/** A result alone, or followed by voters or counts. */
 function tellsResult(bare: string, results: PhraseBook<unknown>): boolean {
   if (wholeIn(results, bare) !== null) return true;
   const end = longestAt(results, bare, 0, bare.length);

@@ -1,4 +1,4 @@
-// Numbered candidates → the most consistent chain: same form, rising numbers, alike in look.
+// Finds the most consistent chain of numbered candidates: same format, increasing numbers and similar style.
 import type { Candidate } from '../headings/heading.ts';
 import { stepPoints as points, segmentThresholds as t, unlikePoints as unlike } from '../thresholds.ts';
 
@@ -7,21 +7,24 @@ export interface Chain {
   readonly score: number;
 }
 
-/** Points for beginning anew between two members, or null where the numbering may not: a heading above must lie between. */
+/**
+ * The score for restarting the numbering between two members; null if not allowed, as when no heading
+ * separates them.
+ */
 export type Restart = (from: Candidate, to: Candidate) => number | null;
 
 interface Step {
   readonly score: number;
-  /** Index of the member before, -1 for the first. */
+  /** Index of the previous member, -1 for the first. */
   readonly before: number;
   /** Block index of the chain's first member. */
   readonly from: number;
 }
 
 /**
- * Given candidates in reading order, returns their best chain by dynamic programming. Of the chains that end at each
- * candidate the one with most points wins, weighed by how much of the document (`blockCount` blocks) it spans: a list
- * inside one item has many good members, but no reach.
+ * Given candidates in reading order, returns their best chain by dynamic programming. Of the chains that end
+ * at each candidate the one with the highest score wins, weighted by how much of the document (`blockCount`
+ * blocks) it spans: a list inside one item has many good members, but a short span.
  */
 export function bestChain(candidates: readonly Candidate[], mayRestart: Restart, blockCount: number): Chain {
   const best: Step[] = [];
@@ -43,7 +46,7 @@ export function bestChain(candidates: readonly Candidate[], mayRestart: Restart,
   return { members: walkBack(candidates, best, last), score: best[last]?.score ?? 0 };
 }
 
-/** Points, of which more than half count only by the share of the document between first and last member. */
+/** The score, weighted by the share of the document between the first and last member. */
 function reach(step: Step | undefined, last: Candidate | undefined, blockCount: number): number {
   if (!step || !last) return -Infinity;
   return step.score * (0.4 + (0.6 * (last.at - step.from)) / Math.max(1, blockCount));
@@ -63,29 +66,32 @@ function firstScore(candidate: Candidate): number {
   return value.every((part) => part === 1) ? 0.6 : value[0] === 0 ? -0.5 : -0.2;
 }
 
-/** Headings that differ in more than two ways are not of one chain. */
+/** Headings that differ in more than two ways cannot share a chain. */
 const leastLikeness = -2.3;
-/** … nor are those whose form and look, the word for item apart, differ by so much. */
+/** The same limit, ignoring the item keyword. */
 const leastLook = -2.1;
 
-/** Numbers left out: a few are usual (closed items), many are not; a bare number far off is an amount or an address. */
+/**
+ * Skipped numbers: a few are usual (closed items), many are not; a bare number far off is an amount or an
+ * address.
+ */
 function gapScore(step: number, { mark }: Candidate): number {
   if (step > points.someLeftOut && mark?.close === '' && mark.word === '') return forbidden;
   if (step <= points.fewLeftOut) return points.gap + points.gapEach * step;
   return step <= points.someLeftOut ? points.wideGap : points.hugeGap;
 }
 
-/** Numbers that go back: out of the question, but for a small slip among high numbers. */
+/** Score of a disallowed step. Numbers may not decrease, except slightly among high numbers. */
 const forbidden = -1000;
 
-/** Bold, underlined, in capitals, or behind a word for item. */
+/** Bold, underlined, in capitals, or after an item keyword. */
 export function isStyled({ look, mark }: Candidate): boolean {
   return look.bold || look.underlined || look.caps || mark?.word !== '';
 }
 
 /**
- * How well one heading follows another, in points: succession of numbers, likeness of form and look. Headings of an upper
- * level are not set weaker than the styled ones below them: such numbers are those of a list.
+ * Scores one heading following another by number sequence and similarity of format and style. An unstyled
+ * number after styled sub-headings belongs to a list, not to a higher level.
  */
 export function stepScore(a: Candidate, b: Candidate, mayRestart: Restart): number {
   if (!a.mark || !b.mark || b.at <= a.at) return forbidden;
@@ -113,17 +119,17 @@ function succession(a: Candidate, b: Candidate, mayRestart: Restart): number {
   return step >= points.slip && (x[at] ?? 0) > points.highNumber ? points.slippedBack : forbidden;
 }
 
-/** `U 2` → `1`: the items with a word of their own are through. */
+/** `U 2` → `1`: the items with their own keyword have ended. */
 function isOtherWord({ mark: a }: Candidate, { mark: b }: Candidate): boolean {
   return a?.word !== '' && b?.word === '';
 }
 
-/** Two strong headings set exactly alike. */
+/** Two high-scoring headings of identical style. */
 function isTwin(a: Candidate, b: Candidate): boolean {
   return likeness(a, b) === 0 && Math.min(a.score, b.score) >= points.strong;
 }
 
-/** A word processor begins its numbering at 1 again by mistake: the headings are styled and set exactly alike. */
+/** An accidental restart at 1 by a word processor: both headings are styled identically. */
 export function slippedRestart(a: Candidate, b: Candidate): number | null {
   const plain = a.mark?.value.length === 1 && b.mark?.value.length === 1;
   return plain && likeness(a, b) === 0 && isStyled(a) && isStyled(b) ? points.slippedRestart : null;
@@ -140,7 +146,7 @@ function depthStep(x: readonly number[], y: readonly number[]): number {
   return step > 1 && step <= points.fewLeftOut ? points.higherGap : points.strayDepth;
 }
 
-/** How alike two headings are set: 0 for the same form and look, less for every difference. */
+/** Similarity of format and style: 0 if identical, negative for each difference. */
 export function likeness(a: Candidate, b: Candidate): number {
   let score = 0;
   if (a.mark?.word !== b.mark?.word) score -= unlike.word;

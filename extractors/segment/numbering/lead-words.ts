@@ -1,10 +1,10 @@
-// A word of the house's own before a number → number marks, learned from their row through the whole document.
+// Learns template-specific item keywords from a numbered series that spans the document.
 //
 //   CHAPTER I                    Geschäft 1: The bridge
 //   OATH OF THE NEW MEMBERS      Geschäft 2: The school
 //   CHAPTER II                   Geschäft 3: The harbour
 //
-//   Ks § 12                      ← letters of the body before the sign
+//   Ks § 12                      ← abbreviation of the body before §
 //   The bridge
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { romanValue } from '../../layout/furniture.ts';
@@ -21,7 +21,7 @@ interface Lead {
 const lead =
   /^\s{0,3}(\p{Lu}\p{L}{3,13}(?=\s)|\p{Lu}\p{L}{1,5}(?=\s?§))\s{0,3}(?:n[.ºo°]{1,2}\s{0,2}|§\s{0,2})?((\d{1,3})|[ivx]{1,6})(?![\p{L}\d])[ºª°]?\s?([:.)–-]?)(?=\s|$)/iu;
 
-/** Given the document, returns the marks of blocks that begin with a word no language has for items, and with a number that rises by one. */
+/** Returns the markers of blocks that start with an unknown keyword and a consecutive number. */
 export function leadWords({ text, blocks }: Layout, folded: string, lexicon: Lexicon): ReadonlyMap<Block, NumberMark> {
   const leads = blocks.flatMap((block): Lead[] => {
     if (block.contents || !isSetApart(block)) return [];
@@ -49,7 +49,7 @@ function isSetApart(block: Block): boolean {
   return bold || underlined || boldLead + underlinedLead > 1 || (!/\p{Ll}{2}/u.test(text) && /\p{Lu}{4}/u.test(text));
 }
 
-/** Never back to 1, as the articles of one resolution after the other. */
+/** The numbers never restart, unlike the articles of successive resolutions. */
 function rises(row: readonly Lead[]): boolean {
   const steps = row.slice(1).map(({ mark }, i) => (mark.value[0] ?? 0) - (row[i]?.mark.value[0] ?? 0));
   return steps.every((step) => step > 0) && steps.filter((step) => step === 1).length >= t.learnedSteps * steps.length;

@@ -1,4 +1,4 @@
-// Numbers in a form of the house's own → number marks, learned from their row: the same letters before a number that rises by one.
+// Learns template-specific number formats from a series with a constant prefix and a consecutive counter.
 //
 //   2019 03 n° 01 – The budget        CAB 29   RECORD OF DECISIONS        MIN-7  Parking
 //   2019 03 n° 02 – Grants to clubs   CAB 30   PARKING CHARGES            MIN-8  Lights
@@ -12,20 +12,20 @@ interface Code {
   /** Offsets in the block. */
   readonly start: number;
   readonly end: number;
-  /** The code with all its figures as 0. */
+  /** The code with each number replaced by 0. */
   readonly form: string;
   readonly numbers: readonly number[];
   readonly close: string;
 }
 
-/** Letters in capitals, numero signs and figures; the last of them is a figure. */
+/** Capitals, numero signs and digits, ending in a digit. */
 const code =
   /^[\s*•(]{0,3}((?:(?:\p{Lu}{1,5}\d{0,4}|[Nn][°ºo]|\d{1,4})[\s./_-]{1,2}){0,5}(?:\p{Lu}{1,5}|[Nn][°ºo])?\d{1,4})(?![\p{L}\d])(?!,\d)/u;
 const behind = /^\s{0,2}([-–—:.)])?(?:\s{1,12}["“„«(]?\p{Lu}|\s{0,12}$)/u;
-/** `CAB 27  5.9.22`: nothing but its day behind the number. */
+/** `CAB 27  5.9.22`: only a date follows the number. */
 const day = /^\s{1,12}\d{1,2}[./-]\d{1,2}[./-]\d{2,4}\s{0,3}$/u;
 
-/** Given the document, returns the marks of blocks that begin with a number of no common form but with others alike. */
+/** Returns the markers of blocks whose number format is non-standard but recurs. */
 export function learnedMarks(
   { text, blocks }: Layout,
   folded: string,

@@ -1,7 +1,7 @@
-// Numbered headings with a gap in their numbers → the same with the headings in the gap that lost their number.
+// Fills gaps in the item numbering with headings whose number is missing.
 //
 //   4. Notice of the meeting
-//   Voting list                   ← set as the others, and as many as are missing
+//   Voting list                   ← styled like the others, and as many as are missing
 //   6. Agenda
 
 import type { Candidate } from '../headings/heading.ts';
@@ -16,7 +16,7 @@ export function withLostNumbers(top: readonly Candidate[], plain: readonly Candi
   });
 }
 
-/** More numbers are left out with their items: closed ones, or those of another meeting. */
+/** Larger gaps are omitted items: closed ones, or those of another meeting. */
 const mostLost = 3;
 
 function between(before: Candidate, after: Candidate, plain: readonly Candidate[]): readonly Candidate[] {
@@ -30,7 +30,7 @@ function between(before: Candidate, after: Candidate, plain: readonly Candidate[
   return alike.find((members) => members.length === missing) ?? [];
 }
 
-/** Sizes measured on a scan differ by a share: a line without capitals or long letters looks smaller. */
+/** Sizes in a scan need a tolerance: a line without capitals or ascenders measures smaller. */
 function isSetAs(look: Candidate['look'], other: Candidate['look'], share: number): boolean {
   return (
     look.bold === other.bold &&

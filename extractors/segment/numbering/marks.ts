@@ -1,4 +1,4 @@
-// The beginning of a heading → its number mark.
+// Parses the number marker at the start of a heading.
 //
 //   Punkt 3: Titel      §42 Titel      7.A. Titel      24/017 Titel      *A. Titel      1.
 //   └─word └─value
@@ -12,7 +12,7 @@ import { phrasePattern, wordLetters } from '../../text/phrase-pattern.ts';
 export type Numeral = 'arabic' | 'letter' | 'roman' | 'compound' | 'ordinal';
 
 export interface NumberMark {
-  /** The word for item as printed, folded ("punkt"), or ''. */
+  /** The item keyword, folded ("punkt"), or ''. */
   readonly word: string;
   readonly numeral: Numeral;
   /** Numbers by depth: `7.A` → [7, 1]. */
@@ -21,11 +21,11 @@ export interface NumberMark {
   readonly text: string;
   /** What closes it: `.`, `)`, `:`, `-` or ''. */
   readonly close: string;
-  /** Offsets within the given text: of the number, and of what follows the mark. */
+  /** Offsets within the given text: of the number, and of what follows the marker. */
   readonly numberStart: number;
   readonly numberEnd: number;
   readonly end: number;
-  /** A second reading: what is printed was misread by a machine, `text` is what it stands for. */
+  /** True for an OCR correction; `text` is then the corrected number. */
   readonly misread: boolean;
 }
 
@@ -42,7 +42,7 @@ const numbers: readonly (readonly [Numeral, string])[] = [
   ['letter', String.raw`[a-zæøåäö](?![\p{L}\d])`],
 ];
 
-/** `TOP1`: no blank need stand between the word and its number. */
+/** `TOP1`: the space between keyword and number is optional. */
 function beforeNumber(word: string): string {
   const border = `(?!${wordLetters})`;
   const pattern = phrasePattern(word);
@@ -51,12 +51,12 @@ function beforeNumber(word: string): string {
 
 interface MarkPatterns {
   readonly worded: RegExp;
-  /** The word behind the letters of a body. */
+  /** The keyword after the abbreviation of a body. */
   readonly initialled: RegExp;
   readonly bare: readonly (readonly [Numeral, RegExp])[];
-  /** Null where the language numbers items with figures only. */
+  /** Null where the language numbers items with digits only. */
   readonly spelled: RegExp | null;
-  /** A number in words behind the word for item: `Ponto Um.`, `Item two:`. */
+  /** A number in words after the item keyword: `Ponto Um.`, `Item two:`. */
   readonly counted: RegExp;
 }
 
@@ -64,18 +64,18 @@ function longestFirst(words: readonly string[]): string[] {
   return words.toSorted((a, b) => b.length - a.length);
 }
 
-/** Words for the numbers from one on that items are counted with. */
+/** The number words that can number items. */
 function countingWords(words: Readonly<Record<string, number>>): Map<string, number> {
   const counting = Object.entries(words).filter(([, value]) => value > 0 && value <= mostSpelled);
   return new Map(counting.map(([word, value]) => [fold(word), value]));
 }
 
-/** Nobody spells out the number of a later item. */
+/** Higher item numbers are never spelled out. */
 const mostSpelled = 30;
 
 /**
- * What machines read where § is printed: `$ 4.`, `& 4.`, `$& 4.`, `£ 4.`, before a number with a full stop `8 4.`, and
- * with a number alone on its line `I 4`.
+ * OCR misreadings of §: `$ 4.`, `& 4.`, `$& 4.`, `£ 4.`, before a number with a full stop `8 4.`, and with a
+ * number alone on its line `I 4`.
  */
 const misreadSign = String.raw`[$&£]{1,2}|[3589](?=\s\d{1,2}\.\s)|i(?=\s\d{1,2}$)`;
 
@@ -104,7 +104,7 @@ const patterns = perLexicon(({ language }: Lexicon): MarkPatterns => {
   };
 });
 
-/** Given the folded text of one block, and as it is printed, returns the number mark it begins with, or null. */
+/** Returns the number marker at the start of a block's folded text, or null. */
 export function numberMark(folded: string, lexicon: Lexicon, printed = ''): NumberMark | null {
   const head = folded.slice(0, 60);
   const { worded, initialled, bare, spelled, counted } = patterns(lexicon);
@@ -125,25 +125,34 @@ export function numberMark(folded: string, lexicon: Lexicon, printed = ''): Numb
   return null;
 }
 
-/** `Forslag i møtet:`: what looks like a numeral is a small word, and the phrase goes on. */
+/** `Forslag i møtet:`: the apparent numeral is a function word within a phrase. */
 function isSmallWord({ 0: whole, 2: number = '', 3: close }: RegExpExecArray, printed: string): boolean {
   return close === '' && number === 'i' && /^i\s\p{Ll}/u.test(printed.slice(whole.length - 1, whole.length + 2));
 }
 
-/** `3 2024_GR_00023 – Title`: behind the number of the item that of its file, a year, letters and a number, parted from the title. */
+/** `3 2024_GR_00023 – Title`: a file number (year, letters, number) between item number and title. */
 const filedAs = /^\s{1,12}\d{4}([_/-])\p{L}{1,8}\1\d{2,6}\s{0,3}[-–—:]\s{1,3}(?=[\p{L}"'(])/u;
 
-/** `7-A 2020-7700`, `4-A 2018-6079: Title`: the number of its file behind one of two parts, alone or before the title. */
+/**
+ * `7-A 2020-7700`, `4-A 2018-6079: Title`: a file number after a two-part item number, alone or before the
+ * title.
+ */
 const fileAlone = /^\s{1,12}(?:\p{L}{1,5}[-\s])?\d{2,4}[-/]\d{2,6}(?:\s{0,3}$|\s?[–—:]\s{1,3}(?=[\p{L}"'(]))/u;
 
-/** Quick to say no: neither a numeral nor a word with a number, letter or roman numeral soon behind it. */
+/** Fast pre-check: a numeral, or a word followed closely by a number, letter or roman numeral. */
 const mayBegin =
   /^[\s*•(]{0,4}(?:\p{N}|[a-zæøåäö](?!\p{L})|[ivx]{1,6}(?!\p{L})|[§$&£#]|\p{L}.{0,40}?(?:\p{N}|\s(?:[a-zæøåäö]|[ivx]{1,6})(?!\p{L})))/u;
 
-/** The same for a number without a word: figures behind a few letters at most, or a letter or roman numeral alone. */
+/**
+ * The same for a number without a keyword: digits after a few letters at most, or a letter or roman numeral
+ * alone.
+ */
 const mayNumber = /^[\s*•(]{0,4}(?:\p{L}{0,5}[-/ _.]?\d|(?:[ivx]{1,6}|[a-zæøåäö])(?![\p{L}\d]))/u;
 
-/** A letter or roman numeral needs punctuation; a bare number needs a blank and a letter behind it, or nothing at all. */
+/**
+ * A letter or roman numeral needs punctuation; a bare number needs a space and a letter after it, or nothing
+ * at all.
+ */
 function closes(match: RegExpExecArray, numeral: Numeral, head: string, printed: string): boolean {
   const rest = head.slice(match[0].length);
   if (/^(?:19|20)\d{2}$/u.test(match[2] ?? '') && match[3] !== '.' && match[3] !== ')') return false;
@@ -162,8 +171,8 @@ function closes(match: RegExpExecArray, numeral: Numeral, head: string, printed:
 }
 
 /**
- * `MR sak 23/2017`, `PSak 15/16`, `O-sak 3`, `KS § 45`: letters of the body or kind before the word, which count for
- * nothing. Given the pattern of what may follow them, returns the match in the whole heading, or null.
+ * `MR sak 23/2017`, `PSak 15/16`, `O-sak 3`, `KS § 45`: skips an abbreviation before the keyword. Returns the
+ * pattern's match extended over the abbreviation, or null.
  */
 function behindInitials(pattern: RegExp, head: string, printed: string): RegExpExecArray | null {
   const letters = initials.exec(printed.slice(0, 60))?.[0].length ?? 0;
@@ -173,11 +182,11 @@ function behindInitials(pattern: RegExp, head: string, printed: string): RegExpE
   return found;
 }
 
-/** Two capitals and more before a blank; one before a hyphen or right before the word. */
+/** Two or more capitals before a space; one before a hyphen or right before the word. */
 const initials =
   /^\s{0,3}(?:\p{Lu}{2,6}[\s-]|\p{Lu}\p{L}{0,5}-|\p{Lu}{1,4}(?=\p{Lu}\p{Ll}{2})|\p{Lu}(?=\p{L}{3,8}\s))/u;
 
-/** `CAB.41 Title`: the letters of the body in capitals. */
+/** `CAB.41 Title`: the uppercase abbreviation of a body. */
 const filedBy = /^\s{0,3}\p{Lu}{2,5}\.\d{1,4}\s{1,6}\p{Lu}/u;
 
 /** `20-0113` alone in its cell: a file of the year 20; `058-2016`: the 58th of 2016. */
@@ -219,13 +228,13 @@ function spelledMark(match: RegExpExecArray, head: string, { language }: Lexicon
   return { ...markOf(match, 'ordinal', head), value: [value] };
 }
 
-/** `4,` by itself is a stop that was misread, or mistyped; `4.)` is as good as `4)`. */
+/** `4,` alone is a misread or mistyped full stop; `4.)` equals `4)`. */
 function closeOf(printed: string): string {
   if (printed === '.)') return ')';
   return printed === ',' ? '.' : printed;
 }
 
-/** `2.0` stands above `2.1`: it is the second item. */
+/** `2.0` is the parent of `2.1`: it is the second item. */
 function markValue(text: string, numeral: Numeral): number[] {
   if (numeral === 'letter') return [letterValue(text)];
   if (numeral === 'roman') return [romanValue(text)];

@@ -1,9 +1,9 @@
-// Number marks that were misread by a machine → a second reading of them, for the chain to choose from.
+// Adds corrected alternatives for number markers misread by OCR, for the chain search to choose from.
 //
 //   § 17 Elections          §
 //   318 Motions             ← "§18": the sign was read as a digit
 //   15 Auditors          ← the sign was lost
-//   398 Minutes             ← "39 §", on pages that were recognised, where 408, 418 … follow
+//   398 Minutes             ← "39 §", on OCR pages, where 408, 418 … follow
 //   i. Election of a chair  ← "1."
 //   2. Accounts
 import { firstLine, type Layout } from '../../layout/model.ts';
@@ -11,7 +11,7 @@ import type { Candidate } from '../headings/heading.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
 import type { NumberMark } from './marks.ts';
 
-/** Given candidates in reading order, returns them with second readings right behind the first ones. */
+/** Returns the candidates in reading order, each followed by its alternative if it has one. */
 export function withSecondReadings(layout: Layout, candidates: readonly Candidate[]): Candidate[] {
   const paragraphs = candidates.filter(({ mark }) => mark?.word === '§').length >= t.readingSample;
   const lost = (candidate: Candidate) => (paragraphs ? withoutSign(layout, candidate) : null);
@@ -31,7 +31,7 @@ export function withSecondReadings(layout: Layout, candidates: readonly Candidat
   });
 }
 
-/** `i. Colour`, `ii. Price` at one edge, whatever stands between: `ii` is no misread 11. */
+/** `i. Colour`, `ii. Price` at the same indent, even with text between: `ii` is not a misread 11. */
 function isNextRoman({ at, mark, look }: Candidate, candidates: readonly Candidate[]): boolean {
   if (mark?.numeral !== 'roman' || mark.value[0] === 1) return false;
   const above = candidates.findLast((other) => other.at < at && other.mark && isAtEdge(other.look.indent, look.indent));
@@ -55,8 +55,8 @@ function secondReading(
 }
 
 /**
- * Recognised numbers whose last digit is the sign: without it, but not with it, one follows the other. Of those that say
- * the same number (page heads repeat it) the likeliest heading.
+ * OCR numbers whose last digit is a misread §: they are consecutive only without it. If page headers repeat a
+ * number, the best-scoring candidate is kept.
  */
 function withSignBehind(layout: Layout, candidates: readonly Candidate[]): Map<Candidate, NumberMark> {
   const signed = candidates.flatMap((candidate) => {
@@ -75,7 +75,7 @@ function withSignBehind(layout: Layout, candidates: readonly Candidate[]): Map<C
   return new Map(steps >= t.signSteps ? [...best.values()].map(({ candidate, mark }) => [candidate, mark]) : []);
 }
 
-/** `15  Elections` between § 14 and § 16 of a sheet read by a machine: the sign was not seen. */
+/** `15  Elections` between § 14 and § 16 on an OCR page: the § was missed. */
 function withoutSign(layout: Layout, { mark, at }: Candidate): NumberMark | null {
   const line = layout.blocks[at]?.lines[0];
   const recognised = line?.source === 'ocr' || line?.words[0]?.word.hidden !== undefined;
@@ -87,7 +87,7 @@ function reading(mark: NumberMark, word: string, digits: string): NumberMark {
   return { ...mark, numeral: 'arabic', word, text: digits, value: [Number(digits)], misread: true };
 }
 
-/** The sign § read as 3, 5 or 8, before a number of one or two digits, and as 8 behind one of up to three. */
+/** The sign § read as 3, 5 or 8, before a number of one or two digits, and as 8 after one of up to three. */
 const signAsDigit = /^[358]\d{1,2}$/u;
 const digitAsSign = /^[1-9]\d{0,2}8$/u;
 

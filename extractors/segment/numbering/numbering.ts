@@ -1,4 +1,4 @@
-// Numbered candidates → the numbering of the items: one that runs through, begins anew under headings, or begins anew by slips.
+// Chooses the item numbering: continuous, restarting under headings, or restarting by mistake.
 
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
@@ -6,13 +6,13 @@ import { bestChain, type Chain, isStyled, likeness, type Restart, slippedRestart
 
 export interface Numbering {
   readonly chain: Chain;
-  /** Members at which the numbers begin anew under a heading. */
+  /** Members at which the numbers restart under a heading. */
   readonly restarts: readonly Candidate[];
 }
 
 /**
- * The best chain of numbers. Where numbers that never begin anew explain the document about as well as numbers that begin
- * anew under plain headings, they are the items: what begins anew are lists inside them.
+ * The best chain. A continuous numbering wins if it explains the document about as well as one that restarts
+ * under headings; the restarting numbers are then lists inside items.
  */
 export function numbering(numbered: readonly Candidate[], plain: readonly Candidate[], input: OutlineInput): Numbering {
   const headBetween = (a: Candidate, b: Candidate) =>
@@ -45,7 +45,7 @@ export function withFileNumbers(members: readonly Candidate[], candidates: reado
   return [...members, ...strays].sort((x, y) => x.at - y.at);
 }
 
-/** A numbering begins anew between two members of the straight chain: it is a list inside an item. */
+/** A numbering restarts between two members of the continuous chain: it is a list inside an item. */
 function holdsRestart(straight: Chain, anew: Chain): boolean {
   const last = straight.members.at(-1)?.at ?? 0;
   return restartsOf(anew).some(({ at }) => at < last);
@@ -62,7 +62,7 @@ function proseShare(members: readonly Candidate[]): number {
   return members.filter(({ prose }) => prose).length / Math.max(1, members.length);
 }
 
-/** Right above each beginning of the numbering stands a heading, and these look alike. */
+/** Each start of the numbering has a heading directly above it, all of one style. */
 function headsAreAlike(anew: Chain, plain: readonly Candidate[]): boolean {
   const restarts = restartsOf(anew);
   const heads = headsOfRestarts(anew, restarts, plain);
@@ -70,7 +70,7 @@ function headsAreAlike(anew: Chain, plain: readonly Candidate[]): boolean {
   return heads.length === restarts.length + 1 && first !== undefined && withKin([first], heads).length === heads.length;
 }
 
-/** Points, weighed by how much of the document lies between first and last. */
+/** The score, weighted by how much of the document lies between first and last. */
 export function weight(members: readonly Candidate[], score: number, input: OutlineInput): number {
   const first = members[0];
   const last = members.at(-1);
@@ -78,7 +78,7 @@ export function weight(members: readonly Candidate[], score: number, input: Outl
   return score * (0.5 + (0.5 * (last.at - first.at)) / Math.max(1, input.blockCount));
 }
 
-/** Members at which the numbering begins anew. */
+/** Members at which the numbering restarts. */
 function restartsOf(chain: Chain): Candidate[] {
   return chain.members.filter((member, i) => {
     const before = chain.members[i - 1]?.mark?.value ?? [];

@@ -1,4 +1,4 @@
-// Headings whose numbers stand below them, beside the text → the same headings with their numbers.
+// Joins headings to item numbers that are printed below them, beside the text.
 //
 //              APOLOGIES                               ← a plain heading
 //   PL49/22    Apologies were received from Ann Ek.    ← its number
@@ -10,7 +10,10 @@
 import type { Candidate } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
-/** Given all candidates, joins plain headings and the numbers right below them, where nearly all numbers of a form stand so. */
+/**
+ * Given all candidates, joins plain headings and the numbers right below them, where nearly all numbers of a
+ * format are placed that way.
+ */
 export function withNumbersBelow(
   candidates: readonly Candidate[],
   isLabel: (candidate: Candidate) => boolean,
@@ -32,7 +35,7 @@ export function withNumbersBelow(
   });
 }
 
-/** A heading set apart, and right below it a number before text that is none. */
+/** A styled heading with a number and body text directly below. */
 function isPair(head: Candidate, number: Candidate): boolean {
   if (head.mark || head.runIn || !number.mark || !number.number || number.at !== head.at + head.blocks) return false;
   const isPlain = ({ look }: Candidate) => !look.bold && !look.caps && !look.underlined;

@@ -1,4 +1,4 @@
-// Numbers that begin a heading and belong to its title: those of houses.
+// Detects street numbers at the start of a heading, which belong to its title.
 //
 //   1140 N. RIVERBEND DRIVE – SIGN CODE
 //   27 CRESTVIEW TERRACE – A ROOM ADDITION      12 rue du Port – permis de construire
@@ -8,8 +8,8 @@ import type { Candidate } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 /**
- * Given all candidates, takes bare numbers of styled headings into the titles where none follows upon another: such
- * numbers do not count. In recognised text a digit may be a sign that was misread.
+ * Moves bare numbers of styled headings into the title if they form no sequence. OCR text is exempt, because
+ * a digit there may be a misread symbol.
  */
 export function withHouseNumbers({ blocks }: Layout, candidates: readonly Candidate[]): readonly Candidate[] {
   const isRecognised = ({ at }: Candidate) => blocks.slice(at, at + 1).some((own) => firstLine(own).source === 'ocr');

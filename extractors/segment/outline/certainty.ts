@@ -1,8 +1,8 @@
-// The chosen headings and all that could have stood in their place → how sure each of them is.
+// Estimates the confidence of each heading from its margin over the alternatives.
 //
-//   3. Harbour      next best without it: 2 → 4, a number left out      far behind: sure
+//   3. Harbour      next best without it: 2 → 4, a number left out      much worse: high confidence
 //   4. School
-//   12. May         next best without it: 4 → 5, as it should be        ahead: unsure
+//   12. May         next best without it: 4 → 5, as it should be        better: low confidence
 
 import type { Candidate } from '../headings/heading.ts';
 import { stepScore } from '../numbering/chain.ts';
@@ -14,9 +14,8 @@ interface Placed {
 }
 
 /**
- * Given the headings in reading order, all numbered candidates and the weight of the chosen kind of headings over the
- * other kind (null where there is none), returns for each heading 0..1: the distance of the outline from the best one
- * without that heading.
+ * Returns 0..1 per heading: the margin of the outline over the best one without that heading. `rival` is the
+ * weight of the chosen heading kind relative to the other kind, or null if there is none.
  */
 export function certaintiesOf(
   headings: readonly Placed[],
@@ -35,7 +34,7 @@ export function certaintiesOf(
   });
 }
 
-/** Points of a member with its steps, less those of the best way past it: no member at all, or another in its place. */
+/** The score through a member, minus the best score when it is skipped or replaced. */
 function numberedDistance(
   candidate: Candidate,
   before: Placed | undefined,
@@ -51,7 +50,7 @@ function numberedDistance(
   return Math.min(points.mostDistance, through(candidate) - past);
 }
 
-/** Points of a step; a forbidden one, or none at the ends, counts as a bad one. */
+/** The step score, with a floor for disallowed steps; 0 at either end of the chain. */
 function step(from: Candidate | undefined, to: Candidate | undefined): number {
   if (!from || !to) return 0;
   return Math.max(

@@ -1,4 +1,4 @@
-// Headings → where the lines above them begin that belong to what follows: a case number, the name of the closed part.
+// Finds lines above a heading that belong to its item, such as a case number or a closed-session title.
 //
 //   The report was approved.
 //   CLOSED AGENDA
@@ -11,7 +11,7 @@ import { findPhrases, phraseBook, wholeIn } from '../../text/phrase.ts';
 import type { Heading } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
-/** A token of digits, separators and single letters that is no day: `00.01.00-P35-1-19`, `1-22-74-11-24`. */
+/** A token of digits, separators and single letters that is not a date: `00.01.00-P35-1-19`, `1-22-74-11-24`. */
 const caseNumber =
   /^(?=(?:[^\d]{0,40}\d){4})(?!\d{1,2}[./-]\d{1,2}[./-]\d{2,4}$)[\p{Lu}\d](?:[\p{L}\d]|[./_-](?=[\p{L}\d])){5,40}$/u;
 
@@ -41,7 +41,7 @@ export function leadStarts(
   });
 }
 
-/** `Subject | 3. The harbour`: the label in the row of a heading, at its left; the same before several headings is a form's. */
+/** `Subject | 3. The harbour`: the label left of a heading. If it repeats, it is a form label. */
 function labelBeside(
   { blocks }: Layout,
   folded: string,
@@ -58,7 +58,7 @@ function isNumber({ text }: Layout, block: Block | undefined): boolean {
   return caseNumber.test(printed) && /[./_-]/u.test(printed);
 }
 
-/** `Municipal board      § 114      02.10.2023`: cells of one row that name the body, the number and the day. */
+/** `Municipal board      § 114      02.10.2023`: cells of one row that name the body, the number and the date. */
 function isHeadOfExcerpt(folded: string, lexicon: Lexicon, { cell }: Block, blocks: readonly Block[]): boolean {
   if (!cell) return false;
   const row = blocks.filter(({ cell: other }) => other?.table === cell.table && other.row === cell.row);
@@ -83,7 +83,7 @@ const bodies = perLexicon(({ language: { meeting } }: Lexicon) =>
   phraseBook(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
 );
 
-/** "Closed agenda": of more than one word, for a single one may say so of the item above. */
+/** "Closed agenda": needs several words, because a single word may describe the previous item. */
 function namesPart(folded: string, lexicon: Lexicon, { start, end }: Block): boolean {
   const printed = folded.slice(start, end).trim();
   return printed.includes(' ') && printed.length < t.partNameChars && wholeIn(parts(lexicon), printed) !== null;

@@ -1,4 +1,4 @@
-// Notes in nested bullets → the outermost bullets: each names a matter, and what was said of it is set in below.
+// Treats the outermost bullets of nested notes as item headings.
 //
 //   • The harbour
 //      ◦ Ek: when will the mole be mended?
@@ -11,10 +11,10 @@ import { type Span, trimmed } from '../../text/span.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { rowThresholds as rows } from './row-thresholds.ts';
 
-/** A sign for an entry; `o` is how word processors print a ring, private signs are those of fonts of symbols. */
+/** A bullet. Word processors print `o` for a hollow bullet, and symbol fonts use private-use characters. */
 const bullet = /^(?:[•▪■●○◦‣➢➤❖·*\p{Co}–-]|o(?=\s))\s{0,4}(?=\S)/u;
 
-/** Given a document without headings, returns the outermost bullets with their titles; empty where it is not written so. */
+/** Given a document without headings, returns the outermost bullets with their titles; empty for other layouts. */
 export function outerBullets({ text, blocks }: Layout, tail: number): ReadonlyMap<Block, Span> {
   const entries = blocks.flatMap((block) => {
     const sign = block.end > tail || block.contents ? null : bullet.exec(text.slice(block.start, block.start + 8));

@@ -1,4 +1,4 @@
-// Candidates → the outline of the meeting: which headings are items, at which level, under which parent.
+// Builds the outline of a meeting: which candidates are items, and at which level.
 
 import { type Family, familiesOf } from '../headings/families.ts';
 import type { Candidate, Heading, OutlineInput } from '../headings/heading.ts';
@@ -49,7 +49,7 @@ function rivalOf(top: readonly Candidate[], chain: Chain | null, family: Family,
   return top[0]?.mark ? ratio : 1 / Math.max(0.1, ratio);
 }
 
-/** Numbers without style that run on under styled headings, more numbers than headings: the headings are the items. */
+/** If unstyled numbers continue across fewer styled headings, the headings are the items. */
 function runsUnderHeads(chain: Chain, family: Family): boolean {
   const [first] = family.members;
   const unstyled = chain.members.filter((member) => !isStyled(member) && member.mark?.value.length === 1);
@@ -72,7 +72,7 @@ function membersBefore(chain: Chain, head: Candidate | undefined): Candidate[] {
   return chain.members.filter((member) => head !== undefined && member.at < head.at);
 }
 
-/** `In the chair`, `Present`, `Apologies`, set as the items that follow them: who was there is no item. */
+/** `In the chair`, `Present`, `Apologies`, styled like the items after them, are attendance labels. */
 function belowRoll(family: Family, { rolls }: OutlineInput): Family {
   const first = family.members.findIndex((member) => !rolls.has(member));
   if (first < rows.rollHeads) return family;
@@ -80,7 +80,7 @@ function belowRoll(family: Family, { rolls }: OutlineInput): Family {
   return { members, score: (family.score * members.length) / family.members.length };
 }
 
-/** The best family, with others of the same weight of look joined in reading order. */
+/** The best family, merged in reading order with families of similar style. */
 function bestFamily(plain: readonly Candidate[]): Family {
   const [best, ...others] = familiesOf(plain);
   if (!best) return { members: [], score: 0 };
@@ -123,7 +123,7 @@ function topLevel(
   return chain.score >= t.chainFloor ? [...chain.members] : [];
 }
 
-/** Numbers in bold or larger letters above headings set further in: these are parts of the items, however many. */
+/** Bold numbered headings outrank any number of indented unnumbered ones, which are parts of the items. */
 function outranks(chain: Chain, family: Family): boolean {
   const [first] = family.members;
   if (!first || chain.members.length < t.leastHeads || membersBefore(chain, first).length < 1) return false;
@@ -131,13 +131,13 @@ function outranks(chain: Chain, family: Family): boolean {
   return weaker.length >= rows.weakerShare * family.members.length;
 }
 
-/** Set in further, and no stronger in any way. */
+/** Indented further and no more prominent. */
 function isWeaker({ look: head }: Candidate, { look: number }: Candidate): boolean {
   const setIn = !head.centred && !number.centred && head.indent > number.indent + t.sameIndentPt;
   return setIn && number.bold && !(head.size > number.size + 0.6);
 }
 
-/** `(19)` above `A.`, `B.`, `C.`: letters are parts of the number that stands right above them. */
+/** `(19)` above `A.`, `B.`, `C.`: letters are parts of the number directly above them. */
 function numbersAbove(chain: Chain, restarts: readonly Candidate[], input: OutlineInput): Candidate[] {
   if (chain.members[0]?.mark?.numeral !== 'letter') return [];
   const numbers = input.candidates.filter(({ mark }) => mark !== null && mark.numeral !== 'letter');
@@ -145,7 +145,7 @@ function numbersAbove(chain: Chain, restarts: readonly Candidate[], input: Outli
   return heads.length === restarts.length + 1 ? heads : [];
 }
 
-/** A numbered list that lies within one gap of a longer row of headings. */
+/** A numbered list that lies within one gap of a longer series of headings. */
 function isLocalList(chain: Chain, family: Family): boolean {
   const first = chain.members[0];
   const last = chain.members.at(-1);

@@ -1,4 +1,4 @@
-// Numbered lines below the items → those that are paragraphs with a number, and no sub-items.
+// Distinguishes numbered paragraphs from sub-items.
 //
 //   4. MINUTES
 //   4.1 Minutes of 15 June                       ← a title among paragraphs, with text of its own
@@ -30,8 +30,8 @@ export function paragraphsAmong(
 }
 
 /**
- * Where titles of two parts are set apart (**4.1 Minutes**), what has as many parts or more and is plain text is none:
- * `2.1 Mr Ek declared an interest`. Returns the least number of parts of such titles.
+ * If titles at some depth are styled (**4.1 Minutes**), plain text at that depth or deeper is not a title:
+ * `2.1 Mr Ek declared an interest`. Returns the smallest such depth.
  */
 function titledDepth(styled: readonly Candidate[]): number {
   const depths = styled.flatMap(({ mark }) =>
@@ -41,25 +41,25 @@ function titledDepth(styled: readonly Candidate[]): number {
   return own ?? Infinity;
 }
 
-/** Without a look or word of its own; `5-A` and `(22-365)` are numbers that agendas and files have, not paragraphs. */
+/** Unstyled and without a keyword. `5-A` and `(22-365)` are agenda and file numbers, not paragraph numbers. */
 function isPlain({ look, mark }: Candidate): boolean {
   if (mark?.numeral === 'compound' && mark.close === ')') return false;
   return mark?.word === '' && !/^\d{1,3}[.-]?\p{L}$/u.test(mark.text) && !(look.bold || look.caps || look.underlined);
 }
 
-/** Entries of one form are judged together, wherever they stand. */
+/** Entries of one number format are classified together, across the document. */
 function formOf({ mark }: Candidate): string {
   return [mark?.numeral, mark?.close, mark?.value.length].join(' ');
 }
 
-/** Most are sentences, and not each of them has a text of its own, as a request has its answer. */
+/** Most entries are sentences without text below them, unlike questions that each have an answer. */
 function numbersParagraphs(family: readonly Candidate[], places: ReadonlyMap<number, Candidate>): boolean {
   const sentences = family.filter(isSentence);
   if (family.length < 2 || sentences.length <= t.paragraphShare * family.length) return false;
   return sentences.filter((entry) => !places.has(entry.at + entry.blocks)).length <= t.answeredShare * sentences.length;
 }
 
-/** Most entries put a motion: each is business of its own. */
+/** Most entries put a motion, so each is an item. */
 function putsMotions(family: readonly Candidate[], motions: ReadonlySet<Candidate>): boolean {
   return family.filter((entry) => motions.has(entry)).length > t.motionShare * family.length;
 }
@@ -68,7 +68,7 @@ function isSentence({ stopped, prose }: Candidate): boolean {
   return stopped || prose;
 }
 
-/** Below a title among paragraphs stand paragraphs that count from 1, or text without a number. */
+/** A title is followed by paragraphs numbered from 1, or by unnumbered text. */
 function isTitle(entry: Candidate, places: ReadonlyMap<number, Candidate>): boolean {
   const below = places.get(entry.at + entry.blocks);
   if (!below) return !entry.runIn;

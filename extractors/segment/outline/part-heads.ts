@@ -1,19 +1,19 @@
-// Numbered headings and plain ones → the plain headings of the parts under which the numbers run on.
+// Finds unnumbered part headings across which the item numbering continues.
 //
-//   FINANCE                       ← head of a part
+//   FINANCE                       ← part heading
 //   2024-043 – Supplementary budget
 //   2024-044 – Grants to clubs
 //   ENVIRONMENT                   ← the next
 //   2024-045 – Yearly report on the waterworks
-//   OTHER BUSINESS                ← a title that meetings have may have its text below, and no number
+//   OTHER BUSINESS                ← a standard title may have its text below, and no number
 import { familiesOf } from '../headings/families.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { rowThresholds as rowLimits } from './row-thresholds.ts';
 
 /**
- * Given the numbered headings chosen as items and the plain candidates, returns the row of plain headings of one look that
- * nearly all stand right above a number or are titles that meetings have; empty where there is none.
+ * Returns a family of unnumbered headings nearly all of which directly precede a numbered item or are
+ * standard agenda titles; empty if there is none.
  */
 export function partHeads(top: readonly Candidate[], plain: readonly Candidate[]): readonly Candidate[] {
   const [opening] = top;
@@ -32,7 +32,7 @@ export function partHeads(top: readonly Candidate[], plain: readonly Candidate[]
   return heading?.members.filter(({ runIn }) => !runIn) ?? [];
 }
 
-/** In capitals, bold, larger or in the middle where the numbered headings are not. */
+/** In capitals, bold, larger or centred where the numbered headings are not. */
 function isSetApart({ look, runIn }: Candidate, { look: numbered }: Candidate): boolean {
   if (runIn) return false;
   if (look.size > numbered.size + t.partSizePt || (look.caps && !numbered.caps)) return true;

@@ -1,4 +1,4 @@
-// Numbered lines between top headings → those that are points of a decision or recommendation, and no items.
+// Detects numbered points of a decision or recommendation, which are not sub-items.
 //
 //   89. District plan
 //       Decision
@@ -11,7 +11,7 @@
 //       1. To join the group of buyers ← counts from 1 right below the label, bold as the label may be
 import type { Candidate } from '../headings/heading.ts';
 
-/** Given the top headings, what stands between them and the blocks that label decisions, returns the points among it. */
+/** Returns the points among the candidates between top-level headings. */
 export function pointsOf(
   top: readonly Candidate[],
   inside: readonly Candidate[],
@@ -39,13 +39,13 @@ function isSpelledPlainly({ look, mark }: Candidate): boolean {
   return mark?.numeral === 'ordinal' && !(look.bold || look.underlined || look.caps);
 }
 
-/** Behind a word for item that the headings do not have, and set like text. */
+/** Unstyled, with an item keyword that the parent heading does not use. */
 function isWordedPlainly({ look, mark }: Candidate, parent: Candidate | undefined): boolean {
   const worded = mark !== null && mark.word !== '' && mark.word !== parent?.mark?.word;
   return worded && !(look.bold || look.underlined || look.caps);
 }
 
-/** By a number alone, where the heading above has another kind, and set like text or a decision in bold. */
+/** A plain or bold number of a different kind from the parent heading's. */
 function isCountedPlainly({ look, mark }: Candidate, parent: Candidate | undefined): boolean {
   const counted = mark?.numeral === 'arabic' && mark.word === '' && mark.value.length === 1;
   const isOtherKind = parent?.mark?.numeral !== 'arabic' || parent.mark.word !== '';

@@ -1,4 +1,4 @@
-// Numbered lines between top headings → where a paper that was read into the minutes begins: its chapters are no items.
+// Excludes the chapters of documents quoted in the minutes from the sub-items.
 //
 //   12. Rules for the bonus of the staff
 //        I. Who is entitled            ← counts from I below one numbered heading
@@ -6,7 +6,7 @@
 import type { Candidate } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
-/** Given the top headings and what stands between them, returns that without the chapters of such papers and what they hold. */
+/** Removes such chapters and their content from the candidates between top-level headings. */
 export function withoutChapters(top: readonly Candidate[], inside: readonly Candidate[]): readonly Candidate[] {
   const chapters = inside.filter(
     (one) =>
@@ -22,7 +22,7 @@ export function withoutChapters(top: readonly Candidate[], inside: readonly Cand
   return inside.filter((one) => !papers.some(({ parent, start }) => one.at >= start && parentOf(one) === parent));
 }
 
-/** `a. The party` / `i. on 11 June`: set in further than the lettered entry above, a list inside it. */
+/** `a. The party` / `i. on 11 June`: a nested list, indented under a lettered entry. */
 function isInLetter({ at, look }: Candidate, inside: readonly Candidate[]): boolean {
   const above = inside.findLast((other) => other.at < at && other.mark !== null && other.mark.numeral !== 'roman');
   return above?.mark?.numeral === 'letter' && above.look.indent < look.indent - t.sameIndentPt;

@@ -1,28 +1,31 @@
-// What a row of headings takes.
+// Thresholds for series of headings.
 
 export const rowThresholds = {
-  /** Plain headings of one look are heads of parts: so many, and this share of them right above a number or known as titles. */
+  /** Part headings: the minimum count, and the share that must precede a number or be a standard title. */
   partHeads: 2,
   partsShare: 0.7,
-  /** So many numbers of a form of their own make a row, … */
+  /** Minimum length of a series in a learned number format. */
   learnedRow: 3,
-  /** … in which at least this share of the steps is by one. */
+  /** Minimum share of its steps that increase by one. */
   learnedSteps: 0.6,
-  /** A row of numbers behind a word of the house's own reaches over more than this share of the document: others are lists inside it. */
+  /** Share of the document that a series with a learned keyword must span; shorter ones are lists. */
   leadReach: 0.3,
-  /** So many different titles behind one label make it the house's word for an item. */
+  /** Distinct titles after one label that make it the template's item keyword. */
   ledTitles: 4,
-  /** At least this share of the plain headings is set weaker than every number: then they are parts of the numbered items. */
+  /**
+   * Share of unnumbered headings that must be less prominent than every numbered one to count as parts of
+   * items.
+   */
   weakerShare: 0.8,
-  /** So many heads of lists of people in a row are no items: a single one, "Apologies", is printed as one of them. */
+  /** This many consecutive attendance labels are not items. A single one, such as "Apologies", may be. */
   rollHeads: 3,
-  /** A blank is narrower (em), also in stretched lines: columns and cells lie further apart. */
+  /** Maximum word space in ems, even in justified lines; columns and cells are further apart. */
   blankEm: 1.6,
-  /** So many lines of one look that stand below text are headings, however many of their kind stand right under another. */
+  /** This many same-style lines after body text are sub-headings, however many others directly follow a heading. */
   subsFurtherDown: 3,
-  /** So many numbered titles set apart: plain numbers of as many parts are those of paragraphs. */
+  /** With this many styled numbered titles, unstyled numbers of the same depth are paragraphs. */
   styledTitles: 4,
-  /** Notes are written in bullets when this share of the blocks has one, and nested when this share of the outermost has some below. */
+  /** Nested notes: the minimum share of bulleted blocks, and of outermost bullets that have children. */
   bulletShare: 0.6,
   bulletParents: 0.7,
 } as const;

@@ -1,6 +1,6 @@
-// Numbered headings → the same with the plain headings of their row, where the row begins before the first number.
+// Adds unnumbered headings that are siblings of the numbered ones.
 //
-//   PLEDGE OF ALLEGIANCE              ← set as the numbered ones: only motions have numbers
+//   PLEDGE OF ALLEGIANCE              ← styled like the numbered ones: only motions have numbers
 //   MOTION NO. 15-018 MINUTES
 //   COMMITTEE REPORTS
 //   MOTION NO. 15-019 BILLS
@@ -8,8 +8,8 @@ import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 /**
- * Given the top headings, numbered, and all plain ones, adds those set exactly alike: titles that meetings have and, where
- * these stand above and below the first number and the numbers have a word of their own, all others.
+ * Adds identically styled standard agenda titles. If these occur both before and after the first number and
+ * the numbers have a keyword, adds all identically styled headings.
  */
 export function withSiblings(
   top: readonly Candidate[],
@@ -30,7 +30,7 @@ export function withSiblings(
   return [...top, ...siblings].toSorted((a, b) => a.at - b.at);
 }
 
-/** In bold, underlined or capitals: plain text is set as plain text is. */
+/** Bold, underlined or uppercase; matching an unstyled heading would prove nothing. */
 function isSetApart({ look }: Candidate): boolean {
   return look.bold || look.underlined || look.caps;
 }

@@ -1,11 +1,11 @@
-// What stands between top headings → headings of sub-items: numbered or headed parts with text of their own.
+// Finds sub-item headings between the top-level headings.
 //
 //   9. Indkomne forslag
-//      Forslag A: Fiberinternet        ← item word
+//      Forslag A: Fiberinternet        ← item keyword
 //   7. REGULAR AGENDA ITEMS
-//      7.A. Design Review …            ← number goes on from its parent's
+//      7.A. Design Review …            ← number extends its parent's
 //   3. COMMITTEE REPORTS
-//      Dam Committee – …               ← a look of its own, twice and more
+//      Dam Committee – …               ← a distinct style, used at least twice
 
 import { type Family, familiesOf } from '../headings/families.ts';
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
@@ -43,7 +43,7 @@ function parentOf(top: readonly Candidate[], candidate: Candidate): Candidate | 
   return top.findLast((other) => other.at < candidate.at);
 }
 
-/** The heading above with fewer parts in its number: `7.A` and `7.B` both stand below `7`. */
+/** The heading above with fewer parts in its number: `7.A` and `7.B` both belong to `7`. */
 function higherOf(top: readonly Candidate[], { at, mark }: Candidate): Candidate | undefined {
   const parts = mark?.value.length ?? 0;
   return top.findLast((other) => other.at < at && (other.mark?.value.length ?? 0) < parts);
@@ -69,7 +69,10 @@ function numberedSubs(top: readonly Candidate[], inside: readonly Candidate[], b
   ];
 }
 
-/** `a)`, `b)` below one heading, `Proposal 1`, `Proposal 2` below another: rows below headings that have none yet. */
+/**
+ * `a)`, `b)` below one heading, `Proposal 1`, `Proposal 2` below another: finds series under headings that
+ * have none yet.
+ */
 function subsElsewhere(
   top: readonly Candidate[],
   found: readonly Candidate[],
@@ -95,7 +98,10 @@ function isFileRow({ mark, blocks }: Candidate): boolean {
   return mark.close === ')' || (mark.close === '' && blocks > 1);
 }
 
-/** The only number under headings that have none, and no first one: "Punkt 10c – gifts" speaks of a clause; in a cell of its own it is a figure. */
+/**
+ * A single number above 1 under unnumbered headings: "Punkt 10c – gifts" cites a clause, and in its own cell
+ * it is a value.
+ */
 function isStray(top: readonly Candidate[], { mark }: Candidate): boolean {
   return top.every((head) => head.mark === null) && (mark?.value[0] ?? 1) > 1;
 }
@@ -135,7 +141,7 @@ function textedGroups(top: readonly Candidate[], inside: readonly Candidate[], b
 }
 
 /**
- * The next entry is of a list inside this one, set in further and counted otherwise:
+ * The next entry starts a nested list, with a deeper indent and another numeral type:
  *
  *     a. The summer party
  *         i. on 11 June
@@ -150,7 +156,7 @@ function areSentences(group: readonly Candidate[]): boolean {
   return group.length > 1 && stopped > t.paragraphShare * group.length;
 }
 
-/** Short titles numbered 1, 2 … anew under several top headings, most of them with text of their own. */
+/** Short titles numbered from 1 under several top headings, most of them with text of their own. */
 function spreadTitles(top: readonly Candidate[], inside: readonly Candidate[], blockCount: number): Set<Candidate> {
   const marked = new Set([...top, ...inside].map(({ at }) => at));
   const entries = inside.filter(({ mark }) => mark?.numeral === 'arabic' && mark.word === '' && mark.close !== '');
@@ -164,7 +170,10 @@ function spreadTitles(top: readonly Candidate[], inside: readonly Candidate[], b
   return new Set([...forms.values()].filter(isSpread).flat());
 }
 
-/** A title rather than an entry of a list ("RS 14/23 Letter of the ministry"): a look, an item word, or a row of short titles with text of their own. */
+/**
+ * A title rather than an entry of a list ("RS 14/23 Letter of the ministry"): it has a style or an item
+ * keyword, or is in a series of short titles with text of their own.
+ */
 function isHeadingLike(top: readonly Candidate[], candidate: Candidate, texted: ReadonlySet<Candidate>): boolean {
   const { look, mark } = candidate;
   const numbered = top.filter((head) => head.mark !== null).length > t.numberedTop * top.length;
@@ -207,20 +216,26 @@ function plainSubs(
     .sort((a, b) => a.at - b.at);
 }
 
-/** `AFSV` among `Roof works`, both underlined at one edge: capitals or text behind them make no other kind of heading. */
+/**
+ * `AFSV` among `Roof works`, both underlined at one indent: capitals or run-in text do not make a different
+ * kind of heading.
+ */
 function isSetAs({ members: [a] }: Family, { members: [b] }: Family): boolean {
   if (!a?.look.underlined || !b?.look.underlined) return false;
   const sameEdge = Math.abs(a.look.indent - b.look.indent) < t.sameIndentPt;
   return sameEdge && Math.abs(a.look.size - b.look.size) < 0.6;
 }
 
-/** Lines that mostly stand right under a heading go with it: a second line, an address, a name. Sub-headings also stand further down. */
+/**
+ * Lines that mostly follow a heading directly belong to it (second line, address, name). Real sub-headings
+ * also occur later.
+ */
 function mostlyUnder(members: readonly Candidate[], heads: ReadonlySet<number>): boolean {
   const under = members.filter(({ at, runIn }) => !runIn && heads.has(at)).length;
   return under > members.length / 2 && members.length - under < rows.subsFurtherDown;
 }
 
-/** Lines that mostly stand right above people ("Members", "Substitutes") are heads of a list. */
+/** Lines that mostly precede names ("Members", "Substitutes") are list labels. */
 function mostlyOver(members: readonly Candidate[], opensRoster: OutlineInput['opensRoster']): boolean {
   return members.filter(({ at, blocks, runIn }) => !runIn && opensRoster(at + blocks)).length > members.length / 2;
 }

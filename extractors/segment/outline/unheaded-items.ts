@@ -1,4 +1,4 @@
-// Minutes without a chain of headings → items: one above its section labels, or one for each paragraph of business.
+// Finds items in minutes without headings: one item above the section labels, or one per paragraph.
 //
 //   Punkter til behandling          The agenda was approved after motion by Holm.
 //   Åben sag                        Public comments were heard.
@@ -34,7 +34,10 @@ const accessMarks = perLexicon(({ language }: Lexicon) => {
   return new RegExp(`^[\\s(]{0,3}(?:${phrases.join('|')})[\\s):.]{0,3}$`, 'u');
 });
 
-/** The last short block above the first label that is no mark of access, and no cell of the table the label is in. */
+/**
+ * The last short block above the first label that is neither an open/closed marker nor a cell of the label's
+ * table.
+ */
 function headingAbove(layout: Layout, folded: string, lexicon: Lexicon, label: Block | undefined): Block | null {
   const at = label ? layout.blocks.indexOf(label) : -1;
   const above = layout.blocks.slice(0, Math.max(0, at)).toReversed();
@@ -54,7 +57,7 @@ function isTitle(text: string): boolean {
   return /\p{L}{3}/u.test(text) && words <= (/[.!?]\s*$/u.test(text) ? t.stoppedLead : t.plainHeadingWords);
 }
 
-/** `City Board 20.3.2017 § 10`: a body and its day, in a few words. */
+/** `City Board 20.3.2017 § 10`: a body and a date, in a few words. */
 function isHandling(text: string, lexicon: Lexicon): boolean {
   return (
     text.split(/\s+/u).length <= t.stoppedLead && findDates(text, lexicon.calendar).some(({ iso }) => iso !== null)
@@ -76,7 +79,7 @@ function paragraphItems(layout: Layout, folded: string, lexicon: Lexicon, tail: 
   });
 }
 
-/** The text of an item begins behind its title and the colon. */
+/** The text of an item begins after its title and the colon. */
 function itemBelow(layout: Layout, folded: string, lexicon: Lexicon, item: ItemSegment): ItemSegment {
   const body = { start: Math.min(item.title.end + 1, item.body.end), end: item.body.end };
   const inside = layout.blocks.filter((block) => block.end > body.start && block.start < body.end);
@@ -84,8 +87,8 @@ function itemBelow(layout: Layout, folded: string, lexicon: Lexicon, item: ItemS
 }
 
 /**
- * `Public comments: None`, `New business:`, set as text: where several such stand in a document and titles of meetings are
- * among them, all below them is theirs.
+ * Unstyled `Public comments: None`, `New business:`: these are headings if there are several and one is a
+ * standard agenda title.
  */
 function colonHeads(layout: Layout, folded: string, lexicon: Lexicon, tail: number): ReadonlyMap<Block, Span> {
   const found = layout.blocks.flatMap((block) => {

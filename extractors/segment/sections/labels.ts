@@ -1,4 +1,4 @@
-// Blocks → section labels: the printed words that open a section inside an item.
+// Detects the labels that start a section within an item.
 //
 //   Sagsfremstilling                          alone on its line
 //   Beslutning i Direktionen den 12-10-2022   with body and date
@@ -14,7 +14,7 @@ import type { Span } from '../../text/span.ts';
 export interface SectionLabel {
   readonly role: SectionRole;
   readonly heading: Span;
-  /** Where the section's text begins: behind a run-in label, or the end of the block. */
+  /** Where the section's text begins: after a run-in label, or the end of the block. */
   readonly bodyStart: number;
 }
 
@@ -30,10 +30,10 @@ function wholeLabel(phrase: string): string {
   return phrasePattern(phrase.replace(/\s?…$/u, '')) + (open ? String.raw`(?:[\s,].{0,90})?` : '');
 }
 
-/** Longest label (characters) that can still be one. */
+/** Maximum label length, in characters. */
 const longest = 110;
 
-/** Blocks are asked more than once: as headings, as sections, as column heads. */
+/** Cached because blocks are tested as headings, sections and column headers. */
 const known = new WeakMap<Layout, { readonly lexicon: Lexicon; readonly labels: Map<Block, SectionLabel | null> }>();
 
 /** Given a block, returns the section label it begins with, or null. */
@@ -49,8 +49,8 @@ export function sectionLabel(layout: Layout, folded: string, lexicon: Lexicon, b
 }
 
 /**
- * Given a block, returns the labels of decisions and attachments with which lines inside it begin: `Decision: Adopted.`
- * set without white above, behind a line that ends a sentence, or right where the text of the item begins (`from`).
+ * Finds decision and attachment labels on inner lines of a block: `Decision: Adopted.` without space above,
+ * after a line that ends a sentence or at the start of the item text (`from`).
  */
 export function lineLabels(
   layout: Layout,
@@ -111,7 +111,7 @@ function labelOf(layout: Layout, folded: string, lexicon: Lexicon, block: Block)
   return styledLead(layout, block, folded, lexicon);
 }
 
-/** `DECISION NO. 4: The lease is signed.`: decisions counted through the year. */
+/** `DECISION NO. 4: The lease is signed.`: decisions numbered through the year. */
 function countedRole(text: string, lexicon: Lexicon): SectionRole | null {
   const word = /^(\p{L}{3,20})\s(?:\p{L}{1,3}[.º°]{0,2}\s{0,2})?\d{1,4}(?:[/-]\d{2,4})?$/u.exec(text)?.[1];
   return word && labelRole(word, lexicon) === 'decision' ? 'decision' : null;
@@ -144,7 +144,7 @@ function isSentence(text: string, block: Block): boolean {
   return printed.includes(' ') && /\p{L}[)”"»]?\.$/u.test(printed) && !firstLine(block).bold;
 }
 
-/** `Rådmannens innstilling enstemmig vedtatt`: what was proposed begins the line, what became of it ends it. */
+/** `Rådmannens innstilling enstemmig vedtatt`: a proposal followed by its result, not a label. */
 function tellsVote(role: SectionRole | null, text: string, lexicon: Lexicon): boolean {
   return (role === 'recommendation' || role === 'proposal') && hasPhrase(votedOn(lexicon), text);
 }
@@ -162,12 +162,12 @@ export function labelRole(text: string, lexicon: Lexicon): SectionRole | null {
   return roleOf(bare, lexicon) ?? roleOf(initials.exec(bare)?.[1] ?? '', lexicon);
 }
 
-/** `D E C I S I O N`, typed with a blank behind every letter, is one word. */
+/** `D E C I S I O N`, typed with a space after every letter, is one word. */
 function closedUp(label: string): string {
   return /^\p{L}(?:\s\p{L}){3,20}$/u.test(label) ? label.replace(/\s/gu, '') : label;
 }
 
-/** `FS - vedtak`, `KST-behandling`: the letters of the body before the label. */
+/** `FS - vedtak`, `KST-behandling`: the abbreviation of the body before the label. */
 const initials = /^\p{L}{2,4}\s?[-–]\s?(\p{L}.{2,80})$/u;
 
 function roleOf(bare: string, lexicon: Lexicon): SectionRole | null {
@@ -180,7 +180,7 @@ function roleOf(bare: string, lexicon: Lexicon): SectionRole | null {
   return null;
 }
 
-/** Made when first tried: few labels of a language stand in one document. */
+/** Compiled lazily, because a document uses few of the labels. */
 function patternOf(phrase: string, made: Map<string, RegExp>): RegExp {
   const pattern = made.get(phrase) ?? new RegExp(`^(?:${wholeLabel(phrase)})$`, 'u');
   made.set(phrase, pattern);

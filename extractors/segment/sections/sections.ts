@@ -1,4 +1,4 @@
-// The text of an item → its sections: what stands under each label, and what stands before the first.
+// Splits the text of an item into sections at its labels.
 import type { SectionRole } from '../../../schemas/record.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
@@ -43,7 +43,7 @@ function dayLabel({ start, end }: Block): SectionLabel {
   return { role: 'decision', heading: { start, end }, bodyStart: end };
 }
 
-/** The first block of a cell whose column is headed by a section label, and the first one behind such cells. */
+/** The first block of a cell whose column is headed by a section label, and the first one after such cells. */
 function columnLabel(
   block: Block,
   columns: ReadonlyMap<Block, SectionRole | null>,

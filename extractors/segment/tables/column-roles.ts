@@ -1,6 +1,6 @@
-// The head of an item table → which sections its columns hold.
+// Derives the section role of each column from the header row of an item table.
 //
-//   No.  Subject       Decision      ← head: the third column is of decisions
+//   No.  Subject       Decision      ← header: the third column has decisions
 //   3    The harbour   Approved.
 import type { SectionRole } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
@@ -17,8 +17,8 @@ interface HeadedColumn {
 }
 
 /**
- * Given the laid-out document, returns the cells that stand below a column head which is a section label, with its role;
- * the cells of the head rows themselves have the role null, and heads over amounts.
+ * Maps each cell under a section-label header to that role. Header cells, including those over amounts, map
+ * to null.
  */
 export function columnRoles(layout: Layout, folded: string, lexicon: Lexicon): Map<Block, SectionRole | null> {
   const roles = new Map<Block, SectionRole | null>();
@@ -47,7 +47,7 @@ export function columnRoles(layout: Layout, folded: string, lexicon: Lexicon): M
   return roles;
 }
 
-/** Left of a column of these the agenda's own words decide nothing. */
+/** Text left of a column with these roles is agenda text, not a decision. */
 const tellsAll: ReadonlySet<SectionRole> = new Set(['decision', 'discussion']);
 
 function rowOf(layout: Layout, first: Block): Block[] {
@@ -66,7 +66,7 @@ function isHeadRow(row: readonly Block[]): boolean {
   return row.length > 1 && row.every((block) => block.lines.length === 1 && firstLine(block).bold);
 }
 
-/** A head row with a section label among its cells; other columns behind it say who is to act. */
+/** A header row that contains a section label. Unlabelled columns after it name assignees. */
 function headed(layout: Layout, folded: string, lexicon: Lexicon, row: readonly Block[]): HeadedColumn[] {
   if (!isHeadRow(row)) return [];
   let labelled = false;
@@ -79,7 +79,7 @@ function headed(layout: Layout, folded: string, lexicon: Lexicon, row: readonly 
   });
 }
 
-/** `Account | Adopted | New` over `Schools | 61 400 | 62 600`: below the head stand numbers, no words. */
+/** `Account | Adopted | New` over `Schools | 61 400 | 62 600`: the column contains only numbers. */
 function holdsAmounts({ text, blocks }: Layout, { cell: head }: Block): boolean {
   const below = blocks.filter(
     ({ cell }) => cell && cell.table === head?.table && cell.column === head.column && cell.row > head.row,
@@ -88,8 +88,8 @@ function holdsAmounts({ text, blocks }: Layout, { cell: head }: Block): boolean 
 }
 
 /**
- * `Action` over `JL`, `NS/GP`, or over `JL`, `Clerk`, `NS`: who is to act, no decision; a head that is printed again on the
- * next page stands for the same column.
+ * `Action` over `JL`, `NS/GP`, or over `JL`, `Clerk`, `NS`: assignees, not decisions. A header repeated on
+ * the next page continues the column.
  */
 function holdsNames({ text, blocks }: Layout, lexicon: Lexicon, head: Block): boolean {
   const left = firstLine(head).box[0];
@@ -106,7 +106,7 @@ function holdsNames({ text, blocks }: Layout, lexicon: Lexicon, head: Block): bo
   return others.length === 0 || (named.size > 1 && others.every((line) => someone.test(line)));
 }
 
-/** `Approved`, `No objection`: what became of the item. */
+/** `Approved`, `No objection`: an outcome. */
 function tells(line: string, lexicon: Lexicon): boolean {
   return hasPhrase(outcomes(lexicon), fold(line));
 }
@@ -117,7 +117,7 @@ const initials = /^\p{Lu}{1,4}(?:[\s/,&]{1,3}\p{Lu}{1,4}){0,5}$/u;
 /** `Clerk`, `All members`: at most two words beside initials, and no sentence. */
 const someone = /^\p{Lu}\p{Ll}{2,20}(?: \p{L}\p{Ll}{2,20})?$/u;
 
-/** "Ref", "Action", "Owner", "Due": what is headed "Action" beside "Owner" is a task, no decision. */
+/** "Ref", "Action", "Owner", "Due": what is headed "Action" beside "Owner" is a task, not a decision. */
 function isTaskHead(folded: string, lexicon: Lexicon, row: readonly Block[]): boolean {
   const heads = row.map(({ start, end }) =>
     wholeIn(taskHeads(lexicon), folded.slice(start, end).replace(/[\s:]{1,3}$/u, '')),
@@ -129,10 +129,10 @@ function isTaskHead(folded: string, lexicon: Lexicon, row: readonly Block[]): bo
 
 const taskHeads = perLexicon(({ language }: Lexicon) => phraseBook(language.handling.actions));
 
-/** What an item is about and what was said of it; where a column holds that, the next tells what came of it. */
+/** Roles whose column is followed by the outcome column. */
 const beforeDeciding: ReadonlySet<SectionRole | null> = new Set(['background', 'discussion']);
 
-/** Below "Minutes/Decision" stands what was said, and in it what was decided; beside a column that tells the matter, the latter. */
+/** A "Minutes/Decision" column is discussion, unless another column has the background or discussion. */
 function headRole(layout: Layout, folded: string, lexicon: Lexicon, block: Block, isTold: boolean): SectionRole | null {
   const label = sectionLabel(layout, folded, lexicon, block);
   if (label) return label.bodyStart === block.end ? label.role : null;

@@ -1,4 +1,4 @@
-// Rows of a table with the number, the body and its day → the heading near them with that number.
+// Assigns item numbers from docket rows (number, body, date) to the adjacent headings.
 //
 //   Saknr     Utval           Type   Dato             Board of health   § 61   26.04.2023
 //   029/2016  Formannskapet   PS     14.04.2016       The new clinic                        ← title
@@ -18,7 +18,7 @@ import { segmentThresholds as t } from '../thresholds.ts';
 import { sameRow, standsFree } from './lone-cells.ts';
 
 interface DocketRow {
-  /** Indices of its first block and of the one behind its last. */
+  /** Block index range; the end is exclusive. */
   readonly from: number;
   readonly to: number;
   readonly mark: NumberMark;
@@ -26,9 +26,8 @@ interface DocketRow {
 }
 
 /**
- * Given all candidates, gives plain headings the number of the row above them, or of that below, and drops what was read
- * in such rows. Of several rows, the way of a case through its bodies, the last tells the number; a row that comes again
- * heads the next page.
+ * Gives unnumbered headings the number of the docket row above or below, and drops candidates inside such
+ * rows. If several rows list the case history, the last has the number. A repeated row is a page header.
  */
 export function withDocketNumbers(
   layout: Layout,
@@ -58,7 +57,7 @@ export function withDocketNumbers(
     });
 }
 
-/** Every row of few letters that holds a number by itself, the name of a body and a day. */
+/** Short rows that contain a lone number, a body name and a date. */
 function docketRows(layout: Layout, folded: string, lexicon: Lexicon): DocketRow[] {
   const rows: DocketRow[] = [];
   const { blocks } = layout;
@@ -92,7 +91,7 @@ function isDay(text: string, { calendar }: Lexicon): boolean {
   return findDates(text, calendar).some(({ start, end }) => start === 0 && end >= text.length - 1);
 }
 
-/** The first heading below the row, behind cells and short lines only; else the one right above its table. */
+/** The first heading below the row, skipping cells and short lines only; else the one right above its table. */
 function titleBeside(
   { blocks }: Layout,
   { from, to }: DocketRow,
@@ -126,7 +125,7 @@ function numbered({ blocks }: Layout, title: Candidate, { from, mark, number }: 
   return { ...title, mark, number, heading: { start, end: title.heading.end } };
 }
 
-/** The first cell of the row, or of the row of column heads above it. */
+/** The first cell of the row, or of the row of column headers above it. */
 function headsOf(blocks: readonly Block[], from: number): Block | undefined {
   const first = blocks[from];
   const isHead = ({ cell, lines }: Block) =>

@@ -1,9 +1,9 @@
-// A block in a table → whether other cells stand in its row.
+// Detects whether a block is alone in its table row.
 import type { Block, Layout } from '../../layout/model.ts';
 
 /**
- * In no table, or in a row of its own: the layout took it for one of the table above. The time of day beside it counts for
- * nothing, nor do paragraphs below it in its cell: `9:15 | CLERK – Bo Lund brought: | two bills`.
+ * True outside a table, or alone in a row that layout analysis added to the table above. A time beside it and
+ * further paragraphs in its cell are ignored: `9:15 | CLERK – Bo Lund brought: | two bills`.
  */
 export function standsFree({ blocks }: Pick<Layout, 'blocks'>, at: number): boolean {
   const block = blocks[at];

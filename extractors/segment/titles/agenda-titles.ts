@@ -1,4 +1,4 @@
-// Numbers without titles, which stand in the agenda printed above → headings with the titles of the agenda.
+// Takes titles from the printed agenda for headings that are only a number.
 //
 //   1. Election of a chair
 //   2. Accounts
@@ -41,7 +41,7 @@ export function withAgendaTitles(
   return [...others, ...bare.map(headed)].toSorted((a, b) => a.at - b.at);
 }
 
-/** `TOP 1:`, `Ad 1.`: a number behind a word, of which the agenda has an entry; without a word it must stand alone. */
+/** `TOP 1:`, `Ad 1.`: a keyword and a number that is on the agenda. Without a keyword, the number must be alone. */
 function bareNumber(folded: string, lexicon: Lexicon, run: readonly Candidate[], block: Block, at: number): Bare[] {
   if (block.contents || block.cell) return [];
   const text = folded.slice(block.start, block.end);

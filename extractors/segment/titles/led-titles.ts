@@ -1,4 +1,4 @@
-// Rows that all begin with the same label → the headings beside it.
+// Finds headings in table rows that start with a recurring label.
 //
 //   IN RE:    NEW BUSINESS
 //   The clerk told the board of the bridge.
@@ -8,7 +8,7 @@ import type { Candidate } from '../headings/heading.ts';
 import { rowThresholds as t } from '../outline/row-thresholds.ts';
 import { sameRow } from '../tables/lone-cells.ts';
 
-/** Given the document, returns the cells set as headings behind a label that comes again and again before other words. */
+/** Returns the styled cells that follow a label which recurs with different titles. */
 export function ledTitles({ text, blocks }: Layout): ReadonlySet<Block | undefined> {
   const rows = blocks.flatMap((label, i) => {
     const title = blocks[i + 1];
@@ -30,7 +30,7 @@ function isSameCell(a: Block, b: Block): boolean {
   return sameRow(a, b) && a.cell?.column === b.cell?.column;
 }
 
-/** Given the candidates and which of them stand behind the label, drops the plain ones that look the same without it. */
+/** Drops unnumbered candidates that have the style of the labelled ones but no label. */
 export function besideLabels(candidates: readonly Candidate[], isLed: (candidate: Candidate) => boolean): Candidate[] {
   const looks = new Set(candidates.filter(isLed).map(formOf));
   return candidates.filter((candidate) => candidate.mark || isLed(candidate) || !looks.has(formOf(candidate)));

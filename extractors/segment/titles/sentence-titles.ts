@@ -1,4 +1,4 @@
-// The title of a numbered line → whether it is a sentence, or the beginning of one.
+// Detects whether the title of a numbered line is a sentence or the start of one.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
 import { blankParts } from '../../text/signs.ts';
@@ -6,15 +6,15 @@ import type { Span } from '../../text/span.ts';
 import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
-/** The shortest words that tell a language: longer ones ("møte") may be those of a title. */
+/** Short function words only: longer ones ("møte") may end a title. */
 const smallWords = perLexicon(
   ({ language }: Lexicon) => new Set(language.general.functionWords.filter((word) => word.length <= t.smallWord)),
 );
 
-/** Signs at the end of a title that tell how it ends: a search through all of it would take longer. */
+/** Characters examined at the end of a title, to avoid scanning all of it. */
 const lastSigns = 13;
 
-/** `1. Att  ⇥  the report be noted`: a small word in one cell, the clause that it opens in the next. */
+/** `1. Att  ⇥  the report be noted`: a function word in one cell, the clause that it opens in the next. */
 export function opensClause({ blocks }: Layout, title: string, lexicon: Lexicon, at: number): boolean {
   const [block, next] = [blocks[at], blocks[at + 1]];
   return block !== undefined && next !== undefined && smallWords(lexicon).has(title) && sameRow(block, next);

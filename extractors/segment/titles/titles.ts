@@ -1,4 +1,4 @@
-// A block that may be a heading → where its title ends.
+// Finds where the title ends in a heading block.
 //
 //   1. CONVENE:   7:03 p.m.                      → CONVENE
 //   1. Welcome & Review. The Chair called …      → Welcome & Review.
@@ -56,11 +56,11 @@ export function titleSpan(
   return numberedTitle(layout, folded, lexicon, whole);
 }
 
-/** Characters: a long title and the word behind it; and the shortest title, so that no letter before a colon is one. */
+/** Characters: a long title plus one word, and a minimum that rules out a single letter before a colon. */
 const longestEmptyPlace = 100;
 const shortestTitle = 3;
 
-/** `ANNOUNCEMENTS: None`, `Old business — none.`: where the sign before the only word stands, which says that there is nothing. */
+/** `ANNOUNCEMENTS: None`, `Old business — none.`: returns the offset of the separator before the word for none. */
 function emptyPlace(text: string, folded: string, lexicon: Lexicon, { start, end }: Span): number | null {
   if (end - start > longestEmptyPlace) return null;
   const behind = /\s?[:–—]\s([^:–—]{2,20})$/u.exec(text.slice(start, end));
@@ -85,8 +85,9 @@ function labelledLine(layout: Layout, folded: string, lexicon: Lexicon, block: B
 }
 
 /**
- * `Dam Committee – Bo Lund submitted a report.` without any style: a few words that begin in capitals, a dash or
- * colon, then a sentence. Returns the length of the lead, or null. Inside a heading in bold neither parts anything.
+ * `Dam Committee – Bo Lund submitted a report.` without any style: a few words that begin in capitals, a dash
+ * or colon, then a sentence. Returns the length of the lead, or null. Inside a heading in bold neither is a
+ * separator.
  */
 function plainLead(text: string, whole: Span): number | null {
   const printed = text.slice(whole.start, Math.min(whole.end, whole.start + 300));
@@ -98,7 +99,7 @@ function plainLead(text: string, whole: Span): number | null {
   return isCapitals || partCount(behind) >= t.leadText ? found[1].length : null;
 }
 
-/** Where a bold or underlined lead ends, if the first line has one behind `start`. */
+/** Where a bold or underlined lead ends, if the first line has one after `start`. */
 function leadEnd(layout: Layout, block: Block, start: number): number | null {
   const line = firstLine(block);
   if (line.bold || line.underlined) return line.bold ? styledEnd(layout, block) : null;
@@ -108,7 +109,7 @@ function leadEnd(layout: Layout, block: Block, start: number): number | null {
   return last.end;
 }
 
-/** A recognised lead ends in a sign or before a dash, or is underlined: single words are read as bold now and then. */
+/** OCR sometimes marks single words as bold, so a lead must also end at punctuation or be underlined. */
 function isSetApart(line: Line, count: number): boolean {
   const [last, next] = [line.words[count - 1], line.words[count]];
   const isClosed = /[.:;!?–—-]["”’)]?$/u.test(last?.word.text ?? '') || /^[:–—-]/u.test(next?.word.text ?? '');
@@ -146,7 +147,7 @@ const plainTexts: Readonly<Record<Style, WeakMap<Layout, boolean>>> = {
   underlined: new WeakMap(),
 };
 
-/** Most letters are of lines without the style. */
+/** Most of the text does not have the style. */
 function isMostlyPlain(layout: Layout, style: Style): boolean {
   const known = plainTexts[style].get(layout);
   if (known !== undefined) return known;
@@ -156,7 +157,7 @@ function isMostlyPlain(layout: Layout, style: Style): boolean {
   return plain;
 }
 
-/** `Closed session: The lease`: a mark of access before the title. */
+/** `Closed session: The lease`: an open/closed marker before the title. */
 const accessPrefix = perLexicon(({ language }: Lexicon) => {
   const phrases = [...language.items.open, ...language.items.closed];
   const pattern = new RegExp(`^(?:${phrases.map(phrasePattern).join('|')})$`, 'u');
@@ -202,7 +203,7 @@ function dashLead(printed: string): number | null {
   return partCount(printed.slice(found[0].length)) >= t.leadText ? found[1].length : null;
 }
 
-/** `Motion (Ek – Holm) to mend the pier.`: the dash stands between brackets and parts nothing. */
+/** `Motion (Ek – Holm) to mend the pier.`: a dash inside brackets is not a separator. */
 function endsInBrackets(lead: string): boolean {
   return lead.lastIndexOf('(') > lead.lastIndexOf(')');
 }
@@ -220,7 +221,7 @@ function closesTitle(before: string, words: number): boolean {
   return words <= t.colonTitleWords || (words <= 12 && before === before.toUpperCase());
 }
 
-/** Without a closing colon, comma or dash; a full stop stays (LABELLING: "Headings keep a printed full stop"). */
+/** Trims a trailing colon, comma or dash. Headings keep a printed full stop. */
 function closed(text: string, start: number, end: number): Span {
   const span = trimmed(text, { start, end });
   const tail = /[\s:,–—-]{1,4}$/u.exec(text.slice(Math.max(span.start, span.end - 4), span.end));

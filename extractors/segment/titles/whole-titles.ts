@@ -1,8 +1,8 @@
-// Titles cut at a colon, dash or full stop → whole ones, where the headings of a chain are lines of their own.
+// Restores titles that were cut at a colon, dash or full stop, when the headings are on their own lines.
 //
-//   3. Vote: Annual report 2031 (Ann, 10 mins)      ← the text stands below, as it does for the others
+//   3. Vote: Annual report 2031 (Ann, 10 mins)      ← the text is below, as it does for the others
 //   The report was sent to the board in March.
-//   4. Vote: Budget for the new kitchen             ← "Vote" comes again: it is the title of neither
+//   4. Vote: Budget for the new kitchen             ← "Vote" repeats: it is the title of neither
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { type Block, type Layout, lastLine } from '../../layout/model.ts';
 import { startsWithPhrase } from '../../text/phrase.ts';
@@ -13,18 +13,18 @@ import { labelRole } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { resultBook } from './results.ts';
 
-/** What stands in the block of a heading behind its title. */
+/** The rest of a heading's block after its title. */
 interface Cut {
   readonly heading: Heading;
   /** Empty where the title is the whole block. */
   readonly rest: Span;
-  /** The rest may belong to a title: no sentence, no result, no time of day. */
+  /** The rest may belong to a title: it is not a sentence, result or time. */
   readonly open: boolean;
   /** Text of the item follows in blocks of its own. */
   readonly texted: boolean;
 }
 
-/** Given the headings of the items in reading order, returns them with their titles made whole. */
+/** Given the headings of the items in reading order, returns them with complete titles. */
 export function withWholeTitles(
   layout: Layout,
   folded: string,
@@ -71,7 +71,7 @@ function isTitleText(text: string, folded: string, lexicon: Lexicon, { start, en
   return !lexicon.language.general.none.includes(said) && startsWithPhrase(resultBook(lexicon), said) === null;
 }
 
-/** Most headings of the row have nothing of the text in their own block, but below it. */
+/** Most headings of the series have their text in separate blocks below. */
 function standAlone(kin: readonly Cut[]): boolean {
   return kin.filter(({ open, texted }) => open && texted).length >= t.aloneShare * kin.length;
 }
@@ -81,7 +81,7 @@ function sameTitle(folded: string, a: Cut, b: Cut): boolean {
   return x === y;
 }
 
-/** The title is set in bold or underlined, what stands behind it is not. */
+/** The title is bold or underlined and the text after it is not. */
 function turnsPlain(layout: Layout, { heading: { candidate } }: Cut): boolean {
   const block: Block | undefined = layout.blocks[candidate.at + candidate.blocks - 1];
   if (!block) return false;

@@ -1,9 +1,9 @@
-// Dictionaries of a PDF into the kinds of active content in them, which are never run.
+// Detects active content (scripts, launch actions, media) in a PDF without running it.
 import type { Dict, Page, PdfDocument } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import { core } from '../patches/pdfjs.ts';
 import { readable } from './fallible.ts';
 
-/** Actions (ISO 32000-1, table 198) that do something instead of leading somewhere. */
+/** Actions (ISO 32000-1, table 198) other than navigation. */
 const actions = new Map([
   ['JavaScript', 'javascript'],
   ['Launch', 'launch-action'],
@@ -27,7 +27,7 @@ const annotations = new Map([
 /** An action may be followed by others; real files chain two or three. */
 const longestChain = 20;
 
-/** What opening, printing or closing the document would do, and what its scripts' names say. */
+/** Collects document-level actions, named scripts and XFA forms. */
 export function documentActions({ catalog }: PdfDocument, found: Set<string>): void {
   const dict = catalog.cloneDict();
   noteAction(entryOf(dict, 'OpenAction'), found);
@@ -37,7 +37,7 @@ export function documentActions({ catalog }: PdfDocument, found: Set<string>): v
   if (catalog.acroForm?.has('XFA')) found.add('xfa-form');
 }
 
-/** What opening the page or touching something on it would do. */
+/** Collects the actions of a page and its annotations. */
 export function pageActions({ pageDict, annotations: list }: Page, { xref }: PdfDocument, found: Set<string>): void {
   noteTriggers(pageDict, found);
   for (const entry of list) {
@@ -50,7 +50,7 @@ export function pageActions({ pageDict, annotations: list }: Page, { xref }: Pdf
   }
 }
 
-/** `AA`: actions by what triggers them. */
+/** `AA`: additional actions, keyed by trigger event. */
 function noteTriggers(dict: Dict, found: Set<string>): void {
   const triggers = entryOf(dict, 'AA');
   if (!(triggers instanceof core.Dict)) return;

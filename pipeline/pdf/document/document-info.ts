@@ -1,17 +1,17 @@
-// An open PDF into what is known of the file as a whole.
+// Reads document-level information: metadata, outline, page labels and embedded file names.
 import type { OutlineItem, PdfDocument } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import type { DocumentInfo } from '../../../schemas/pages.ts';
 import { core } from '../patches/pdfjs.ts';
 import { readable } from './fallible.ts';
 import { isoDate } from './pdf-date.ts';
 
-/** Characters of a title, name or label; longer ones are cut. */
+/** Longer titles, names and labels are truncated (characters). */
 const longestText = 1_000;
-/** Entries of an outline, a list of attachments; real ones have hundreds. */
+/** Limit on outline entries and embedded files; real documents have hundreds. */
 const mostEntries = 10_000;
 const deepestOutline = 20;
 
-/** `pagesKept` bounds the page labels; `activeContent` is what was met while the pages were read. */
+/** `pagesKept` bounds the page labels; `activeContent` is what was found while the pages were read. */
 export async function documentInfo(
   document: PdfDocument,
   pagesKept: number,
@@ -54,7 +54,7 @@ function attachmentNames({ catalog }: PdfDocument): string[] {
 
 type OutlineEntry = DocumentInfo['outline'][number];
 
-/** Depth first, as a reader sees it in the side panel. */
+/** Flattens the outline depth first. */
 async function outlineOf(document: PdfDocument, items: readonly OutlineItem[]): Promise<OutlineEntry[]> {
   const entries: OutlineEntry[] = [];
   const walk = async (level: number, children: readonly OutlineItem[]): Promise<void> => {
@@ -68,7 +68,7 @@ async function outlineOf(document: PdfDocument, items: readonly OutlineItem[]): 
   return entries;
 }
 
-/** 1-based page of a destination: `[page, …]`, or a name to look up. Null if it leads nowhere. */
+/** 1-based page of a destination: `[page, …]`, or a name to look up. Null if unresolved. */
 async function pageOf({ catalog, numPages }: PdfDocument, dest: unknown): Promise<number | null> {
   const explicit = typeof dest === 'string' ? readable(() => catalog.getDestination(dest), null) : dest;
   const [target] = Array.isArray(explicit) ? explicit : [];
@@ -76,7 +76,7 @@ async function pageOf({ catalog, numPages }: PdfDocument, dest: unknown): Promis
   return typeof index === 'number' && Number.isInteger(index) && index >= 0 && index < numPages ? index + 1 : null;
 }
 
-/** A reference to something that is no page of the document leads nowhere: that is an answer, not a failure. */
+/** A reference to something other than a page gives null rather than an error. */
 async function indexOf(catalog: PdfDocument['catalog'], target: InstanceType<typeof core.Ref>): Promise<number | null> {
   return catalog.getPageIndex(target).catch(() => null);
 }

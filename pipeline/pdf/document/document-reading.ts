@@ -1,4 +1,4 @@
-// The bytes of a PDF into its pages, one after the other, and what is known of the whole.
+// Reads a PDF page by page, within the configured limits.
 import type { Page, PdfDocument } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import type { ErrorCode } from '../../../schemas/failure.ts';
 import type { DocumentInfo, PageModel } from '../../../schemas/pages.ts';
@@ -11,7 +11,7 @@ import { documentActions, pageActions } from './active-content.ts';
 import { documentInfo } from './document-info.ts';
 import { codeOf, type OpenPdf, openPdf } from './open-pdf.ts';
 
-/** A fault of the document as a whole. */
+/** An error that fails the whole document. */
 export class DocumentFault extends Error {
   override readonly name = 'DocumentFault';
   readonly code: DocumentFaultCode;
@@ -22,7 +22,7 @@ export class DocumentFault extends Error {
   }
 }
 
-/** Hands over each page as soon as it is read. Rejects with a `DocumentFault`. */
+/** Emits each page as soon as it is read. Rejects with a `DocumentFault`. */
 export async function readPdf(
   bytes: Uint8Array,
   limits: ReadLimits,
@@ -59,7 +59,7 @@ function refuseBombs(): void {
   throw new DocumentFault('limit', 'The PDF holds compressed data that unpacks to more than the limit `streamBytes`.');
 }
 
-/** Forms that only Adobe's own programs can show, and folders of files in the shape of a PDF. */
+/** Rejects XFA forms and PDF portfolios, whose pages are only placeholders. */
 function refuseShells({ catalog, numPages }: PdfDocument): void {
   const form = catalog.acroForm;
   const fields = form?.getArray('Fields');
@@ -95,7 +95,10 @@ async function readPages(pdf: OpenPdf, limits: ReadLimits, handOver: (page: Page
   return documentInfo(document, failures.length, active);
 }
 
-/** `failures`: for each page that was handed over, its code or null; `tooMany` characters were on the next one. */
+/**
+ * `failures` has the error code or null of each emitted page; `tooMany` means the next page exceeded the
+ * character limit.
+ */
 function refuseUnreadable(failures: readonly (string | null)[], tooMany: boolean): void {
   if (failures.includes(null)) return;
   if (failures.includes('limit') || tooMany) {
@@ -107,7 +110,7 @@ function refuseUnreadable(failures: readonly (string | null)[], tooMany: boolean
   throw new DocumentFault('malformed', 'Not one page of the PDF can be read.');
 }
 
-/** A page that cannot be read costs only itself. */
+/** An unreadable page is marked as failed and does not fail the document. */
 async function pageOrFailure(
   pdf: OpenPdf,
   number: number,
@@ -126,7 +129,7 @@ async function pageOrFailure(
   }
 }
 
-/** The parser takes a page whose content is lost for an empty one; an empty page has no content entry at all. */
+/** pdf.js treats a missing content stream as an empty page, but a truly empty page has no Contents entry. */
 function refuseMissingContent({ pageDict, content }: Page): void {
   if (!pageDict.has('Contents') || content instanceof core.BaseStream) return;
   const parts = Array.isArray(content) ? content : [null];

@@ -1,4 +1,4 @@
-// The bytes of a PDF into a document whose pages can be read one by one.
+// Opens a PDF with the pdf.js parser.
 import type { Handler, PdfDocument, TranslatedFont } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import { type FontFace, fontFace } from '../text/font-face.ts';
 import { type Layers, layersOf } from './optional-content.ts';
@@ -11,12 +11,12 @@ export interface OpenPdf {
   readonly document: PdfDocument;
   readonly handler: Handler;
   readonly layers: Layers;
-  /** Fonts met so far, by the name the parser gives them. */
+  /** Fonts loaded so far, by their pdf.js name. */
   readonly fonts: ReadonlyMap<string, FontFace>;
   close(): Promise<void>;
 }
 
-/** Where fonts go when the parser has read them: to the document they belong to. */
+/** The loaded fonts of each open document. */
 const shelves = new WeakMap<Handler, Map<string, FontFace>>();
 
 core.TranslatedFont.prototype.send = function send(this: TranslatedFont, handler: Handler): void {
@@ -24,7 +24,7 @@ core.TranslatedFont.prototype.send = function send(this: TranslatedFont, handler
   if (shelf !== undefined && !shelf.has(this.loadedName)) shelf.set(this.loadedName, fontFace(this));
 };
 
-/** Rejects with pdf.js's own exceptions; `codeOf` tells what they mean. */
+/** Rejects with pdf.js exceptions; `codeOf` maps them to error codes. */
 export async function openPdf(bytes: Uint8Array): Promise<OpenPdf> {
   const fonts = new Map<string, FontFace>();
   const handler: Handler = { ...packageData };
@@ -47,7 +47,7 @@ export async function openPdf(bytes: Uint8Array): Promise<OpenPdf> {
   return { document: pdfDocument, handler, fonts, layers: layersOf(pdfDocument.catalog.optionalContentConfig), close };
 }
 
-/** If the table of objects is broken, once more, looking for the objects themselves. */
+/** Retries in recovery mode if the cross-reference table is damaged. */
 async function initialise(manager: { initDocument(recovering: boolean): Promise<void> }): Promise<void> {
   try {
     await manager.initDocument(false);
@@ -57,7 +57,7 @@ async function initialise(manager: { initDocument(recovering: boolean): Promise<
   }
 }
 
-/** What it means that a document cannot be opened, told by the class of what was thrown. */
+/** Maps a pdf.js exception class to an error code. */
 export function codeOf(error: unknown): 'encrypted' | 'not_pdf' | 'malformed' {
   if (error instanceof core.PasswordException) return 'encrypted';
   if (error instanceof core.InvalidPDFException) return 'not_pdf';

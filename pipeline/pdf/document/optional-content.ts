@@ -1,7 +1,7 @@
-// Layers of a PDF ("optional content") into the question whether what stands in one is shown.
+// Evaluates the visibility of "optional content" (PDF layers).
 import type { OptionalContentConfig } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 
-/** Given the document's default configuration, the ids of the layers that are off and of those that are on. */
+/** Ids of the layers that are on and off in the default configuration. */
 export interface Layers {
   readonly on: ReadonlySet<string>;
   readonly off: ReadonlySet<string>;
@@ -23,8 +23,8 @@ function switchLayer(id: string, from: Set<string>, to: Set<string>): void {
 }
 
 /**
- * Given what a piece of content says about its layers, whether it is hidden (ISO 32000-1, 8.11.2). Layers the document
- * does not list count as shown.
+ * Whether content with this layer membership is hidden (ISO 32000-1, 8.11.2). Layers the document does not
+ * list count as visible.
  */
 export function isHidden(membership: unknown, layers: Layers): boolean {
   const { type, id, ids, policy, expression } = Object(membership);

@@ -1,4 +1,4 @@
-// The files that come with pdf.js into answers to its parser's requests: character maps and standard fonts.
+// Serves the character maps and standard fonts bundled with pdf.js to its parser.
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -10,7 +10,7 @@ const dataFolders = new Map([
   ['standardFontDataUrl', 'standard_fonts'],
 ]);
 
-/** What the parser is told: carry on after errors in a page, use only the fonts and tables that come with it. */
+/** Continue after errors in a page, and use only bundled fonts and character maps. */
 export const parserOptions = {
   maxImageSize: -1,
   disableFontFace: false,

@@ -1,4 +1,4 @@
-// Colours as `#rrggbb` into whether a reader could tell one from the other.
+// Parses and compares `#rrggbb` colours.
 import { sight } from '../thresholds.ts';
 
 export const white = '#ffffff';
@@ -6,7 +6,7 @@ export const black = '#000000';
 
 const hexColour = /^#[0-9a-f]{6}$/;
 
-/** Given what pdf.js hands over as a colour, `#rrggbb`; null for patterns and anything else. */
+/** Normalises a pdf.js colour to `#rrggbb`; null for patterns and other values. */
 export function colourOf(value: unknown): string | null {
   if (typeof value !== 'string') return null;
   const lower = value.toLowerCase();

@@ -1,4 +1,4 @@
-// Instructions that change the graphics state, open groups, layers and annotations, or paint images.
+// Handles the operators for graphics state, groups, layers, annotations and images.
 
 import { isHidden } from '../document/optional-content.ts';
 import { type Bounds, boundsOf, boxOf, compose, identity, imageOf, intersection, matrixOf } from '../matrix.ts';
@@ -62,7 +62,7 @@ function expectClip(sheet: Sheet): void {
   sheet.clipPending = true;
 }
 
-/** Nothing outside of `bounds` shows from now on. */
+/** Intersects the clipping region with `bounds`. */
 export function clipTo({ state }: Sheet, bounds: Bounds): void {
   state.clip = intersection(state.clip, bounds) ?? [bounds[0], bounds[1], bounds[0], bounds[1]];
 }
@@ -103,7 +103,7 @@ function beginForm(sheet: Sheet, args: Arguments): void {
   if (box !== null) clipTo(sheet, imageOf(state.toDisplay, box));
 }
 
-/** A transparency group is painted as a whole with what was set before it. */
+/** A transparency group is composited as a whole, with the alpha set before it. */
 function beginGroup(sheet: Sheet, args: Arguments): void {
   save(sheet);
   const { smask, matrix, bbox } = Object(args[0]);
@@ -116,7 +116,7 @@ function beginGroup(sheet: Sheet, args: Arguments): void {
   state.strokeAlpha = 1;
 }
 
-/** `[id, rect, transform, matrix]`: its own drawing, moved into its rectangle. */
+/** `[id, rect, transform, matrix]`: maps the appearance stream into the annotation rectangle. */
 function beginAnnotation(sheet: Sheet, args: Arguments): void {
   startAfresh(sheet);
   const rect = boundsOf(args[1]);
@@ -141,7 +141,7 @@ function paintImage(sheet: Sheet, pixelWidth: number, pixelHeight: number, opaqu
   coat(sheet, bounds, null, opaque);
 }
 
-/** Notes that `bounds` were painted over; `colour` only if all of it has that colour now. */
+/** Records a painted region at `bounds`. Pass `colour` only if it is uniform. */
 export function coat(sheet: Sheet, bounds: Bounds, colour: string | null, whole = false): void {
   const { state } = sheet;
   sheet.order += 1;

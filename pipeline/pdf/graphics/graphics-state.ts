@@ -1,23 +1,23 @@
-// The graphics state of a page: what the drawing instructions so far mean for the next one (ISO 32000-1, 8.4).
+// Defines the PDF graphics state (ISO 32000-1, 8.4).
 
 import { type Bounds, identity, type Matrix } from '../matrix.ts';
 import type { FontFace } from '../text/font-face.ts';
 import { black } from './colour.ts';
 
-/** Copied as a whole by `q`, put back by `Q`. */
+/** Saved by `q`, restored by `Q`. */
 export interface GraphicsState {
   /** From the current user space to display points. */
   toDisplay: Matrix;
-  /** What is drawn outside of it does not show; display points. */
+  /** Clipping bounds in display points. */
   clip: Bounds;
   /** `#rrggbb`, or null for a pattern. */
   fill: string | null;
   stroke: string | null;
-  /** 0..1; `groupAlpha` is that of the groups around. */
+  /** 0..1; `groupAlpha` is that of the enclosing groups. */
   fillAlpha: number;
   strokeAlpha: number;
   groupAlpha: number;
-  /** False for `Multiply` and the like, which let through what is below. */
+  /** False for blend modes such as `Multiply`, which let the backdrop show through. */
   plainBlend: boolean;
   lineWidth: number;
   text: TextState;

@@ -1,4 +1,4 @@
-// Filled shapes of the size of letters into rows: text that was drawn instead of printed, as the page shows it.
+// Groups letter-sized filled shapes into rows, to detect text drawn as outlines.
 import type { OutlineRow } from '../../../schemas/pages.ts';
 import { type Bounds, boxOf } from '../matrix.ts';
 import { outlines as t } from '../thresholds.ts';
@@ -15,7 +15,7 @@ export function isLetterSized([left, top, right, bottom]: Bounds): boolean {
 }
 
 /**
- * Given letter-sized shapes in any order, the rows they stand in, from top to bottom and left to right:
+ * Given letter-sized shapes in any order, returns their rows, from top to bottom and left to right:
  *
  *     ▙ ▛▜ ▟  ▛▀ ▙▟          ▛▀ ▙▟       becomes   [row of 6]   [row of 2: too few, left out]
  */
@@ -53,7 +53,7 @@ function around(one: Bounds, other: Bounds): Bounds {
   ];
 }
 
-/** The rows that a shape further right may join, by the bands of the page that they cross. */
+/** Indexes open rows by the horizontal bands they cross. */
 function openBands(): { rowBefore(bounds: Bounds): Row | null; add(row: Row): void } {
   const bands = new Map<number, Row>();
   const bandsOf = ([, top, , bottom]: Bounds): readonly number[] => {

@@ -1,4 +1,4 @@
-// Painted paths into strokes (later rules), areas, and what they cover.
+// Handles path operators, collecting line segments, areas and painted regions.
 
 import { type Bounds, imageOf, intersection, scaleOf } from '../matrix.ts';
 import { inHiddenLayer, inMask, keep, type Painting, type Sheet } from '../page/page-state.ts';
@@ -14,7 +14,7 @@ export const pathOperators: Readonly<Record<string, Operator>> = {
   paintSolidColorImageMask: (sheet) => fillRectangle(sheet, imageOf(sheet.state.toDisplay, [0, 0, 1, 1])),
 };
 
-/** Names of the instructions that end a path, by what they do with it. */
+/** Path-painting operators, by paint mode. */
 const paintings: Readonly<Record<Painting, readonly string[]>> = {
   fill: ['fill', 'eoFill'],
   stroke: ['stroke', 'closeStroke'],
@@ -22,7 +22,7 @@ const paintings: Readonly<Record<Painting, readonly string[]>> = {
   none: ['endPath'],
 };
 
-/** Given the parser's numbers for instructions, what each does with a path. */
+/** Maps pdf.js operator codes to paint modes. */
 export function paintingCodes(operators: Readonly<Record<string, number>>): ReadonlyMap<number, Painting> {
   const codes = new Map<number, Painting>();
   for (const painting of ['fill', 'stroke', 'both', 'none'] as const) {
@@ -83,7 +83,7 @@ function fillPiece(sheet: Sheet, { kind, bounds }: Piece): void {
   else fillShape(sheet, bounds);
 }
 
-/** What is filled in the colour of its ground shows no letter. */
+/** A white shape on a white background is not counted as a letter. */
 function fillShape(sheet: Sheet, bounds: Bounds): void {
   const { fill, clip } = sheet.state;
   const shown = intersection(bounds, clip);
@@ -143,7 +143,7 @@ function widened([left, top, right, bottom]: Bounds, by: number): Bounds {
   return right - left > bottom - top ? [left, top - by, right, bottom + by] : [left - by, top, right + by, bottom];
 }
 
-/** White lines on a white page are not seen; on a coloured ground they part cells as well as black ones. */
+/** White lines are invisible on white, but separate cells on a coloured background. */
 function addStroke(sheet: Sheet, bounds: Bounds, width: number, colour: string | null): void {
   const shown = intersection(bounds, sheet.state.clip);
   if (shown === null || !shows(sheet)) return;

@@ -1,12 +1,12 @@
-// A drawn path, as pdf.js hands it over, into its pieces: rectangles, straight lines and other shapes.
+// Splits a pdf.js path into subpaths: rectangles, polylines and curves.
 import type { Bounds, Matrix } from '../matrix.ts';
 import { lines } from '../thresholds.ts';
 
-/** One piece of a path in display points. */
+/** One subpath in display points. */
 export interface Piece {
   readonly kind: 'rectangle' | 'straight' | 'curved';
   readonly bounds: Bounds;
-  /** `x, y, x, y, …`; for `curved` pieces only the ends of the curves. */
+  /** `x, y, x, y, …`; for `curved` subpaths only the ends of the curves. */
   readonly points: readonly number[];
   readonly closed: boolean;
 }
@@ -21,7 +21,7 @@ interface Draft {
   closed: boolean;
 }
 
-/** Given path data and the matrix to display points, its pieces in order; at most `most` of them. */
+/** Given path data and the matrix to display points, its subpaths in order; at most `most` of them. */
 export function piecesOf(data: Float32Array, matrix: Matrix, most: number): readonly Piece[] {
   const pieces: Piece[] = [];
   let draft: Draft = emptyDraft();
@@ -78,7 +78,7 @@ function boundsOfPoints(points: readonly number[]): Bounds {
   return [left, top, right, bottom];
 }
 
-/** Four corners (the first may come again at the end), each step along one axis, and not a mere line. */
+/** Four corners (the first may repeat at the end), each step along one axis, and not a mere line. */
 function isRectangle(points: readonly number[], [left, top, right, bottom]: Bounds): boolean {
   const corners = points.length / 2;
   if (corners < 4 || corners > 5 || (right - left === 0 && bottom - top === 0)) return false;

@@ -1,10 +1,10 @@
-// Pieces of drawn lines into rules: straight pieces that touch become one, ticks and dots go.
+// Merges touching line segments into ruling lines and drops short ones.
 import type { Rule } from '../../../schemas/pages.ts';
 import { rounded } from '../matrix.ts';
 import type { Stroke } from '../page/page-state.ts';
 import { lines } from '../thresholds.ts';
 
-/** A piece along one axis: from `start` to `end`, at `level` across it. */
+/** A segment along one axis: from `start` to `end`, at `level` across it. */
 interface Span {
   start: number;
   end: number;
@@ -12,7 +12,7 @@ interface Span {
   width: number;
 }
 
-/** Given pieces of lines in any order, the rules they make: horizontal ones from top to bottom, then vertical ones. */
+/** Merges segments in any order. Returns horizontal rules from top to bottom, then vertical ones. */
 export function rulesOf(strokes: readonly Stroke[]): Rule[] {
   const across: Span[] = [];
   const down: Span[] = [];
@@ -49,7 +49,7 @@ function joined(spans: readonly Span[]): readonly Span[] {
   return open.filter(({ start, end }) => end - start >= lines.shortest);
 }
 
-/** Pieces on the same line, each list in order along it. */
+/** Groups collinear segments, each group sorted along its line. */
 function levelsOf(spans: readonly Span[]): readonly (readonly Span[])[] {
   const sorted = [...spans].sort((one, other) => one.level - other.level || one.start - other.start);
   const levels: Span[][] = [];
@@ -64,7 +64,7 @@ function levelsOf(spans: readonly Span[]): readonly (readonly Span[])[] {
   return levels.map((level) => level.sort((one, other) => one.start - other.start));
 }
 
-/** How far the next piece may be away. */
+/** The largest gap that still joins two segments. */
 function reach(last: Span, next: Span): number {
   return Math.min(last.end - last.start, next.end - next.start) <= lines.dash ? lines.dashGap : lines.joint;
 }

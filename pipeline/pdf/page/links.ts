@@ -1,4 +1,4 @@
-// The link annotations of a page into links with their place and address.
+// Extracts the box and URL of each link annotation on a page.
 import type { AnnotationData, Page } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import type { z } from 'zod';
 import type { link } from '../../../schemas/pages.ts';
@@ -7,10 +7,10 @@ import type { PageFrame } from './page-frame.ts';
 
 export type Link = z.infer<typeof link>;
 
-/** Of browsers and servers; a longer address is no address. */
+/** The usual URL length limit of browsers and servers. */
 const longestUrl = 2_048;
 
-/** Addresses that lead somewhere; `javascript:` and `file:` do something instead, and are never kept. */
+/** Allowed schemes. Active ones such as `javascript:` and `file:` are dropped. */
 const addresses = /^(?:https?:|ftp:|mailto:|tel:)/i;
 const scheme = /^[a-z][a-z0-9+.-]*:/i;
 
@@ -24,7 +24,7 @@ export async function linksOf(page: Page, { toDisplay }: PageFrame, most: number
   return links;
 }
 
-/** pdf.js calls addresses without a known scheme, such as the name of a file next to this one, unsafe. */
+/** pdf.js marks URLs without a known scheme, such as relative file names, as unsafe. */
 function urlOf({ subtype, url, unsafeUrl }: AnnotationData): string | null {
   if (subtype !== 'Link') return null;
   const address = url ?? unsafeUrl;

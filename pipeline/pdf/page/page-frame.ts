@@ -1,4 +1,4 @@
-// A page's boxes, rotation and unit into its size as displayed and the matrix from PDF space to display points.
+// Computes the displayed size of a page and the transform from PDF space to display points.
 import type { PageModel } from '../../../schemas/pages.ts';
 import type { Bounds, Matrix } from '../matrix.ts';
 
@@ -14,8 +14,8 @@ export interface PageFrame {
 }
 
 /**
- * Given the visible part of a page in user space, the clockwise turn and the size of a user unit in points, its frame
- * (ISO 32000-1, 7.7.3.3: CropBox, Rotate, UserUnit).
+ * Given the visible part of a page in user space, the clockwise rotation and the size of a user unit in
+ * points, its frame (ISO 32000-1, 7.7.3.3: CropBox, Rotate, UserUnit).
  */
 export function pageFrame([left, bottom, right, top]: Bounds, turn: number, unit: number): PageFrame {
   const wide = (right - left) * unit;

@@ -1,4 +1,4 @@
-// One page of an open PDF into its page model.
+// Builds the page model of one PDF page.
 import type { OperatorChunk, OperatorSink, Page } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import type { PageModel } from '../../../schemas/pages.ts';
 import type { ReadLimits } from '../../limits.ts';
@@ -19,7 +19,7 @@ import { openSheet, type Sheet } from './page-state.ts';
 import { pageWords } from './page-words.ts';
 import { groundOf } from './visibility.ts';
 
-/** For each instruction number of the parser, what it does. */
+/** Operator handlers, indexed by pdf.js operator code. */
 const operators = operatorTable({ ...textOperators, ...graphicsOperators, ...pathOperators });
 const paintings = paintingCodes(core.OPS);
 
@@ -33,7 +33,7 @@ function operatorTable(byName: Readonly<Record<string, Operator>>): readonly (Op
   return table;
 }
 
-/** Letter size: what a page without a usable size is taken for, as pdf.js does. */
+/** US Letter: the fallback for a page without a usable size, as in pdf.js. */
 const letter = [0, 0, 612, 792] as const;
 
 /** `page` is null if not even its size is known. */
@@ -41,12 +41,12 @@ export function frameOf(page: Page | null): PageFrame {
   return page === null ? pageFrame(letter, 0, 1) : pageFrame(boundsOf(page.view) ?? letter, page.rotate, page.userUnit);
 }
 
-/** A page with more on it than it may have; recognised by its class. */
+/** Thrown when a page exceeds the character limit. */
 export class PageTooFull extends Error {
   override readonly name = 'PageTooFull';
 }
 
-/** Given an open PDF and one of its pages, counted from 1. Rejects when the page cannot be read. */
+/** Reads the page with a 1-based number. Rejects if it is unreadable. */
 export async function readPage(pdf: OpenPdf, page: Page, number: number, limits: ReadLimits): Promise<PageModel> {
   const sheet = await paintedSheet(pdf, page, number, limits);
   const { frame, coats, images, areas } = sheet;
@@ -83,7 +83,7 @@ async function paintedSheet(pdf: OpenPdf, page: Page, number: number, limits: Re
   return sheet;
 }
 
-/** The parser would swallow what goes wrong while painting; so it is kept and asked for at the end. */
+/** pdf.js swallows errors thrown by the sink, so the first one is saved and rethrown by the caller. */
 function sinkFor(sheet: Sheet): { sink: OperatorSink; fault: () => unknown } {
   let fault: unknown = null;
   const enqueue = (chunk: OperatorChunk): void => {

@@ -1,4 +1,4 @@
-// A page while it is being painted: its graphics state and everything painted so far, in order.
+// Holds the graphics state and the painted content while a page is interpreted.
 import type { PageImage } from '../../../schemas/pages.ts';
 import type { Layers } from '../document/optional-content.ts';
 import { copyOf, type GraphicsState, initialState } from '../graphics/graphics-state.ts';
@@ -8,17 +8,17 @@ import { openText, type PrintedText } from '../text/printed-text.ts';
 import type { GlyphCounts } from '../text/twin-glyphs.ts';
 import type { PageFrame } from './page-frame.ts';
 
-/** Something painted over an area, in order. */
+/** A painted region with its position in the painting order. */
 export interface Coat {
   readonly order: number;
   readonly bounds: Bounds;
-  /** `#rrggbb` if the whole of `bounds` has that colour now; null if it cannot be told. */
+  /** `#rrggbb` if all of `bounds` has that colour; null if unknown. */
   readonly colour: string | null;
-  /** True if nothing of what was there before shows through. */
+  /** True if it completely hides what was painted earlier. */
   readonly opaque: boolean;
 }
 
-/** A piece of a drawn line; `width` is its thickness. */
+/** A line segment; `width` is its thickness. */
 export interface Stroke {
   readonly bounds: Bounds;
   readonly width: number;
@@ -33,20 +33,20 @@ export interface Sheet {
   readonly frame: PageFrame;
   readonly layers: Layers;
   readonly fonts: ReadonlyMap<string, FontFace>;
-  /** What each instruction that ends a path does with it, by the parser's number for it. */
+  /** The paint mode of each path-painting operator, by pdf.js operator code. */
   readonly paintings: ReadonlyMap<number, Painting>;
   /** How many drawings of each kind are kept. */
   readonly mostDrawings: number;
   state: GraphicsState;
   readonly saved: GraphicsState[];
-  /** For each open piece of marked content, whether it is in a hidden layer. */
+  /** For each open marked-content sequence, whether it is in a hidden layer. */
   readonly marks: boolean[];
-  /** For each open group, whether it is a mask: what is drawn there is not seen itself. */
+  /** For each open group, whether it is a soft mask, whose content is not itself visible. */
   readonly groups: boolean[];
-  /** Counts what is painted. */
+  /** Painting order counter. */
   order: number;
   clipPending: boolean;
-  /** The last instruction switched soft masks off, as pdf.js does before an image with a mask of its own. */
+  /** The last operator switched soft masks off, as pdf.js does before an image with a mask of its own. */
   maskedImageNext: boolean;
   readonly text: PrintedText;
   readonly coats: Coat[];
@@ -97,7 +97,7 @@ export function restore(sheet: Sheet): void {
   if (before !== undefined) sheet.state = before;
 }
 
-/** Back to the state at the start of the page: annotations do not inherit what the page left behind. */
+/** Resets the graphics state, which annotations do not inherit from the page. */
 export function startAfresh(sheet: Sheet): void {
   sheet.saved.length = 0;
   sheet.groups.length = 0;

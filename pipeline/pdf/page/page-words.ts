@@ -1,4 +1,4 @@
-// Printed words into the words and styles of a page model.
+// Converts painted words to the words and styles of a page model.
 import type { TextStyle, Word } from '../../../schemas/pages.ts';
 import { black } from '../graphics/colour.ts';
 import { boxOf, rounded, roundedTo } from '../matrix.ts';
@@ -10,7 +10,7 @@ import { type Ground, hiddenReason } from './visibility.ts';
 export interface PageWords {
   readonly styles: TextStyle[];
   readonly words: Word[];
-  /** Those of `printed` that a reader sees. */
+  /** The visible words of `printed`. */
   readonly shown: readonly PrintedWord[];
 }
 
@@ -41,7 +41,7 @@ function baselineOf({ run: { along, across }, start }: PrintedWord): number {
 
 interface StyleSheet {
   readonly styles: TextStyle[];
-  /** Places in `styles`, by look, and by run for those that were asked for before. */
+  /** Indices into `styles`, by style key and cached by run. */
   readonly byLook: Map<string, number>;
   readonly byRun: Map<Run, number>;
 }
@@ -50,7 +50,7 @@ function openStyles(): StyleSheet {
   return { styles: [], byLook: new Map(), byRun: new Map() };
 }
 
-/** Words of one run look alike, unless one was printed twice. */
+/** Words of one run share a style, unless overprinting made one bold. */
 function styleOf({ run, bold }: PrintedWord, sheet: StyleSheet): number {
   if (bold !== run.bold) return placeOf(styleLike(run, bold), sheet);
   const known = sheet.byRun.get(run);

@@ -1,4 +1,4 @@
-// Words and everything painted on their page into why a reader would not see some of them.
+// Detects hidden words: invisible, off the page, tiny, covered or in the background colour.
 import type { HiddenReason } from '../../../schemas/pages.ts';
 import { looksSame, white } from '../graphics/colour.ts';
 import type { Bounds } from '../matrix.ts';
@@ -10,9 +10,9 @@ export interface Ground {
   /** Points. */
   readonly width: number;
   readonly height: number;
-  /** In the order in which they were painted. */
+  /** In painting order. */
   readonly coats: readonly Coat[];
-  /** Those of them that hide what is below. */
+  /** The opaque regions. */
   readonly covers: readonly Coat[];
 }
 
@@ -20,7 +20,7 @@ export function groundOf(width: number, height: number, coats: readonly Coat[]):
   return { width, height, coats, covers: coats.filter(({ opaque }) => opaque) };
 }
 
-/** The reason why a word is hidden, or null if it shows. */
+/** The reason why a word is hidden, or null if it is visible. */
 export function hiddenReason({ run, bounds }: PrintedWord, ground: Ground): HiddenReason | null {
   const [x, y] = centreOf(bounds);
   if (run.unseen) return 'invisible';
@@ -46,7 +46,7 @@ function covers(cover: Bounds, [left, top, right, bottom]: Bounds): boolean {
   return width * height >= sight.covered * (right - left) * (bottom - top);
 }
 
-/** Whether letters of this colour do not stand out from what was painted there before. */
+/** Whether this text colour matches the background painted before it. */
 function vanishes(colour: string, order: number, x: number, y: number, coats: readonly Coat[]): boolean {
   const ground = coats.findLast((coat) => coat.order < order && isIn(x, y, coat.bounds));
   const below = ground === undefined ? white : ground.colour;

@@ -1,14 +1,14 @@
-// Words printed twice in the same place into one: fake bold, shadows, and text under its own picture.
+// Merges words painted twice at one position: fake bold, shadows and invisible copies.
 
 import { gaps } from '../thresholds.ts';
 import type { PrintedWord } from './printed-text.ts';
 
-/** Ems; below it the two lie exactly over each other and look like one. */
+/** Ems. With a smaller shift the copies coincide and do not look bold. */
 const noShift = 0.01;
 
 /**
- * Given words in painting order, the same without those printed again within a tenth of an em. The one printed last
- * stays, as it lies on top, unless only the first shows; a shift makes it bold.
+ * Removes words repainted within a tenth of an em. The last copy is on top and is kept, unless only the first
+ * is visible. A shifted copy makes the word bold.
  */
 export function withoutDoubles(words: readonly PrintedWord[]): readonly PrintedWord[] {
   const kept: PrintedWord[] = [];
@@ -22,7 +22,7 @@ export function withoutDoubles(words: readonly PrintedWord[]): readonly PrintedW
   return kept;
 }
 
-/** The page in squares, so that a word is compared only with those that begin near it. */
+/** Cell size of a spatial hash, so that only nearby words are compared. */
 const cellPoints = 8;
 const cellsAcross = 2 ** 20;
 
@@ -36,7 +36,7 @@ function addTo(cells: Map<number, number[]>, cell: number, place: number): void 
   else places.push(place);
 }
 
-/** Where in `kept` the same word is that begins next to this one. */
+/** Index in `kept` of an identical word at nearly the same position. */
 function doubleOf(
   word: PrintedWord,
   kept: readonly PrintedWord[],

@@ -1,4 +1,4 @@
-// A font as pdf.js has read it into what the reader needs: name, weight, slant, and how far glyphs reach up and down.
+// Extracts the name, weight, slant and vertical metrics of a pdf.js font.
 import type { Dict, Font, TranslatedFont } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import { readable } from '../document/fallible.ts';
 import { core } from '../patches/pdfjs.ts';
@@ -8,11 +8,11 @@ import type { LetterTable } from './unnamed-glyphs.ts';
 export interface FontFace extends FontTraits {
   readonly name: string;
   readonly vertical: boolean;
-  /** For fonts that number their glyphs freely: which of them have letters; otherwise null. */
+  /** The ToUnicode map of a composite font; otherwise null. */
   readonly named: LetterTable | null;
-  /** The file does not tell the letters of any glyph: those we have are their numbers. */
+  /** The font has no Unicode mapping, so its characters are only glyph ids. */
   readonly nameless: boolean;
-  /** Glyph space into text space: [horizontal, vertical], usually 0.001. */
+  /** Scale from glyph space to text space: [horizontal, vertical], usually 0.001. */
   readonly unit: readonly [number, number];
   /** Text space units per em: 1, unless a Type 3 font counts otherwise. */
   readonly em: number;
@@ -26,7 +26,7 @@ const italicFlag = 1 << 6;
 const forceBoldFlag = 1 << 18;
 /** CSS weights: 600 is semi-bold. */
 const boldWeight = 600;
-/** Degrees; below that it is a rounding. */
+/** Degrees; smaller angles are rounding error. */
 const italicAngle = 4;
 
 export function fontFace({ font, dict }: TranslatedFont): FontFace {
@@ -50,18 +50,18 @@ export function fontFace({ font, dict }: TranslatedFont): FontFace {
   };
 }
 
-/** Some programs write that a glyph's number is its letter (`/ToUnicode /Identity-H`) instead of a table of letters. */
+/** Some producers write an identity mapping (`/ToUnicode /Identity-H`) instead of a real one. */
 function isNameless({ composite, toUnicode }: Font, dict: Dict | null): boolean {
   if (composite !== true || !(toUnicode instanceof core.IdentityToUnicodeMap)) return false;
   return !(readable(() => dict?.get('ToUnicode'), null) instanceof core.BaseStream);
 }
 
-/** `ABCDEF+Name` is a part of the font `Name` (ISO 32000-1, 9.6.4). */
+/** `ABCDEF+Name` is a subset of the font `Name` (ISO 32000-1, 9.6.4). */
 function plainName(name: string): string {
   return name.replace(/^[A-Z]{6}\+/, '').slice(0, longestName);
 }
 
-/** Names of fonts are below 64 characters; a longer one is an attack on the output. */
+/** Real font names have under 64 characters; the limit bounds the output for hostile files. */
 const longestName = 127;
 
 function descriptorOf(dict: Dict | null): Dict | null {
@@ -80,7 +80,7 @@ function numberIn(dict: Dict | null, key: string): number {
 
 type Metrics = Pick<FontFace, 'unit' | 'em' | 'ascent' | 'descent'>;
 
-/** Used where a font says nothing or nonsense: what Times, Helvetica and Calibri have in common. */
+/** Fallback for missing or implausible metrics, typical of Times, Helvetica and Calibri. */
 const usual = { ascent: 0.8, descent: 0.2 };
 const sane = { ascent: [0.5, 1.2], descent: [0.05, 0.5] } as const;
 
@@ -105,8 +105,8 @@ function unitOf(font: Font): readonly [number, number] {
 }
 
 /**
- * Type 3 fonts draw their glyphs and choose their units freely, so that the font size says nothing. Their box, if they
- * have one, is about as high as the font; otherwise letters are about half as wide as the font is high.
+ * Type 3 fonts use arbitrary units, so the font size is meaningless. The em is estimated from the bounding
+ * box, or else as twice the mean glyph width.
  */
 function drawnMetrics(font: Font): Metrics {
   const unit = unitOf(font);
@@ -116,7 +116,7 @@ function drawnMetrics(font: Font): Metrics {
   return { unit, em: em > 0 ? em : 1, ...usual };
 }
 
-/** Of an em: the mean over running text. */
+/** Mean glyph width of running text, in ems. */
 const letterWidth = 0.5;
 
 function meanWidth(font: Font): number {

@@ -1,4 +1,4 @@
-// A font's name or file into whether it is bold or italic.
+// Detects bold and italic from a font name or font file.
 
 export interface FontTraits {
   readonly bold: boolean;
@@ -19,13 +19,13 @@ export function traitsOfName(name: string): FontTraits {
   return { bold: boldName.test(name) || boldCode.test(name), italic: italicName.test(name) || italicCode.test(name) };
 }
 
-/** Places in a TrueType file (OpenType specification: table directory, OS/2). */
+/** Offsets in a TrueType file (OpenType specification: table directory, OS/2). */
 const directory = { count: 4, start: 12, entry: 16, offset: 8 };
 const os2 = { weightClass: 4, selection: 62, italicBit: 1, boldBit: 1 << 5, length: 64 };
 const semiBold = 600;
 const neither: FontTraits = { bold: false, italic: false };
 
-/** Reads the OS/2 table of a TrueType or OpenType file: fonts named `F1` are told apart only by that. */
+/** Reads the OS/2 table of a TrueType or OpenType file, the only clue for fonts with names like `F1`. */
 export function traitsOfFile(file: Uint8Array | undefined): FontTraits {
   if (file === undefined || file.byteLength < directory.start) return neither;
   const view = new DataView(file.buffer, file.byteOffset, file.byteLength);

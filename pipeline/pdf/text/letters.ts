@@ -1,14 +1,14 @@
-// The characters of a font's glyphs into letters as a person reads them.
+// Classifies and normalises the characters of glyphs.
 
-/** Spaces of every width, tabs and line ends: they part words. Zero-width ones do not. */
+/** Whitespace that separates words. Zero-width spaces do not. */
 const spaces = /^[\s\u0085\u2000-\u200a\u202f\u205f\u3000]+$/u;
 
-/** True for a glyph that only leaves a gap. */
+/** True for a whitespace glyph. */
 export function isSpace(text: string): boolean {
   return text === ' ' || (text !== '' && spaces.test(text));
 }
 
-/** True for a glyph that the file calls a control character: there are none on paper. */
+/** True for a glyph mapped to a control character, which cannot be printed. */
 export function isControl(text: string): boolean {
   const code = text.charCodeAt(0);
   return text.length === 1 && (code < 0x20 || (code >= 0x7f && code < 0xa0));
@@ -22,9 +22,10 @@ const softHyphen = '\u00ad';
 const innerSoftHyphens = /\u00ad(?!$)/gu;
 
 /**
- * The text of one word: `ﬁ` → `fi`, `e` + `´` → `é` (NFC), non-breaking and typographic hyphens → `-`, control and
- * zero-width characters gone. A soft hyphen disappears inside a word and stays at its end, where a line may break; one
- * that stands alone is a dash. U+FFFD and private-use characters stay: they tell that the text cannot be trusted.
+ * The text of one word: `ﬁ` → `fi`, `e` + `´` → `é` (NFC), non-breaking and typographic hyphens → `-`,
+ * control and zero-width characters removed. A soft hyphen disappears inside a word and stays at its end,
+ * where a line may break; on its own it is a dash. U+FFFD and private-use characters stay: they indicate an
+ * unreliable text layer.
  */
 export function wordText(raw: string): string {
   if (plain.test(raw)) return raw;
@@ -38,7 +39,7 @@ export function wordText(raw: string): string {
   return joined === softHyphen ? '-' : joined;
 }
 
-/** Accents that old fonts print as letters of their own, and the mark that joins to a letter instead. */
+/** Maps the spacing accents of old fonts to combining diacritics. */
 const combining = new Map([
   ['`', '\u0300'],
   ['\u00b4', '\u0301'],
@@ -72,9 +73,9 @@ export function accented(letter: string, accent: string): string | null {
 
 const vowels = /[aeiouyæøåäöüéèáíóúõœ]/i;
 const leastDistinct = 3;
-/** Share of the letters: `Beschluss` has two of nine, five parties have one by chance. */
+/** Vowel share: `Beschluss` has two in nine letters; five party letters may include one by chance. */
 const leastVowels = 0.21;
-/** In a row: `Beschluss`; `ngsst` and the like stand at the joints of long compounds only. */
+/** Longest consonant cluster, as in `Beschluss`. Longer ones (`ngsst`) occur only in long compounds. */
 const mostConsonants = 4;
 
 /**

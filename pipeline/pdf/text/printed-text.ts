@@ -1,16 +1,16 @@
-// Glyphs in the order in which they are painted into words with their place and look.
+// Assembles glyphs, in painting order, into words with bounds and font style.
 
 import type { Bounds } from '../matrix.ts';
 import { gaps } from '../thresholds.ts';
 import { accented, isAccent, isControl, isSpace, wordText } from './letters.ts';
 import { wordsOf } from './word-breaks.ts';
 
-/** What one instruction to show text says about all its glyphs. */
+/** Properties shared by the glyphs of one text-showing operator. */
 export interface Run {
   readonly font: string;
   readonly bold: boolean;
   readonly italic: boolean;
-  /** The font does not tell its letters: those we have are guesses. */
+  /** The font has no Unicode mapping, so the characters are guesses. */
   readonly nameless: boolean;
   /** Height of the font as displayed, in points. */
   readonly em: number;
@@ -18,11 +18,11 @@ export interface Run {
   readonly descent: number;
   /** Unit vector along the baseline, in display space. */
   readonly along: readonly [number, number];
-  /** Where the baseline lies across that vector. */
+  /** Baseline offset perpendicular to that vector. */
   readonly across: number;
-  /** Colour of what is seen, null for a pattern. */
+  /** Visible colour; null for a pattern. */
   readonly colour: string | null;
-  /** Painted so that nothing shows: by its mode, its layer or its transparency. */
+  /** Invisible because of its rendering mode, layer or transparency. */
   readonly unseen: boolean;
   readonly clip: Bounds;
   readonly order: number;
@@ -49,14 +49,14 @@ export interface PrintedWord {
 
 export interface PrintedText {
   readonly words: PrintedWord[];
-  /** Glyphs of the row in hand: one baseline, left to right. */
+  /** Glyphs of the current row: one baseline, left to right. */
   row: PrintedGlyph[];
   spaced: boolean;
   characters: number;
-  /** Control characters, which are left out: they tell that the file names its glyphs wrongly. */
+  /** Number of dropped control characters, which indicate a wrong Unicode mapping. */
   controls: number;
   readonly most: number;
-  /** More was printed than may be; the rest is left out. */
+  /** The character limit was exceeded and the rest dropped. */
   full: boolean;
 }
 
@@ -108,8 +108,8 @@ function follows(last: PrintedGlyph, run: Run, start: number): boolean {
 }
 
 /**
- * `Rent` `talks`: a space without any width, as browsers print a soft hyphen at which no line ends, parts no word. In a
- * layer that nobody sees the letters have no true places.
+ * `Rent` `talks`: a zero-width space, which browsers emit for an unused soft hyphen, does not split a word.
+ * Invisible text is exempt because its glyph positions are approximate.
  */
 function touches(before: PrintedGlyph, run: Run, text: string, start: number): boolean {
   if (run.unseen || before.run.font !== run.font || Math.abs(start - before.end) >= gaps.touching * run.em)
@@ -120,7 +120,7 @@ function touches(before: PrintedGlyph, run: Run, text: string, start: number): b
 /** `Leif` `Hansen` printed without a gap are still two words. */
 const oneCase = /^(?:\p{Ll}[\p{Ll}-]|\p{Lu}[\p{Lu}-])$/u;
 
-/** A glyph printed again over itself, or an accent and its letter, become one. */
+/** Merges an overprinted glyph, or an accent with its letter. */
 function mergesInto(before: PrintedGlyph, run: Run, text: string, start: number, end: number): boolean {
   if (text === before.text && Math.abs(start - before.start) < gaps.overprint * run.em) {
     before.overprinted ||= start !== before.start;
@@ -142,7 +142,7 @@ function joinAccent(before: PrintedGlyph, letter: string, accent: string, start:
   return true;
 }
 
-/** Ends the row in hand and makes words of it. */
+/** Ends the current row and splits it into words. */
 export function endRow(printed: PrintedText): void {
   const { row } = printed;
   for (const [first, after] of wordsOf(row)) addWord(printed, row.slice(first, after), after === row.length);
@@ -168,19 +168,19 @@ function addWord(printed: PrintedText, glyphs: readonly PrintedGlyph[], endsRow:
   printed.words.push({ text, run, start, end, bounds: placeOf(run, start, end), bold });
 }
 
-/** Ems; a soft hyphen narrower than this leaves no mark. */
+/** Ems; a soft hyphen narrower than this is invisible. */
 const thinnestHyphen = 0.1;
 
 /**
- * Many fonts use one glyph for `-` and for the soft hyphen, and say it is the latter. Where it is seen but no line can
- * end, it is a hyphen: `Møller-Hansen`, not `MøllerHansen`.
+ * Many fonts use one glyph for `-` and for the soft hyphen, and map it to the latter. When visible within a
+ * line, it is a hyphen: `Møller-Hansen`, not `MøllerHansen`.
  */
 function letterOf({ text, start, end, em }: PrintedGlyph, endsRow: boolean): string {
   if (text !== '\u00ad' || endsRow) return text;
   return end - start >= thinnestHyphen * em ? '-' : '';
 }
 
-/** The look of most of the glyphs. */
+/** The run that most of the glyphs belong to. */
 function mainRun(glyphs: readonly PrintedGlyph[], first: Run): Run {
   if (glyphs.every((glyph) => glyph.run === first)) return first;
   const counts = new Map<Run, number>();
@@ -190,7 +190,7 @@ function mainRun(glyphs: readonly PrintedGlyph[], first: Run): Run {
   return main;
 }
 
-/** From points along and across the baseline back to upright bounds on the page. */
+/** Converts baseline coordinates to axis-aligned page bounds. */
 function placeOf({ along: [dx, dy], across, ascent, descent }: Run, start: number, end: number): Bounds {
   const [top, bottom] = [across - ascent, across + descent];
   if (dx === 1) return [start, top, end, bottom];

@@ -1,4 +1,4 @@
-// Text instructions into glyphs at their place on the page (ISO 32000-1, 9.3 and 9.4).
+// Handles text operators and positions their glyphs (ISO 32000-1, 9.3 and 9.4).
 import type { Glyph } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import type { GraphicsState, TextState } from '../graphics/graphics-state.ts';
 import { compose, identity, type Matrix, matrixOf } from '../matrix.ts';
@@ -12,7 +12,7 @@ import { lettersOfUnnamed } from './unnamed-glyphs.ts';
 export type Arguments = readonly unknown[];
 export type Operator = (sheet: Sheet, args: Arguments) => void;
 
-/** A number, or what stands in for it when a broken file gives something else. */
+/** A numeric operand, or the fallback if it is malformed. */
 export function numberAt(args: Arguments, index: number, otherwise = 0): number {
   const value = args[index];
   return typeof value === 'number' && Number.isFinite(value) ? value : otherwise;
@@ -87,7 +87,7 @@ function isGlyph(value: unknown): value is Glyph {
   return typeof value === 'object' && value !== null && 'unicode' in value;
 }
 
-/** As pdf.js draws a line of text: glyph widths, spacing, and numbers that move back by thousandths of the size. */
+/** Horizontal writing, as in pdf.js: glyph widths, spacing, and TJ adjustments in thousandths of the font size. */
 function showAcross(sheet: Sheet, run: Run | null, face: FontFace, matrix: Matrix, glyphs: readonly unknown[]): void {
   const { text } = sheet.state;
   const size = Math.abs(text.size);
@@ -121,7 +121,7 @@ function alongAndStart([a, b, , , e, f]: Matrix, run: Run | null): readonly [num
   return [a * dx + b * dy, e * dx + f * dy];
 }
 
-/** Vertical writing: each glyph stands below the last one, on a baseline of its own. */
+/** Vertical writing: each glyph is below the previous one, on a baseline of its own. */
 function showDown(sheet: Sheet, run: Run | null, face: FontFace, matrix: Matrix, glyphs: readonly unknown[]): void {
   const { text } = sheet.state;
   const size = Math.abs(text.size);
@@ -152,7 +152,7 @@ function acrossOf([, , , , e, f]: Matrix, [dx, dy]: readonly [number, number]): 
   return f * dx - e * dy;
 }
 
-/** Directions this close to an axis lie on it; sine. */
+/** Sine of the largest angle that snaps to an axis. */
 const onAxis = 0.002;
 
 function directionOf([a, b, c, d]: Matrix): readonly [number, number] {
@@ -201,7 +201,7 @@ function isUnseen({ text, groupAlpha, fillAlpha, strokeAlpha }: GraphicsState): 
   return groupAlpha * (strokesOnly(text.mode) ? strokeAlpha : fillAlpha) < sight.transparent;
 }
 
-/** Letters filled and outlined in one colour look bold from this thickness of the line on, in ems. */
+/** Minimum stroke width, in ems, at which filled and stroked text of one colour looks bold. */
 const thickened = 0.015;
 
 function isThickened({ text, fill, stroke, lineWidth, toDisplay }: GraphicsState, em: number): boolean {

@@ -1,16 +1,16 @@
-// The words of a text layer into how far it can be believed.
+// Scores the reliability of a text layer.
 import type { PrintedWord } from './printed-text.ts';
 
-/** U+FFFD and private use: glyphs whose letter the file does not tell. */
+/** U+FFFD and private use: glyphs without a Unicode mapping. */
 const unknown = /[\ufffd\ue000-\uf8ff\u{f0000}-\u{10fffd}]/gu;
 
 const isBullet = /^[\ue000-\uf8ff]$/;
 
 /**
- * 1 − (characters that are U+FFFD, private use, control, or in a font that does not tell its letters) ÷ (all
- * characters), over the words that show; over all words if none shows. Rounded to 0.01; 0 without words.
- * A private-use character that stands alone is a bullet of a symbol font and counts as neither. `controls` is how many
- * control characters were left out of the words. Whether the letters make words is judged later, page by page.
+ * 1 − (characters that are U+FFFD, private use, control, or in a font without a Unicode mapping) ÷ (all
+ * characters), over the visible words; over all words if none is visible. Rounded to 0.01; 0 without words. A
+ * lone private-use character is a bullet of a symbol font and is ignored. `controls` is how many control
+ * characters were left out of the words. Whether the letters make words is judged later, page by page.
  */
 export function textTrust(words: readonly PrintedWord[], shown: readonly PrintedWord[], controls: number): number {
   return Math.round(knownShare(shown.length > 0 ? shown : words, controls) * 100) / 100;

@@ -1,14 +1,14 @@
-// Glyphs that were shown into how many of them bear the letter of another glyph of their font, so hardly their own.
+// Counts glyphs that map to the same character as another glyph of their font, a sign of a wrong mapping.
 //
-// A font of a PDF holds each glyph once. Where two glyphs of different width are both called `t`, one of them is
-// something else that nobody named, `ti` or `tt`:
+// A font contains each glyph once. If two glyphs of different width both map to `t`, one is probably an
+// unmapped ligature such as `ti` or `tt`:
 //
 //     printed  till  rättelse          named  tll  rätelse
 import type { Glyph } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import { twins as t } from '../thresholds.ts';
 import type { FontFace } from './font-face.ts';
 
-/** How often each glyph was shown; the parser makes one object a glyph and font. */
+/** Occurrences of each glyph; pdf.js creates one object per glyph and font. */
 export type GlyphCounts = Map<FontFace, Map<Glyph, number>>;
 
 export function countGlyph(counts: GlyphCounts, face: FontFace, glyph: Glyph): void {
@@ -20,10 +20,10 @@ export function countGlyph(counts: GlyphCounts, face: FontFace, glyph: Glyph): v
   ofFace.set(glyph, (ofFace.get(glyph) ?? 0) + 1);
 }
 
-/** Small letters: blanks have many widths, and capitals and figures are often drawn in two sizes. */
+/** Lowercase only: spaces have many widths, and capitals and digits often come in two sizes. */
 const telling = /^\p{Ll}$/u;
 
-/** How many glyphs were shown whose letter belongs to a glyph that is shown more often and has another width. */
+/** Counts occurrences of glyphs that share a character with a more frequent glyph of another width. */
 export function twinGlyphs(counts: GlyphCounts): number {
   let twins = 0;
   for (const ofFace of counts.values()) {

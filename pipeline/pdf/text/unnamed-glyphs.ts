@@ -1,16 +1,15 @@
-// Glyphs whose letters the file does not tell into what can be said of them all the same.
+// Guesses the characters of glyphs that have no Unicode mapping.
 //
-// The parser gives such a glyph the letter that happens to have the glyph's number: `Ɵ` (415) for the ligature `ti`.
+// pdf.js uses the glyph id as the code point, giving `Ɵ` (415) for the ligature `ti`.
 
-/** The letters of a font's glyphs, for fonts that number them freely ("composite"). */
+/** The Unicode mapping of a "composite" font. */
 export interface LetterTable {
   has(code: number): boolean;
 }
 
 /**
- * Glyph numbers in Calibri, the font of Word: its ligatures are what printing programs most often forget to name. The
- * number says which one it is; in a font that is not Calibri the number may mean another glyph, but a ligature and an
- * unknown letter are equally wrong there.
+ * Glyph ids of the ligatures of Calibri, Word's default font, which producers most often leave unmapped. In
+ * another font the guess is wrong, but no worse than an unknown character.
  */
 const calibri = new Map([
   [0x142, 'fj'],
@@ -20,10 +19,10 @@ const calibri = new Map([
 ]);
 
 const unknown = '\ufffd';
-/** Numbers below are blanks and marks in every font; as letters they are control characters, which nobody sees. */
+/** Lower glyph ids are spaces and punctuation; as code points they are invisible control characters. */
 const firstVisible = 0x20;
 
-/** What to read for a glyph that `table` has no letters for. */
+/** The text to use for an unmapped glyph. */
 export function lettersOfUnnamed(code: number): string {
   return calibri.get(code) ?? (code < firstVisible ? String.fromCharCode(code) : unknown);
 }

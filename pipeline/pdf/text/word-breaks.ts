@@ -1,4 +1,4 @@
-// A row of glyphs on one baseline into words: where one ends and the next begins.
+// Finds the word boundaries in a row of glyphs.
 
 import { gaps, spacing } from '../thresholds.ts';
 import { soundsLikeWord } from './letters.ts';
@@ -63,8 +63,8 @@ const closing = /[:.,;]$/u;
 const isFigure = (glyph: RowGlyph | undefined): boolean => glyph !== undefined && /^\d$/.test(glyph.text);
 
 /**
- * `§  9 5`: where words are parted by typed spaces, a gap between figures that is clearly narrower than those is
- * letter-spacing. In ems; 0 where no space is typed.
+ * `§  9 5`: where words are separated by typed spaces, a gap between digits that is clearly narrower than
+ * those is letter-spacing. In ems; 0 where no space is typed.
  */
 function spacedFiguresLimit(row: readonly RowGlyph[]): number {
   let narrowest = Number.POSITIVE_INFINITY;
@@ -104,7 +104,10 @@ function joinTypedApart(
   return joined;
 }
 
-/** The words from `from` on that are single letters at even distances, the last maybe with a sign (`R e s u l t:`); the position after them. */
+/**
+ * The end index of the evenly spaced single letters starting at `from`. The last may carry punctuation (`R e
+ * s u l t:`).
+ */
 function endOfSingles(row: readonly RowGlyph[], words: readonly (readonly [number, number])[], from: number): number {
   let to = from;
   let usual: number | null = null;

@@ -1,4 +1,4 @@
-// A chunk of a list → its parts: people, titles, words for none, other text.
+// Splits a list chunk into people, titles, words for none and other text.
 //
 //   Cllrs Holm, Ek and              two people, and more to come
 import type { Lexicon } from '../../../languages/lexicon.ts';
@@ -10,7 +10,7 @@ import { turnedPart } from '../lists/surname-first.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 import type { Chunk } from './chunks.ts';
 
-/** The text of the lists, and which chunks are read in a way of their own. */
+/** The list text, and the chunks that need special parsing. */
 export interface ListText {
   readonly text: string;
   readonly lexicon: Lexicon;
@@ -20,7 +20,7 @@ export interface ListText {
   readonly turned: ReadonlySet<Chunk>;
 }
 
-/** The parts of a chunk; a long list in which a word or two is torn ("Hol m") is still a list. */
+/** The parts of a chunk; a long list with one or two broken words ("Hol m") is still a list. */
 export function partsOf({ text, lexicon, affiliated, turned }: ListText, chunk: Chunk): readonly ListPart[] {
   if (turned.has(chunk)) return turnedPart(text, chunk, lexicon);
   if (affiliated.has(chunk)) return affiliatedIn(text, chunk, lexicon);
@@ -36,14 +36,14 @@ export function peopleOf(parts: readonly ListPart[]): NameSpan[] {
   return parts.flatMap((part) => (part.kind === 'person' ? [part.person] : []));
 }
 
-/** The last word promises more: a comma or "and". */
+/** Whether the list continues: it ends with a comma or "and". */
 export function breaksOff({ text, lexicon }: ListText, chunk: Chunk): boolean {
   const printed = sliceOf(text, chunk.value);
   const last = printed.split(' ').at(-1)?.toLowerCase() ?? '';
   return /[,;&]$/u.test(printed) || lexicon.language.general.and.some((word) => word === last);
 }
 
-/** "Councillors Holm, Lund": several people and nothing else, or one with a body behind the name. */
+/** "Councillors Holm, Lund": several people and nothing else, or one with an organisation after the name. */
 export function areNames(reading: ListText, chunk: Chunk): boolean {
   const parts = partsOf(reading, chunk);
   return (parts.length > 1 || reading.affiliated.has(chunk)) && parts.every(({ kind }) => kind === 'person');

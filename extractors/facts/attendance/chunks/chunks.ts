@@ -1,4 +1,4 @@
-// Paragraphs of the zone → chunks: a label and what follows it, or text without a label, with their place on the page.
+// Splits attendance paragraphs into positioned chunks: a label with its value, or unlabelled text.
 //
 //   Til stede:  Christian, Jeppe.  Gæst: Kristian.
 //   └─ chunk ───────────────────┘  └─ chunk ─────┘
@@ -13,14 +13,14 @@ import type { ZoneBlock } from './zone.ts';
 
 export interface Chunk {
   readonly zone: ZoneBlock;
-  /** Null: no label known; the text may go on with a list. */
+  /** Null: no label known; the text may continue a list. */
   readonly label: Label | null;
   readonly labelSpan: Span | null;
   /** What follows the label, or the whole text. */
   readonly value: Span;
   /** An office printed before the person in a cell of its own. */
   readonly office?: Span | null;
-  /** A row of column heads stood below this label: other cells of a row are about its person. */
+  /** A column header row follows this label, so the other cells of a row describe its person. */
   readonly headed?: boolean;
   readonly page: number;
   /** Points: left and right edge and baseline of the chunk's first line. */
@@ -73,7 +73,7 @@ export function chunksOf(zone: ZoneBlock, segmented: Segmented): Chunk[] {
   });
 }
 
-/** Places where a label stands: at the start, behind a sentence, a semicolon, a bracket or a count. */
+/** Label positions: at the start, or after a sentence, semicolon, bracket or count. */
 function cutsOf(zone: ZoneBlock, segmented: Segmented): Cut[] {
   const { layout, lexicon } = segmented;
   const sentences = sentencesIn(layout.text, zone, lexicon).flatMap((sentence) => [
@@ -137,7 +137,7 @@ function cutAt(start: number, zone: ZoneBlock, segmented: Segmented): Cut | null
   return dashLabel(start, ahead, lexicon) ?? wholeLabel(start, zone, segmented) ?? leadLabel(start, zone, segmented);
 }
 
-/** Few words, the first with a capital, before a colon: some label we do not know. Names are tried by the list reader. */
+/** A few capitalised words before a colon are an unknown label. Names are left to the list parser. */
 function isHeadLike(printed: string): boolean {
   return (
     printed.length <= 40 &&

@@ -1,13 +1,13 @@
-// What phrases need → the paragraphs that may hold one of them.
+// Finds the paragraphs that may contain a phrase of an index.
 import type { Block } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { type KeyIndex, mayHoldAny } from '../../../text/key-index.ts';
 import { type WordKeys, wordKeysWithin } from '../../../text/word-keys.ts';
 
-/** Word keys of a document's paragraphs; several rules ask for them. */
+/** Cached word keys of a document's paragraphs, shared by several rules. */
 const keysOf = new WeakMap<Segmented, ReadonlyMap<Block, WordKeys>>();
 
-/** Given an index of phrases, returns the paragraphs that may hold one, printed agendas and contents lists apart. */
+/** Returns the candidate paragraphs, excluding printed agendas and tables of contents. */
 export function blocksHolding(segmented: Segmented, index: KeyIndex): Block[] {
   const keys = keysOf.get(segmented) ?? keptKeys(segmented);
   return [...keys].flatMap(([block, own]) => (mayHoldAny(index, own) ? block : []));

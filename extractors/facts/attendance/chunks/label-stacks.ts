@@ -1,4 +1,4 @@
-// Labels printed first and their values below them all → each value behind its label.
+// Pairs a stack of labels with the stack of values printed after it.
 //
 //   Mødedato:           3. maj 2019
 //   Til stede:     →    Anna Holm, Bo Ek
@@ -8,7 +8,7 @@ import { isSameRow } from '../lists/list-places.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 import type { Chunk } from './chunks.ts';
 
-/** Given chunks in reading order, returns them with the values of each stack of bare labels moved behind their labels. */
+/** Reorders chunks so that each value follows its label. */
 export function unstacked(chunks: readonly Chunk[]): Chunk[] {
   const ordered: Chunk[] = [];
   for (let i = 0; i < chunks.length; ) {
@@ -22,7 +22,7 @@ export function unstacked(chunks: readonly Chunk[]): Chunk[] {
   return ordered;
 }
 
-/** Behind the last of the labels without a value that follow one another in one column. */
+/** The end index of a run of valueless labels in one column. */
 function stackEnd(chunks: readonly Chunk[], from: number): number {
   let end = from;
   const first = chunks[from];
@@ -42,7 +42,7 @@ function isBelow(first: Chunk, chunk: Chunk): boolean {
   );
 }
 
-/** At least one label of something else than people: else it is a heading over a list. */
+/** The labels must differ in kind; otherwise they are a heading over one list. */
 function isMixed(labels: readonly Chunk[]): boolean {
   const lists = labels.filter(({ label }) => label?.kind === 'list');
   return (
@@ -59,7 +59,7 @@ function isValueRun(chunks: readonly Chunk[], from: number, count: number): bool
   return run.length === count && isColumn && run.every(isValue) && !isValue(chunks[from + count]);
 }
 
-/** The value as if it stood on its label's line. */
+/** The value as if it were on its label's line. */
 function asBeside(label: Chunk, value: Chunk | undefined): Chunk {
   return value ? { ...value, page: label.page, baseline: label.baseline, left: label.right + 1 } : label;
 }

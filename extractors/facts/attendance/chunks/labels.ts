@@ -1,4 +1,4 @@
-// The text before a colon → what it announces: a list of people, an office, the end of a list, or nothing known.
+// Classifies a label as a list of people, an office, the end of a list or unknown.
 //
 //   Board Members Present:   Til stede:   Referent:   Mødested:
 import type { ListOf, ListStatus, Office } from '../../../languages/attendance-words.ts';
@@ -16,7 +16,7 @@ export type Label =
 interface LabelBooks {
   readonly lists: PhraseBook<{ readonly status: ListStatus; readonly of: ListOf }>;
   readonly stops: PhraseBook<null>;
-  /** "Valg af medlemmer og suppleanter:" names candidates, not people who are there. */
+  /** "Valg af medlemmer og suppleanter:" names candidates, not attendees. */
   readonly elections: PhraseBook<null>;
 }
 
@@ -30,7 +30,7 @@ const booksOf = perLexicon((lexicon): LabelBooks => {
   };
 });
 
-/** Given the folded text of a label without its colon, returns what it announces; `loose` allows other words around it. */
+/** Classifies a folded label without its colon; `loose` allows surrounding words. */
 export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label | null {
   const inner = label.replace(/^[\s[("*•●▪■◦○‣-]{1,9}|[\s:.)\]*-]{1,9}$/gu, '');
   const plain = inner.endsWith(')') ? inner.replace(/\s?\([^)]{0,60}\)$/u, '') : inner;

@@ -1,4 +1,4 @@
-// Paragraphs of the zone → the order in which lists are read: tables line by line, so that a value follows its label.
+// Orders attendance paragraphs, reading tables row by row so that each value follows its label.
 //
 //   Present:   Ann Holm, President       a cell of labels beside a cell of names
 //              Bo Ek, Member             is read label, name, name, label, none

@@ -1,4 +1,4 @@
-// The segmented document → the paragraphs that may hold attendance: head, first items, items about it, elections of officers.
+// Selects the attendance zone: the header, the first items, attendance items and elections of officers.
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Block } from '../../../layout/model.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
@@ -7,19 +7,19 @@ import type { Span } from '../../../text/span.ts';
 import { officesElected } from '../offices/meeting-offices.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 
-/** A paragraph of the zone, from its first letter that counts: an item's heading without its number. */
+/** A paragraph of the zone. An item heading excludes its number. */
 export interface ZoneBlock extends Span {
   readonly block: Block;
   readonly item: ItemSegment | null;
   /** Heading of an item (the rest of its line may hold its text). */
   readonly heading: boolean;
-  /** In the head, the first item or an item about attendance, where statements of it are expected; elsewhere only plain ones count. */
+  /** In the header, first item or an attendance item. Elsewhere only unambiguous attendance statements count. */
   readonly expected: boolean;
 }
 
 const titlesOf = perLexicon(({ language }) => phraseBook([[null, language.attendance.items]]));
 
-/** True where an item is about who is there, by its title. */
+/** Whether an item's title is about attendance. */
 function isAttendanceItem(segmented: Segmented, item: ItemSegment): boolean {
   const title = segmented.folded.slice(item.title.start, item.title.end).trim();
   return openingOf(titlesOf(segmented.lexicon), title) !== null;

@@ -1,4 +1,4 @@
-// Lines of a list with a name and one thing more → one person a line, who stands for that.
+// Detects lists with one person and an affiliation per line.
 //
 //   Ann Holm, Harbour Club        Ann Holm, Bo Ek,       ← a list over wrapped lines is none of these
 //   Bo Ek, Mikado                 Carla Dam
@@ -10,7 +10,7 @@ import type { Chunk } from '../chunks/chunks.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 import { endsEntry, linesOf } from './entries.ts';
 
-/** Given chunks in reading order, returns those in which each line names a person and what the person stands for. */
+/** Given chunks in reading order, returns those in which each line names a person and an affiliation. */
 export function affiliatedChunks(chunks: readonly Chunk[], segmented: Segmented): ReadonlySet<Chunk> {
   const runs: Chunk[][] = [];
   let known: ReadonlySet<string> | null = null;
@@ -28,10 +28,10 @@ export function affiliatedChunks(chunks: readonly Chunk[], segmented: Segmented)
   return new Set(runs.filter((run) => isRow(run, isPlace, segmented)).flat());
 }
 
-/** Is a name that of a place or body? Asked of few documents, as all lists are read for it. */
+/** Whether a name is a place or organisation. Evaluated lazily, because it parses all lists. */
 type PlaceTest = (name: string) => boolean;
 
-/** The head of a group between two such lines. */
+/** A group heading between two such lines. */
 const isBareLabel = ({ label, value }: Chunk): boolean => label?.kind === 'list' && value.end <= value.start + 1;
 
 /** `- Chair -`, `(from item 5)`: about the person above. */
@@ -39,7 +39,10 @@ function isNote({ labelSpan, value }: Chunk, { layout: { text } }: Segmented): b
   return /^(?:[-–—]\s|\()/u.test(sliceOf(text, { start: labelSpan?.start ?? value.start, end: value.end }));
 }
 
-/** What stands behind several different names is a place or a body, also where it reads as a name: `Ann Holm, Port Ellis`. */
+/**
+ * Text that follows several different names is a place or organisation, even if it resembles a name: `Ann
+ * Holm, Port Ellis`.
+ */
 function repeatedBehind(chunks: readonly Chunk[], { layout, lexicon }: Segmented): ReadonlySet<string> {
   const seen = new Map<string, string>();
   const repeated = new Set<string>();
@@ -54,7 +57,7 @@ function repeatedBehind(chunks: readonly Chunk[], { layout, lexicon }: Segmented
   return repeated;
 }
 
-/** Lines enough, most of them with something behind the name, or a place known from other lines behind each. */
+/** Either enough lines, most with an affiliation, or a known place on every line. */
 function isRow(run: readonly Chunk[], isPlace: PlaceTest, segmented: Segmented): boolean {
   const lines = run.flatMap((chunk) => partsByLine(chunk, segmented));
   if (lines.every(([, second]) => second?.kind === 'person' && isPlace(second.person.name))) return true;
@@ -65,7 +68,7 @@ function partsByLine({ zone, value }: Chunk, { layout, lexicon }: Segmented): (r
   return linesOf(zone.block.lines, value).map((line) => listParts(layout.text, line, lexicon));
 }
 
-/** Each line begins with a whole name, and one thing may follow that is no whole name. */
+/** Each line has a full name and at most one further part, which is not a full name. */
 function isAffiliated(chunk: Chunk, isPlace: PlaceTest, segmented: Segmented): boolean {
   const { text } = segmented.layout;
   const lines = linesOf(chunk.zone.block.lines, chunk.value);
@@ -78,7 +81,7 @@ function isAffiliated(chunk: Chunk, isPlace: PlaceTest, segmented: Segmented): b
   });
 }
 
-/** `Ann Holm, Roads and Parks`: single words with nothing but "and" between them, behind a whole name. */
+/** `Ann Holm, Roads and Parks`: single words with nothing but "and" between them, after a full name. */
 function isBody(text: string, one: ListPart | undefined, other: ListPart | undefined): boolean {
   if (one?.kind !== 'person' || other?.kind !== 'person' || isWholeName(one) || isWholeName(other)) return false;
   return /^\s\p{Ll}{1,3}\s$/u.test(text.slice(one.person.span.end, other.person.span.start));

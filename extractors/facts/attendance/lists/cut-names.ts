@@ -1,4 +1,4 @@
-// The last name of a line of a list and the line below → the name whole, where the line broke inside it.
+// Rejoins a name that is split across two lines of a list.
 //
 //   Närvarande:  Ann Holm, Bo Ek, Carla          Excusés : Marc HOLM, Jean-
 //                Dam, Dan Lund                   Claude EK
@@ -7,8 +7,8 @@ import type { Chunk } from '../chunks/chunks.ts';
 import type { ListEntry } from './list-mentions.ts';
 
 /**
- * Given the entries of a list and the chunk they end with, returns where a name begins that its last line breaks off:
- * a first name alone among whole names, or a hyphen.
+ * The span of an incomplete name at the end of the chunk: a lone first name among full names, or a trailing
+ * hyphen.
  */
 export function cutNameAt(entries: readonly ListEntry[], chunk: Chunk, text: string): Span | null {
   const last = entries.at(-1)?.person;
@@ -21,10 +21,10 @@ export function cutNameAt(entries: readonly ListEntry[], chunk: Chunk, text: str
   return cut ? { start: last.span.start, end: value.end } : null;
 }
 
-/** Whole names before it that show that people are not called by first names only. */
+/** Preceding full names needed to rule out a list of first names. */
 const fewestWhole = 2;
 
-/** The text with the break inside the name closed, of the same length: from `cut` on it reads as one line. */
+/** Replaces line breaks from `cut` onwards with spaces, preserving offsets. */
 export function mended(text: string, cut: Span, chunk: Chunk): string {
   const between = text.slice(cut.start, chunk.value.end).replaceAll(/[\n\t]/gu, ' ');
   return text.slice(0, cut.start) + between + text.slice(chunk.value.end);

@@ -1,4 +1,4 @@
-// The value of a list → its people: one list over wrapped lines, or one person a line.
+// Parses a list value as either one wrapped list or one person per line.
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Line } from '../../../layout/model.ts';
 import { type ListPart, listParts } from '../../../text/names.ts';
@@ -15,7 +15,7 @@ export function entriesIn(text: string, zone: ZoneBlock, value: Span, lexicon: L
   return apart ? entries.flat() : sentenceParts(text, value, lexicon);
 }
 
-/** Lines, each joined to those before that do not end their entry: `Ann Holm, Ek &` / `Partners`. */
+/** Joins continuation lines to their entry: `Ann Holm, Ek &` / `Partners`. */
 function wrappedEntries(text: string, lines: readonly Span[]): Span[] {
   const entries: Span[] = [];
   let open = false;
@@ -28,14 +28,14 @@ function wrappedEntries(text: string, lines: readonly Span[]): Span[] {
   return entries;
 }
 
-/** The first sentence, and those behind it that are lists as well. */
+/** The first sentence, and those after it that are lists as well. */
 function sentenceParts(text: string, value: Span, lexicon: Lexicon): ListPart[] {
   const [first, ...more] = sentencesIn(text, value, lexicon).map((sentence) => listParts(text, sentence, lexicon));
   const end = more.findIndex((parts) => parts.some((part) => part.kind === 'other'));
   return [...(first ?? []), ...(end < 0 ? more : more.slice(0, end)).flat()];
 }
 
-/** The parts of a value that stand on one line each. */
+/** Splits a value at line breaks. */
 export function linesOf(lines: readonly Line[], value: Span): Span[] {
   return lines.flatMap((line) => {
     const words = line.words.filter((word) => word.end > value.start && word.start < value.end);
@@ -52,7 +52,7 @@ function isOnePerson(parts: readonly ListPart[]): boolean {
   );
 }
 
-/** A line that does not promise more: no comma, dash, open bracket or small word at its end. */
+/** Whether a line is complete: no trailing comma, dash, open bracket or short lowercase word. */
 export function endsEntry(text: string, line: Span): boolean {
   const printed = text.slice(line.start, line.end);
   if (/[,;&–-]$|\s\p{Ll}{1,4}$/u.test(printed.slice(-10))) return false;

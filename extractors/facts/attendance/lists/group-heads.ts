@@ -1,7 +1,7 @@
-// Short lines above bulleted people, or that end with a colon inside a list → heads of groups, whatever they are called.
+// Detects group headings: short lines above bulleted names, or ending in a colon inside a list.
 //
 //   Tilstede                                     Tilstede:
-//   Skakklubben          ← a group, no person    Bådfolket:
+//   Skakklubben          ← a group heading       Bådfolket:
 //     • Ann Holm (anholm)                        Ann Holm
 //     • Bo Ek                                    Bo Ek
 import type { Segmented } from '../../../segment/model.ts';
@@ -14,7 +14,7 @@ import { attendanceThresholds as t } from '../thresholds.ts';
 import { isBulleted } from './entries.ts';
 import { isSameRow } from './list-places.ts';
 
-/** Given chunks in reading order, marks the heads of bulleted groups as labels that keep the status of the list around. */
+/** Marks group headings as labels that inherit the status of the enclosing list. */
 export function groupsHeaded(chunks: readonly Chunk[], segmented: Segmented): readonly Chunk[] {
   const { text } = segmented.layout;
   let inGroups = false;
@@ -41,17 +41,17 @@ export function groupsHeaded(chunks: readonly Chunk[], segmented: Segmented): re
 
 const sameList = { kind: 'list', status: 'same', of: 'people' } as const;
 
-/** Below what was read before it, in the same column. */
+/** Below the previous chunk, in the same column. */
 function isUnder(chunk: Chunk, before: Chunk): boolean {
   return Math.abs(chunk.left - before.left) < t.entryAlignPt && !isSameRow(chunk, before.baseline);
 }
 
-/** Not a roster, whose heads are offices. */
+/** Not a roster, whose headings are offices. */
 function isOfThosePresent(label: Label): boolean {
   return label.kind === 'list' && label.of !== 'roster' && label.status !== 'same';
 }
 
-/** "Bådfolket:", with nothing behind it on its line. */
+/** "Bådfolket:", with nothing after it on its line. */
 function isColonHead({ label, labelSpan, value }: Chunk, { layout, folded, lexicon }: Segmented): boolean {
   const behind = printedIn(value, layout.text);
   const span = labelSpan && behind === '' ? labelSpan : value;
@@ -62,7 +62,7 @@ function isColonHead({ label, labelSpan, value }: Chunk, { layout, folded, lexic
   );
 }
 
-/** An entry or a head: no paragraph. */
+/** Short enough to be an entry or heading. */
 function isShort({ value }: Chunk, text: string): boolean {
   return partCount(printedIn(value, text)) <= t.groupEntryWords;
 }
@@ -83,7 +83,7 @@ function isHead(chunk: Chunk, text: string): boolean {
   return !isBulleted(printed) && !/[,;]/u.test(printed) && partCount(printed) <= t.groupHeadWords;
 }
 
-/** A name of several words right behind the bullet. */
+/** A name of several words right after the bullet. */
 function isPerson({ value }: Chunk, { layout: { text }, lexicon }: Segmented): boolean {
   const [first] = namesIn(text, value, lexicon);
   return first?.name.includes(' ') === true && first.span.start - trimmed(text, value).start <= 3;

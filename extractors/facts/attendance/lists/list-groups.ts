@@ -1,9 +1,9 @@
-// Short lines before the people of a list → heads of groups, whatever they are called: parties, faculties, sides.
+// Detects arbitrary group headings in a list, such as parties or faculties.
 //
 //   Anwesend:              Tilstede:
 //   SPD                    HF: Ane Holm, Bo Ek
 //   Ann Holm               Fraværende: Ida Dam
-//   FDP                    LUI: Carla Lund        ← there, as those of HF
+//   FDP                    LUI: Carla Lund        ← present, like HF
 //   Bo Ek
 import type { Segmented } from '../../../segment/model.ts';
 import { type ListPart, listParts } from '../../../text/names.ts';
@@ -17,17 +17,17 @@ import { isSameRow } from './list-places.ts';
 
 type ListLabel = Extract<Label, { kind: 'list' }>;
 
-/** What the lists read so far say of a group that follows. */
+/** The list context for the next group. */
 interface Around {
-  /** The list in which the groups stand; null outside of one. */
+  /** The enclosing list, or null. */
   list: ListLabel | null;
-  /** A label without people behind it: groups that follow at once are its own. */
+  /** A label without names, which owns the groups directly after it. */
   bare: ListLabel | null;
-  /** A group was read: an absence told inside it ends with it. */
+  /** A group was read; an absence label inside it applies only to that group. */
   grouped: boolean;
 }
 
-/** Given chunks in reading order, gives the heads of groups inside a list the label of that list. */
+/** Given chunks in reading order, gives the group headings inside a list the label of that list. */
 export function groupsOfLists(chunks: readonly Chunk[], segmented: Segmented): readonly Chunk[] {
   const around: Around = { list: null, bare: null, grouped: false };
   return chunks.map((chunk, i) => {
@@ -49,7 +49,7 @@ export function groupsOfLists(chunks: readonly Chunk[], segmented: Segmented): r
 const roster: ListLabel = { kind: 'list', status: 'present', of: 'roster' };
 
 /**
- * A group in the head of the minutes with nothing above it, where those who are absent follow: who is listed was there.
+ * An unlabelled group in the header is present if a list of absentees follows.
  *
  *   Management:    Ann Holm, chair
  *   Employees:     Bo Ek
@@ -109,19 +109,19 @@ function isHead(chunk: Chunk, before: Chunk, next: Chunk | undefined, segmented:
   );
 }
 
-/** `Sailors` / `• Not represented.`: a group among others, with a remark where its people would stand. */
+/** `Sailors` / `• Not represented.`: a group among others, with a remark in place of names. */
 function isEmpty(chunk: Chunk, next: Chunk, { layout: { text } }: Segmented): boolean {
   return !isBulleted(sliceOf(text, chunk.value)) && next.label === null && isRemark(sliceOf(text, next.value));
 }
 
 const isRemark = (printed: string): boolean => isBulleted(printed) && partCount(printed) <= t.groupHeadWords;
 
-/** "Executive Secretary:" in a roster: the office of whoever stands below. */
+/** "Executive Secretary:" in a roster: the office of the person below. */
 function isOffice({ labelSpan, value }: Chunk, { layout, lexicon }: Segmented): boolean {
   return listParts(layout.text, labelSpan ?? value, lexicon)[0]?.kind === 'title';
 }
 
-/** "SPD", "BÜNDNIS 90/DIE GRÜNEN", "Parents:": a line by itself that is no person, above one that is. */
+/** "SPD", "BÜNDNIS 90/DIE GRÜNEN", "Parents:": a line by itself that is not a person, above one that is. */
 function isAbove(chunk: Chunk, head: Span, before: Chunk, next: Chunk, { layout, lexicon }: Segmented): boolean {
   const { text } = layout;
   const printed = sliceOf(text, head);
@@ -134,7 +134,7 @@ function isAbove(chunk: Chunk, head: Span, before: Chunk, next: Chunk, { layout,
   return printed.endsWith(':') || isSetApart || !isPerson(listParts(text, head, lexicon)[0]);
 }
 
-/** "Vacant": a seat of the group that nobody holds. */
+/** "Vacant": an unfilled seat. */
 const isOneWord = (text: string, { value }: Chunk): boolean => /^\p{Lu}\p{Ll}{3,12}\.?$/u.test(sliceOf(text, value));
 
 const isShouted = (printed: string): boolean => !/\p{Ll}/u.test(printed);

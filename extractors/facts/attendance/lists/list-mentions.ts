@@ -1,4 +1,4 @@
-// A person listed under a label → a mention with status, role and remarks.
+// Converts a list entry to a mention with status, role and remarks.
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import type { ListOf, Office } from '../../../languages/attendance-words.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
@@ -27,11 +27,11 @@ export interface ListEntry {
   readonly left: number;
   /** Of the line the name begins on, in points. */
   readonly baseline: number;
-  /** Who sat for them, in a column of substitutes. */
+  /** The person's substitute, from a substitutes column. */
   substitute: NameSpan | null;
 }
 
-/** Given an entry and what its list means, returns the mention, and that of who sat for the person. */
+/** Returns the mentions of the person and of any substitute. */
 export function listMentions(entry: ListEntry, list: ListMeaning, text: string, lexicon: Lexicon): Mention[] {
   const mention = listMention(entry, list, text, lexicon);
   const { substitute } = entry;
@@ -63,7 +63,10 @@ function listMention(entry: ListEntry, list: ListMeaning, text: string, lexicon:
   };
 }
 
-/** In a list of substitutes, "Councillor Gram for Councillor Hald" names the absent one behind, or a cell of the row does. */
+/**
+ * In a list of substitutes, "Councillor Gram for Councillor Hald" names the absent member second, or a cell
+ * of the row does.
+ */
 function absentOf({ person, titles }: ListEntry, list: ListMeaning, text: string, lexicon: Lexicon): NameSpan | null {
   if (list.of !== 'substitutes' || list.status !== 'present') return null;
   const cells = titles.filter((span) => /\p{Ll}\S{0,30}\s\p{Lu}/u.test(sliceOf(text, span)));

@@ -1,4 +1,4 @@
-// Where a chunk stands on the page → whether it is the next entry of a list, a cell beside one, or elsewhere.
+// Decides from its position whether a chunk is the next list entry, a cell beside one, or unrelated.
 //
 //   Present:   Councilmembers   Holm, Ek        label, group, entries in one row
 //              Lund and Dam                     below the group: the list goes on
@@ -19,22 +19,22 @@ export interface OpenList extends ListMeaning {
   page: number;
   baseline: number;
   readonly entries: ListEntry[];
-  /** The chunk the last entries stand in. */
+  /** The chunk that contains the last entries. */
   last: Chunk | null;
-  /** Entries run on in one paragraph, so that the next paragraph is text unless this one breaks off. */
+  /** The entries are inline, so the list ends with the paragraph unless that is incomplete. */
   inline: boolean;
   brokenOff: boolean;
   /** The last name, where its line breaks inside it. */
   cut: Span | null;
-  /** A row of column heads ("Name", "Title") stands above the entries: other cells of a row are about its person. */
+  /** A header row ("Name", "Title") precedes the entries, so the other cells of a row describe its person. */
   headed: boolean;
-  /** Left edge of the column under a head that says "Substitute". */
+  /** Left edge of the "Substitute" column. */
   substituteLeft: number | null;
-  /** Cells of several lines beside the entries, each line about the person it stands with. */
+  /** Multi-line cells beside the entries; each line describes the adjacent person. */
   readonly cells: Chunk[];
 }
 
-/** True where a chunk stands where the next entry would; `before` is the chunk read last. */
+/** Whether a chunk is in the position of the next entry; `before` is the previous chunk. */
 export function isNextEntry(list: OpenList, chunk: Chunk, before: Chunk | undefined): boolean {
   const near = (left: number) => Math.abs(chunk.left - left) < t.entryAlignPt;
   if (list.inline && !list.brokenOff && list.entries.length > 0 && !isBelowInTable(list, chunk)) return false;
@@ -61,7 +61,7 @@ function isBelowInTable({ last, entryLeft }: OpenList, chunk: Chunk): boolean {
 }
 
 /**
- * Beside a cell of several lines, of which it stands with the second or third.
+ * Whether a chunk is beside any line of a multi-line cell.
  *
  *   Mr Holm (until 4 pm)      Dr Lund
  *   Ms Ek                     Mr Dam
@@ -85,7 +85,7 @@ export function isOnNextLine(list: OpenList, chunk: Chunk): boolean {
   return Math.abs(chunk.left - list.chunk.left) < t.sameLeftPt && down > 0 && down < t.nextLineEm * chunk.size;
 }
 
-/** The first entry, below its label: right behind it anywhere, else not far from its left edge. */
+/** The first entry may be anywhere if it directly follows the label; otherwise it must be near its left edge. */
 function isUnderLabel(list: OpenList, chunk: Chunk, before: Chunk | undefined): boolean {
   const midLine = list.chunk.left > list.chunk.blockLeft + t.entryAlignPt;
   if (list.chunk === before && (!chunk.zone.block.cell || midLine)) return true;
@@ -93,7 +93,8 @@ function isUnderLabel(list: OpenList, chunk: Chunk, before: Chunk | undefined): 
 }
 
 /**
- * The middle of a label and of the first entry below it, where both are centred: those below stand anywhere, also in columns.
+ * The common centre of a centred label and its first entry. Later entries may then be anywhere, even in
+ * columns.
  *
  *            Councillors
  *       Ann Holm (Chairman)
@@ -110,12 +111,12 @@ export function isBesideEntry(list: OpenList, chunk: Chunk): boolean {
   return list.entries.length > 0 && chunk.page === list.page && isSameRow(chunk, list.baseline);
 }
 
-/** Another column: the chunk does not stand under this list's entries. */
+/** Another column: the chunk is not under this list's entries. */
 export function isElsewhere(list: OpenList, chunk: Chunk): boolean {
   return list.page === chunk.page && Math.abs(chunk.left - (list.entryLeft ?? list.chunk.left)) > t.otherColumnPt;
 }
 
-/** The first cells below a label, a few words that are no names: heads of columns. */
+/** Short cells below a label and before any entry are column headers. */
 export function isColumnHead(list: OpenList, chunk: Chunk): boolean {
   const words = chunk.zone.block.lines[0]?.words.length ?? 0;
   return (
@@ -134,7 +135,10 @@ export function isGroupCell(list: OpenList, chunk: Chunk): boolean {
   return isGroup && inRow && zone.block.cell !== null && list.entries.length === 0 && isBare(chunk);
 }
 
-/** A word that is a label elsewhere, here in the row of an entry or of the column heads, and not set as the list's label is. */
+/**
+ * A word that is a label elsewhere, here in the row of an entry or of the column headers, and not set as the
+ * list's label is.
+ */
 export function isCellOf(list: OpenList, chunk: Chunk, text: string): boolean {
   const { labelSpan, zone } = chunk;
   if (!labelSpan || /:\s{0,3}$/u.test(text.slice(labelSpan.start, labelSpan.end))) return false;
@@ -151,7 +155,7 @@ export function isSameRow(chunk: Pick<Chunk, 'baseline' | 'size'>, baseline: num
   return Math.abs(chunk.baseline - baseline) < t.sameRowEm * chunk.size;
 }
 
-/** Left edge of the first word behind an offset (points). */
+/** Left edge of the first word after an offset (points). */
 export function leftAt(chunk: Chunk, at: number): number | null {
   const word = chunk.zone.block.lines.flatMap((line) => line.words).find((placed) => placed.end > at);
   return word?.word.box[0] ?? null;
@@ -171,7 +175,7 @@ export function isRunOn(people: readonly NameSpan[], chunk: Chunk): boolean {
 }
 
 /**
- * Gives each line of a cell that was printed beside several entries to the one it stands with.
+ * Assigns each line of a multi-line cell to the adjacent entry.
  *
  *   Ann Holm     Chair
  *   Bo Ek        Director          ← one cell, three lines

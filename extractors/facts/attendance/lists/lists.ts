@@ -1,7 +1,7 @@
-// Chunks in reading order → the people listed under labels, told apart by label, place on the page and shape of the entries.
+// Extracts the people listed under labels, using the label, the position and the form of the entries.
 //
 //   Board Members Present:        Guests:
-//   Ann Holm                      Bo Ek          ← each entry belongs to the list it stands under
+//   Ann Holm                      Bo Ek          ← each entry belongs to the list above it
 //   Carla Dam
 import type { RemarkMeaning } from '../../../languages/attendance-words.ts';
 import type { Segmented } from '../../../segment/model.ts';
@@ -42,11 +42,11 @@ import { entryAbove } from './notes-below.ts';
 import { remarksIn, statusWith } from './remarks.ts';
 import { surnameFirstChunks } from './surname-first.ts';
 
-/** What is known while the chunks are read. */
+/** Parser state. */
 interface Reading extends ListText {
   readonly lists: OpenList[];
   readonly spans: Span[];
-  /** Lists that may go on, the latest last. */
+  /** Lists that may continue, the latest last. */
   open: OpenList[];
   before: Chunk | undefined;
   next: number;
@@ -90,7 +90,7 @@ function take(reading: Reading, chunk: Chunk): void {
   else goOn(reading, chunk);
 }
 
-/** "Students:" beside a list that is under way ends the one it stands under: `Present:  Ann Holm     Students:  Bo Ek`. */
+/** "Students:" ends only the list in its own column: `Present:  Ann Holm     Students:  Bo Ek`. */
 const isInOtherColumn = (list: OpenList, chunk: Chunk): boolean =>
   list.entries.length > 0 && !list.inline && chunk.zone.block.cell !== null && isElsewhere(list, chunk);
 
@@ -150,7 +150,8 @@ function listOf(reading: Reading, chunk: Chunk): OpenList | null {
 }
 
 /**
- * `Present:` / `Members: Ann Holm, Bo Ek`: nothing stands between the two, and where the first says who was away, others were there.
+ * `Present:` / `Members: Ann Holm, Bo Ek`: a group label inherits the status of an empty label before it. It
+ * inherits absence only if others are already listed as present.
  *
  *   Absent:    Carla Dam, for whom Ida Lund sat
  *   Members:   Ann Holm, Bo Ek, Carla Dam          ← the whole body
@@ -162,7 +163,7 @@ function isWaitingForGroups({ lists, before }: Reading, parent: OpenList | undef
   return isPresent(parent) || (before === parent.chunk && isAnyoneThere);
 }
 
-/** "Also present for portions of the meeting": the label itself may say that they were not there all the time. */
+/** "Also present for portions of the meeting": the label itself may state partial attendance. */
 function narrowed(reading: Reading, chunk: Chunk, status: OpenList['status']): OpenList['status'] {
   if (!chunk.labelSpan || status !== 'present') return status;
   const remarks = remarksIn(reading.text, chunk.labelSpan, reading.lexicon);
@@ -185,14 +186,17 @@ function goOn(reading: Reading, chunk: Chunk): void {
   if (!list || reading.open.at(-1) === list) reading.open = reading.open.filter((other) => isElsewhere(other, chunk));
 }
 
-/** `Present:   Shareholders as in the list of votes` / `Ann Holm, chair`: whom the paper does not name stand above the named. */
+/**
+ * `Present:   Shareholders as in the list of votes` / `Ann Holm, chair`: an unnamed group precedes the named
+ * people.
+ */
 function isGroupWithoutNames({ text }: Reading, list: OpenList, { value, zone }: Chunk): boolean {
   const isLine = list.office === null && zone.block.lines.length === 1 && !zone.heading;
   const isWhole = /^\p{Lu}/u.test(sliceOf(text, value)) && endsEntry(text, trimmed(text, value));
   return list.entries.length === 0 && isLine && isWhole && partCount(sliceOf(text, value)) <= t.groupEntryWords;
 }
 
-/** Adds a chunk's people to a list; false where the chunk is no list. `own`: the chunk has the list's label. */
+/** Adds a chunk's people to a list; false where the chunk is not a list. `own`: the chunk has the list's label. */
 function fill(reading: Reading, list: OpenList, chunk: Chunk, own: boolean): boolean {
   const whole = own ? null : acrossLines(reading, list, chunk);
   if (whole) list.entries.pop();
@@ -216,14 +220,14 @@ function fill(reading: Reading, list: OpenList, chunk: Chunk, own: boolean): boo
   return true;
 }
 
-/** "SPD Vertretung für Frau Ek": the party, and a remark right behind it. */
+/** "SPD Vertretung für Frau Ek": the party, and a remark right after it. */
 function isPartyWithRemark({ text, lexicon }: Reading, { value }: Chunk): boolean {
   const party = /^\s{0,3}\p{Lu}{2,5}\s(?=\p{L})/u.exec(text.slice(value.start, Math.min(value.end, value.start + 12)));
   if (!party) return false;
   return remarksIn(text, { start: value.start + party[0].length, end: value.end }, lexicon).length > 0;
 }
 
-/** "from 7.25 pm, item 4" in another cell of the row of a person who stands in the first. */
+/** "from 7.25 pm, item 4" in another cell of the row of a person named in the first. */
 function isCellBeside(list: OpenList, { zone, ...chunk }: Chunk): boolean {
   return (zone.block.cell?.column ?? 0) > 0 && zone.block.lines.length === 1 && isBesideEntry(list, { zone, ...chunk });
 }
@@ -290,7 +294,7 @@ function isListBeforeText(parts: readonly ListPart[], end: number, people: reado
   return people.length > 1 && end === parts.length - 1;
 }
 
-/** All in capitals, as headings are. */
+/** All uppercase, like a heading. */
 function isShouted(people: readonly NameSpan[]): boolean {
   return people.length > 0 && people.every(({ name }) => name.length > 4 && name === name.toUpperCase());
 }

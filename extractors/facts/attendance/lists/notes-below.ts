@@ -1,4 +1,4 @@
-// A line below a listed person that names nobody → the person it is about.
+// Attaches a note on the line below a list entry to that entry.
 //
 //   Bo Ek (V), 1st             Ann Holm, Harbour     Ida Lund, Hillside
 //   deputy mayor                 - Chair -             (until item 5)
@@ -8,13 +8,13 @@ import { attendanceThresholds as t } from '../thresholds.ts';
 import type { ListEntry } from './list-mentions.ts';
 import type { OpenList } from './list-places.ts';
 
-/** Given a list and the chunk behind it, returns the entry that the chunk goes on with; undefined where it is no such line. */
+/** Returns the entry that the chunk continues, if any. */
 export function entryAbove(list: OpenList, chunk: Chunk, text: string): ListEntry | undefined {
   const isOffice = chunk.label?.kind === 'office';
   return (isOffice ? entryBrokenOff(list, chunk, text) : undefined) ?? entryNoted(list, chunk, text);
 }
 
-/** An office in small letters, without a colon, below an entry that ends with a comma or a rank. */
+/** An office in lowercase, without a colon, below an entry that ends with a comma or a rank. */
 function entryBrokenOff(list: OpenList, { labelSpan, left, value }: Chunk, text: string): ListEntry | undefined {
   const printed = labelSpan ? text.slice(labelSpan.start, labelSpan.end) : '';
   if (!/^\p{Ll}/u.test(printed) || printed.includes(':') || value.end > value.start + 1) return undefined;

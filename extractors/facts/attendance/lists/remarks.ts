@@ -1,4 +1,4 @@
-// What is printed behind a name → what it says: excused, online, arrived at 6:17, alternate for someone.
+// Parses remarks after a name: excused, online, arrived at 6:17, alternate for someone.
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import type { RemarkMeaning } from '../../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
@@ -10,13 +10,13 @@ import type { Span } from '../../../text/span.ts';
 export interface Remark {
   readonly meaning: RemarkMeaning;
   readonly span: Span;
-  /** The person named behind "alternate for". */
+  /** The person named after "alternate for". */
   readonly named: NameSpan | null;
 }
 
 const bookOf = perLexicon(({ language }) => phraseBook(language.attendance.remarks));
 
-/** Given the text behind a name, returns what it says; of several meanings all. */
+/** Returns every meaning found in the text after a name. */
 export function remarksIn(text: string, span: Span, lexicon: Lexicon): Remark[] {
   const folded = `${fold(text.slice(span.start, span.end))} `;
   const byMeaning = new Map<RemarkMeaning, Remark>();
@@ -36,12 +36,12 @@ export function remarksIn(text: string, span: Span, lexicon: Lexicon): Remark[] 
   return [...byMeaning.values()];
 }
 
-/** "afbud" in "uden afbud": the longer words tell. */
+/** "afbud" in "uden afbud": the longer phrase wins. */
 function isWithin(inner: Span, outer: Span): boolean {
   return outer.start <= inner.start && inner.end <= outer.end && outer.end - outer.start > inner.end - inner.start;
 }
 
-/** The status a list gives, corrected by the remarks behind the name. */
+/** The status a list gives, corrected by the remarks after the name. */
 export function statusWith(status: AttendanceStatus, remarks: readonly Remark[]): AttendanceStatus {
   const says = (meaning: RemarkMeaning) => remarks.some((remark) => remark.meaning === meaning);
   const moved = says('arrival') || says('departure') || says('partial');

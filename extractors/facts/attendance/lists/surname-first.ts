@@ -1,4 +1,4 @@
-// Lines of a list with the surname before a comma → one person a line, the names turned round.
+// Parses lists with one inverted name (surname, given name) per line.
 //
 //   Holm, Dr. Anna        Mayor
 //   Ek, Bo                Member
@@ -20,7 +20,7 @@ export function surnameFirstChunks(chunks: readonly Chunk[], segmented: Segmente
   return new Set(told.length >= t.fewestTurned ? told : []);
 }
 
-/** Down the longest column by the alphabet: "Holm Ek, Anna" is no "Anna Holm, Newtown", for those stand in any order. */
+/** Whether the longest column is alphabetical, which distinguishes "Holm Ek, Anna" from "Anna Holm, Newtown". */
 function isSorted(text: string, chunks: readonly Chunk[]): boolean {
   const columns = Map.groupBy(chunks, ({ page, left }) => `${page} ${Math.round(left / t.entryAlignPt)}`);
   const [longest = []] = [...columns.values()].sort((a, b) => b.length - a.length);
@@ -53,7 +53,7 @@ function turned(text: string, chunk: Chunk, lexicon: Lexicon): NameSpan | null {
   };
 }
 
-/** "Holm", "Holm Ek": a name of two words before a whole name is another person's, "Ann Holm, Bo Ek". */
+/** "Holm", "Holm Ek": a name of two words before a full name is another person's, "Ann Holm, Bo Ek". */
 const isSurname = (surname: string, given: string): boolean =>
   !/\s\p{Lu}/u.test(surname) || (/^\S{1,30}\s\p{Lu}\S{1,30}$/u.test(surname) && !/\s\p{Lu}\p{L}{2}/u.test(given));
 

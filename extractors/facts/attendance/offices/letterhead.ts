@@ -1,4 +1,4 @@
-// Names in the head that no label announces → offices of people, or the roster itself where nothing else lists them.
+// Extracts offices, or a fallback roster, from unlabelled names in the letterhead.
 //
 //   Sheila Holm - Chairperson, Susan Ek - Vice Chairperson        Honorable Bo Dam, President
 import type { Segmented } from '../../../segment/model.ts';
@@ -10,14 +10,14 @@ import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.t
 import { standingOf } from './roles.ts';
 
 export interface Letterhead {
-  /** People with an office: it counts for those who were there. */
+  /** Office holders. The office applies only if they attended. */
   readonly signers: readonly Mention[];
   /** Lines of one person each, with title or party: the members, where no list names them. */
   readonly roster: readonly Mention[];
   readonly spans: readonly Span[];
 }
 
-/** Given the paragraphs of the zone that no list has taken, reads those that are nothing but people. */
+/** Parses the paragraphs outside any list that contain only names. */
 export function letterheadOf(zone: readonly ZoneBlock[], segmented: Segmented, firstList: number): Letterhead {
   const runs: { block: ZoneBlock; people: readonly NameSpan[] }[][] = [[]];
   for (const block of zone) {

@@ -1,4 +1,4 @@
-// The title of an item → the offices of the meeting that are filled under it: "Valg af dirigent og referent".
+// Detects which meeting offices an item fills from its title: "Valg af dirigent og referent".
 import type { AttendanceRole } from '../../../../schemas/record.ts';
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';

@@ -1,4 +1,4 @@
-// Sentences and headings that give someone an office of the meeting → that person: elected, presiding, taking the minutes.
+// Finds who was elected to a meeting office, presided or took the minutes.
 //
 //   Som dirigent blev valgt Bo Ek.   ·   The meeting was called to order by Supervisor Lund.
 import type { AttendanceRole } from '../../../../schemas/record.ts';
@@ -96,7 +96,7 @@ function peopleAt(
   return single.has(role) ? beside.slice(0, 1) : beside;
 }
 
-/** "Bo Ek and Anna Holm": the two last are named together. */
+/** "Bo Ek and Anna Holm": the last two are named together. */
 function areJoined(text: string, people: readonly NameSpan[], lexicon: Lexicon): boolean {
   const [one, other] = people.slice(-2);
   const between = one && other ? text.slice(one.span.end, other.span.start).trim().toLowerCase() : '';
@@ -124,7 +124,7 @@ function underElection(
   return people.map((person) => ({ person, role }));
 }
 
-/** `Decision: Ann Holm and Bo Ek`: nothing but whole names. */
+/** `Decision: Ann Holm and Bo Ek`: nothing but full names. */
 function onlyNames(sentence: Span, { layout: { text }, lexicon }: Segmented): NameSpan[] {
   const parts = listParts(text, sentence, lexicon);
   const people = parts.flatMap((part) => (part.kind === 'person' && part.person.name.includes(' ') ? part.person : []));

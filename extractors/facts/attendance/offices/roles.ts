@@ -1,4 +1,4 @@
-// Printed titles and the list a person stands in → the role.
+// Derives a person's role from printed titles and the enclosing list.
 //
 //   Ashley Holm, Vice President, Director      → vice-chair
 //   In attendance: Mrs E Ek (Chief Executive) → staff
@@ -18,7 +18,7 @@ export interface Standing {
   readonly presiding: boolean;
 }
 
-/** The order in which roles win when a person has several (LABELLING: the chair's over all). */
+/** Precedence when a person has several roles. */
 export const rolePrecedence: readonly AttendanceRole[] = [
   ...(['chair', 'secretary', 'vice-chair', 'keeper-of-minutes', 'teller', 'substitute'] as const),
   ...(['member', 'staff', 'guest', 'unknown'] as const),
@@ -29,17 +29,17 @@ const filterOf = perLexicon((lexicon) => phraseFilter(officesOf(lexicon).phrases
 const addressOf = perLexicon(({ language }) => phraseBook([[null, language.attendance.honorifics]]));
 const wordsOf = perLexicon(({ language }) => phraseBook(language.attendance.titleWords));
 
-/** False where a folded text names no office for sure: told without reading who holds it. */
+/** Fast pre-check: false if the folded text cannot name an office. */
 export function mayNameOffice(folded: string, lexicon: Lexicon): boolean {
   return mayPass(filterOf(lexicon), wordKeys(folded));
 }
 
-/** "Mr", "Dr.": printed before a name, and no title of office. */
+/** "Mr", "Dr.": an honorific, not an office. */
 export function isFormOfAddress(title: string, lexicon: Lexicon): boolean {
   return wholeIn(addressOf(lexicon), title) !== null;
 }
 
-/** Given a text of nothing but offices, folded, returns the first: a label. */
+/** The first office of a folded label that consists only of offices. */
 export function officeOf(label: string, lexicon: Lexicon): Office | null {
   if (officesIn(label, lexicon).length === 0) return null;
   const parts = partsOf(label, lexicon).filter((part) => part !== '');
@@ -57,10 +57,10 @@ function partsOf(title: string, lexicon: Lexicon): string[] {
   return parts.map((part) => part.replace(/^[\s("'-]{1,9}|[\s)"'.:-]{1,9}$/gu, ''));
 }
 
-/** Titles asked about and their offices, by lexicon: several rules ask about each person's, and few are printed. */
+/** Cache of offices by title and lexicon: several rules look up the same few titles. */
 const known = perLexicon(() => new Map<string, readonly Office[]>());
 
-/** Most titles kept, so that a long run holds no more than a few hundred kilobytes. */
+/** Bounds the cache to a few hundred kilobytes. */
 const mostKnown = 2000;
 
 /** Given a whole title, folded, returns the offices it names: "president/chair" → chair. */
@@ -82,7 +82,7 @@ function readOffices(title: string, lexicon: Lexicon): Office[] {
   return named.flatMap((part) => (wholeIn(offices, part) ?? wholeIn(offices, `${part}.`))?.meaning ?? []);
 }
 
-/** Given the titles of a person and the list they stand in, returns role and how it is known. */
+/** Returns the role for a person's titles and list, and whether it is explicit. */
 export function standingOf(titles: readonly string[], of: ListOf, lexicon: Lexicon): Standing {
   const folded = titles.map(fold);
   const offices = folded.flatMap((title) => officesIn(title, lexicon));
@@ -101,10 +101,10 @@ function counts(role: AttendanceRole, of: ListOf): boolean {
   return true;
 }
 
-/** Of several words, staff tells most. */
+/** Precedence of the roles implied by title words. */
 const rolesInWords = ['staff', 'guest', 'member'] as const;
 
-/** Staff and guests among people are told by a word of their title: "manager", "observer". */
+/** Staff and guests among people are detected from a word of their title: "manager", "observer". */
 function wordRole(titles: readonly string[], of: ListOf, lexicon: Lexicon): AttendanceRole | null {
   if (of !== 'people' && of !== 'guests') return null;
   const found = titles.flatMap((title) => foundIn(wordsOf(lexicon), title) ?? []);

@@ -1,4 +1,5 @@
-// Lines at the end of the minutes → offices of people: "Referent: X" names one, "X, Chairman" tells what a known one is.
+// Extracts offices from signature lines: "Referent: X" adds an attendee, "X, Chairman" gives a known one a
+// role.
 //
 //   Mark Trink, Township Clerk         Chairman: J O Holm         Referent: Bo Ek
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
@@ -13,9 +14,9 @@ import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.t
 import { mayNameOffice, officesIn, standingOf } from './roles.ts';
 
 export interface Signatures {
-  /** People labelled with an office of the meeting: they were there. */
+  /** People labelled with an office of the meeting: they attended. */
   readonly holders: readonly Mention[];
-  /** People who sign with an office: it counts only for those who were there, and where nobody else holds it. */
+  /** Signers. Their office applies only if they attended and nobody else holds it. */
   readonly signers: readonly Mention[];
   readonly spans: readonly Span[];
 }
@@ -45,7 +46,7 @@ export function signaturesOf(segmented: Segmented, inZone: ReadonlySet<Block>, f
   return { holders, signers, spans };
 }
 
-/** The closing part: behind the start of the last item's text. */
+/** The closing part: from the start of the last item's text. */
 function closingStart({ items, tail }: Segmented): number {
   return Math.min(tail.start, items.at(-1)?.body.start ?? tail.start);
 }
@@ -107,7 +108,7 @@ function signedBy(block: Block, office: Block | undefined, text: string, lexicon
     : [];
 }
 
-/** Titles as printed, and their ends: "Holm Township Clerk" signs as "Township Clerk". */
+/** Titles as printed, and their suffixes: "Holm Township Clerk" signs as "Township Clerk". */
 function titlesOf(person: NameSpan, text: string): string[] {
   return person.titles.flatMap((span) => {
     const words = sliceOf(text, span).split(' ');

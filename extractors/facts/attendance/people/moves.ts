@@ -1,4 +1,4 @@
-// Comings and goings, each matched to the person it is told of, and what they make of that person's status.
+// Matches arrivals and departures to attendees and updates their status.
 import type { Movement } from '../sentences/changes.ts';
 import { findPerson, type Person } from './people.ts';
 import { nameKey } from './person-match.ts';
@@ -8,7 +8,7 @@ export interface Move {
   readonly person: Person;
 }
 
-/** Given movements, returns those of people in attendance, each told once, and makes their presence partial. */
+/** Returns the deduplicated movements of attendees and marks their attendance as partial. */
 export function takeMovements(people: readonly Person[], movements: readonly Movement[]): Move[] {
   const moves: Move[] = [];
   for (const movement of movements) {
@@ -21,7 +21,7 @@ export function takeMovements(people: readonly Person[], movements: readonly Mov
   return moves;
 }
 
-/** Told again: at the same time, or for the same item. */
+/** Duplicates have the same time or item. */
 function isSame(one: Movement, other: Movement): boolean {
   if (one.change !== other.change) return false;
   if (one.time !== null && other.time !== null)

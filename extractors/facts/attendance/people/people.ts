@@ -1,4 +1,4 @@
-// Mentions of all rules → people, each once, with one status and one role.
+// Merges the mentions from all rules into people, each with one status and role.
 import type { AttendanceRole, AttendanceStatus } from '../../../../schemas/record.ts';
 import type { Mention } from '../mentions.ts';
 import { rolePrecedence } from '../offices/roles.ts';
@@ -12,7 +12,7 @@ export interface Person {
   key: NameKey;
   status: AttendanceStatus;
   role: AttendanceRole;
-  /** The absent person this one sits for. */
+  /** The absent person this one replaces. */
   substituteFor: Person | null;
   /** 0..1. */
   confidence: number;
@@ -57,7 +57,7 @@ function add(people: Person[], mention: Mention): void {
   } else if (key.initials) found.key = { ...found.key, initials: key.initials };
 }
 
-/** "Present: Bo Ek, Ann Holm. Bo Ek arrived at 4.": told again in the same list, with what moved. */
+/** "Present: Bo Ek, Ann Holm. Bo Ek arrived at 4.": a name repeated in the same list with an attendance change. */
 function repeated(people: readonly Person[], { person: { name }, status, list }: Mention): Person | undefined {
   if (status !== 'partial' || !name.includes(' ')) return undefined;
   return people.find(({ mentions }) => mentions.some((other) => other.list === list && other.person.name === name));
@@ -68,7 +68,7 @@ function samePlace(people: readonly Person[], { person }: Mention): Person | und
   return people.find(({ mentions }) => mentions.some((other) => other.person.nameSpan.start === person.nameSpan.start));
 }
 
-/** The only person that a name fits best, among those still open to it; null where none or two do. */
+/** The unique best match among eligible people; null if there is none or a tie. */
 export function findPerson(
   people: readonly Person[],
   key: NameKey,
@@ -85,7 +85,10 @@ export function findPerson(
   return found;
 }
 
-/** How well a mention names its person: lists and sentences of attendance before all else, then the fuller name; initials last. */
+/**
+ * Ranks mentions as the source of a name: attendance lists and sentences first, then longer names, initials
+ * last.
+ */
 function fullness({ person, rule }: Mention): number {
   if (/^\p{Lu}{2,4}$/u.test(person.name)) return 0;
   return person.name.length + (namingRules.has(rule) ? 1000 : 0);
@@ -98,7 +101,7 @@ const namingRules: ReadonlySet<string> = new Set([
   'letterhead',
 ]);
 
-/** Links substitutes with those they sit for; who has a substitute is substituted, not just excused. */
+/** Links each substitute to the absent person, who then counts as substituted rather than excused. */
 function settleSubstitutes(people: readonly Person[]): void {
   for (const person of people) {
     const absent = person.mentions.find(({ substituteFor }) => substituteFor)?.substituteFor;
@@ -121,7 +124,7 @@ function settle(person: Person): void {
 const isAway = (status: AttendanceStatus): boolean =>
   status === 'absent' || status === 'excused' || status === 'substituted';
 
-/** Substituted and partial say most; absence beats a roster and a list; closing lists show comings and goings. */
+/** Precedence: substituted, partial, absent, present. A different status in the closing roll call means partial. */
 function statusOf(mentions: readonly Mention[]): AttendanceStatus {
   const standIn = mentions.filter(({ substituteFor, rule }) => substituteFor && rule === 'substitution');
   const opening = (standIn.length ? standIn : mentions).filter(({ of }) => of !== 'closing');
@@ -136,7 +139,7 @@ function statusOf(mentions: readonly Mention[]): AttendanceStatus {
   return closing && !opening.length ? closing.status : 'present';
 }
 
-/** Printed roles first, the chair's over all; else the role of the first list. */
+/** Explicit roles win, in order of precedence; otherwise the role implied by a list. */
 function roleOf(mentions: readonly Mention[]): AttendanceRole {
   const explicit = mentions.filter(({ standing }) => standing.explicit).map(({ standing }) => standing.role);
   const printed = rolePrecedence.find((role) => explicit.includes(role));
@@ -146,7 +149,7 @@ function roleOf(mentions: readonly Mention[]): AttendanceRole {
   return rolePrecedence.slice(rolePrecedence.indexOf('substitute')).find((role) => listed.includes(role)) ?? 'unknown';
 }
 
-/** Where nobody is called chair, the mayor or supervisor who was there is. */
+/** If no chair is named, the attending mayor or supervisor is the chair. */
 export function settleChair(people: readonly Person[]): void {
   if (people.some(({ role, status }) => role === 'chair' && !isAway(status))) return;
   const presiding = people.filter(

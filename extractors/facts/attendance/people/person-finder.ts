@@ -1,4 +1,4 @@
-// The people of a document → a finder that tells who a printed name is, in any of the ways a name is shortened.
+// Resolves a printed name, possibly abbreviated, to an attendee.
 import type { Attendance } from '../../../../schemas/record.ts';
 import { bestFit, type NameKey, nameKey, plain } from './person-match.ts';
 
@@ -25,7 +25,7 @@ function find(keys: readonly NameKey[], name: string, titles: ReadonlySet<string
   return bare.length > 0 && bare.join(' ') !== name ? bestFit(keys, nameKey(bare.join(' '))) : null;
 }
 
-/** Words of a person's entry that are not of the name: "Trustee", "Chairman". */
+/** Words of a person's entry that are not part of the name: "Trustee", "Chairman". */
 function titleWords({ name, verbatim, title }: Attendance): string[] {
   const names = new Set(plain(name).split(/[\s.]+/u));
   return plain(`${verbatim} ${title ?? ''}`)

@@ -1,10 +1,10 @@
-// Two printed names → how well they fit one person: all names, some names, surname, first name, initials.
+// Scores whether two names refer to one person, by full name, partial name, surname, first name or initials.
 //
 //   Anna Q. Dahl · Anna Dahl · A Q Dahl · Dahl · Anna · AQD
 import { nameParticles, nameSuffixes, plainLetters } from '../../../languages/attendance-words.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 
-/** How well two names fit; only the order matters. */
+/** Similarity ranks; only the order matters. */
 export const fits = { same: 5, some: 4, initials: 3, surname: 2, first: 1, not: 0 } as const;
 
 export interface NameKey {
@@ -15,7 +15,7 @@ export interface NameKey {
   readonly bare: boolean;
 }
 
-/** Given a printed name without titles, returns what it is compared by. */
+/** The comparison key of a name without titles. */
 export function nameKey(name: string, initials: string | null = null): NameKey {
   const tokens = plain(name)
     .split(/[\s.,]+/u)
@@ -23,7 +23,7 @@ export function nameKey(name: string, initials: string | null = null): NameKey {
   return { tokens, initials: initials?.toLowerCase() ?? null, bare: /^\p{Lu}{2,4}$/u.test(name) };
 }
 
-/** Lower case, without accents, hyphens and signs: names are spelt with and without. */
+/** Lowercases and removes diacritics, hyphens and apostrophes, which vary between spellings. */
 export function plain(text: string): string {
   const bare = text
     .normalize('NFKD')
@@ -32,7 +32,7 @@ export function plain(text: string): string {
   return bare.replace(/[øæßđł]/gu, (letter) => plainLetters.get(letter) ?? letter);
 }
 
-/** How well two names fit one person. */
+/** The similarity rank of two names. */
 export function likeness(one: NameKey, other: NameKey): number {
   if (one.bare !== other.bare) return one.bare ? initialsFit(one, other) : initialsFit(other, one);
   const [few, many] =
@@ -71,13 +71,13 @@ function initialsFit(bare: NameKey, named: NameKey): number {
   return named.tokens.map((token) => token[0]).join('') === letters ? fits.initials : fits.not;
 }
 
-/** The same word, or one slip apart where the words are long enough. */
+/** Equal, or within edit distance 1 if long enough. */
 function alike(one: string, other: string): boolean {
   if (one === other) return true;
   return one.length >= t.slipLetters && other.length >= t.slipLetters && oneSlipApart(one, other);
 }
 
-/** One letter put in, left out or changed, behind the first. */
+/** One insertion, deletion or substitution after the first letter. */
 function oneSlipApart(one: string, other: string): boolean {
   const [short, long] = one.length <= other.length ? [one, other] : [other, one];
   if (long.length - short.length > 1 || short[0] !== long[0]) return false;
@@ -87,7 +87,7 @@ function oneSlipApart(one: string, other: string): boolean {
   return rest === long.slice(at + 1);
 }
 
-/** Given keys and a name, returns the index of the only one that fits best; null where none or two do. */
+/** The index of the unique best match; null if there is none or a tie. */
 export function bestFit(keys: readonly NameKey[], name: NameKey): number | null {
   let best: number = fits.not;
   let found: number | null = null;

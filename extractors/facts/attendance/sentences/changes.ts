@@ -1,4 +1,4 @@
-// Sentences in which someone comes, leaves or takes no part → changes of attendance.
+// Extracts arrivals, departures and recusals from sentences.
 //
 //   Bo Ek forlod mødet kl. 20.20 under behandling af punkt 4.       (arrived at 7.01pm)
 import type { AttendanceChange } from '../../../../schemas/record.ts';
@@ -19,7 +19,7 @@ import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.t
 import { type CueMatch, cueBook, findCues } from './cues.ts';
 import { isInBracket, peopleBeside, personAtEnd } from './name-ends.ts';
 
-/** A coming or going before it is known who of the people it is. */
+/** An attendance change not yet matched to an attendee. */
 export interface Movement {
   readonly person: NameSpan;
   readonly change: ChangeWord;
@@ -37,14 +37,14 @@ const itemsOf = perLexicon(
     new RegExp(`(?:${language.items.words.map(itemWord).join('|')})\\s{0,2}(\\d{1,3}(?:\\.\\d{1,2})?)`, 'u'),
 );
 
-/** An item word in any of its endings: "punkterne 12-15". */
+/** An item keyword in any inflection: "punkterne 12-15". */
 function itemWord(word: string): string {
   return phrasePattern(/\p{L}$/u.test(word) ? `${word}*` : word);
 }
 
 /**
- * Given a segmented document, returns every coming, going and abstention from an item that its sentences tell.
- * `passages` are the stretches of the opening, where sentences must not run over labels.
+ * Returns all attendance changes stated in sentences. `passages` are the opening spans, split so that
+ * sentences do not cross labels.
  */
 export function movementsOf(segmented: Segmented, passages: readonly ZoneBlock[]): Movement[] {
   const opening = new Set(passages.map(({ block }) => block));
@@ -56,7 +56,7 @@ export function movementsOf(segmented: Segmented, passages: readonly ZoneBlock[]
   );
 }
 
-/** Those told in the head name people of the meeting even where no list does. */
+/** Changes in the header identify attendees even if no list names them. */
 export function headMentions(movements: readonly Movement[], { head }: Segmented, firstList: number): Mention[] {
   return movements
     .filter(
@@ -109,7 +109,7 @@ function peopleAt({ people, side }: CueMatch<ChangeWord>, { layout, lexicon }: S
 }
 
 /**
- * What stands on the last line, where a list ends above it without a full stop:
+ * Only the last line, if a list ends above it without a full stop:
  *
  *     Staff: Ann Holm, clerk; Per Dam, treasurer
  *     ~Ida Lund~ left at 9.15 pm.
@@ -120,7 +120,7 @@ function behindList(layout: Segmented['layout'], people: Span): Span {
   return isList && start < people.end ? { start, end: people.end } : people;
 }
 
-/** Which items, where in their handling, and when. */
+/** The affected items, the timing relative to them, and the time. */
 function placesOf(
   span: Span,
   change: ChangeWord,
@@ -135,7 +135,7 @@ function placesOf(
   return told.length ? told.map(({ id }) => ({ item: id, timing, time })) : [{ item: around, timing, time }];
 }
 
-/** "punkt 4", "pkt. 17 til pkt. 20": the items a text names by number, of a range all. */
+/** "punkt 4", "pkt. 17 til pkt. 20": the items a text names by number, with ranges expanded. */
 function itemsNamed(folded: string, { items, lexicon }: Segmented): ItemSegment[] {
   const match = itemsOf(lexicon).exec(folded);
   const first = Number(match?.[1]);
@@ -158,7 +158,10 @@ function itemAround(at: number, items: readonly ItemSegment[]): ItemSegment | un
   return items.find(({ heading, body }) => at >= heading.start && at < Math.max(body.end, heading.end));
 }
 
-/** The movements that remarks behind listed names tell: "(arrived at 6:17)"; in a list of absent people they tell the gap. */
+/**
+ * Movements from remarks such as "(arrived at 6:17)". In a list of absentees they bound the absence, so they
+ * are reversed.
+ */
 export function remarkedMovements(mentions: readonly Mention[], segmented: Segmented): Movement[] {
   return mentions.flatMap(({ person, remarks, listed }) =>
     remarks.flatMap(({ meaning, span }): Movement[] => {

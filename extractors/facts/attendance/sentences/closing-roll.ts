@@ -1,4 +1,4 @@
-// A roll called again at the end → who was there then: against the opening list it shows who came late or left early.
+// Parses a closing roll call, which reveals late arrivals and early departures.
 //
 //   ENDING ROLL CALL
 //   Holm, Ek, Lund (3); Absent: Bay (1)
@@ -17,7 +17,7 @@ const anchorsOf = perLexicon(({ language }) =>
   keyIndex(language.attendance.labels.flatMap(([, of, phrases]) => (of === 'closing' ? phrases.map(needsOf) : []))),
 );
 
-/** Given a segmented document, reads the last roll call that is headed as one of the end. */
+/** Reads the last roll call that is labelled as a closing one. */
 export function closingRollOf(segmented: Segmented, firstList: number): Statements {
   const { layout, folded, lexicon } = segmented;
   const heading = blocksHolding(segmented, anchorsOf(lexicon)).findLast((block) => {

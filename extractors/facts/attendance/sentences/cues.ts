@@ -1,4 +1,4 @@
-// Phrases with a slot for people → cues: the words before the slot, after it, or on both sides.
+// Compiles and matches cues: phrases with a slot for names.
 //
 //   {names} were present          with {names} present          apologies from {names}
 
@@ -12,7 +12,7 @@ export interface Cue<Meaning> {
   readonly meaning: Meaning;
   /** Words before the people. */
   readonly left: Phrase<null> | null;
-  /** Words behind them. */
+  /** Words after the people. */
   readonly right: Phrase<null> | null;
 }
 
@@ -21,7 +21,7 @@ export interface CueBook<Meaning> {
   readonly index: KeyIndex;
 }
 
-/** Compiles phrases of which each holds `slot` ("{names}") once. */
+/** Compiles phrases that each contain `slot` ("{names}") once. */
 export function cueBook<Meaning>(
   rows: readonly (readonly [Meaning, readonly string[]])[],
   slot: string,
@@ -40,10 +40,10 @@ function needsOfCue({ left, right }: Cue<unknown>): Needs {
   return rarestFirst([...(left?.needs ?? []), ...(right?.needs ?? [])]);
 }
 
-/** A cue found in a text: where its words stand and where the people do. */
+/** A cue match, with the spans of its words and its names. */
 export interface CueMatch<Meaning> {
   readonly meaning: Meaning;
-  /** Between the people's words: from the left words' end, or the text's start, to the right words, or the text's end. */
+  /** The slot: between the left and right words, or up to the edge of the text. */
   readonly people: Span;
   /** Which end of `people` touches the cue. */
   readonly side: 'left' | 'right' | 'both';
@@ -51,7 +51,7 @@ export interface CueMatch<Meaning> {
   readonly whole: Span;
 }
 
-/** Given a folded text and a span of it, returns the matches of every cue, in the book's order. */
+/** Given a folded text and a span of it, returns the matches of every cue, in definition order. */
 export function findCues<Meaning>(book: CueBook<Meaning>, folded: string, span: Span): CueMatch<Meaning>[] {
   const keys = wordKeysWithin(folded, span.start, span.end);
   const inside = keys.folded;
@@ -93,7 +93,7 @@ export function findCues<Meaning>(book: CueBook<Meaning>, folded: string, span: 
   });
 }
 
-/** Where words stand; words that may all be left out count only where one of them is there. */
+/** Match positions, excluding empty matches of entirely optional phrases. */
 function placesOf(words: Phrase<null> | null, keys: WordKeys): Span[] {
   const { folded } = keys;
   const places = words?.places(folded, keys) ?? [];

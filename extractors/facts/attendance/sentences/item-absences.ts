@@ -1,4 +1,4 @@
-// Statements of absence printed under single items → who was away from the meeting, or from part of it.
+// Derives full or partial absence from statements under individual items.
 //
 //   Beslutning: Godkendt.
 //   Fraværende: Bo Ek (V)          repeated under every item: absent; under some: partial
@@ -19,7 +19,7 @@ import { nameKey } from '../people/person-match.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
 import { statedPeople } from './statements.ts';
 
-/** Words that only stand in lists of votes: there, "absent" is an option and no statement. */
+/** Words that indicate a vote list, where "absent" is a ballot option. */
 const votingOf = perLexicon(({ language }) => {
   const heads = language.votes.options
     .filter(([option]) => option === 'yes' || option === 'no')
@@ -27,7 +27,7 @@ const votingOf = perLexicon(({ language }) => {
   return phraseBook([[null, heads]]);
 });
 
-/** Words of which every statement of absence holds one. */
+/** Keywords of which every absence statement contains one. */
 const absenceWordsOf = perLexicon(({ language }) => {
   const { labels, sentences } = language.attendance;
   const phrases = [...labels, ...sentences].flatMap(([status, , list]) =>
@@ -36,7 +36,7 @@ const absenceWordsOf = perLexicon(({ language }) => {
   return keyIndex(phrases.map((phrase) => needsOf(phrase.replace('{names}', ' '))));
 });
 
-/** Given a segmented document, returns absences told under its items, outside the paragraphs already read. */
+/** Given a segmented document, returns absences stated under its items, outside the paragraphs already read. */
 export function absencesInItems(segmented: Segmented, known: ReadonlySet<Block>, firstList: number): Statements {
   const mentions: Mention[] = [];
   const spans: Span[] = [];
@@ -87,7 +87,7 @@ function absences(zone: readonly ZoneBlock[], segmented: Segmented, firstList: n
   return { mentions: all, spans: [...stated.spans, ...listed.spans].filter(within) };
 }
 
-/** Away from most items: away from the meeting. Else: there for part of it. */
+/** Absence from most items is absence from the meeting; otherwise attendance is partial. */
 function overall(mention: Mention, all: readonly Mention[], itemsWith: number): Mention {
   const key = nameKey(mention.person.name).tokens.join(' ');
   const times = all.filter(({ person }) => nameKey(person.name).tokens.join(' ') === key).length;

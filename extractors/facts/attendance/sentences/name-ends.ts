@@ -1,4 +1,4 @@
-// Running text that ends with a name → that person.
+// Finds names at the end of running text.
 //
 //   Bestyrelsen foreslog Anna Holm (AH)      → Anna Holm
 import { nameParticles } from '../../../languages/attendance-words.ts';
@@ -15,7 +15,10 @@ export function personAtEnd(text: string, span: Span, lexicon: Lexicon): NameSpa
   return last?.kind === 'person' ? last.person : null;
 }
 
-/** Given the text beside a cue and the side that touches it, returns the people named there, up to words that are no list. */
+/**
+ * Given the text beside a cue and the side that touches it, returns the people named there, up to words that
+ * are not a list.
+ */
 export function peopleBeside(text: string, span: Span, side: 'left' | 'right' | 'both', lexicon: Lexicon): NameSpan[] {
   const parts = listParts(text, span, lexicon);
   const isText = (part: ListPart) => part.kind === 'other';
@@ -50,7 +53,7 @@ function peopleOf(parts: readonly ListPart[]): NameSpan[] {
   return parts.flatMap((part) => (part.kind === 'person' ? [part.person] : []));
 }
 
-/** Behind the last word in small letters that stands in no bracket and is no particle of a name. */
+/** The offset after the last lowercase word that is neither bracketed nor a name particle. */
 function afterLastSmallWord(text: string, span: Span): number {
   let depth = 0;
   let start = span.start;

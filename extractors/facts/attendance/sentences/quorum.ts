@@ -1,4 +1,4 @@
-// Sentences about a quorum → whether it was there, and the numbers told with it.
+// Extracts whether the quorum was met and how many were present.
 import type { Meeting } from '../../../../schemas/record.ts';
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
@@ -19,7 +19,7 @@ export function quorumOf(segmented: Segmented): Meeting['quorum'] {
   return null;
 }
 
-/** "65 of 342 homes": how many were there. A share ("30%") is no number of people. */
+/** "65 of 342 homes": the number present. A percentage ("30%") is ignored. */
 function presentCount(behind: string): number | null {
   const count = /(?<![\d.,])(\d{1,4}) \p{L}{2,4} (?:\p{L}{1,12} )?\d{1,4}(?![\d%])/u.exec(behind.slice(0, 160))?.[1];
   return count === undefined ? null : Number(count);

@@ -1,4 +1,4 @@
-// Sentences about attendance → the people they name.
+// Extracts the people named in attendance sentences.
 //
 //   Board members present were Trustee Holm, Trustee Ek and Supervisor Lund. Clerk Bay was also present.
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
@@ -48,7 +48,7 @@ export function statedPeople(zone: readonly ZoneBlock[], segmented: Segmented, f
   return { mentions, spans };
 }
 
-/** A sentence that begins with the people or is short: one that only mentions them on the way tells something else. */
+/** The names are at or near the start of the sentence, not mentioned in passing. */
 function isPlain(sentence: Span, told: readonly Mention[], text: string): boolean {
   const first = told[0]?.person.span.start ?? sentence.end;
   return (
@@ -77,7 +77,7 @@ function peopleIn(sentence: Span, segmented: Segmented, firstList: number): Ment
   return mentions;
 }
 
-/** What a label before it announces: a list, and perhaps a sentence behind that. */
+/** Text after a label: a list, possibly followed by a sentence. */
 const isAfterColon = (text: string, { start }: Span): boolean =>
   /:\s{1,3}$/u.test(text.slice(Math.max(0, start - 4), start));
 
@@ -90,12 +90,12 @@ function afterLastAnd(text: string, people: readonly NameSpan[], lexicon: Lexico
   return last > 0 && /^[,;]$/u.test(between[last + 1] ?? '') ? people.slice(last + 1) : people;
 }
 
-/** The sentence from the first person it tells of: those before stand in a list. */
+/** The sentence from its first matched person; earlier names belong to a list. */
 function behindList({ person }: Mention, sentence: Span): Span {
   return { start: Math.max(sentence.start, person.span.start), end: sentence.end };
 }
 
-/** "except Bo Ek and Ida Lund, who had sent apologies": said behind the last of those away, and meant of all. */
+/** "except Bo Ek and Ida Lund, who had sent apologies": a remark after the last absentee applies to all. */
 function toldOfAll(told: readonly Mention[]): boolean {
   return told.length > 1 && told.at(-1)?.status === 'excused' && told.every(({ listed }) => listed === 'absent');
 }

@@ -1,4 +1,4 @@
-// Sentences that put one person in another's place → both of them.
+// Extracts the substitute and the absent member from substitution sentences.
 //
 //   Bo Ek (V) mødte i stedet for Carla Dam (V).      Councillor Holm for Councillor Bay
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
@@ -35,7 +35,7 @@ function patternOf(phrase: string): Pattern {
   return { before: words(before), between: new Phrase(null, between.trim()), after: words(after), substituteFirst };
 }
 
-/** Given paragraphs, returns substitutes and those they sit for, both as mentions. */
+/** Given paragraphs, returns substitutes and those they replace, both as mentions. */
 export function substitutedPeople(zone: readonly ZoneBlock[], segmented: Segmented, firstList: number): Statements {
   const { layout, lexicon } = segmented;
   const spans: Span[] = [];
@@ -101,14 +101,14 @@ function pairAt(
 }
 
 /**
- * By a whole name or with a title: of two single words, "Regeln für Abfall" says as much as "Holm für Bay", and "des
+ * Requires a full name or title: with single words, "Regeln für Abfall" looks like "Holm für Bay", and "des
  * Ausschusses für Umwelt" names nobody.
  */
 function isCalled({ name, titles }: NameSpan): boolean {
   return /^\p{Lu}.{0,60}\s/u.test(name) || titles.length > 0;
 }
 
-/** True where the words stand right before the person, or before the person's titles. */
+/** True where the words are directly before the person, or before the person's titles. */
 function leadsTo(words: Phrase<null>, { span, nameSpan }: NameSpan, from: number, text: string): boolean {
   return [span.start, nameSpan.start].some((start) => {
     const printed = fold(text.slice(Math.max(from, start - t.nameReach), start)).trimEnd();

@@ -1,8 +1,8 @@
-// Lists with a box before each name → who is there by the ticks, and who sits for whom.
+// Extracts attendance and substitutions from checkbox lists.
 //
 //   members                    substitutes
 //   [X] Holm Anna, chair       [ ] Ek Bo
-//   [ ] Dam Carla              [X] Lund Ida         ← sits for the one beside her
+//   [ ] Dam Carla              [X] Lund Ida         ← replaces the member beside her
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import { type Block, firstLine } from '../../../layout/model.ts';
@@ -31,7 +31,7 @@ interface Entry {
 
 const box = /^(?:[[(](?<mark>[xX✓✔√ ]?)[\])]|(?<sign>[☐☑☒□■]))\s{0,3}(?=\p{L})/u;
 
-/** Given the zone, reads the names behind boxes, if there are enough and one of them is ticked. */
+/** Given the zone, reads the names after checkboxes, if there are enough and one of them is ticked. */
 export function checkedPeople(zone: readonly ZoneBlock[], segmented: Segmented, list: number): Checkboxes {
   const entries = zone.flatMap((block) => entryOf(block, zone, segmented) ?? []);
   if (entries.length < t.fewestInGrid || !entries.some(({ ticked }) => ticked))

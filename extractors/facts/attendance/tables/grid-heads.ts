@@ -1,4 +1,4 @@
-// The head of a grid of marks → the columns and the state each stands for.
+// Maps the column headers of an attendance grid to statuses.
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import { firstLine, type Line, type PlacedWord, right } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
@@ -14,7 +14,7 @@ export interface Column {
   readonly to: number;
 }
 
-/** Heads of a row that name a state, each a paragraph of its own. */
+/** Header cells that name a status. */
 export function columnHeads(row: readonly ZoneBlock[], { folded, lexicon }: Segmented): Column[] {
   return row.flatMap(({ block, start, end }) => {
     const status = stateOf(folded.slice(start, end), lexicon);
@@ -23,7 +23,7 @@ export function columnHeads(row: readonly ZoneBlock[], { folded, lexicon }: Segm
   });
 }
 
-/** The same where the head stands in a line above the table's first row: coloured, say, and without the table's own lines. */
+/** Headers on a line above the table, for example a shaded row without ruling lines. */
 export function headsAbove(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], { lexicon }: Segmented): Column[] {
   const [first] = table;
   if (!first) return [];
@@ -40,12 +40,12 @@ export function headsAbove(table: readonly ZoneBlock[], zone: readonly ZoneBlock
     .flatMap(({ words }) => stateRuns(words, lexicon));
 }
 
-/** `P = present, A = apology`: what the marks mean, not where they stand. */
+/** `P = present, A = apology`: a legend, not a header. */
 function isLegend({ words }: Line): boolean {
   return words.filter(({ word }) => /^[=–:-]$|^\p{L}[=:]$/u.test(word.text)).length > 1;
 }
 
-/** Runs of words that name a state, the longest first, from left to right. */
+/** Runs of words that name a status, the longest first, from left to right. */
 function stateRuns(words: readonly PlacedWord[], lexicon: Segmented['lexicon']): Column[] {
   const columns: Column[] = [];
   for (let at = 0; at < words.length; ) {
@@ -58,7 +58,7 @@ function stateRuns(words: readonly PlacedWord[], lexicon: Segmented['lexicon']):
   return columns;
 }
 
-/** Most words of a state ("not in attendance"), and fewer. */
+/** Possible word counts of a status ("not in attendance"), longest first. */
 const lengths = [3, 2, 1] as const;
 
 const stateOfWords = (words: readonly PlacedWord[], lexicon: Segmented['lexicon']): AttendanceStatus | null =>

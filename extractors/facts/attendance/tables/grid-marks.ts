@@ -1,4 +1,4 @@
-// A cell beside a person → what its mark says of presence, and what is told behind the mark.
+// Parses an attendance mark in a grid cell and any remark after it.
 //
 //   x      Deltog (til kl. 13.10)      X, secretary
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
@@ -15,7 +15,7 @@ const marksOf = perLexicon(({ language }) =>
   })),
 );
 
-/** What a mark says by itself, or null. */
+/** The status of a mark on its own, or null. */
 export function markIn(printed: string, lexicon: Lexicon): AttendanceStatus | null {
   const sign = fold(printed)
     .trim()
@@ -23,7 +23,10 @@ export function markIn(printed: string, lexicon: Lexicon): AttendanceStatus | nu
   return marksOf(lexicon).find(({ signs }) => signs.has(sign))?.status ?? null;
 }
 
-/** "Present from item 4", "Deltog (til kl. 13.10)": a mark in words, and what narrows it; behind a sign stands anything. */
+/**
+ * "Present from item 4", "Deltog (til kl. 13.10)": a word mark with a qualifying remark. Any text may follow
+ * a symbol mark.
+ */
 export function markWithRemark(text: string, cell: Span, lexicon: Lexicon): AttendanceStatus | null {
   const behind = wordsBehindMark(text, cell, lexicon);
   const mark = behind ? markIn(text.slice(cell.start, behind.start).replace(separator, ''), lexicon) : null;
@@ -34,7 +37,7 @@ export function markWithRemark(text: string, cell: Span, lexicon: Lexicon): Atte
   return remarks.length > 0 || isSign || isOffice ? statusWith(mark, remarks) : null;
 }
 
-/** `X, chair § 61–67`: the office behind a mark, without the items it was held for; null where there is none. */
+/** `X, chair § 61–67`: the office after a mark, without the items it was held for; null where there is none. */
 export function officeBehindMark(text: string, cell: Span, lexicon: Lexicon): Span | null {
   const behind = wordsBehindMark(text, cell, lexicon);
   const words = behind ? (/^[^§\d]{1,60}/u.exec(text.slice(behind.start, behind.end))?.[0] ?? '') : '';
@@ -51,6 +54,6 @@ function wordsBehindMark(text: string, cell: Span, lexicon: Lexicon): Span | nul
   return start < cell.end ? { start, end: cell.end } : null;
 }
 
-/** `X, secretary`, `✓ (online)`: a letter by itself may be a name's, so that a comma or bracket follows it. */
+/** `X, secretary`, `✓ (online)`: a comma or bracket must follow, because a lone letter may be an initial. */
 const signed = /^([xX✓✔√☒☑]|\p{Lu}(?=\s{0,2}\())\s{0,2}[,(–-]\s{0,2}/u;
 const separator = /[\s,(–-]{1,4}$/u;

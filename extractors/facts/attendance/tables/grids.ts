@@ -1,4 +1,4 @@
-// Tables and lines that mark each person → presence by mark.
+// Extracts attendance from grids of marks and from answered roll calls.
 //
 //   Name        Present   Absent          Chair Holm: Present.
 //   Ann Holm       x                      Commissioner Ek: Here.
@@ -25,7 +25,7 @@ import { stackedRows } from './stacked-rows.ts';
 export interface Grids {
   readonly mentions: readonly Mention[];
   readonly spans: readonly Span[];
-  /** Paragraphs that are read with this. */
+  /** Paragraphs consumed by this rule. */
   readonly blocks: ReadonlySet<Block>;
 }
 
@@ -68,15 +68,15 @@ function stackedPeople(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], 
 interface Marked {
   readonly person: NameSpan;
   readonly status: AttendanceStatus;
-  /** The group it stands in, where a row of its own names one. */
+  /** The group it belongs to, where a row of its own names one. */
   readonly of?: ListOf | undefined;
-  /** Who sat for the person. */
+  /** The person's substitute. */
   readonly substitute?: NameSpan | null;
   readonly span: Span;
   readonly blocks: readonly Block[];
 }
 
-/** Rows of a table whose head names states ("Present", "Absent"), or whose cells are marks in most rows. */
+/** Rows of a table whose header names statuses ("Present", "Absent"), or whose cells are marks in most rows. */
 function markedRows(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], segmented: Segmented): Marked[] {
   const rows = [...Map.groupBy(table, ({ block }) => block.cell?.row ?? -1).values()];
   const heads = rows.slice(0, 2).find((row) => columnHeads(row, segmented).length > 0) ?? [];
@@ -94,14 +94,14 @@ function markedRows(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], seg
   return enough ? marked : [];
 }
 
-/** `Substitutes`, alone in a row of the grid: those below are. */
+/** `Substitutes` alone in a row labels the rows below it. */
 function groupOf([cell, ...more]: readonly ZoneBlock[], { folded, lexicon }: Segmented): ListOf | null {
   const label = cell && more.length === 0 ? labelOf(folded.slice(cell.start, cell.end), lexicon, false) : null;
   return label?.kind === 'list' ? label.of : null;
 }
 
 /**
- * A headed table of people and their parties, without marks: who is listed was there.
+ * A headed table of people and their parties, without marks: everyone listed was present.
  *
  *   Name         Party
  *   Ann Holm     A
@@ -146,7 +146,7 @@ interface Grid {
   readonly nameLeft: number | null;
 }
 
-/** Of several columns that read as names (towns, people) the people stand in that of most different ones, the first of equals. */
+/** If several columns resemble names (towns, people), takes the leftmost with the most distinct values. */
 function nameLeftOf(table: readonly ZoneBlock[], { layout, lexicon }: Segmented): number | null {
   const columns: { left: number; names: Set<string> }[] = [];
   for (const cell of table) {
@@ -163,7 +163,7 @@ function nameLeftOf(table: readonly ZoneBlock[], { layout, lexicon }: Segmented)
 
 const leftOf = ({ block }: ZoneBlock): number => firstLine(block).box[0];
 
-/** The cell of a row that names its person: before the first mark that in the column of people, else the first name. */
+/** The cell in the name column before the first mark, or else the first name in the row. */
 function namedCell(
   row: readonly ZoneBlock[],
   { columns, nameLeft }: Grid,
@@ -177,7 +177,7 @@ function namedCell(
   return inColumn ?? named[0];
 }
 
-/** A row may hold a person at the left and another at the right, each with marks behind the name. */
+/** A row may hold a person at the left and another at the right, each with marks after the name. */
 function markedRowOf(row: readonly ZoneBlock[], grid: Grid, segmented: Segmented): Marked[] {
   const parts: ZoneBlock[][] = [];
   let isMarked = true;
@@ -221,14 +221,14 @@ function markedRow(row: readonly ZoneBlock[], grid: Grid, segmented: Segmented):
 
 const isAway = (status: AttendanceStatus): boolean => status === 'absent' || status === 'excused';
 
-/** "Bo Ek (alternate)" behind the mark of somebody who was away. */
+/** "Bo Ek (alternate)" after an absence mark. */
 function isSubstitute(cell: ZoneBlock, { layout, lexicon }: Segmented): boolean {
   const person = onePerson(layout.text, cell, lexicon);
   const remarks = [...(person?.remarks ?? []), ...(person?.titles ?? [])];
   return remarks.some((span) => remarksIn(layout.text, span, lexicon).some(({ meaning }) => meaning === 'substitute'));
 }
 
-/** A mark under a head says what the head says; a mark without one says it by itself. */
+/** A tick takes the status of its column header; other marks keep their own. */
 function statusOfCell(
   cell: ZoneBlock,
   columns: readonly Column[],

@@ -1,4 +1,4 @@
-// Rows of a party and its people, the party in a margin of its own without a colon → the people.
+// Extracts attendees from rows that have a party in the margin and no colon.
 //
 //   Lab    Anna Holm (mayor), Bo Ek, Carla
 //          Dam
@@ -29,7 +29,7 @@ interface Row {
   readonly words: Line['words'];
 }
 
-/** A party's row with the rows it goes on over: `span` holds its people. */
+/** A party's row with its continuation rows; `span` covers the names. */
 interface Group {
   readonly party: string;
   readonly baseline: number;
@@ -113,7 +113,7 @@ function groupAt({ baseline, size, words }: Row): Group | null {
   };
 }
 
-/** Parties enough, each once, most of them set apart from their people by more than a blank. */
+/** Enough distinct parties, most separated from the names by more than a space. */
 function isTable(run: readonly Group[]): boolean {
   const apart = run.filter(({ gap }) => gap > t.partyGapEm).length;
   return (
@@ -123,7 +123,7 @@ function isTable(run: readonly Group[]): boolean {
   );
 }
 
-/** The text with the rows on one line, of the same length, so that names cut by a line's end are whole. */
+/** Joins the rows into one line, preserving offsets, to rejoin split names. */
 function unbroken(text: string, { start, end }: Span): string {
   return text.slice(0, start) + text.slice(start, end).replaceAll(/[\n\t]/gu, ' ') + text.slice(end);
 }
@@ -136,7 +136,7 @@ function peopleIn(text: string, span: Span, { lexicon }: Segmented): NameSpan[] 
     : [];
 }
 
-/** What the words right above say of them; people listed by party without a word were there. */
+/** The status from the label directly above; present by default. */
 function statusBefore({ span, party }: Group, { folded, lexicon }: Segmented): AttendanceStatus {
   const above = folded.slice(Math.max(0, span.start - party.length - t.labelCharacters), span.start - party.length - 1);
   const label = labelOf(

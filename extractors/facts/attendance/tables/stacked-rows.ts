@@ -1,4 +1,4 @@
-// A row of a table whose cells hold several people one below the other → a row for each line.
+// Splits a table row with several people per cell into one row per line.
 //
 //   Members:   Ann Holm (A)     Present          ← one drawn row
 //              Bo Ek (V)        Apologies
@@ -22,7 +22,7 @@ function isStacked(row: readonly ZoneBlock[]): boolean {
   return tall.length > 1;
 }
 
-/** Each line a paragraph of its own; those on one baseline stand in one row. */
+/** Makes each line a paragraph; lines on one baseline share a row. */
 function linesApart(row: readonly ZoneBlock[], { layout }: Segmented): ZoneBlock[] {
   const baselines: Line[] = [];
   const rowOf = (line: Line): number => {

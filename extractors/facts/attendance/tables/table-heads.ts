@@ -1,7 +1,7 @@
-// A row of column heads between the label of a list and its people → left out, so that the people stand under the label.
+// Removes a column header row between a list label and its entries.
 //
 //   Other members:
-//   Name          Present        ← names nobody, and a person stands below
+//   Name          Present        ← header row
 //   Ann Holm
 //   Bo Ek         left at 4.5
 import type { Segmented } from '../../../segment/model.ts';
@@ -9,7 +9,10 @@ import { listParts } from '../../../text/names.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { isSameRow } from '../lists/list-places.ts';
 
-/** Given chunks in reading order, returns them without such rows; heads that say "substitute" are kept, for they tell who sat. */
+/**
+ * Returns the chunks without header rows. A "substitute" header is kept, because it identifies the
+ * substitutes column.
+ */
 export function withoutTableHeads(chunks: readonly Chunk[], segmented: Segmented): readonly Chunk[] {
   const rows = new Map(chunks.map((chunk, i) => [chunk, isBareList(chunk) ? headsBelow(chunks, i, segmented) : []]));
   const heads = new Set([...rows.values()].flat());

@@ -1,4 +1,4 @@
-// Rows with the office in the first cell and the person in the next → the person, who holds it; ditto marks repeat the one above.
+// Parses table rows with an office followed by a name; a ditto mark repeats the office above.
 //
 //   1.) Mayor         Anna Holm          Leader    : Anna Holm
 //   2.) Councillor    Bo Ek              Member    : Bo Ek
@@ -17,11 +17,11 @@ interface Row {
   /** Index of the chunk that names the person. */
   readonly person: number;
   readonly office: Span | null;
-  /** The office is one the language knows. */
+  /** The office is in the vocabulary. */
   readonly known: boolean;
 }
 
-/** Given chunks in reading order, returns them with the office cells of such rows given to the people behind them. */
+/** Attaches the office cell of each such row to the person after it. */
 export function officesBefore(printed: readonly Chunk[], segmented: Segmented): readonly Chunk[] {
   const chunks = withoutTableHeads(printed, segmented);
   const rows = rowsOf(chunks, segmented);
@@ -40,7 +40,7 @@ export function officesBefore(printed: readonly Chunk[], segmented: Segmented): 
   });
 }
 
-/** Below the label of a list, or below such a row: elsewhere an office is the label of whoever stands behind it. */
+/** The row follows a list label or another such row. Elsewhere an office is itself a label. */
 function isListed(
   chunks: readonly Chunk[],
   rows: readonly Row[],
@@ -59,7 +59,7 @@ function isListed(
   return false;
 }
 
-/** `Board member Ida Lund`: a row whose cells stand so close that they are one. */
+/** `Board member Ida Lund`: a row whose cells are so close that they were merged. */
 function isTitledPerson({ label, value }: Chunk, { layout, lexicon }: Segmented): boolean {
   const [only, ...more] = label === null ? listParts(layout.text, value, lexicon) : [];
   return only?.kind === 'person' && more.length === 0 && only.person.titles.length > 0;
@@ -78,7 +78,10 @@ function rowsOf(chunks: readonly Chunk[], segmented: Segmented): Row[] {
   });
 }
 
-/** The office a cell names, without its number and the letters of its body; no office for a ditto mark, null for another cell. */
+/**
+ * The office a cell names, without its number and the abbreviation of its body; no office for a ditto mark,
+ * null for another cell.
+ */
 function officeIn(chunk: Chunk, segmented: Segmented): Pick<Row, 'office' | 'known'> | null {
   const { layout, lexicon } = segmented;
   const { label, labelSpan, value, zone } = chunk;

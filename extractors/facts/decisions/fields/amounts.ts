@@ -1,4 +1,4 @@
-// The text of a decision → amounts of money: value, currency, as printed.
+// Extracts amounts of money from a decision: value, currency and printed text.
 //
 //   kr. 4.554,50   ·   1,2 mio. kr.   ·   $36,784.86   ·   £172.14   ·   5.000 kr.   ·   kr. 750,-
 import type { Amount } from '../../../../schemas/record.ts';
@@ -94,10 +94,7 @@ function amountOf(match: MoneyMatch, text: string, book: MoneyBook): Amount[] {
   ];
 }
 
-/**
- * Given a printed number and the language's decimal sign, returns its value. Three digits behind a sign are thousands,
- * one or two are decimals, whichever sign it is.
- */
+/** Parses a printed number. Three digits after either separator are thousands; one or two are decimals. */
 export function parseNumber(printed: string, decimal: ',' | '.'): number | null {
   const compact = printed.replaceAll(/[\s']/gu, '');
   const last = /[.,](\d{1,3})$/u.exec(compact);

@@ -1,4 +1,4 @@
-// The text of a decision → who could not agree, in their words.
+// Extracts recorded dissent from a decision.
 //
 //   Radikale Venstres byrådsgruppe kunne ikke tiltræde indstillingen.
 import type { Decision } from '../../../../schemas/record.ts';
@@ -11,7 +11,7 @@ import { nameBefore } from '../../votes/names.ts';
 import { decisionBooks } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
-/** Given the spans of a decision's text, returns the dissent told in it, a sentence each. */
+/** Returns one entry per dissenting sentence. */
 export function dissentIn(segmented: Segmented, spans: readonly Span[], context: FactContext): Decision['dissent'] {
   const { layout, folded, lexicon } = segmented;
   const { dissent } = decisionBooks(lexicon);

@@ -1,4 +1,4 @@
-// The text of a decision and what stands before it → the number of the decision or resolution, as printed.
+// Extracts the printed number of a decision or resolution.
 //
 //   Resolution No. 15913, "Endorse …"        Council Resolution 20191101        RESOLUTION NO. 2 SERIES OF 1988
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';

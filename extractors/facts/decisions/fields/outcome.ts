@@ -1,4 +1,4 @@
-// The text of a decision → its outcome, with the words that tell it.
+// Classifies the outcome of a decision and locates the words that state it.
 //
 //   Tilbagesendes AFD med bemærkning, at byrådet har vedtaget indstillingen. B kunne ikke tiltræde …
 //   ~ returned                                   ^^^^^^^^^^^^ adopted          ~ dissent
@@ -18,7 +18,7 @@ export interface FoundOutcome {
   readonly span: Span;
 }
 
-/** Given the spans of a decision's text, returns what its first telling sentence says; null if nothing tells. */
+/** The outcome of the first sentence that states one, or null. */
 export function outcomeIn(segmented: Segmented, spans: readonly Span[]): FoundOutcome | null {
   const { layout, folded, lexicon } = segmented;
   const printed = spans.flatMap((span) => sentencesIn(layout.text, span, lexicon));
@@ -37,12 +37,12 @@ function endsOpen(text: string, { end }: Span): boolean {
   return text[end - 1] === ',' || text[end - 1] === ':';
 }
 
-/** "Ek proposed that the paragraph be deleted.": what was proposed tells the outcome only where nothing else does. */
+/** "Ek proposed that the paragraph be deleted.": a proposal gives the outcome only as a last resort. */
 function isProposal(folded: string, { start, end }: Span, lexicon: Lexicon): boolean {
   return hasPhrase(decisionBooks(lexicon).proposing, folded.slice(start, end));
 }
 
-/** Given the deciding sentence and the text it leans on, returns the outcome: a mere "enligt förslag" may elect or amend. */
+/** The outcome of a sentence together with its antecedent: a mere "enligt förslag" may elect or amend. */
 export function leaningOutcomeIn(segmented: Segmented, deciding: Span, texts: readonly Span[]): FoundOutcome | null {
   const own = outcomeIn(segmented, [deciding]);
   if (own !== null && own.outcome !== 'adopted' && own.outcome !== 'no-decision') return own;
@@ -53,8 +53,8 @@ export function leaningOutcomeIn(segmented: Segmented, deciding: Span, texts: re
 const outranksAdopted: ReadonlySet<Outcome> = new Set(['elected', 'adopted-amended']);
 
 /**
- * What a later sentence may tell instead: "Noted the report. Approved the budget." is an approval, and so is "The
- * amendment was rejected. The motion was adopted."
+ * Outcomes that a later sentence can override: "Noted the report. Approved the budget." is an approval, and
+ * so is "The amendment was rejected. The motion was adopted."
  */
 const outranked: ReadonlyMap<Outcome | undefined, ReadonlySet<Outcome>> = new Map([
   [
@@ -81,12 +81,15 @@ function outcomeOfSentence(folded: string, sentence: Span, lexicon: Lexicon): Fo
   return first ? { outcome: first.meaning, span: spanOf(first, sentence) } : null;
 }
 
-/** "The committee could not support it": dissent by its words, but of the body itself, which the longer phrase names. */
+/**
+ * "The committee could not support it": worded like dissent, but the longer phrase shows that the body itself
+ * is the subject.
+ */
 function saysWho(match: Span, dissent: Span): boolean {
   return match.start < dissent.start && match.end >= dissent.end;
 }
 
-/** Said behind a long motion as well: "… as amended". */
+/** Outcomes that also count at the end of a long motion: "… as amended". */
 const lateTelling: ReadonlySet<Outcome> = new Set(['adopted-amended', 'rejected', 'postponed']);
 
 function spanOf(match: PhraseMatch<Outcome>, sentence: Span): Span {

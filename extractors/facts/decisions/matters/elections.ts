@@ -1,4 +1,4 @@
-// An item headed as an election under which no sentence decides → the people named there, who were elected.
+// Treats the names under an election item as elected when no sentence states a decision.
 //
 //   6. Valg af kasserer            6. Valg af dirigent og referent        6. Wahlen
 //   Bo Ek                          Bo Ek er dirigent og referent          Kassier: Bo Ek (30 Ja, 2 Nein)
@@ -22,7 +22,7 @@ const booksOf = perLexicon(({ language: { attendance } }: Lexicon) => ({
   allOffices: phraseBook([[null, attendance.offices.flatMap(([, offices]) => offices)]]),
 }));
 
-/** True where the item, or the one it is a part of, is headed as an election. */
+/** True where the item, or its parent, is headed as an election. */
 export function isElection(item: ItemSegment, { items, folded, lexicon }: Segmented): boolean {
   const { electing } = booksOf(lexicon);
   const parent = items.find(({ id }) => id === item.parent);
@@ -30,7 +30,7 @@ export function isElection(item: ItemSegment, { items, folded, lexicon }: Segmen
   return titles.some((title) => openingOf(electing, title) !== null);
 }
 
-/** Under such a heading people are elected by what is adopted, unless it says more: "The committee's proposal was adopted." */
+/** Under an election heading, a short adoption is an election: "The committee's proposal was adopted." */
 export function ofElection(
   told: FoundOutcome | null,
   { kind, texts }: Matter,
@@ -43,7 +43,7 @@ export function ofElection(
   return elects ? { ...told, outcome: 'elected' } : told;
 }
 
-/** Given the statements of such an item, returns who is named at its beginning as one matter; null where text comes first. */
+/** Returns the names at the start of the item as one matter; null if other text comes first. */
 export function namedElection(statements: readonly Statement[], segmented: Segmented): Matter | null {
   if (statements.length > t.electionStatements || !statements.every(({ kind }) => naming.has(kind))) return null;
   const end = statements.findIndex((statement) => !namesElected(statement, segmented));
@@ -63,7 +63,7 @@ export function namedElection(statements: readonly Statement[], segmented: Segme
   };
 }
 
-/** Kinds of statements in which people are named: with their votes, they are tallies. */
+/** Statement kinds that can list names; names with vote counts are tallies. */
 const naming: ReadonlySet<Statement['kind']> = new Set(['other', 'tally']);
 
 /** Nothing but names, or a name with its office: "Bo Ek er dirigent". */
@@ -83,7 +83,7 @@ function namesElected({ unit }: Statement, { layout, lexicon }: Segmented): bool
   return findPhrases(booksOf(lexicon).offices, behind).some(({ start }) => start <= t.officeReach);
 }
 
-/** "suppleant Tina": an office in small letters before a first name. */
+/** "suppleant Tina": an office in lowercase before a first name. */
 function isOfficeWithName({ start, end, folded }: Span & { folded: string }, text: string, lexicon: Lexicon): boolean {
   const office = startsWithPhrase(booksOf(lexicon).allOffices, folded);
   return (

@@ -1,4 +1,4 @@
-// The text under a decision label → its matter: the whole text, without tallies and attendance that stand apart.
+// Builds a matter from the text under a decision label, excluding separate tallies and attendance.
 //
 //   Beslutning: Godkendt. (B) stemte imod. ~Fraværende: Ek.~
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
@@ -14,7 +14,10 @@ import type { Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter } from './matters.ts';
 
-/** Given the statements under one label, returns its matter; null where nothing stands under it. From `textEnd` on they only tell of the vote. */
+/**
+ * The matter under one label, or null if it is empty. Statements from `textEnd` onwards contribute only to
+ * the vote.
+ */
 export function labelledMatter(
   statements: readonly Statement[],
   attendance: readonly Span[],
@@ -51,7 +54,7 @@ export function labelledMatter(
   };
 }
 
-/** The last item of a paper runs on into the closing sentence: it is not decided. */
+/** Drops the meeting's closing sentence from the last item. */
 function beforeClosing(statements: readonly Statement[], lexicon: Lexicon): readonly Statement[] {
   const end = statements.findIndex(({ unit }, i) => i > 0 && unit.first && hasPhrase(closings(lexicon), unit.folded));
   return end < 0 ? statements : statements.slice(0, end);
@@ -60,7 +63,7 @@ function beforeClosing(statements: readonly Statement[], lexicon: Lexicon): read
 const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
 
 /**
- * What is told behind the numbers of the vote came after it, unless it decides itself:
+ * Drops text after the vote counts, unless it is itself a decision:
  *
  *     That the item lie on the table.  /  CARRIED 4/2  /  ~Cr Ek asked that his vote be recorded.~
  */
@@ -71,7 +74,10 @@ function beforeAftermath(statements: readonly Statement[], lexicon: Lexicon): re
   return talks && decided.some(isText) ? decided : statements;
 }
 
-/** "De motie wordt aangenomen.  /  Stemuitslag  /  ~voor 74% CDA (5), …~": below the heading of the vote stands the vote. */
+/**
+ * "De motie wordt aangenomen.  /  Stemuitslag  /  ~voor 74% CDA (5), …~": text under a vote heading belongs
+ * to the vote.
+ */
 function beforeVoting(statements: readonly Statement[], lexicon: Lexicon): readonly Statement[] {
   const at = statements.findIndex(
     ({ unit }, i) => i > 0 && unit.first && unit.last && isWhole(headings, unit, lexicon),
@@ -81,7 +87,7 @@ function beforeVoting(statements: readonly Statement[], lexicon: Lexicon): reado
 
 const headings = (lexicon: Lexicon) => voteBooks(lexicon).headings;
 
-/** Is a line nothing but a phrase of a book, closing signs apart? */
+/** Whether a line is exactly one phrase, ignoring trailing punctuation. */
 function isWhole(book: (lexicon: Lexicon) => PhraseBook<unknown>, { folded }: Statement['unit'], lexicon: Lexicon) {
   return wholeIn(book(lexicon), folded.replace(/[\s.,:;]{1,3}$/u, '')) !== null;
 }
@@ -92,44 +98,47 @@ function isCountedLine({ kind, unit, vote }: Statement): boolean {
   return numbered && unit.first && (kind === 'tally' || kind === 'result' || kind === 'verdict');
 }
 
-/** "Resolution 4184": a line of its own behind the label, "COUNCIL DECISION  Res: 4184". */
+/** "Resolution 4184": a line of its own after the label, "COUNCIL DECISION  Res: 4184". */
 function isNumberOnly({ unit }: Statement, lexicon: Lexicon): boolean {
   const number = unit.first ? numberIn(unit.folded, { start: 0, end: unit.folded.length }, lexicon) : null;
   return number !== null && unit.words <= t.numberWords && number.end >= unit.folded.trimEnd().length - 1;
 }
 
-/** "Approved unanimously.", "Aprobada por 7 votos a favor.": a result that is all that stands under the label. */
+/** "Approved unanimously.", "Aprobada por 7 votos a favor.": a result that is the only text under the label. */
 function tells({ folded, keys }: Statement['unit'], lexicon: Lexicon): boolean {
   return hasPhrase(decisionBooks(lexicon).outcomes, folded, keys);
 }
 
-/** "Approved.": all that stands under the label is the outcome; it does not say that a vote was held. */
+/** "Approved.": an outcome alone does not imply that a vote was held. */
 function isVerdictOnly(statements: readonly Statement[], { majority, counts, ballots, mover }: VoteFacts): boolean {
   const counted = counts.yes !== null || counts.no !== null || ballots.length > 0;
   return !counted && majority === null && mover === null && statements.every(({ kind }) => kind === 'verdict');
 }
 
-/** "Bilaga 1.": a line of its own that names a paper by its number. */
+/** "Bilaga 1.": a line of its own that names an attachment by its number. */
 function isPointer({ unit }: Statement, lexicon: Lexicon): boolean {
   return unit.first && isWhole(pointers, unit, lexicon);
 }
 
 const pointers = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.attachments.mentions]]));
 
-/** "7 voix pour, 2 voix contre": a line of its own that only counts. */
+/** "7 voix pour, 2 voix contre": a line with only vote counts. */
 function isNumbersLine({ unit, vote }: Statement): boolean {
   const told = vote.counts.yes !== null || vote.counts.no !== null;
   return told && unit.first && unit.words <= t.numberLineWords && /^\W{0,3}\d/u.test(unit.folded);
 }
 
-/** "Enstemmig vedtatt", "Vedtatt mot 3 stemmer (Ek, Holm og Lund)": a line of its own below what was decided tells of the vote. */
+/**
+ * "Enstemmig vedtatt", "Vedtatt mot 3 stemmer (Ek, Holm og Lund)": a separate line that reports the vote on
+ * the decision above.
+ */
 function isVoteLine({ unit, vote }: Statement, lexicon: Lexicon): boolean {
   const told = vote.majority !== null || vote.counts.yes !== null || vote.counts.no !== null;
   if (!told || !unit.first || !unit.last || unit.words > t.numberLineWords) return false;
   return startsWithPhrase(decisionBooks(lexicon).bare, unit.folded) !== null;
 }
 
-/** Results and tallies of their own line or sentence are the vote, not the decision; movers without the motion as well. */
+/** Separate results, tallies and mover lines belong to the vote, not to the decision text. */
 function isText({ kind, unit, vote }: Statement): boolean {
   if (!unit.first && !unit.labelled && kind === 'tally') return true;
   if (kind === 'tally' || kind === 'seconding') return false;

@@ -1,4 +1,4 @@
-// Votes told apart from what was decided → the decision each belongs to.
+// Attaches separately reported votes to their decisions.
 //
 //   Votering: Enstemmig vedtatt.      Beschluss: …  /  Anwesend: 7, Ja: 5, Nein: 2
 import type { Segmented } from '../../../segment/model.ts';
@@ -22,7 +22,7 @@ export interface LoneVote {
   readonly earlier: readonly VoteFacts[];
 }
 
-/** Votes told where nothing is decided: under labels of votes, under labels of decisions without one, in the discussion. */
+/** Votes without a decision: under vote labels, under otherwise empty decision labels, or in the discussion. */
 export function loneVotes(
   zones: Zones,
   bare: readonly Span[],
@@ -42,12 +42,18 @@ export function loneVotes(
   return [...alone, ...discussed.flatMap((span) => votesIn(span, segmented, context)), ...counted];
 }
 
-/** "5 voted yes and 2 no.": in text without a label, which also tells what others decided, only numbers tell of a vote held here. */
+/**
+ * "5 voted yes and 2 no.": unlabelled text may report other bodies' decisions, so only counts indicate a vote
+ * at this meeting.
+ */
 function isCounted({ counts }: VoteFacts): boolean {
   return counts.yes !== null && counts.no !== null;
 }
 
-/** The last vote that a text tells, with the others; behind one that was carried those on rival motions may be lost. */
+/**
+ * The main vote of a text, with the others. It is the last one, unless rival motions failed after one was
+ * carried.
+ */
 function votesIn(span: Span, segmented: Segmented, context: FactContext): LoneVote[] {
   const all = statementsIn(span, segmented, context);
   const statements = all.filter(({ kind, vote }) => !talking.has(kind) || (kind === 'other' && isCounted(vote)));
@@ -60,7 +66,7 @@ function votesIn(span: Span, segmented: Segmented, context: FactContext): LoneVo
   return vote.held ? [{ span, vote, earlier: rounds.filter((_, i) => i !== main) }] : [];
 }
 
-/** "With unanimity of votes": all that stands under the label of a vote, without a verb or a result. */
+/** "With unanimity of votes": the only text under the label of a vote, without a verb or a result. */
 function ownVote({ kind, vote, unit }: Statement, { layout, folded, lexicon }: Segmented): VoteFacts {
   if (!talking.has(kind)) return vote;
   if (kind !== 'other' || unit.words > t.majorityWords) return noVote;
@@ -72,8 +78,8 @@ function ownVote({ kind, vote, unit }: Statement, { layout, folded, lexicon }: S
 const talking: ReadonlySet<Matter['kind']> = new Set(['other', 'soft', 'motion', 'seconding']);
 
 /**
- * Goes to the decision that counts the same votes, else to the nearest that has none yet, one under a label before others;
- * where all have theirs, it was held before: on an amendment or a rival motion.
+ * Attaches a vote to the decision with the same counts, or else to the nearest without a vote, preferring
+ * labelled ones. If all have a vote, it was an earlier one on an amendment or rival motion.
  */
 export function withLoneVote(readings: readonly Reading[], lone: LoneVote): Reading[] {
   const { span, vote, earlier } = lone;
@@ -92,7 +98,7 @@ export function withLoneVote(readings: readonly Reading[], lone: LoneVote): Read
   });
 }
 
-/** "Adopted by 5 votes to 3." under the label, and who they were in the discussion. */
+/** "Adopted by 5 votes to 3." under the label, and the voters' names in the discussion. */
 function isNamelessOf({ counts, ballots }: VoteFacts, { counts: named }: VoteFacts): boolean {
   return ballots.length === 0 && counts.yes !== null && counts.yes === named.yes && counts.no === named.no;
 }
@@ -112,7 +118,7 @@ function isUncounted({ counts, ballots, majority }: VoteFacts): boolean {
   return counts.yes === null && counts.no === null && ballots.length === 0 && majority === null;
 }
 
-/** Characters between a decision and a vote, whichever stands first. */
+/** Characters between a decision and a vote, whichever comes first. */
 function distance(reading: Reading, { start, end }: Span): number {
   const last = reading.matter.texts.at(-1)?.end ?? placeOf(reading);
   return placeOf(reading) > start ? placeOf(reading) - end : start - last;

@@ -1,6 +1,6 @@
-// The matters found so far → the one that a further statement belongs to.
+// Finds the earlier matter that a statement belongs to.
 //
-//   Ek moved to adopt the plan.  /  (talk)  /  Carried.     the motion still open
+//   Ek moved to adopt the plan.  /  (discussion)  /  Carried.     the motion still open
 import type { VoteFacts } from '../../votes/vote-facts.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter } from './matters.ts';
@@ -10,7 +10,7 @@ export function pendingMotion(matters: readonly Matter[]): Matter | undefined {
   return matters.findLast((matter) => matter.open);
 }
 
-/** The last matter, if it stands close enough. */
+/** The last matter, if it is close enough. */
 export function recent(matters: readonly Matter[], at: number, within: number = t.reach): Matter | undefined {
   const last = matters.at(-1);
   return last && at - last.at <= within ? last : undefined;
@@ -28,20 +28,20 @@ export function awaitsResult({ kind, vote }: Matter): boolean {
   return kind === 'resolution' || (kind === 'motion' && told(vote));
 }
 
-/** Does a sentence tell how the votes fell, if not what came of them? */
+/** Whether ballots, counts or a majority are stated, with or without a result. */
 export function told({ ballots, counts, majority }: VoteFacts): boolean {
   return ballots.length > 0 || counts.yes !== null || counts.no !== null || majority !== null;
 }
 
-/** A motion that was carried, or a vote told just before, is the vote on the resolution printed behind it. */
+/** A motion that was carried, or a vote reported just before, is the vote on the resolution printed after it. */
 export function precedes(before: Matter, at: number): boolean {
   if (before.kind === 'motion') return before.open || before.vote.result === 'pass';
   return before.kind === 'formal' && before.vote.held && at - before.at <= t.resolutionReach;
 }
 
 /**
- * "Motion to approve the budget." or "The budget was approved." above "Moved by Ek, seconded by Holm.": the words of a
- * motion, or of what became of it, still without its movers.
+ * "Motion to approve the budget." or "The budget was approved." above "Moved by Ek, seconded by Holm.": a
+ * motion or outcome still without its movers.
  */
 export function isUnmoved({ kind, open: isOpen, vote }: Matter): boolean {
   const decided = kind === 'formal' || kind === 'bare' || kind === 'resolution';

@@ -1,4 +1,4 @@
-// An item → its matters in printed order: those under decision labels, and those told in text without one.
+// Collects the decision candidates of an item from labelled and unlabelled text.
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import { hasPhrase } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
@@ -55,7 +55,7 @@ export function readingsOf(item: ItemSegment, segmented: Segmented, context: Fac
     .map((reading) => withColumnVote(reading, segmented, context));
 }
 
-/** The numbers in columns beside a decision tell the vote on it, unless its words do. */
+/** Takes vote counts from adjacent columns, unless the text states them. */
 function withColumnVote(reading: Reading, { layout }: Segmented, { voteColumns }: FactContext): Reading {
   const { matter } = reading;
   if (!voteColumns?.votes.length || matter.vote.counts.yes !== null) return reading;
@@ -66,7 +66,7 @@ function withColumnVote(reading: Reading, { layout }: Segmented, { voteColumns }
   return { ...reading, matter: { ...matter, vote } };
 }
 
-/** "Bekanntgabe nichtöffentlich gefasster Beschlüsse": what stands below was decided at another meeting. */
+/** "Bekanntgabe nichtöffentlich gefasster Beschlüsse": the text below was decided at another meeting. */
 function announces({ title }: ItemSegment, { folded, lexicon }: Segmented): boolean {
   return hasPhrase(decisionBooks(lexicon).announcing, folded.slice(title.start, title.end));
 }
@@ -79,7 +79,7 @@ function electionOf(item: ItemSegment, { open }: Zones, segmented: Segmented, co
   return matter ? [{ matter, labelled: false }] : [];
 }
 
-/** Where an item has a label or a resolution, what is told less formally is talk. */
+/** If an item has a decision label or resolution, only these kinds count; the rest is discussion. */
 const outranksTalk: ReadonlySet<Matter['kind']> = new Set(['resolution', 'motion']);
 
 /** What was moved under the heading of the discussion, where the decision has a label of its own. */
@@ -88,8 +88,8 @@ function isDiscussed({ kind, texts: [text] }: Matter, { discussed }: Zones): boo
 }
 
 /**
- * A result with its tally is decided, under whatever label it was printed: "Adopted Item", "Ayes: …" below a recommendation;
- * and so is what one member moved, another seconded and the meeting carried, if only below "Action items:".
+ * A result with a tally is a decision under any label: "Adopted Item", "Ayes: …" below a recommendation. So
+ * is a motion that was moved, seconded and carried, even below "Action items:".
  */
 function isVotedOn({ kind, vote }: Matter): boolean {
   if ((kind !== 'bare' && kind !== 'motion') || !vote.held) return false;
@@ -108,7 +108,7 @@ function clausesIn(span: Span, segmented: Segmented, context: FactContext): Matt
   );
 }
 
-/** "This resolution was adopted." is no name of a paper: a sentence of its own that was moved, voted on or decided. */
+/** "This resolution was adopted." is a deciding sentence, not an attachment name. */
 function isSentence({ folded }: Segmented): (matter: Matter) => boolean {
   return ({ kind, texts }) => {
     const [text] = texts;
@@ -119,8 +119,8 @@ function isSentence({ folded }: Segmented): (matter: Matter) => boolean {
 }
 
 /**
- * "Proposed by Ek, seconded by Holm." above a label: who moved what stands under the label; where that only tells a
- * verdict ("Ek moved to approve the plan." / "RESULT: ADOPTED"), what became of the motion.
+ * "Proposed by Ek, seconded by Holm." above a label gives the movers of the labelled decision. If the label
+ * has only a verdict ("Ek moved to approve the plan." / "RESULT: ADOPTED"), that is the motion's outcome.
  */
 function moversJoined(readings: readonly Reading[], segmented: Segmented): Reading[] {
   return readings.flatMap((reading, i) => {

@@ -1,6 +1,6 @@
-// The motions of an item and the resolution that closes it → one decision, where the resolution says them again.
+// Merges motions with a later resolution that restates them.
 //
-//   Mr Ek moved that “the council is asked to endorse the pay policy”. The motion was carried.        ← said again below
+//   Mr Ek moved that “the council is asked to endorse the pay policy”. The motion was carried.        ← restated below
 //   RESOLVED that the council endorses the pay policy.
 import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
@@ -9,7 +9,7 @@ import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter } from './matters.ts';
 import type { Reading } from './reading.ts';
 
-/** Given readings in printed order, returns them without motions that a later resolution repeats; their votes go to it. */
+/** Removes restated motions and transfers their votes to the resolution. */
 export function restatedJoined(readings: readonly Reading[], segmented: Segmented): readonly Reading[] {
   if (!readings.some(({ matter }) => matter.kind === 'motion')) return readings;
   let kept: Reading[] = [];
@@ -36,7 +36,7 @@ function withVotes(matter: Matter, votes: readonly VoteFacts[]): Matter {
   return { ...matter, vote: last, earlier: [...before, ...matter.earlier] };
 }
 
-/** Most words of the shorter stand in the longer. */
+/** Most words of the shorter occur in the longer. */
 function says({ texts }: Matter, resolved: ReadonlySet<string>, segmented: Segmented): boolean {
   const moved = wordsOf(texts, segmented);
   const [less, more] = moved.size < resolved.size ? [moved, resolved] : [resolved, moved];

@@ -1,4 +1,4 @@
-// A section of an item → the matters told in it: under a decision label, and in text without one.
+// Extracts the matters of one section, with or without a decision label.
 import type { SectionSegment, Segmented } from '../../../segment/model.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
@@ -16,7 +16,7 @@ import { labelledMatter } from './labelled.ts';
 import type { Matter } from './matters.ts';
 import { mattersOf } from './steps.ts';
 
-/** Several motions under one label are as many matters, else the whole text is one. */
+/** Each of several motions under a label is a matter; otherwise the whole text is one. */
 export function underLabel(section: SectionSegment, segmented: Segmented, context: FactContext): Matter[] {
   const recommended = ownRecommendation(section, segmented, context) !== null;
   return mattersUnder(section, segmented, context).map((matter) => (recommended ? { ...matter, recommended } : matter));
@@ -39,7 +39,7 @@ function mattersUnder(section: SectionSegment, segmented: Segmented, context: Fa
   return [heading ? { ...moved, vote: joinedFacts(moved.vote, headingVote(heading, segmented)) } : moved];
 }
 
-/** "Motion: To buy the pump (Ek/Holm)  /  CARRIED 7-2": who moved what was voted on stands behind its words. */
+/** "Motion: To buy the pump (Ek/Holm)  /  CARRIED 7-2": mover and seconder follow the wording. */
 function withClosingPair(matter: Matter, { layout: { text }, lexicon }: Segmented): Matter {
   const last = matter.texts.at(-1);
   const pair = last && matter.vote.held && !matter.vote.mover ? closingPair(text, last, lexicon) : null;
@@ -48,7 +48,10 @@ function withClosingPair(matter: Matter, { layout: { text }, lexicon }: Segmente
   return { ...matter, vote: { ...matter.vote, mover, seconder, moverSpans: [...matter.vote.moverSpans, pair] } };
 }
 
-/** "The shop, all in favour, gets new doors.", "CUATRO VOTOS A FAVOR.": under the label a sentence tells the vote, whatever its words. */
+/**
+ * "The shop, all in favour, gets new doors.", "CUATRO VOTOS A FAVOR.": under a decision label, any sentence
+ * may report the vote.
+ */
 function withMajority(statement: Statement, { layout, folded, lexicon }: Segmented): Statement {
   const { kind, unit, vote } = statement;
   if (kind !== 'other' || vote.held) return statement;
@@ -59,7 +62,7 @@ function withMajority(statement: Statement, { layout, folded, lexicon }: Segment
     : statement;
 }
 
-/** "… adopta por UNANIMIDAD el siguiente ACUERDO:", "Enstemmig vedtak:": the label tells how the vote went. */
+/** "… adopta por UNANIMIDAD el siguiente ACUERDO:", "Enstemmig vedtak:": the label itself reports the vote. */
 function headingVote(label: Span, segmented: Segmented): VoteFacts {
   const { layout, folded, lexicon } = segmented;
   const heading = { start: leadIn(label, segmented), end: label.end };
@@ -69,7 +72,10 @@ function headingVote(label: Span, segmented: Segmented): VoteFacts {
   return printed.trim().split(/\s+/u).length < t.tellingLabelWords && vote.majority === null ? noVote : vote;
 }
 
-/** "Put to the vote, by 4 votes to 2 the following is adopted  /  RESOLUTION": where the sentence begins that runs into a label. */
+/**
+ * "Put to the vote, by 4 votes to 2 the following is adopted  /  RESOLUTION": the start of a sentence that
+ * ends in a label.
+ */
 function leadIn({ start }: Span, { layout: { text }, lexicon }: Segmented): number {
   const from = Math.max(0, start - t.leadInChars);
   const above = text.slice(from, start);

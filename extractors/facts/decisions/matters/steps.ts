@@ -1,7 +1,7 @@
-// The statements of an item's text in order → its matters: each opens one, adds to one or settles one. One step a kind.
+// Groups statements into matters. One handler per statement kind opens, extends or settles a matter.
 //
-//   motion → seconding → (talk) → result, tally     one matter: text = motion and seconding, vote = the rest
-//   formal statement                                one matter, with its own vote if it tells of one
+//   motion → seconding → (discussion) → result, tally     one matter: text = motion and seconding, vote = the rest
+//   formal statement                                one matter, with its own vote if it reports one
 import type { Span } from '../../../text/span.ts';
 import { joinedFacts, noVote, type VoteFacts } from '../../votes/vote-facts.ts';
 import type { Statement, StatementKind } from '../statements/statements.ts';
@@ -145,20 +145,23 @@ function open({ matters, statement, at, text }: Entry, opening: Opening): void {
   });
 }
 
-/** Statements inside the matter's text stand between it and what follows. */
+/** The index of the last statement consumed by the matter's text. */
 function lastTaken({ taken }: MatterText, at: number): number {
   let last = at;
   while (taken.has(last + 1)) last++;
   return last;
 }
 
-/** A motion waits for its result, unless its own sentence tells it. */
+/** A motion waits for its result, unless its own sentence states it. */
 function stateOf({ vote }: Statement): Pick<Matter, 'open' | 'atOnce'> {
   const settled = vote.result !== null || told(vote);
   return { open: !settled, atOnce: settled };
 }
 
-/** "RESOLVED to pay the bill." / "Proposed by Ek, seconded by Holm and carried.": who moved what stands right above. */
+/**
+ * "RESOLVED to pay the bill." / "Proposed by Ek, seconded by Holm and carried.": the movers of the matter
+ * directly above.
+ */
 function joinsAbove(entry: Entry): boolean {
   const above = recent(entry.matters, entry.at, 1);
   if (!above || !isUnmoved(above)) return false;
@@ -166,13 +169,13 @@ function joinsAbove(entry: Entry): boolean {
   return true;
 }
 
-/** Adds a statement to a matter: what it tells of the vote, and what else changes. */
+/** Merges a statement's vote facts and the given changes into a matter. */
 function add({ matters, statement, at }: Entry, matter: Matter, change: Partial<Matter>): void {
   const place = matters.indexOf(matter);
   if (place >= 0) matters[place] = { ...matter, vote: joinedFacts(matter.vote, statement.vote), at, ...change };
 }
 
-/** "The minutes were taken as read. Ek/Holm. Carried": who moved stands behind what was moved. */
+/** "The minutes were taken as read. Ek/Holm. Carried": the movers follow the motion. */
 function movedBefore(entry: Entry): void {
   const { statement, at, text, matters } = entry;
   const before = recent(matters, at, 1);
@@ -184,7 +187,7 @@ function movedBefore(entry: Entry): void {
   if (texts[0] !== statement.unit) open(entry, { kind: 'motion', texts, vote: statement.vote, open: true });
 }
 
-/** "Ek proposed that the limit be extended. This was seconded by Holm.": what was proposed is a motion by that. */
+/** "Ek proposed that the limit be extended. This was seconded by Holm.": seconding makes the proposal a motion. */
 function proposedBefore(entry: Entry): void {
   const { statement, at, text } = entry;
   const proposal = text.proposal(at);
@@ -193,7 +196,7 @@ function proposedBefore(entry: Entry): void {
   open(entry, { kind: 'formal', texts: [proposal.unit, statement.unit], vote, ...stateOf(statement), worded: false });
 }
 
-/** A decision of its own, with a tally printed before it, if one was; or the next of several that run into each other. */
+/** Opens a decision with any pending tally, or continues a series of joined clauses. */
 function decided(entry: Entry, kind: StatementKind): void {
   const unfinished = recent(entry.matters, entry.at, 1);
   if (unfinished && entry.text.runsInto(unfinished, entry.statement)) {
@@ -212,7 +215,7 @@ function withoutCandidates({ matters, at, text }: Entry, texts: readonly Span[])
   if (last?.kind === 'elected' && last.at === at - 1 && text.repeats(texts, last.texts)) matters.pop();
 }
 
-/** The matters right before whose words the texts take up are no longer matters of their own; returns their vote. */
+/** Removes the preceding matters that these texts contain and returns their vote. */
 function absorbed(matters: Matter[], texts: readonly Span[]): VoteFacts {
   const within = (span: Span) => texts.some(({ start, end }) => start <= span.start && end >= span.end);
   let vote = noVote;
@@ -231,13 +234,16 @@ function settle(entry: Entry): void {
   if (unsettled || (motion.kind === 'motion' && motion.vote.ballots.length === 0)) add(entry, motion, { open: false });
 }
 
-/** `Vote: unanimous.` on the line below a decision that tells of no vote yet, and is no entry of a list above that line. */
+/** `Vote: unanimous.` on the line below a decision that has no vote yet and is not a list entry. */
 function isVoteOn({ kind, vote, texts, deciding }: Matter, { unit, vote: told }: Statement): boolean {
   const isAlone = unit.first && unit.words <= t.majorityWords && (texts.length > 1 || !deciding?.listed || unit.listed);
   return kind === 'formal' && !vote.held && told.held && isAlone;
 }
 
-/** "The council buys the pump. ~Approved unanimously.~": behind a decision that tells of no vote yet, and names nothing. */
+/**
+ * "The council buys the pump. ~Approved unanimously.~": a subjectless result after a decision that has no
+ * vote yet.
+ */
 function votedBehind({ matters, statement, at, text }: Entry): Matter | null {
   const before = recent(matters, at, 1);
   const { unit, vote } = statement;
@@ -245,7 +251,7 @@ function votedBehind({ matters, statement, at, text }: Entry): Matter | null {
   return vote.majority !== null && text.nameless(statement) ? before : null;
 }
 
-/** An outcome on a line of its own, or behind the sentence it decides on: "Resolution No. 15, “…”. Adopted." */
+/** An outcome on a line of its own, or after the sentence it decides on: "Resolution No. 15, “…”. Adopted." */
 function bare(entry: Entry): void {
   const { statement, text } = entry;
   if (!isLone(statement)) {
@@ -256,13 +262,13 @@ function bare(entry: Entry): void {
   if (texts.length > 1) open(entry, { kind: 'bare', texts, vote: noVote });
 }
 
-/** `Adopted.` below a heading, with no motion and nothing else told of a vote: no vote is recorded. */
+/** `Adopted.` below a heading, with no motion and no other vote details: no vote is recorded. */
 function isMereOutcome({ statement, text }: Entry): boolean {
   const { kind, vote } = statement;
   return kind === 'verdict' && vote.mover === null && vote.method === null && !told(vote) && !text.carries(statement);
 }
 
-/** "Seconded: Cllr Holm": a label and a name, no words of the motion. */
+/** "Seconded: Cllr Holm": a label and a name, not part of the motion. */
 function isLabelLine({ first, folded }: Statement['unit']): boolean {
   return first && /^[\p{L}\s]{2,24}:/u.test(folded);
 }
@@ -271,7 +277,10 @@ function isLone({ unit }: Statement): boolean {
   return unit.words <= t.namelessWords && !unit.first;
 }
 
-/** "Holm seconded the motion and on roll call the following voted aye: Ek, Holm": the vote, no words of the motion. */
+/**
+ * "Holm seconded the motion and on roll call the following voted aye: Ek, Holm": the vote, not part of the
+ * motion.
+ */
 function leadsTally({ unit, vote }: Statement): boolean {
   return unit.folded.endsWith(':') || vote.ballots.length > 0;
 }
@@ -280,7 +289,7 @@ function withUnit(matter: Matter, { statement }: Entry): Span[] {
   return [...matter.texts, statement.unit];
 }
 
-/** "The minutes were approved." behind the motion to approve them. */
+/** "The minutes were approved." after the motion to approve them. */
 function confirmedBy(motion: Matter, { statement, text }: Entry): boolean {
   if (motion.kind !== 'motion' || motion.texts.length >= t.confirmedTexts) return false;
   if (motion.atOnce && statement.unit.words > t.ownResultWords) return false;

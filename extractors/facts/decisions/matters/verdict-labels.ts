@@ -1,5 +1,4 @@
-// Two decision labels under one item, of which one only tells the verdict → one matter: the words of the one, the verdict
-// and the vote of the other.
+// Merges two decision labels of an item when one has the wording and the other only the verdict and vote.
 //
 //   STATUS                                BESLUIT
 //   Goedgekeurd met 35 stemmen voor.      Artikel 1. De raad stelt het reglement vast.
@@ -10,7 +9,7 @@ import { outcomeIn } from '../fields/outcome.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter } from './matters.ts';
 
-/** A matter with the label it stands under. */
+/** A matter with its label. */
 export interface LabelledMatter {
   readonly label: Span | null;
   readonly matter: Matter;
@@ -27,7 +26,7 @@ export function verdictsJoined(labelled: readonly LabelledMatter[], segmented: S
   return labelled.filter((each) => each !== verdict).map((each) => (each === decision ? joined : each.matter));
 }
 
-/** A few words that say what became of the matter; names and numbers of the vote are not among them. */
+/** A few words that state the outcome, not counting voters and counts. */
 export function isVerdict({ texts }: Pick<Matter, 'texts'>, segmented: Segmented): boolean {
   const printed = texts.map(({ start, end }) => segmented.folded.slice(start, end)).join(' ');
   const words = printed.match(/\p{L}+/gu)?.length ?? 0;

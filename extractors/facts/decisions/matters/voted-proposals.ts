@@ -1,4 +1,4 @@
-// What is told under the heading of a vote of "the proposal" → the vote on what was decided above it.
+// Attaches a vote on "the proposal" under a vote heading to the decision above.
 //
 //   The council has decided to renew the roof.
 //   Vote: The proposal was adopted with 9 votes for and 2 against.
@@ -12,7 +12,7 @@ import { outcomeIn } from '../fields/outcome.ts';
 import { decisionBooks } from '../phrase-matchers.ts';
 import { placeOf, type Reading } from './reading.ts';
 
-/** Given an item's readings in printed order, returns them with the votes on "the proposal" at the decision above. */
+/** Returns the candidates with votes on "the proposal" merged into the preceding decision. */
 export function proposalsVotedOn(
   readings: readonly Reading[],
   voting: readonly Span[],
@@ -34,7 +34,10 @@ export function proposalsVotedOn(
   return out;
 }
 
-/** "The proposal was adopted", "The council agreed to the proposal": no motion with a name of its own, and none that fell: what stands above was decided. */
+/**
+ * "The proposal was adopted", "The council agreed to the proposal": refers to the decision above, unless it
+ * names its own motion or was rejected.
+ */
 function speaksOfProposal({ matter }: Reading, segmented: Segmented): boolean {
   const { folded, lexicon } = segmented;
   const [text, ...more] = matter.texts;

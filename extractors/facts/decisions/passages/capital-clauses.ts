@@ -1,4 +1,4 @@
-// Deciding clauses that each begin with their verb in capitals → one decision, with what is listed below them.
+// Joins clauses that each start with an uppercase verb, and their lists, into one decision.
 //
 //   Le conseil municipal, après en avoir délibéré,
 //   APPROUVE le plan de financement ;              ← a verb known to decide
@@ -10,7 +10,7 @@ import type { Passage, Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { endsWithColon } from './lists.ts';
 
-/** Given the place of a deciding clause, returns it with the clauses around it; null where it is none or stands alone. */
+/** The clause at an index with its neighbours; null if it is not such a clause or is alone. */
 export function capitalClauses(text: string, statements: readonly Statement[], at: number): Passage | null {
   if (!isCapitalClause(text, statements[at])) return null;
   let first = at;
@@ -24,7 +24,7 @@ export function capitalClauses(text: string, statements: readonly Statement[], a
   return { texts: run.flatMap((i) => statements[i]?.unit ?? []), takes: run.filter((i) => i !== at) };
 }
 
-/** Given statements, returns them with those as deciding that end a sentence left open above them, whatever their verb. */
+/** Reclassifies uppercase clauses that complete an open sentence as decisions, whatever their verb. */
 export function withOpenClauses(text: string, statements: readonly Statement[]): readonly Statement[] {
   return statements.map((statement, at) => {
     const isOther = statement.kind === 'other' && !statement.unit.listed && isCapitalClause(text, statement);
@@ -44,7 +44,10 @@ function isNumber(folded: string): boolean {
   return /\d(?:\s?\([^()]{2,300}\))?\s?$/u.test(folded);
 }
 
-/** `AUTORISE le maire …`, not `AUTORISATION DE SIGNER` or `POUR 21`: one word in capitals, and a sentence behind it. */
+/**
+ * `AUTORISE le maire …`, not `AUTORISATION DE SIGNER` or `POUR 21`: one word in capitals, and a sentence
+ * after it.
+ */
 function isCapitalClause(text: string, statement: Statement | undefined): boolean {
   if (!statement?.unit.first || statement.vote.held || !clauseKinds.has(statement.kind)) return false;
   const { start, end, words } = statement.unit;

@@ -1,4 +1,5 @@
-// A deciding sentence that does not say what it decides on → that sentence with the one, the list or the proposal above it.
+// Finds the antecedent of a deciding sentence that does not name its subject: a sentence, list or proposal
+// above.
 //
 //   Ek og Holm stiller op.      Ek foreslog, at der købes to bænke.      «Der må sættes hegn.»
 //   Begge blev valgt.           Holm var imod. Forslaget blev vedtaget.   Vedtaget med stort flertal.
@@ -11,7 +12,7 @@ import type { Passage, Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { entriesAbove } from './lists.ts';
 
-/** Given the place of a deciding sentence, returns it with what it leans on; null where it stands for itself or the item. */
+/** The sentence at an index with its antecedent; null if it is self-contained or refers to the whole item. */
 export function leaning(segmented: Segmented, statements: readonly Statement[], at: number): Passage | null {
   const statement = statements[at];
   if (!statement) return null;
@@ -35,7 +36,10 @@ function sentenceBefore(segmented: Segmented, statements: readonly Statement[], 
   return names.length ? names : [before.unit];
 }
 
-/** "Ek proposed to buy two benches. Holm was against it. The proposal was adopted."; none where it fell in its own sentence. */
+/**
+ * "Ek proposed to buy two benches. Holm was against it. The proposal was adopted."; null if it was rejected
+ * in its own sentence.
+ */
 function proposalAbove({ lexicon }: Segmented, statements: readonly Statement[], at: number): readonly Span[] | null {
   const { proposing, proposed } = decisionBooks(lexicon);
   const unit = statements[at]?.unit;
@@ -77,7 +81,7 @@ function wordingAbove(segmented: Segmented, statements: readonly Statement[], at
   return isAll && saysWhat(segmented, before) && decidesAtOnce(segmented, statement) ? [before.unit] : null;
 }
 
-/** A sentence, no heading or cell, that tells neither how the matter was treated nor what became of another. */
+/** A full sentence that reports neither procedure nor the outcome of another matter. */
 function saysWhat({ lexicon }: Segmented, { unit }: Statement): boolean {
   const { treating, outcomes, reported } = decisionBooks(lexicon);
   if (unit.words < t.wordingWords || !/[.!»”"]$/u.test(unit.folded)) return false;
@@ -90,20 +94,23 @@ function decidesAtOnce({ lexicon }: Segmented, { unit }: Statement): boolean {
   return findPhrases(decisionBooks(lexicon).outcomes, unit.folded, unit.keys).some(({ start }) => start === 0);
 }
 
-/** The statement with which the paragraph of another begins. */
+/** The index of the first statement in the paragraph. */
 function paragraphStart(statements: readonly Statement[], at: number): number {
   let start = at;
   while (start > 0 && !statements[start]?.unit.first) start--;
   return start;
 }
 
-/** Quotation marks stand at both ends, within the span or beside it. */
+/** Quotation marks are at both ends, within the span or beside it. */
 function isQuoted(text: string, { start, end }: Span): boolean {
   const [opening, closing] = [text.slice(Math.max(0, start - 1), start + 1), text.slice(end - 2, end + 2)];
   return /["“„”«]/u.test(opening) && /["“”»]/u.test(closing);
 }
 
-/** The leaning words stand early: "agreed to fund this expense"; many words behind them say what was decided. */
+/**
+ * An anaphor near the start ("agreed to fund this expense") with few words after it; more would name the
+ * subject.
+ */
 function leans({ lexicon }: Segmented, { unit }: Statement): boolean {
   if (decidesOnAll(unit.folded, lexicon)) return true;
   const early = unit.folded.split(' ').slice(0, t.leaningWords).join(' ');
@@ -120,7 +127,7 @@ function isMere({ unit }: Statement): boolean {
   return unit.words <= t.mereWords && !/[,:]\s*$/u.test(unit.folded);
 }
 
-/** "Enstemmigt vedtaget!", "The committee agreed."; a result on a line of its own stands for the item. */
+/** "Enstemmigt vedtaget!", "The committee agreed."; a result on a line of its own refers to the item. */
 function isNameless(segmented: Segmented, { kind, unit }: Statement): boolean {
   if (kind === 'soft') return unit.words <= t.namelessSoftWords;
   if (unit.first) return false;

@@ -1,4 +1,4 @@
-// A deciding sentence → the list of entries below or above it.
+// Extends a deciding sentence with the list below or above it.
 //
 //   Som suppleanter blev valgt:          Ek (vælges for 2 år)
 //   Ek (på valg i 2026)                  Holm (vælges for 1 år)
@@ -44,8 +44,9 @@ function isField(statement: Statement | undefined): boolean {
 }
 
 /**
- * A sentence that ends with a colon takes the numbered clauses below it whole, with the lists inside them: "acordó lo
- * siguiente: Primero. Aprobar … Segundo. Designar: • Ek"; null where the next line is no clause.
+ * A sentence that ends with a colon takes the numbered clauses below it whole, with the lists inside them:
+ * "acordó lo siguiente: Primero. Aprobar … Segundo. Designar: • Ek"; null where the next line is not a
+ * clause.
  */
 export function clausesBelow(statements: readonly Statement[], at: number): Passage | null {
   const unit = statements[at]?.unit;
@@ -63,8 +64,9 @@ export function clausesBelow(statements: readonly Statement[], at: number): Pass
 }
 
 /**
- * A sentence that adopts the proposal takes the clauses above it, which another sentence opened: "It is proposed to agree:
- * First. Approve … Second. Publish … | Put to the vote, the proposal was adopted."; null where it leans on none.
+ * A sentence that adopts the proposal takes the clauses above it, which another sentence opened: "It is
+ * proposed to agree: First. Approve … Second. Publish … | Put to the vote, the proposal was adopted."; null
+ * where there are none.
  */
 export function clausesAbove(statements: readonly Statement[], at: number): Passage | null {
   const opened = statements.findLastIndex(
@@ -76,7 +78,10 @@ export function clausesAbove(statements: readonly Statement[], at: number): Pass
   return { texts: texts.map(withNumber), takes: [] };
 }
 
-/** The first clause stands below a sentence that ends with a colon or without a full stop, and is no clause itself. */
+/**
+ * The first clause follows a sentence that ends with a colon or without a full stop, and is not a clause
+ * itself.
+ */
 function opensList(before: Statement | undefined): boolean {
   return before !== undefined && !before.unit.clause && (endsWithColon(before.unit) || opensClauses(before.unit));
 }
@@ -98,7 +103,7 @@ function isNumbered({ unit }: Statement): boolean {
   return unit.numbered < unit.start;
 }
 
-/** A paragraph between two clauses that a word numbers: "Primero. … / The plot was given in 2018. / Segundo. …" */
+/** A paragraph between two clauses numbered in words: "Primero. … / The plot was given in 2018. / Segundo. …" */
 function goesOn(statements: readonly Statement[], at: number): boolean {
   const next = statements.slice(at, at + t.clauseSentences);
   const clause = next.findIndex(({ unit }) => unit.clause);
@@ -122,7 +127,7 @@ export function entriesAbove(statements: readonly Statement[], at: number): Span
   return entries;
 }
 
-/** An entry has a bullet or number, or is short and no sentence; a remark in brackets may name who moved. */
+/** An entry has a bullet or number, or is short and not a sentence; a remark in brackets may name who moved. */
 function isEntry({ kind, unit }: Statement): boolean {
   if (endsWithColon(unit)) return false;
   if (kind === 'motion' || kind === 'seconding') return unit.folded.startsWith('(') && unit.words <= t.entryWords;
@@ -130,7 +135,10 @@ function isEntry({ kind, unit }: Statement): boolean {
   return unit.listed || (unit.words <= t.entryWords && !/[.!?]$/u.test(unit.folded));
 }
 
-/** "The following letters were noted: / Letter from the bank. / Letter from Ek on the fence.": lines that open with one word. */
+/**
+ * "The following letters were noted: / Letter from the bank. / Letter from Ek on the fence.": lines that open
+ * with the same word.
+ */
 function isOneOfMany(statements: readonly Statement[], at: number, i: number): boolean {
   const opening = (k: number) => {
     const { kind, unit } = statements[k] ?? {};
@@ -139,7 +147,10 @@ function isOneOfMany(statements: readonly Statement[], at: number, i: number): b
   return opening(i) !== undefined && (opening(i) === opening(i + 1) || opening(i) === opening(i - 1));
 }
 
-/** `– approves the plan ; – asks for the grant ; – empowers the mayor.`: deciding entries of a sentence that goes on. */
+/**
+ * `– approves the plan ; – asks for the grant ; – empowers the mayor.`: deciding entries of one continuing
+ * sentence.
+ */
 function isOfOneSentence({ kind, unit }: Statement, before: Statement | undefined): boolean {
   if ((kind !== 'formal' && kind !== 'bare') || !unit.listed) return false;
   return [unit, before?.unit].some((part) => part !== undefined && /[;,]\s*$/u.test(part.folded));

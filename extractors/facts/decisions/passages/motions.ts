@@ -1,4 +1,4 @@
-// A sentence that puts a motion → the motion's own words, where they are quoted or stand on the lines below.
+// Finds the wording of a motion when it is quoted or on the following lines.
 //
 //   It was moved by Ek that:             MOTION: Member Ek   SECOND: Mayor Holm
 //   "The board adopts the policy."       That the minutes be approved as submitted.
@@ -34,7 +34,7 @@ export function wordsBeforeMover(text: string, { unit, vote }: Statement): Passa
   return end < mover.start && words.includes(' ') ? { texts: [{ start: unit.start, end }], takes: [] } : null;
 }
 
-/** The words between quotation marks behind "that:". */
+/** The words between quotation marks after "that:". */
 export function quotedMotion(text: string, statements: readonly Statement[], at: number): Passage | null {
   const unit = statements[at]?.unit;
   const start = unit ? openingQuote(text, unit) : null;
@@ -45,7 +45,7 @@ export function quotedMotion(text: string, statements: readonly Statement[], at:
   return { texts: [trimmed(text, { start, end })], takes: indicesBetween(statements, at, end) };
 }
 
-/** Where the words begin behind a quotation mark: the sentence begins with it, or ends with it, or it stands right after. */
+/** The offset after an opening quote at the start or end of the sentence, or directly after it. */
 function openingQuote(text: string, unit: Span): number | null {
   const first = quoteAt(text.slice(unit.start, unit.end));
   if (first !== null) return unit.start + first + 1;
@@ -54,7 +54,7 @@ function openingQuote(text: string, unit: Span): number | null {
   return opening ? from + opening.index + 1 : null;
 }
 
-/** Where the vote on a motion or another motion begins: quotation marks that are never closed do not reach beyond. */
+/** The start of the next vote or motion, which bounds an unclosed quotation. */
 function nextStep(statements: readonly Statement[], at: number, start: number): number {
   const next = statements.find(({ kind, unit }, i) => i > at && unit.start > start && votingKinds.has(kind));
   return next?.unit.start ?? Infinity;
@@ -111,7 +111,10 @@ export function wordsBefore(segmented: Segmented, statements: readonly Statement
   return isNameless ? { texts: [before.unit, statement.unit], takes: [] } : null;
 }
 
-/** "Ek moved, Holm seconded, and it carried.": the sentence ends with the result, and what stands below is another matter. */
+/**
+ * "Ek moved, Holm seconded, and it carried.": the sentence ends with the result, and the text below is
+ * another matter.
+ */
 function isSettled({ unit, vote }: Statement): boolean {
   return vote.result !== null && /[.!]$/u.test(unit.folded);
 }
@@ -121,24 +124,30 @@ function isWording({ kind, unit }: Statement, first: boolean, lexicon: Lexicon):
   return kind === 'other' || (first && !votingKinds.has(kind) && opensContent(unit.folded, lexicon));
 }
 
-/** "That …": a sentence that hangs on the one before. */
+/** "That …": a subordinate clause of the previous sentence. */
 function opensContent(folded: string, { language }: Lexicon): boolean {
   return language.general.that.includes(/^["“„«'‘]{0,2}(\p{L}{2,6})(?![\p{L}-])/u.exec(folded)?.[1] ?? '');
 }
 
-/** “That this Council calls on the Minister …”, "Amendment: “That …”": a motion as it was handed in, its movers behind it. */
+/**
+ * “That this Council calls on the Minister …”, "Amendment: “That …”": a motion as submitted, followed by its
+ * movers.
+ */
 export function isQuotedMotion({ folded }: Statement['unit'], { lexicon }: Pick<Segmented, 'lexicon'>): boolean {
   const quote = folded.includes('"') ? quoteAt(folded) : null;
   return quote !== null && opensContent(folded.slice(quote), lexicon);
 }
 
-/** Offset of the quotation mark with which a sentence begins, behind a label or not. */
+/** Offset of the quotation mark with which a sentence begins, after an optional label. */
 function quoteAt(printed: string): number | null {
   const lead = /^(?:\p{L}{3,20}:\s{1,2})?["“„«]/u.exec(printed)?.[0];
   return lead === undefined ? null : lead.length - 1;
 }
 
-/** Do the words of a motion stand below the sentence that only says who moved it: "Moved by Ek / Seconded by Holm / That …"? */
+/**
+ * Does the wording of a motion follow the sentence that only says who moved it: "Moved by Ek / Seconded by
+ * Holm / That …"?
+ */
 export function leadsOn({ lexicon }: Segmented, statements: readonly Statement[], at: number): boolean {
   const unit = statements[at]?.unit;
   const next = statements.find(({ kind }, i) => i > at && kind !== 'seconding');
@@ -149,7 +158,8 @@ export function leadsOn({ lexicon }: Segmented, statements: readonly Statement[]
 }
 
 /**
- * A motion that ends with a colon goes on until it is seconded or voted on, over lists, their remarks and their tables:
+ * A motion that ends with a colon continues until it is seconded or voted on, over lists, their remarks and
+ * their tables:
  *
  *     Ek moved to approve the following items:  /  A. The bills for May.  /  B. Donations:  /  Rotary Club ⇥ 150  /  Holm seconded.
  */

@@ -1,14 +1,17 @@
-// A sentence left open → the deciding clauses that end it, line by line: together one decision.
+// Joins the deciding clauses that complete an open sentence into one decision.
 //
-//   Le conseil municipal, après en avoir délibéré :      ← says who decides, and nothing of what
-//   approuve les statuts                                 ← in small letters, with a verb for that sentence
-//   • désigne M. Ek                                      ← with a bullet, or one that was not recognised
+//   Le conseil municipal, après en avoir délibéré :      ← says who decides, but not what
+//   approuve les statuts                                 ← lowercase, with a verb for that sentence
+//   • désigne M. Ek                                      ← with a bullet, or one that OCR missed
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import { decisionBooks, unbarred } from '../phrase-matchers.ts';
 import type { Passage, Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
-/** Given the place of an open sentence, or of the first clause below one, returns the clauses; null where there are none. */
+/**
+ * Given the index of an open sentence, or of the first clause below one, returns the clauses; null where
+ * there are none.
+ */
 export function clausesOfSentence(statements: readonly Statement[], at: number, lexicon: Lexicon): Passage | null {
   const isOpener = isOpen(statements[at]);
   const first = isOpener ? at + 1 : at;
@@ -23,13 +26,13 @@ export function clausesOfSentence(statements: readonly Statement[], at: number, 
   return { texts: run.flatMap((i) => statements[i]?.unit ?? []), takes: run.filter((i) => i !== at) };
 }
 
-/** A line of its own that ends with a colon or with no sign at all, and is no entry of a list. */
+/** A line of its own that ends with a colon or without punctuation, and is not a list entry. */
 function isOpen(statement: Statement | undefined): boolean {
   if (!statement?.unit.last || statement.unit.listed || statement.unit.small) return false;
   return statement.unit.words >= t.openSentence && /[\p{L}\p{N}):,]\s*$/u.test(statement.unit.folded);
 }
 
-/** `approves the plan`: it decides from its first word on. */
+/** `approves the plan`: the clause starts with a deciding verb. */
 function isVerbFirst(statement: Statement | undefined, lexicon: Lexicon): boolean {
   if (!statement?.unit.first || statement.vote.held || !(statement.kind === 'formal' || statement.kind === 'bare'))
     return false;

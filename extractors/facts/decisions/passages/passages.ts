@@ -1,4 +1,4 @@
-// A deciding statement → the passage that is the text of the decision: its sentence and what belongs to it.
+// Extends a deciding statement to the passage that forms the decision text.
 //
 //   It was moved by Ek that: "The board adopts …"       Til bestyrelsen blev valgt:  • Ek  • Holm
 //                             ^^^^^^^^^^^^^^^^^^^       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^    ^^    ^^^^
@@ -23,7 +23,7 @@ import { leadsOn, ownWords, quotedInside, quotedMotion, wordsBefore, wordsBefore
 import { clausesOfSentence } from './open-sentences.ts';
 import { resolutionText } from './resolutions.ts';
 
-/** Given the statements of one text, returns how each grows to its passage; what it takes up is marked as taken. */
+/** Returns the passage operations for one text. Statements consumed by a passage are marked as taken. */
 export function passages(segmented: Segmented, statements: readonly Statement[]): MatterText {
   const taken = new Set<number>();
   const textOf = (statement: Statement, at: number): readonly Span[] => {
@@ -51,7 +51,7 @@ export function passages(segmented: Segmented, statements: readonly Statement[])
   };
 }
 
-/** Keeps the tally that stands before its decision. */
+/** Holds a tally that precedes its decision. */
 function tallyAhead(): Pick<MatterText, 'keep' | 'pending'> {
   let kept = noVote;
   const keep = (vote: VoteFacts) => {
@@ -65,7 +65,7 @@ function tallyAhead(): Pick<MatterText, 'keep' | 'pending'> {
   return { keep, pending };
 }
 
-/** "Cllr Ek proposed that the limit be extended.": talk, unless it is seconded. */
+/** "Cllr Ek proposed that the limit be extended.": discussion, unless it is seconded. */
 function proposalBefore({ layout, folded, lexicon }: Segmented, before: Statement | undefined): Proposal | null {
   if (before?.kind !== 'other') return null;
   const { mover, spans } = moversIn(layout.text, folded, before.unit, lexicon, before.unit.keys);
@@ -107,7 +107,10 @@ const growth: Readonly<Partial<Record<Statement['kind'], Growth>>> = {
   resolution: ({ lexicon }, statements, at) => resolutionText(statements, at, decisionBooks(lexicon).resolutions),
 };
 
-/** "Put to the vote, the proposal is adopted by all." below the clauses of the proposal; one quoted in full is a paper. */
+/**
+ * "Put to the vote, the proposal is adopted by all." below the clauses of the proposal; one quoted in full is
+ * a separate document.
+ */
 function adoptedClauses({ lexicon }: Segmented, statements: readonly Statement[], at: number): Passage | null {
   const unit = statements[at]?.unit;
   if (statements[at - 1]?.unit.folded.endsWith('"')) return null;
@@ -124,7 +127,7 @@ function decidesBefore({ lexicon }: Segmented, statement: Statement | undefined,
   return unbarred(formal, bars, unit.folded, unit.keys).some(({ end }) => unit.start + end <= quoted.start);
 }
 
-/** "Vedtaget – stort flertal. Optællingen blev accepteret.": the line on which the outcome stands, where all of it decides. */
+/** "Vedtaget – stort flertal. Optællingen blev accepteret.": the line with the outcome, where all of it decides. */
 function wholeLine(segmented: Segmented, statements: readonly Statement[], at: number): Passage | null {
   const unit = statements[at]?.unit;
   if (!unit?.first || unit.last) return null;
@@ -135,13 +138,13 @@ function wholeLine(segmented: Segmented, statements: readonly Statement[], at: n
   return { texts: [unit, ...rest.map((statement) => statement.unit)], takes: rest.map((_, i) => at + 1 + i) };
 }
 
-/** A sentence that says what became of something, or how it was voted on. */
+/** A sentence that states an outcome or a vote. */
 function tells({ lexicon }: Segmented, { kind, unit }: Statement): boolean {
   if (kind === 'seconding') return false;
   return kind !== 'other' || hasPhrase(decisionBooks(lexicon).outcomes, unit.folded, unit.keys);
 }
 
-/** The resolution before ends with a semicolon or comma, and nothing stands between. */
+/** The directly preceding resolution ends with a semicolon or comma. */
 function runsInto({ folded }: Segmented, { kind, texts }: Matter, unit: Span): boolean {
   const last = texts.at(-1);
   if ((kind !== 'formal' && kind !== 'bare') || !last) return false;
@@ -150,13 +153,13 @@ function runsInto({ folded }: Segmented, { kind, texts }: Matter, unit: Span): b
   );
 }
 
-/** Two sentences share a telling word: "approve the minutes" – "the minutes were approved". */
+/** Two sentences share a content word: "approve the minutes" – "the minutes were approved". */
 function related(folded: string, texts: readonly Span[], unit: Span): boolean {
   const known = new Set(texts.flatMap((span) => tellingWords(folded, span)));
   return tellingWords(folded, unit).some((word) => known.has(word));
 }
 
-/** "Holm, omval 1 år" above "att välja Holm": many of the words of the list come again. */
+/** "Holm, omval 1 år" above "att välja Holm": many of the words of the list are repeated. */
 function repeats(folded: string, texts: readonly Span[], list: readonly Span[]): boolean {
   const wordsIn = (spans: readonly Span[]) =>
     spans.flatMap(({ start, end }) => folded.slice(start, end).match(/\p{L}{2,}/gu) ?? []);

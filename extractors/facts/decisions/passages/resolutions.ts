@@ -1,4 +1,4 @@
-// The beginning of a resolution → its whole text over the clauses and the list that follow.
+// Extends the start of a resolution over its clauses and list.
 //
 //   RESOLVED that Cabinet:
 //     1. Agree to …;
@@ -22,19 +22,22 @@ export function resolutionText(statements: readonly Statement[], at: number, lea
   return { texts: below.length && isLabel(unit, leads) ? below : [withoutLabel(unit), ...below], takes };
 }
 
-/** "De raad besluit unaniem:": a line that says who decides, and nothing of what. */
+/** "De raad besluit unaniem:": a line that says who decides, but not what. */
 function isLabel(unit: Statement['unit'], leads: PhraseBook<true>): boolean {
   const lead = /^(.{4,80}?)\s?:$/u.exec(unit.folded)?.[1];
   return lead !== undefined && (wholeIn(leads, lead) !== null || wholeIn(leads, `${lead} :`) !== null);
 }
 
-/** "RESOLVED: That …": the label is no word of the resolution; "RESOLVED that …" is. */
+/** "RESOLVED: That …": the label is not part of the resolution; "RESOLVED that …" is. */
 function withoutLabel(unit: Statement['unit']): Span {
   const label = /^[\p{L}, ]{4,30}:\s{1,3}(?=\S)/u.exec(unit.folded)?.[0].length ?? 0;
   return { start: unit.start + label, end: unit.end };
 }
 
-/** "RESOLVED that:" / "Members note the report." / "Members support the fund.": clauses that open with one word. */
+/**
+ * "RESOLVED that:" / "Members note the report." / "Members support the fund.": clauses that open with the
+ * same word.
+ */
 function beginsAlike(before: Statement['unit'], { unit, kind }: Statement): boolean {
   return kind === 'other' && before.first && unit.first && opening(unit) === opening(before);
 }

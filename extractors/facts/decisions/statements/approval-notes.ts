@@ -1,4 +1,4 @@
-// A unit of text → whether it tells how the minutes themselves were approved or signed: it decides nothing in them.
+// Detects notes on the approval or signing of the minutes themselves, which are not decisions.
 //
 //   Approved November 4, 2019        Godkendt: Ann Ek, dirigent        These minutes were approved on July 12, 2016.
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
@@ -12,7 +12,7 @@ import { decisionThresholds as t } from '../thresholds.ts';
 import type { Source } from './statements.ts';
 import type { Unit } from './units.ts';
 
-/** What minutes and their like are called. */
+/** Words for minutes and similar documents. */
 export const minutesBooks = perLexicon(({ language }: Lexicon) => phraseBook([[null, language.decisions.papers]]));
 
 /** "Approved: 8/15/2016", "approved at the meeting held on ______" are signed below the minutes; they decide nothing in them. */
@@ -24,8 +24,8 @@ export function isStamp(unit: Unit, source: Source): boolean {
 }
 
 /**
- * "Approved November 4, 2019", "These minutes were approved by the council on July 12, 2016": a day after the meeting, written
- * below the minutes when they were approved.
+ * "Approved November 4, 2019", "These minutes were approved by the council on July 12, 2016": a date after
+ * the meeting, written below the minutes when they were approved.
  */
 function isDayOfApproval({ folded, words }: Unit, { lexicon, meetingDate }: Source): boolean {
   if (meetingDate === null || words > t.approvalNote || !/\d/u.test(folded)) return false;

@@ -1,4 +1,4 @@
-// A unit of an item's text → its kind of statement: the first of the tests below that it passes.
+// Classifies a text unit by the first statement test that it passes.
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import { findDates } from '../../../text/dates.ts';
 import { placesOnce } from '../../../text/key-index.ts';
@@ -32,7 +32,7 @@ export function kindOf(source: Source, unit: Unit, tallies: readonly Tally[]): S
 
 type Test = (unit: Unit, source: Source) => boolean;
 
-/** Tests that a text may pass without any of the words below. */
+/** Tests that need none of the indexed phrases. */
 const testsOfSigns: readonly (readonly [StatementKind, Test])[] = [
   ['motion', isQuotedMotion],
   ['motion', (unit, { text, lexicon }) => namedMotion(text, unit, lexicon) !== null],
@@ -42,7 +42,7 @@ const testsOfSigns: readonly (readonly [StatementKind, Test])[] = [
   ['tally', isNumbers],
 ];
 
-/** The books of the other tests on one shelf: most units hold none of their phrases. */
+/** One index over the phrases of the other tests, because most units contain none. */
 const tellingBooks = perLexicon((lexicon: Lexicon) => {
   const { resolutions, standing, closings, elected, formal, bare, openings, fragments, soft } = decisionBooks(lexicon);
   const { dropped, motions, moving, seconderAfter, seconderBefore, results, verdicts, tallyLeads } = voteBooks(lexicon);
@@ -122,7 +122,7 @@ function isPairOfMovers(unit: Unit, { text, folded, lexicon }: Source): boolean 
   return unit.words <= t.resultWords && moverPairAt(text, folded, unit, lexicon) !== null;
 }
 
-/** "All in favour?" asks; it tells no result. */
+/** "All in favour?" is a question, not a result. */
 export function isQuestion(unit: Unit): boolean {
   return unit.folded.endsWith('?');
 }
@@ -159,7 +159,7 @@ function isNumbers(unit: Unit, { lexicon }: Source): boolean {
   return found !== null && !isAside(unit.folded, found.spans);
 }
 
-/** "that Ann Ek be co-opted (4 votes to 2)": the numbers stand in brackets behind what was decided. */
+/** "that Ann Ek be co-opted (4 votes to 2)": bracketed counts after a decision. */
 function isAside(folded: string, counted: readonly Span[]): boolean {
   const opening = folded.lastIndexOf('(');
   return (
@@ -168,8 +168,9 @@ function isAside(folded: string, counted: readonly Span[]): boolean {
 }
 
 /**
- * "Vote: For 5, against 3, abstained 0.": numbers of both sides, and beside them no more than a label. "12 pour" inside the
- * count says who voted so, though beside a matter it tells the outcome. "Forslaget ble vedtatt med 23 mot 4 stemmer" decides.
+ * "Vote: For 5, against 3, abstained 0.": numbers of both sides, and beside them no more than a label. "12
+ * pour" inside the count is a vote count, though beside a matter it states the outcome. "Forslaget ble
+ * vedtatt med 23 mot 4 stemmer" decides.
  */
 function isCountingLine(unit: Unit, { lexicon }: Source): boolean {
   if (unit.words > t.resultWords || !/\d/u.test(unit.folded)) return false;
@@ -201,7 +202,10 @@ function decidesAround(unit: Unit, source: Source): boolean {
   return decides(formal, { ...unit, folded, keys: wordKeys(folded) }, source);
 }
 
-/** "Bo Ek, A31  genvalgt": a line of its own that ends with a word of election and is no sentence; "both elected" names none. */
+/**
+ * "Bo Ek, A31  genvalgt": a line of its own that ends with a word of election and is not a sentence; "both
+ * elected" names none.
+ */
 function isElectedLine(unit: Unit, { text, lexicon }: Source): boolean {
   if (!unit.first || unit.words > t.electedWords || unit.words < 2) return false;
   const { elected, formal } = decisionBooks(lexicon);
@@ -217,7 +221,7 @@ function opensDecision(unit: Unit, { lexicon }: Source): boolean {
   return unbarred(openings, bars, unit.folded, unit.keys).some(({ start }) => start === 0);
 }
 
-/** `ADOPTÉ À L'UNANIMITÉ`: a line of its own that begins with the outcome and says by which majority, of whatever stands above. */
+/** `ADOPTÉ À L'UNANIMITÉ`: a separate line with the outcome and majority for the text above. */
 function isMereVerdict(unit: Unit, { lexicon }: Source): boolean {
   if (!unit.first || !unit.last || unit.words > t.majorityWords) return false;
   const { bare, elected, void: bars } = decisionBooks(lexicon);
@@ -253,7 +257,7 @@ function tellsOfNow(unit: Unit, deciding: Span, { lexicon, meetingDate }: Source
   return !times.some((match) => match.start < deciding.end + t.timeReach) && !isOfOtherDay(unit, lexicon, meetingDate);
 }
 
-/** "The minutes of the last meeting": what is decided on is of another time, not the deciding. */
+/** "The minutes of the last meeting": the time refers to the subject, not to the decision. */
 function isOfMinutes({ folded, keys }: Unit, time: Span, lexicon: Lexicon): boolean {
   const papers = findPhrases(minutesBooks(lexicon), folded, keys);
   return papers.some(({ start, end }) => start < time.end && time.start - end < t.ofMinutes);

@@ -1,4 +1,4 @@
-// A deciding sentence → whether it names nothing of what it decides on.
+// Detects deciding sentences that do not name their subject.
 //
 //   Begge genvalgt.      Vedtaget med stort flertal.      ADOPTÉ à l'unanimité.      ~Budgettet blev godkendt.~
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
@@ -18,7 +18,7 @@ const smallWords = perLexicon(({ language: { general, votes, decisions } }: Lexi
   return new Set<string>([...words, ...votes.options.flatMap(([, options]) => options)]);
 });
 
-/** Given a folded sentence, are all its words such as tell an outcome or a vote, or small ones? */
+/** Whether a folded sentence has only outcome, vote and function words. */
 export function namesNothing(folded: string, lexicon: Lexicon): boolean {
   const keys = wordKeys(folded);
   const { bare, fragments, elected } = decisionBooks(lexicon);

@@ -1,5 +1,5 @@
-// A span of an item's text → its sentences as they are meant: rows of a table whole, broken sentences joined,
-// resolutions apart.
+// Splits item text into sentences, keeping table rows whole, joining broken sentences and separating
+// resolutions.
 //
 //   Bo Ek, A31 ⇥ genvalgt          … the minutes of the ⏎ March 15 meeting        … the quote RESOLVED: That …
 //   one sentence                   one sentence                                   two
@@ -34,7 +34,7 @@ function joined({ layout, lexicon }: Segmented, sentences: readonly Span[]): Spa
   return out;
 }
 
-/** Sentence splitting ends at every cell: a short row is one sentence again. */
+/** Rejoins a short table row, which sentence splitting cuts at every cell. */
 function isRow(text: string, before: Span, sentence: Span): boolean {
   const between = text.slice(before.end, sentence.start);
   if (!/^[ ]*\t[ \t]*$/u.test(between)) return false;
@@ -44,7 +44,7 @@ function isRow(text: string, before: Span, sentence: Span): boolean {
   );
 }
 
-/** "1. To thank the farmers": the number that opens a line is no sentence of its own. */
+/** "1. To thank the farmers": the number that opens a line is not a sentence of its own. */
 function isNumbered(text: string, before: Span, sentence: Span): boolean {
   if (!isMark(text, before)) return false;
   const opensLine = before.start === 0 || /[\n\t]/u.test(text.charAt(before.start - 1));
@@ -58,7 +58,10 @@ function isMark(text: string, { start, end }: Span): boolean {
 
 const smallWords = perLexicon(({ language }: Lexicon) => new Set<string>(language.general.functionWords));
 
-/** No sentence ends with a small word: the next block goes on with it, unless it opens with a label: "Vote : …". */
+/**
+ * A sentence that ends with a function word continues in the next block, unless that starts with a label:
+ * "Vote : …".
+ */
 function isBroken(text: string, before: Span, sentence: Span, lexicon: Lexicon): boolean {
   const last = /(?<![\p{L}.])\p{Ll}{1,6}$/u.exec(text.slice(Math.max(before.start, before.end - 7), before.end))?.[0];
   const near = /^\s{0,3}$/u.test(text.slice(before.end, sentence.start));
@@ -71,7 +74,7 @@ function isBroken(text: string, before: Span, sentence: Span, lexicon: Lexicon):
   );
 }
 
-/** "The Council considered the quote RESOLVED: That …": what is resolved in capitals is a sentence of its own. */
+/** "The Council considered the quote RESOLVED: That …": an uppercase resolution keyword starts a new sentence. */
 function splitAtResolution({ layout, folded, lexicon }: Segmented, sentence: Span): Span[] {
   if (!hasCapitals(layout.text.slice(sentence.start, sentence.end), t.resolutionCapitals)) return [sentence];
   const found = findPhrases(decisionBooks(lexicon).resolutions, folded.slice(sentence.start, sentence.end));

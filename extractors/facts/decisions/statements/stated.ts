@@ -1,4 +1,4 @@
-// A unit of an item's text → what it states: its kind, and what it tells of a vote.
+// Parses a text unit into a statement: its kind and its vote facts.
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import { keyIndex, mayHoldAny } from '../../../text/key-index.ts';
 import { findPhrases, hasPhrase, type PhraseBook } from '../../../text/phrase.ts';
@@ -26,7 +26,7 @@ export function statementOf(source: Source, unit: Unit, tallies: readonly Tally[
   return { kind, unit, vote: withSpeaker(vote, unit, kind, lexicon), spoken: false };
 }
 
-/** What the phrases need that tell of votes: most sentences hold none of them. */
+/** Keyword index of the vote phrases, because most sentences contain none. */
 const voteWords = perLexicon((lexicon: Lexicon) => {
   const { majorities, spoken, shares, counts } = voteBooks(lexicon);
   const books: readonly PhraseBook<unknown>[] = [majorities, spoken, shares, counts];
@@ -44,7 +44,7 @@ function tellsOfVotes(unit: Unit, lexicon: Lexicon): boolean {
   return counts !== undefined && counts.yes !== null && counts.no !== null;
 }
 
-/** "met algemene stemmen": a line of its own that says by which majority, and nothing of what. */
+/** "met algemene stemmen": a separate line that states only the majority. */
 export function isMajorityLine({ first, last, folded, keys }: Unit, lexicon: Lexicon): boolean {
   if (!first || !last) return false;
   const end = folded.replace(/[\s.,:;]{1,3}$/u, '').length;
@@ -57,7 +57,10 @@ function verdicts(kind: StatementKind): Reading['verdicts'] {
   return kind === 'motion' ? 'closing' : 'none';
 }
 
-/** "Councillor Ek: I move that …" is moved by who speaks, not by who is named later: "I move to grant the request made by Lund". */
+/**
+ * "Councillor Ek: I move that …" is moved by the speaker, not by someone named later: "I move to grant the
+ * request made by Lund".
+ */
 function withSpeaker(vote: VoteFacts, unit: Unit, kind: StatementKind, lexicon: Lexicon): VoteFacts {
   if (kind !== 'motion') return vote;
   const [first] = findPhrases(voteBooks(lexicon).firstPerson, unit.folded, unit.keys);

@@ -1,4 +1,4 @@
-// The kinds of statement that an item's text is made of → and which of them count: talk and parts of tallies do not.
+// Defines the statement kinds and filters out discussion and fragments of tallies.
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Tally } from '../../votes/ballots.ts';
@@ -14,21 +14,21 @@ export type StatementKind =
   | 'dropped'
   /** Seconds one: "The motion was seconded by Ek." */
   | 'seconding'
-  /** Only tells how a vote went: "Motion carried 6-0." */
+  /** Only reports how a vote went: "Motion carried 6-0." */
   | 'result'
   /** The same in a word or two: "Carried." */
   | 'verdict'
-  /** Only tells who voted how. */
+  /** Only reports who voted how. */
   | 'tally'
   /** "RESOLVED that …". */
   | 'resolution'
   /** Confirms the motion before it: "The minutes stand approved." */
   | 'standing'
-  /** Tells the end of the meeting: "The meeting adjourned." */
+  /** Reports the end of the meeting: "The meeting adjourned." */
   | 'closing'
   /** Decides in a sentence: "Budgettet blev godkendt." */
   | 'formal'
-  /** Decides softly: "The board agreed to …". */
+  /** Decides informally: "The board agreed to …". */
   | 'soft'
   /** A short line that is the outcome: "GRANTED". */
   | 'bare'
@@ -40,7 +40,7 @@ export interface Statement {
   readonly kind: StatementKind;
   readonly unit: Unit;
   readonly vote: VoteFacts;
-  /** It stands in a record of speeches: said, not minuted. */
+  /** It is speech in a transcript. */
   readonly spoken: boolean;
 }
 
@@ -54,13 +54,13 @@ export interface Source {
   readonly bodies: readonly string[];
 }
 
-/** Text of a decision, and the indices of the statements that it takes up beside its own. */
+/** Text of a decision, and the indices of the statements that it consumes besides its own. */
 export interface Passage {
   readonly texts: readonly Span[];
   readonly takes: readonly number[];
 }
 
-/** In a record of speeches only motions, votes and resolutions decide; the rest is talk. */
+/** In a transcript only motions, votes and resolutions decide; the rest is discussion. */
 export function withoutTalk(statements: readonly Statement[]): readonly Statement[] {
   const speeches = statements.filter(({ unit }) => unit.speaker !== null && unit.first).length;
   if (speeches < t.speeches) return statements;

@@ -1,4 +1,4 @@
-// A span of an item's text → its statements, with the tallies that begin in them.
+// Parses a span of item text into statements with their tallies.
 import type { Segmented } from '../../../segment/model.ts';
 import { type Span, spanKey } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
@@ -13,7 +13,7 @@ import { insideTally, type Statement, withoutTalk } from './statements.ts';
 import { type Unit, unitsIn } from './units.ts';
 import { votedParagraphs } from './voted-paragraphs.ts';
 
-/** Spans already read: that above a decision label is asked for its matters and for its votes. */
+/** Cached because text above a decision label is parsed for both matters and votes. */
 const known = new WeakMap<Segmented, Map<number, readonly Statement[]>>();
 
 /** Given a span of an item's text, returns its statements; text inside a tally is part of the tally. */

@@ -1,4 +1,4 @@
-// A span of an item's text → its units: sentences, lines and rows, without bullets and speakers' names.
+// Splits item text into units (sentences, lines and rows) without bullets and speaker names.
 //
 //   • The board agreed.        Councillor Ek: I move that …        Bo Ek, A31 ⇥ genvalgt
 //     ^ unit                                 ^ unit, said by Ek     one unit
@@ -21,20 +21,20 @@ export interface Unit extends Span {
   /** Keys of its words: see text/anchors.ts. */
   readonly keys: WordKeys;
   readonly words: number;
-  /** It begins, it ends a block. */
+  /** Whether it starts or ends a block. */
   readonly first: boolean;
   readonly last: boolean;
-  /** It begins with a small letter. */
+  /** It begins with a lowercase letter. */
   readonly small: boolean;
-  /** It begins a printed line with a label, whatever stands above: "In favour: Ek, Lund". */
+  /** It begins a printed line with a label, whatever is above: "In favour: Ek, Lund". */
   readonly labelled: boolean;
-  /** It stands behind a bullet, number or letter of a list. */
+  /** It follows a bullet, number or letter of a list. */
   readonly listed: boolean;
   /** It opens with a word that numbers it: "Primero.", "Artikel 1". */
   readonly clause: boolean;
-  /** Where it begins with its number or letter, bullets apart. */
+  /** Start offset including its number or letter, but not a bullet. */
   readonly numbered: number;
-  /** Who says it, in a record of speeches: "Councillor Ek: …". */
+  /** The speaker in a transcript: "Councillor Ek: …". */
   readonly speaker: Span | null;
 }
 
@@ -89,7 +89,7 @@ function standsFirst(text: string, sentence: Span, zone: Span): boolean {
   );
 }
 
-/** Bullets and numbers of lists are no words of a decision. */
+/** Strips bullets and list numbers. */
 function withoutMark(
   { layout: { text }, lexicon }: Segmented,
   sentence: Span,
@@ -122,12 +122,15 @@ function isWord(printed: string, { abbreviations, calendar }: Lexicon): boolean 
   return /^\d/u.test(mark) ? calendar.months.has(next) : mark.length === 1 && abbreviations.has(mark);
 }
 
-/** `SE ACUERDA: …`, `THE COUNCIL RESOLVED: …`: capitals before a colon that are nobody's name. */
+/** `SE ACUERDA: …`, `THE COUNCIL RESOLVED: …`: capitals before a colon that are not a name. */
 function decides(label: string, lexicon: Lexicon): boolean {
   return label === label.toUpperCase() && hasPhrase(decisionBooks(lexicon).formal, fold(`${label}:`));
 }
 
-/** "Councillor Ek: I move …": a name with a title or nothing else before a colon, and words behind it; no "In Favour: Ek". */
+/**
+ * "Councillor Ek: I move …": a name with a title or nothing else before a colon, and words after it; not "In
+ * Favour: Ek".
+ */
 function speakerOf(segmented: Segmented, span: Span): { name: Span; from: number } | null {
   const { layout, lexicon } = segmented;
   const label = /^(\p{Lu}[\p{L}.'’-]{0,30}(?:\s\p{Lu}[\p{L}.'’-]{0,30}){0,4}):\s{1,3}(?=\S)/u.exec(

@@ -1,4 +1,4 @@
-// A paragraph above a line that only counts votes → one deciding statement: the numbers say that it was put to the vote.
+// Treats a paragraph above a line of vote counts as one deciding statement.
 //
 //   The club is granted 20 % of the costs. It must report on them.
 //                                                                   8 : 3
@@ -12,7 +12,7 @@ import { decisionBooks } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Statement } from './statements.ts';
 
-/** Given statements in order, returns them with those of each such paragraph as one. */
+/** Merges the statements of each such paragraph. */
 export function votedParagraphs(statements: readonly Statement[], segmented: Segmented): readonly Statement[] {
   const out: Statement[] = [];
   for (const [at, statement] of statements.entries()) {
@@ -45,7 +45,10 @@ function countsAlone(
   return above.every((other) => other.kind === 'other') && (below === undefined || below.kind === 'other');
 }
 
-/** Where what was voted on begins: the last paragraph, or of a long one what decides in it, else its last sentence. */
+/**
+ * The start of the voted text: the last paragraph or, if it is long, its deciding sentence or else its last
+ * one.
+ */
 function startOfPassage(statements: readonly Statement[]): number {
   const last = statements.at(-1);
   if (!last || !mayDecide.has(last.kind) || /[:?]$/u.test(last.unit.folded)) return statements.length;

@@ -1,11 +1,11 @@
-// A recommendation on the line of its label → what the minutes tell below it, in papers that label no decisions.
+// Finds the text below a run-in recommendation, in documents without decision labels.
 //
 //   Indstilling: Bestyrelsen godkender optagelsen       ← recommended
-//   Ek fortalte om klubben. Optagelsen godkendt.        ← what came of it
+//   Ek fortalte om klubben. Optagelsen godkendt.        ← the outcome
 import type { SectionSegment, Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
 
-/** Given a section, returns the paragraphs below a recommendation that stands beside its label; none elsewhere. */
+/** Given a section, returns the paragraphs below a recommendation on the line of its label; none elsewhere. */
 export function belowRecommendation({ role, heading, body }: SectionSegment, segmented: Segmented): Span[] {
   const { text } = segmented.layout;
   if (role !== 'recommendation' || heading === null || labelsDecisions(segmented)) return [];
@@ -15,7 +15,7 @@ export function belowRecommendation({ role, heading, body }: SectionSegment, seg
   return [{ start: body.start + end + 1, end: body.end }];
 }
 
-/** Where decisions have their label, nothing else is one. */
+/** If the document labels its decisions, unlabelled text here is not one. */
 function labelsDecisions({ items }: Segmented): boolean {
   return items.some(({ sections }) => sections.some(({ role, heading }) => role === 'decision' && heading !== null));
 }

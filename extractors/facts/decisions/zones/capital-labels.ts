@@ -1,10 +1,10 @@
-// A deciding sentence that ends with its verb in capitals → the label of what stands below it.
+// Treats a sentence that ends with an uppercase verb as the label of the clauses below it.
 //
 //   Après en avoir délibéré, le conseil, à l'unanimité, DÉCIDE :      De raad, gelezen het voorstel, BESLUIT:
 //   - d'acheter le terrain ;                                          1. de verordening vast te stellen;
 import type { Span } from '../../../text/span.ts';
 
-/** Capitals of the shortest such verb: `BESLUIT`, `DÉCIDE`; shorter words are abbreviations. */
+/** Uppercase verbs such as `BESLUIT` and `DÉCIDE`; shorter words are abbreviations. */
 const verb = /(?:^|[\s,])\p{Lu}{6,20}(?:\s\p{Lu}{2,10}){0,3}\s?:$/u;
 
 /** Given the texts of a decision in order, returns them without such a label at their beginning. */

@@ -1,4 +1,4 @@
-// The label of a section, or the text of a decision → whether the body that met recommends there to another that decides.
+// Detects when the body that met recommends a decision to another body.
 //
 //   Kommunstyrelsens förslag till kommunfullmäktige      Innstilling til kommunestyret      Vedtak: Kommunestyret vedtar …
 //   by the body that met, to another                     to another body                    another body is to decide
@@ -15,8 +15,8 @@ import type { Unit } from '../statements/units.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
 /**
- * Whose recommendation a label announces: `addressed` by the body that met to another one; `own`, one of the two only is
- * printed; null, somebody else's, or to the body that met.
+ * `addressed`: the label names both this body and another as the recipient. `own`: it names only one of them.
+ * Null: the recommendation is from someone else or addressed to this body.
  */
 export type OwnRecommendation = 'addressed' | 'own';
 
@@ -44,10 +44,10 @@ export function ownRecommendation(
   return addressed ? 'addressed' : 'own';
 }
 
-/** The bodies of a document are asked for at every item. */
+/** Cached because every item needs the document's bodies. */
 const known = new WeakMap<FactContext['bodies'], readonly string[]>();
 
-/** Without the municipality or association, of whose name others have a part, too. */
+/** Excludes the organisation, whose name other bodies share. */
 function bodiesOf({ bodies }: Pick<FactContext, 'bodies'>, lexicon: Lexicon): readonly string[] {
   const before = known.get(bodies);
   if (before) return before;
@@ -66,7 +66,7 @@ function isOurs(word: string, bodies: readonly string[]): boolean {
   return bodies.flatMap(ownNames).some((name) => stemsOf(name).some((stem) => word.startsWith(stem)));
 }
 
-/** Without whose it is: "Kommunstyrelsens arbetsutskott" is not the Kommunstyrelse. */
+/** Drops possessives: "Kommunstyrelsens arbetsutskott" is not the Kommunstyrelse. */
 function ownNames(body: string): string[] {
   const names = fold(body).match(/\p{L}+/gu) ?? [];
   return names.filter((name, i) => i === names.length - 1 || !name.endsWith('s'));
@@ -107,7 +107,7 @@ export function recommendsToAnother(
   return addressee !== undefined && !isOurs(rest.slice(addressee.start, addressee.end), ours);
 }
 
-/** What is recommended is recommended, whatever it says; what was not settled stays so. */
+/** Every outcome becomes recommended, unless the matter was postponed, withdrawn or returned. */
 export function recommendedOutcome(outcome: Outcome | undefined): Outcome {
   return outcome === 'postponed' || outcome === 'withdrawn' || outcome === 'returned' ? outcome : 'recommended';
 }

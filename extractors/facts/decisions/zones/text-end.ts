@@ -1,5 +1,5 @@
-// The text under a decision label → where it ends before what closes the paper: a drawn line, place and date of signing, or
-// the line that names the next meeting that treated the item.
+// Finds where labelled decision text ends: at a rule, a place and date of signing, or a line naming the next
+// meeting that handled the item.
 //
 //   Päätös: Merkittiin tiedoksi.        Vedtak: Saken utsettes.
 //   _______                             Nesbyen, 22. mai 2019
@@ -12,7 +12,7 @@ import { linesIn, type Span } from '../../../text/span.ts';
 import { isMeetingLine } from '../../meeting/meeting-lines.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
-/** Given a section's body, returns it without what stands from such a line on; a first line never ends it. */
+/** Truncates a section body at such a line, other than its first. */
 export function withoutClosing(body: Span, segmented: Segmented, bodies: readonly string[]): Span {
   const { text } = segmented.layout;
   let start = text.indexOf('\n', body.start) + 1;
@@ -29,8 +29,7 @@ export function withoutClosing(body: Span, segmented: Segmented, bodies: readonl
 }
 
 /**
- * Given a section's body, returns where its decision ends: at the short rule drawn in the white between two lines, below
- * which the case and the vote are told.
+ * The end of a decision at a short separator rule, below which the background and vote are reported.
  *
  *     Beslut
  *     Taxan höjs till 65 kronor.
@@ -44,7 +43,7 @@ export function partingRule(body: Span, { layout }: Segmented): number {
   return lines[at]?.words[0]?.start ?? body.end;
 }
 
-/** Does a short rule stand between two lines, further from the first than an underline? */
+/** Is there a short rule between two lines, further from the first than an underline? */
 function isParted({ pages }: Layout, above: Line | undefined, below: Line): boolean {
   if (!above || above.page !== below.page) return false;
   const [from, to] = [above.baseline + t.ruleGapEm * above.size, below.box[1]];
@@ -59,14 +58,17 @@ function isParted({ pages }: Layout, above: Line | undefined, below: Line): bool
   return width >= t.partingPt[0] && width <= t.partingPt[1] && Math.abs(left - below.box[0]) < t.partingEdgePt;
 }
 
-/** "141/08.00.00/2013", "Sak nr.: 0063/03", "Journalnr. 1-30-72-19-07" on the last line: the number of a case, no words of the decision. */
+/**
+ * "141/08.00.00/2013", "Sak nr.: 0063/03", "Journalnr. 1-30-72-19-07" on the last line: the number of a case,
+ * not part of the decision.
+ */
 function isCaseNumber(line: string): boolean {
   return /^\s{0,4}(?:\p{L}{2,12}[ .-]{0,2}){0,2}:?\s{0,3}\d{1,6}(?:(?:[/.-]\d{1,6}){0,3}\/\d{2,6}|(?:-\d{1,4}){3,5})\s{0,4}$/u.test(
     line,
   );
 }
 
-/** "_______": letters and digits are none. */
+/** "_______": a typed separator line. */
 function isDrawn(line: string): boolean {
   return /^[ \t]{0,4}[_‗─━═]{4,}[ \t]{0,4}$/u.test(line);
 }

@@ -1,4 +1,4 @@
-// An item → the parts of its text that may decide: what stands under a decision label, and text without a label.
+// Selects the parts of an item that may contain decisions, labelled or not.
 
 import type { ItemSegment, SectionSegment, Segmented } from '../../../segment/model.ts';
 import { findDates } from '../../../text/dates.ts';
@@ -21,19 +21,19 @@ export interface Zones {
   readonly closed: readonly Span[];
   /** Below a list of attachments, which may run on into the sentence that decides. */
   readonly attached: readonly Span[];
-  /** Text of sections headed as votes; where it decides nothing, it tells the vote on a decision beside it. */
+  /** Text of sections headed as votes; where it decides nothing, it reports the vote on a decision beside it. */
   readonly voting: readonly Span[];
-  /** Text of sections headed as discussion or otherwise: beside a decision label it may tell the vote. */
+  /** Text of sections headed as discussion or otherwise: beside a decision label it may report the vote. */
   readonly discussed: readonly Span[];
 }
 
-/** Roles of sections in which a decision may be told without being labelled. */
+/** Roles of sections in which a decision may be stated without being labelled. */
 const openRoles: ReadonlySet<SectionSegment['role']> = new Set(['discussion', 'other', 'dissent']);
 
 /** Roles of columns without labels of their own in which nothing is decided. */
 const silentRoles: ReadonlySet<SectionSegment['role']> = new Set(['attachments', 'next-steps', 'background']);
 
-/** Roles of sections behind which a vote may be printed without a label of its own. */
+/** Roles of sections after which a vote may be printed without a label of its own. */
 const runOnRoles: ReadonlySet<SectionSegment['role']> = new Set([
   'recommendation',
   'proposal',
@@ -44,7 +44,7 @@ const runOnRoles: ReadonlySet<SectionSegment['role']> = new Set([
   'next-steps',
 ]);
 
-/** Given an item, returns where its decisions may stand. */
+/** Given an item, returns where its decisions may be. */
 export function zonesOf({ sections: all, ...item }: ItemSegment, segmented: Segmented, context: FactContext): Zones {
   const sections = heldHere(belowAbsentees(all, context), segmented, context);
   const decisive = sections.filter((section) => section.role === 'decision');
@@ -80,7 +80,7 @@ export function zonesOf({ sections: all, ...item }: ItemSegment, segmented: Segm
 }
 
 /**
- * A decision label with a line of absentees below it and then the decision, for which that line is no label:
+ * A line of absentees between a decision label and its text does not start a new section:
  *
  *     PLANNING COMMITTEE 14 SEPTEMBER 2011   /   Absent: Ek, Holm   /   Approved. The grant is paid in May.
  */
@@ -98,8 +98,9 @@ function belowAbsentees(sections: readonly SectionSegment[], context: FactContex
 }
 
 /**
- * Without what stands below the bare heading of another body's decision, up to the next such heading: "Case record of the
- * Planning Committee, 27 Feb 2019", "Discussion", "Vote", "Case record of the Executive Board, 14 March 2019", …
+ * Drops the sections below the bare heading of another body's decision, up to the next such heading: "Case
+ * record of the Planning Committee, 27 Feb 2019", "Discussion", "Vote", "Case record of the Executive Board,
+ * 14 March 2019", …
  */
 function heldHere(
   sections: readonly SectionSegment[],
@@ -115,7 +116,7 @@ function heldHere(
   });
 }
 
-/** What the body that met recommends to another: beside its own decision only where the label says both. */
+/** This body's recommendations to another. If the item also has a decision, the label must name both bodies. */
 function recommendedHere(
   sections: readonly SectionSegment[],
   decisive: readonly SectionSegment[],
@@ -150,7 +151,10 @@ function isResolution(section: SectionSegment, { folded, lexicon }: Segmented): 
   return heading.split(' ').length > 2 && hasPhrase(decisionBooks(lexicon).resolutions, heading);
 }
 
-/** "Moved by Ek, seconded by Holm" / "To buy the pump." / "VOTE:": below that label stands how the vote on the motion above went. */
+/**
+ * "Moved by Ek, seconded by Holm" / "To buy the pump." / "VOTE:": this label introduces the vote on the
+ * motion above.
+ */
 function votesOnMotion(
   section: SectionSegment,
   sections: readonly SectionSegment[],
@@ -164,7 +168,7 @@ function votesOnMotion(
   return wholeIn(headings, label) !== null && hasPhrase(motions, folded.slice(above.body.start, above.body.end));
 }
 
-/** Neighbouring spans are one text again, so that a motion and its resolution are read together. */
+/** Merges adjacent spans, so that a motion and its resolution are read together. */
 function joined(spans: readonly Span[]): Span[] {
   const sorted = spans.filter((span) => span.end > span.start).toSorted((a, b) => a.start - b.start);
   const out: Span[] = [];
@@ -178,8 +182,8 @@ function joined(spans: readonly Span[]): Span[] {
 }
 
 /**
- * Business without a heading: the title is its deciding sentence, or begins it; behind a number it ends with a full stop
- * or has nothing below it: "2. The minutes of the last meeting were approved."
+ * An item without a heading: the title is its deciding sentence, or begins it; after a number it ends with a
+ * full stop or has nothing below it: "2. The minutes of the last meeting were approved."
  */
 function sentenceTitle(item: Omit<ItemSegment, 'sections'>, { folded, lexicon }: Segmented): Span[] {
   if (item.body.start <= item.title.start) return [];
@@ -204,7 +208,7 @@ function ofThisMeeting(
   );
 }
 
-/** What stands below a line that names another day's meeting was decided there. */
+/** Text below a line that names a meeting on another date was decided at that meeting. */
 function isEarlier(above: Span, segmented: Segmented, { meetingDate, bodies }: FactContext): boolean {
   const day = meetingDate === null ? null : meetingAbove(above, segmented, bodies);
   return day !== null && day !== meetingDate;
