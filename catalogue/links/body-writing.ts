@@ -11,8 +11,8 @@ import { textOrNull } from './values.ts';
 export function writeBodies(db: DatabaseSync, scope: string): LinkedBodies {
   const linked = linkBodies(scope, meetingsIn(db, scope));
   insertInto(db, bodiesTable)(linked.bodies);
-  const tie = db.prepare('UPDATE meetings SET body_id = ? WHERE id = ?');
-  for (const [meeting, { id }] of linked.bodyOf) tie.run(id, meeting);
+  const update = db.prepare('UPDATE meetings SET body_id = ? WHERE id = ?');
+  for (const [meeting, { id }] of linked.bodyOf) update.run(id, meeting);
   return linked;
 }
 

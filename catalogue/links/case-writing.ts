@@ -3,9 +3,9 @@ import type { DatabaseSync } from 'node:sqlite';
 import { insertInto } from '../inserts.ts';
 import { type CaseRow, cases as casesTable } from '../tables/handling.ts';
 import type { LinkedBodies } from './bodies.ts';
-import { type CaseItem, type Lead, type LinkedCase, linkCases, numberKey } from './cases.ts';
+import { type CaseItem, type ItemLink, type LinkedCase, linkCases, numberKey } from './cases.ts';
 import { mostFrequent } from './frequency.ts';
-import { type Destination, findMentioned, type MeetingOnDay, type Mention } from './leads.ts';
+import { type Destination, findMentioned, type MeetingOnDay, type Mention } from './item-references.ts';
 import { textOrNull } from './values.ts';
 
 interface ScopedItem extends CaseItem, Destination {
@@ -18,11 +18,11 @@ interface ScopedItem extends CaseItem, Destination {
 /** Writes the links between items, then the cases that they and the case numbers make. */
 export function writeCases(db: DatabaseSync, scope: string, bodies: LinkedBodies): void {
   const items = itemsIn(db, scope, bodies);
-  const leads = [...writeLeads(db, scope, 'referrals', items), ...writeLeads(db, scope, 'history', items)];
-  const linked = linkCases(items, leads);
+  const links = [...writeItemLinks(db, scope, 'referrals', items), ...writeItemLinks(db, scope, 'history', items)];
+  const linked = linkCases(items, links);
   insertInto(db, casesTable)(linked.map((found) => caseRow(scope, found)));
-  const tie = db.prepare('UPDATE items SET case_id = ?, case_reason = ? WHERE id = ?');
-  for (const { id, items: members } of linked) for (const { item, reason } of members) tie.run(id, reason, item.id);
+  const update = db.prepare('UPDATE items SET case_id = ?, case_reason = ? WHERE id = ?');
+  for (const { id, items: members } of linked) for (const { item, reason } of members) update.run(id, reason, item.id);
 }
 
 function itemsIn(db: DatabaseSync, scope: string, { bodyOf }: LinkedBodies): ScopedItem[] {
@@ -50,12 +50,12 @@ const mentionTables = {
   history: { linked: 'earlier_item', number: 'x.item_number', says: 'handled before' },
 } as const;
 
-function writeLeads(
+function writeItemLinks(
   db: DatabaseSync,
   scope: string,
   table: keyof typeof mentionTables,
   items: readonly ScopedItem[],
-): Lead[] {
+): ItemLink[] {
   const { linked, number, says } = mentionTables[table];
   const byId = new Map(items.map((item) => [item.id, item]));
   const byDay = meetingsByDay(items);
@@ -63,7 +63,7 @@ function writeLeads(
     `SELECT x.id, x.item, x.body, x.date, ${number} AS item_number FROM ${table} x JOIN items i ON i.id = x.item
       JOIN meetings m ON m.id = i.meeting WHERE m.scope = ? ORDER BY m.date, m.id, i.position, x.position`,
   );
-  const tie = db.prepare(`UPDATE ${table} SET ${linked} = ?, link_reason = ? WHERE id = ?`);
+  const update = db.prepare(`UPDATE ${table} SET ${linked} = ?, link_reason = ? WHERE id = ?`);
   return rows.all(scope).flatMap((row) => {
     const of = byId.get(String(row.item));
     if (of === undefined) return [];
@@ -77,7 +77,7 @@ function writeLeads(
     };
     const others = (byDay.get(`${of.organizationKey} ${mention.date}`) ?? []).filter(({ id }) => id !== of.meeting);
     const { item, reason } = findMentioned(mention, others);
-    tie.run(item, reason, String(row.id));
+    update.run(item, reason, String(row.id));
     return item === null ? [] : [{ from: of.id, to: item, reason: `${says}: ${reason}` }];
   });
 }

@@ -8,7 +8,7 @@ export interface CaseItem {
 }
 
 /** `from` is referred to, or was previously handled as, `to`. */
-export interface Lead {
+export interface ItemLink {
   readonly from: string;
   readonly to: string;
   readonly reason: string;
@@ -38,7 +38,7 @@ export function numberKey(printed: string): string | null {
  * Groups the items of a scope, given oldest first, by case number. An item without a number joins the case of
  * its linked items, unless they belong to several cases.
  */
-export function linkCases(items: readonly CaseItem[], leads: readonly Lead[]): LinkedCase[] {
+export function linkCases(items: readonly CaseItem[], links: readonly ItemLink[]): LinkedCase[] {
   const drafts = new Map<string, { item: CaseItem; reason: string }[]>();
   const caseOf = new Map<string, string>();
   for (const item of items) {
@@ -47,12 +47,12 @@ export function linkCases(items: readonly CaseItem[], leads: readonly Lead[]): L
     caseOf.set(item.id, `${item.organizationKey}/${key}`);
     appendTo(drafts, `${item.organizationKey}/${key}`, { item, reason: 'its case number' });
   }
-  for (const group of groupsOf(items, leads, caseOf)) {
+  for (const group of groupsOf(items, links, caseOf)) {
     const cases = new Set([...group.neighbours].flatMap((id) => caseOf.get(id) ?? []));
     const [first] = group.items;
     const [only = first && `${first.organizationKey}/${first.id}`] = cases;
     if (cases.size > 1 || only === undefined) continue;
-    for (const item of group.items) appendTo(drafts, only, { item, reason: reasonOf(item, leads) });
+    for (const item of group.items) appendTo(drafts, only, { item, reason: reasonOf(item, links) });
   }
   const order = new Map(items.map(({ id }, index) => [id, index]));
   return [...drafts]
@@ -78,9 +78,13 @@ interface Group {
   readonly neighbours: ReadonlySet<string>;
 }
 
-function groupsOf(items: readonly CaseItem[], leads: readonly Lead[], caseOf: ReadonlyMap<string, string>): Group[] {
+function groupsOf(
+  items: readonly CaseItem[],
+  links: readonly ItemLink[],
+  caseOf: ReadonlyMap<string, string>,
+): Group[] {
   const beside = new Map<string, string[]>();
-  for (const { from, to } of leads) {
+  for (const { from, to } of links) {
     appendTo(beside, from, to);
     appendTo(beside, to, from);
   }
@@ -106,8 +110,8 @@ function walk(start: string, beside: ReadonlyMap<string, readonly string[]>, cas
   return { inside, border };
 }
 
-function reasonOf({ id }: CaseItem, leads: readonly Lead[]): string {
-  return leads.find(({ from, to }) => from === id || to === id)?.reason ?? '';
+function reasonOf({ id }: CaseItem, links: readonly ItemLink[]): string {
+  return links.find(({ from, to }) => from === id || to === id)?.reason ?? '';
 }
 
 function appendTo<Value>(lists: Map<string, Value[]>, key: string, value: Value): void {

@@ -38,11 +38,11 @@ function fitsWord(word: string, full: string): boolean {
 }
 
 /** Character pairs that OCR confuses. */
-const lookAlikes = new Set(['il', 'i1', 'l1', 'o0', 'ce', 'bh', 'nu', 'ft', 'ij', 'vy', 'gq', 's5', 'hn']);
+const confusables = new Set(['il', 'i1', 'l1', 'o0', 'ce', 'bh', 'nu', 'ft', 'ij', 'vy', 'gq', 's5', 'hn']);
 
 /** True if two names differ in one letter that is easily misread, or in `rn` for `m`. */
 export function isOneMisread(one: readonly string[], other: readonly string[]): boolean {
-  if (one.length !== other.length || one.join('').length < rules.slipLetters) return false;
+  if (one.length !== other.length || one.join('').length < rules.minFuzzyLength) return false;
   const differing = one.flatMap((word, at) => (word === other[at] ? [] : [[word, other[at] ?? ''] as const]));
   const [pair, ...more] = differing;
   return pair !== undefined && more.length === 0 && isMisreadWord(...pair);
@@ -53,5 +53,5 @@ function isMisreadWord(one: string, other: string): boolean {
   const at = Array.from(one).flatMap((letter, index) => (letter === other[index] ? [] : [index]));
   const [only, ...more] = at;
   if (only === undefined || more.length > 0) return false;
-  return lookAlikes.has([one[only] ?? '', other[only] ?? ''].sort().join(''));
+  return confusables.has([one[only] ?? '', other[only] ?? ''].sort().join(''));
 }

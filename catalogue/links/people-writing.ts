@@ -10,8 +10,8 @@ import { textOrNull } from './values.ts';
 /** Writes the people of all bodies of a scope. */
 export function writePeople(db: DatabaseSync, scope: string): void {
   const bodies = db.prepare('SELECT id, organization_key FROM bodies WHERE scope = ? ORDER BY id').all(scope);
-  const tie = db.prepare('UPDATE attendance SET person = ?, person_reason = ? WHERE id = ?');
-  const rows = bodies.flatMap((body) => writeBody(db, String(body.id), String(body.organization_key), tie));
+  const update = db.prepare('UPDATE attendance SET person = ?, person_reason = ? WHERE id = ?');
+  const rows = bodies.flatMap((body) => writeBody(db, String(body.id), String(body.organization_key), update));
   insertInto(db, peopleTable)(acrossBodies(rows));
   db.prepare(
     `UPDATE ballots SET person = (SELECT a.person FROM attendance a WHERE a.id = ballots.attendance)
@@ -25,12 +25,12 @@ interface DraftRow extends PersonRow {
   readonly everywhere: string | null;
 }
 
-function writeBody(db: DatabaseSync, body: string, organization: string, tie: StatementSync): DraftRow[] {
+function writeBody(db: DatabaseSync, body: string, organization: string, update: StatementSync): DraftRow[] {
   const { people, unlinked } = linkPeople(entriesOf(db, body));
-  for (const { entry, reason } of unlinked) tie.run(null, reason, entry.id);
+  for (const { entry, reason } of unlinked) update.run(null, reason, entry.id);
   return people.map((person) => {
     const row = personRow(body, organization, person);
-    for (const { entry, reason } of person.entries) tie.run(row.id, reason, entry.id);
+    for (const { entry, reason } of person.entries) update.run(row.id, reason, entry.id);
     return row;
   });
 }

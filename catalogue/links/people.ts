@@ -50,7 +50,7 @@ export function linkPeople(entries: readonly Entry[]): LinkedPeople {
     else short.push({ words, form, group });
   }
   joinAll(drafts, isMiddleNameLeftOut, 'middle name left out, same party');
-  joinAll(drafts, isSlip, 'one letter misread, same party and term');
+  joinAll(drafts, isMisspelling, 'one letter misread, same party and term');
   unlinked.push(...addShortNames(drafts, short));
   return { people: [...drafts.values()].map(({ key, entries: linked }) => ({ key, entries: linked })), unlinked };
 }
@@ -172,10 +172,10 @@ function isMiddleNameLeftOut(lesser: Draft, known: Draft): boolean {
   );
 }
 
-function isSlip(lesser: Draft, known: Draft): boolean {
+function isMisspelling(lesser: Draft, known: Draft): boolean {
   return (
-    known.entries.length >= rules.slipKnown &&
-    lesser.entries.length <= rules.slipRate * known.entries.length &&
+    known.entries.length >= rules.minCorrectSpellings &&
+    lesser.entries.length <= rules.maxMisspellingRate * known.entries.length &&
     isOneMisread(lesser.words, known.words) &&
     mayBeOne(lesser, known) &&
     lesser.entries.every(({ entry }) => isInTerm(entry, known))

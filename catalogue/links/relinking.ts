@@ -9,9 +9,9 @@ import { writePeople } from './people-writing.ts';
  * updates.
  */
 export function relink(db: DatabaseSync, scopes: ReadonlySet<string>): void {
-  const forget = forgetting(db);
+  const removeLinks = linkRemover(db);
   for (const scope of [...scopes].sort()) {
-    forget(scope);
+    removeLinks(scope);
     const bodies = writeBodies(db, scope);
     writePeople(db, scope);
     writeCases(db, scope, bodies);
@@ -19,7 +19,7 @@ export function relink(db: DatabaseSync, scopes: ReadonlySet<string>): void {
 }
 
 /** Returns a function that removes the existing links of a scope. */
-function forgetting(db: DatabaseSync): (scope: string) => void {
+function linkRemover(db: DatabaseSync): (scope: string) => void {
   const inScope = 'SELECT id FROM meetings WHERE scope = ?';
   const items = `SELECT id FROM items WHERE meeting IN (${inScope})`;
   const statements = [

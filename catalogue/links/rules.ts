@@ -8,15 +8,15 @@ export const rules = {
   /** Years around a person's known meetings in which initials or a misread letter may mean that person: one term. */
   yearsAround: 4,
   /** Occurrences of a name needed before a variant counts as a misspelling. */
-  slipKnown: 3,
+  minCorrectSpellings: 3,
   /** Maximum frequency of a misspelling relative to the correct name. */
-  slipRate: 0.2,
+  maxMisspellingRate: 0.2,
   /** Minimum name length; in shorter names one letter makes a different name. */
-  slipLetters: 8,
+  minFuzzyLength: 8,
   /** Title similarity needed to link two items. */
   sameTitle: 0.6,
   /** Title similarity needed when the item number also matches. */
   sameTitleWithNumber: 0.3,
   /** Required margin of the best title over the runner-up. */
-  titleLead: 0.1,
+  titleMargin: 0.1,
 } as const;

@@ -5,7 +5,7 @@ import type { SQLOutputValue } from 'node:sqlite';
 import { text } from 'node:stream/consumers';
 import { openForReading } from '../database.ts';
 import type { QueryMessage, QueryValue } from './messages.ts';
-import { allowReadingOnly } from './permissions.ts';
+import { restrictToReads } from './permissions.ts';
 
 /** Rows per message: small enough to stop promptly, large enough to limit overhead. */
 const batch = 200;
@@ -13,27 +13,27 @@ const batch = 200;
 /** Maximum length of a value or statement; longer ones are a mistake or an attack. */
 const longestValue = 16_000_000;
 
-function say(message: QueryMessage): Promise<void> {
+function send(message: QueryMessage): Promise<void> {
   return new Promise((written) => process.stdout.write(`${JSON.stringify(message)}\n`, () => written()));
 }
 
 async function answer(file: string, sql: string): Promise<void> {
   const db = openForReading(file);
   db.limits.length = longestValue;
-  allowReadingOnly(db);
+  restrictToReads(db);
   const statement = db.prepare(sql);
   statement.setReadBigInts(true);
   statement.setReturnArrays(true);
-  await say({ columns: statement.columns().map(({ name }) => name) });
+  await send({ columns: statement.columns().map(({ name }) => name) });
   let rows: QueryValue[][] = [];
   for (const row of statement.iterate()) {
     rows.push(Object.values(row).map(plain));
     if (rows.length < batch) continue;
-    await say({ rows });
+    await send({ rows });
     rows = [];
   }
-  if (rows.length > 0) await say({ rows });
-  await say({ end: true });
+  if (rows.length > 0) await send({ rows });
+  await send({ end: true });
 }
 
 /** Numbers that JavaScript cannot hold, and bytes, become text. */
@@ -48,5 +48,5 @@ try {
   await answer(process.argv[2] ?? '', await text(process.stdin));
 } catch (error) {
   if (!(error instanceof Error) || !('errcode' in error || 'code' in error)) throw error;
-  await say({ problem: error.message });
+  await send({ problem: error.message });
 }

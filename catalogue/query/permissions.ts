@@ -19,13 +19,13 @@ const describing = new Set([
 ]);
 
 /** Functions with access beyond the database. */
-const reachingOut = new Set(['load_extension', 'fts3_tokenizer']);
+const unsafeFunctions = new Set(['load_extension', 'fts3_tokenizer']);
 
 /**
  * Installs the read-only authoriser. Without it a query could still attach another file of the same user,
  * which a read-only file and `query_only` do not prevent.
  */
-export function allowReadingOnly(db: DatabaseSync): void {
+export function restrictToReads(db: DatabaseSync): void {
   db.setAuthorizer((action, first, second) =>
     isReading(action, first, second) ? constants.SQLITE_OK : constants.SQLITE_DENY,
   );
@@ -33,6 +33,6 @@ export function allowReadingOnly(db: DatabaseSync): void {
 
 function isReading(action: number, first: string | null, second: string | null): boolean {
   if (reading.has(action)) return true;
-  if (action === constants.SQLITE_FUNCTION) return !reachingOut.has((second ?? '').toLowerCase());
+  if (action === constants.SQLITE_FUNCTION) return !unsafeFunctions.has((second ?? '').toLowerCase());
   return action === constants.SQLITE_PRAGMA && describing.has((first ?? '').toLowerCase());
 }

@@ -4,7 +4,7 @@ import { searchLimits } from './limits.ts';
 import { stemOf } from './stems.ts';
 
 /** Linking elements: `spildevand|s|kloakering`. */
-const joints: Readonly<Record<string, readonly string[]>> = {
+const linkingElements: Readonly<Record<string, readonly string[]>> = {
   da: ['', 's', 'e', 'n'],
   no: ['', 's', 'e', 'n'],
   sv: ['', 's', 'e', 'o', 'u'],
@@ -28,7 +28,7 @@ export function compoundFinder(db: DatabaseSync): FindCompounds {
   );
   const exists = db.prepare('SELECT 1 AS found FROM search_words WHERE language = ? AND word = ?');
   return (word, language) => {
-    const joining = joints[language];
+    const joining = linkingElements[language];
     const stem = stemOf(word, language);
     const core = word.startsWith(stem) && stem.length >= searchLimits.compoundLetters ? stem : word;
     if (joining === undefined || core.length < searchLimits.compoundLetters) return [];

@@ -1,7 +1,7 @@
 // Expands query terms to FTS5 expressions and to the words to highlight.
 import type { DatabaseSync } from 'node:sqlite';
 import { compoundFinder } from './compounds.ts';
-import { foldingLanguages, foldingsFor, foldWord } from './letters.ts';
+import { foldingLanguages, foldingsFor, foldWord } from './folding.ts';
 import { searchLimits } from './limits.ts';
 import type { Query, Term } from './query-syntax.ts';
 import { stemmedLanguages, stemOf } from './stems.ts';

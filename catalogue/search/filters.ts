@@ -34,8 +34,9 @@ const afterAll = '~';
 export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
   const conditions: Condition[] = [];
   const add = (sql: string, ...values: SQLInputValue[]): void => void conditions.push({ sql, values });
-  if (filters.body !== undefined) conditions.push(heldBy(db, 'body_id', bodiesNamed(db, filters.body)));
-  if (filters.organization !== undefined) conditions.push(heldBy(db, 'scope', scopesNamed(db, filters.organization)));
+  if (filters.body !== undefined) conditions.push(meetingCondition(db, 'body_id', bodiesNamed(db, filters.body)));
+  if (filters.organization !== undefined)
+    conditions.push(meetingCondition(db, 'scope', scopesNamed(db, filters.organization)));
   if (filters.from !== undefined) add('s.date >= ?', checkedDay(filters.from));
   if (filters.to !== undefined) add('s.date <= ?', checkedDay(filters.to) + afterAll);
   if (filters.language !== undefined) add('s.language = ?', filters.language);
@@ -48,7 +49,7 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
  * Restricts to some meetings. If they are few, their item keys are collected first, which saves a row lookup
  * for every other match.
  */
-function heldBy(db: DatabaseSync, column: 'body_id' | 'scope', names: readonly string[]): Condition {
+function meetingCondition(db: DatabaseSync, column: 'body_id' | 'scope', names: readonly string[]): Condition {
   const values = [JSON.stringify(names)];
   const meetings = `FROM meetings m WHERE m.${column} IN (SELECT value FROM json_each(?))`;
   const share = db

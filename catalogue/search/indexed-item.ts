@@ -1,7 +1,7 @@
 // Tokenises an item with its decisions and sections for the search index.
 import type { DecisionRow } from '../tables/decisions.ts';
 import type { ItemRow, SectionRow } from '../tables/items.ts';
-import { wordsOf } from './letters.ts';
+import { wordsOf } from './folding.ts';
 
 /** An item with the texts that are searched. */
 export interface SearchedItem {

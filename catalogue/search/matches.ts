@@ -1,7 +1,7 @@
 // Finds the tokens of a text that match a query.
 import type { Expansion } from './expansion.ts';
 import { phrasesOf } from './expansion.ts';
-import type { Token } from './letters.ts';
+import type { Token } from './folding.ts';
 
 /** A run of words that matches: indices into the tokens, and which part of the query it is. */
 export interface Match {
@@ -34,12 +34,12 @@ function finderOf({ term, forms, compounds }: Expansion): LengthAt {
   }
   const phrases = [...phrasesOf(term)].map((phrase) => phrase.split(' '));
   return (tokens, index) => {
-    const found = phrases.some((phrase) => standsAt(tokens, index, phrase, term.kind === 'prefix'));
+    const found = phrases.some((phrase) => matchesAt(tokens, index, phrase, term.kind === 'prefix'));
     return found ? term.words.length : 0;
   };
 }
 
-function standsAt(tokens: readonly Token[], index: number, phrase: readonly string[], isPrefix: boolean): boolean {
+function matchesAt(tokens: readonly Token[], index: number, phrase: readonly string[], isPrefix: boolean): boolean {
   return phrase.every((word, at) => {
     const token = tokens[index + at]?.word ?? '';
     return isPrefix && at === phrase.length - 1 ? token.startsWith(word) : token === word;

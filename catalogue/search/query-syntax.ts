@@ -1,6 +1,6 @@
 // Parses search input into words, phrases and prefixes. The input is never executed.
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { wordsOf } from './letters.ts';
+import { wordsOf } from './folding.ts';
 import { searchLimits } from './limits.ts';
 
 /**
@@ -31,13 +31,13 @@ interface Piece {
 /** Throws `bad_args` with advice for an empty query or a syntax error. */
 export function parseQuery(typed: string): Query {
   if (typed.length > searchLimits.queryCharacters)
-    throw unclear(`It has more than ${searchLimits.queryCharacters} characters; shorten it.`);
+    throw syntaxError(`It has more than ${searchLimits.queryCharacters} characters; shorten it.`);
   const wanted: Term[][] = [];
   const excluded: Term[] = [];
   let either = false;
   for (const piece of piecesOf(typed.normalize('NFC'))) {
     if (piece.text === 'OR' && !piece.quoted && !piece.excluded) {
-      if (wanted.length === 0) throw unclear('OR needs a word on each side.');
+      if (wanted.length === 0) throw syntaxError('OR needs a word on each side.');
       either = true;
       continue;
     }
@@ -48,18 +48,18 @@ export function parseQuery(typed: string): Query {
     else wanted.push([term]);
     either = false;
   }
-  if (either) throw unclear('OR needs a word on each side.');
+  if (either) throw syntaxError('OR needs a word on each side.');
   if (wanted.length === 0)
-    throw unclear(excluded.length > 0 ? 'It contains only excluded words.' : 'It contains no words.');
+    throw syntaxError(excluded.length > 0 ? 'It contains only excluded words.' : 'It contains no words.');
   if (wanted.flat().length + excluded.length > searchLimits.terms)
-    throw unclear(`It has more than ${searchLimits.terms} words; use fewer.`);
+    throw syntaxError(`It has more than ${searchLimits.terms} words; use fewer.`);
   return { wanted, excluded };
 }
 
 /** Splits at spaces outside quotes. */
 function piecesOf(typed: string): Piece[] {
   const quotes = typed.match(/["“”„«»]/g)?.length ?? 0;
-  if (quotes % 2 === 1) throw unclear('A quote is not closed.');
+  if (quotes % 2 === 1) throw syntaxError('A quote is not closed.');
   const pieces: Piece[] = [];
   for (const [, minus, phrase, bare] of typed.matchAll(/(-?)(?:["“”„«»]([^"“”„«»]*)["“”„«»]|([^\s"“”„«»]+))/g)) {
     const text = phrase ?? bare ?? '';
@@ -73,8 +73,8 @@ function termOf({ text, quoted }: Piece): Term | null {
   const [first] = words;
   const isPrefix = !quoted && text.endsWith('*');
   if (isPrefix && (words.at(-1) ?? '').length < searchLimits.prefixLetters)
-    throw unclear(`${text} is too short: a prefix needs at least ${searchLimits.prefixLetters} letters.`);
-  if (!quoted && /\*./.test(text)) throw unclear(`In ${text}, * must be at the end.`);
+    throw syntaxError(`${text} is too short: a prefix needs at least ${searchLimits.prefixLetters} letters.`);
+  if (!quoted && /\*./.test(text)) throw syntaxError(`In ${text}, * must be at the end.`);
   if (first === undefined) return null;
   if (isPrefix) return { kind: 'prefix', words };
   return { kind: quoted || words.length > 1 ? 'phrase' : 'word', words };
@@ -85,7 +85,7 @@ function lettersOf(text: string): string[] {
   return text.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu) ?? [];
 }
 
-function unclear(what: string): MinutebookError {
-  const signs = 'Syntax: words, "a phrase", prefix*, -excluded, one OR another.';
-  return new MinutebookError('bad_args', `Invalid search. ${what} ${signs}`);
+function syntaxError(what: string): MinutebookError {
+  const syntax = 'Syntax: words, "a phrase", prefix*, -excluded, one OR another.';
+  return new MinutebookError('bad_args', `Invalid search. ${what} ${syntax}`);
 }

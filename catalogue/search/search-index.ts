@@ -4,14 +4,14 @@ import { type IndexedItem, indexedItem, type SearchedItem } from './indexed-item
 import { openVocabulary } from './vocabulary.ts';
 
 /** Filter columns other than language and outcomes. */
-export interface Circumstances {
+export interface FilterColumns {
   readonly meeting: string;
   readonly date: string | null;
   readonly closed: 0 | 1;
 }
 
 export interface SearchIndex {
-  add(item: SearchedItem, circumstances: Circumstances): void;
+  add(item: SearchedItem, filterColumns: FilterColumns): void;
   /** Removes all items of a document that is still in the catalogue. */
   removeDocument(document: string): void;
   /** Flushes the vocabulary. The index is incomplete until then. */

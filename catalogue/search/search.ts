@@ -57,7 +57,7 @@ export function search(db: DatabaseSync, typed: string, filters: Filters, limit:
 }
 
 /** An FTS5 expression with filter conditions. */
-interface Asked {
+interface IndexQuery {
   readonly expression: string;
   readonly conditions: readonly Condition[];
 }
@@ -75,28 +75,28 @@ const rank = `bm25(search_index, ${columnWeights.title}, ${columnWeights.decisio
  * The top items. With very many matches, only title matches are ranked if there are enough: titles weigh
  * most, and ranking everything would take a second.
  */
-function ranked(db: DatabaseSync, asked: Asked, limit: number): Ranking {
-  const found = matches(db, asked);
+function ranked(db: DatabaseSync, indexQuery: IndexQuery, limit: number): Ranking {
+  const found = matches(db, indexQuery);
   const total = Math.min(found.length, searchLimits.ranked);
-  if (found.length <= searchLimits.ranked) return { items: best(db, asked, found, limit), total };
-  const titled = { ...asked, expression: `{title} : (${asked.expression})` };
+  if (found.length <= searchLimits.ranked) return { items: best(db, indexQuery, found, limit), total };
+  const titled = { ...indexQuery, expression: `{title} : (${indexQuery.expression})` };
   const inTitles = matches(db, titled);
   const isEnough = inTitles.length >= limit;
-  return { items: isEnough ? best(db, titled, inTitles, limit) : best(db, asked, found, limit), total };
+  return { items: isEnough ? best(db, titled, inTitles, limit) : best(db, indexQuery, found, limit), total };
 }
 
 /** Matching row ids in index order. One extra row reveals that the ranking limit is exceeded. */
-function matches(db: DatabaseSync, asked: Asked): number[] {
-  const { sql, values } = matching('f.rowid AS key', asked);
+function matches(db: DatabaseSync, indexQuery: IndexQuery): number[] {
+  const { sql, values } = matching('f.rowid AS key', indexQuery);
   const rows = db.prepare(`${sql} LIMIT ?`).all(...values, searchLimits.ranked + 1);
   return rows.map(({ key }) => Number(key));
 }
 
 /** Ties are ordered by id, which is independent of import order. */
-function best(db: DatabaseSync, asked: Asked, found: readonly number[], limit: number): string[] {
+function best(db: DatabaseSync, indexQuery: IndexQuery, found: readonly number[], limit: number): string[] {
   const last = found.at(-1);
   if (last === undefined) return [];
-  const { sql, values } = matching(`f.rowid AS key, ${rank} AS rank`, asked);
+  const { sql, values } = matching(`f.rowid AS key, ${rank} AS rank`, indexQuery);
   const rows = db
     .prepare(
       `SELECT s.item FROM (${sql} AND f.rowid <= ? ORDER BY rank LIMIT ?) b JOIN search_items s ON s.key = b.key
@@ -106,13 +106,13 @@ function best(db: DatabaseSync, asked: Asked, found: readonly number[], limit: n
   return rows.map(({ item }) => String(item));
 }
 
-function countOf(db: DatabaseSync, asked: Asked): number {
-  const { sql, values } = matching('1', asked);
+function countOf(db: DatabaseSync, indexQuery: IndexQuery): number {
+  const { sql, values } = matching('1', indexQuery);
   const row = db.prepare(`SELECT count(*) AS n FROM (${sql} LIMIT ?)`).get(...values, searchLimits.ranked);
   return Number(row?.n ?? 0);
 }
 
-function matching(columns: string, { expression, conditions }: Asked): { sql: string; values: SQLInputValue[] } {
+function matching(columns: string, { expression, conditions }: IndexQuery): { sql: string; values: SQLInputValue[] } {
   const join = conditions.length === 0 ? '' : 'CROSS JOIN search_items s ON s.key = f.rowid';
   const where = ['search_index MATCH ?', ...conditions.map(({ sql }) => sql)].join(' AND ');
   const values = [expression, ...conditions.flatMap((condition) => condition.values)];

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
 import type { Expansion } from './expansion.ts';
-import { tokensOf } from './letters.ts';
+import { tokensOf } from './folding.ts';
 import { searchLimits } from './limits.ts';
 import { type Match, matchesIn } from './matches.ts';
 

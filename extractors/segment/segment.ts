@@ -6,26 +6,26 @@ import { type Block, firstLine, type Layout } from '../layout/model.ts';
 import { fold } from '../text/folding.ts';
 import { blankParts } from '../text/signs.ts';
 import { type Span, sliceOf, trimmed } from '../text/span.ts';
-import { announcedCandidates } from './document/announced.ts';
-import { appendedFrom } from './document/appended-papers.ts';
+import { announcedCandidates } from './document/agenda-entries.ts';
+import { appendedFrom } from './document/appendices.ts';
 import { documentKindOf } from './document/kind.ts';
 import { detectLanguage } from './document/language.ts';
-import { isMinutesTitle, meetingHeads } from './document/meeting-heads.ts';
-import { mended } from './document/misread-words.ts';
+import { isMinutesTitle, meetingHeads } from './document/meeting-headers.ts';
+import { fixOcrErrors } from './document/ocr-correction.ts';
 import { tailStart } from './document/tail.ts';
-import { bodyDays } from './headings/body-days.ts';
+import { bodyDays } from './headings/body-dates.ts';
 import { candidatesOf } from './headings/candidates.ts';
-import { headsPeople, isHeadLabel, leadsSentence, withoutRowHeads } from './headings/head-labels.ts';
+import { headsPeople, isHeadLabel, leadsSentence, withoutRowHeads } from './headings/header-labels.ts';
 import type { Candidate, Heading } from './headings/heading.ts';
 import { initialsOfPeople } from './headings/initials.ts';
 import { numberedPeople } from './headings/numbered-people.ts';
-import { listedAttachments, refrains } from './headings/refrains.ts';
-import { rosterTeller } from './headings/rosters.ts';
+import { listedAttachments, repeatedHeadings } from './headings/repeated-headings.ts';
+import { rosterDetector } from './headings/rosters.ts';
 import { numberedMotions, votesAsHeadings } from './headings/vote-lines.ts';
 import type { ItemSegment, Segmented } from './model.ts';
-import { withSecondReadings } from './numbering/misread-marks.ts';
 import { withNumbersBelow } from './numbering/numbers-below.ts';
-import { withHouseNumbers } from './numbering/street-numbers.ts';
+import { withOcrAlternatives } from './numbering/ocr-alternatives.ts';
+import { withStreetNumbers } from './numbering/street-numbers.ts';
 import { leadStarts } from './outline/lead-lines.ts';
 import { outlineOf } from './outline/outline.ts';
 import { unheadedItems } from './outline/unheaded-items.ts';
@@ -35,27 +35,27 @@ import { columnRoles } from './tables/column-roles.ts';
 import { withDocketNumbers } from './tables/docket-rows.ts';
 import { segmentThresholds as t } from './thresholds.ts';
 import { withAgendaTitles } from './titles/agenda-titles.ts';
-import { withWholeTitles } from './titles/whole-titles.ts';
+import { withWholeTitles } from './titles/full-titles.ts';
 
 /** Segments a layout with the knowledge of its language, one of `known`, which is told from its small words. Pure. */
 export function segment(layout: Layout, known: readonly Lexicon[] = lexicons): Segmented {
-  const recognised = fold(layout.text);
-  const guess = detectLanguage(recognised, known);
+  const uncorrected = fold(layout.text);
+  const guess = detectLanguage(uncorrected, known);
   const lexicon = guess?.lexicon ?? fallbackLexicon;
-  const folded = mended(layout, recognised, lexicon);
+  const folded = fixOcrErrors(layout, uncorrected, lexicon);
   const columns = columnRoles(layout, folded, lexicon);
   const { open, announced, titles, days, furtherHeads, labelled } = openCandidates(layout, folded, lexicon, columns);
   const decisive = decisiveBlocks(layout, folded, lexicon);
   const appended = appendedFrom(layout, folded, lexicon, { open, furtherHeads, decisive });
   const outline = outlineOf({
-    candidates: withSecondReadings(
+    candidates: withOcrAlternatives(
       layout,
       open.filter(({ at }) => at < appended),
     ),
     titles: [...titles],
     blockCount: layout.blocks.length,
     labelled,
-    opensRoster: rosterTeller(layout, lexicon),
+    opensRoster: rosterDetector(layout, lexicon),
     rolls: new Set(open.filter((candidate) => headsRoll(layout, folded, lexicon, candidate))),
     decisive,
     motions: numberedMotions(folded, lexicon, open),
@@ -116,7 +116,7 @@ interface OpenCandidates {
 /** All that looks like a heading, without what is known to be none of an item. */
 function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, columns: ColumnRoles): OpenCandidates {
   const headings = withAgendaTitles(layout, folded, lexicon, candidatesOf(layout, folded, lexicon));
-  const found = withHouseNumbers(layout, headings);
+  const found = withStreetNumbers(layout, headings);
   const docketed = withDocketNumbers(layout, folded, lexicon, found);
   const votes = votesAsHeadings(folded, lexicon, docketed);
   const all = withNumbersBelow(docketed, (own) => votes.has(own) || isLabel(layout, folded, lexicon, own));
@@ -133,7 +133,7 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
   const listed = listedAttachments(layout, folded, lexicon, all);
   const told = inTextColumns(layout, columns, all);
   const people = numberedPeople(layout, folded, lexicon, all).union(initialsOfPeople(layout.text, folded, all));
-  const dropped = [announced, labels, titles, heads, named, votes, listed, told, people, refrains(folded, all)];
+  const dropped = [announced, labels, titles, heads, named, votes, listed, told, people, repeatedHeadings(folded, all)];
   const open = all.filter((candidate) => !dropped.some((set) => set.has(candidate)));
   const plain = all.filter((candidate) => !candidate.mark && !titles.has(candidate));
   const labelled = labels.size >= 3 && labels.size > plain.length * 0.3;
@@ -146,7 +146,7 @@ function inTextColumns({ blocks }: Layout, columns: ColumnRoles, candidates: rea
     const role = block ? columns.get(block) : null;
     return role === 'discussion' || role === 'decision' || role === 'next-steps';
   };
-  return new Set(candidates.filter(({ at, look }) => !look.bold && isText(blocks[at])));
+  return new Set(candidates.filter(({ at, style }) => !style.bold && isText(blocks[at])));
 }
 
 function announcedBlocks(layout: Layout, announced: ReadonlySet<Candidate>): Block[] {
@@ -174,7 +174,7 @@ function isOfHead(layout: Layout, folded: string, lexicon: Lexicon, textAt: numb
   if (candidate.mark || !block) return false;
   const [, office, name] = /^([^:]{3,60}?)\s?(:\s\p{Lu}.{2,80})$/u.exec(sliceOf(layout.text, candidate.title)) ?? [];
   if (office && name && isHeadLabel(fold(office), name, lexicon)) return true;
-  if (candidate.ritual) return false;
+  if (candidate.standardTitle) return false;
   const behind = layout.text.slice(candidate.title.end, Math.max(candidate.title.end, block.end));
   if (candidate.at < textAt && candidate.runIn && /^\s?:/u.test(behind))
     return behind.split(' ').length <= t.fieldWords;
@@ -189,7 +189,8 @@ function titleLines(
   lexicon: Lexicon,
   candidates: readonly Candidate[],
 ): Set<Candidate> {
-  const opening = candidates.find((candidate) => candidate.mark || candidate.ritual || candidate.runIn)?.at ?? Infinity;
+  const opening =
+    candidates.find((candidate) => candidate.mark || candidate.standardTitle || candidate.runIn)?.at ?? Infinity;
   const end = Math.min(opening, firstTextAt(layout));
   const isTitle = ({ at, mark, title, runIn }: Candidate) =>
     !mark && at <= t.titleBlocks && isMinutesTitle(folded.slice(title.start, title.end + 1), lexicon, at, runIn);

@@ -6,7 +6,7 @@ export const segmentThresholds = {
   /** Lines of a heading's block in which a label may end the title. */
   titleLines: 6,
   /** Fewer pairs or entries make no row of them. */
-  leastParts: 3,
+  minParts: 3,
   /** Numbers stand below their headings where at least this share of them does. */
   belowShare: 0.7,
   /** Points by which the head of a part is larger than the numbered headings. */
@@ -16,8 +16,8 @@ export const segmentThresholds = {
   /** Characters of a row that names body, number and day above an item. */
   excerptHeadChars: 90,
   /** Bare numbers before titles may be those of houses when the highest is at least this, and none is so little above another. */
-  houseNumber: 60,
-  houseStep: 5,
+  streetNumber: 60,
+  streetStep: 5,
   /** Cells of a row that tells where an item was handled: its number, the body, the day. */
   docketCells: 3,
   /** Characters of the number in it: `PS 029/2016`. */
@@ -133,16 +133,16 @@ export const segmentThresholds = {
   /** A chain that never begins anew is taken for this share of the weight of one that does. */
   straightShare: 0.7,
   /** A chain that begins at 1 again by slips counts where the straight one has less than this share of its weight. */
-  slippedShare: 0.5,
+  accidentalShare: 0.5,
   /** Numbers after the items belong to an annex where more than the first share of them, and less than the second of the items, are paragraphs. */
   annexProse: 0.5,
   itemProse: 0.25,
   /** More than this share of a chain has no style: then styled headings above its numbers are the items, … */
   unstyledShare: 0.5,
   /** … unless more than this share of the numbers have titles that minutes in general have, and more than the headings, … */
-  ritualNumbers: 0.4,
+  standardTitleNumbers: 0.4,
   /** … if there are so many, most of them with numbers below, and so many numbers each. */
-  leastHeads: 3,
+  minHeadings: 3,
   headedShare: 0.4,
   numbersEach: 1.5,
   /** At most this share of the numbers stands above the first of those headings. */
@@ -152,7 +152,7 @@ export const segmentThresholds = {
   /** Points for beginning anew below a plain heading: less than going on. */
   restartCost: -0.8,
   /** A numbering that begins anew is set as before (see `likeness`): a list inside an item is not. */
-  restartLikeness: -1.9,
+  restartSimilarity: -1.9,
   /** More than this share of the top headings is numbered: then numbers under a plain one among them are a list as well. */
   numberedTop: 0.5,
   /** A lettered entry whose title (characters) is longer is a paragraph, not a sub-item. */
@@ -205,7 +205,7 @@ export const headingPoints = {
   /** The word for item before the number. */
   itemWord: 1.6,
   /** A title that minutes in general have. */
-  ritual: 1.4,
+  standardTitle: 1.4,
   /** A heading that is never an item, but numbered. */
   never: -2,
   /** A number on a line of its own with the title below: lists are not set so. */
@@ -231,7 +231,7 @@ export const headingPoints = {
   underlined: 1.1,
   bigger: 1.2,
   /** Style counts up to this for a numbered heading. */
-  mostStyle: 2.2,
+  maxStyle: 2.2,
   pageTop: 0.3,
   wideGap: 0.5,
   someGap: 0.1,
@@ -256,11 +256,11 @@ export const stepPoints = {
   /** From a numbering with a word to one without, at its 1 (the word itself costs as well). */
   otherWord: 0.5,
   /** A styled numbering that begins again at 1 with no heading above. */
-  slippedRestart: -1.4,
+  accidentalRestart: -1.4,
   /** Numbers that run over the year are now and then printed out of order: so far back, above so high a number. */
-  slip: -3,
+  backwardLimit: -3,
   highNumber: 30,
-  slippedBack: -2.2,
+  backwardStep: -2.2,
   /** `7` → `7.1`, and `7.3` → `8`. */
   deeper: 0.8,
   higherGap: -0.3,
@@ -285,15 +285,15 @@ export const certaintyPoints = {
   /** For each point that the outline loses without the heading. */
   distance: 0.5,
   /** More than so many points make nothing surer. */
-  mostDistance: 6,
-  /** For each e-fold by which the chosen kind of headings outweighs the other kind, up to `mostLead`. */
+  maxDistance: 6,
+  /** For each e-fold by which the chosen kind of headings outweighs the other kind, up to `maxLead`. */
   lead: 0.6,
-  mostLead: 2,
+  maxLead: 2,
   /** There is no other kind. */
   noRival: 1,
   below: -0.6,
   /** A step that no numbering makes. */
   worstStep: -3,
   /** Candidates looked at in place of one: bounds the search. */
-  mostRivals: 40,
+  maxRivals: 40,
 } as const;

@@ -3,7 +3,7 @@ import type { Issue } from '../../schemas/codes.ts';
 import type { Item } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { firstLine } from '../layout/model.ts';
-import { likeness } from '../segment/document/announced.ts';
+import { similarity } from '../segment/document/agenda-entries.ts';
 import { fold } from '../text/folding.ts';
 import { evidenceOf } from '../text/span.ts';
 import { issueOf } from './issues.ts';
@@ -96,7 +96,7 @@ function contentsIssues(facts: MinutesFacts): Issue[] {
     const text = segmented.folded.slice(entry.start, entry.end);
     return (
       /\p{L}{3}/u.test(text) &&
-      !titles.some((title) => likeness(text.replaceAll(/\d/gu, ' '), title) >= t.contentsLikeness)
+      !titles.some((title) => similarity(text.replaceAll(/\d/gu, ' '), title) >= t.contentsLikeness)
     );
   });
   return lost.map((entry) => {

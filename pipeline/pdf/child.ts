@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { createInterface } from 'node:readline';
 import { sendLine } from '../sandbox/message-lines.ts';
-import { DocumentFault, readPdf } from './document/document-reading.ts';
+import { DocumentError, readPdf } from './document/document-reading.ts';
 import type { ReaderLine, ReaderRequest } from './messages.ts';
 import { packed } from './packing.ts';
 
@@ -13,7 +13,7 @@ async function answer({ path, limits }: ReaderRequest): Promise<void> {
     const info = await readPdf(bytesOf(path), limits, (page) => send({ kind: 'page', page: packed(page) }));
     send({ kind: 'done', info, processorSeconds: processorSeconds() });
   } catch (error) {
-    if (!(error instanceof DocumentFault)) throw error;
+    if (!(error instanceof DocumentError)) throw error;
     send({ kind: 'failed', code: error.code, message: error.message });
   }
 }

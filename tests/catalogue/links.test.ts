@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { caseThreads } from '../../catalogue/case-thread.ts';
 import { linkBodies, type MeetingOfScope } from '../../catalogue/links/bodies.ts';
 import { linkCases, numberKey } from '../../catalogue/links/cases.ts';
-import { findMentioned } from '../../catalogue/links/leads.ts';
+import { findMentioned } from '../../catalogue/links/item-references.ts';
 import { peopleNamed } from '../../catalogue/person-account.ts';
 import { linkedRecords, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { inventedRecord, person, storeOf } from './invented.ts';

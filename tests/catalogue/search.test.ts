@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Filters } from '../../catalogue/search/filters.ts';
-import { foldingsFor, foldWord } from '../../catalogue/search/letters.ts';
+import { foldingsFor, foldWord } from '../../catalogue/search/folding.ts';
 import { search } from '../../catalogue/search/search.ts';
 import { linkedRecords, reading, updated } from './archive.ts';
 import { decision, inventedRecord, item, section, storeOf } from './invented.ts';

@@ -2,7 +2,7 @@
 //
 //   Annex I                   ← label, and the name where an item speaks of the paper by it
 //   BUDGET FOR 2005           ← name
-import { isPaperLabel, opensPage } from '../../segment/document/appended-papers.ts';
+import { isAppendixLabel, opensPage } from '../../segment/document/appendices.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { attachmentEntry } from './attachment-entry.ts';
 import type { AttachmentList } from './attachment-lists.ts';
@@ -13,7 +13,7 @@ import { attachmentThresholds as t } from './thresholds.ts';
 export function appendedPapers(segmented: Segmented): AttachmentList[] {
   const { layout, folded, lexicon, tail } = segmented;
   return layout.blocks.flatMap((block, at) => {
-    if (block.start < tail.start || !opensPage(layout, at) || !isPaperLabel(folded, lexicon, block)) return [];
+    if (block.start < tail.start || !opensPage(layout, at) || !isAppendixLabel(folded, lexicon, block)) return [];
     const title = layout.blocks[at + 1];
     const isCalled = ownerOf(segmented, attachmentEntry(segmented, block)?.number ?? null) !== undefined;
     const end = !isCalled && title && title.end - title.start <= t.entryChars ? title.end : block.end;

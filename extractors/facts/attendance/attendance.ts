@@ -3,7 +3,7 @@ import type { Attendance, AttendanceChange } from '../../../schemas/record.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { fold } from '../../text/folding.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
-import { gather } from './gathering.ts';
+import { gather } from './collect-mentions.ts';
 import type { Mention } from './mentions.ts';
 import { isFormOfAddress } from './offices/roles.ts';
 import { takeMovements } from './people/moves.ts';
@@ -38,12 +38,12 @@ export function attendanceOf(segmented: Segmented): AttendanceFacts {
 /** A signature or letterhead gives an attendee an office that nobody else holds. */
 function takeSignatures(people: readonly Person[], signers: readonly Mention[]): void {
   for (const signer of signers) {
-    const { person: name, standing } = signer;
+    const { person: name, roleInfo } = signer;
     const person = findPerson(people, nameKey(name.name, name.initials), () => true);
     if (!person) continue;
-    if (standing.presiding) person.mentions.push(signer);
-    const taken = people.some(({ role }) => role === standing.role);
-    if (!taken && person.role === 'member' && standing.role !== 'member') person.role = standing.role;
+    if (roleInfo.presiding) person.mentions.push(signer);
+    const taken = people.some(({ role }) => role === roleInfo.role);
+    if (!taken && person.role === 'member' && roleInfo.role !== 'member') person.role = roleInfo.role;
   }
 }
 

@@ -3,7 +3,7 @@ import type { AttendanceStatus } from '../../../schemas/record.ts';
 import type { ListOf, RemarkMeaning } from '../../languages/attendance-words.ts';
 import type { NameSpan } from '../../text/names.ts';
 import type { Span } from '../../text/span.ts';
-import type { Standing } from './offices/roles.ts';
+import type { RoleInfo } from './offices/roles.ts';
 
 export interface Mention {
   readonly person: NameSpan;
@@ -11,7 +11,7 @@ export interface Mention {
   /** What the list or sentence alone says, without the remarks after the name. */
   readonly listed: AttendanceStatus;
   readonly of: ListOf;
-  readonly standing: Standing;
+  readonly roleInfo: RoleInfo;
   /** The absent person this one replaces, as printed. */
   readonly substituteFor: NameSpan | null;
   /** What a remark after the name says. */

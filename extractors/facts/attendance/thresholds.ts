@@ -48,35 +48,35 @@ export const attendanceThresholds = {
   /** Words before the people in a sentence outside the opening: "Apologies were received from". */
   plainLeadWords: 6,
   /** Rows of a table of names and parties: fewer may be any two columns. */
-  fewestInPartyTable: 3,
+  minPartyRows: 3,
   /** Minimum gap between a party in the margin and its names, in ems; a space is 0.25. */
   partyGapEm: 0.6,
   /** Characters of a party in such a table: names of parties are printed short there. */
   partyCharacters: 16,
   /** Minimum names in a "roll call" list; a single name may be a speaker. */
-  fewestInRollCall: 2,
+  minRollCallNames: 2,
   /** An office that precedes a colon this often is a speaker in a transcript. */
-  fewestSpeeches: 3,
+  minSpeeches: 3,
   /** Lines of people, one a line, that make a roster without a label. */
-  fewestInRoster: 3,
+  minRosterLines: 3,
   /** Minimum "Name, association" lines; two may be a wrapped list of names. */
-  fewestAffiliated: 3,
+  minAffiliated: 3,
   /** Minimum "Surname, Given name" cells to assume inverted names. */
-  fewestTurned: 3,
+  minInverted: 3,
   /** This many in alphabetical order occur by chance once in 120. */
-  fewestSorted: 5,
+  minSorted: 5,
   /** Minimum "office, person" rows to assume an office column. */
-  fewestTitledRows: 2,
+  minTitledRows: 2,
   /** Tolerated share of non-name words in a list, because text layers break some words. */
-  tornShare: 0.1,
+  brokenWordShare: 0.1,
   /** Rows of a table with marks that make it a grid of attendance. */
-  fewestInGrid: 3,
+  minGridRows: 3,
   /** Maximum gap between a grid's header and first row, in ems: one line. */
   gridHeadGapEm: 2,
   /** Share of the items with a statement of absence that must name a person to call it absence from the meeting. */
   absentFromMost: 0.6,
   /** Minimum name length for edit distance 1; in shorter names one edit makes another name. */
-  slipLetters: 5,
+  minFuzzyLength: 5,
   /** Characters of text around an arrival or departure that belong to it. */
   changeReach: 220,
   /** Items that one sentence can say were missed: "punkt 12-15"; more is a year or a number of something else. */

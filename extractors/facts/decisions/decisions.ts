@@ -11,11 +11,11 @@ import { voteOf } from '../votes/votes.ts';
 import { amountsIn } from './fields/amounts.ts';
 import { dissentIn } from './fields/dissent.ts';
 import { numberIn } from './fields/numbers.ts';
-import { type FoundOutcome, leaningOutcomeIn, outcomeIn } from './fields/outcome.ts';
+import { type FoundOutcome, outcomeIn, outcomeWithAntecedent } from './fields/outcome.ts';
+import type { DecisionCandidate } from './matters/candidate.ts';
 import { ofElection } from './matters/elections.ts';
+import { candidatesOf } from './matters/item-candidates.ts';
 import type { Matter } from './matters/matters.ts';
-import type { Reading } from './matters/reading.ts';
-import { readingsOf } from './matters/readings.ts';
 import { isForAnother, recommendedOutcome } from './zones/own-recommendations.ts';
 
 export interface DecisionFacts {
@@ -27,17 +27,17 @@ export interface DecisionFacts {
 export function decisionsOf(item: ItemSegment, segmented: Segmented, context: FactContext): DecisionFacts {
   const decisions: Decision[] = [];
   const votes: Vote[] = [];
-  for (const reading of readingsOf(item, segmented, context)) {
-    const outcome = ofElection(ownOutcome(reading, segmented, context), reading.matter, item, segmented);
+  for (const candidate of candidatesOf(item, segmented, context)) {
+    const outcome = ofElection(ownOutcome(candidate, segmented, context), candidate.matter, item, segmented);
     const id = () => `${item.id}.v${votes.length + 1}`;
-    for (const facts of reading.matter.earlier) {
-      const frame = { id: id(), motion: [], stated: null, appliesTo: [], confidence: confidenceOf(reading) };
+    for (const facts of candidate.matter.earlier) {
+      const frame = { id: id(), motion: [], stated: null, appliesTo: [], confidence: confidenceOf(candidate) };
       votes.push(voteOf(segmented, withProposer(facts, item, segmented), frame, context));
     }
-    const vote = votedOn(reading, outcome, id(), item, segmented, context);
+    const vote = votedOn(candidate, outcome, id(), item, segmented, context);
     if (vote) votes.push(vote);
-    const facts = decisionOf(reading, outcome, vote, `${item.id}.d${decisions.length + 1}`, segmented, context);
-    const informs = reading.labelled && outcome === null && vote === null && isInformation(item, segmented);
+    const facts = decisionOf(candidate, outcome, vote, `${item.id}.d${decisions.length + 1}`, segmented, context);
+    const informs = candidate.labelled && outcome === null && vote === null && isInformation(item, segmented);
     decisions.push(informs ? { ...facts, outcome: 'no-decision' } : facts);
   }
   return { decisions, votes };
@@ -52,12 +52,12 @@ function isInformation(item: ItemSegment, segmented: Segmented): boolean {
 }
 
 /** Recommended, where the body that met leaves it to another to decide. */
-function ownOutcome({ matter }: Reading, segmented: Segmented, context: FactContext): FoundOutcome | null {
-  const told = outcomeOf(matter, segmented);
-  const adopts = told === null || told.outcome === 'adopted' || told.outcome === 'elected';
+function ownOutcome({ matter }: DecisionCandidate, segmented: Segmented, context: FactContext): FoundOutcome | null {
+  const reported = outcomeOf(matter, segmented);
+  const adopts = reported === null || reported.outcome === 'adopted' || reported.outcome === 'elected';
   const [text] = matter.texts;
-  if (!text || !(matter.recommended || (adopts && isForAnother(matter.texts, segmented, context)))) return told;
-  return { outcome: recommendedOutcome(told?.outcome), span: told?.span ?? text };
+  if (!text || !(matter.recommended || (adopts && isForAnother(matter.texts, segmented, context)))) return reported;
+  return { outcome: recommendedOutcome(reported?.outcome), span: reported?.span ?? text };
 }
 
 /**
@@ -70,21 +70,21 @@ function outcomeOf(matter: Matter, segmented: Segmented): FoundOutcome | null {
   if (besides) return besides;
   const last = earlier.length > 0 ? outcomeIn(segmented, vote.spans) : null;
   if (last) return last;
-  const leans = kind === 'bare' || kind === 'formal' || kind === 'soft';
-  return leans && deciding && texts.length > 1
-    ? leaningOutcomeIn(segmented, deciding, texts)
+  const refersBack = kind === 'bare' || kind === 'formal' || kind === 'soft';
+  return refersBack && deciding && texts.length > 1
+    ? outcomeWithAntecedent(segmented, deciding, texts)
     : outcomeIn(segmented, texts);
 }
 
 function votedOn(
-  reading: Reading,
+  candidate: DecisionCandidate,
   outcome: FoundOutcome | null,
   id: string,
   item: ItemSegment,
   segmented: Segmented,
   context: FactContext,
 ): Vote | null {
-  const { matter } = reading;
+  const { matter } = candidate;
   const seconded = !matter.vote.held && isSecondedAndAdopted(matter, outcome);
   if (!matter.vote.held && !seconded) return null;
   const frame = {
@@ -92,7 +92,7 @@ function votedOn(
     motion: matter.kind === 'motion' ? matter.texts : [],
     stated: matter.kind === 'motion' && !seconded ? null : statedResult(outcome),
     appliesTo: consentItems(item, segmented, matter),
-    confidence: confidenceOf(reading),
+    confidence: confidenceOf(candidate),
   };
   return voteOf(segmented, withProposer(matter.vote, item, segmented), frame, context);
 }
@@ -114,14 +114,14 @@ function statedResult(outcome: FoundOutcome | null): Vote['result'] {
 }
 
 function decisionOf(
-  reading: Reading,
+  candidate: DecisionCandidate,
   outcome: FoundOutcome | null,
   vote: Vote | null,
   id: string,
   segmented: Segmented,
   context: FactContext,
 ): Decision {
-  const { matter, labelled } = reading;
+  const { matter, labelled } = candidate;
   const { layout, folded, lexicon } = segmented;
   const text = matter.texts.map((span) => sliceOf(layout.text, span)).join(' ');
   const numbered = matter.numbered ? [matter.numbered] : [];
@@ -138,7 +138,7 @@ function decisionOf(
     votes: vote ? [vote.id] : [],
     dissent: dissentIn(segmented, matter.texts, context),
     amounts: amountsIn(text, lexicon),
-    confidence: confidenceOf(reading) * (outcome ? 1 : untold),
+    confidence: confidenceOf(candidate) * (outcome ? 1 : noOutcomeFactor),
     evidence: matter.texts.flatMap((span: Span) => evidenceOf(layout, span, rule)),
   };
 }
@@ -161,17 +161,17 @@ function untoldOutcome({ kind, open }: Matter): Decision['outcome'] {
 }
 
 /** Confidence factor when no outcome is stated. */
-const untold = 0.85;
+const noOutcomeFactor = 0.85;
 
 /** Raw confidence by detection method: highest for a label, lower for an informal sentence. */
-function confidenceOf({ matter, labelled }: Reading): number {
+function confidenceOf({ matter, labelled }: DecisionCandidate): number {
   if (labelled) return 0.95;
-  const told = matter.vote.held ? 0.1 : 0;
+  const voteBonus = matter.vote.held ? 0.1 : 0;
   const base: Partial<Record<Matter['kind'], number>> = {
     resolution: 0.9,
-    motion: matter.open ? 0.4 : 0.75 + told,
-    formal: 0.75 + told,
-    bare: 0.7 + told,
+    motion: matter.open ? 0.4 : 0.75 + voteBonus,
+    formal: 0.75 + voteBonus,
+    bare: 0.7 + voteBonus,
     elected: 0.8,
     soft: 0.5,
   };

@@ -8,7 +8,7 @@ function plain(phrases: readonly string[]): PhraseBook<true> {
   return phraseBook([[true, phrases]]);
 }
 
-export const decisionBooks = perLexicon(({ language: { decisions } }: Lexicon) => ({
+export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon) => ({
   outcomes: phraseBook(decisions.outcomes),
   formal: plain(decisions.formal),
   soft: plain(decisions.soft),
@@ -39,14 +39,14 @@ export function overlaps(a: Span, b: Span): boolean {
 }
 
 /** The matches that no excluding phrase overlaps. */
-export function unbarred<T>(
-  book: PhraseBook<T>,
-  bars: PhraseBook<true>,
+export function matchesExcept<T>(
+  matcher: PhraseBook<T>,
+  exclusions: PhraseBook<true>,
   folded: string,
   keys: WordKeys,
 ): PhraseMatch<T>[] {
-  const found = findPhrases(book, folded, keys);
+  const found = findPhrases(matcher, folded, keys);
   if (!found.length) return found;
-  const barred = findPhrases(bars, folded, keys);
-  return found.filter((match) => !barred.some((bar) => overlaps(bar, match)));
+  const excluded = findPhrases(exclusions, folded, keys);
+  return found.filter((match) => !excluded.some((exclusion) => overlaps(exclusion, match)));
 }

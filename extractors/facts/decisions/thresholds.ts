@@ -65,9 +65,9 @@ export const decisionThresholds = {
   /** Maximum statements in the wording that follows a line of movers. */
   motionStatements: 3,
   /** Leading words of a sentence searched for an anaphor. */
-  leaningWords: 14,
+  anaphorWindow: 14,
   /** Maximum words after the anaphor; with more, the sentence is self-contained. */
-  leaningRest: 15,
+  wordsAfterAnaphor: 15,
   /** Minimum words for an item's only sentence to be the subject of the result below. */
   wordingWords: 5,
   /** Maximum sentences of discussion between a proposal and its outcome. */
@@ -99,15 +99,15 @@ export const decisionThresholds = {
   /** Words of a line that says who decides, and leaves open what: fewer are a label. */
   openSentence: 4,
   /** Words of a deciding sentence that names nothing: "Enstemmigt vedtaget!", and of a soft one: "The committee agreed." */
-  namelessWords: 2,
-  namelessSoftWords: 4,
+  subjectlessWords: 2,
+  subjectlessSoftWords: 4,
   /** Words under a label that only says what became of the matter, beside another label: "Approved by electronic vote." */
   verdictWords: 8,
   /** Minimum content words, and minimum overlap, for a resolution to restate a motion. */
   restatedWords: 4,
   restatedShare: 0.6,
   /** Letters of a word that ties two sentences to one matter. */
-  tellingLetters: 5,
+  contentWordLength: 5,
   /** Words of the longest row of a table that is read as one unit. */
   rowWords: 16,
   /** Words before a function word at a line's end that make it a broken sentence, not a heading or cell. */
@@ -118,7 +118,7 @@ export const decisionThresholds = {
   /** Words of a line without a full stop that continues in the next block: shorter ones are headings. */
   brokenLineWords: 8,
   /** Words of a decision label that may report the vote: shorter ones are names of a section. */
-  tellingLabelWords: 3,
+  voteLabelWords: 3,
   /** Characters before a decision label in which the sentence that runs into it is looked for. */
   leadInChars: 400,
   /** Characters between the word for minutes and the meeting they are of: "minutes of the regular and last meeting". */
@@ -149,7 +149,7 @@ export const decisionThresholds = {
    * Points of the shortest and the longest rule that separates a decision from the case below: longer ones
    * frame pages and tables.
    */
-  partingPt: [40, 200],
+  separatorPt: [40, 200],
   /** Points by which such a rule may begin beside the text below it. */
-  partingEdgePt: 8,
+  separatorEdgePt: 8,
 } as const;

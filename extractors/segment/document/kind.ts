@@ -6,7 +6,7 @@ import { findPhrases, phraseBook } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import type { ItemSegment } from '../model.ts';
 
-const kindBooks = perLexicon(({ language }: Lexicon) => ({
+const kindMatchers = perLexicon(({ language }: Lexicon) => ({
   titles: phraseBook(language.items.kinds),
   held: phraseBook([[true, language.items.held]]),
 }));
@@ -28,10 +28,10 @@ export function documentKindOf(
   head: Span,
   items: readonly ItemSegment[],
 ): DocumentKind {
-  const books = kindBooks(lexicon);
+  const matchers = kindMatchers(lexicon);
   const furniture = folded.slice(layout.bodyEnd, layout.bodyEnd + 600);
   const top = `${folded.slice(head.start, Math.min(head.end, headLength))} ${folded.slice(0, 300)} ${furniture}`;
-  const titles = findPhrases(books.titles, top).map((match) => match.meaning);
+  const titles = findPhrases(matchers.titles, top).map((match) => match.meaning);
   const decided = items.filter((item) =>
     item.sections.some((section) => section.role === 'decision' && section.body.end > section.body.start),
   ).length;
@@ -39,7 +39,7 @@ export function documentKindOf(
   if (titles.includes('decision-list')) return 'decision-list';
   if (titles.includes('minutes')) return 'minutes';
   if (decided > 0 && !drafts) return 'minutes';
-  const held = findPhrases(books.held, folded.slice(0, layout.bodyEnd)).length;
+  const held = findPhrases(matchers.held, folded.slice(0, layout.bodyEnd)).length;
   if (held >= 2) return 'minutes';
   if (titles.includes('agenda')) return 'agenda';
   if (titles.includes('other') || items.length === 0) return 'other';

@@ -15,31 +15,31 @@ const sample = 4000;
 /** Letters of the longest word. */
 const longestWord = 30;
 
-interface SmallWords {
+interface FunctionWords {
   readonly places: ReadonlyMap<string, readonly number[]>;
   /** Length of the longest function word; longer words skip the lookup. */
   readonly longest: number;
 }
 
-const kept = new WeakMap<readonly Lexicon[], SmallWords>();
+const cache = new WeakMap<readonly Lexicon[], FunctionWords>();
 
 /** Maps each function word to the indices of the languages that have it. */
-function smallWords(lexicons: readonly Lexicon[]): SmallWords {
-  const before = kept.get(lexicons);
+function functionWords(lexicons: readonly Lexicon[]): FunctionWords {
+  const before = cache.get(lexicons);
   if (before) return before;
   const words = new Map<string, number[]>();
   for (const [i, { language }] of lexicons.entries())
     for (const word of language.general.functionWords) words.set(word, [...(words.get(word) ?? []), i]);
-  const small = { places: words, longest: Math.max(0, ...[...words.keys()].map(({ length }) => length)) };
-  kept.set(lexicons, small);
-  return small;
+  const index = { places: words, longest: Math.max(0, ...[...words.keys()].map(({ length }) => length)) };
+  cache.set(lexicons, index);
+  return index;
 }
 
 /** Given folded text and the known languages, returns the likeliest one, or null where none fits. */
 export function detectLanguage(folded: string, lexicons: readonly Lexicon[]): LanguageGuess | null {
   const words = letterRuns(folded.slice(0, 60_000), longestWord, sample);
   if (words.length === 0) return null;
-  const { places, longest } = smallWords(lexicons);
+  const { places, longest } = functionWords(lexicons);
   const counts = lexicons.map(() => 0);
   for (const word of words) {
     const known = word.length > longest ? undefined : places.get(word);

@@ -3,7 +3,7 @@ import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
 import { hasPhrase, phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import { sectionLabel } from '../sections/labels.ts';
-import { titlesPaper } from './appended-papers.ts';
+import { isAppendixTitle } from './appendices.ts';
 
 const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.closings]]));
 
@@ -14,7 +14,7 @@ export function tailStart(layout: Layout, folded: string, lexicon: Lexicon, last
   for (const block of layout.blocks.slice(from)) {
     if (isSignatureLine(layout, block) || closes(folded, lexicon, block)) return block.start;
     if (over && sectionLabel(layout, folded, lexicon, block)?.role === 'attachments') return block.start;
-    if (titlesPaper(folded, lexicon, block) && hasPhrase(endings(lexicon), folded.slice(0, block.start)))
+    if (isAppendixTitle(folded, lexicon, block) && hasPhrase(endings(lexicon), folded.slice(0, block.start)))
       return block.start;
     over ||= hasPhrase(endings(lexicon), folded.slice(block.start, block.end));
   }

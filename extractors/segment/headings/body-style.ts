@@ -1,24 +1,24 @@
 // Measures the font style of the body text, against which headings are detected.
 import type { Layout, Line } from '../../layout/model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import type { BodyLook } from './heading.ts';
+import type { BodyStyle } from './heading.ts';
 
 /**
  * Returns the body style for a 1-based page. A page in larger type throughout, such as minutes before an
  * annex in small print, uses its own size.
  */
-export function bodyLooks(layout: Layout): (page: number) => BodyLook {
+export function bodyStyles(layout: Layout): (page: number) => BodyStyle {
   const lines = layout.blocks.flatMap((block) => block.lines);
   const shifts = new Map(
     layout.blocks.flatMap(({ print, lines: own }) => (print ? own.map((line) => [line, print.shift] as const) : [])),
   );
-  const body = bodyLook(lines, layout.pages[0]?.width ?? 595, shifts);
+  const body = bodyStyle(lines, layout.pages[0]?.width ?? 595, shifts);
   const pages = Map.groupBy(lines, ({ page }) => page);
-  const looks = new Map([...pages].map(([page, own]) => [page, lookOn(own, body)]));
-  return (page) => looks.get(page) ?? body;
+  const styles = new Map([...pages].map(([page, own]) => [page, styleOnPage(own, body)]));
+  return (page) => styles.get(page) ?? body;
 }
 
-function lookOn(lines: readonly Line[], body: BodyLook): BodyLook {
+function styleOnPage(lines: readonly Line[], body: BodyStyle): BodyStyle {
   const size = commonest(lines, (line) => line.size);
   const letters = lettersIn(lines);
   const own = lettersIn(lines.filter((line) => line.size === size));
@@ -27,7 +27,7 @@ function lookOn(lines: readonly Line[], body: BodyLook): BodyLook {
 }
 
 /** The commonest size, weight and left edge of the text; lines in columns are shifted to the first one. */
-function bodyLook(lines: readonly Line[], width: number, shifts: ReadonlyMap<Line, number>): BodyLook {
+function bodyStyle(lines: readonly Line[], width: number, shifts: ReadonlyMap<Line, number>): BodyStyle {
   return {
     size: commonest(lines, (line) => line.size),
     large: largeSize(lines),

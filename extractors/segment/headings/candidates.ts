@@ -13,26 +13,26 @@ import {
 import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import { casedLetters } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
-import { leadWords } from '../numbering/lead-words.ts';
+import { leadWords } from '../numbering/learned-keywords.ts';
 import { learnedMarks } from '../numbering/learned-marks.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
 import { rowThresholds as rows } from '../outline/row-thresholds.ts';
-import { sameRow, standsFree } from '../tables/lone-cells.ts';
+import { isAloneInRow, sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { besideLabels, ledTitles } from '../titles/led-titles.ts';
+import { besideLabels, labelledTitles } from '../titles/labelled-titles.ts';
 import { isSentenceTitle } from '../titles/sentence-titles.ts';
 import { titleSpan } from '../titles/titles.ts';
-import { bodyLooks } from './body-style.ts';
-import { type BodyLook, type Candidate, isWorded, type Look } from './heading.ts';
+import { bodyStyles } from './body-style.ts';
+import { type BodyStyle, type Candidate, type HeadingStyle, isWorded } from './heading.ts';
 import { headingScore, isNumberedProse, isStyled } from './heading-score.ts';
 
-const ritualBook = perLexicon(({ language }: Lexicon) => phraseBook(language.items.ritual));
+const standardTitleMatcher = perLexicon(({ language }: Lexicon) => phraseBook(language.items.ritual));
 
 /** Given the laid-out document, returns its heading candidates in reading order. */
 export function candidatesOf(layout: Layout, folded: string, lexicon: Lexicon): Candidate[] {
-  const bodies = bodyLooks(layout);
+  const bodies = bodyStyles(layout);
   const marks = new Map([...leadWords(layout, folded, lexicon), ...learnedMarks(layout, folded, lexicon)]);
-  const led = ledTitles(layout);
+  const led = labelledTitles(layout);
   const found: Candidate[] = [];
   let taken = -1;
   layout.blocks.forEach((block, at) => {
@@ -50,14 +50,14 @@ export function candidatesOf(layout: Layout, folded: string, lexicon: Lexicon): 
 
 /** Pages with very low OCR confidence, such as drawings or handwriting, yield no headings. */
 function isIllegible({ pages }: Layout, block: Block): boolean {
-  const sure = pages[firstLine(block).page - 1]?.ocrConfidence ?? null;
-  return sure !== null && sure < t.legiblePage;
+  const confidence = pages[firstLine(block).page - 1]?.ocrConfidence ?? null;
+  return confidence !== null && confidence < t.legiblePage;
 }
 
 /** A heading over two lines, centred or in one cell: the same style, close below, nothing between. */
 function isSecondLine(layout: Layout, above: Candidate, below: Candidate): boolean {
   if (above.mark || below.mark || below.at !== above.at + above.blocks || above.runIn) return false;
-  const [a, b] = [above.look, below.look];
+  const [a, b] = [above.style, below.style];
   if (a.bold !== b.bold || a.caps !== b.caps || Math.abs(a.size - b.size) > 0.6) return false;
   const [upper, lower] = [layout.blocks[below.at - 1], layout.blocks[below.at]];
   if (!upper || !lower) return false;
@@ -74,7 +74,7 @@ function joined(above: Candidate, below: Candidate): Candidate {
     title: { start: above.title.start, end: below.title.end },
     heading: { start: above.heading.start, end: below.heading.end },
     score: Math.max(above.score, below.score),
-    ritual: above.ritual || below.ritual,
+    standardTitle: above.standardTitle || below.standardTitle,
   };
 }
 
@@ -82,7 +82,7 @@ function candidateAt(
   layout: Layout,
   folded: string,
   lexicon: Lexicon,
-  body: BodyLook,
+  body: BodyStyle,
   at: number,
   learned: { readonly mark: NumberMark | undefined; readonly led: boolean },
 ): Candidate | null {
@@ -90,16 +90,16 @@ function candidateAt(
   if (!block) return null;
   const printed = layout.text.slice(block.start, block.end);
   const read = learned.mark ?? numberMark(folded.slice(block.start, block.end), lexicon, printed);
-  const mark = read && !isOfPaper(read, printed) ? read : null;
+  const mark = read && !namesDocument(read, printed) ? read : null;
   const titledAt = mark ? titleBlock(layout, folded, lexicon, at, block.start + mark.end, mark) : at;
   const titled = titledAt === null ? undefined : layout.blocks[titledAt];
   if (titledAt === null || !titled) return null;
-  const own = mark ? block.start + mark.end : behindBullet(folded, block);
-  const start = titledAt === at ? own : behindLabel(folded, titled);
+  const own = mark ? block.start + mark.end : afterBullet(folded, block);
+  const start = titledAt === at ? own : afterLabel(folded, titled);
   const title = titleSpan(layout, folded, lexicon, titled, start, mark !== null);
   if (!title) return null;
-  const look = lookOf(titled, layout, title.span, body, layout.blocks[titledAt - 1]);
-  if (!mark && !title.runIn && !isStyled(look, body)) return null;
+  const style = styleOf(titled, layout, title.span, body, layout.blocks[titledAt - 1]);
+  if (!mark && !title.runIn && !isStyled(style, body)) return null;
   const candidate = {
     at,
     blocks: titledAt - at + 1,
@@ -107,9 +107,10 @@ function candidateAt(
     number: mark ? { start: block.start + mark.numberStart, end: block.start + mark.numberEnd } : null,
     title: title.span,
     heading: { start: mark ? rowStart(layout, folded, at) : block.start, end: title.span.end },
-    look: titledAt === at ? look : { ...look, indent: firstLine(block).box[0] - (block.print?.shift ?? 0) },
+    style: titledAt === at ? style : { ...style, indent: firstLine(block).box[0] - (block.print?.shift ?? 0) },
     runIn: title.runIn,
-    ritual: startsWithPhrase(ritualBook(lexicon), folded.slice(title.span.start, title.span.end)) !== null,
+    standardTitle:
+      startsWithPhrase(standardTitleMatcher(lexicon), folded.slice(title.span.start, title.span.end)) !== null,
   };
   const context = { layout, folded, lexicon, body, block: titled, led: learned.led };
   const score = headingScore(candidate, context);
@@ -122,7 +123,7 @@ function candidateAt(
  * `Motion no. 19/2018, of the mayor: asks for …`: a word, a number and a comma name a document, and all of it
  * is the title.
  */
-function isOfPaper({ word, end }: NumberMark, printed: string): boolean {
+function namesDocument({ word, end }: NumberMark, printed: string): boolean {
   return word !== '' && /^\s?,/u.test(printed.slice(end, end + 2));
 }
 
@@ -142,13 +143,13 @@ function rowStart({ blocks }: Layout, folded: string, at: number): number {
 }
 
 /** `Decision 12` above `Subject: The lease`: where the title begins, after a one-word label. */
-function behindLabel(folded: string, block: Block): number {
+function afterLabel(folded: string, block: Block): number {
   const label = /^\p{L}{2,12}\s?:\s{1,3}(?=\S)/u.exec(folded.slice(block.start, Math.min(block.end, block.start + 30)));
   return block.start + (label?.[0].length ?? 0);
 }
 
 /** `● **The lease**`: a bold heading starts after a large bullet. Small bullets mark list entries. */
-function behindBullet(folded: string, block: Block): number {
+function afterBullet(folded: string, block: Block): number {
   const beginning = folded.slice(block.start, Math.min(block.end, block.start + 8));
   const bullet = firstLine(block).bold ? /^[●■►➤❖◆]\s{1,4}(?=\S)/u.exec(beginning) : null;
   return block.start + (bullet?.[0].length ?? 0);
@@ -164,19 +165,19 @@ function titleBlock(
   folded: string,
   lexicon: Lexicon,
   at: number,
-  behind: number,
+  after: number,
   { close, word }: NumberMark,
 ): number | null {
   const closed = close !== '' || word !== '';
   const block = layout.blocks[at];
-  const rest = folded.slice(behind, block?.end ?? behind).trim();
+  const rest = folded.slice(after, block?.end ?? after).trim();
   const below = layout.blocks[at + 1];
   if (isWorded(rest) || (rest !== '' && below?.cell) || (/\p{L}{2}/u.test(rest) && standsOut(block, below))) return at;
   for (let next = at + 1; next <= at + t.titleDistance; next++) {
     const candidate = layout.blocks[next];
     if (!block || !candidate || candidate.contents) return null;
     if (block.cell && sameRow(block, candidate) && isCaseNumber(layout, folded, lexicon, candidate)) continue;
-    const leaves = standsFree(layout, next) && block.cell?.column === 0 && closed;
+    const leaves = isAloneInRow(layout, next) && block.cell?.column === 0 && closed;
     if (block.cell && !sameRow(block, candidate) && !leaves) return null;
     const text = folded.slice(candidate.start, candidate.end);
     if (word !== '' && isFileNumber(text)) continue;
@@ -210,7 +211,7 @@ function standsOut(block: Block | undefined, below: Block | undefined): boolean 
   return block !== undefined && below !== undefined && firstLine(block).bold && !firstLine(below).bold;
 }
 
-function lookOf(block: Block, layout: Layout, title: Span, body: BodyLook, above: Block | undefined): Look {
+function styleOf(block: Block, layout: Layout, title: Span, body: BodyStyle, above: Block | undefined): HeadingStyle {
   const line = firstLine(block);
   const inner = above !== undefined && beginsInside(line, lastLine(above));
   const text = layout.text.slice(title.start, title.end);
@@ -255,6 +256,6 @@ function middleOf({ from, to }: PrintColumn): number {
  * The font size of a line. OCR sizes are imprecise, so one not clearly larger than the body size counts as
  * equal.
  */
-function sizeBeside({ source, size }: Line, body: BodyLook): number {
+function sizeBeside({ source, size }: Line, body: BodyStyle): number {
   return source === 'ocr' && size <= (1 + t.scannedSize) * body.size ? body.size : size;
 }

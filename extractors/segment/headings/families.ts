@@ -18,13 +18,17 @@ function isLooseRow(members: readonly Candidate[]): boolean {
 const crowdedShare = 0.5;
 
 /** A family with this share of standard agenda titles counts as headings even if crowded. */
-const ritualShare = 0.3;
+const standardTitleShare = 0.3;
 
 /** True where most members are directly above or below another plain candidate. */
 function isCrowded(members: readonly Candidate[], places: ReadonlySet<number>): boolean {
   const crowded = members.filter(({ at, runIn }) => !runIn && (places.has(at - 1) || places.has(at + 1)));
-  const rituals = members.filter(({ ritual }) => ritual).length;
-  return members.length > 2 && crowded.length > crowdedShare * members.length && rituals < ritualShare * members.length;
+  const standardTitles = members.filter(({ standardTitle }) => standardTitle).length;
+  return (
+    members.length > 2 &&
+    crowded.length > crowdedShare * members.length &&
+    standardTitles < standardTitleShare * members.length
+  );
 }
 
 /**
@@ -33,21 +37,21 @@ function isCrowded(members: readonly Candidate[], places: ReadonlySet<number>): 
  */
 function scoreOf(members: readonly Candidate[]): number {
   const sum = members.reduce((total, member) => total + member.score, 0);
-  return sum * (plainWeight + members.filter(({ ritual }) => ritual).length / members.length);
+  return sum * (plainWeight + members.filter(({ standardTitle }) => standardTitle).length / members.length);
 }
 
 const plainWeight = 0.5;
 
 /** Groups unnumbered candidates by bold, capitals, underline, size and run-in. */
 export function familiesOf(candidates: readonly Candidate[]): Family[] {
-  const byLook = new Map<string, Candidate[]>();
+  const byStyle = new Map<string, Candidate[]>();
   for (const candidate of candidates) {
-    const { bold, caps, underlined, size, centred } = candidate.look;
+    const { bold, caps, underlined, size, centred } = candidate.style;
     const key = [bold, caps, underlined, size, centred && !caps && !candidate.runIn, candidate.runIn].join(' ');
-    byLook.set(key, [...(byLook.get(key) ?? []), candidate]);
+    byStyle.set(key, [...(byStyle.get(key) ?? []), candidate]);
   }
   const places = new Set(candidates.filter(({ runIn }) => !runIn).map(({ at }) => at));
-  return [...byLook.values()]
+  return [...byStyle.values()]
     .filter((members) => !isCrowded(members, places) && !isLooseRow(members))
     .map((members) => ({ members, score: scoreOf(members) }))
     .sort((a, b) => b.score - a.score);

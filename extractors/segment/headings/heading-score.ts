@@ -5,20 +5,20 @@ import { findDates } from '../../text/dates.ts';
 import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import { blankParts, partCount } from '../../text/signs.ts';
 import { labelRole } from '../sections/labels.ts';
-import { standsFree } from '../tables/lone-cells.ts';
+import { isAloneInRow } from '../tables/lone-cells.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
-import { resultBook } from '../titles/results.ts';
+import { resultMatcher } from '../titles/results.ts';
 import { opensClause } from '../titles/sentence-titles.ts';
 import { isDoublyStyled } from '../titles/titles.ts';
-import { type BodyLook, isWorded, type Look, type UnscoredHeading } from './heading.ts';
+import { type BodyStyle, type HeadingStyle, isWorded, type UnscoredHeading } from './heading.ts';
 
-const neverBook = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.never]]));
+const nonItemMatcher = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.never]]));
 
 export interface HeadingContext {
   readonly layout: Layout;
   readonly folded: string;
   readonly lexicon: Lexicon;
-  readonly body: BodyLook;
+  readonly body: BodyStyle;
   /** The block that holds the title. */
   readonly block: Block;
   /** It follows a label that all headings share. */
@@ -31,7 +31,7 @@ export function headingScore(candidate: UnscoredHeading, context: HeadingContext
 }
 
 function plainScore(candidate: UnscoredHeading, context: HeadingContext): number | null {
-  const { ritual, look, runIn } = candidate;
+  const { standardTitle, style, runIn } = candidate;
   const title = titleOf(candidate, context);
   const words = partCount(title);
   if (
@@ -40,27 +40,30 @@ function plainScore(candidate: UnscoredHeading, context: HeadingContext): number
     !isWorded(title)
   )
     return null;
-  const isLarge = look.size > context.body.size * t.biggerSize;
-  const standsAlone = ritual || isLarge || context.block.caption === true;
-  if (!standsAlone && startsWithPhrase(resultBook(context.lexicon), title) !== null) return null;
+  const isLarge = style.size > context.body.size * t.biggerSize;
+  const isStandalone = standardTitle || isLarge || context.block.caption === true;
+  if (!isStandalone && startsWithPhrase(resultMatcher(context.lexicon), title) !== null) return null;
   if (opensEntry(printedTitle(candidate, context)) || (runIn && runsOn(candidate, context))) return null;
-  if (isSmall(look.size, context.body)) return null;
-  const styled = styleScore(look, context.body);
+  if (isSmall(style.size, context.body)) return null;
+  const styled = styleScore(style, context.body);
   if (styled < 1) return runIn && !context.block.cell ? points.lead : null;
-  const isCell = !context.led && !standsFree(context.layout, candidate.at);
+  const isCell = !context.led && !isAloneInRow(context.layout, candidate.at);
   const isSentence =
-    /[.!?]$/u.test(title) && !(words <= t.stoppedLead && (runIn || (look.underlined && title.endsWith('.'))));
-  if (!ritual && (isCell || isSentence)) return null;
+    /[.!?]$/u.test(title) && !(words <= t.stoppedLead && (runIn || (style.underlined && title.endsWith('.'))));
+  if (!standardTitle && (isCell || isSentence)) return null;
   if (/[,;]$/u.test(title) || isAmongRows(candidate, context)) return null;
   return (
-    styled + (ritual ? points.ritual : 0) + gapScore(candidate, context) + (words > t.shortTitle ? points.longPlain : 0)
+    styled +
+    (standardTitle ? points.standardTitle : 0) +
+    gapScore(candidate, context) +
+    (words > t.shortTitle ? points.longPlain : 0)
   );
 }
 
 /** An uppercase line tightly between table rows is a row without a value. */
-function isAmongRows({ at, blocks, look }: UnscoredHeading, { layout, block }: HeadingContext): boolean {
+function isAmongRows({ at, blocks, style }: UnscoredHeading, { layout, block }: HeadingContext): boolean {
   const [above, below] = [layout.blocks[at - 1], layout.blocks[at + blocks]];
-  if (look.bold || look.underlined || block.cell || !above?.cell || !below?.cell) return false;
+  if (style.bold || style.underlined || block.cell || !above?.cell || !below?.cell) return false;
   const line = firstLine(block);
   const pitches = [line.baseline - lastLine(above).baseline, firstLine(below).baseline - line.baseline];
   return pitches.every((pitch) => pitch > 0 && pitch < t.noGapEm * line.size);
@@ -86,22 +89,22 @@ function numberedScore(candidate: UnscoredHeading, context: HeadingContext): num
   if (candidate.mark?.word === '' && opensMotion(title, context.lexicon)) return null;
   if (candidate.mark?.word === '' && candidate.mark.close === '' && isDecisionLabel(title, context.lexicon))
     return null;
-  const styled = styleScore(candidate.look, context.body);
+  const styled = styleScore(candidate.style, context.body);
   if (styled < 1 && isClause(candidate, context)) return null;
   const words = partCount(title);
-  const signs: [boolean, number][] = [
+  const features: [boolean, number][] = [
     [isItemMark(candidate), points.itemWord],
-    [candidate.ritual, points.ritual],
+    [candidate.standardTitle, points.standardTitle],
     [isNever(title, context.lexicon), points.never],
     [candidate.blocks > 1, points.loneNumber],
     [words > t.headingWords, points.longTitle],
     [words <= t.shortTitle, points.shortTitle],
     [/[,;]$/u.test(title), points.openEnd],
-    [candidate.look.indent > context.body.left + t.deepIndentPt && !candidate.look.centred, points.deepIndent],
-    ...numeralSigns(candidate, context, styled),
+    [candidate.style.indent > context.body.left + t.deepIndentPt && !candidate.style.centred, points.deepIndent],
+    ...numeralFeatures(candidate, context, styled),
   ];
-  const sum = signs.reduce((total, [holds, value]) => total + (holds ? value : 0), 0);
-  return points.numbered + Math.min(styled, points.mostStyle) + sum + gapScore(candidate, context);
+  const sum = features.reduce((total, [holds, value]) => total + (holds ? value : 0), 0);
+  return points.numbered + Math.min(styled, points.maxStyle) + sum + gapScore(candidate, context);
 }
 
 /** `11` beside `Decision:`: votes counted in the margin. */
@@ -115,7 +118,7 @@ function isItemMark({ mark }: UnscoredHeading): boolean {
 }
 
 /** Features that depend on the numeral type. */
-function numeralSigns(candidate: UnscoredHeading, context: HeadingContext, styled: number): [boolean, number][] {
+function numeralFeatures(candidate: UnscoredHeading, context: HeadingContext, styled: number): [boolean, number][] {
   const { mark } = candidate;
   const arabic = mark?.numeral === 'arabic';
   const lower = /^\p{Ll}/u.test(context.layout.text.slice(candidate.title.start));
@@ -131,11 +134,11 @@ function numeralSigns(candidate: UnscoredHeading, context: HeadingContext, style
  * `The chair proposes,` / `1. that the plan be approved`: a lowercase list entry, indented or continuing a
  * sentence.
  */
-function isClause({ at, mark, title, look }: UnscoredHeading, { layout, body }: HeadingContext): boolean {
+function isClause({ at, mark, title, style }: UnscoredHeading, { layout, body }: HeadingContext): boolean {
   if (mark?.word !== '' || !/^\p{Ll}/u.test(layout.text.slice(title.start, title.start + 2))) return false;
   const above = layout.blocks[at - 1];
-  const goesOn = above !== undefined && /[,:;]$/u.test(layout.text.slice(above.start, above.end));
-  return goesOn || look.indent > body.left + t.clauseIndentPt;
+  const continues = above !== undefined && /[,:;]$/u.test(layout.text.slice(above.start, above.end));
+  return continues || style.indent > body.left + t.clauseIndentPt;
 }
 
 /**
@@ -147,7 +150,7 @@ function opensMotion(title: string, { language }: Lexicon): boolean {
   return [first, last].some((word) => word !== null && language.general.that.includes(word[0]));
 }
 
-function isSmall(size: number, body: BodyLook): boolean {
+function isSmall(size: number, body: BodyStyle): boolean {
   return size < t.smallPrintPt && size < t.smallHeading * body.size;
 }
 
@@ -169,16 +172,16 @@ function printedTitle({ title }: UnscoredHeading, { layout }: HeadingContext): s
 
 /** True where the whole title is one of the headings that are never items. */
 function isNever(title: string, lexicon: Lexicon): boolean {
-  const found = startsWithPhrase(neverBook(lexicon), title);
+  const found = startsWithPhrase(nonItemMatcher(lexicon), title);
   if (!found) return false;
   return found.phrase.endsWith('…') || found.end >= title.replace(/[\s:.]{1,9}$/u, '').length - 1;
 }
 
 /** `No. 12 of 3 May`: the number and date of an act, not an item. */
 function isDay(title: string, { calendar }: Lexicon): boolean {
-  const behind = title.replace(/^\p{Ll}{1,4}\s{1,2}(?=\d)/u, '');
+  const after = title.replace(/^\p{Ll}{1,4}\s{1,2}(?=\d)/u, '');
   const [, day = '', month = ''] =
-    /^(\d{1,2})\S{0,3}\s{1,2}(?:\p{L}{2}\s)?(\p{L}{3,12})[\s.:]{0,3}$/u.exec(behind) ?? [];
+    /^(\d{1,2})\S{0,3}\s{1,2}(?:\p{L}{2}\s)?(\p{L}{3,12})[\s.:]{0,3}$/u.exec(after) ?? [];
   return day !== '' && calendar.months.has(month);
 }
 
@@ -200,23 +203,23 @@ function saysNone(title: string, { language }: Lexicon): boolean {
 }
 
 /** A numbered paragraph rather than a heading: many words, most of them after the title or in one long sentence. */
-function isProse({ ritual }: UnscoredHeading, { layout, block }: HeadingContext): boolean {
-  return !ritual && blankParts(layout.text.slice(block.start, block.end)) > t.proseWords;
+function isProse({ standardTitle }: UnscoredHeading, { layout, block }: HeadingContext): boolean {
+  return !standardTitle && blankParts(layout.text.slice(block.start, block.end)) > t.proseWords;
 }
 
 /** An unstyled numbered block whose title is a sentence, as in the paragraphs of a report. */
 export function isNumberedProse(candidate: UnscoredHeading, context: HeadingContext): boolean {
-  const { mark, ritual } = candidate;
-  if (mark?.numeral !== 'arabic' || mark.word !== '' || mark.value.length > 1 || ritual) return false;
-  if (styleScore(candidate.look, context.body) >= 1) return false;
+  const { mark, standardTitle } = candidate;
+  if (mark?.numeral !== 'arabic' || mark.word !== '' || mark.value.length > 1 || standardTitle) return false;
+  if (styleScore(candidate.style, context.body) >= 1) return false;
   const title = titleOf(candidate, context);
   return partCount(title) >= t.proseTitleWords && (/[.!?:;]["”)]?$/u.test(title) || isProse(candidate, context));
 }
 
 /** `3 members of the board`: a bare number before a word in lower case counts something; `**4.1 locatie**` is a heading. */
-function isCount({ mark, title, look }: UnscoredHeading, { layout }: HeadingContext): boolean {
+function isCount({ mark, title, style }: UnscoredHeading, { layout }: HeadingContext): boolean {
   const bare = mark?.close === '' && mark.word === '' && mark.numeral === 'arabic';
-  const outlined = look.bold && (mark?.value.length ?? 0) > 1;
+  const outlined = style.bold && (mark?.value.length ?? 0) > 1;
   return bare && !outlined && /^\p{Ll}/u.test(layout.text.slice(title.start, title.end));
 }
 
@@ -226,17 +229,17 @@ function isReference(candidate: UnscoredHeading, { folded }: HeadingContext): bo
 }
 
 /** A heading that is neither numbered nor run-in must be styled, so plain text can be rejected early. */
-export function isStyled(look: Look, body: BodyLook): boolean {
-  return styleScore(look, body) >= 1;
+export function isStyled(style: HeadingStyle, body: BodyStyle): boolean {
+  return styleScore(style, body) >= 1;
 }
 
 /** The score for bold, capitals, underline and larger size. */
-function styleScore(look: Look, body: BodyLook): number {
+function styleScore(style: HeadingStyle, body: BodyStyle): number {
   let score = 0;
-  if (look.bold) score += points.bold;
-  if (look.caps) score += points.caps;
-  if (look.underlined) score += points.underlined;
-  if (look.size > body.size * t.biggerSize && look.size >= body.large - 0.3) score += points.bigger;
+  if (style.bold) score += points.bold;
+  if (style.caps) score += points.caps;
+  if (style.underlined) score += points.underlined;
+  if (style.size > body.size * t.biggerSize && style.size >= body.large - 0.3) score += points.bigger;
   return score;
 }
 

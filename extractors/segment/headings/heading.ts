@@ -4,7 +4,7 @@ import type { Span } from '../../text/span.ts';
 import type { NumberMark } from '../numbering/marks.ts';
 
 /** The font style of a heading, shared by headings of one level. */
-export interface Look {
+export interface HeadingStyle {
   readonly bold: boolean;
   readonly caps: boolean;
   readonly underlined: boolean;
@@ -16,7 +16,7 @@ export interface Look {
 }
 
 /** The font style of the body text. */
-export interface BodyLook {
+export interface BodyStyle {
   readonly size: number;
   /** Letters of at least this size (points) stand out: most of the text is set smaller. */
   readonly large: number;
@@ -34,11 +34,11 @@ export interface UnscoredHeading {
   readonly number: Span | null;
   readonly title: Span;
   readonly heading: Span;
-  readonly look: Look;
+  readonly style: HeadingStyle;
   /** The title ends inside the block: text follows on the same line. */
   readonly runIn: boolean;
   /** The title is a standard agenda title. */
-  readonly ritual: boolean;
+  readonly standardTitle: boolean;
 }
 
 export interface Candidate extends UnscoredHeading {

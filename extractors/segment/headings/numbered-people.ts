@@ -7,11 +7,11 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
 import { listParts } from '../../text/names.ts';
 import { sameRow } from '../tables/lone-cells.ts';
-import { headsPeople } from './head-labels.ts';
+import { headsPeople } from './header-labels.ts';
 import type { Candidate } from './heading.ts';
 
 /** Minimum rows of a list: a single one may be an item, "4. Treasurer". */
-const fewestRows = 2;
+const minRows = 2;
 
 /** Given all candidates, returns the numbered ones whose title is an office, with a full name in the next cell. */
 export function numberedPeople(
@@ -28,7 +28,7 @@ export function numberedPeople(
       headsPeople(folded.slice(title.start, title.end), lexicon) &&
       isNamedBeside(layout, lexicon, at),
   );
-  return new Set(rows.length < fewestRows ? [] : rows);
+  return new Set(rows.length < minRows ? [] : rows);
 }
 
 function isNamedBeside({ blocks, text }: Layout, lexicon: Lexicon, at: number): boolean {

@@ -10,7 +10,7 @@ import { partCount } from '../../text/signs.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 /** Returns a lazy predicate on block indices, because name parsing is slow and few blocks are tested. */
-export function rosterTeller(layout: Layout, lexicon: Lexicon): (at: number) => boolean {
+export function rosterDetector(layout: Layout, lexicon: Lexicon): (at: number) => boolean {
   const { blocks } = layout;
   const isRow = (at: number) => blocks[at]?.lines.length === 1 && opensRow(blocks, at);
   const isPersonAt = (at: number) => isPerson(layout, lexicon, blocks[at]);

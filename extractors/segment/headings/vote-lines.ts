@@ -18,7 +18,7 @@ import {
 import { segmentThresholds as t } from '../thresholds.ts';
 import type { Candidate } from './heading.ts';
 
-const books = perLexicon(({ language: { votes } }: Lexicon) => ({
+const matchers = perLexicon(({ language: { votes } }: Lexicon) => ({
   results: phraseBook(votes.results),
   leads: phraseBook([['lead', votes.tallyLeads]]),
   verdicts: phraseBook(votes.verdicts),
@@ -36,9 +36,9 @@ const longest = 60;
  * title ("Roll call") introduces a tally only as an unstyled run-in.
  */
 export function votesAsHeadings(folded: string, lexicon: Lexicon, candidates: readonly Candidate[]): Set<Candidate> {
-  const { results, verdicts, leads, options, beside } = books(lexicon);
-  const numbered = candidates.filter(({ mark }) => mark !== null).length >= t.leastHeads;
-  const isVote = ({ mark, number, title, heading, ritual, runIn, look }: Candidate): boolean => {
+  const { results, verdicts, leads, options, beside } = matchers(lexicon);
+  const numbered = candidates.filter(({ mark }) => mark !== null).length >= t.minHeadings;
+  const isVote = ({ mark, number, title, heading, standardTitle, runIn, style }: Candidate): boolean => {
     const bare = folded.slice(title.start, title.end).replace(/[\s:.!]{1,9}$/u, '');
     if (mark !== null) {
       const worded = mark.word !== '' && mark.close === '' && bare.length <= longest;
@@ -52,12 +52,12 @@ export function votesAsHeadings(folded: string, lexicon: Lexicon, candidates: re
     if (bare.length > longest) return false;
     if (wholeIn(options, bare) !== null && /^\s?:?\s?\d{1,4}(?!\d)/u.test(folded.slice(title.end, title.end + 8)))
       return true;
-    const plain = runIn && !look.caps && !look.bold && !look.underlined;
+    const plain = runIn && !style.caps && !style.bold && !style.underlined;
     return (
       wholeIn(verdicts, bare) !== null ||
-      (numbered && look.caps && endsDecided(bare, verdicts)) ||
-      tellsResult(bare, results) ||
-      ((plain || !ritual) && wholeIn(leads, bare) !== null)
+      (numbered && style.caps && endsDecided(bare, verdicts)) ||
+      statesResult(bare, results) ||
+      ((plain || !standardTitle) && wholeIn(leads, bare) !== null)
     );
   };
   return new Set([...candidates.filter(isVote), ...secondedMotions(folded, lexicon, candidates)]);
@@ -75,7 +75,7 @@ const secondedWithin = 240;
 
 /** Numbered sentences that each put a motion which is seconded: `5.2 On motion of A. Ek, seconded by B. Lund, the board …`. */
 export function numberedMotions(folded: string, lexicon: Lexicon, candidates: readonly Candidate[]): Set<Candidate> {
-  const { motions, seconders } = books(lexicon);
+  const { motions, seconders } = matchers(lexicon);
   const isMotion = ({ mark, title }: Candidate) => {
     if (!mark) return false;
     const opening = folded.slice(title.start, title.start + secondedWithin / 2);
@@ -86,15 +86,15 @@ export function numberedMotions(folded: string, lexicon: Lexicon, candidates: re
 
 /** Plain headings that put a motion which is seconded right below, where enough others head the items. */
 function secondedMotions(folded: string, lexicon: Lexicon, candidates: readonly Candidate[]): Candidate[] {
-  const { motions, seconders } = books(lexicon);
+  const { motions, seconders } = matchers(lexicon);
   const plain = candidates.filter(({ mark, runIn }) => mark === null && !runIn);
   const found = plain.filter(
     ({ title }) =>
       startsWithPhrase(motions, folded.slice(title.start, title.end)) !== null &&
       hasPhrase(seconders, folded.slice(title.start, title.start + secondedWithin)),
   );
-  const heads = plain.filter((one) => one.ritual && !found.includes(one));
-  if (found.length === 0 || heads.length < t.leastHeads) return [];
+  const heads = plain.filter((one) => one.standardTitle && !found.includes(one));
+  if (found.length === 0 || heads.length < t.minHeadings) return [];
   const seconds = plain.filter(
     ({ title }) => startsWithPhrase(seconders, folded.slice(title.start, title.end)) !== null,
   );
@@ -109,7 +109,7 @@ function endsDecided(bare: string, verdicts: PhraseBook<unknown>): boolean {
 }
 
 /** A result alone, or followed by voters or counts. */
-function tellsResult(bare: string, results: PhraseBook<unknown>): boolean {
+function statesResult(bare: string, results: PhraseBook<unknown>): boolean {
   if (wholeIn(results, bare) !== null) return true;
   const end = longestAt(results, bare, 0, bare.length);
   return end > 0 && /^\s?[,;(–-]|^\s\d{1,4}(?:\D|$)/u.test(bare.slice(end));

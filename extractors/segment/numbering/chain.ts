@@ -67,9 +67,9 @@ function firstScore(candidate: Candidate): number {
 }
 
 /** Headings that differ in more than two ways cannot share a chain. */
-const leastLikeness = -2.3;
+const minSimilarity = -2.3;
 /** The same limit, ignoring the item keyword. */
-const leastLook = -2.1;
+const minStyleSimilarity = -2.1;
 
 /**
  * Skipped numbers: a few are usual (closed items), many are not; a bare number far off is an amount or an
@@ -85,8 +85,8 @@ function gapScore(step: number, { mark }: Candidate): number {
 const forbidden = -1000;
 
 /** Bold, underlined, in capitals, or after an item keyword. */
-export function isStyled({ look, mark }: Candidate): boolean {
-  return look.bold || look.underlined || look.caps || mark?.word !== '';
+export function isStyled({ style, mark }: Candidate): boolean {
+  return style.bold || style.underlined || style.caps || mark?.word !== '';
 }
 
 /**
@@ -98,9 +98,9 @@ export function stepScore(a: Candidate, b: Candidate, mayRestart: Restart): numb
   const depth = b.mark.value.length - a.mark.value.length;
   const weaker = depth < 0 && isStyled(a) && !isStyled(b);
   const outline = depth !== 0 && !weaker && depthStep(a.mark.value, b.mark.value) > 0;
-  const alike = outline ? Math.max(points.otherDepth, likeness(a, b)) : likeness(a, b);
-  const look = alike + (a.mark.word === b.mark.word ? 0 : unlike.word);
-  return alike < leastLikeness || look < leastLook ? forbidden : succession(a, b, mayRestart) + alike;
+  const alike = outline ? Math.max(points.otherDepth, similarity(a, b)) : similarity(a, b);
+  const style = alike + (a.mark.word === b.mark.word ? 0 : unlike.word);
+  return alike < minSimilarity || style < minStyleSimilarity ? forbidden : succession(a, b, mayRestart) + alike;
 }
 
 function succession(a: Candidate, b: Candidate, mayRestart: Restart): number {
@@ -116,7 +116,7 @@ function succession(a: Candidate, b: Candidate, mayRestart: Restart): number {
   if (y.at(-1) === 1 && isOtherWord(a, b)) return points.otherWord;
   if (restart !== null) return restart;
   if (step === -1 && (y[at] ?? 0) > 1 && b.at - a.at < t.swapDistance && isTwin(a, b)) return points.swapped;
-  return step >= points.slip && (x[at] ?? 0) > points.highNumber ? points.slippedBack : forbidden;
+  return step >= points.backwardLimit && (x[at] ?? 0) > points.highNumber ? points.backwardStep : forbidden;
 }
 
 /** `U 2` → `1`: the items with their own keyword have ended. */
@@ -126,13 +126,13 @@ function isOtherWord({ mark: a }: Candidate, { mark: b }: Candidate): boolean {
 
 /** Two high-scoring headings of identical style. */
 function isTwin(a: Candidate, b: Candidate): boolean {
-  return likeness(a, b) === 0 && Math.min(a.score, b.score) >= points.strong;
+  return similarity(a, b) === 0 && Math.min(a.score, b.score) >= points.strong;
 }
 
 /** An accidental restart at 1 by a word processor: both headings are styled identically. */
-export function slippedRestart(a: Candidate, b: Candidate): number | null {
+export function accidentalRestart(a: Candidate, b: Candidate): number | null {
   const plain = a.mark?.value.length === 1 && b.mark?.value.length === 1;
-  return plain && likeness(a, b) === 0 && isStyled(a) && isStyled(b) ? points.slippedRestart : null;
+  return plain && similarity(a, b) === 0 && isStyled(a) && isStyled(b) ? points.accidentalRestart : null;
 }
 
 /** `7` → `7.1` and `7.3` → `8` are steps of an outline. */
@@ -147,14 +147,14 @@ function depthStep(x: readonly number[], y: readonly number[]): number {
 }
 
 /** Similarity of format and style: 0 if identical, negative for each difference. */
-export function likeness(a: Candidate, b: Candidate): number {
+export function similarity(a: Candidate, b: Candidate): number {
   let score = 0;
   if (a.mark?.word !== b.mark?.word) score -= unlike.word;
   if (a.mark?.numeral !== b.mark?.numeral) score -= unlike.numeral;
   if (a.mark?.close !== b.mark?.close) score -= unlike.close;
-  if (a.look.bold !== b.look.bold) score -= unlike.bold;
-  if (a.look.underlined !== b.look.underlined) score -= unlike.underlined;
-  if (Math.abs(a.look.size - b.look.size) > 0.6) score -= unlike.size;
-  if (Math.abs(a.look.indent - b.look.indent) > t.sameIndentPt && !a.look.centred) score -= unlike.indent;
+  if (a.style.bold !== b.style.bold) score -= unlike.bold;
+  if (a.style.underlined !== b.style.underlined) score -= unlike.underlined;
+  if (Math.abs(a.style.size - b.style.size) > 0.6) score -= unlike.size;
+  if (Math.abs(a.style.indent - b.style.indent) > t.sameIndentPt && !a.style.centred) score -= unlike.indent;
   return score;
 }

@@ -21,7 +21,7 @@ interface Code {
 /** Capitals, numero signs and digits, ending in a digit. */
 const code =
   /^[\s*•(]{0,3}((?:(?:\p{Lu}{1,5}\d{0,4}|[Nn][°ºo]|\d{1,4})[\s./_-]{1,2}){0,5}(?:\p{Lu}{1,5}|[Nn][°ºo])?\d{1,4})(?![\p{L}\d])(?!,\d)/u;
-const behind = /^\s{0,2}([-–—:.)])?(?:\s{1,12}["“„«(]?\p{Lu}|\s{0,12}$)/u;
+const after = /^\s{0,2}([-–—:.)])?(?:\s{1,12}["“„«(]?\p{Lu}|\s{0,12}$)/u;
 /** `CAB 27  5.9.22`: only a date follows the number. */
 const day = /^\s{1,12}\d{1,2}[./-]\d{1,2}[./-]\d{2,4}\s{0,3}$/u;
 
@@ -52,7 +52,7 @@ function codeOf(block: Block, printed: string): Code | null {
   const own = found?.[1];
   if (!found || !own || !/[\p{L}°º]/u.test(own)) return null;
   const rest = undated.slice(found[0].length);
-  const close = behind.exec(rest);
+  const close = after.exec(rest);
   if (!close) return null;
   return {
     block,

@@ -66,12 +66,12 @@ function longestFirst(words: readonly string[]): string[] {
 
 /** The number words that can number items. */
 function countingWords(words: Readonly<Record<string, number>>): Map<string, number> {
-  const counting = Object.entries(words).filter(([, value]) => value > 0 && value <= mostSpelled);
+  const counting = Object.entries(words).filter(([, value]) => value > 0 && value <= maxSpelled);
   return new Map(counting.map(([word, value]) => [fold(word), value]));
 }
 
 /** Higher item numbers are never spelled out. */
-const mostSpelled = 30;
+const maxSpelled = 30;
 
 /**
  * OCR misreadings of §: `$ 4.`, `& 4.`, `$& 4.`, `£ 4.`, before a number with a full stop `8 4.`, and with a
@@ -91,11 +91,11 @@ const patterns = perLexicon(({ language }: Lexicon): MarkPatterns => {
   const any = numbers.map(([, source]) => `(?:${source})`).join('|');
   const ordinals = longestFirst(language.items.ordinals.flat().map(fold));
   const cardinals = longestFirst([...countingWords(language.general.numberWords).keys()]);
-  const told = String.raw`(\s?\.\s?[-–—]|\s?[.:)–—-])(?=\s|$|\p{L})`;
+  const terminator = String.raw`(\s?\.\s?[-–—]|\s?[.:)–—-])(?=\s|$|\p{L})`;
   return {
-    spelled: ordinals.length > 0 ? new RegExp(`${lead}()(${ordinals.join('|')})${told}`, 'u') : null,
+    spelled: ordinals.length > 0 ? new RegExp(`${lead}()(${ordinals.join('|')})${terminator}`, 'u') : null,
     counted: new RegExp(
-      String.raw`${lead}(${afterInitials.join('|')})\s{1,2}(${longestFirst([...ordinals, ...cardinals]).join('|')})${told}`,
+      String.raw`${lead}(${afterInitials.join('|')})\s{1,2}(${longestFirst([...ordinals, ...cardinals]).join('|')})${terminator}`,
       'u',
     ),
     worded: new RegExp(String.raw`${lead}(${words.join('|')})\.?\s{0,3}[#]?(${any})${close}`, 'u'),
@@ -111,22 +111,22 @@ export function numberMark(folded: string, lexicon: Lexicon, printed = ''): Numb
   const ordinal = spelled?.exec(head) ?? counted.exec(head);
   if (ordinal) return spelledMark(ordinal, head, lexicon);
   if (!mayBegin.test(head)) return null;
-  const withWord = worded.exec(head) ?? behindInitials(initialled, head, printed);
-  if (withWord && !isSmallWord(withWord, printed)) return markOf(withWord, numeralOf(withWord[2] ?? ''), head);
+  const withWord = worded.exec(head) ?? matchAfterInitials(initialled, head, printed);
+  if (withWord && !isFunctionWord(withWord, printed)) return markOf(withWord, numeralOf(withWord[2] ?? ''), head);
   if (!mayNumber.test(head)) return null;
   for (const [numeral, pattern] of bare) {
     const match = pattern.exec(head);
     if (match && closes(match, numeral, head, printed.slice(0, 60))) return markOf(match, numeral, head);
-    const behind = match && numeral === 'arabic' && match[3] === '' ? head.slice(match[0].length) : null;
+    const after = match && numeral === 'arabic' && match[3] === '' ? head.slice(match[0].length) : null;
     const filed =
-      behind === null ? null : (filedAs.exec(behind) ?? (/\D/u.test(match?.[2] ?? '') ? fileAlone.exec(behind) : null));
+      after === null ? null : (filedAs.exec(after) ?? (/\D/u.test(match?.[2] ?? '') ? fileAlone.exec(after) : null));
     if (match && filed) return { ...markOf(match, numeral, head), end: match[0].length + filed[0].length };
   }
   return null;
 }
 
 /** `Forslag i møtet:`: the apparent numeral is a function word within a phrase. */
-function isSmallWord({ 0: whole, 2: number = '', 3: close }: RegExpExecArray, printed: string): boolean {
+function isFunctionWord({ 0: whole, 2: number = '', 3: close }: RegExpExecArray, printed: string): boolean {
   return close === '' && number === 'i' && /^i\s\p{Ll}/u.test(printed.slice(whole.length - 1, whole.length + 2));
 }
 
@@ -157,7 +157,7 @@ function closes(match: RegExpExecArray, numeral: Numeral, head: string, printed:
   const rest = head.slice(match[0].length);
   if (/^(?:19|20)\d{2}$/u.test(match[2] ?? '') && match[3] !== '.' && match[3] !== ')') return false;
   const closed = match[3] !== '' || /^[\s*•]{0,3}\(/u.test(head);
-  if (numeral === 'roman' && !closed) return standingRoman.test(printed);
+  if (numeral === 'roman' && !closed) return bareRoman.test(printed);
   if (numeral === 'letter' || numeral === 'roman') return closed && /^(?:\s|$)/u.test(rest);
   if (closed) return /^(?:\s|$|\p{L})/u.test(rest);
   if (/^\p{L}{2,5}\.\d/u.test(match[2] ?? '')) return filedBy.test(printed) && /^(?:\s|$)/u.test(rest);
@@ -174,7 +174,7 @@ function closes(match: RegExpExecArray, numeral: Numeral, head: string, printed:
  * `MR sak 23/2017`, `PSak 15/16`, `O-sak 3`, `KS § 45`: skips an abbreviation before the keyword. Returns the
  * pattern's match extended over the abbreviation, or null.
  */
-function behindInitials(pattern: RegExp, head: string, printed: string): RegExpExecArray | null {
+function matchAfterInitials(pattern: RegExp, head: string, printed: string): RegExpExecArray | null {
   const letters = initials.exec(printed.slice(0, 60))?.[0].length ?? 0;
   const found = letters > 0 ? pattern.exec(head.slice(letters)) : null;
   if (!found) return null;
@@ -196,7 +196,7 @@ const loneFile = /^\s{0,3}(?:\d{2}-\d{3,4}|\d{3}-(?:19|20)\d{2})\s{0,3}$/u;
 const caseOfYear = /^\s{0,3}(?:\d{3}|1[3-9]|[2-9]\d)-(?:19|20)\d{2}\s{1,12}["“”«]?\p{Lu}/u;
 
 /** `II Adhésion`: a roman numeral in capitals before a capital. */
-const standingRoman = /^[IVX]{1,6}\s{1,3}[\p{Lu}"“„«]/u;
+const bareRoman = /^[IVX]{1,6}\s{1,3}[\p{Lu}"“„«]/u;
 
 const wholeNumbers = numbers.map(([numeral, source]) => [numeral, new RegExp(`^(?:${source})$`, 'u')] as const);
 

@@ -2,7 +2,7 @@
 
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { bestChain, type Chain, isStyled, likeness, type Restart, slippedRestart } from './chain.ts';
+import { accidentalRestart, bestChain, type Chain, isStyled, type Restart, similarity } from './chain.ts';
 
 export interface Numbering {
   readonly chain: Chain;
@@ -18,16 +18,20 @@ export function numbering(numbered: readonly Candidate[], plain: readonly Candid
   const headBetween = (a: Candidate, b: Candidate) =>
     plain.some((head) => head.at > a.at && head.at < b.at && head.score >= t.restartHead);
   const underHeads: Restart = (a, b) =>
-    likeness(a, b) > t.restartLikeness && headBetween(a, b) ? t.restartCost : null;
+    similarity(a, b) > t.restartSimilarity && headBetween(a, b) ? t.restartCost : null;
   const weightOf = ({ members, score }: Chain) => weight(members, score, input);
-  const [straight, anew, slipped] = [() => null, underHeads, slippedRestart].map((restart) =>
+  const [continuous, restarting, accidental] = [() => null, underHeads, accidentalRestart].map((restart) =>
     bestChain(numbered, restart, input.blockCount),
   );
-  if (!straight || !anew || !slipped) return { chain: { members: [], score: 0 }, restarts: [] };
-  const isList = holdsRestart(straight, anew) || !headsAreAlike(anew, [...input.titles, ...plain]);
-  const runsOn = weightOf(straight) < t.straightShare * weightOf(anew) && !isAnnexed(straight, anew);
-  if (runsOn || (restartsOf(anew).length > 0 && !isList)) return { chain: anew, restarts: restartsOf(anew) };
-  return { chain: weightOf(straight) < t.slippedShare * weightOf(slipped) ? slipped : straight, restarts: [] };
+  if (!continuous || !restarting || !accidental) return { chain: { members: [], score: 0 }, restarts: [] };
+  const isList = holdsRestart(continuous, restarting) || !headsAreAlike(restarting, [...input.titles, ...plain]);
+  const runsOn = weightOf(continuous) < t.straightShare * weightOf(restarting) && !isAnnexed(continuous, restarting);
+  if (runsOn || (restartsOf(restarting).length > 0 && !isList))
+    return { chain: restarting, restarts: restartsOf(restarting) };
+  return {
+    chain: weightOf(continuous) < t.accidentalShare * weightOf(accidental) ? accidental : continuous,
+    restarts: [],
+  };
 }
 
 /** Adds the headings whose numbers are of the same form but out of their order: `DL-056-13`, `DL-066-13`, `DL-057-13`. */
@@ -36,26 +40,26 @@ export function withFileNumbers(members: readonly Candidate[], candidates: reado
   if (filed.length < t.readingSample) return [...members];
   const formOf = ({ mark }: Candidate) => mark?.text.replaceAll(/\d{1,4}/gu, '0') ?? '';
   const forms = new Set(filed.map(formOf));
-  const isKin = (candidate: Candidate) =>
+  const isPeer = (candidate: Candidate) =>
     candidate.mark?.numeral === 'compound' &&
     isStyled(candidate) &&
     forms.has(formOf(candidate)) &&
-    filed.some((member) => likeness(member, candidate) === 0);
-  const strays = candidates.filter((candidate) => !members.includes(candidate) && isKin(candidate));
+    filed.some((member) => similarity(member, candidate) === 0);
+  const strays = candidates.filter((candidate) => !members.includes(candidate) && isPeer(candidate));
   return [...members, ...strays].sort((x, y) => x.at - y.at);
 }
 
 /** A numbering restarts between two members of the continuous chain: it is a list inside an item. */
-function holdsRestart(straight: Chain, anew: Chain): boolean {
-  const last = straight.members.at(-1)?.at ?? 0;
-  return restartsOf(anew).some(({ at }) => at < last);
+function holdsRestart(continuous: Chain, restarting: Chain): boolean {
+  const last = continuous.members.at(-1)?.at ?? 0;
+  return restartsOf(restarting).some(({ at }) => at < last);
 }
 
 /** Where titles are numbered first and paragraphs after them, as in a report annexed, the titles are the items. */
-function isAnnexed(straight: Chain, anew: Chain): boolean {
-  const last = straight.members.at(-1)?.at ?? 0;
-  const after = anew.members.filter(({ at }) => at > last);
-  return proseShare(after) > t.annexProse && proseShare(straight.members) < t.itemProse;
+function isAnnexed(continuous: Chain, restarting: Chain): boolean {
+  const last = continuous.members.at(-1)?.at ?? 0;
+  const after = restarting.members.filter(({ at }) => at > last);
+  return proseShare(after) > t.annexProse && proseShare(continuous.members) < t.itemProse;
 }
 
 function proseShare(members: readonly Candidate[]): number {
@@ -63,11 +67,13 @@ function proseShare(members: readonly Candidate[]): number {
 }
 
 /** Each start of the numbering has a heading directly above it, all of one style. */
-function headsAreAlike(anew: Chain, plain: readonly Candidate[]): boolean {
-  const restarts = restartsOf(anew);
-  const heads = headsOfRestarts(anew, restarts, plain);
+function headsAreAlike(restarting: Chain, plain: readonly Candidate[]): boolean {
+  const restarts = restartsOf(restarting);
+  const heads = headsOfRestarts(restarting, restarts, plain);
   const [first] = heads;
-  return heads.length === restarts.length + 1 && first !== undefined && withKin([first], heads).length === heads.length;
+  return (
+    heads.length === restarts.length + 1 && first !== undefined && withPeers([first], heads).length === heads.length
+  );
 }
 
 /** The score, weighted by how much of the document lies between first and last. */
@@ -102,16 +108,16 @@ export function headsOfRestarts(
 }
 
 /** Adds the plain headings that look like the given ones. */
-export function withKin(heads: readonly Candidate[], plain: readonly Candidate[]): Candidate[] {
-  const isKin = (candidate: Candidate) =>
-    heads.some(({ look }) => {
-      const other = candidate.look;
+export function withPeers(heads: readonly Candidate[], plain: readonly Candidate[]): Candidate[] {
+  const isPeer = (candidate: Candidate) =>
+    heads.some(({ style }) => {
+      const other = candidate.style;
       return (
-        look.bold === other.bold &&
-        look.caps === other.caps &&
-        look.underlined === other.underlined &&
-        Math.abs(look.size - other.size) < 0.6
+        style.bold === other.bold &&
+        style.caps === other.caps &&
+        style.underlined === other.underlined &&
+        Math.abs(style.size - other.size) < 0.6
       );
     });
-  return plain.filter((candidate) => heads.includes(candidate) || isKin(candidate));
+  return plain.filter((candidate) => heads.includes(candidate) || isPeer(candidate));
 }

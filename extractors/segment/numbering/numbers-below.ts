@@ -20,12 +20,12 @@ export function withNumbersBelow(
 ): readonly Candidate[] {
   const numberOf = new Map<Candidate, Candidate>();
   for (const form of new Set(candidates.map(formOf))) {
-    const kin = candidates.filter((candidate) => candidate.mark && formOf(candidate) === form);
-    const pairs = kin.flatMap((number) => {
+    const peers = candidates.filter((candidate) => candidate.mark && formOf(candidate) === form);
+    const pairs = peers.flatMap((number) => {
       const head = candidates[candidates.indexOf(number) - 1];
       return head && isPair(head, number) && !isLabel(head) ? [{ head, number }] : [];
     });
-    if (pairs.length < t.leastParts || pairs.length < t.belowShare * kin.length) continue;
+    if (pairs.length < t.minParts || pairs.length < t.belowShare * peers.length) continue;
     for (const { head, number } of pairs) numberOf.set(head, number);
   }
   const numbers = new Set(numberOf.values());
@@ -38,7 +38,7 @@ export function withNumbersBelow(
 /** A styled heading with a number and body text directly below. */
 function isPair(head: Candidate, number: Candidate): boolean {
   if (head.mark || head.runIn || !number.mark || !number.number || number.at !== head.at + head.blocks) return false;
-  const isPlain = ({ look }: Candidate) => !look.bold && !look.caps && !look.underlined;
+  const isPlain = ({ style }: Candidate) => !style.bold && !style.caps && !style.underlined;
   return !isPlain(head) && (isPlain(number) || number.runIn || number.blocks > 1) && number.mark.word === '';
 }
 

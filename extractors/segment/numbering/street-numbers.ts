@@ -11,19 +11,19 @@ import { segmentThresholds as t } from '../thresholds.ts';
  * Moves bare numbers of styled headings into the title if they form no sequence. OCR text is exempt, because
  * a digit there may be a misread symbol.
  */
-export function withHouseNumbers({ blocks }: Layout, candidates: readonly Candidate[]): readonly Candidate[] {
-  const isRecognised = ({ at }: Candidate) => blocks.slice(at, at + 1).some((own) => firstLine(own).source === 'ocr');
-  const bare = candidates.filter((candidate) => isBare(candidate) && !isRecognised(candidate));
+export function withStreetNumbers({ blocks }: Layout, candidates: readonly Candidate[]): readonly Candidate[] {
+  const isOcr = ({ at }: Candidate) => blocks.slice(at, at + 1).some((own) => firstLine(own).source === 'ocr');
+  const bare = candidates.filter((candidate) => isBare(candidate) && !isOcr(candidate));
   const values = bare.map(firstNumber);
   const countsOn = values.some((value, i) => values.slice(0, i).some((before) => isStep(value - before)));
   const highest = Math.max(...values);
-  if (bare.length === 0 || countsOn || highest < t.houseNumber) return candidates;
+  if (bare.length === 0 || countsOn || highest < t.streetNumber) return candidates;
   return candidates.map((candidate) => (bare.includes(candidate) ? withoutMark(candidate) : candidate));
 }
 
-function isBare({ mark, look, blocks }: Candidate): boolean {
+function isBare({ mark, style, blocks }: Candidate): boolean {
   const isNumber = mark?.numeral === 'arabic' && mark.close === '' && mark.word === '' && mark.value.length === 1;
-  return isNumber && blocks === 1 && (look.bold || look.underlined || look.caps);
+  return isNumber && blocks === 1 && (style.bold || style.underlined || style.caps);
 }
 
 function firstNumber({ mark }: Candidate): number {
@@ -31,7 +31,7 @@ function firstNumber({ mark }: Candidate): number {
 }
 
 function isStep(step: number): boolean {
-  return step > 0 && (step <= t.houseStep || step % 100 === 0);
+  return step > 0 && (step <= t.streetStep || step % 100 === 0);
 }
 
 function withoutMark(candidate: Candidate): Candidate {

@@ -23,7 +23,7 @@ export function leadStarts(
   headings: readonly Heading[],
 ): readonly number[] {
   const numbered = headings.filter(({ candidate }) => isNumber(layout, layout.blocks[candidate.at - 1])).length;
-  const numbersStandAbove = numbered >= t.numbersAboveShare * headings.length;
+  const numbersAreAbove = numbered >= t.numbersAboveShare * headings.length;
   const beside = headings.map((heading) => labelBeside(layout, folded, heading));
   return headings.map(({ candidate }, i) => {
     let start = candidate.heading.start;
@@ -31,7 +31,7 @@ export function leadStarts(
     if (label && beside.filter((other) => other?.printed === label.printed).length > 1) return label.start;
     for (const block of layout.blocks.slice(Math.max(0, candidate.at - t.leadBlocks), candidate.at).toReversed()) {
       const leads =
-        (numbersStandAbove && isNumber(layout, block)) ||
+        (numbersAreAbove && isNumber(layout, block)) ||
         namesPart(folded, lexicon, block) ||
         isHeadOfExcerpt(folded, lexicon, block, layout.blocks);
       if (!leads) break;

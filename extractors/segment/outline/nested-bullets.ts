@@ -29,7 +29,7 @@ export function outerBullets({ text, blocks }: Layout, tail: number): ReadonlyMa
     return below !== undefined && !isOuter(below);
   });
   const isTitled = outer.every(({ title }) => partCount(text.slice(title.start, title.end)) <= t.plainHeadingWords);
-  const isOutline = outer.length >= t.leastHeads && parents.length >= rows.bulletParents * outer.length && isTitled;
+  const isOutline = outer.length >= t.minHeadings && parents.length >= rows.bulletParents * outer.length && isTitled;
   return new Map(isOutline ? outer.map(({ block, title }) => [block, title]) : []);
 }
 

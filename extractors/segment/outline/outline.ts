@@ -3,14 +3,14 @@
 import { type Family, familiesOf } from '../headings/families.ts';
 import type { Candidate, Heading, OutlineInput } from '../headings/heading.ts';
 import { type Chain, isStyled } from '../numbering/chain.ts';
-import { withLostNumbers } from '../numbering/lost-numbers.ts';
-import { headsOfRestarts, type Numbering, numbering, weight, withKin } from '../numbering/numbering.ts';
+import { withMissingNumbers } from '../numbering/missing-numbers.ts';
+import { headsOfRestarts, type Numbering, numbering, weight, withPeers } from '../numbering/numbering.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { certaintiesOf } from './certainty.ts';
+import { confidencesOf } from './confidence.ts';
 import { paragraphsAmong } from './paragraphs.ts';
-import { partHeads } from './part-heads.ts';
+import { partHeads } from './part-headings.ts';
 import { rowThresholds as rows } from './row-thresholds.ts';
-import { withSiblings } from './sibling-heads.ts';
+import { withSiblings } from './sibling-headings.ts';
 import { subHeadings } from './sub-items.ts';
 
 /** Returns the item headings in reading order; empty where no chain of headings is found. */
@@ -22,7 +22,7 @@ export function outlineOf(input: OutlineInput): Heading[] {
   const under = runsUnderHeads(chain, family);
   const chosen = under
     ? [...membersBefore(chain, family.members[0]), ...family.members]
-    : withSiblings(withLostNumbers(topLevel({ chain, restarts }, family, plain, input), plain), plain, input);
+    : withSiblings(withMissingNumbers(topLevel({ chain, restarts }, family, plain, input), plain), plain, input);
   const { top, paragraphs } = withoutParagraphs(chosen, numbered, input);
   const parts = under ? [] : partHeads(top, plain);
   const first = parts[0]?.at ?? Infinity;
@@ -32,8 +32,8 @@ export function outlineOf(input: OutlineInput): Heading[] {
     ...subHeadings(top, without(input, [...parts, ...paragraphs])).map((candidate) => ({ candidate, level: 2 })),
   ].sort((a, b) => a.candidate.at - b.candidate.at || a.level - b.level);
   const rival = rivalOf(top, under || restarts.length > 0 ? null : chain, family, input);
-  const certainties = certaintiesOf(levels, numbered, rival);
-  return levels.map((heading, i) => ({ ...heading, confidence: certainties[i] ?? 0 }));
+  const confidences = confidencesOf(levels, numbered, rival);
+  return levels.map((heading, i) => ({ ...heading, confidence: confidences[i] ?? 0 }));
 }
 
 function without(input: OutlineInput, taken: readonly Candidate[]): OutlineInput {
@@ -53,18 +53,19 @@ function rivalOf(top: readonly Candidate[], chain: Chain | null, family: Family,
 function runsUnderHeads(chain: Chain, family: Family): boolean {
   const [first] = family.members;
   const unstyled = chain.members.filter((member) => !isStyled(member) && member.mark?.value.length === 1);
-  if (!first || family.members.length < t.leastHeads) return false;
+  if (!first || family.members.length < t.minHeadings) return false;
   if (membersBefore(chain, first).length > t.beforeHeads * chain.members.length) return false;
   if (unstyled.length <= t.unstyledShare * chain.members.length) return false;
   const headed = family.members.filter((head, i) => {
     const end = family.members[i + 1]?.at ?? Infinity;
     return chain.members.some(({ at }) => at > head.at && at < end);
   });
-  const rituals = ({ members }: Chain) => members.filter(({ ritual }) => ritual).length / Math.max(1, members.length);
-  if (rituals(chain) > t.ritualNumbers && rituals(chain) > rituals(family)) return false;
+  const standardTitles = ({ members }: Chain) =>
+    members.filter(({ standardTitle }) => standardTitle).length / Math.max(1, members.length);
+  if (standardTitles(chain) > t.standardTitleNumbers && standardTitles(chain) > standardTitles(family)) return false;
   const interleaved =
     headed.length >= family.members.length * t.headedShare ||
-    (headed.length >= 2 && rituals(family) > t.headedShare && rituals(family) > rituals(chain));
+    (headed.length >= 2 && standardTitles(family) > t.headedShare && standardTitles(family) > standardTitles(chain));
   return interleaved && chain.members.length >= t.numbersEach * headed.length;
 }
 
@@ -84,13 +85,13 @@ function belowRoll(family: Family, { rolls }: OutlineInput): Family {
 function bestFamily(plain: readonly Candidate[]): Family {
   const [best, ...others] = familiesOf(plain);
   if (!best) return { members: [], score: 0 };
-  const kin = others.filter((other) => other.members.some((member) => member.ritual) && alike(other, best));
-  const members = [best, ...kin].flatMap((family) => [...family.members]).sort((a, b) => a.at - b.at);
+  const peers = others.filter((other) => other.members.some((member) => member.standardTitle) && alike(other, best));
+  const members = [best, ...peers].flatMap((family) => [...family.members]).sort((a, b) => a.at - b.at);
   return { members, score: members.reduce((sum, member) => sum + member.score, 0) };
 }
 
 function alike(a: Family, b: Family): boolean {
-  const [x, y] = [a.members[0]?.look, b.members[0]?.look];
+  const [x, y] = [a.members[0]?.style, b.members[0]?.style];
   return (
     x !== undefined &&
     y !== undefined &&
@@ -114,7 +115,7 @@ function topLevel(
     const heads = headsOfRestarts(chain, restarts, [...input.titles, ...plain]);
     const early = membersBefore(chain, heads[0]).length > t.beforeHeads * chain.members.length;
     if (heads.length > restarts.length * 0.5 && !early)
-      return withKin(heads, [...input.titles.filter((title) => heads.includes(title)), ...plain]);
+      return withPeers(heads, [...input.titles.filter((title) => heads.includes(title)), ...plain]);
   }
   if (chain.score >= t.chainFloor && outranks(chain, family)) return [...chain.members];
   if (chain.score >= t.chainFloor && chainScore >= familyScore && (above.length > 0 || !isLocalList(chain, family)))
@@ -126,13 +127,13 @@ function topLevel(
 /** Bold numbered headings outrank any number of indented unnumbered ones, which are parts of the items. */
 function outranks(chain: Chain, family: Family): boolean {
   const [first] = family.members;
-  if (!first || chain.members.length < t.leastHeads || membersBefore(chain, first).length < 1) return false;
+  if (!first || chain.members.length < t.minHeadings || membersBefore(chain, first).length < 1) return false;
   const weaker = family.members.filter((head) => chain.members.every((number) => isWeaker(head, number)));
   return weaker.length >= rows.weakerShare * family.members.length;
 }
 
 /** Indented further and no more prominent. */
-function isWeaker({ look: head }: Candidate, { look: number }: Candidate): boolean {
+function isWeaker({ style: head }: Candidate, { style: number }: Candidate): boolean {
   const setIn = !head.centred && !number.centred && head.indent > number.indent + t.sameIndentPt;
   return setIn && number.bold && !(head.size > number.size + 0.6);
 }

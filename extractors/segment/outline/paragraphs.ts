@@ -42,9 +42,11 @@ function titledDepth(styled: readonly Candidate[]): number {
 }
 
 /** Unstyled and without a keyword. `5-A` and `(22-365)` are agenda and file numbers, not paragraph numbers. */
-function isPlain({ look, mark }: Candidate): boolean {
+function isPlain({ style, mark }: Candidate): boolean {
   if (mark?.numeral === 'compound' && mark.close === ')') return false;
-  return mark?.word === '' && !/^\d{1,3}[.-]?\p{L}$/u.test(mark.text) && !(look.bold || look.caps || look.underlined);
+  return (
+    mark?.word === '' && !/^\d{1,3}[.-]?\p{L}$/u.test(mark.text) && !(style.bold || style.caps || style.underlined)
+  );
 }
 
 /** Entries of one number format are classified together, across the document. */

@@ -35,19 +35,19 @@ export function pointsOf(
   return points;
 }
 
-function isSpelledPlainly({ look, mark }: Candidate): boolean {
-  return mark?.numeral === 'ordinal' && !(look.bold || look.underlined || look.caps);
+function isSpelledPlainly({ style, mark }: Candidate): boolean {
+  return mark?.numeral === 'ordinal' && !(style.bold || style.underlined || style.caps);
 }
 
 /** Unstyled, with an item keyword that the parent heading does not use. */
-function isWordedPlainly({ look, mark }: Candidate, parent: Candidate | undefined): boolean {
+function isWordedPlainly({ style, mark }: Candidate, parent: Candidate | undefined): boolean {
   const worded = mark !== null && mark.word !== '' && mark.word !== parent?.mark?.word;
-  return worded && !(look.bold || look.underlined || look.caps);
+  return worded && !(style.bold || style.underlined || style.caps);
 }
 
 /** A plain or bold number of a different kind from the parent heading's. */
-function isCountedPlainly({ look, mark }: Candidate, parent: Candidate | undefined): boolean {
+function isCountedPlainly({ style, mark }: Candidate, parent: Candidate | undefined): boolean {
   const counted = mark?.numeral === 'arabic' && mark.word === '' && mark.value.length === 1;
   const isOtherKind = parent?.mark?.numeral !== 'arabic' || parent.mark.word !== '';
-  return counted && isOtherKind && !(look.underlined || look.caps);
+  return counted && isOtherKind && !(style.underlined || style.caps);
 }

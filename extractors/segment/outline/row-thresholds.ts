@@ -11,7 +11,7 @@ export const rowThresholds = {
   /** Share of the document that a series with a learned keyword must span; shorter ones are lists. */
   leadReach: 0.3,
   /** Distinct titles after one label that make it the template's item keyword. */
-  ledTitles: 4,
+  labelledTitles: 4,
   /**
    * Share of unnumbered headings that must be less prominent than every numbered one to count as parts of
    * items.

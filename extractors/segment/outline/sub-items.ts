@@ -13,7 +13,7 @@ import { bestChain, isStyled, type Restart } from '../numbering/chain.ts';
 import { withFileNumbers } from '../numbering/numbering.ts';
 import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
 import { pointsOf } from './points.ts';
-import { withoutChapters } from './read-papers.ts';
+import { withoutChapters } from './quoted-documents.ts';
 import { rowThresholds as rows } from './row-thresholds.ts';
 
 /** Given the top headings, returns the sub-item headings between them. */
@@ -55,9 +55,9 @@ function numberedSubs(top: readonly Candidate[], inside: readonly Candidate[], b
   const files = inside.filter(isFileRow);
   if (files.length >= t.fileRows) return files;
   const restarts = (a: Candidate, b: Candidate) => (parentOf(top, a) === parentOf(top, b) ? null : 0);
-  const texted = textedGroups(top, inside, blockCount);
+  const withText = groupsWithText(top, inside, blockCount);
   const spread = spreadTitles(top, inside, blockCount);
-  const eligible = inside.filter((candidate) => spread.has(candidate) || isHeadingLike(top, candidate, texted));
+  const eligible = inside.filter((candidate) => spread.has(candidate) || isHeadingLike(top, candidate, withText));
   const chain = bestChain(eligible, restarts, blockCount);
   if (chain.score < t.chainFloor * 0.5) return [];
   const [only, ...more] = chain.members;
@@ -113,7 +113,7 @@ function extendsParent(parent: Candidate | undefined, candidate: Candidate): boo
 }
 
 /** The entries of a list, one form of number below one top heading, of which half or more have text of their own. */
-function textedGroups(top: readonly Candidate[], inside: readonly Candidate[], blockCount: number): Set<Candidate> {
+function groupsWithText(top: readonly Candidate[], inside: readonly Candidate[], blockCount: number): Set<Candidate> {
   const marked = new Map([...top, ...inside].map((candidate) => [candidate.at, candidate]));
   const groups = new Map<string, Candidate[]>();
   for (const candidate of inside) {
@@ -125,7 +125,7 @@ function textedGroups(top: readonly Candidate[], inside: readonly Candidate[], b
     const next = marked.get(at + blocks);
     return (runIn && !prose) || (at + blocks < blockCount && (next === undefined || isBelow(candidate, next)));
   };
-  const isTexted = (group: readonly Candidate[]) => {
+  const groupHasText = (group: readonly Candidate[]) => {
     const share = group.filter(hasText).length / group.length;
     if (group.length > 1 && !group.slice(0, -1).some(hasText)) return false;
     if (areSentences(group)) return false;
@@ -137,7 +137,7 @@ function textedGroups(top: readonly Candidate[], inside: readonly Candidate[], b
     const all = alike(group);
     return all.filter(hasText).length >= t.textedForm * all.length;
   };
-  return new Set([...groups.values()].filter((group) => isTexted(group) && isForm(group)).flat());
+  return new Set([...groups.values()].filter((group) => groupHasText(group) && isForm(group)).flat());
 }
 
 /**
@@ -146,8 +146,8 @@ function textedGroups(top: readonly Candidate[], inside: readonly Candidate[], b
  *     a. The summer party
  *         i. on 11 June
  */
-function isBelow({ mark, look }: Candidate, { mark: next, look: below }: Candidate): boolean {
-  return mark?.numeral !== next?.numeral && below.indent > look.indent + t.sameIndentPt;
+function isBelow({ mark, style }: Candidate, { mark: next, style: below }: Candidate): boolean {
+  return mark?.numeral !== next?.numeral && below.indent > style.indent + t.sameIndentPt;
 }
 
 /** `a. The chair met the mayor.`, `b. Nobody …`: lettered reports in a sentence or two, without titles. */
@@ -163,9 +163,9 @@ function spreadTitles(top: readonly Candidate[], inside: readonly Candidate[], b
   const forms = Map.groupBy(entries, ({ mark }) => mark?.close);
   const isSpread = (all: readonly Candidate[]) => {
     const heads = new Set(all.filter(({ mark }) => mark?.value[0] === 1).map((one) => parentOf(top, one)));
-    const texted = all.filter(({ at, blocks }) => at + blocks < blockCount && !marked.has(at + blocks));
+    const withText = all.filter(({ at, blocks }) => at + blocks < blockCount && !marked.has(at + blocks));
     const titled = all.every(({ prose, stopped }) => !prose && !stopped);
-    return titled && heads.size > 1 && texted.length > t.spreadForm * all.length;
+    return titled && heads.size > 1 && withText.length > t.spreadForm * all.length;
   };
   return new Set([...forms.values()].filter(isSpread).flat());
 }
@@ -174,16 +174,16 @@ function spreadTitles(top: readonly Candidate[], inside: readonly Candidate[], b
  * A title rather than an entry of a list ("RS 14/23 Letter of the ministry"): it has a style or an item
  * keyword, or is in a series of short titles with text of their own.
  */
-function isHeadingLike(top: readonly Candidate[], candidate: Candidate, texted: ReadonlySet<Candidate>): boolean {
-  const { look, mark } = candidate;
+function isHeadingLike(top: readonly Candidate[], candidate: Candidate, withText: ReadonlySet<Candidate>): boolean {
+  const { style, mark } = candidate;
   const numbered = top.filter((head) => head.mark !== null).length > t.numberedTop * top.length;
   const topIsPlain = parentOf(top, candidate)?.mark === null && !numbered;
-  if (mark?.close === '' && mark.word === '' && !look.bold && !look.underlined) return false;
-  if (look.bold || look.caps || look.underlined) return true;
-  if (mark?.word) return mark.numeral !== 'compound' || texted.has(candidate);
-  if (topIsPlain) return !candidate.prose || texted.has(candidate);
+  if (mark?.close === '' && mark.word === '' && !style.bold && !style.underlined) return false;
+  if (style.bold || style.caps || style.underlined) return true;
+  if (mark?.word) return mark.numeral !== 'compound' || withText.has(candidate);
+  if (topIsPlain) return !candidate.prose || withText.has(candidate);
   return (
-    mark?.numeral === 'letter' && texted.has(candidate) && candidate.title.end - candidate.title.start < t.letterTitle
+    mark?.numeral === 'letter' && withText.has(candidate) && candidate.title.end - candidate.title.start < t.letterTitle
   );
 }
 
@@ -199,7 +199,7 @@ function plainSubs(
 ): Candidate[] {
   if (input.labelled) return [];
   const heads = new Set(above.map((candidate) => candidate.at + candidate.blocks));
-  const styled = top.every(({ mark, look }) => mark !== null && (look.bold || look.underlined || look.caps));
+  const styled = top.every(({ mark, style }) => mark !== null && (style.bold || style.underlined || style.caps));
   const all = familiesOf(inside);
   const families = all.filter(
     ({ members }) =>
@@ -212,7 +212,7 @@ function plainSubs(
   const [best] = families;
   if (!best) return [];
   return all
-    .flatMap((family) => (family === best || isSetAs(family, best) ? family.members : []))
+    .flatMap((family) => (family === best || hasSameStyle(family, best) ? family.members : []))
     .sort((a, b) => a.at - b.at);
 }
 
@@ -220,10 +220,10 @@ function plainSubs(
  * `AFSV` among `Roof works`, both underlined at one indent: capitals or run-in text do not make a different
  * kind of heading.
  */
-function isSetAs({ members: [a] }: Family, { members: [b] }: Family): boolean {
-  if (!a?.look.underlined || !b?.look.underlined) return false;
-  const sameEdge = Math.abs(a.look.indent - b.look.indent) < t.sameIndentPt;
-  return sameEdge && Math.abs(a.look.size - b.look.size) < 0.6;
+function hasSameStyle({ members: [a] }: Family, { members: [b] }: Family): boolean {
+  if (!a?.style.underlined || !b?.style.underlined) return false;
+  const sameEdge = Math.abs(a.style.indent - b.style.indent) < t.sameIndentPt;
+  return sameEdge && Math.abs(a.style.size - b.style.size) < 0.6;
 }
 
 /**
@@ -242,6 +242,6 @@ function mostlyOver(members: readonly Candidate[], opensRoster: OutlineInput['op
 
 /** Sub-headings are set no larger than the headings above them. */
 function weaker(members: readonly Candidate[], top: readonly Candidate[]): boolean {
-  const size = Math.max(...top.map((candidate) => candidate.look.size));
-  return members.every((member) => member.look.size <= size + 0.6);
+  const size = Math.max(...top.map((candidate) => candidate.style.size));
+  return members.every((member) => member.style.size <= size + 0.6);
 }

@@ -11,7 +11,7 @@ import { phrasePattern } from '../../text/phrase-pattern.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { partCount } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
-import { headsPeople } from '../headings/head-labels.ts';
+import { headsPeople } from '../headings/header-labels.ts';
 import type { ItemSegment } from '../model.ts';
 import { labelRole, sectionLabel } from '../sections/labels.ts';
 import { sectionsOf } from '../sections/sections.ts';
@@ -98,18 +98,18 @@ function colonHeads(layout: Layout, folded: string, lexicon: Lexicon, tail: numb
     if (!words) return [];
     const title = { start: block.start, end: block.start + words.length };
     const said = folded.slice(title.start, title.end);
-    const behind = folded.slice(title.end + 1, block.end).replaceAll(/^\s{1,9}|[\s.]{1,9}$/gu, '');
-    const isRitual = wholeIn(rituals(lexicon), said) !== null && partCount(said) < t.colonTitleWords;
-    const isEmpty = behind === '' || lexicon.language.general.none.includes(behind);
-    const isHead = (isRitual || isEmpty) && !headsPeople(said, lexicon) && labelRole(said, lexicon) === null;
-    return isHead ? [{ block, title, said, isRitual }] : [];
+    const after = folded.slice(title.end + 1, block.end).replaceAll(/^\s{1,9}|[\s.]{1,9}$/gu, '');
+    const isStandardTitle = wholeIn(standardTitles(lexicon), said) !== null && partCount(said) < t.colonTitleWords;
+    const isEmpty = after === '' || lexicon.language.general.none.includes(after);
+    const isHead = (isStandardTitle || isEmpty) && !headsPeople(said, lexicon) && labelRole(said, lexicon) === null;
+    return isHead ? [{ block, title, said, isStandardTitle }] : [];
   });
-  const isRow = found.length >= t.leastParts && found.some(({ isRitual }) => isRitual);
-  const isAgain = new Set(found.map(({ said }) => said)).size < found.length;
-  return new Map(isRow && !isAgain ? found.map(({ block, title }) => [block, title]) : []);
+  const isRow = found.length >= t.minParts && found.some(({ isStandardTitle }) => isStandardTitle);
+  const isRepeated = new Set(found.map(({ said }) => said)).size < found.length;
+  return new Map(isRow && !isRepeated ? found.map(({ block, title }) => [block, title]) : []);
 }
 
-const rituals = perLexicon(({ language }: Lexicon) => phraseBook(language.items.ritual));
+const standardTitles = perLexicon(({ language }: Lexicon) => phraseBook(language.items.ritual));
 
 /** An item headed by a block; with a `title` inside the block, the block is also the item's text. */
 function itemFrom(

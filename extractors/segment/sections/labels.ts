@@ -96,8 +96,8 @@ function labelOf(layout: Layout, folded: string, lexicon: Lexicon, block: Block)
   const lead = /^[\s•●▪*_-]{0,6}/u.exec(text)?.[0].length ?? 0;
   const colon = text.slice(0, longest + 2).search(/:(?:\s|$)/u);
   const whole = text.length <= longest ? labelRole(text.slice(lead), lexicon) : null;
-  const isText = () => isSentence(text, block) || tellsVote(whole, text, lexicon);
-  if (whole && standsAlone(block) && !isText() && !isRest(layout, block))
+  const isText = () => isSentence(text, block) || reportsVote(whole, text, lexicon);
+  if (whole && isStandalone(block) && !isText() && !isRest(layout, block))
     return { role: whole, heading: { start: block.start, end: block.end }, bodyStart: block.end };
   if (colon > 0) {
     const role = labelRole(text.slice(lead, colon), lexicon) ?? countedRole(text.slice(lead, colon), lexicon);
@@ -118,7 +118,7 @@ function countedRole(text: string, lexicon: Lexicon): SectionRole | null {
 }
 
 /** One short block of at most two lines. */
-function standsAlone(block: Block): boolean {
+function isStandalone(block: Block): boolean {
   return block.lines.length <= 2;
 }
 
@@ -145,7 +145,7 @@ function isSentence(text: string, block: Block): boolean {
 }
 
 /** `Rådmannens innstilling enstemmig vedtatt`: a proposal followed by its result, not a label. */
-function tellsVote(role: SectionRole | null, text: string, lexicon: Lexicon): boolean {
+function reportsVote(role: SectionRole | null, text: string, lexicon: Lexicon): boolean {
   return (role === 'recommendation' || role === 'proposal') && hasPhrase(votedOn(lexicon), text);
 }
 

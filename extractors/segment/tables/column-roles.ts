@@ -40,15 +40,15 @@ export function columnRoles(layout: Layout, folded: string, lexicon: Lexicon): M
     }
     const column = columns.find(({ left }) => Math.abs(left - firstLine(block).box[0]) < t.columnPt);
     if (column && block.cell.column > 0 && !heads.includes(block)) roles.set(block, column.role);
-    const told = columns.find(({ role }) => tellsAll.has(role));
-    if (told && !column && !heads.includes(block) && firstLine(block).box[0] < told.left - t.columnPt)
+    const proceedings = columns.find(({ role }) => proceedingsRoles.has(role));
+    if (proceedings && !column && !heads.includes(block) && firstLine(block).box[0] < proceedings.left - t.columnPt)
       roles.set(block, 'background');
   }
   return roles;
 }
 
 /** Text left of a column with these roles is agenda text, not a decision. */
-const tellsAll: ReadonlySet<SectionRole> = new Set(['decision', 'discussion']);
+const proceedingsRoles: ReadonlySet<SectionRole> = new Set(['decision', 'discussion']);
 
 function rowOf(layout: Layout, first: Block): Block[] {
   const at = layout.blocks.indexOf(first);
@@ -70,9 +70,11 @@ function isHeadRow(row: readonly Block[]): boolean {
 function headed(layout: Layout, folded: string, lexicon: Lexicon, row: readonly Block[]): HeadedColumn[] {
   if (!isHeadRow(row)) return [];
   let labelled = false;
-  const isTold = row.some((block) => beforeDeciding.has(sectionLabel(layout, folded, lexicon, block)?.role ?? null));
+  const hasDiscussion = row.some((block) =>
+    beforeDeciding.has(sectionLabel(layout, folded, lexicon, block)?.role ?? null),
+  );
   return row.slice(1).flatMap((block) => {
-    const printed = holdsAmounts(layout, block) ? null : headRole(layout, folded, lexicon, block, isTold);
+    const printed = holdsAmounts(layout, block) ? null : headRole(layout, folded, lexicon, block, hasDiscussion);
     const role = printed === 'decision' && holdsNames(layout, lexicon, block) ? 'next-steps' : printed;
     labelled ||= role !== null;
     return labelled ? [{ role: role ?? 'next-steps', left: firstLine(block).box[0] }] : [];
@@ -102,12 +104,13 @@ function holdsNames({ text, blocks }: Layout, lexicon: Lexicon, head: Block): bo
     .filter((line) => line !== headed);
   const named = new Set(below.filter((line) => initials.test(line)));
   const others = below.filter((line) => !initials.test(line));
-  if (named.size === 0) return others.length > 1 && others.every((line) => someone.test(line) && !tells(line, lexicon));
+  if (named.size === 0)
+    return others.length > 1 && others.every((line) => someone.test(line) && !statesOutcome(line, lexicon));
   return others.length === 0 || (named.size > 1 && others.every((line) => someone.test(line)));
 }
 
 /** `Approved`, `No objection`: an outcome. */
-function tells(line: string, lexicon: Lexicon): boolean {
+function statesOutcome(line: string, lexicon: Lexicon): boolean {
   return hasPhrase(outcomes(lexicon), fold(line));
 }
 
@@ -133,12 +136,20 @@ const taskHeads = perLexicon(({ language }: Lexicon) => phraseBook(language.hand
 const beforeDeciding: ReadonlySet<SectionRole | null> = new Set(['background', 'discussion']);
 
 /** A "Minutes/Decision" column is discussion, unless another column has the background or discussion. */
-function headRole(layout: Layout, folded: string, lexicon: Lexicon, block: Block, isTold: boolean): SectionRole | null {
+function headRole(
+  layout: Layout,
+  folded: string,
+  lexicon: Lexicon,
+  block: Block,
+  hasDiscussion: boolean,
+): SectionRole | null {
   const label = sectionLabel(layout, folded, lexicon, block);
   if (label) return label.bodyStart === block.end ? label.role : null;
   const parts = folded.slice(block.start, block.end).split('/');
   const roles = parts.length === 2 ? parts.map((part) => labelRole(part, lexicon)) : [];
   return (
-    roles.find((role) => role === (isTold ? 'decision' : 'discussion')) ?? roles.find((role) => role !== null) ?? null
+    roles.find((role) => role === (hasDiscussion ? 'decision' : 'discussion')) ??
+    roles.find((role) => role !== null) ??
+    null
   );
 }

@@ -15,7 +15,7 @@ import { type NumberMark, numberMark } from '../numbering/marks.ts';
 import { bodyNameAt } from '../outline/lead-lines.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { sameRow, standsFree } from './lone-cells.ts';
+import { isAloneInRow, sameRow } from './lone-cells.ts';
 
 interface DocketRow {
   /** Block index range; the end is exclusive. */
@@ -102,7 +102,7 @@ function titleBeside(
   const search = (indices: readonly number[]) => {
     for (const at of indices) {
       const block = blocks[at];
-      if (!block || (standsFree({ blocks }, at) && isLabel(block))) return undefined;
+      if (!block || (isAloneInRow({ blocks }, at) && isLabel(block))) return undefined;
       const title = titleAt.get(at);
       if (title && !title.runIn) return title;
       if (partCount(block.lines.map(({ text }) => text).join(' ')) > t.titleLineWords) return undefined;

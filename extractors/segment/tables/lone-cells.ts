@@ -5,11 +5,11 @@ import type { Block, Layout } from '../../layout/model.ts';
  * True outside a table, or alone in a row that layout analysis added to the table above. A time beside it and
  * further paragraphs in its cell are ignored: `9:15 | CLERK – Bo Lund brought: | two bills`.
  */
-export function standsFree({ blocks }: Pick<Layout, 'blocks'>, at: number): boolean {
+export function isAloneInRow({ blocks }: Pick<Layout, 'blocks'>, at: number): boolean {
   const block = blocks[at];
-  const [before, behind] = [blocks[at - 1], blocks[at + 1]];
+  const [before, after] = [blocks[at - 1], blocks[at + 1]];
   if (!block) return false;
-  const others = [before, behind].filter((other) => other !== undefined && sameRow(block, other));
+  const others = [before, after].filter((other) => other !== undefined && sameRow(block, other));
   if (block.cell === null || others.length === 0) return true;
   const { column } = block.cell;
   return isTimeOfDay(before) && others.every((other) => other === before || other?.cell?.column === column);

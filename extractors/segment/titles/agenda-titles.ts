@@ -6,7 +6,7 @@
 //   Ad 2: Approved.                 Ann Holm was elected.
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { comesAgain, entryRuns } from '../document/announced.ts';
+import { entryRuns, recurs } from '../document/agenda-entries.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
@@ -25,12 +25,12 @@ export function withAgendaTitles(
   lexicon: Lexicon,
   candidates: readonly Candidate[],
 ): readonly Candidate[] {
-  const run = entryRuns(folded, candidates).find((entries) => entries.length >= t.leastParts && entries[0]?.mark);
+  const run = entryRuns(folded, candidates).find((entries) => entries.length >= t.minParts && entries[0]?.mark);
   const last = run?.at(-1);
   if (!run || !last || run[0]?.mark?.value[0] !== 1) return candidates;
   const below = layout.blocks.flatMap((block, at) => (at > last.at ? bareNumber(folded, lexicon, run, block, at) : []));
   const bare = below.filter((one, i) => below.findIndex(({ entry }) => entry === one.entry) === i);
-  if (candidates.some((other) => other.at > last.at && run.some((entry) => comesAgain(folded, entry, other))))
+  if (candidates.some((other) => other.at > last.at && run.some((entry) => recurs(folded, entry, other))))
     return candidates;
   if (bare.length < t.repeatedEntries * run.length || !rises(bare)) return candidates;
   const [first] = bare;
@@ -65,7 +65,7 @@ function headed({ entry, at, block, mark }: Bare): Candidate {
     mark,
     number: { start: block.start + mark.numberStart, end: block.start + mark.numberEnd },
     heading: { start: block.start, end: block.start + mark.end },
-    look: { ...entry.look, bold: line.bold, underlined: line.underlined, indent: line.box[0] },
+    style: { ...entry.style, bold: line.bold, underlined: line.underlined, indent: line.box[0] },
     runIn: block.end > block.start + mark.end,
   };
 }

@@ -7,17 +7,17 @@ import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 /** Short function words only: longer ones ("møte") may end a title. */
-const smallWords = perLexicon(
+const functionWords = perLexicon(
   ({ language }: Lexicon) => new Set(language.general.functionWords.filter((word) => word.length <= t.smallWord)),
 );
 
 /** Characters examined at the end of a title, to avoid scanning all of it. */
-const lastSigns = 13;
+const tailLength = 13;
 
 /** `1. Att  ⇥  the report be noted`: a function word in one cell, the clause that it opens in the next. */
 export function opensClause({ blocks }: Layout, title: string, lexicon: Lexicon, at: number): boolean {
   const [block, next] = [blocks[at], blocks[at + 1]];
-  return block !== undefined && next !== undefined && smallWords(lexicon).has(title) && sameRow(block, next);
+  return block !== undefined && next !== undefined && functionWords(lexicon).has(title) && sameRow(block, next);
 }
 
 /**
@@ -34,13 +34,13 @@ export function isSentenceTitle(
   const words = blankParts(text.slice(start, end));
   if (words < t.stoppedTitle) return false;
   if (text[end] === ':') return true;
-  const tail = text.slice(Math.max(start, end - lastSigns), end);
+  const tail = text.slice(Math.max(start, end - tailLength), end);
   if (/\s(?:19|20)\d{2}\.$/u.test(tail)) return words > t.shortTitle;
   if (/(?:\p{Ll}{2}|\d)[.!?]["”)]?$/u.test(tail)) return true;
   const below = blocks[next];
-  const goesOn = below !== undefined && /^\p{Ll}{2}/u.test(text.slice(below.start, below.start + 2));
+  const continues = below !== undefined && /^\p{Ll}{2}/u.test(text.slice(below.start, below.start + 2));
   return (
-    goesOn ||
-    smallWords(lexicon).has(/\p{L}{1,12}$/u.exec(folded.slice(Math.max(start, end - lastSigns), end))?.[0] ?? '')
+    continues ||
+    functionWords(lexicon).has(/\p{L}{1,12}$/u.exec(folded.slice(Math.max(start, end - tailLength), end))?.[0] ?? '')
   );
 }

@@ -63,10 +63,10 @@ const shortestTitle = 3;
 /** `ANNOUNCEMENTS: None`, `Old business — none.`: returns the offset of the separator before the word for none. */
 function emptyPlace(text: string, folded: string, lexicon: Lexicon, { start, end }: Span): number | null {
   if (end - start > longestEmptyPlace) return null;
-  const behind = /\s?[:–—]\s([^:–—]{2,20})$/u.exec(text.slice(start, end));
-  if (!behind?.[1] || behind.index < shortestTitle) return null;
-  const said = folded.slice(end - behind[1].length, end).replace(/\.$/u, '');
-  return lexicon.language.general.none.includes(said) ? start + behind.index : null;
+  const after = /\s?[:–—]\s([^:–—]{2,20})$/u.exec(text.slice(start, end));
+  if (!after?.[1] || after.index < shortestTitle) return null;
+  const said = folded.slice(end - after[1].length, end).replace(/\.$/u, '');
+  return lexicon.language.general.none.includes(said) ? start + after.index : null;
 }
 
 /**
@@ -93,10 +93,10 @@ function plainLead(text: string, whole: Span): number | null {
   const printed = text.slice(whole.start, Math.min(whole.end, whole.start + 300));
   const found = /^(\p{Lu}[^.:–—\n]{2,60}?)(?:\s?[–—]\s?|:\s|\s[-~]\s?|-\s)(?=\S)/u.exec(printed);
   if (!found?.[1] || partCount(found[1]) > t.leadWords || endsInBrackets(found[1])) return null;
-  const behind = text.slice(whole.start + found[0].length, whole.end);
+  const after = text.slice(whole.start + found[0].length, whole.end);
   const isCapitals =
     found[1] === found[1].toUpperCase() && /\p{Lu}{3}/u.test(found[1]) && found[0].trim().endsWith(':');
-  return isCapitals || partCount(behind) >= t.leadText ? found[1].length : null;
+  return isCapitals || partCount(after) >= t.leadText ? found[1].length : null;
 }
 
 /** Where a bold or underlined lead ends, if the first line has one after `start`. */
@@ -212,8 +212,8 @@ function endsInBrackets(lead: string): boolean {
 function capitalsLead(printed: string): number | null {
   const found = /^(?:[\p{Lu}&/'’.-]{1,30},?\s){2,12}(?=\p{Lu}\s?\p{Ll})/u.exec(printed.slice(0, 200))?.[0];
   if (!found || (found.match(/\p{Lu}/gu) ?? []).length < t.capitalsLead) return null;
-  const behind = printed.slice(found.length);
-  return partCount(behind) >= t.leadText && /[.!?]["”)]?(?:\s|$)/u.test(behind) ? found.length : null;
+  const after = printed.slice(found.length);
+  return partCount(after) >= t.leadText && /[.!?]["”)]?(?:\s|$)/u.test(after) ? found.length : null;
 }
 
 /** A colon ends a title of a few words, or one in capitals. */

@@ -1,7 +1,7 @@
 // Detects active content (scripts, launch actions, media) in a PDF without running it.
 import type { Dict, Page, PdfDocument } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import { core } from '../patches/pdfjs.ts';
-import { readable } from './fallible.ts';
+import { readOr } from './fallible.ts';
 
 /** Actions (ISO 32000-1, table 198) other than navigation. */
 const actions = new Map([
@@ -41,7 +41,7 @@ export function documentActions({ catalog }: PdfDocument, found: Set<string>): v
 export function pageActions({ pageDict, annotations: list }: Page, { xref }: PdfDocument, found: Set<string>): void {
   noteTriggers(pageDict, found);
   for (const entry of list) {
-    const annotation = readable(() => xref.fetchIfRef(entry), null);
+    const annotation = readOr(() => xref.fetchIfRef(entry), null);
     if (!(annotation instanceof core.Dict)) continue;
     noteAction(entryOf(annotation, 'A'), found);
     noteTriggers(annotation, found);
@@ -63,12 +63,12 @@ function noteAction(first: unknown, found: Set<string>): void {
     const dict: Dict = action;
     const kind = actions.get(nameOf(entryOf(dict, 'S')));
     if (kind !== undefined) found.add(kind);
-    [action] = [readable(() => dict.getArray('Next'), null)].flat();
+    [action] = [readOr(() => dict.getArray('Next'), null)].flat();
   }
 }
 
 function entryOf(dict: Dict, key: string): unknown {
-  return readable(() => dict.get(key), null);
+  return readOr(() => dict.get(key), null);
 }
 
 function nameOf(value: unknown): string {

@@ -2,13 +2,13 @@
 import type { OutlineItem, PdfDocument } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import type { DocumentInfo } from '../../../schemas/pages.ts';
 import { core } from '../patches/pdfjs.ts';
-import { readable } from './fallible.ts';
+import { readOr } from './fallible.ts';
 import { isoDate } from './pdf-date.ts';
 
 /** Longer titles, names and labels are truncated (characters). */
 const longestText = 1_000;
 /** Limit on outline entries and embedded files; real documents have hundreds. */
-const mostEntries = 10_000;
+const maxEntries = 10_000;
 const deepestOutline = 20;
 
 /** `pagesKept` bounds the page labels; `activeContent` is what was found while the pages were read. */
@@ -28,7 +28,7 @@ export async function documentInfo(
     producer: text('Producer'),
     createdAt: typeof created === 'string' ? isoDate(created) : null,
     encrypted: xref.encrypt !== null && xref.encrypt !== undefined,
-    attachmentsEmbedded: readable(() => attachmentNames(document), []),
+    attachmentsEmbedded: readOr(() => attachmentNames(document), []),
     outline: await outlineOf(document, catalog.documentOutline ?? []),
     pageLabels: catalog.pageLabels?.slice(0, pagesKept).map((label) => label.slice(0, longestText)) ?? null,
     activeContent: [...activeContent].sort(),
@@ -47,7 +47,7 @@ function printable(value: unknown): string | null {
 function attachmentNames({ catalog }: PdfDocument): string[] {
   const names: string[] = [];
   for (const [key, { filename }] of catalog.attachments ?? []) {
-    if (names.length < mostEntries) names.push(printable(filename) ?? printable(key) ?? 'unnamed');
+    if (names.length < maxEntries) names.push(printable(filename) ?? printable(key) ?? 'unnamed');
   }
   return names;
 }
@@ -59,7 +59,7 @@ async function outlineOf(document: PdfDocument, items: readonly OutlineItem[]): 
   const entries: OutlineEntry[] = [];
   const walk = async (level: number, children: readonly OutlineItem[]): Promise<void> => {
     for (const { title, dest, items: below } of children) {
-      if (entries.length >= mostEntries) return;
+      if (entries.length >= maxEntries) return;
       entries.push({ title: printable(title) ?? '', level, page: await pageOf(document, dest) });
       if (level < deepestOutline) await walk(level + 1, below);
     }
@@ -70,7 +70,7 @@ async function outlineOf(document: PdfDocument, items: readonly OutlineItem[]): 
 
 /** 1-based page of a destination: `[page, …]`, or a name to look up. Null if unresolved. */
 async function pageOf({ catalog, numPages }: PdfDocument, dest: unknown): Promise<number | null> {
-  const explicit = typeof dest === 'string' ? readable(() => catalog.getDestination(dest), null) : dest;
+  const explicit = typeof dest === 'string' ? readOr(() => catalog.getDestination(dest), null) : dest;
   const [target] = Array.isArray(explicit) ? explicit : [];
   const index = target instanceof core.Ref ? await indexOf(catalog, target) : target;
   return typeof index === 'number' && Number.isInteger(index) && index >= 0 && index < numPages ? index + 1 : null;

@@ -12,8 +12,8 @@ import { documentInfo } from './document-info.ts';
 import { codeOf, type OpenPdf, openPdf } from './open-pdf.ts';
 
 /** An error that fails the whole document. */
-export class DocumentFault extends Error {
-  override readonly name = 'DocumentFault';
+export class DocumentError extends Error {
+  override readonly name = 'DocumentError';
   readonly code: DocumentFaultCode;
 
   constructor(code: DocumentFaultCode, message: string, options?: ErrorOptions) {
@@ -22,17 +22,17 @@ export class DocumentFault extends Error {
   }
 }
 
-/** Emits each page as soon as it is read. Rejects with a `DocumentFault`. */
+/** Emits each page as soon as it is read. Rejects with a `DocumentError`. */
 export async function readPdf(
   bytes: Uint8Array,
   limits: ReadLimits,
-  handOver: (page: PageModel) => void,
+  onPage: (page: PageModel) => void,
 ): Promise<DocumentInfo> {
   limitStreams(limits.streamBytes);
   const pdf = await opened(bytes);
   try {
-    refuseShells(pdf.document);
-    return await readPages(pdf, limits, handOver);
+    rejectUnsupported(pdf.document);
+    return await readPages(pdf, limits, onPage);
   } finally {
     await pdf.close();
   }
@@ -42,40 +42,40 @@ async function opened(bytes: Uint8Array): Promise<OpenPdf> {
   try {
     return await openPdf(bytes);
   } catch (error) {
-    refuseBombs();
+    rejectOversizedStreams();
     const code = codeOf(error);
-    throw new DocumentFault(code, openingFaults[code], { cause: error });
+    throw new DocumentError(code, openErrorMessages[code], { cause: error });
   }
 }
 
-const openingFaults: Readonly<Record<ReturnType<typeof codeOf>, string>> = {
+const openErrorMessages: Readonly<Record<ReturnType<typeof codeOf>, string>> = {
   encrypted: 'The PDF can only be opened with a password.',
   not_pdf: 'The file begins like a PDF, but what follows is not one; it may be cut off.',
   malformed: 'The PDF is damaged: its list of pages cannot be read.',
 };
 
-function refuseBombs(): void {
+function rejectOversizedStreams(): void {
   if (streamsStopped() === 0) return;
-  throw new DocumentFault('limit', 'The PDF holds compressed data that unpacks to more than the limit `streamBytes`.');
+  throw new DocumentError('limit', 'The PDF holds compressed data that unpacks to more than the limit `streamBytes`.');
 }
 
 /** Rejects XFA forms and PDF portfolios, whose pages are only placeholders. */
-function refuseShells({ catalog, numPages }: PdfDocument): void {
+function rejectUnsupported({ catalog, numPages }: PdfDocument): void {
   const form = catalog.acroForm;
   const fields = form?.getArray('Fields');
   const isEmptyForm = !Array.isArray(fields) || fields.length === 0;
   if (form?.has('XFA') && (catalog.needsRendering || isEmptyForm)) {
-    throw new DocumentFault(
+    throw new DocumentError(
       'unsupported',
       'The PDF is an XFA form: its pages are made only when it is opened in Adobe Reader.',
     );
   }
   if (catalog.collection !== null && (catalog.attachments?.size ?? 0) > 0 && numPages <= 1) {
-    throw new DocumentFault('unsupported', 'The PDF is a portfolio: a cover page around other files.');
+    throw new DocumentError('unsupported', 'The PDF is a portfolio: a cover page around other files.');
   }
 }
 
-async function readPages(pdf: OpenPdf, limits: ReadLimits, handOver: (page: PageModel) => void): Promise<DocumentInfo> {
+async function readPages(pdf: OpenPdf, limits: ReadLimits, onPage: (page: PageModel) => void): Promise<DocumentInfo> {
   const { document } = pdf;
   const active = new Set<string>();
   documentActions(document, active);
@@ -85,13 +85,13 @@ async function readPages(pdf: OpenPdf, limits: ReadLimits, handOver: (page: Page
   let characters = 0;
   for (let number = 1; number <= last && performance.now() < deadline; number += 1) {
     const page = await pageOrFailure(pdf, number, limits, active);
-    refuseBombs();
+    rejectOversizedStreams();
     characters += page.words.reduce((sum, { text }) => sum + text.length + 1, 0);
     if (characters > limits.characters) break;
-    handOver(page);
+    onPage(page);
     failures.push(page.failed);
   }
-  refuseUnreadable(failures, characters > limits.characters);
+  rejectUnreadable(failures, characters > limits.characters);
   return documentInfo(document, failures.length, active);
 }
 
@@ -99,15 +99,15 @@ async function readPages(pdf: OpenPdf, limits: ReadLimits, handOver: (page: Page
  * `failures` has the error code or null of each emitted page; `tooMany` means the next page exceeded the
  * character limit.
  */
-function refuseUnreadable(failures: readonly (string | null)[], tooMany: boolean): void {
+function rejectUnreadable(failures: readonly (string | null)[], tooMany: boolean): void {
   if (failures.includes(null)) return;
   if (failures.includes('limit') || tooMany) {
-    throw new DocumentFault(
+    throw new DocumentError(
       'limit',
       'The pages have more characters than the limits `pageCharacters` or `characters`.',
     );
   }
-  throw new DocumentFault('malformed', 'Not one page of the PDF can be read.');
+  throw new DocumentError('malformed', 'Not one page of the PDF can be read.');
 }
 
 /** An unreadable page is marked as failed and does not fail the document. */
@@ -120,7 +120,7 @@ async function pageOrFailure(
   let page: Page | null = null;
   try {
     page = await pdf.document.getPage(number - 1);
-    refuseMissingContent(page);
+    rejectMissingContent(page);
     pageActions(page, pdf.document, active);
     return await readPage(pdf, page, number, limits);
   } catch (error) {
@@ -130,10 +130,10 @@ async function pageOrFailure(
 }
 
 /** pdf.js treats a missing content stream as an empty page, but a truly empty page has no Contents entry. */
-function refuseMissingContent({ pageDict, content }: Page): void {
+function rejectMissingContent({ pageDict, content }: Page): void {
   if (!pageDict.has('Contents') || content instanceof core.BaseStream) return;
   const parts = Array.isArray(content) ? content : [null];
   if (parts.length > 0 && parts.every((part) => !(part instanceof core.BaseStream))) {
-    throw new DocumentFault('malformed', 'The content of the page is missing.');
+    throw new DocumentError('malformed', 'The content of the page is missing.');
   }
 }

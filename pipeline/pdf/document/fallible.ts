@@ -4,7 +4,7 @@
  * pdf.js throws on a damaged object. For metadata (font weight, outline, embedded files) reading continues
  * with `otherwise`, as if the file did not have the entry.
  */
-export function readable<Value>(get: () => Value, otherwise: Value): Value {
+export function readOr<Value>(get: () => Value, otherwise: Value): Value {
   try {
     return get();
   } catch {

@@ -17,18 +17,18 @@ export interface OpenPdf {
 }
 
 /** The loaded fonts of each open document. */
-const shelves = new WeakMap<Handler, Map<string, FontFace>>();
+const fontsByHandler = new WeakMap<Handler, Map<string, FontFace>>();
 
 core.TranslatedFont.prototype.send = function send(this: TranslatedFont, handler: Handler): void {
-  const shelf = shelves.get(handler);
-  if (shelf !== undefined && !shelf.has(this.loadedName)) shelf.set(this.loadedName, fontFace(this));
+  const loaded = fontsByHandler.get(handler);
+  if (loaded !== undefined && !loaded.has(this.loadedName)) loaded.set(this.loadedName, fontFace(this));
 };
 
 /** Rejects with pdf.js exceptions; `codeOf` maps them to error codes. */
 export async function openPdf(bytes: Uint8Array): Promise<OpenPdf> {
   const fonts = new Map<string, FontFace>();
   const handler: Handler = { ...packageData };
-  shelves.set(handler, fonts);
+  fontsByHandler.set(handler, fonts);
   const manager = new core.LocalPdfManager({
     source: bytes,
     docId: 'document',

@@ -3,7 +3,7 @@ import type { Bounds, Matrix } from '../matrix.ts';
 import { lines } from '../thresholds.ts';
 
 /** One subpath in display points. */
-export interface Piece {
+export interface Subpath {
   readonly kind: 'rectangle' | 'straight' | 'curved';
   readonly bounds: Bounds;
   /** `x, y, x, y, …`; for `curved` subpaths only the ends of the curves. */
@@ -21,13 +21,13 @@ interface Draft {
   closed: boolean;
 }
 
-/** Given path data and the matrix to display points, its subpaths in order; at most `most` of them. */
-export function piecesOf(data: Float32Array, matrix: Matrix, most: number): readonly Piece[] {
-  const pieces: Piece[] = [];
+/** Given path data and the matrix to display points, its subpaths in order; at most `max` of them. */
+export function subpathsOf(data: Float32Array, matrix: Matrix, max: number): readonly Subpath[] {
+  const subpaths: Subpath[] = [];
   let draft: Draft = emptyDraft();
   const end = (): void => {
-    const piece = pieceOf(draft);
-    if (piece !== null && pieces.length < most) pieces.push(piece);
+    const subpath = subpathOf(draft);
+    if (subpath !== null && subpaths.length < max) subpaths.push(subpath);
     draft = emptyDraft();
   };
   for (let at = 0; at < data.length; ) {
@@ -44,7 +44,7 @@ export function piecesOf(data: Float32Array, matrix: Matrix, most: number): read
     else break;
   }
   end();
-  return pieces;
+  return subpaths;
 }
 
 function emptyDraft(): Draft {
@@ -58,7 +58,7 @@ function addPoint({ points }: Draft, data: Float32Array, at: number, [a, b, c, d
   return at + 2;
 }
 
-function pieceOf({ points, curved, closed }: Draft): Piece | null {
+function subpathOf({ points, curved, closed }: Draft): Subpath | null {
   if (points.length < 4 || points.some((value) => !Number.isFinite(value))) return null;
   const bounds = boundsOfPoints(points);
   if (curved) return { kind: 'curved', bounds, points, closed };

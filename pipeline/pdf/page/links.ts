@@ -14,12 +14,12 @@ const longestUrl = 2_048;
 const addresses = /^(?:https?:|ftp:|mailto:|tel:)/i;
 const scheme = /^[a-z][a-z0-9+.-]*:/i;
 
-export async function linksOf(page: Page, { toDisplay }: PageFrame, most: number): Promise<Link[]> {
+export async function linksOf(page: Page, { toDisplay }: PageFrame, max: number): Promise<Link[]> {
   const links: Link[] = [];
   for (const { data } of await page._parsedAnnotations) {
     const url = urlOf(data);
     const rect = boundsOf(data.rect);
-    if (url !== null && rect !== null && links.length < most) links.push({ box: boxOf(imageOf(toDisplay, rect)), url });
+    if (url !== null && rect !== null && links.length < max) links.push({ box: boxOf(imageOf(toDisplay, rect)), url });
   }
   return links;
 }

@@ -5,7 +5,7 @@ import type { ReadLimits } from '../../limits.ts';
 import type { OpenPdf } from '../document/open-pdf.ts';
 import { graphicsOperators } from '../graphics/graphics-operators.ts';
 import { outlineRows } from '../graphics/outline-rows.ts';
-import { paintingCodes, pathOperators } from '../graphics/path-operators.ts';
+import { paintModeCodes, pathOperators } from '../graphics/path-operators.ts';
 import { rulesOf } from '../graphics/rules.ts';
 import { boundsOf, boxOf, rounded } from '../matrix.ts';
 import { core } from '../patches/pdfjs.ts';
@@ -15,13 +15,13 @@ import { textTrust } from '../text/text-trust.ts';
 import { twinGlyphs } from '../text/twin-glyphs.ts';
 import { linksOf } from './links.ts';
 import { type PageFrame, pageFrame } from './page-frame.ts';
-import { openSheet, type Sheet } from './page-state.ts';
+import { createPageState, type PageState } from './page-state.ts';
 import { pageWords } from './page-words.ts';
-import { groundOf } from './visibility.ts';
+import { backdropOf } from './visibility.ts';
 
 /** Operator handlers, indexed by pdf.js operator code. */
 const operators = operatorTable({ ...textOperators, ...graphicsOperators, ...pathOperators });
-const paintings = paintingCodes(core.OPS);
+const paintModes = paintModeCodes(core.OPS);
 
 function operatorTable(byName: Readonly<Record<string, Operator>>): readonly (Operator | undefined)[] {
   const table: (Operator | undefined)[] = [];
@@ -48,19 +48,19 @@ export class PageTooFull extends Error {
 
 /** Reads the page with a 1-based number. Rejects if it is unreadable. */
 export async function readPage(pdf: OpenPdf, page: Page, number: number, limits: ReadLimits): Promise<PageModel> {
-  const sheet = await paintedSheet(pdf, page, number, limits);
-  const { frame, coats, images, areas } = sheet;
+  const pageState = await interpretPage(pdf, page, number, limits);
+  const { frame, regions, images, areas } = pageState;
   const { width, height } = frame;
-  const rows = outlineRows(sheet.shapes);
-  const twins = twinGlyphs(sheet.glyphs);
-  const { words, styles, shown } = pageWords(sheet.text.words, groundOf(width, height, coats));
+  const rows = outlineRows(pageState.shapes);
+  const twins = twinGlyphs(pageState.glyphs);
+  const { words, styles, shown } = pageWords(pageState.text.words, backdropOf(width, height, regions));
   return {
     ...blankPage(number, frame),
     textSource: words.length > 0 ? 'text-layer' : 'none',
-    textTrust: textTrust(sheet.text.words, shown, sheet.text.controls),
+    textTrust: textTrust(pageState.text.words, shown, pageState.text.controls),
     styles,
     words,
-    rules: rulesOf(sheet.strokes),
+    rules: rulesOf(pageState.strokes),
     areas: areas.map(({ bounds, fill }) => ({ box: boxOf(bounds), fill })),
     images,
     links: await linksOf(page, frame, limits.pageDrawings),
@@ -69,36 +69,36 @@ export async function readPage(pdf: OpenPdf, page: Page, number: number, limits:
   };
 }
 
-async function paintedSheet(pdf: OpenPdf, page: Page, number: number, limits: ReadLimits): Promise<Sheet> {
+async function interpretPage(pdf: OpenPdf, page: Page, number: number, limits: ReadLimits): Promise<PageState> {
   const { fonts, layers, handler } = pdf;
-  const { pageDrawings: mostDrawings, pageCharacters: mostCharacters } = limits;
-  const sheet = openSheet({ frame: frameOf(page), layers, fonts, paintings, mostDrawings, mostCharacters });
+  const { pageDrawings: maxDrawings, pageCharacters: maxCharacters } = limits;
+  const pageState = createPageState({ frame: frameOf(page), layers, fonts, paintModes, maxDrawings, maxCharacters });
   const task = new core.WorkerTask(`page ${number}`);
   const intent = core.RenderingIntentFlag.DISPLAY | core.RenderingIntentFlag.OPLIST;
-  const { sink, fault } = sinkFor(sheet);
+  const { sink, firstError } = sinkFor(pageState);
   await page.getOperatorList({ handler, sink, task, intent });
-  if (fault() !== null) throw fault();
-  if (sheet.text.full) throw new PageTooFull('The page has more characters than it may');
-  endRow(sheet.text);
-  return sheet;
+  if (firstError() !== null) throw firstError();
+  if (pageState.text.full) throw new PageTooFull('The page has more characters than it may');
+  endRow(pageState.text);
+  return pageState;
 }
 
 /** pdf.js swallows errors thrown by the sink, so the first one is saved and rethrown by the caller. */
-function sinkFor(sheet: Sheet): { sink: OperatorSink; fault: () => unknown } {
-  let fault: unknown = null;
+function sinkFor(pageState: PageState): { sink: OperatorSink; firstError: () => unknown } {
+  let firstError: unknown = null;
   const enqueue = (chunk: OperatorChunk): void => {
     try {
-      paint(sheet, chunk);
+      paint(pageState, chunk);
     } catch (error) {
-      fault ??= error;
+      firstError ??= error;
     }
   };
-  return { sink: { ready: Promise.resolve(), enqueue }, fault: () => fault };
+  return { sink: { ready: Promise.resolve(), enqueue }, firstError: () => firstError };
 }
 
-function paint(sheet: Sheet, { fnArray, argsArray, length }: OperatorChunk): void {
+function paint(pageState: PageState, { fnArray, argsArray, length }: OperatorChunk): void {
   for (let index = 0; index < length; index += 1) {
-    operators[fnArray[index] ?? 0]?.(sheet, argsArray[index] ?? []);
+    operators[fnArray[index] ?? 0]?.(pageState, argsArray[index] ?? []);
   }
 }
 

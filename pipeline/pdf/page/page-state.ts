@@ -9,7 +9,7 @@ import type { GlyphCounts } from '../text/twin-glyphs.ts';
 import type { PageFrame } from './page-frame.ts';
 
 /** A painted region with its position in the painting order. */
-export interface Coat {
+export interface PaintedRegion {
   readonly order: number;
   readonly bounds: Bounds;
   /** `#rrggbb` if all of `bounds` has that colour; null if unknown. */
@@ -29,14 +29,14 @@ export interface PaintedArea {
   readonly fill: string | null;
 }
 
-export interface Sheet {
+export interface PageState {
   readonly frame: PageFrame;
   readonly layers: Layers;
   readonly fonts: ReadonlyMap<string, FontFace>;
   /** The paint mode of each path-painting operator, by pdf.js operator code. */
-  readonly paintings: ReadonlyMap<number, Painting>;
+  readonly paintModes: ReadonlyMap<number, PaintMode>;
   /** How many drawings of each kind are kept. */
-  readonly mostDrawings: number;
+  readonly maxDrawings: number;
   state: GraphicsState;
   readonly saved: GraphicsState[];
   /** For each open marked-content sequence, whether it is in a hidden layer. */
@@ -49,7 +49,7 @@ export interface Sheet {
   /** The last operator switched soft masks off, as pdf.js does before an image with a mask of its own. */
   maskedImageNext: boolean;
   readonly text: PrintedText;
-  readonly coats: Coat[];
+  readonly regions: PaintedRegion[];
   readonly strokes: Stroke[];
   readonly areas: PaintedArea[];
   readonly images: PageImage[];
@@ -58,13 +58,13 @@ export interface Sheet {
   readonly glyphs: GlyphCounts;
 }
 
-export type Painting = 'fill' | 'stroke' | 'both' | 'none';
+export type PaintMode = 'fill' | 'stroke' | 'both' | 'none';
 
-export interface SheetSource extends Pick<Sheet, 'frame' | 'layers' | 'fonts' | 'paintings' | 'mostDrawings'> {
-  readonly mostCharacters: number;
+export interface PageStateOptions extends Pick<PageState, 'frame' | 'layers' | 'fonts' | 'paintModes' | 'maxDrawings'> {
+  readonly maxCharacters: number;
 }
 
-export function openSheet({ mostCharacters, ...source }: SheetSource): Sheet {
+export function createPageState({ maxCharacters, ...source }: PageStateOptions): PageState {
   const { frame } = source;
   return {
     ...source,
@@ -75,8 +75,8 @@ export function openSheet({ mostCharacters, ...source }: SheetSource): Sheet {
     order: 0,
     clipPending: false,
     maskedImageNext: false,
-    text: openText(mostCharacters),
-    coats: [],
+    text: openText(maxCharacters),
+    regions: [],
     strokes: [],
     areas: [],
     images: [],
@@ -88,31 +88,31 @@ export function openSheet({ mostCharacters, ...source }: SheetSource): Sheet {
 /** Deeper nesting than this is an attack; the states below it are then shared. */
 const deepestSave = 5_000;
 
-export function save(sheet: Sheet): void {
-  if (sheet.saved.length < deepestSave) sheet.saved.push(copyOf(sheet.state));
+export function save(page: PageState): void {
+  if (page.saved.length < deepestSave) page.saved.push(copyOf(page.state));
 }
 
-export function restore(sheet: Sheet): void {
-  const before = sheet.saved.pop();
-  if (before !== undefined) sheet.state = before;
+export function restore(page: PageState): void {
+  const before = page.saved.pop();
+  if (before !== undefined) page.state = before;
 }
 
 /** Resets the graphics state, which annotations do not inherit from the page. */
-export function startAfresh(sheet: Sheet): void {
-  sheet.saved.length = 0;
-  sheet.groups.length = 0;
-  sheet.state = initialState(sheet.frame.toDisplay, [0, 0, sheet.frame.width, sheet.frame.height]);
+export function resetState(page: PageState): void {
+  page.saved.length = 0;
+  page.groups.length = 0;
+  page.state = initialState(page.frame.toDisplay, [0, 0, page.frame.width, page.frame.height]);
 }
 
-export function inHiddenLayer(sheet: Sheet): boolean {
-  return sheet.marks.includes(true);
+export function inHiddenLayer(page: PageState): boolean {
+  return page.marks.includes(true);
 }
 
-export function inMask(sheet: Sheet): boolean {
-  return sheet.groups.includes(true);
+export function inMask(page: PageState): boolean {
+  return page.groups.includes(true);
 }
 
 /** Adds to a list unless it is full. */
-export function keep<Item>(sheet: Sheet, list: Item[], item: Item): void {
-  if (list.length < sheet.mostDrawings) list.push(item);
+export function keep<Item>(page: PageState, list: Item[], item: Item): void {
+  if (list.length < page.maxDrawings) list.push(item);
 }

@@ -4,31 +4,31 @@ import { looksSame, white } from '../graphics/colour.ts';
 import type { Bounds } from '../matrix.ts';
 import type { PrintedWord } from '../text/printed-text.ts';
 import { sight } from '../thresholds.ts';
-import type { Coat } from './page-state.ts';
+import type { PaintedRegion } from './page-state.ts';
 
-export interface Ground {
+export interface Backdrop {
   /** Points. */
   readonly width: number;
   readonly height: number;
   /** In painting order. */
-  readonly coats: readonly Coat[];
+  readonly regions: readonly PaintedRegion[];
   /** The opaque regions. */
-  readonly covers: readonly Coat[];
+  readonly covers: readonly PaintedRegion[];
 }
 
-export function groundOf(width: number, height: number, coats: readonly Coat[]): Ground {
-  return { width, height, coats, covers: coats.filter(({ opaque }) => opaque) };
+export function backdropOf(width: number, height: number, regions: readonly PaintedRegion[]): Backdrop {
+  return { width, height, regions, covers: regions.filter(({ opaque }) => opaque) };
 }
 
 /** The reason why a word is hidden, or null if it is visible. */
-export function hiddenReason({ run, bounds }: PrintedWord, ground: Ground): HiddenReason | null {
+export function hiddenReason({ run, bounds }: PrintedWord, backdrop: Backdrop): HiddenReason | null {
   const [x, y] = centreOf(bounds);
-  if (run.unseen) return 'invisible';
-  if (x < 0 || y < 0 || x > ground.width || y > ground.height) return 'off-page';
+  if (run.invisible) return 'invisible';
+  if (x < 0 || y < 0 || x > backdrop.width || y > backdrop.height) return 'off-page';
   if (!isIn(x, y, run.clip)) return 'invisible';
   if (run.em < sight.tinySize) return 'tiny';
-  if (ground.covers.some((coat) => coat.order > run.order && covers(coat.bounds, bounds))) return 'covered';
-  return run.colour !== null && vanishes(run.colour, run.order, x, y, ground.coats) ? 'same-colour' : null;
+  if (backdrop.covers.some((region) => region.order > run.order && covers(region.bounds, bounds))) return 'covered';
+  return run.colour !== null && vanishes(run.colour, run.order, x, y, backdrop.regions) ? 'same-colour' : null;
 }
 
 function centreOf([left, top, right, bottom]: Bounds): readonly [number, number] {
@@ -47,8 +47,8 @@ function covers(cover: Bounds, [left, top, right, bottom]: Bounds): boolean {
 }
 
 /** Whether this text colour matches the background painted before it. */
-function vanishes(colour: string, order: number, x: number, y: number, coats: readonly Coat[]): boolean {
-  const ground = coats.findLast((coat) => coat.order < order && isIn(x, y, coat.bounds));
-  const below = ground === undefined ? white : ground.colour;
+function vanishes(colour: string, order: number, x: number, y: number, regions: readonly PaintedRegion[]): boolean {
+  const backdrop = regions.findLast((region) => region.order < order && isIn(x, y, region.bounds));
+  const below = backdrop === undefined ? white : backdrop.colour;
   return below !== null && looksSame(colour, below);
 }

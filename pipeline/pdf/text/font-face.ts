@@ -1,17 +1,17 @@
 // Extracts the name, weight, slant and vertical metrics of a pdf.js font.
 import type { Dict, Font, TranslatedFont } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
-import { readable } from '../document/fallible.ts';
+import { readOr } from '../document/fallible.ts';
 import { core } from '../patches/pdfjs.ts';
 import { type FontTraits, traitsOfFile, traitsOfName } from './font-traits.ts';
-import type { LetterTable } from './unnamed-glyphs.ts';
+import type { UnicodeMap } from './unmapped-glyphs.ts';
 
 export interface FontFace extends FontTraits {
   readonly name: string;
   readonly vertical: boolean;
   /** The ToUnicode map of a composite font; otherwise null. */
-  readonly named: LetterTable | null;
+  readonly named: UnicodeMap | null;
   /** The font has no Unicode mapping, so its characters are only glyph ids. */
-  readonly nameless: boolean;
+  readonly unmapped: boolean;
   /** Scale from glyph space to text space: [horizontal, vertical], usually 0.001. */
   readonly unit: readonly [number, number];
   /** Text space units per em: 1, unless a Type 3 font counts otherwise. */
@@ -30,7 +30,7 @@ const boldWeight = 600;
 const italicAngle = 4;
 
 export function fontFace({ font, dict }: TranslatedFont): FontFace {
-  const descriptor = readable(() => descriptorOf(dict), null);
+  const descriptor = readOr(() => descriptorOf(dict), null);
   const name = plainName(font.name ?? 'unknown');
   const named = traitsOfName(name);
   const filed = traitsOfFile(font.data);
@@ -45,15 +45,15 @@ export function fontFace({ font, dict }: TranslatedFont): FontFace {
       Math.abs(entry('ItalicAngle')) >= italicAngle,
     vertical: font.vertical === true,
     named: (font.composite && font.toUnicode) || null,
-    nameless: isNameless(font, dict),
+    unmapped: isUnmapped(font, dict),
     ...(font.isType3Font ? drawnMetrics(font) : usualMetrics(font)),
   };
 }
 
 /** Some producers write an identity mapping (`/ToUnicode /Identity-H`) instead of a real one. */
-function isNameless({ composite, toUnicode }: Font, dict: Dict | null): boolean {
+function isUnmapped({ composite, toUnicode }: Font, dict: Dict | null): boolean {
   if (composite !== true || !(toUnicode instanceof core.IdentityToUnicodeMap)) return false;
-  return !(readable(() => dict?.get('ToUnicode'), null) instanceof core.BaseStream);
+  return !(readOr(() => dict?.get('ToUnicode'), null) instanceof core.BaseStream);
 }
 
 /** `ABCDEF+Name` is a subset of the font `Name` (ISO 32000-1, 9.6.4). */
@@ -74,7 +74,7 @@ function descriptorOf(dict: Dict | null): Dict | null {
 }
 
 function numberIn(dict: Dict | null, key: string): number {
-  const value = readable(() => dict?.get(key), 0);
+  const value = readOr(() => dict?.get(key), 0);
   return typeof value === 'number' && Number.isFinite(value) ? value : 0;
 }
 
@@ -95,8 +95,8 @@ function usualMetrics(font: Font): Metrics {
   };
 }
 
-function within(value: number | null | undefined, [least, most]: readonly [number, number]): number | null {
-  return typeof value === 'number' && value >= least && value <= most ? value : null;
+function within(value: number | null | undefined, [min, max]: readonly [number, number]): number | null {
+  return typeof value === 'number' && value >= min && value <= max ? value : null;
 }
 
 function unitOf(font: Font): readonly [number, number] {

@@ -2,7 +2,7 @@
 
 import type { Bounds } from '../matrix.ts';
 import { gaps } from '../thresholds.ts';
-import { accented, isAccent, isControl, isSpace, wordText } from './letters.ts';
+import { accented, isAccent, isControl, isSpace, wordText } from './characters.ts';
 import { wordsOf } from './word-breaks.ts';
 
 /** Properties shared by the glyphs of one text-showing operator. */
@@ -11,7 +11,7 @@ export interface Run {
   readonly bold: boolean;
   readonly italic: boolean;
   /** The font has no Unicode mapping, so the characters are guesses. */
-  readonly nameless: boolean;
+  readonly unmapped: boolean;
   /** Height of the font as displayed, in points. */
   readonly em: number;
   readonly ascent: number;
@@ -23,7 +23,7 @@ export interface Run {
   /** Visible colour; null for a pattern. */
   readonly colour: string | null;
   /** Invisible because of its rendering mode, layer or transparency. */
-  readonly unseen: boolean;
+  readonly invisible: boolean;
   readonly clip: Bounds;
   readonly order: number;
 }
@@ -55,13 +55,13 @@ export interface PrintedText {
   characters: number;
   /** Number of dropped control characters, which indicate a wrong Unicode mapping. */
   controls: number;
-  readonly most: number;
+  readonly max: number;
   /** The character limit was exceeded and the rest dropped. */
   full: boolean;
 }
 
-export function openText(mostCharacters: number): PrintedText {
-  return { words: [], row: [], spaced: false, characters: 0, controls: 0, most: mostCharacters, full: false };
+export function openText(maxCharacters: number): PrintedText {
+  return { words: [], row: [], spaced: false, characters: 0, controls: 0, max: maxCharacters, full: false };
 }
 
 /** Adds a glyph that reaches from `start` to `end` along its run's baseline. */
@@ -75,7 +75,7 @@ export function addGlyph(printed: PrintedText, run: Run, text: string, start: nu
     return;
   }
   printed.characters += text.length;
-  printed.full ||= printed.characters > printed.most;
+  printed.full ||= printed.characters > printed.max;
   if (printed.full) return;
   const last = printed.row.at(-1);
   if (last !== undefined && (!sameRow(last.run, run) || !follows(last, run, start))) endRow(printed);
@@ -92,7 +92,7 @@ const sameDirection = 0.9998;
 function sameRow(one: Run, other: Run): boolean {
   if (one === other) return true;
   const cosine = one.along[0] * other.along[0] + one.along[1] * other.along[1];
-  if (cosine < sameDirection || one.unseen !== other.unseen) return false;
+  if (cosine < sameDirection || one.invisible !== other.invisible) return false;
   const larger = Math.max(one.em, other.em);
   const shift = Math.abs(one.across - other.across) / larger;
   if (shift <= gaps.baseline) return true;
@@ -112,7 +112,7 @@ function follows(last: PrintedGlyph, run: Run, start: number): boolean {
  * Invisible text is exempt because its glyph positions are approximate.
  */
 function touches(before: PrintedGlyph, run: Run, text: string, start: number): boolean {
-  if (run.unseen || before.run.font !== run.font || Math.abs(start - before.end) >= gaps.touching * run.em)
+  if (run.invisible || before.run.font !== run.font || Math.abs(start - before.end) >= gaps.touching * run.em)
     return false;
   return oneCase.test(before.text + text);
 }

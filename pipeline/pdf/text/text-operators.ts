@@ -2,15 +2,15 @@
 import type { Glyph } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import type { GraphicsState, TextState } from '../graphics/graphics-state.ts';
 import { compose, identity, type Matrix, matrixOf } from '../matrix.ts';
-import { inHiddenLayer, inMask, type Sheet } from '../page/page-state.ts';
+import { inHiddenLayer, inMask, type PageState } from '../page/page-state.ts';
 import { angles, sight } from '../thresholds.ts';
 import type { FontFace } from './font-face.ts';
 import { addGlyph, type Run } from './printed-text.ts';
 import { countGlyph } from './twin-glyphs.ts';
-import { lettersOfUnnamed } from './unnamed-glyphs.ts';
+import { textOfUnmapped } from './unmapped-glyphs.ts';
 
 export type Arguments = readonly unknown[];
-export type Operator = (sheet: Sheet, args: Arguments) => void;
+export type Operator = (page: PageState, args: Arguments) => void;
 
 /** A numeric operand, or the fallback if it is malformed. */
 export function numberAt(args: Arguments, index: number, otherwise = 0): number {
@@ -45,11 +45,11 @@ export const textOperators: Readonly<Record<string, Operator>> = {
   setTextRenderingMode: ({ state: { text } }, args) => {
     text.mode = numberAt(args, 0);
   },
-  setFont: (sheet, args) => setFont(sheet, args),
-  showText: (sheet, args) => showText(sheet, args[0]),
+  setFont: (page, args) => setFont(page, args),
+  showText: (page, args) => showText(page, args[0]),
 };
 
-export function setFont({ state: { text }, fonts }: Sheet, args: Arguments): void {
+export function setFont({ state: { text }, fonts }: PageState, args: Arguments): void {
   text.face = fonts.get(String(args[0])) ?? null;
   text.size = numberAt(args, 1);
 }
@@ -65,15 +65,15 @@ function move(text: TextState, x: number, y: number): void {
   text.y = text.lineY += y;
 }
 
-function showText(sheet: Sheet, glyphs: unknown): void {
-  const { state } = sheet;
+function showText(page: PageState, glyphs: unknown): void {
+  const { state } = page;
   const { text } = state;
   if (text.face === null || text.size === 0 || !Array.isArray(glyphs)) return;
-  sheet.order += 1;
+  page.order += 1;
   const matrix = glyphMatrix(state);
-  const run = inMask(sheet) ? null : runOf(sheet, state, text.face, matrix);
-  if (text.face.vertical) showDown(sheet, run, text.face, matrix, glyphs);
-  else showAcross(sheet, run, text.face, matrix, glyphs);
+  const run = inMask(page) ? null : runOf(page, state, text.face, matrix);
+  if (text.face.vertical) showDown(page, run, text.face, matrix, glyphs);
+  else showAcross(page, run, text.face, matrix, glyphs);
 }
 
 /** From the line's own coordinates (x along it, y up, in text space units) to display points. */
@@ -88,8 +88,14 @@ function isGlyph(value: unknown): value is Glyph {
 }
 
 /** Horizontal writing, as in pdf.js: glyph widths, spacing, and TJ adjustments in thousandths of the font size. */
-function showAcross(sheet: Sheet, run: Run | null, face: FontFace, matrix: Matrix, glyphs: readonly unknown[]): void {
-  const { text } = sheet.state;
+function showAcross(
+  page: PageState,
+  run: Run | null,
+  face: FontFace,
+  matrix: Matrix,
+  glyphs: readonly unknown[],
+): void {
+  const { text } = page.state;
   const size = Math.abs(text.size);
   const direction = text.size < 0 ? -1 : 1;
   const unit = size * face.unit[0];
@@ -102,9 +108,9 @@ function showAcross(sheet: Sheet, run: Run | null, face: FontFace, matrix: Matri
     }
     if (!isGlyph(glyph)) continue;
     const width = (glyph.width || 0) * unit;
-    if (run !== null && !run.unseen) countGlyph(sheet.glyphs, face, glyph);
+    if (run !== null && !run.invisible) countGlyph(page.glyphs, face, glyph);
     if (run !== null)
-      addGlyph(sheet.text, run, lettersOf(glyph, face), start + x * stretch, start + (x + width) * stretch);
+      addGlyph(page.text, run, lettersOf(glyph, face), start + x * stretch, start + (x + width) * stretch);
     x += width + ((glyph.isSpace ? text.wordSpacing : 0) + text.charSpacing) * direction;
   }
   text.x += x * text.stretch * direction;
@@ -112,7 +118,7 @@ function showAcross(sheet: Sheet, run: Run | null, face: FontFace, matrix: Matri
 
 function lettersOf({ unicode, originalCharCode }: Glyph, { named }: FontFace): string {
   if (named === null || originalCharCode === undefined || named.has(originalCharCode)) return unicode;
-  return lettersOfUnnamed(originalCharCode);
+  return textOfUnmapped(originalCharCode);
 }
 
 /** Display points per text space unit along the baseline, and where on the baseline the line starts. */
@@ -122,8 +128,8 @@ function alongAndStart([a, b, , , e, f]: Matrix, run: Run | null): readonly [num
 }
 
 /** Vertical writing: each glyph is below the previous one, on a baseline of its own. */
-function showDown(sheet: Sheet, run: Run | null, face: FontFace, matrix: Matrix, glyphs: readonly unknown[]): void {
-  const { text } = sheet.state;
+function showDown(page: PageState, run: Run | null, face: FontFace, matrix: Matrix, glyphs: readonly unknown[]): void {
+  const { text } = page.state;
   const size = Math.abs(text.size);
   const direction = text.size < 0 ? -1 : 1;
   const unit = size * face.unit[0];
@@ -136,16 +142,16 @@ function showDown(sheet: Sheet, run: Run | null, face: FontFace, matrix: Matrix,
     if (!isGlyph(glyph)) continue;
     const [advance = -1000, originX = glyph.width / 2, originY = 880] = glyph.vmetric ?? [];
     if (run !== null)
-      addUpright(sheet, run, glyph, compose(matrix, [1, 0, 0, 1, -originX * unit, -down - originY * unit]), unit);
+      addUpright(page, run, glyph, compose(matrix, [1, 0, 0, 1, -originX * unit, -down - originY * unit]), unit);
     down += -advance * unit - ((glyph.isSpace ? text.wordSpacing : 0) + text.charSpacing) * direction;
   }
   text.y -= down;
 }
 
-function addUpright(sheet: Sheet, run: Run, glyph: Glyph, matrix: Matrix, unit: number): void {
+function addUpright(page: PageState, run: Run, glyph: Glyph, matrix: Matrix, unit: number): void {
   const here: Run = { ...run, across: acrossOf(matrix, run.along) };
   const [stretch, start] = alongAndStart(matrix, here);
-  addGlyph(sheet.text, here, glyph.unicode, start, start + glyph.width * unit * stretch);
+  addGlyph(page.text, here, glyph.unicode, start, start + glyph.width * unit * stretch);
 }
 
 function acrossOf([, , , , e, f]: Matrix, [dx, dy]: readonly [number, number]): number {
@@ -167,7 +173,7 @@ function snapped(dx: number, dy: number): readonly [number, number] {
   return [dx, dy];
 }
 
-function runOf(sheet: Sheet, state: GraphicsState, face: FontFace, matrix: Matrix): Run {
+function runOf(page: PageState, state: GraphicsState, face: FontFace, matrix: Matrix): Run {
   const along = directionOf(matrix);
   const [dx, dy] = along;
   const [, , c, d] = matrix;
@@ -176,16 +182,16 @@ function runOf(sheet: Sheet, state: GraphicsState, face: FontFace, matrix: Matri
     font: face.name,
     bold: face.bold || isThickened(state, em),
     italic: face.italic || isSlanted(matrix, along),
-    nameless: face.nameless,
+    unmapped: face.unmapped,
     em,
     ascent: face.ascent * em,
     descent: face.descent * em,
     along,
     across: acrossOf(matrix, along),
     colour: strokesOnly(state.text.mode) ? state.stroke : state.fill,
-    unseen: isUnseen(state) || inHiddenLayer(sheet),
+    invisible: isInvisible(state) || inHiddenLayer(page),
     clip: state.clip,
-    order: sheet.order,
+    order: page.order,
   };
 }
 
@@ -196,7 +202,7 @@ function strokesOnly(mode: number): boolean {
   return mode % modes.count === modes.stroke;
 }
 
-function isUnseen({ text, groupAlpha, fillAlpha, strokeAlpha }: GraphicsState): boolean {
+function isInvisible({ text, groupAlpha, fillAlpha, strokeAlpha }: GraphicsState): boolean {
   if (text.mode % modes.count === modes.none) return true;
   return groupAlpha * (strokesOnly(text.mode) ? strokeAlpha : fillAlpha) < sight.transparent;
 }

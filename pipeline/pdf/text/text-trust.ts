@@ -21,7 +21,7 @@ function knownShare(words: readonly PrintedWord[], controls: number): number {
   let bad = controls;
   for (const { text, run } of words) {
     const characters = [...text].length;
-    const strange = run.nameless ? characters : (text.match(unknown)?.length ?? 0);
+    const strange = run.unmapped ? characters : (text.match(unknown)?.length ?? 0);
     if (isBullet.test(text)) continue;
     all += characters;
     bad += strange;

@@ -21,21 +21,21 @@ export function countGlyph(counts: GlyphCounts, face: FontFace, glyph: Glyph): v
 }
 
 /** Lowercase only: spaces have many widths, and capitals and digits often come in two sizes. */
-const telling = /^\p{Ll}$/u;
+const lowercaseLetter = /^\p{Ll}$/u;
 
 /** Counts occurrences of glyphs that share a character with a more frequent glyph of another width. */
 export function twinGlyphs(counts: GlyphCounts): number {
   let twins = 0;
   for (const ofFace of counts.values()) {
     const byLetter = Map.groupBy(ofFace, ([glyph]) => glyph.unicode);
-    for (const [letter, shown] of byLetter) if (telling.test(letter)) twins += twinsAmong(shown);
+    for (const [letter, shown] of byLetter) if (lowercaseLetter.test(letter)) twins += twinsAmong(shown);
   }
   return twins;
 }
 
 function twinsAmong(shown: readonly (readonly [Glyph, number])[]): number {
   const main = shown.reduce<readonly [Glyph, number] | null>(
-    (most, each) => (most === null || each[1] > most[1] ? each : most),
+    (max, each) => (max === null || each[1] > max[1] ? each : max),
     null,
   );
   if (main === null) return 0;

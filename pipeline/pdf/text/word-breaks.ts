@@ -1,7 +1,7 @@
 // Finds the word boundaries in a row of glyphs.
 
 import { gaps, spacing } from '../thresholds.ts';
-import { soundsLikeWord } from './letters.ts';
+import { soundsLikeWord } from './characters.ts';
 
 /** A printed glyph; `start` and `end` are points along the baseline. */
 export interface RowGlyph {
@@ -20,13 +20,13 @@ export interface RowGlyph {
  */
 export function wordsOf(row: readonly RowGlyph[]): readonly (readonly [number, number])[] {
   const limit = letterSpacedLimit(row) ?? gaps.word;
-  const figures = Math.max(limit, spacedFiguresLimit(row));
+  const digitLimit = Math.max(limit, spacedDigitsLimit(row));
   const words: [number, number][] = [];
   let first = 0;
   for (let next = 1; next <= row.length; next += 1) {
     const glyph = row[next];
-    const most = isFigure(glyph) && isFigure(row[next - 1]) ? figures : limit;
-    if (glyph !== undefined && !glyph.spaced && gapBefore(row, next) <= most) continue;
+    const max = isDigit(glyph) && isDigit(row[next - 1]) ? digitLimit : limit;
+    if (glyph !== undefined && !glyph.spaced && gapBefore(row, next) <= max) continue;
     words.push([first, next]);
     first = next;
   }
@@ -60,13 +60,13 @@ function letterSpacedLimit(row: readonly RowGlyph[]): number | null {
 /** `B e s c h l u s s :`, `R e s u l t .` */
 const closing = /[:.,;]$/u;
 
-const isFigure = (glyph: RowGlyph | undefined): boolean => glyph !== undefined && /^\d$/.test(glyph.text);
+const isDigit = (glyph: RowGlyph | undefined): boolean => glyph !== undefined && /^\d$/.test(glyph.text);
 
 /**
  * `§  9 5`: where words are separated by typed spaces, a gap between digits that is clearly narrower than
  * those is letter-spacing. In ems; 0 where no space is typed.
  */
-function spacedFiguresLimit(row: readonly RowGlyph[]): number {
+function spacedDigitsLimit(row: readonly RowGlyph[]): number {
   let narrowest = Number.POSITIVE_INFINITY;
   for (let index = 1; index < row.length; index += 1)
     if (row[index]?.spaced) narrowest = Math.min(narrowest, gapBefore(row, index));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lexicons } from '../../../extractors/languages/languages.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { mended } from '../../../extractors/segment/document/misread-words.ts';
+import { fixOcrErrors } from '../../../extractors/segment/document/ocr-correction.ts';
 import { fold } from '../../../extractors/text/folding.ts';
 import { recognised } from '../recognised.ts';
 import { documentOf } from '../typeset.ts';
@@ -10,7 +10,7 @@ function mendedLine(code: string, line: string, doubted = /^$/u, doubt = 0.7): s
   const lexicon = lexicons.find(({ language }) => language.code === code);
   if (!lexicon) throw new Error(`no language ${code}`);
   const layout = layOut(recognised(documentOf([line]), { doubted, doubt }));
-  return mended(layout, fold(layout.text), lexicon);
+  return fixOcrErrors(layout, fold(layout.text), lexicon);
 }
 
 describe('a misread word', () => {
@@ -53,6 +53,6 @@ describe('a word of a text layer', () => {
     const lexicon = lexicons.find(({ language }) => language.code === 'da');
     const layout = layOut(documentOf(['Beslutninq: Godkcndt den l7. dccember']));
     const folded = fold(layout.text);
-    expect(lexicon && mended(layout, folded, lexicon)).toBe(folded);
+    expect(lexicon && fixOcrErrors(layout, folded, lexicon)).toBe(folded);
   });
 });

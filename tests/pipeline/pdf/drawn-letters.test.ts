@@ -51,7 +51,7 @@ const face = (): FontFace => ({
   italic: false,
   vertical: false,
   named: null,
-  nameless: false,
+  unmapped: false,
   unit: [0.001, 0.001],
   em: 1,
   ascent: 0.8,

@@ -5,7 +5,7 @@ import { isoDate } from '../../../pipeline/pdf/document/pdf-date.ts';
 import { colourOf, looksSame } from '../../../pipeline/pdf/graphics/colour.ts';
 import { traitsOfFile, traitsOfName } from '../../../pipeline/pdf/text/font-traits.ts';
 import { textTrust } from '../../../pipeline/pdf/text/text-trust.ts';
-import { lettersOfUnnamed } from '../../../pipeline/pdf/text/unnamed-glyphs.ts';
+import { textOfUnmapped } from '../../../pipeline/pdf/text/unmapped-glyphs.ts';
 import { run, word } from './printed.ts';
 
 describe('colours', () => {
@@ -86,7 +86,7 @@ describe('glyphs without letters', () => {
     ['others are unknown', 416, '\ufffd'],
     ['blanks stay out of sight', 3, '\u0003'],
   ])('%s', (_, code, letters) => {
-    expect(lettersOfUnnamed(code)).toBe(letters);
+    expect(textOfUnmapped(code)).toBe(letters);
   });
 });
 
@@ -130,7 +130,7 @@ describe('trust in a text layer', () => {
   });
 
   it('falls for words in a font that does not tell its letters', () => {
-    const words = [word('Referat'), word('5HIHUDW', { run: run({ nameless: true }) })];
+    const words = [word('Referat'), word('5HIHUDW', { run: run({ unmapped: true }) })];
     expect(textTrust(words, words, 0)).toBe(0.5);
   });
 

@@ -1,6 +1,6 @@
 // Matrices, the frame of a page, and pieces of paths.
 import { describe, expect, it } from 'vitest';
-import { piecesOf } from '../../../pipeline/pdf/graphics/path-shapes.ts';
+import { subpathsOf } from '../../../pipeline/pdf/graphics/path-shapes.ts';
 import { boxOf, compose, imageOf, matrixOf, rounded } from '../../../pipeline/pdf/matrix.ts';
 import { pageFrame } from '../../../pipeline/pdf/page/page-frame.ts';
 
@@ -56,15 +56,15 @@ describe('pieces of a path', () => {
     ['a curve', [M, 10, 10, C, 20, 30, 40, 30, 60, 10], 'curved', [10, 70, 60, 90]],
     ['a slanted box', [M, 10, 10, L, 60, 20, L, 60, 50, L, 10, 40, Z], 'straight', [10, 50, 60, 90]],
   ])('%s', (_, data, kind, bounds) => {
-    expect(piecesOf(new Float32Array(data), flip, 10)).toMatchObject([{ kind, bounds }]);
+    expect(subpathsOf(new Float32Array(data), flip, 10)).toMatchObject([{ kind, bounds }]);
   });
 
   it('two pieces are two, and no more than asked for are made', () => {
     const two = new Float32Array([M, 0, 0, L, 9, 0, M, 0, 5, L, 9, 5]);
-    expect([piecesOf(two, flip, 10).length, piecesOf(two, flip, 1).length]).toEqual([2, 1]);
+    expect([subpathsOf(two, flip, 10).length, subpathsOf(two, flip, 1).length]).toEqual([2, 1]);
   });
 
   it('what is no path data ends the path', () => {
-    expect(piecesOf(new Float32Array([M, 0, 0, 77, 1, 2]), flip, 10)).toEqual([]);
+    expect(subpathsOf(new Float32Array([M, 0, 0, 77, 1, 2]), flip, 10)).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import type { ListPart, NameSpan } from '../../../text/names.ts';
 import { sliceOf } from '../../../text/span.ts';
 import { affiliatedIn } from '../lists/affiliations.ts';
 import { entriesIn } from '../lists/entries.ts';
-import { turnedPart } from '../lists/surname-first.ts';
+import { invertedPart } from '../lists/surname-first.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 import type { Chunk } from './chunks.ts';
 
@@ -17,17 +17,17 @@ export interface ListText {
   /** Chunks of lines "Name, association". */
   readonly affiliated: ReadonlySet<Chunk>;
   /** Chunks "Surname, Given name". */
-  readonly turned: ReadonlySet<Chunk>;
+  readonly inverted: ReadonlySet<Chunk>;
 }
 
 /** The parts of a chunk; a long list with one or two broken words ("Hol m") is still a list. */
-export function partsOf({ text, lexicon, affiliated, turned }: ListText, chunk: Chunk): readonly ListPart[] {
-  if (turned.has(chunk)) return turnedPart(text, chunk, lexicon);
+export function partsOf({ text, lexicon, affiliated, inverted }: ListText, chunk: Chunk): readonly ListPart[] {
+  if (inverted.has(chunk)) return invertedPart(text, chunk, lexicon);
   if (affiliated.has(chunk)) return affiliatedIn(text, chunk, lexicon);
   const parts = entriesIn(text, chunk.zone, chunk.value, lexicon);
   const others = parts.flatMap((part) => (part.kind === 'other' ? [sliceOf(text, part.span)] : []));
   const small = others.every((other) => other.split(' ').length <= 2);
-  return small && others.length <= peopleOf(parts).length * t.tornShare
+  return small && others.length <= peopleOf(parts).length * t.brokenWordShare
     ? parts.filter((part) => part.kind !== 'other')
     : parts;
 }
@@ -44,7 +44,7 @@ export function breaksOff({ text, lexicon }: ListText, chunk: Chunk): boolean {
 }
 
 /** "Councillors Holm, Lund": several people and nothing else, or one with an organisation after the name. */
-export function areNames(reading: ListText, chunk: Chunk): boolean {
-  const parts = partsOf(reading, chunk);
-  return (parts.length > 1 || reading.affiliated.has(chunk)) && parts.every(({ kind }) => kind === 'person');
+export function areNames(parser: ListText, chunk: Chunk): boolean {
+  const parts = partsOf(parser, chunk);
+  return (parts.length > 1 || parser.affiliated.has(chunk)) && parts.every(({ kind }) => kind === 'person');
 }

@@ -105,8 +105,8 @@ function closingLabel(zone: ZoneBlock, { layout, folded, lexicon }: Segmented): 
 function nestedCuts(start: number, zone: ZoneBlock, segmented: Segmented): Cut[] {
   const first = cutAt(start, zone, segmented);
   if (!first || first.valueStart >= zone.end) return first ? [first] : [];
-  const behind = trimmed(segmented.layout.text, { start: first.valueStart, end: zone.end });
-  const second = behind.start < zone.end ? cutAt(behind.start, zone, segmented) : null;
+  const after = trimmed(segmented.layout.text, { start: first.valueStart, end: zone.end });
+  const second = after.start < zone.end ? cutAt(after.start, zone, segmented) : null;
   return second?.label && second.label.kind !== 'stop' ? [first, second] : [first];
 }
 

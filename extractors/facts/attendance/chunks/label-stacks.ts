@@ -4,7 +4,7 @@
 //   Til stede:     →    Anna Holm, Bo Ek
 //   Fraværende:         Carla Dam
 
-import { isSameRow } from '../lists/list-places.ts';
+import { isSameRow } from '../lists/list-geometry.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 import type { Chunk } from './chunks.ts';
 

@@ -13,14 +13,14 @@ export type Label =
   | { readonly kind: 'office'; readonly office: Office }
   | { readonly kind: 'stop' };
 
-interface LabelBooks {
+interface LabelMatchers {
   readonly lists: PhraseBook<{ readonly status: ListStatus; readonly of: ListOf }>;
   readonly stops: PhraseBook<null>;
   /** "Valg af medlemmer og suppleanter:" names candidates, not attendees. */
   readonly elections: PhraseBook<null>;
 }
 
-const booksOf = perLexicon((lexicon): LabelBooks => {
+const matchersOf = perLexicon((lexicon): LabelMatchers => {
   const { attendance, meeting } = lexicon.language;
   const others = meeting.labels.filter(([kind]) => kind !== 'other').flatMap(([, phrases]) => phrases);
   return {
@@ -36,7 +36,7 @@ export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label 
   const plain = inner.endsWith(')') ? inner.replace(/\s?\([^)]{0,60}\)$/u, '') : inner;
   const bare = plain.includes('.') ? plain.replace(/\.\p{L}$/u, '$&.') : plain;
   if (bare === '' || bare.length > t.labelCharacters || partCount(bare) > t.labelWords) return null;
-  const { lists, stops, elections } = booksOf(lexicon);
+  const { lists, stops, elections } = matchersOf(lexicon);
   const whole = wholeIn(lists, bare)?.meaning;
   const office = officeOf(bare, lexicon);
   if (office && isOfficeLabel(office)) return { kind: 'office', office };
@@ -48,10 +48,12 @@ export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label 
 }
 
 /** A label with other words around it; groups and rosters are too common as words. */
-function looseMatch(lists: LabelBooks['lists'], bare: string): { status: ListStatus; of: ListOf } | null {
+function looseMatch(lists: LabelMatchers['lists'], bare: string): { status: ListStatus; of: ListOf } | null {
   const padded = `${bare} `;
-  const telling = possible(lists, padded).filter(({ meaning }) => meaning.status !== 'same' && meaning.of !== 'roster');
-  return telling.find((phrase) => phrase.isIn(padded))?.meaning ?? null;
+  const specific = possible(lists, padded).filter(
+    ({ meaning }) => meaning.status !== 'same' && meaning.of !== 'roster',
+  );
+  return specific.find((phrase) => phrase.isIn(padded))?.meaning ?? null;
 }
 
 function isOfficeLabel(office: Office): boolean {

@@ -15,7 +15,7 @@ export function affiliatedChunks(chunks: readonly Chunk[], segmented: Segmented)
   const runs: Chunk[][] = [];
   let known: ReadonlySet<string> | null = null;
   const isPlace = (name: string) => {
-    known ??= repeatedBehind(chunks, segmented);
+    known ??= repeatedAffiliations(chunks, segmented);
     return known.has(name);
   };
   let before: Chunk | undefined;
@@ -43,16 +43,16 @@ function isNote({ labelSpan, value }: Chunk, { layout: { text } }: Segmented): b
  * Text that follows several different names is a place or organisation, even if it resembles a name: `Ann
  * Holm, Port Ellis`.
  */
-function repeatedBehind(chunks: readonly Chunk[], { layout, lexicon }: Segmented): ReadonlySet<string> {
+function repeatedAffiliations(chunks: readonly Chunk[], { layout, lexicon }: Segmented): ReadonlySet<string> {
   const seen = new Map<string, string>();
   const repeated = new Set<string>();
   for (const { value, zone } of chunks) {
     if (zone.block.lines.length > 1) continue;
     const [first, second, third] = listParts(layout.text, value, lexicon);
     if (first?.kind !== 'person' || second?.kind !== 'person' || third) continue;
-    const [name, behind] = [first.person.name, second.person.name];
-    if ((seen.get(behind) ?? name) !== name) repeated.add(behind);
-    seen.set(behind, name);
+    const [name, after] = [first.person.name, second.person.name];
+    if ((seen.get(after) ?? name) !== name) repeated.add(after);
+    seen.set(after, name);
   }
   return repeated;
 }
@@ -61,7 +61,7 @@ function repeatedBehind(chunks: readonly Chunk[], { layout, lexicon }: Segmented
 function isRow(run: readonly Chunk[], isPlace: PlaceTest, segmented: Segmented): boolean {
   const lines = run.flatMap((chunk) => partsByLine(chunk, segmented));
   if (lines.every(([, second]) => second?.kind === 'person' && isPlace(second.person.name))) return true;
-  return lines.length >= t.fewestAffiliated && lines.filter(({ length }) => length > 1).length > lines.length / 2;
+  return lines.length >= t.minAffiliated && lines.filter(({ length }) => length > 1).length > lines.length / 2;
 }
 
 function partsByLine({ zone, value }: Chunk, { layout, lexicon }: Segmented): (readonly ListPart[])[] {
@@ -76,18 +76,18 @@ function isAffiliated(chunk: Chunk, isPlace: PlaceTest, segmented: Segmented): b
   return lines.every((line) => {
     const [first, second, ...more] = listParts(text, line, segmented.lexicon);
     const third = more.length === 1 && isBody(text, second, more[0]) ? undefined : more[0];
-    if (!isWholeName(first) || third !== undefined || second?.kind === 'none') return false;
-    return !isWholeName(second) || (second?.kind === 'person' && isPlace(second.person.name));
+    if (!isFullName(first) || third !== undefined || second?.kind === 'none') return false;
+    return !isFullName(second) || (second?.kind === 'person' && isPlace(second.person.name));
   });
 }
 
 /** `Ann Holm, Roads and Parks`: single words with nothing but "and" between them, after a full name. */
 function isBody(text: string, one: ListPart | undefined, other: ListPart | undefined): boolean {
-  if (one?.kind !== 'person' || other?.kind !== 'person' || isWholeName(one) || isWholeName(other)) return false;
+  if (one?.kind !== 'person' || other?.kind !== 'person' || isFullName(one) || isFullName(other)) return false;
   return /^\s\p{Ll}{1,3}\s$/u.test(text.slice(one.person.span.end, other.person.span.start));
 }
 
-function isWholeName(part: ListPart | undefined): boolean {
+function isFullName(part: ListPart | undefined): boolean {
   return part?.kind === 'person' && part.person.name.includes(' ');
 }
 
@@ -102,12 +102,12 @@ function affiliated(text: string, [first, second, third]: readonly ListPart[]): 
   if (first?.kind !== 'person') return [];
   if (!second) return [first];
   const { person } = first;
-  const behind = second.kind === 'person' ? second.person : { span: second.span, nameSpan: second.span, remarks: [] };
-  const last = third?.kind === 'person' ? third.person.span.end : behind.span.end;
-  const { start, end }: Span = third ? { start: behind.nameSpan.start, end: last } : behind.nameSpan;
+  const after = second.kind === 'person' ? second.person : { span: second.span, nameSpan: second.span, remarks: [] };
+  const last = third?.kind === 'person' ? third.person.span.end : after.span.end;
+  const { start, end }: Span = third ? { start: after.nameSpan.start, end: last } : after.nameSpan;
   const whole = { start: person.span.start, end: last };
   const organization = person.organization ?? text.slice(start, end);
-  const remarks = [...person.remarks, ...behind.remarks];
+  const remarks = [...person.remarks, ...after.remarks];
   return [{ kind: 'person', person: { ...person, span: whole, organization, remarks } }];
 }
 

@@ -13,7 +13,7 @@ import type { Chunk } from '../chunks/chunks.ts';
 import { type Label, labelOf } from '../chunks/labels.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 import { endsEntry, isBulleted } from './entries.ts';
-import { isSameRow } from './list-places.ts';
+import { isSameRow } from './list-geometry.ts';
 
 type ListLabel = Extract<Label, { kind: 'list' }>;
 
@@ -82,8 +82,8 @@ function passBy(around: Around, { label, value }: Chunk, near: boolean, { layout
     !(around.grouped && isRemark(printed)) &&
     /\p{Ll}\.$/u.test(printed) &&
     !listParts(layout.text, value, lexicon).some(isPerson);
-  const goesOn = near && label?.kind !== 'stop' && partCount(printed) <= t.listWords && !isSentence();
-  if (!goesOn) Object.assign(around, { list: null, grouped: false });
+  const continues = near && label?.kind !== 'stop' && partCount(printed) <= t.listWords && !isSentence();
+  if (!continues) Object.assign(around, { list: null, grouped: false });
 }
 
 /** In the next line, the next column or the same row, and in the same part of the minutes. */
@@ -130,14 +130,14 @@ function isAbove(chunk: Chunk, head: Span, before: Chunk, next: Chunk, { layout,
   if (next.label !== null || (isBeside ? !printed.endsWith(':') : next.baseline < chunk.baseline)) return false;
   const isSeat = isPerson(listParts(text, next.value, lexicon)[0]) || (printed.endsWith(':') && isOneWord(text, next));
   if (!endsEntry(text, trimmed(text, before.value)) || !isSeat) return false;
-  const isSetApart = (chunk.bold && !next.bold) || (isShouted(printed) && !isShouted(sliceOf(text, next.value)));
+  const isSetApart = (chunk.bold && !next.bold) || (isUppercase(printed) && !isUppercase(sliceOf(text, next.value)));
   return printed.endsWith(':') || isSetApart || !isPerson(listParts(text, head, lexicon)[0]);
 }
 
 /** "Vacant": an unfilled seat. */
 const isOneWord = (text: string, { value }: Chunk): boolean => /^\p{Lu}\p{Ll}{3,12}\.?$/u.test(sliceOf(text, value));
 
-const isShouted = (printed: string): boolean => !/\p{Ll}/u.test(printed);
+const isUppercase = (printed: string): boolean => !/\p{Ll}/u.test(printed);
 
 /** A name of several words or with a form of address: a word by itself may be a party. */
 function isPerson(part: ListPart | undefined): boolean {

@@ -5,7 +5,7 @@ import type { Lexicon } from '../../../languages/lexicon.ts';
 import { type NameSpan, namesIn } from '../../../text/names.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Mention } from '../mentions.ts';
-import { type Standing, standingOf } from '../offices/roles.ts';
+import { type RoleInfo, roleInfoOf } from '../offices/roles.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
 import { attendanceConfidence } from '../thresholds.ts';
 import { remarksIn, statusWith } from './remarks.ts';
@@ -44,18 +44,18 @@ function listMention(entry: ListEntry, list: ListMeaning, text: string, lexicon:
   const remarks = [...person.remarks, ...entry.titles].flatMap((span) => remarksIn(text, span, lexicon));
   const titles = [...person.titles, ...entry.titles, ...person.remarks].map((span) => sliceOf(text, span));
   const substitute = remarks.find(({ meaning }) => meaning === 'substitute');
-  const standing = list.office ? officeStanding(list.office) : standingOf(titles, list.of, lexicon);
+  const roleInfo = list.office ? officeRoleInfo(list.office) : roleInfoOf(titles, list.of, lexicon);
   return {
     person: entry.titles.length ? { ...person, titles: [...person.titles, ...entry.titles] } : person,
     status: list.office ? 'present' : statusWith(list.status, remarks),
     listed: list.office ? 'present' : list.status,
     of: list.of,
-    standing:
-      substitute && list.status === 'present' ? { role: 'substitute', explicit: true, presiding: false } : standing,
+    roleInfo:
+      substitute && list.status === 'present' ? { role: 'substitute', explicit: true, presiding: false } : roleInfo,
     substituteFor:
       substitute?.named ??
       absentOf(entry, list, text, lexicon) ??
-      (standing.role === 'substitute' && list.status === 'present' ? absentBeside(entry, text, lexicon) : null),
+      (roleInfo.role === 'substitute' && list.status === 'present' ? absentBeside(entry, text, lexicon) : null),
     remarks,
     list: list.id,
     rule: list.office ? 'office-label' : 'attendance-list',
@@ -80,7 +80,7 @@ function absentBeside({ titles }: ListEntry, text: string, lexicon: Lexicon): Na
   return cells.flatMap((span) => namesIn(text, span, lexicon)).find(printedTwice) ?? null;
 }
 
-function officeStanding(office: Office): Standing {
+function officeRoleInfo(office: Office): RoleInfo {
   if (office === 'presiding') return { role: 'member', explicit: true, presiding: true };
   return { role: office, explicit: true, presiding: false };
 }

@@ -16,11 +16,8 @@ import { officesIn } from '../offices/roles.ts';
 import { officesBefore } from '../tables/titled-rows.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 import { affiliatedChunks, isParty } from './affiliations.ts';
-import { cutNameAt, mended } from './cut-names.ts';
 import { endsEntry } from './entries.ts';
-import { groupsHeaded } from './group-heads.ts';
-import { groupsOfLists } from './list-groups.ts';
-import { type ListEntry, listMentions } from './list-mentions.ts';
+import { groupsHeaded } from './group-headings.ts';
 import {
   isBesideEntry,
   isBesideTall,
@@ -37,13 +34,16 @@ import {
   middleOf,
   type OpenList,
   spreadCells,
-} from './list-places.ts';
+} from './list-geometry.ts';
+import { groupsOfLists } from './list-groups.ts';
+import { type ListEntry, listMentions } from './list-mentions.ts';
 import { entryAbove } from './notes-below.ts';
 import { remarksIn, statusWith } from './remarks.ts';
+import { joinLines, splitNameAt } from './split-names.ts';
 import { surnameFirstChunks } from './surname-first.ts';
 
 /** Parser state. */
-interface Reading extends ListText {
+interface ParserState extends ListText {
   readonly lists: OpenList[];
   readonly spans: Span[];
   /** Lists that may continue, the latest last. */
@@ -58,82 +58,80 @@ export function listedPeople(chunks: readonly Chunk[], segmented: Segmented, fir
   const { text } = layout;
   const headed = groupsHeaded(groupsOfLists(officesBefore(chunks, segmented), segmented), segmented);
   const affiliated = affiliatedChunks(headed, segmented);
-  const turned = surnameFirstChunks(headed, segmented);
+  const inverted = surnameFirstChunks(headed, segmented);
   const state = { lists: [], spans: [], open: [], before: undefined, next: firstList };
-  const reading: Reading = { text, lexicon, affiliated, turned, ...state };
+  const parser: ParserState = { text, lexicon, affiliated, inverted, ...state };
   for (const chunk of headed) {
-    take(reading, chunk);
-    reading.before = chunk;
+    take(parser, chunk);
+    parser.before = chunk;
   }
-  for (const list of reading.lists) spreadCells(list);
-  const mentions = reading.lists.flatMap((list) =>
+  for (const list of parser.lists) spreadCells(list);
+  const mentions = parser.lists.flatMap((list) =>
     list.entries.flatMap((entry) => listMentions(entry, list, text, lexicon)),
   );
-  return { mentions, spans: reading.spans };
+  return { mentions, spans: parser.spans };
 }
 
-function take(reading: Reading, chunk: Chunk): void {
+function take(parser: ParserState, chunk: Chunk): void {
   const { label } = chunk;
-  const list = reading.open.at(-1);
+  const list = parser.open.at(-1);
   const opensItem = chunk.zone.heading && chunk.value.start === chunk.zone.start;
-  const above = list && entryAbove(list, chunk, reading.text);
-  if (list?.headed && isColumnHead(list, chunk) && isHeadOfSubstitutes(reading, chunk))
-    list.substituteLeft = chunk.left;
+  const above = list && entryAbove(list, chunk, parser.text);
+  if (list?.headed && isColumnHead(list, chunk) && isHeadOfSubstitutes(parser, chunk)) list.substituteLeft = chunk.left;
   else if (list && label && isGroupCell(list, chunk)) list.entryLeft ??= chunk.left;
-  else if (list && above) goOnAbove(list, above, chunk);
-  else if (list && label && isCellOf(list, chunk, reading.text))
+  else if (list && above) continueEntry(list, above, chunk);
+  else if (list && label && isCellOf(list, chunk, parser.text))
     list.entries.at(-1)?.titles.push(chunk.labelSpan ?? chunk.value);
-  else if (label?.kind === 'stop') reading.open = reading.open.filter((other) => isInOtherColumn(other, chunk));
-  else if (label?.kind === 'office' && isSpeaker(reading, chunk)) goOn(reading, chunk);
-  else if (label) begin(reading, chunk);
-  else if (opensItem && !isMistakenHeading(reading, chunk)) reading.open = [];
-  else goOn(reading, chunk);
+  else if (label?.kind === 'stop') parser.open = parser.open.filter((other) => isInOtherColumn(other, chunk));
+  else if (label?.kind === 'office' && isSpeaker(parser, chunk)) continueList(parser, chunk);
+  else if (label) begin(parser, chunk);
+  else if (opensItem && !isMistakenHeading(parser, chunk)) parser.open = [];
+  else continueList(parser, chunk);
 }
 
 /** "Students:" ends only the list in its own column: `Present:  Ann Holm     Students:  Bo Ek`. */
 const isInOtherColumn = (list: OpenList, chunk: Chunk): boolean =>
   list.entries.length > 0 && !list.inline && chunk.zone.block.cell !== null && isElsewhere(list, chunk);
 
-function goOnAbove(list: OpenList, above: ListEntry, { labelSpan, value, page, baseline }: Chunk): void {
+function continueEntry(list: OpenList, above: ListEntry, { labelSpan, value, page, baseline }: Chunk): void {
   above.titles.push(labelSpan ?? value);
   [list.page, list.baseline] = [page, baseline];
 }
 
 /** "Clerk: His Worship the Mayor, Councillors …" under the heading of a roll call: the office that calls it. */
-function isSpeaker(reading: Reading, chunk: Chunk): boolean {
-  const list = reading.open.at(-1);
+function isSpeaker(parser: ParserState, chunk: Chunk): boolean {
+  const list = parser.open.at(-1);
   const isWaiting = list !== undefined && list.office === null && list.entries.length === 0;
-  return isWaiting && peopleOf(partsOf(reading, chunk)).length >= t.fewestInRollCall;
+  return isWaiting && peopleOf(partsOf(parser, chunk)).length >= t.minRollCallNames;
 }
 
 /** A line of an indented list that was taken for the heading of an item: one person, with a title, under the others. */
-function isMistakenHeading(reading: Reading, chunk: Chunk): boolean {
-  const list = reading.open.at(-1);
-  if (list && isOnNextLine(list, chunk) && areNames(reading, chunk)) return true;
+function isMistakenHeading(parser: ParserState, chunk: Chunk): boolean {
+  const list = parser.open.at(-1);
+  if (list && isOnNextLine(list, chunk) && areNames(parser, chunk)) return true;
   if (!list || list.entryLeft === null || list.entryLeft < list.chunk.left + t.entryAlignPt) return false;
-  const [first, ...more] = partsOf(reading, chunk);
+  const [first, ...more] = partsOf(parser, chunk);
   const isEntry = first?.kind === 'person' && more.length === 0 && first.person.titles.length > 0;
-  return isEntry && isNextEntry(list, chunk, reading.before);
+  return isEntry && isNextEntry(list, chunk, parser.before);
 }
 
-function begin(reading: Reading, chunk: Chunk): void {
-  const list = listOf(reading, chunk);
-  const { before } = reading;
+function begin(parser: ParserState, chunk: Chunk): void {
+  const list = listOf(parser, chunk);
+  const { before } = parser;
   const beside = before !== undefined && before.page === chunk.page && isSameRow(chunk, before.baseline);
-  if (!list) reading.open = [];
-  else if (!beside)
-    reading.open = reading.open.filter((other) => other.entries.length > 0 && isElsewhere(other, chunk));
+  if (!list) parser.open = [];
+  else if (!beside) parser.open = parser.open.filter((other) => other.entries.length > 0 && isElsewhere(other, chunk));
   if (!list) return;
-  reading.open.push(list);
-  reading.lists.push(list);
-  const value = trimmed(reading.text, chunk.value);
-  if (value.end > value.start) fill(reading, list, chunk, true);
+  parser.open.push(list);
+  parser.lists.push(list);
+  const value = trimmed(parser.text, chunk.value);
+  if (value.end > value.start) fill(parser, list, chunk, true);
 }
 
-function listOf(reading: Reading, chunk: Chunk): OpenList | null {
+function listOf(parser: ParserState, chunk: Chunk): OpenList | null {
   const { label, page, baseline } = chunk;
-  const parent = reading.open.at(-1);
-  const place = { id: reading.next++, chunk, entryLeft: null, middle: null, page, baseline, entries: [], last: null };
+  const parent = parser.open.at(-1);
+  const place = { id: parser.next++, chunk, entryLeft: null, middle: null, page, baseline, entries: [], last: null };
   const state = {
     inline: false,
     brokenOff: false,
@@ -144,9 +142,9 @@ function listOf(reading: Reading, chunk: Chunk): OpenList | null {
   };
   if (label?.kind === 'office') return { ...place, ...state, status: 'present', of: 'people', office: label.office };
   if (label?.kind !== 'list') return null;
-  const isGroup = label.status === 'same' || (label.of === 'roster' && isWaitingForGroups(reading, parent));
+  const isGroup = label.status === 'same' || (label.of === 'roster' && isWaitingForGroups(parser, parent));
   const status = label.status === 'same' || (isGroup && parent) ? parent?.status : label.status;
-  return status ? { ...place, ...state, status: narrowed(reading, chunk, status), of: label.of, office: null } : null;
+  return status ? { ...place, ...state, status: narrowed(parser, chunk, status), of: label.of, office: null } : null;
 }
 
 /**
@@ -156,7 +154,7 @@ function listOf(reading: Reading, chunk: Chunk): OpenList | null {
  *   Absent:    Carla Dam, for whom Ida Lund sat
  *   Members:   Ann Holm, Bo Ek, Carla Dam          ← the whole body
  */
-function isWaitingForGroups({ lists, before }: Reading, parent: OpenList | undefined): boolean {
+function isWaitingForGroups({ lists, before }: ParserState, parent: OpenList | undefined): boolean {
   if (!parent || parent.entries.length > 0) return false;
   const isPresent = ({ status }: OpenList) => status !== 'absent' && status !== 'excused';
   const isAnyoneThere = lists.some((list) => list.entries.length > 0 && isPresent(list));
@@ -164,46 +162,46 @@ function isWaitingForGroups({ lists, before }: Reading, parent: OpenList | undef
 }
 
 /** "Also present for portions of the meeting": the label itself may state partial attendance. */
-function narrowed(reading: Reading, chunk: Chunk, status: OpenList['status']): OpenList['status'] {
+function narrowed(parser: ParserState, chunk: Chunk, status: OpenList['status']): OpenList['status'] {
   if (!chunk.labelSpan || status !== 'present') return status;
-  const remarks = remarksIn(reading.text, chunk.labelSpan, reading.lexicon);
+  const remarks = remarksIn(parser.text, chunk.labelSpan, parser.lexicon);
   const narrowing = remarks.filter(({ meaning }) => narrowingMeanings.has(meaning));
   return statusWith(status, narrowing);
 }
 
 const narrowingMeanings: ReadonlySet<RemarkMeaning> = new Set(['partial', 'remote', 'arrival', 'departure'] as const);
 
-function goOn(reading: Reading, chunk: Chunk): void {
-  const list = reading.open.findLast(
+function continueList(parser: ParserState, chunk: Chunk): void {
+  const list = parser.open.findLast(
     (candidate) =>
-      isNextEntry(candidate, chunk, reading.before) || (isOnNextLine(candidate, chunk) && areNames(reading, chunk)),
+      isNextEntry(candidate, chunk, parser.before) || (isOnNextLine(candidate, chunk) && areNames(parser, chunk)),
   );
-  if (list && fill(reading, list, chunk, false)) return;
-  if (list && isGroupWithoutNames(reading, list, chunk)) {
+  if (list && fill(parser, list, chunk, false)) return;
+  if (list && isGroupWithoutNames(parser, list, chunk)) {
     [list.entryLeft, list.page, list.baseline] = [chunk.left, chunk.page, chunk.baseline];
     return;
   }
-  if (!list || reading.open.at(-1) === list) reading.open = reading.open.filter((other) => isElsewhere(other, chunk));
+  if (!list || parser.open.at(-1) === list) parser.open = parser.open.filter((other) => isElsewhere(other, chunk));
 }
 
 /**
  * `Present:   Shareholders as in the list of votes` / `Ann Holm, chair`: an unnamed group precedes the named
  * people.
  */
-function isGroupWithoutNames({ text }: Reading, list: OpenList, { value, zone }: Chunk): boolean {
+function isGroupWithoutNames({ text }: ParserState, list: OpenList, { value, zone }: Chunk): boolean {
   const isLine = list.office === null && zone.block.lines.length === 1 && !zone.heading;
   const isWhole = /^\p{Lu}/u.test(sliceOf(text, value)) && endsEntry(text, trimmed(text, value));
   return list.entries.length === 0 && isLine && isWhole && partCount(sliceOf(text, value)) <= t.groupEntryWords;
 }
 
 /** Adds a chunk's people to a list; false where the chunk is not a list. `own`: the chunk has the list's label. */
-function fill(reading: Reading, list: OpenList, chunk: Chunk, own: boolean): boolean {
-  const whole = own ? null : acrossLines(reading, list, chunk);
+function fill(parser: ParserState, list: OpenList, chunk: Chunk, own: boolean): boolean {
+  const whole = own ? null : acrossLines(parser, list, chunk);
   if (whole) list.entries.pop();
-  const parts = whole ?? partsOf(reading, chunk);
+  const parts = whole ?? partsOf(parser, chunk);
   const end = parts.findIndex((part) => part.kind === 'other');
   const people = peopleOf(end < 0 ? parts : parts.slice(0, end));
-  const isAbout = list.headed || isParty(people) || isPartyWithRemark(reading, chunk);
+  const isAbout = list.headed || isParty(people) || isPartyWithRemark(parser, chunk);
   if (!own && isBesideEntry(list, chunk) && isAbout) return decorate(list, chunk, parts);
   const onlyText = parts.length > 0 && parts.every((part) => part.kind === 'other');
   if (!own && onlyText && isColumnHead(list, chunk)) {
@@ -213,15 +211,15 @@ function fill(reading: Reading, list: OpenList, chunk: Chunk, own: boolean): boo
   if (!own && people.length === 0 && isCellBeside(list, chunk)) return decorate(list, chunk, parts);
   if (people.length === 0) return end < 0 && parts.length > 0 && decorate(list, chunk, parts);
   if (end >= 0 && !isListBeforeText(parts, end, people, own)) return false;
-  if (!own && isShouted(people) && list.entries.length > 0 && !isShouted(list.entries.map(({ person }) => person)))
+  if (!own && isUppercase(people) && list.entries.length > 0 && !isUppercase(list.entries.map(({ person }) => person)))
     return false;
   if (list.office && list.entries.length + people.length > 2) return false;
-  add(reading, list, chunk, people, own);
+  add(parser, list, chunk, people, own);
   return true;
 }
 
 /** "SPD Vertretung für Frau Ek": the party, and a remark right after it. */
-function isPartyWithRemark({ text, lexicon }: Reading, { value }: Chunk): boolean {
+function isPartyWithRemark({ text, lexicon }: ParserState, { value }: Chunk): boolean {
   const party = /^\s{0,3}\p{Lu}{2,5}\s(?=\p{L})/u.exec(text.slice(value.start, Math.min(value.end, value.start + 12)));
   if (!party) return false;
   return remarksIn(text, { start: value.start + party[0].length, end: value.end }, lexicon).length > 0;
@@ -233,11 +231,11 @@ function isCellBeside(list: OpenList, { zone, ...chunk }: Chunk): boolean {
 }
 
 /** The parts of a chunk whose first name began on the line above; null where they do not. */
-function acrossLines(reading: Reading, list: OpenList, chunk: Chunk): readonly ListPart[] | null {
+function acrossLines(parser: ParserState, list: OpenList, chunk: Chunk): readonly ListPart[] | null {
   const { cut } = list;
-  if (!cut || cut.end > chunk.value.start || isOtherColumn(reading.before, chunk)) return null;
+  if (!cut || cut.end > chunk.value.start || isOtherColumn(parser.before, chunk)) return null;
   const value = { start: cut.start, end: chunk.value.end };
-  const parts = partsOf({ ...reading, text: mended(reading.text, cut, chunk) }, { ...chunk, value });
+  const parts = partsOf({ ...parser, text: joinLines(parser.text, cut, chunk) }, { ...chunk, value });
   const [first] = parts;
   return first?.kind === 'person' && first.person.nameSpan.end > chunk.value.start ? parts : null;
 }
@@ -247,7 +245,7 @@ function isOtherColumn(before: Chunk | undefined, { zone: { block } }: Chunk): b
   return one != null && other !== null && one.table === other.table && one.column !== other.column;
 }
 
-function add(reading: Reading, list: OpenList, chunk: Chunk, people: readonly NameSpan[], own: boolean): void {
+function add(parser: ParserState, list: OpenList, chunk: Chunk, people: readonly NameSpan[], own: boolean): void {
   const lastLine = chunk.zone.block.lines.at(-1);
   if (!own && list.entries.length === 0) list.middle = middleOf(list, chunk);
   list.entryLeft ??= own ? leftAt(chunk, people[0]?.span.start ?? chunk.value.start) : chunk.left;
@@ -261,16 +259,16 @@ function add(reading: Reading, list: OpenList, chunk: Chunk, people: readonly Na
   list.page = lastLine?.page ?? chunk.page;
   list.baseline = lastLine?.baseline ?? chunk.baseline;
   list.inline = isRunOn(people, chunk);
-  list.cut = list.inline ? cutNameAt(list.entries, chunk, reading.text) : null;
-  list.brokenOff = list.cut !== null || breaksOff(reading, chunk);
+  list.cut = list.inline ? splitNameAt(list.entries, chunk, parser.text) : null;
+  list.brokenOff = list.cut !== null || breaksOff(parser, chunk);
   const start = (own ? chunk.labelSpan?.start : undefined) ?? chunk.value.start;
-  reading.spans.push(trimmed(reading.text, { start, end: chunk.value.end }));
+  parser.spans.push(trimmed(parser.text, { start, end: chunk.value.end }));
 }
 
 const isUnder = (left: number | null, chunk: Chunk): boolean =>
   left !== null && Math.abs(chunk.left - left) < t.entryAlignPt;
 
-const isHeadOfSubstitutes = ({ text, lexicon }: Reading, { labelSpan, value }: Chunk): boolean =>
+const isHeadOfSubstitutes = ({ text, lexicon }: ParserState, { labelSpan, value }: Chunk): boolean =>
   officesIn(fold(sliceOf(text, labelSpan ?? value)), lexicon).includes('substitute');
 
 /** Titles in another cell of the row of the last entry belong to it; a group's title opens the entries below. */
@@ -295,6 +293,6 @@ function isListBeforeText(parts: readonly ListPart[], end: number, people: reado
 }
 
 /** All uppercase, like a heading. */
-function isShouted(people: readonly NameSpan[]): boolean {
+function isUppercase(people: readonly NameSpan[]): boolean {
   return people.length > 0 && people.every(({ name }) => name.length > 4 && name === name.toUpperCase());
 }

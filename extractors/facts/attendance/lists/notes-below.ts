@@ -5,8 +5,8 @@
 import { sliceOf } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
+import type { OpenList } from './list-geometry.ts';
 import type { ListEntry } from './list-mentions.ts';
-import type { OpenList } from './list-places.ts';
 
 /** Returns the entry that the chunk continues, if any. */
 export function entryAbove(list: OpenList, chunk: Chunk, text: string): ListEntry | undefined {

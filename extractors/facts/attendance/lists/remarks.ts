@@ -14,13 +14,13 @@ export interface Remark {
   readonly named: NameSpan | null;
 }
 
-const bookOf = perLexicon(({ language }) => phraseBook(language.attendance.remarks));
+const matcherOf = perLexicon(({ language }) => phraseBook(language.attendance.remarks));
 
 /** Returns every meaning found in the text after a name. */
 export function remarksIn(text: string, span: Span, lexicon: Lexicon): Remark[] {
   const folded = `${fold(text.slice(span.start, span.end))} `;
   const byMeaning = new Map<RemarkMeaning, Remark>();
-  const found = possible(bookOf(lexicon), folded).flatMap((phrase) =>
+  const found = possible(matcherOf(lexicon), folded).flatMap((phrase) =>
     phrase
       .places(folded)
       .slice(0, 1)
@@ -29,8 +29,8 @@ export function remarksIn(text: string, span: Span, lexicon: Lexicon): Remark[] 
   for (const { meaning, match } of found) {
     if (byMeaning.has(meaning) || found.some((other) => other.meaning !== meaning && isWithin(match, other.match)))
       continue;
-    const behind = { start: Math.min(span.end, span.start + match.end), end: span.end };
-    const named = meaning === 'substitute' ? (namesIn(text, behind, lexicon)[0] ?? null) : null;
+    const after = { start: Math.min(span.end, span.start + match.end), end: span.end };
+    const named = meaning === 'substitute' ? (namesIn(text, after, lexicon)[0] ?? null) : null;
     byMeaning.set(meaning, { meaning, span, named });
   }
   return [...byMeaning.values()];

@@ -14,10 +14,10 @@ import { attendanceThresholds as t } from '../thresholds.ts';
 /** Given chunks in reading order, returns those that are one person each, surname first, where enough of them are. */
 export function surnameFirstChunks(chunks: readonly Chunk[], segmented: Segmented): ReadonlySet<Chunk> {
   const { text } = segmented.layout;
-  const found = chunks.filter((chunk) => turned(text, chunk, segmented.lexicon) !== null);
+  const found = chunks.filter((chunk) => inverted(text, chunk, segmented.lexicon) !== null);
   const single = found.filter((chunk) => !/^[^\s,]{1,30}\s[^,]{1,40},/u.test(sliceOf(text, chunk.value)));
-  const told = single.length < found.length && isSorted(text, found) ? found : single;
-  return new Set(told.length >= t.fewestTurned ? told : []);
+  const stated = single.length < found.length && isSorted(text, found) ? found : single;
+  return new Set(stated.length >= t.minInverted ? stated : []);
 }
 
 /** Whether the longest column is alphabetical, which distinguishes "Holm Ek, Anna" from "Anna Holm, Newtown". */
@@ -25,17 +25,17 @@ function isSorted(text: string, chunks: readonly Chunk[]): boolean {
   const columns = Map.groupBy(chunks, ({ page, left }) => `${page} ${Math.round(left / t.entryAlignPt)}`);
   const [longest = []] = [...columns.values()].sort((a, b) => b.length - a.length);
   const names = longest.map(({ value }) => fold(sliceOf(text, value)));
-  return names.length >= t.fewestSorted && names.every((name, i) => i === 0 || name >= (names[i - 1] ?? ''));
+  return names.length >= t.minSorted && names.every((name, i) => i === 0 || name >= (names[i - 1] ?? ''));
 }
 
 /** The person of such a chunk. */
-export function turnedPart(text: string, chunk: Chunk, lexicon: Lexicon): ListPart[] {
-  const person = turned(text, chunk, lexicon);
+export function invertedPart(text: string, chunk: Chunk, lexicon: Lexicon): ListPart[] {
+  const person = inverted(text, chunk, lexicon);
   return person ? [{ kind: 'person', person }] : [];
 }
 
 /** One line in a cell: a surname, a comma, given names; null for anything else. */
-function turned(text: string, chunk: Chunk, lexicon: Lexicon): NameSpan | null {
+function inverted(text: string, chunk: Chunk, lexicon: Lexicon): NameSpan | null {
   const value = trimmed(text, chunk.value);
   const printed = text.slice(value.start, value.end);
   if (chunk.zone.block.cell === null || chunk.zone.block.lines.length > 1) return null;

@@ -7,7 +7,7 @@ import { type Span, sliceOf } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import type { Mention } from '../mentions.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
-import { standingOf } from './roles.ts';
+import { roleInfoOf } from './roles.ts';
 
 export interface Letterhead {
   /** Office holders. The office applies only if they attended. */
@@ -28,12 +28,12 @@ export function letterheadOf(zone: readonly ZoneBlock[], segmented: Segmented, f
   }
   const all = runs.flat();
   const long = runs.find(
-    (run) => run.length >= t.fewestInRoster && run.every(({ people }) => people.length === 1 && isMarked(people[0])),
+    (run) => run.length >= t.minRosterLines && run.every(({ people }) => people.length === 1 && isMarked(people[0])),
   );
   return {
     signers: all
       .flatMap(({ people }) => people.map((person) => mentionOf(person, segmented, firstList)))
-      .filter(({ standing }) => standing.explicit && standing.role !== 'member'),
+      .filter(({ roleInfo }) => roleInfo.explicit && roleInfo.role !== 'member'),
     roster: (long ?? []).flatMap(({ people }) => people.map((person) => mentionOf(person, segmented, firstList))),
     spans: (long ?? []).map(({ block }) => ({ start: block.start, end: block.end })),
   };
@@ -59,7 +59,7 @@ function mentionOf(person: NameSpan, { layout, lexicon }: Segmented, list: numbe
     status: 'present',
     listed: 'present',
     of: 'roster',
-    standing: standingOf(titles, 'people', lexicon),
+    roleInfo: roleInfoOf(titles, 'people', lexicon),
     substituteFor: null,
     remarks: [],
     list,

@@ -4,14 +4,14 @@ import { perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import { openingOf, phraseBook, possible } from '../../../text/phrase.ts';
 
-const booksOf = perLexicon(({ language }) => ({
+const matchersOf = perLexicon(({ language }) => ({
   electing: phraseBook([[null, language.attendance.electing]]),
   offices: phraseBook(language.attendance.meetingOffices),
 }));
 
 /** Given an item, returns the offices its title fills, in printed order; none where it is about something else. */
 export function officesElected({ folded, lexicon }: Segmented, item: ItemSegment): AttendanceRole[] {
-  const { electing, offices } = booksOf(lexicon);
+  const { electing, offices } = matchersOf(lexicon);
   const title = folded.slice(item.title.start, item.title.end).trim();
   if (!openingOf(electing, title)) return [];
   return possible(offices, title)

@@ -9,16 +9,16 @@ import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import type { Mention } from '../mentions.ts';
-import { type CueBook, type CueMatch, cueBook, findCues } from '../sentences/cues.ts';
+import { type CueMatch, type CueMatcher, cueMatcher, findCues } from '../sentences/cues.ts';
 import { peopleAtEnd, peopleBeside, personAtEnd } from '../sentences/name-ends.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
 import { officesElected } from './meeting-offices.ts';
-import { standingOf } from './roles.ts';
+import { roleInfoOf } from './roles.ts';
 
 interface OfficeWords {
-  readonly elections: CueBook<AttendanceRole>;
-  readonly tasks: CueBook<AttendanceRole>;
-  readonly elected: CueBook<null>;
+  readonly elections: CueMatcher<AttendanceRole>;
+  readonly tasks: CueMatcher<AttendanceRole>;
+  readonly elected: CueMatcher<null>;
 }
 
 const wordsOf = perLexicon((lexicon): OfficeWords => {
@@ -28,9 +28,9 @@ const wordsOf = perLexicon((lexicon): OfficeWords => {
       [role, elections.map((phrase) => phrase.replace('{office}', `(${offices.join('|')})`))] as const,
   );
   return {
-    elections: cueBook(rows, '{name}'),
-    tasks: cueBook(tasks, '{name}'),
-    elected: cueBook(
+    elections: cueMatcher(rows, '{name}'),
+    tasks: cueMatcher(tasks, '{name}'),
+    elected: cueMatcher(
       [[null, elected.map((phrase) => (phrase.includes('{name}') ? phrase : `{name} ${phrase}`))]],
       '{name}',
     ),
@@ -48,7 +48,7 @@ export function officeHolders(zone: readonly ZoneBlock[], segmented: Segmented, 
       const found = [...holders(words.elections, sentence, segmented), ...holders(words.tasks, sentence, segmented)];
       const elected =
         found.length || !block.item ? found : underElection(block.item, sentence, before, held, segmented);
-      before = { span: sentence, item: block.item, told: elected.length > 0 };
+      before = { span: sentence, item: block.item, stated: elected.length > 0 };
       return elected.map(({ person, role }) => mentionOf(person, role, lexicon, layout.text, firstList));
     }),
   );
@@ -58,7 +58,7 @@ interface Sentence {
   readonly span: Span;
   readonly item: ItemSegment | null;
   /** It named holders itself. */
-  readonly told: boolean;
+  readonly stated: boolean;
 }
 
 interface Holder {
@@ -66,8 +66,8 @@ interface Holder {
   readonly role: AttendanceRole;
 }
 
-function holders(book: CueBook<AttendanceRole>, sentence: Span, segmented: Segmented): Holder[] {
-  return findCues(book, segmented.folded, sentence).flatMap((match) =>
+function holders(matcher: CueMatcher<AttendanceRole>, sentence: Span, segmented: Segmented): Holder[] {
+  return findCues(matcher, segmented.folded, sentence).flatMap((match) =>
     peopleAt(match, match.meaning, segmented).map((person) => ({ person, role: match.meaning })),
   );
 }
@@ -138,7 +138,7 @@ function proposedIn(
   role: AttendanceRole,
   { layout: { text }, lexicon }: Segmented,
 ): NameSpan[] {
-  if (!before || before.told || before.item !== item || before.span.start < item.heading.end) return [];
+  if (!before || before.stated || before.item !== item || before.span.start < item.heading.end) return [];
   const end = before.span.end - (text[before.span.end - 1] === '.' ? 1 : 0);
   const people = peopleAtEnd(text, { start: before.span.start, end }, lexicon);
   const whole = people.filter(({ name }) => name.includes(' '));
@@ -147,13 +147,13 @@ function proposedIn(
 
 function mentionOf(person: NameSpan, role: AttendanceRole, lexicon: Lexicon, text: string, list: number): Mention {
   const titles = person.titles.map((span) => sliceOf(text, span));
-  const { presiding } = standingOf(titles, 'people', lexicon);
+  const { presiding } = roleInfoOf(titles, 'people', lexicon);
   return {
     person,
     status: 'present',
     listed: 'present',
     of: 'people',
-    standing: { role, explicit: true, presiding },
+    roleInfo: { role, explicit: true, presiding },
     substituteFor: null,
     remarks: [],
     list: list + person.span.start,

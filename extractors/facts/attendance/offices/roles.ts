@@ -11,7 +11,7 @@ import { mayPass, phraseFilter } from '../../../text/phrase-filter.ts';
 import { wordKeys } from '../../../text/word-keys.ts';
 
 /** A role and whether it is printed or only follows from the list. */
-export interface Standing {
+export interface RoleInfo {
   readonly role: AttendanceRole;
   readonly explicit: boolean;
   /** Holds an office that presides where there is no chair: mayor, supervisor. */
@@ -61,7 +61,7 @@ function partsOf(title: string, lexicon: Lexicon): string[] {
 const known = perLexicon(() => new Map<string, readonly Office[]>());
 
 /** Bounds the cache to a few hundred kilobytes. */
-const mostKnown = 2000;
+const maxCacheEntries = 2000;
 
 /** Given a whole title, folded, returns the offices it names: "president/chair" → chair. */
 export function officesIn(title: string, lexicon: Lexicon): readonly Office[] {
@@ -69,7 +69,7 @@ export function officesIn(title: string, lexicon: Lexicon): readonly Office[] {
   const before = titles.get(title);
   if (before) return before;
   const offices = readOffices(title, lexicon);
-  if (titles.size >= mostKnown) titles.clear();
+  if (titles.size >= maxCacheEntries) titles.clear();
   titles.set(title, offices);
   return offices;
 }
@@ -83,7 +83,7 @@ function readOffices(title: string, lexicon: Lexicon): Office[] {
 }
 
 /** Returns the role for a person's titles and list, and whether it is explicit. */
-export function standingOf(titles: readonly string[], of: ListOf, lexicon: Lexicon): Standing {
+export function roleInfoOf(titles: readonly string[], of: ListOf, lexicon: Lexicon): RoleInfo {
   const folded = titles.map(fold);
   const offices = folded.flatMap((title) => officesIn(title, lexicon));
   const presiding = offices.includes('presiding') && of !== 'staff' && of !== 'guests';

@@ -8,10 +8,10 @@ import type { Segmented } from '../../../segment/model.ts';
 import { listParts, type NameSpan } from '../../../text/names.ts';
 import { phraseBook, wholeIn } from '../../../text/phrase.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
-import { isSameRow } from '../lists/list-places.ts';
+import { isSameRow } from '../lists/list-geometry.ts';
 import type { Mention } from '../mentions.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
-import { mayNameOffice, officesIn, standingOf } from './roles.ts';
+import { mayNameOffice, officesIn, roleInfoOf } from './roles.ts';
 
 export interface Signatures {
   /** People labelled with an office of the meeting: they attended. */
@@ -58,7 +58,7 @@ function labelled(block: Block, { layout, folded, lexicon }: Segmented, list: nu
   if (colon < 2) return null;
   const label = folded.slice(block.start, block.start + colon).trim();
   const office = wholeIn(officesOf(lexicon), label);
-  if (!office || layout.blocks.filter(({ start }) => folded.startsWith(`${label}:`, start)).length >= t.fewestSpeeches)
+  if (!office || layout.blocks.filter(({ start }) => folded.startsWith(`${label}:`, start)).length >= t.minSpeeches)
     return null;
   const parts = listParts(layout.text, { start: block.start + colon + 1, end: block.end }, lexicon);
   const people = parts.flatMap((part) => (part.kind === 'person' ? [part.person] : []));
@@ -102,9 +102,9 @@ function signedBy(block: Block, office: Block | undefined, text: string, lexicon
   if (parts.length !== 1 || first?.kind !== 'person') return [];
   const beside = first.person.titles.length === 0 && office ? [sliceOf(text, office)] : [];
   const titles = [...titlesOf(first.person, text), ...beside];
-  const standing = standingOf(titles, 'people', lexicon);
-  return standing.presiding || (standing.explicit && standing.role !== 'member')
-    ? [mentionOf(first.person, standing, list, 'signature')]
+  const roleInfo = roleInfoOf(titles, 'people', lexicon);
+  return roleInfo.presiding || (roleInfo.explicit && roleInfo.role !== 'member')
+    ? [mentionOf(first.person, roleInfo, list, 'signature')]
     : [];
 }
 
@@ -116,13 +116,13 @@ function titlesOf(person: NameSpan, text: string): string[] {
   });
 }
 
-function mentionOf(person: NameSpan, standing: Mention['standing'], list: number, rule: string): Mention {
+function mentionOf(person: NameSpan, roleInfo: Mention['roleInfo'], list: number, rule: string): Mention {
   return {
     person,
     status: 'present',
     listed: 'present',
     of: 'people',
-    standing,
+    roleInfo,
     substituteFor: null,
     remarks: [],
     list: list + person.span.start,

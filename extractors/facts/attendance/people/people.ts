@@ -3,7 +3,7 @@ import type { AttendanceRole, AttendanceStatus } from '../../../../schemas/recor
 import type { Mention } from '../mentions.ts';
 import { rolePrecedence } from '../offices/roles.ts';
 import { attendanceConfidence } from '../thresholds.ts';
-import { fits, likeness, type NameKey, nameKey } from './person-match.ts';
+import { fits, type NameKey, nameKey, similarity } from './person-match.ts';
 
 export interface Person {
   /** The fullest printed form. */
@@ -77,7 +77,7 @@ export function findPerson(
   let best: number = fits.not;
   let found: Person | null = null;
   for (const person of people) {
-    const score = isOpen(person) ? likeness(person.key, key) : fits.not;
+    const score = isOpen(person) ? similarity(person.key, key) : fits.not;
     if (score === fits.not || score < best) continue;
     found = score > best ? person : null;
     best = score;
@@ -115,10 +115,10 @@ function settle(person: Person): void {
   person.status = statusOf(mentions);
   person.role = roleOf(mentions);
   const best = Math.max(...mentions.map(({ confidence }) => confidence));
-  const torn =
+  const contradictory =
     mentions.some(({ status }) => isAway(status)) &&
     mentions.some(({ status, of }) => status === 'present' && of !== 'roster');
-  person.confidence = Math.max(0, best - (torn ? attendanceConfidence.contradiction : 0));
+  person.confidence = Math.max(0, best - (contradictory ? attendanceConfidence.contradiction : 0));
 }
 
 const isAway = (status: AttendanceStatus): boolean =>
@@ -141,10 +141,10 @@ function statusOf(mentions: readonly Mention[]): AttendanceStatus {
 
 /** Explicit roles win, in order of precedence; otherwise the role implied by a list. */
 function roleOf(mentions: readonly Mention[]): AttendanceRole {
-  const explicit = mentions.filter(({ standing }) => standing.explicit).map(({ standing }) => standing.role);
+  const explicit = mentions.filter(({ roleInfo }) => roleInfo.explicit).map(({ roleInfo }) => roleInfo.role);
   const printed = rolePrecedence.find((role) => explicit.includes(role));
   if (printed && printed !== 'member') return printed;
-  const listed = mentions.filter(({ standing }) => !standing.explicit).map(({ standing }) => standing.role);
+  const listed = mentions.filter(({ roleInfo }) => !roleInfo.explicit).map(({ roleInfo }) => roleInfo.role);
   if (printed) return listed.find((role) => role === 'staff') ?? printed;
   return rolePrecedence.slice(rolePrecedence.indexOf('substitute')).find((role) => listed.includes(role)) ?? 'unknown';
 }
@@ -153,7 +153,7 @@ function roleOf(mentions: readonly Mention[]): AttendanceRole {
 export function settleChair(people: readonly Person[]): void {
   if (people.some(({ role, status }) => role === 'chair' && !isAway(status))) return;
   const presiding = people.filter(
-    ({ mentions, status }) => !isAway(status) && mentions.some(({ standing }) => standing.presiding),
+    ({ mentions, status }) => !isAway(status) && mentions.some(({ roleInfo }) => roleInfo.presiding),
   );
   if (presiding.length === 1 && presiding[0]) presiding[0].role = 'chair';
 }

@@ -33,7 +33,7 @@ export function plain(text: string): string {
 }
 
 /** The similarity rank of two names. */
-export function likeness(one: NameKey, other: NameKey): number {
+export function similarity(one: NameKey, other: NameKey): number {
   if (one.bare !== other.bare) return one.bare ? initialsFit(one, other) : initialsFit(other, one);
   const [few, many] =
     one.tokens.length <= other.tokens.length ? [one.tokens, other.tokens] : [other.tokens, one.tokens];
@@ -74,11 +74,11 @@ function initialsFit(bare: NameKey, named: NameKey): number {
 /** Equal, or within edit distance 1 if long enough. */
 function alike(one: string, other: string): boolean {
   if (one === other) return true;
-  return one.length >= t.slipLetters && other.length >= t.slipLetters && oneSlipApart(one, other);
+  return one.length >= t.minFuzzyLength && other.length >= t.minFuzzyLength && oneEditApart(one, other);
 }
 
 /** One insertion, deletion or substitution after the first letter. */
-function oneSlipApart(one: string, other: string): boolean {
+function oneEditApart(one: string, other: string): boolean {
   const [short, long] = one.length <= other.length ? [one, other] : [other, one];
   if (long.length - short.length > 1 || short[0] !== long[0]) return false;
   let at = 0;
@@ -92,7 +92,7 @@ export function bestFit(keys: readonly NameKey[], name: NameKey): number | null 
   let best: number = fits.not;
   let found: number | null = null;
   keys.forEach((key, index) => {
-    const score = likeness(key, name);
+    const score = similarity(key, name);
     if (score === fits.not || score < best) return;
     found = score > best ? index : null;
     best = score;

@@ -12,11 +12,11 @@ import { phrasePattern } from '../../../text/phrase-pattern.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { evidenceOf, linesIn, type Span, sliceOf } from '../../../text/span.ts';
 import { findTimes } from '../../../text/times.ts';
-import { blocksHolding } from '../chunks/holding-blocks.ts';
+import { candidateBlocks } from '../chunks/candidate-blocks.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import type { Mention } from '../mentions.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
-import { type CueMatch, cueBook, findCues } from './cues.ts';
+import { type CueMatch, cueMatcher, findCues } from './cues.ts';
 import { isInBracket, peopleBeside, personAtEnd } from './name-ends.ts';
 
 /** An attendance change not yet matched to an attendee. */
@@ -30,7 +30,7 @@ export interface Movement {
   readonly time: string | null;
 }
 
-const bookOf = perLexicon(({ language }) => cueBook(language.attendance.changes, '{name}'));
+const matcherOf = perLexicon(({ language }) => cueMatcher(language.attendance.changes, '{name}'));
 const timingsOf = perLexicon(({ language }) => phraseBook(language.attendance.timing));
 const itemsOf = perLexicon(
   ({ language }) =>
@@ -48,7 +48,7 @@ function itemWord(word: string): string {
  */
 export function movementsOf(segmented: Segmented, passages: readonly ZoneBlock[]): Movement[] {
   const opening = new Set(passages.map(({ block }) => block));
-  const later = blocksHolding(segmented, bookOf(segmented.lexicon).index).filter((block) => !opening.has(block));
+  const later = candidateBlocks(segmented, matcherOf(segmented.lexicon).index).filter((block) => !opening.has(block));
   return [...passages, ...later].flatMap((stretch) =>
     sentencesIn(segmented.layout.text, stretch, segmented.lexicon).flatMap((sentence) =>
       movementsIn(sentence, segmented),
@@ -68,7 +68,7 @@ export function headMentions(movements: readonly Movement[], { head }: Segmented
       status: 'partial',
       listed: 'present',
       of: 'people',
-      standing: { role: 'member', explicit: false, presiding: false },
+      roleInfo: { role: 'member', explicit: false, presiding: false },
       substituteFor: null,
       remarks: [],
       list: firstList + person.span.start,
@@ -79,7 +79,7 @@ export function headMentions(movements: readonly Movement[], { head }: Segmented
 
 function movementsIn(sentence: Span, segmented: Segmented): Movement[] {
   const found: Movement[] = [];
-  for (const match of findCues(bookOf(segmented.lexicon), segmented.folded, sentence)) {
+  for (const match of findCues(matcherOf(segmented.lexicon), segmented.folded, sentence)) {
     for (const person of peopleAt(match, segmented)) {
       if (found.some((other) => other.person.span.start === person.span.start)) continue;
       const span = { start: person.span.start, end: Math.min(sentence.end, person.span.start + t.changeReach) };
@@ -96,13 +96,13 @@ function peopleAt({ people, side }: CueMatch<ChangeWord>, { layout, lexicon }: S
   const { text } = layout;
   if (side === 'right' && isInBracket(text, people)) {
     const bracket =
-      people.start + Math.max(...['(', '['].map((sign) => text.slice(people.start, people.end).lastIndexOf(sign)));
+      people.start + Math.max(...['(', '['].map((symbol) => text.slice(people.start, people.end).lastIndexOf(symbol)));
     const person =
       personAtEnd(text, { start: people.start, end: bracket }, lexicon) ??
       personAtEnd(text, { start: bracket + 1, end: people.end }, lexicon);
     return person ? [person] : [];
   }
-  const beside = peopleBeside(text, side === 'right' ? behindList(layout, people) : people, side, lexicon);
+  const beside = peopleBeside(text, side === 'right' ? afterList(layout, people) : people, side, lexicon);
   const last = beside.at(-1);
   const clause = last && side === 'right' && /\p{L}/u.test(text.slice(last.nameSpan.end, people.end));
   return side === 'left' ? beside.slice(0, 1) : clause ? [last] : beside;
@@ -114,7 +114,7 @@ function peopleAt({ people, side }: CueMatch<ChangeWord>, { layout, lexicon }: S
  *     Staff: Ann Holm, clerk; Per Dam, treasurer
  *     ~Ida Lund~ left at 9.15 pm.
  */
-function behindList(layout: Segmented['layout'], people: Span): Span {
+function afterList(layout: Segmented['layout'], people: Span): Span {
   const start = linesIn(layout, people).at(-1)?.words[0]?.start ?? people.start;
   const isList = /[:;]/u.test(layout.text.slice(people.start, start));
   return isList && start < people.end ? { start, end: people.end } : people;
@@ -131,8 +131,8 @@ function placesOf(
   const time = findTimes(folded)[0]?.value ?? null;
   const items = itemsNamed(folded, segmented);
   const around = itemAround(span.start, segmented.items)?.id ?? null;
-  const told = change === 'missed' || change === 'recusal' ? items : items.slice(0, 1);
-  return told.length ? told.map(({ id }) => ({ item: id, timing, time })) : [{ item: around, timing, time }];
+  const stated = change === 'missed' || change === 'recusal' ? items : items.slice(0, 1);
+  return stated.length ? stated.map(({ id }) => ({ item: id, timing, time })) : [{ item: around, timing, time }];
 }
 
 /** "punkt 4", "pkt. 17 til pkt. 20": the items a text names by number, with ranges expanded. */
@@ -140,8 +140,8 @@ function itemsNamed(folded: string, { items, lexicon }: Segmented): ItemSegment[
   const match = itemsOf(lexicon).exec(folded);
   const first = Number(match?.[1]);
   if (!match?.[1]) return [];
-  const behind = folded.slice(match.index + match[0].length);
-  const last = Number(/^\D{1,12}?(\d{1,3})(?![\d:]|\.\d)/u.exec(behind)?.[1] ?? first);
+  const after = folded.slice(match.index + match[0].length);
+  const last = Number(/^\D{1,12}?(\d{1,3})(?![\d:]|\.\d)/u.exec(after)?.[1] ?? first);
   const named = items.filter(({ number }) => number === match[1]);
   if (!(last > first && last - first <= t.longestItemRange) || !Number.isInteger(first)) return named;
   return items.filter(({ number }) => number !== null && Number(number) >= first && Number(number) <= last);

@@ -6,8 +6,8 @@ import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { needsOf } from '../../../text/anchors.ts';
 import { keyIndex } from '../../../text/key-index.ts';
+import { candidateBlocks } from '../chunks/candidate-blocks.ts';
 import { chunksOf } from '../chunks/chunks.ts';
-import { blocksHolding } from '../chunks/holding-blocks.ts';
 import { labelOf } from '../chunks/labels.ts';
 import { listedPeople } from '../lists/lists.ts';
 import type { Statements } from '../mentions.ts';
@@ -20,7 +20,7 @@ const anchorsOf = perLexicon(({ language }) =>
 /** Reads the last roll call that is labelled as a closing one. */
 export function closingRollOf(segmented: Segmented, firstList: number): Statements {
   const { layout, folded, lexicon } = segmented;
-  const heading = blocksHolding(segmented, anchorsOf(lexicon)).findLast((block) => {
+  const heading = candidateBlocks(segmented, anchorsOf(lexicon)).findLast((block) => {
     const label = labelOf(folded.slice(block.start, Math.min(block.end, block.start + 60)), lexicon, false);
     return label?.kind === 'list' && label.of === 'closing';
   });

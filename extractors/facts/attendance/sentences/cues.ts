@@ -16,16 +16,16 @@ export interface Cue<Meaning> {
   readonly right: Phrase<null> | null;
 }
 
-export interface CueBook<Meaning> {
+export interface CueMatcher<Meaning> {
   readonly cues: readonly Cue<Meaning>[];
   readonly index: KeyIndex;
 }
 
 /** Compiles phrases that each contain `slot` ("{names}") once. */
-export function cueBook<Meaning>(
+export function cueMatcher<Meaning>(
   rows: readonly (readonly [Meaning, readonly string[]])[],
   slot: string,
-): CueBook<Meaning> {
+): CueMatcher<Meaning> {
   const cues = rows.flatMap(([meaning, phrases]) =>
     phrases.map((phrase): Cue<Meaning> => {
       const [left = '', right = ''] = phrase.split(slot).map((part) => part.trim());
@@ -52,11 +52,11 @@ export interface CueMatch<Meaning> {
 }
 
 /** Given a folded text and a span of it, returns the matches of every cue, in definition order. */
-export function findCues<Meaning>(book: CueBook<Meaning>, folded: string, span: Span): CueMatch<Meaning>[] {
+export function findCues<Meaning>(matcher: CueMatcher<Meaning>, folded: string, span: Span): CueMatch<Meaning>[] {
   const keys = wordKeysWithin(folded, span.start, span.end);
   const inside = keys.folded;
   const at = (start: number, end: number): Span => ({ start: span.start + start, end: span.start + end });
-  const cues = placesFor(book.index, keys).flatMap((place) => book.cues[place] ?? []);
+  const cues = placesFor(matcher.index, keys).flatMap((place) => matcher.cues[place] ?? []);
   return cues.flatMap(({ meaning, left, right }): CueMatch<Meaning>[] => {
     const lefts = placesOf(left, keys);
     const rights = left && lefts.length === 0 ? [] : placesOf(right, keys);

@@ -10,8 +10,8 @@ import { keyIndex } from '../../../text/key-index.ts';
 import { phraseBook, possible } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
 import { type WordKeys, wordKeysWithin } from '../../../text/word-keys.ts';
+import { candidateBlocks } from '../chunks/candidate-blocks.ts';
 import { chunksOf } from '../chunks/chunks.ts';
-import { blocksHolding } from '../chunks/holding-blocks.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { listedPeople } from '../lists/lists.ts';
 import type { Mention, Statements } from '../mentions.ts';
@@ -54,7 +54,7 @@ export function absencesInItems(segmented: Segmented, known: ReadonlySet<Block>,
 /** Paragraphs of each item that could hold such a statement, apart from lists of votes. */
 function itemZones(segmented: Segmented, known: ReadonlySet<Block>): ZoneBlock[][] {
   const { folded, lexicon, items } = segmented;
-  const about = blocksHolding(segmented, absenceWordsOf(lexicon)).filter((block) => !known.has(block));
+  const about = candidateBlocks(segmented, absenceWordsOf(lexicon)).filter((block) => !known.has(block));
   return items.map((item) => {
     const away = about.filter((block) => block.start >= item.body.start && block.end <= item.body.end);
     if (away.length === 0 || holdsVotes(wordKeysWithin(folded, item.body.start, item.body.end), lexicon)) return [];
@@ -71,12 +71,12 @@ function holdsVotes(keys: WordKeys, lexicon: Lexicon): boolean {
 
 function absences(zone: readonly ZoneBlock[], segmented: Segmented, firstList: number): Statements {
   const stated = statedPeople(zone, segmented, firstList);
-  const told = new Set(stated.spans.map(({ start }) => start));
+  const reported = new Set(stated.spans.map(({ start }) => start));
   const chunks = zone
     .flatMap((block) => chunksOf(block, segmented))
     .filter(({ label, value, labelSpan }) => {
       const isAbsence = label?.kind === 'list' && (label.status === 'absent' || label.status === 'excused');
-      return isAbsence && !told.has(labelSpan?.start ?? value.start);
+      return isAbsence && !reported.has(labelSpan?.start ?? value.start);
     });
   const listed = listedPeople(chunks, segmented, firstList + stated.mentions.length + 1);
   const all = [...stated.mentions, ...listed.mentions].filter(

@@ -8,7 +8,7 @@ import type { Span } from '../../../text/span.ts';
 
 /** Given a span, returns the person named at its very end, or null. */
 export function personAtEnd(text: string, span: Span, lexicon: Lexicon): NameSpan | null {
-  const start = afterLastSmallWord(text, span);
+  const start = afterLastLowercaseWord(text, span);
   if (start === span.end) return null;
   const parts = listParts(text, { start, end: span.end }, lexicon);
   const last = parts.at(-1);
@@ -54,7 +54,7 @@ function peopleOf(parts: readonly ListPart[]): NameSpan[] {
 }
 
 /** The offset after the last lowercase word that is neither bracketed nor a name particle. */
-function afterLastSmallWord(text: string, span: Span): number {
+function afterLastLowercaseWord(text: string, span: Span): number {
   let depth = 0;
   let start = span.start;
   for (const match of text

@@ -5,14 +5,14 @@ import type { Segmented } from '../../../segment/model.ts';
 import { foundIn, phraseBook } from '../../../text/phrase.ts';
 import { attendanceZone } from '../chunks/zone.ts';
 
-const bookOf = perLexicon(({ language }) => phraseBook(language.attendance.quorum));
+const matcherOf = perLexicon(({ language }) => phraseBook(language.attendance.quorum));
 
 /** Given a segmented document, returns what it says of a quorum at the start of the meeting; null where it says nothing. */
 export function quorumOf(segmented: Segmented): Meeting['quorum'] {
   const { folded, lexicon } = segmented;
   for (const block of attendanceZone(segmented)) {
     const text = folded.slice(block.start, block.end);
-    const found = foundIn(bookOf(lexicon), text);
+    const found = foundIn(matcherOf(lexicon), text);
     const at = found?.places(text)[0]?.start;
     if (found) return { required: null, present: presentCount(text.slice(at)), met: found.meaning === 'met' };
   }
@@ -20,7 +20,7 @@ export function quorumOf(segmented: Segmented): Meeting['quorum'] {
 }
 
 /** "65 of 342 homes": the number present. A percentage ("30%") is ignored. */
-function presentCount(behind: string): number | null {
-  const count = /(?<![\d.,])(\d{1,4}) \p{L}{2,4} (?:\p{L}{1,12} )?\d{1,4}(?![\d%])/u.exec(behind.slice(0, 160))?.[1];
+function presentCount(after: string): number | null {
+  const count = /(?<![\d.,])(\d{1,4}) \p{L}{2,4} (?:\p{L}{1,12} )?\d{1,4}(?![\d%])/u.exec(after.slice(0, 160))?.[1];
   return count === undefined ? null : Number(count);
 }

@@ -12,9 +12,9 @@ import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { remarksIn, statusWith } from '../lists/remarks.ts';
 import type { Mention, Statements } from '../mentions.ts';
-import { standingOf } from '../offices/roles.ts';
+import { roleInfoOf } from '../offices/roles.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
-import { type CueMatch, cueBook, findCues } from './cues.ts';
+import { type CueMatch, cueMatcher, findCues } from './cues.ts';
 import { isInBracket, peopleBeside } from './name-ends.ts';
 
 interface Meaning {
@@ -22,10 +22,10 @@ interface Meaning {
   readonly of: ListOf;
 }
 
-const bookOf = perLexicon((lexicon) => {
+const matcherOf = perLexicon((lexicon) => {
   const { sentences, exceptions } = lexicon.language.attendance;
   const absent: readonly [Meaning, readonly string[]] = [{ status: 'absent', of: 'members' }, exceptions];
-  return cueBook<Meaning>(
+  return cueMatcher<Meaning>(
     [absent, ...sentences.map(([status, of, phrases]) => [{ status, of }, phrases] as const)],
     '{names}',
   );
@@ -38,19 +38,19 @@ export function statedPeople(zone: readonly ZoneBlock[], segmented: Segmented, f
   const spans: Span[] = [];
   for (const block of zone) {
     for (const sentence of sentencesIn(layout.text, block, lexicon)) {
-      const told = peopleIn(sentence, segmented, firstList + mentions.length);
-      const found = block.expected || isPlain(sentence, told, layout.text) ? told : [];
+      const stated = peopleIn(sentence, segmented, firstList + mentions.length);
+      const found = block.expected || isPlain(sentence, stated, layout.text) ? stated : [];
       mentions.push(...found);
       const [first] = found;
-      if (first) spans.push(isAfterColon(layout.text, sentence) ? behindList(first, sentence) : sentence);
+      if (first) spans.push(isAfterColon(layout.text, sentence) ? afterList(first, sentence) : sentence);
     }
   }
   return { mentions, spans };
 }
 
 /** The names are at or near the start of the sentence, not mentioned in passing. */
-function isPlain(sentence: Span, told: readonly Mention[], text: string): boolean {
-  const first = told[0]?.person.span.start ?? sentence.end;
+function isPlain(sentence: Span, stated: readonly Mention[], text: string): boolean {
+  const first = stated[0]?.person.span.start ?? sentence.end;
   return (
     first - sentence.start <= 2 || blankParts(sliceOf(text, { start: sentence.start, end: first })) <= t.plainLeadWords
   );
@@ -60,7 +60,7 @@ function peopleIn(sentence: Span, segmented: Segmented, firstList: number): Ment
   const { layout, folded, lexicon } = segmented;
   const taken: Span[] = [];
   const mentions: Mention[] = [];
-  for (const match of findCues(bookOf(lexicon), folded, sentence)) {
+  for (const match of findCues(matcherOf(lexicon), folded, sentence)) {
     const region = freeRegion(match, taken, layout.text);
     if (!region) continue;
     const beside = peopleBeside(layout.text, region, match.side, lexicon);
@@ -71,8 +71,10 @@ function peopleIn(sentence: Span, segmented: Segmented, firstList: number): Ment
     if (!first || !last) continue;
     taken.push({ start: Math.min(first.span.start, cueStart(match)), end: Math.max(last.span.end, cueEnd(match)) });
     const list = firstList + taken.length;
-    const told = named.map((person) => mentionOf(person, match, sentence, segmented, list));
-    mentions.push(...(toldOfAll(told) ? told.map((mention) => ({ ...mention, status: 'excused' as const })) : told));
+    const stated = named.map((person) => mentionOf(person, match, sentence, segmented, list));
+    mentions.push(
+      ...(appliesToAll(stated) ? stated.map((mention) => ({ ...mention, status: 'excused' as const })) : stated),
+    );
   }
   return mentions;
 }
@@ -91,13 +93,13 @@ function afterLastAnd(text: string, people: readonly NameSpan[], lexicon: Lexico
 }
 
 /** The sentence from its first matched person; earlier names belong to a list. */
-function behindList({ person }: Mention, sentence: Span): Span {
+function afterList({ person }: Mention, sentence: Span): Span {
   return { start: Math.max(sentence.start, person.span.start), end: sentence.end };
 }
 
 /** "except Bo Ek and Ida Lund, who had sent apologies": a remark after the last absentee applies to all. */
-function toldOfAll(told: readonly Mention[]): boolean {
-  return told.length > 1 && told.at(-1)?.status === 'excused' && told.every(({ listed }) => listed === 'absent');
+function appliesToAll(stated: readonly Mention[]): boolean {
+  return stated.length > 1 && stated.at(-1)?.status === 'excused' && stated.every(({ listed }) => listed === 'absent');
 }
 
 /** Where the cue's own words begin and end. */
@@ -127,14 +129,14 @@ function mentionOf(
 ): Mention {
   const { layout, lexicon } = segmented;
   const { status, of } = match.meaning;
-  const behind = match.side === 'left' ? [] : remarksBehind(match, sentence, layout.text, lexicon);
+  const after = match.side === 'left' ? [] : remarksAfter(match, sentence, layout.text, lexicon);
   const own = person.remarks.flatMap((span) => remarksIn(layout.text, span, lexicon));
   const titles = [...person.titles, ...person.remarks].map((span) => sliceOf(layout.text, span));
   return {
     person,
-    status: statusWith(status satisfies AttendanceStatus, [...own, ...behind]),
+    status: statusWith(status satisfies AttendanceStatus, [...own, ...after]),
     of,
-    standing: standingOf(titles, of, lexicon),
+    roleInfo: roleInfoOf(titles, of, lexicon),
     listed: status,
     substituteFor: null,
     remarks: own,
@@ -145,12 +147,12 @@ function mentionOf(
 }
 
 /** "was present for this session": what follows the cue's words may narrow them. */
-function remarksBehind(match: CueMatch<Meaning>, sentence: Span, text: string, lexicon: Lexicon) {
-  const behind = trimmed(text, {
+function remarksAfter(match: CueMatch<Meaning>, sentence: Span, text: string, lexicon: Lexicon) {
+  const after = trimmed(text, {
     start: cueStart(match),
     end: Math.min(sentence.end, cueEnd(match) + t.narrowingReach),
   });
-  return remarksIn(text, behind, lexicon).filter(
+  return remarksIn(text, after, lexicon).filter(
     ({ meaning }) => meaning === 'partial' || meaning === 'arrival' || meaning === 'departure',
   );
 }

@@ -74,8 +74,8 @@ function pairsIn(sentence: Span, block: Span, segmented: Segmented): Pair[] {
   const pairs = [...found.values()];
   const isWithin = ({ substitute, absent }: Pair) =>
     Math.min(substitute.span.start, absent.span.start) >= sentence.start;
-  const told = new Set(pairs.filter(isWithin).map(({ substitute }) => substitute.span.start));
-  return pairs.filter((pair) => isWithin(pair) || !told.has(pair.substitute.span.start));
+  const stated = new Set(pairs.filter(isWithin).map(({ substitute }) => substitute.span.start));
+  return pairs.filter((pair) => isWithin(pair) || !stated.has(pair.substitute.span.start));
 }
 
 function pairAt(
@@ -91,11 +91,11 @@ function pairAt(
   const end = before.end - (/\s?[.,;:–-]$/u.exec(text.slice(before.start, before.end))?.[0].length ?? 0);
   const first = personAtEnd(text, { start: before.start, end }, lexicon);
   if (!first) return null;
-  const behind = listParts(text, { start: at.end, end: Math.min(sentence.end, at.end + t.nameReach) }, lexicon)[0];
-  if (behind?.kind !== 'person') return null;
+  const following = listParts(text, { start: at.end, end: Math.min(sentence.end, at.end + t.nameReach) }, lexicon)[0];
+  if (following?.kind !== 'person') return null;
   if (pattern.before && !leadsTo(pattern.before, first, from, text)) return null;
-  if (pattern.after && !follows(pattern.after, text.slice(behind.person.nameSpan.end, sentence.end))) return null;
-  const second = behind.person;
+  if (pattern.after && !follows(pattern.after, text.slice(following.person.nameSpan.end, sentence.end))) return null;
+  const second = following.person;
   if (!isCalled(first) && !isCalled(second)) return null;
   return pattern.substituteFirst ? { substitute: first, absent: second } : { substitute: second, absent: first };
 }
@@ -134,7 +134,7 @@ export function mentionOf(person: NameSpan, absent: NameSpan | null, list: numbe
     status: absent ? 'present' : 'substituted',
     listed: absent ? 'present' : 'substituted',
     of: absent ? 'substitutes' : 'members',
-    standing: { role: absent ? 'substitute' : 'member', explicit: absent !== null, presiding: false },
+    roleInfo: { role: absent ? 'substitute' : 'member', explicit: absent !== null, presiding: false },
     substituteFor: absent,
     remarks: [],
     list: list + person.span.start,

@@ -12,7 +12,7 @@ import { type Span, sliceOf } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { remarksIn, statusWith } from '../lists/remarks.ts';
 import type { Mention } from '../mentions.ts';
-import { officeOf, standingOf } from '../offices/roles.ts';
+import { officeOf, roleInfoOf } from '../offices/roles.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
 
 export interface Checkboxes {
@@ -29,12 +29,12 @@ interface Entry {
   readonly head: Span | null;
 }
 
-const box = /^(?:[[(](?<mark>[xX✓✔√ ]?)[\])]|(?<sign>[☐☑☒□■]))\s{0,3}(?=\p{L})/u;
+const box = /^(?:[[(](?<mark>[xX✓✔√ ]?)[\])]|(?<symbol>[☐☑☒□■]))\s{0,3}(?=\p{L})/u;
 
 /** Given the zone, reads the names after checkboxes, if there are enough and one of them is ticked. */
 export function checkedPeople(zone: readonly ZoneBlock[], segmented: Segmented, list: number): Checkboxes {
   const entries = zone.flatMap((block) => entryOf(block, zone, segmented) ?? []);
-  if (entries.length < t.fewestInGrid || !entries.some(({ ticked }) => ticked))
+  if (entries.length < t.minGridRows || !entries.some(({ ticked }) => ticked))
     return { mentions: [], spans: [], blocks: new Set() };
   return {
     mentions: entries.map((entry) => mentionOf(entry, entries, segmented, list)),
@@ -46,11 +46,11 @@ export function checkedPeople(zone: readonly ZoneBlock[], segmented: Segmented, 
 function entryOf(block: ZoneBlock, zone: readonly ZoneBlock[], { layout, folded, lexicon }: Segmented): Entry | null {
   const found = box.exec(layout.text.slice(block.start, Math.min(block.end, block.start + 12)));
   if (!found) return null;
-  const { mark = '', sign = '' } = found.groups ?? {};
+  const { mark = '', symbol = '' } = found.groups ?? {};
   const parts = listParts(layout.text, { start: block.start + found[0].length, end: block.end }, lexicon);
   const [first] = parts;
   if (first?.kind !== 'person') return null;
-  const ticked = mark.trim() !== '' || /[☑☒■]/u.test(sign);
+  const ticked = mark.trim() !== '' || /[☑☒■]/u.test(symbol);
   return { zone: block, ticked, person: first.person, head: headOf(block, zone, folded, lexicon) };
 }
 
@@ -73,11 +73,11 @@ function mentionOf(entry: Entry, entries: readonly Entry[], { layout, lexicon }:
   const { person, ticked, head, zone } = entry;
   const partner = entries.find((other) => other !== entry && isBeside(other.zone.block, zone.block));
   const isDeputy = ({ head: of }: Entry): boolean => of !== null && roleOf([sliceOf(layout.text, of)]) === 'substitute';
-  const roleOf = (titles: readonly string[]) => standingOf(titles, 'people', lexicon).role;
+  const roleOf = (titles: readonly string[]) => roleInfoOf(titles, 'people', lexicon).role;
   const replaced = !ticked && !isDeputy(entry) && partner?.ticked === true && isDeputy(partner);
   const sitsFor = ticked && isDeputy(entry) && partner && !partner.ticked && !isDeputy(partner) ? partner.person : null;
-  const behind = { start: person.nameSpan.end, end: zone.end };
-  const remarks = remarksIn(layout.text, behind, lexicon);
+  const after = { start: person.nameSpan.end, end: zone.end };
+  const remarks = remarksIn(layout.text, after, lexicon);
   const listed: AttendanceStatus = ticked ? 'present' : 'absent';
   const titles = [...person.titles, ...(head ? [head] : [])].map((span) => sliceOf(layout.text, span));
   return {
@@ -85,7 +85,7 @@ function mentionOf(entry: Entry, entries: readonly Entry[], { layout, lexicon }:
     status: replaced ? 'substituted' : statusWith(listed, remarks),
     listed,
     of: 'people',
-    standing: standingOf(titles, 'people', lexicon),
+    roleInfo: roleInfoOf(titles, 'people', lexicon),
     substituteFor: sitsFor,
     remarks: remarks.map(({ meaning, span }) => ({ meaning, span })),
     list,

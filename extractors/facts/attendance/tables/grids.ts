@@ -15,11 +15,11 @@ import { labelOf } from '../chunks/labels.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { remarksIn, statusWith } from '../lists/remarks.ts';
 import type { Mention } from '../mentions.ts';
-import { officesIn, standingOf } from '../offices/roles.ts';
+import { officesIn, roleInfoOf } from '../offices/roles.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
-import { type Column, columnHeads, headsAbove } from './grid-heads.ts';
-import { markIn, markWithRemark, officeBehindMark } from './grid-marks.ts';
+import { type Column, columnHeads, headsAbove } from './grid-headers.ts';
+import { markIn, markWithRemark, officeAfterMark } from './grid-marks.ts';
 import { stackedRows } from './stacked-rows.ts';
 
 export interface Grids {
@@ -90,7 +90,7 @@ function markedRows(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], seg
       of = groupOf(row, segmented) ?? of;
       return markedRowOf(row, grid, segmented).map((one) => ({ ...one, of }));
     });
-  const enough = marked.length >= t.fewestInGrid && marked.length >= (rows.length - 1) / 2;
+  const enough = marked.length >= t.minGridRows && marked.length >= (rows.length - 1) / 2;
   return enough ? marked : [];
 }
 
@@ -128,7 +128,7 @@ function partyRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[] 
       },
     ];
   });
-  return listed.length >= t.fewestInPartyTable && listed.length === rows.length
+  return listed.length >= t.minPartyRows && listed.length === rows.length
     ? listed.map((row, i) =>
         i === 0 && head ? { ...row, blocks: [...head.map(({ block }) => block), ...row.blocks] } : row,
       )
@@ -209,9 +209,9 @@ function markedRow(row: readonly ZoneBlock[], grid: Grid, segmented: Segmented):
   const others = row.filter((cell) => cell !== named && statusOfCell(cell, columns, segmented) === null);
   const stoodIn = isAway(status) ? others.find((cell) => isSubstitute(cell, segmented)) : undefined;
   const titles = others.filter((cell) => cell !== stoodIn).map(({ start, end }) => ({ start, end }));
-  const behind = row.flatMap((cell) => (cell === named ? [] : (officeBehindMark(text, cell, lexicon) ?? [])));
+  const after = row.flatMap((cell) => (cell === named ? [] : (officeAfterMark(text, cell, lexicon) ?? [])));
   return {
-    person: { ...person, titles: [...person.titles, ...titles, ...behind] },
+    person: { ...person, titles: [...person.titles, ...titles, ...after] },
     status: stoodIn ? 'substituted' : status,
     substitute: stoodIn ? onePerson(text, stoodIn, lexicon) : null,
     span,
@@ -263,7 +263,7 @@ function answeredRoll(zone: readonly ZoneBlock[], segmented: Segmented): Marked[
     if (!status || parts.length !== 1 || first?.kind !== 'person') return [];
     return [{ person: first.person, status, span: { start: block.start, end: block.end }, blocks: [block.block] }];
   });
-  return answers.length >= t.fewestInRollCall ? answers : [];
+  return answers.length >= t.minRollCallNames ? answers : [];
 }
 
 function mentionOf(
@@ -281,7 +281,7 @@ function mentionOf(
     status: statusWith(status, remarks),
     listed: status,
     of,
-    standing: standingOf(titles, of, lexicon),
+    roleInfo: roleInfoOf(titles, of, lexicon),
     substituteFor: null,
     remarks,
     list: list + person.span.start,

@@ -117,9 +117,7 @@ function groupAt({ baseline, size, words }: Row): Group | null {
 function isTable(run: readonly Group[]): boolean {
   const apart = run.filter(({ gap }) => gap > t.partyGapEm).length;
   return (
-    run.length >= t.fewestInPartyTable &&
-    apart > run.length / 2 &&
-    new Set(run.map(({ party }) => party)).size === run.length
+    run.length >= t.minPartyRows && apart > run.length / 2 && new Set(run.map(({ party }) => party)).size === run.length
   );
 }
 

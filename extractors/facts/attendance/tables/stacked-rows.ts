@@ -17,7 +17,7 @@ export function stackedRows(table: readonly ZoneBlock[], segmented: Segmented): 
 function isStacked(row: readonly ZoneBlock[]): boolean {
   const columns = Map.groupBy(row, ({ block }) => block.cell?.column ?? -1);
   const tall = [...columns.values()].filter(
-    (cells) => cells.reduce((lines, { block }) => lines + block.lines.length, 0) >= t.fewestInGrid,
+    (cells) => cells.reduce((lines, { block }) => lines + block.lines.length, 0) >= t.minGridRows,
   );
   return tall.length > 1;
 }

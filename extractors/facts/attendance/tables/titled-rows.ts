@@ -8,9 +8,9 @@ import { type ListPart, listParts } from '../../../text/names.ts';
 import { partCount } from '../../../text/signs.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
-import { isSameRow } from '../lists/list-places.ts';
+import { isSameRow } from '../lists/list-geometry.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
-import { withoutTableHeads } from './table-heads.ts';
+import { withoutTableHeads } from './table-headers.ts';
 
 interface Row {
   readonly first: number;
@@ -25,7 +25,7 @@ interface Row {
 export function officesBefore(printed: readonly Chunk[], segmented: Segmented): readonly Chunk[] {
   const chunks = withoutTableHeads(printed, segmented);
   const rows = rowsOf(chunks, segmented);
-  if (rows.filter(({ known }) => known).length < t.fewestTitledRows) return chunks;
+  if (rows.filter(({ known }) => known).length < t.minTitledRows) return chunks;
   const listed = rows.filter((row, i) => isListed(chunks, rows, i, row, segmented));
   const people = new Map(listed.map((row) => [row.person, row]));
   const taken = new Set(listed.flatMap(({ first, person }) => chunks.slice(first, person)));
@@ -71,10 +71,10 @@ function rowsOf(chunks: readonly Chunk[], segmented: Segmented): Row[] {
     if (before && before.page === chunk.page && isSameRow(before, chunk.baseline)) return [];
     const office = officeIn(chunk, segmented);
     if (!office) return [];
-    const behind = chunks.slice(first + 1, first + 3).findIndex((cell) => !isDitto(cell, segmented));
-    const person = first + 1 + behind;
+    const after = chunks.slice(first + 1, first + 3).findIndex((cell) => !isDitto(cell, segmented));
+    const person = first + 1 + after;
     const cell = chunks[person];
-    return behind >= 0 && cell && isPersonBeside(cell, chunk, segmented) ? [{ first, person, ...office }] : [];
+    return after >= 0 && cell && isPersonBeside(cell, chunk, segmented) ? [{ first, person, ...office }] : [];
   });
 }
 

@@ -7,29 +7,29 @@ import { fold } from '../../../text/folding.ts';
 
 const digits = String.raw`\d{1,3}(?:[.,' ]\d{3}){1,4}(?:[.,]\d{1,2})?|\d{1,12}(?:[.,]\d{1,2})?`;
 
-interface MoneyBook {
+interface MoneyPatterns {
   readonly before: RegExp;
-  readonly behind: RegExp;
+  readonly after: RegExp;
   readonly codes: ReadonlyMap<string, string>;
   readonly factors: ReadonlyMap<string, number>;
   readonly decimal: ',' | '.';
 }
 
-const moneyBooks = perLexicon(({ language: { decisions } }: Lexicon): MoneyBook => {
+const moneyPatterns = perLexicon(({ language: { decisions } }: Lexicon): MoneyPatterns => {
   const codes = new Map(
-    decisions.currencies.flatMap(([code, signs]) => signs.map((sign) => [fold(sign), code] as const)),
+    decisions.currencies.flatMap(([code, symbols]) => symbols.map((symbol) => [fold(symbol), code] as const)),
   );
   const factors = new Map(Object.entries(decisions.magnitudes).map(([word, factor]) => [fold(word), factor]));
-  const sign = alternatives(codes.keys());
+  const symbol = alternatives(codes.keys());
   const factor = alternatives(factors.keys());
   const minus = String.raw`-?\s?`;
   return {
     before: new RegExp(
-      String.raw`(?<![\p{L}\p{N}])(${sign})\s{0,2}(${minus}(?:${digits}))(?:,-|\.-)?(?:\s{0,2}(${factor})(?![\p{L}]))?(?![\p{N}%])`,
+      String.raw`(?<![\p{L}\p{N}])(${symbol})\s{0,2}(${minus}(?:${digits}))(?:,-|\.-)?(?:\s{0,2}(${factor})(?![\p{L}]))?(?![\p{N}%])`,
       'gu',
     ),
-    behind: new RegExp(
-      String.raw`(?<![\p{L}\p{N}.,])(${minus}(?:${digits}))(?:,-|\.-)?\s{0,2}(?:(${factor})\s{0,2})?(${sign})(?![\p{L}\p{N}])`,
+    after: new RegExp(
+      String.raw`(?<![\p{L}\p{N}.,])(${minus}(?:${digits}))(?:,-|\.-)?\s{0,2}(?:(${factor})\s{0,2})?(${symbol})(?![\p{L}\p{N}])`,
       'gu',
     ),
     codes,
@@ -49,48 +49,52 @@ function alternatives(words: Iterable<string>): string {
 export function amountsIn(text: string, lexicon: Lexicon): Amount[] {
   if (!/\d/u.test(text)) return [];
   const folded = fold(text);
-  const book = moneyBooks(lexicon);
-  const found = Array.from(folded.matchAll(book.before), (match) => ({
+  const matcher = moneyPatterns(lexicon);
+  const found = Array.from(folded.matchAll(matcher.before), (match) => ({
     start: match.index,
     all: match[0],
-    sign: match[1],
+    symbol: match[1],
     number: match[2],
     factor: match[3],
   }));
-  const behind = Array.from(folded.matchAll(book.behind), (match) => ({
+  const after = Array.from(folded.matchAll(matcher.after), (match) => ({
     start: match.index,
     all: match[0],
     number: match[1],
     factor: match[2],
-    sign: match[3],
+    symbol: match[3],
   }));
-  const free = behind.filter(
+  const free = after.filter(
     (match) =>
       !found.some(
         (other) => match.start < other.start + other.all.length && other.start < match.start + match.all.length,
       ),
   );
-  return [...found, ...free].sort((a, b) => a.start - b.start).flatMap((match) => amountOf(match, text, book));
+  return [...found, ...free].sort((a, b) => a.start - b.start).flatMap((match) => amountOf(match, text, matcher));
 }
 
 interface MoneyMatch {
   readonly start: number;
   readonly all: string;
-  readonly sign: string | undefined;
+  readonly symbol: string | undefined;
   readonly number: string | undefined;
   readonly factor: string | undefined;
 }
 
-function amountOf(match: MoneyMatch, text: string, book: MoneyBook): Amount[] {
-  const value = parseNumber(match.number ?? '', book.decimal);
+function amountOf(match: MoneyMatch, text: string, matcher: MoneyPatterns): Amount[] {
+  const value = parseNumber(match.number ?? '', matcher.decimal);
   if (value === null) return [];
-  const factor = book.factors.get(match.factor ?? '') ?? 1;
+  const factor = matcher.factors.get(match.factor ?? '') ?? 1;
   const verbatim = text
     .slice(match.start, match.start + match.all.length)
     .replaceAll(/\s+/gu, ' ')
     .trim();
   return [
-    { value: Math.round(value * factor * 100) / 100, currency: book.codes.get(match.sign ?? '') ?? null, verbatim },
+    {
+      value: Math.round(value * factor * 100) / 100,
+      currency: matcher.codes.get(match.symbol ?? '') ?? null,
+      verbatim,
+    },
   ];
 }
 
@@ -98,8 +102,8 @@ function amountOf(match: MoneyMatch, text: string, book: MoneyBook): Amount[] {
 export function parseNumber(printed: string, decimal: ',' | '.'): number | null {
   const compact = printed.replaceAll(/[\s']/gu, '');
   const last = /[.,](\d{1,3})$/u.exec(compact);
-  const signs = compact.match(/[.,]/gu) ?? [];
-  const mixed = new Set(signs).size > 1;
+  const symbols = compact.match(/[.,]/gu) ?? [];
+  const mixed = new Set(symbols).size > 1;
   const fraction =
     last?.[1] !== undefined && (last[1].length < 3 || (mixed && compact.at(-4) === decimal)) ? last[1] : null;
   const whole = (fraction === null ? compact : compact.slice(0, -fraction.length - 1)).replaceAll(/[.,]/gu, '');

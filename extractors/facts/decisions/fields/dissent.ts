@@ -8,13 +8,13 @@ import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
 import { nameBefore } from '../../votes/names.ts';
-import { decisionBooks } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
 /** Returns one entry per dissenting sentence. */
 export function dissentIn(segmented: Segmented, spans: readonly Span[], context: FactContext): Decision['dissent'] {
   const { layout, folded, lexicon } = segmented;
-  const { dissent } = decisionBooks(lexicon);
+  const { dissent } = decisionMatchers(lexicon);
   return spans.flatMap((span) =>
     hasPhrase(dissent, folded.slice(span.start, span.end))
       ? sentencesIn(layout.text, span, lexicon).flatMap((sentence) => dissentOf(segmented, sentence, context) ?? [])
@@ -24,7 +24,7 @@ export function dissentIn(segmented: Segmented, spans: readonly Span[], context:
 
 function dissentOf(segmented: Segmented, sentence: Span, context: FactContext): Decision['dissent'][number] | null {
   const { layout, folded, lexicon } = segmented;
-  const [match] = findPhrases(decisionBooks(lexicon).dissent, folded.slice(sentence.start, sentence.end));
+  const [match] = findPhrases(decisionMatchers(lexicon).dissent, folded.slice(sentence.start, sentence.end));
   if (!match) return null;
   const text = sliceOf(layout.text, sentence);
   const subject = sliceOf(layout.text, { start: sentence.start, end: sentence.start + match.start }).replace(

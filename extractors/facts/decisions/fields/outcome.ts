@@ -10,7 +10,7 @@ import { findPhrases, hasPhrase, type PhraseMatch } from '../../../text/phrase.t
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
 import { wordKeys } from '../../../text/word-keys.ts';
-import { decisionBooks, overlaps } from '../phrase-matchers.ts';
+import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
 export interface FoundOutcome {
@@ -39,15 +39,19 @@ function endsOpen(text: string, { end }: Span): boolean {
 
 /** "Ek proposed that the paragraph be deleted.": a proposal gives the outcome only as a last resort. */
 function isProposal(folded: string, { start, end }: Span, lexicon: Lexicon): boolean {
-  return hasPhrase(decisionBooks(lexicon).proposing, folded.slice(start, end));
+  return hasPhrase(decisionMatchers(lexicon).proposing, folded.slice(start, end));
 }
 
 /** The outcome of a sentence together with its antecedent: a mere "enligt förslag" may elect or amend. */
-export function leaningOutcomeIn(segmented: Segmented, deciding: Span, texts: readonly Span[]): FoundOutcome | null {
+export function outcomeWithAntecedent(
+  segmented: Segmented,
+  deciding: Span,
+  texts: readonly Span[],
+): FoundOutcome | null {
   const own = outcomeIn(segmented, [deciding]);
   if (own !== null && own.outcome !== 'adopted' && own.outcome !== 'no-decision') return own;
-  const told = outcomeIn(segmented, texts);
-  return told !== null && (own?.outcome !== 'adopted' || outranksAdopted.has(told.outcome)) ? told : own;
+  const stated = outcomeIn(segmented, texts);
+  return stated !== null && (own?.outcome !== 'adopted' || outranksAdopted.has(stated.outcome)) ? stated : own;
 }
 
 const outranksAdopted: ReadonlySet<Outcome> = new Set(['elected', 'adopted-amended']);
@@ -66,17 +70,17 @@ const outranked: ReadonlyMap<Outcome | undefined, ReadonlySet<Outcome>> = new Ma
 ]);
 
 function outcomeOfSentence(folded: string, sentence: Span, lexicon: Lexicon): FoundOutcome | null {
-  const books = decisionBooks(lexicon);
+  const matchers = decisionMatchers(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
   const keys = wordKeys(inside);
-  const dissent = findPhrases(books.dissent, inside, keys);
-  const matches = findPhrases(books.outcomes, inside, keys).filter(
-    (match) => !dissent.some((bar) => overlaps(bar, match) && !saysWho(match, bar)),
+  const dissent = findPhrases(matchers.dissent, inside, keys);
+  const matches = findPhrases(matchers.outcomes, inside, keys).filter(
+    (match) => !dissent.some((exclusion) => overlaps(exclusion, match) && !saysWho(match, exclusion)),
   );
   const always = new Set<string>(lexicon.language.decisions.outcomes[0]?.[1]);
   const first =
     matches.find(
-      (match) => match.start < t.outcomeReach || lateTelling.has(match.meaning) || always.has(match.phrase),
+      (match) => match.start < t.outcomeReach || trailingOutcomes.has(match.meaning) || always.has(match.phrase),
     ) ?? matches[0];
   return first ? { outcome: first.meaning, span: spanOf(first, sentence) } : null;
 }
@@ -90,7 +94,7 @@ function saysWho(match: Span, dissent: Span): boolean {
 }
 
 /** Outcomes that also count at the end of a long motion: "… as amended". */
-const lateTelling: ReadonlySet<Outcome> = new Set(['adopted-amended', 'rejected', 'postponed']);
+const trailingOutcomes: ReadonlySet<Outcome> = new Set(['adopted-amended', 'rejected', 'postponed']);
 
 function spanOf(match: PhraseMatch<Outcome>, sentence: Span): Span {
   return { start: sentence.start + match.start, end: sentence.start + match.end };

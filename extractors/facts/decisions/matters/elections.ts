@@ -11,12 +11,12 @@ import { wordCount } from '../../../text/signs.ts';
 import type { Span } from '../../../text/span.ts';
 import { noVote } from '../../votes/vote-facts.ts';
 import type { FoundOutcome } from '../fields/outcome.ts';
-import { decisionBooks } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import type { Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter } from './matters.ts';
 
-const booksOf = perLexicon(({ language: { attendance } }: Lexicon) => ({
+const matchersOf = perLexicon(({ language: { attendance } }: Lexicon) => ({
   electing: phraseBook([[null, attendance.electing]]),
   offices: phraseBook([[null, attendance.meetingOffices.flatMap(([, offices]) => offices)]]),
   allOffices: phraseBook([[null, attendance.offices.flatMap(([, offices]) => offices)]]),
@@ -24,7 +24,7 @@ const booksOf = perLexicon(({ language: { attendance } }: Lexicon) => ({
 
 /** True where the item, or its parent, is headed as an election. */
 export function isElection(item: ItemSegment, { items, folded, lexicon }: Segmented): boolean {
-  const { electing } = booksOf(lexicon);
+  const { electing } = matchersOf(lexicon);
   const parent = items.find(({ id }) => id === item.parent);
   const titles = [item, parent].flatMap((one) => (one ? [folded.slice(one.title.start, one.title.end).trim()] : []));
   return titles.some((title) => openingOf(electing, title) !== null);
@@ -32,15 +32,15 @@ export function isElection(item: ItemSegment, { items, folded, lexicon }: Segmen
 
 /** Under an election heading, a short adoption is an election: "The committee's proposal was adopted." */
 export function ofElection(
-  told: FoundOutcome | null,
+  stated: FoundOutcome | null,
   { kind, texts }: Matter,
   item: ItemSegment,
   segmented: Segmented,
 ): FoundOutcome | null {
-  if (told?.outcome !== 'adopted') return told;
+  if (stated?.outcome !== 'adopted') return stated;
   const words = texts.reduce((sum, { start, end }) => sum + wordCount(segmented.folded.slice(start, end)), 0);
   const elects = kind === 'elected' || (words <= t.adoptedCandidates && isElection(item, segmented));
-  return elects ? { ...told, outcome: 'elected' } : told;
+  return elects ? { ...stated, outcome: 'elected' } : stated;
 }
 
 /** Returns the names at the start of the item as one matter; null if other text comes first. */
@@ -68,7 +68,7 @@ const naming: ReadonlySet<Statement['kind']> = new Set(['other', 'tally']);
 
 /** Nothing but names, or a name with its office: "Bo Ek er dirigent". */
 function namesElected({ unit }: Statement, { layout, lexicon }: Segmented): boolean {
-  if (unit.words > t.entryWords || hasPhrase(decisionBooks(lexicon).void, unit.folded, unit.keys)) return false;
+  if (unit.words > t.entryWords || hasPhrase(decisionMatchers(lexicon).void, unit.folded, unit.keys)) return false;
   const parts = listParts(layout.text, unit, lexicon);
   const [first] = parts;
   const people = parts.flatMap((part) => (part.kind === 'person' ? [part.person] : []));
@@ -79,13 +79,13 @@ function namesElected({ unit }: Statement, { layout, lexicon }: Segmented): bool
   const isList = isNamed && parts.every(({ kind }) => kind === 'person' || kind === 'title');
   if (isList || isOfficeWithName(unit, layout.text, lexicon)) return true;
   if (first?.kind !== 'person' || !first.person.name.includes(' ') || unit.words > t.electedWords) return false;
-  const behind = fold(layout.text.slice(first.person.nameSpan.end, unit.end));
-  return findPhrases(booksOf(lexicon).offices, behind).some(({ start }) => start <= t.officeReach);
+  const after = fold(layout.text.slice(first.person.nameSpan.end, unit.end));
+  return findPhrases(matchersOf(lexicon).offices, after).some(({ start }) => start <= t.officeReach);
 }
 
 /** "suppleant Tina": an office in lowercase before a first name. */
 function isOfficeWithName({ start, end, folded }: Span & { folded: string }, text: string, lexicon: Lexicon): boolean {
-  const office = startsWithPhrase(booksOf(lexicon).allOffices, folded);
+  const office = startsWithPhrase(matchersOf(lexicon).allOffices, folded);
   return (
     office !== null &&
     /^[\s:]{1,3}\p{Lu}\p{Ll}{1,30}(?:\s\p{Lu}\p{L}{1,30}){0,3}$/u.test(text.slice(start + office.end, end))

@@ -8,8 +8,8 @@ import { voteBooks } from '../../votes/books.ts';
 import { roundsOf } from '../../votes/rounds.ts';
 import { noVote, type VoteFacts } from '../../votes/vote-facts.ts';
 import { numberIn } from '../fields/numbers.ts';
-import { decisionBooks, overlaps } from '../phrase-matchers.ts';
-import { isMajorityLine } from '../statements/stated.ts';
+import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
+import { isMajorityLine } from '../statements/parse-statement.ts';
 import type { Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter } from './matters.ts';
@@ -35,12 +35,14 @@ export function labelledMatter(
       !isNumberOnly(statement, lexicon) &&
       !(i > 0 && (isNumbersLine(statement) || isVoteLine(statement, lexicon) || isPointer(statement, lexicon))),
   );
-  const texts = (worded.length > 0 ? worded : own.filter(({ unit }) => tells(unit, lexicon))).map(({ unit }) => unit);
+  const texts = (worded.length > 0 ? worded : own.filter(({ unit }) => statesOutcome(unit, lexicon))).map(
+    ({ unit }) => unit,
+  );
   if (!texts.length) return null;
   const numbered = own.find((statement) => isNumberOnly(statement, lexicon))?.unit;
   const rounds = roundsOf(statements.map((statement) => statement.vote));
-  const told = rounds.at(-1) ?? noVote;
-  const vote = worded.length === 0 && isVerdictOnly(statements, told) ? noVote : told;
+  const stated = rounds.at(-1) ?? noVote;
+  const vote = worded.length === 0 && isVerdictOnly(statements, stated) ? noVote : stated;
   return {
     kind: 'resolution',
     deciding: null,
@@ -70,8 +72,8 @@ const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, langua
 function beforeAftermath(statements: readonly Statement[], lexicon: Lexicon): readonly Statement[] {
   const last = statements.findLastIndex(isCountedLine);
   const [decided, after] = [statements.slice(0, last + 1), statements.slice(last + 1)];
-  const talks = after.every(({ kind, unit }) => kind === 'other' && !tells(unit, lexicon));
-  return talks && decided.some(isText) ? decided : statements;
+  const isDiscussion = after.every(({ kind, unit }) => kind === 'other' && !statesOutcome(unit, lexicon));
+  return isDiscussion && decided.some(isText) ? decided : statements;
 }
 
 /**
@@ -88,8 +90,8 @@ function beforeVoting(statements: readonly Statement[], lexicon: Lexicon): reado
 const headings = (lexicon: Lexicon) => voteBooks(lexicon).headings;
 
 /** Whether a line is exactly one phrase, ignoring trailing punctuation. */
-function isWhole(book: (lexicon: Lexicon) => PhraseBook<unknown>, { folded }: Statement['unit'], lexicon: Lexicon) {
-  return wholeIn(book(lexicon), folded.replace(/[\s.,:;]{1,3}$/u, '')) !== null;
+function isWhole(matcher: (lexicon: Lexicon) => PhraseBook<unknown>, { folded }: Statement['unit'], lexicon: Lexicon) {
+  return wholeIn(matcher(lexicon), folded.replace(/[\s.,:;]{1,3}$/u, '')) !== null;
 }
 
 /** "CARRIED 4/2", "Stemmen voor: 7, tegen: 5": a line of its own with the numbers of the vote. */
@@ -105,8 +107,8 @@ function isNumberOnly({ unit }: Statement, lexicon: Lexicon): boolean {
 }
 
 /** "Approved unanimously.", "Aprobada por 7 votos a favor.": a result that is the only text under the label. */
-function tells({ folded, keys }: Statement['unit'], lexicon: Lexicon): boolean {
-  return hasPhrase(decisionBooks(lexicon).outcomes, folded, keys);
+function statesOutcome({ folded, keys }: Statement['unit'], lexicon: Lexicon): boolean {
+  return hasPhrase(decisionMatchers(lexicon).outcomes, folded, keys);
 }
 
 /** "Approved.": an outcome alone does not imply that a vote was held. */
@@ -124,8 +126,8 @@ const pointers = perLexicon(({ language }: Lexicon) => phraseBook([[true, langua
 
 /** "7 voix pour, 2 voix contre": a line with only vote counts. */
 function isNumbersLine({ unit, vote }: Statement): boolean {
-  const told = vote.counts.yes !== null || vote.counts.no !== null;
-  return told && unit.first && unit.words <= t.numberLineWords && /^\W{0,3}\d/u.test(unit.folded);
+  const stated = vote.counts.yes !== null || vote.counts.no !== null;
+  return stated && unit.first && unit.words <= t.numberLineWords && /^\W{0,3}\d/u.test(unit.folded);
 }
 
 /**
@@ -133,9 +135,9 @@ function isNumbersLine({ unit, vote }: Statement): boolean {
  * the decision above.
  */
 function isVoteLine({ unit, vote }: Statement, lexicon: Lexicon): boolean {
-  const told = vote.majority !== null || vote.counts.yes !== null || vote.counts.no !== null;
-  if (!told || !unit.first || !unit.last || unit.words > t.numberLineWords) return false;
-  return startsWithPhrase(decisionBooks(lexicon).bare, unit.folded) !== null;
+  const stated = vote.majority !== null || vote.counts.yes !== null || vote.counts.no !== null;
+  if (!stated || !unit.first || !unit.last || unit.words > t.numberLineWords) return false;
+  return startsWithPhrase(decisionMatchers(lexicon).bare, unit.folded) !== null;
 }
 
 /** Separate results, tallies and mover lines belong to the vote, not to the decision text. */

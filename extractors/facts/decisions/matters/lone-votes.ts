@@ -10,8 +10,8 @@ import type { Statement } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Zones } from '../zones/zones.ts';
+import { type DecisionCandidate, startOf } from './candidate.ts';
 import type { Matter } from './matters.ts';
-import { placeOf, type Reading } from './reading.ts';
 import { withoutLabel } from './section-matters.ts';
 
 /** A vote under a label of its own, beside the decision: "Votering: Enstemmig vedtatt." */
@@ -56,7 +56,7 @@ function isCounted({ counts }: VoteFacts): boolean {
  */
 function votesIn(span: Span, segmented: Segmented, context: FactContext): LoneVote[] {
   const all = statementsIn(span, segmented, context);
-  const statements = all.filter(({ kind, vote }) => !talking.has(kind) || (kind === 'other' && isCounted(vote)));
+  const statements = all.filter(({ kind, vote }) => !nonVoteKinds.has(kind) || (kind === 'other' && isCounted(vote)));
   const rounds = roundsOf(
     all.length === 1 ? all.map((only) => ownVote(only, segmented)) : statements.map(({ vote }) => vote),
   );
@@ -68,50 +68,54 @@ function votesIn(span: Span, segmented: Segmented, context: FactContext): LoneVo
 
 /** "With unanimity of votes": the only text under the label of a vote, without a verb or a result. */
 function ownVote({ kind, vote, unit }: Statement, { layout, folded, lexicon }: Segmented): VoteFacts {
-  if (!talking.has(kind)) return vote;
+  if (!nonVoteKinds.has(kind)) return vote;
   if (kind !== 'other' || unit.words > t.majorityWords) return noVote;
-  const reading = { movers: false, verdicts: 'none', tallies: [], keys: unit.keys } as const;
-  const told = voteFactsIn(layout.text, folded, unit, lexicon, reading);
-  return told.majority === null ? noVote : told;
+  const options = { movers: false, verdicts: 'none', tallies: [], keys: unit.keys } as const;
+  const stated = voteFactsIn(layout.text, folded, unit, lexicon, options);
+  return stated.majority === null ? noVote : stated;
 }
 
-const talking: ReadonlySet<Matter['kind']> = new Set(['other', 'soft', 'motion', 'seconding']);
+const nonVoteKinds: ReadonlySet<Matter['kind']> = new Set(['other', 'soft', 'motion', 'seconding']);
 
 /**
  * Attaches a vote to the decision with the same counts, or else to the nearest without a vote, preferring
  * labelled ones. If all have a vote, it was an earlier one on an amendment or rival motion.
  */
-export function withLoneVote(readings: readonly Reading[], lone: LoneVote): Reading[] {
+export function withLoneVote(candidates: readonly DecisionCandidate[], lone: LoneVote): DecisionCandidate[] {
   const { span, vote, earlier } = lone;
-  const same = readings.filter(({ matter }) => vote.ballots.length > 0 && isNamelessOf(matter.vote, vote));
-  const free = same.length ? same : readings.filter(({ matter: { vote: own } }) => !own.held || isUncounted(own));
-  if (free.length === 0) return readings.map((reading) => withEarlier(reading, readings, lone));
-  const labelled = free.filter((reading) => reading.labelled);
+  const same = candidates.filter(({ matter }) => vote.ballots.length > 0 && isSameVoteWithoutNames(matter.vote, vote));
+  const free = same.length ? same : candidates.filter(({ matter: { vote: own } }) => !own.held || isUncounted(own));
+  if (free.length === 0) return candidates.map((candidate) => withEarlier(candidate, candidates, lone));
+  const labelled = free.filter((candidate) => candidate.labelled);
   const [owner] = (labelled.length > 0 ? labelled : free).toSorted((a, b) => distance(a, span) - distance(b, span));
-  return readings.map((reading) => {
-    if (reading !== owner) return reading;
-    const { matter } = reading;
+  return candidates.map((candidate) => {
+    if (candidate !== owner) return candidate;
+    const { matter } = candidate;
     return {
-      ...reading,
+      ...candidate,
       matter: { ...matter, vote: joinedFacts(matter.vote, vote), earlier: [...matter.earlier, ...earlier] },
     };
   });
 }
 
 /** "Adopted by 5 votes to 3." under the label, and the voters' names in the discussion. */
-function isNamelessOf({ counts, ballots }: VoteFacts, { counts: named }: VoteFacts): boolean {
+function isSameVoteWithoutNames({ counts, ballots }: VoteFacts, { counts: named }: VoteFacts): boolean {
   return ballots.length === 0 && counts.yes !== null && counts.yes === named.yes && counts.no === named.no;
 }
 
-function withEarlier(reading: Reading, readings: readonly Reading[], { vote, earlier }: LoneVote): Reading {
-  const [first] = readings.filter(({ labelled }) => labelled);
+function withEarlier(
+  candidate: DecisionCandidate,
+  candidates: readonly DecisionCandidate[],
+  { vote, earlier }: LoneVote,
+): DecisionCandidate {
+  const [first] = candidates.filter(({ labelled }) => labelled);
   const { counts } = vote;
-  const told = readings.some(
+  const stated = candidates.some(
     ({ matter }) => matter.vote.counts.yes === counts.yes && matter.vote.counts.no === counts.no,
   );
-  if (reading !== first || told || counts.yes === null || counts.no === null) return reading;
-  const { matter } = reading;
-  return { ...reading, matter: { ...matter, earlier: [...earlier, vote, ...matter.earlier] } };
+  if (candidate !== first || stated || counts.yes === null || counts.no === null) return candidate;
+  const { matter } = candidate;
+  return { ...candidate, matter: { ...matter, earlier: [...earlier, vote, ...matter.earlier] } };
 }
 
 function isUncounted({ counts, ballots, majority }: VoteFacts): boolean {
@@ -119,7 +123,7 @@ function isUncounted({ counts, ballots, majority }: VoteFacts): boolean {
 }
 
 /** Characters between a decision and a vote, whichever comes first. */
-function distance(reading: Reading, { start, end }: Span): number {
-  const last = reading.matter.texts.at(-1)?.end ?? placeOf(reading);
-  return placeOf(reading) > start ? placeOf(reading) - end : start - last;
+function distance(candidate: DecisionCandidate, { start, end }: Span): number {
+  const last = candidate.matter.texts.at(-1)?.end ?? startOf(candidate);
+  return startOf(candidate) > start ? startOf(candidate) - end : start - last;
 }

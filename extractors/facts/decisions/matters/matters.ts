@@ -51,7 +51,7 @@ export interface MatterText {
   /** Does a motion have wording besides the names of its movers? */
   readonly worded: (statement: Statement) => boolean;
   /** Does a sentence state an outcome without naming its subject? */
-  readonly nameless: (statement: Statement) => boolean;
+  readonly subjectless: (statement: Statement) => boolean;
   /** Does a verdict say by itself that a vote was held: "Carried."? "Adopted." does not. */
   readonly carries: (statement: Statement) => boolean;
   /** Does the wording of a motion follow the sentence that names its mover? */
@@ -67,6 +67,6 @@ export interface MatterText {
 }
 
 /** Unresolved motions are not decisions, but a seconded one without a printed result may have been carried. */
-export function came({ open, worded, vote }: Matter): boolean {
+export function isDecision({ open, worded, vote }: Matter): boolean {
   return !open || (worded && vote.mover !== null && vote.seconder !== null);
 }

@@ -25,11 +25,11 @@ export function motionAbove(matters: readonly Matter[], at: number): Matter | un
 /** "Moved by: Ek", "Be it resolved that …", and below it "Carried": what was moved or voted on, its result still to come. */
 export function awaitsResult({ kind, vote }: Matter): boolean {
   if (vote.result !== null) return false;
-  return kind === 'resolution' || (kind === 'motion' && told(vote));
+  return kind === 'resolution' || (kind === 'motion' && hasVoteDetails(vote));
 }
 
 /** Whether ballots, counts or a majority are stated, with or without a result. */
-export function told({ ballots, counts, majority }: VoteFacts): boolean {
+export function hasVoteDetails({ ballots, counts, majority }: VoteFacts): boolean {
   return ballots.length > 0 || counts.yes !== null || counts.no !== null || majority !== null;
 }
 

@@ -6,24 +6,31 @@ import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
 import type { VoteFacts } from '../../votes/vote-facts.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
+import type { DecisionCandidate } from './candidate.ts';
 import type { Matter } from './matters.ts';
-import type { Reading } from './reading.ts';
 
 /** Removes restated motions and transfers their votes to the resolution. */
-export function restatedJoined(readings: readonly Reading[], segmented: Segmented): readonly Reading[] {
-  if (!readings.some(({ matter }) => matter.kind === 'motion')) return readings;
-  let kept: Reading[] = [];
-  for (const reading of readings) {
-    const { matter } = reading;
-    const repeated = matter.kind === 'resolution' ? saidAgain(kept, matter, segmented) : [];
+export function restatedJoined(
+  candidates: readonly DecisionCandidate[],
+  segmented: Segmented,
+): readonly DecisionCandidate[] {
+  if (!candidates.some(({ matter }) => matter.kind === 'motion')) return candidates;
+  let kept: DecisionCandidate[] = [];
+  for (const candidate of candidates) {
+    const { matter } = candidate;
+    const repeated = matter.kind === 'resolution' ? restatedMotions(kept, matter, segmented) : [];
     const votes = repeated.flatMap(({ matter: { vote, earlier } }) => [...earlier, vote]);
     if (repeated.length > 0) kept = kept.filter((other) => !repeated.includes(other));
-    kept.push(repeated.length > 0 ? { ...reading, matter: withVotes(matter, votes) } : reading);
+    kept.push(repeated.length > 0 ? { ...candidate, matter: withVotes(matter, votes) } : candidate);
   }
   return kept;
 }
 
-function saidAgain(before: readonly Reading[], { texts }: Matter, segmented: Segmented): readonly Reading[] {
+function restatedMotions(
+  before: readonly DecisionCandidate[],
+  { texts }: Matter,
+  segmented: Segmented,
+): readonly DecisionCandidate[] {
   const motions = before.filter(({ matter }) => matter.kind === 'motion');
   if (motions.length === 0) return motions;
   const resolved = wordsOf(texts, segmented);

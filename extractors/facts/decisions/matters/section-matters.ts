@@ -11,7 +11,7 @@ import type { Statement } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { ownRecommendation } from '../zones/own-recommendations.ts';
-import { partingRule, withoutClosing } from '../zones/text-end.ts';
+import { separatorRule, withoutClosing } from '../zones/text-end.ts';
 import { labelledMatter } from './labelled.ts';
 import type { Matter } from './matters.ts';
 import { mattersOf } from './steps.ts';
@@ -29,7 +29,7 @@ function mattersUnder(section: SectionSegment, segmented: Segmented, context: Fa
   const statements = statementsIn(opens ? { start: heading.start, end: body.end } : body, segmented, context).map(
     (statement) => withMajority(statement, segmented),
   );
-  const end = partingRule(body, segmented);
+  const end = separatorRule(body, segmented);
   const motions = statements.filter(({ kind, unit }) => kind === 'motion' && unit.start < end).length;
   if (motions > 1) return mattersOf(statements, passages(segmented, statements));
   const apart = [...context.attendanceStatements, ...(context.voteColumns?.spans ?? [])];
@@ -56,9 +56,9 @@ function withMajority(statement: Statement, { layout, folded, lexicon }: Segment
   const { kind, unit, vote } = statement;
   if (kind !== 'other' || vote.held) return statement;
   const reading = { movers: false, verdicts: 'none', tallies: [], keys: unit.keys } as const;
-  const told = voteFactsIn(layout.text, folded, unit, lexicon, reading);
-  return told.majority !== null || (told.counts.yes !== null && told.result !== null)
-    ? { ...statement, vote: told }
+  const stated = voteFactsIn(layout.text, folded, unit, lexicon, reading);
+  return stated.majority !== null || (stated.counts.yes !== null && stated.result !== null)
+    ? { ...statement, vote: stated }
     : statement;
 }
 
@@ -69,7 +69,7 @@ function headingVote(label: Span, segmented: Segmented): VoteFacts {
   const printed = folded.slice(heading.start, heading.end);
   const reading = { movers: false, verdicts: 'none', tallies: [], keys: wordKeys(printed) } as const;
   const vote = voteFactsIn(layout.text, folded, heading, lexicon, reading);
-  return printed.trim().split(/\s+/u).length < t.tellingLabelWords && vote.majority === null ? noVote : vote;
+  return printed.trim().split(/\s+/u).length < t.voteLabelWords && vote.majority === null ? noVote : vote;
 }
 
 /**

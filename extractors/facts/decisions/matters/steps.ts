@@ -2,12 +2,22 @@
 //
 //   motion → seconding → (discussion) → result, tally     one matter: text = motion and seconding, vote = the rest
 //   formal statement                                one matter, with its own vote if it reports one
+
 import type { Span } from '../../../text/span.ts';
 import { joinedFacts, noVote, type VoteFacts } from '../../votes/vote-facts.ts';
+import { isLabelLine, isLone, leadsTally } from '../statements/forms.ts';
 import type { Statement, StatementKind } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter, MatterText } from './matters.ts';
-import { awaitsResult, isUnmoved, motionAbove, pendingMotion, precedes, recent, told } from './pending-matters.ts';
+import {
+  awaitsResult,
+  hasVoteDetails,
+  isUnmoved,
+  motionAbove,
+  pendingMotion,
+  precedes,
+  recent,
+} from './pending-matters.ts';
 
 /** A statement being entered into the matters found so far. */
 export interface Entry {
@@ -24,8 +34,8 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
     const { statement, text } = entry;
     const own = text.worded(statement);
     const above = recent(entry.matters, entry.at, 1);
-    const behind = statement.vote.held || above?.open === true;
-    if (!own && behind && !text.leadsOn(entry.at) && joinsAbove(entry)) return;
+    const after = statement.vote.held || above?.open === true;
+    if (!own && after && !text.leadsOn(entry.at) && joinsAbove(entry)) return;
     const texts = text.textOf(statement, entry.at);
     const grown = texts.length > 1 || texts[0] !== statement.unit;
     const apart = grown && texts.at(-1) !== statement.unit;
@@ -69,7 +79,7 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
     const matter = recent(matters, at, 1) ?? pendingMotion(matters) ?? motionAbove(matters, at);
     if (!matter) entry.text.keep(statement.vote);
     else if (matter.vote.ballots.length === 0 || statement.vote.ballots.length === 0)
-      add(entry, matter, { open: matter.open && !told(statement.vote) });
+      add(entry, matter, { open: matter.open && !hasVoteDetails(statement.vote) });
   },
   resolution: (entry) => {
     const texts = entry.text.textOf(entry.statement, entry.at);
@@ -124,7 +134,7 @@ export function mattersOf(statements: readonly Statement[], text: MatterText): M
   statements.forEach((statement, at) => {
     if (text.taken.has(at)) return;
     const entry = { matters, statement, at, text };
-    const voted = votedBehind(entry);
+    const voted = matterVotedOn(entry);
     if (voted) add(entry, voted, {});
     else steps[statement.kind]?.(entry);
   });
@@ -154,7 +164,7 @@ function lastTaken({ taken }: MatterText, at: number): number {
 
 /** A motion waits for its result, unless its own sentence states it. */
 function stateOf({ vote }: Statement): Pick<Matter, 'open' | 'atOnce'> {
-  const settled = vote.result !== null || told(vote);
+  const settled = vote.result !== null || hasVoteDetails(vote);
   return { open: !settled, atOnce: settled };
 }
 
@@ -235,20 +245,20 @@ function settle(entry: Entry): void {
 }
 
 /** `Vote: unanimous.` on the line below a decision that has no vote yet and is not a list entry. */
-function isVoteOn({ kind, vote, texts, deciding }: Matter, { unit, vote: told }: Statement): boolean {
+function isVoteOn({ kind, vote, texts, deciding }: Matter, { unit, vote: stated }: Statement): boolean {
   const isAlone = unit.first && unit.words <= t.majorityWords && (texts.length > 1 || !deciding?.listed || unit.listed);
-  return kind === 'formal' && !vote.held && told.held && isAlone;
+  return kind === 'formal' && !vote.held && stated.held && isAlone;
 }
 
 /**
  * "The council buys the pump. ~Approved unanimously.~": a subjectless result after a decision that has no
  * vote yet.
  */
-function votedBehind({ matters, statement, at, text }: Entry): Matter | null {
+function matterVotedOn({ matters, statement, at, text }: Entry): Matter | null {
   const before = recent(matters, at, 1);
   const { unit, vote } = statement;
   if (before?.kind !== 'formal' || before.vote.held || unit.first || unit.words > t.majorityWords) return null;
-  return vote.majority !== null && text.nameless(statement) ? before : null;
+  return vote.majority !== null && text.subjectless(statement) ? before : null;
 }
 
 /** An outcome on a line of its own, or after the sentence it decides on: "Resolution No. 15, “…”. Adopted." */
@@ -265,24 +275,13 @@ function bare(entry: Entry): void {
 /** `Adopted.` below a heading, with no motion and no other vote details: no vote is recorded. */
 function isMereOutcome({ statement, text }: Entry): boolean {
   const { kind, vote } = statement;
-  return kind === 'verdict' && vote.mover === null && vote.method === null && !told(vote) && !text.carries(statement);
-}
-
-/** "Seconded: Cllr Holm": a label and a name, not part of the motion. */
-function isLabelLine({ first, folded }: Statement['unit']): boolean {
-  return first && /^[\p{L}\s]{2,24}:/u.test(folded);
-}
-
-function isLone({ unit }: Statement): boolean {
-  return unit.words <= t.namelessWords && !unit.first;
-}
-
-/**
- * "Holm seconded the motion and on roll call the following voted aye: Ek, Holm": the vote, not part of the
- * motion.
- */
-function leadsTally({ unit, vote }: Statement): boolean {
-  return unit.folded.endsWith(':') || vote.ballots.length > 0;
+  return (
+    kind === 'verdict' &&
+    vote.mover === null &&
+    vote.method === null &&
+    !hasVoteDetails(vote) &&
+    !text.carries(statement)
+  );
 }
 
 function withUnit(matter: Matter, { statement }: Entry): Span[] {

@@ -55,7 +55,7 @@ export function clausesBelow(statements: readonly Statement[], at: number): Pass
   const takes: number[] = [];
   for (let i = at + 1; i < statements.length && takes.length < t.entries; i++) {
     const [before, next] = [statements[i - 1], statements[i]];
-    if (!before || !next || !(isClause(next) || staysInClause(before, next) || goesOn(statements, i))) break;
+    if (!before || !next || !(isClause(next) || staysInClause(before, next) || continues(statements, i))) break;
     takes.push(i);
   }
   const texts = takes.flatMap((i) => statements[i]?.unit ?? []);
@@ -104,7 +104,7 @@ function isNumbered({ unit }: Statement): boolean {
 }
 
 /** A paragraph between two clauses numbered in words: "Primero. … / The plot was given in 2018. / Segundo. …" */
-function goesOn(statements: readonly Statement[], at: number): boolean {
+function continues(statements: readonly Statement[], at: number): boolean {
   const next = statements.slice(at, at + t.clauseSentences);
   const clause = next.findIndex(({ unit }) => unit.clause);
   return clause > 0 && next.slice(0, clause).every(({ kind }) => kind === 'other');

@@ -10,7 +10,7 @@ import { type Span, trimmed } from '../../../text/span.ts';
 import { voteBooks } from '../../votes/books.ts';
 import { isTitle } from '../../votes/names.ts';
 import { optionsOf } from '../../votes/options.ts';
-import { decisionBooks, overlaps } from '../phrase-matchers.ts';
+import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
 import type { Passage, Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { endsWithColon, listBelow } from './lists.ts';
@@ -103,12 +103,12 @@ export function wordsBefore(segmented: Segmented, statements: readonly Statement
   const next = statements[at + 1];
   if (leadsOn(segmented, statements, at) || (next?.kind === 'other' && !next.unit.first)) return null;
   const { folded, lexicon } = segmented;
-  const own = tellingWords(segmented, statement)
+  const own = contentWords(segmented, statement)
     .map(({ start, end }) => folded.slice(start, end))
     .filter((word) => optionsOf(lexicon).meaning(word) === null);
-  const isNameless =
-    own.length <= t.moverWords && own.every((word) => hasPhrase(decisionBooks(lexicon).outcomes, word));
-  return isNameless ? { texts: [before.unit, statement.unit], takes: [] } : null;
+  const isSubjectless =
+    own.length <= t.moverWords && own.every((word) => hasPhrase(decisionMatchers(lexicon).outcomes, word));
+  return isSubjectless ? { texts: [before.unit, statement.unit], takes: [] } : null;
 }
 
 /**
@@ -175,13 +175,13 @@ function untilVote(segmented: Segmented, statements: readonly Statement[], at: n
 
 /** Words of a motion's line beyond those that say who moved and seconded, and how the vote went: none in "It was moved and seconded". */
 export function ownWords(segmented: Segmented, statement: Statement): number {
-  return tellingWords(segmented, statement).length;
+  return contentWords(segmented, statement).length;
 }
 
-function tellingWords({ layout: { text }, folded, lexicon }: Segmented, { unit, vote }: Statement): readonly Span[] {
-  const resolved = findPhrases(decisionBooks(lexicon).resolutions, unit.folded, unit.keys);
-  const told = [...vote.moverSpans, ...vote.tellingSpans, ...resolved.map((match) => placedIn(match, unit))];
-  const small: readonly string[] = lexicon.language.general.functionWords;
+function contentWords({ layout: { text }, folded, lexicon }: Segmented, { unit, vote }: Statement): readonly Span[] {
+  const resolved = findPhrases(decisionMatchers(lexicon).resolutions, unit.folded, unit.keys);
+  const stated = [...vote.moverSpans, ...vote.tellingSpans, ...resolved.map((match) => placedIn(match, unit))];
+  const functionWords: readonly string[] = lexicon.language.general.functionWords;
   const words = Array.from(text.slice(unit.start, unit.end).matchAll(/[\p{L}\p{N}]+/gu), ({ index, 0: word }) => ({
     start: unit.start + index,
     end: unit.start + index + word.length,
@@ -189,11 +189,13 @@ function tellingWords({ layout: { text }, folded, lexicon }: Segmented, { unit, 
   const own = words.filter(({ start, end }) => {
     const word = folded.slice(start, end);
     return (
-      !told.some((span) => span.start <= start && end <= span.end) && !small.includes(word) && !isTitle(word, lexicon)
+      !stated.some((span) => span.start <= start && end <= span.end) &&
+      !functionWords.includes(word) &&
+      !isTitle(word, lexicon)
     );
   });
   const { moverBefore, seconderBefore } = voteBooks(lexicon);
-  const verbs = [moverBefore, seconderBefore].flatMap((book) => findPhrases(book, unit.folded, unit.keys));
+  const verbs = [moverBefore, seconderBefore].flatMap((matcher) => findPhrases(matcher, unit.folded, unit.keys));
   const isVerb = (word: Span) => verbs.some((verb) => overlaps(placedIn(verb, unit), word));
   return own.every(isVerb) ? [] : own;
 }

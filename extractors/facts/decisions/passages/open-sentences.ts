@@ -4,7 +4,7 @@
 //   approuve les statuts                                 ← lowercase, with a verb for that sentence
 //   • désigne M. Ek                                      ← with a bullet, or one that OCR missed
 import type { Lexicon } from '../../../languages/lexicon.ts';
-import { decisionBooks, unbarred } from '../phrase-matchers.ts';
+import { decisionMatchers, matchesExcept } from '../phrase-matchers.ts';
 import type { Passage, Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
@@ -15,11 +15,11 @@ import { decisionThresholds as t } from '../thresholds.ts';
 export function clausesOfSentence(statements: readonly Statement[], at: number, lexicon: Lexicon): Passage | null {
   const isOpener = isOpen(statements[at]);
   const first = isOpener ? at + 1 : at;
-  if (!isOpen(statements[first - 1]) || !isVerbFirst(statements[first], lexicon) || !statements[first]?.unit.small)
+  if (!isOpen(statements[first - 1]) || !isVerbFirst(statements[first], lexicon) || !statements[first]?.unit.lowercase)
     return null;
   const run: number[] = [first];
   for (let i = first + 1; i < statements.length && run.length < t.entries; i++) {
-    if (!goesOn(statements[i - 1], statements[i], lexicon)) break;
+    if (!continues(statements[i - 1], statements[i], lexicon)) break;
     run.push(i);
   }
   if (!isOpener && run.length === 1) return null;
@@ -28,7 +28,7 @@ export function clausesOfSentence(statements: readonly Statement[], at: number, 
 
 /** A line of its own that ends with a colon or without punctuation, and is not a list entry. */
 function isOpen(statement: Statement | undefined): boolean {
-  if (!statement?.unit.last || statement.unit.listed || statement.unit.small) return false;
+  if (!statement?.unit.last || statement.unit.listed || statement.unit.lowercase) return false;
   return statement.unit.words >= t.openSentence && /[\p{L}\p{N}):,]\s*$/u.test(statement.unit.folded);
 }
 
@@ -36,15 +36,17 @@ function isOpen(statement: Statement | undefined): boolean {
 function isVerbFirst(statement: Statement | undefined, lexicon: Lexicon): boolean {
   if (!statement?.unit.first || statement.vote.held || !(statement.kind === 'formal' || statement.kind === 'bare'))
     return false;
-  const { formal, bare, void: bars } = decisionBooks(lexicon);
+  const { formal, bare, void: exclusions } = decisionMatchers(lexicon);
   const { folded, keys } = statement.unit;
-  return [formal, bare].some((book) => unbarred(book, bars, folded, keys).some(({ start }) => start === 0));
+  return [formal, bare].some((matcher) =>
+    matchesExcept(matcher, exclusions, folded, keys).some(({ start }) => start === 0),
+  );
 }
 
 /** A further clause, one whose verb is not known, or the rest of a line that was broken. */
-function goesOn(before: Statement | undefined, next: Statement | undefined, lexicon: Lexicon): boolean {
+function continues(before: Statement | undefined, next: Statement | undefined, lexicon: Lexicon): boolean {
   if (!before || !next || next.vote.held) return false;
   return (
-    isVerbFirst(next, lexicon) || (next.kind === 'other' && next.unit.small && !/[.!?]$/u.test(before.unit.folded))
+    isVerbFirst(next, lexicon) || (next.kind === 'other' && next.unit.lowercase && !/[.!?]$/u.test(before.unit.folded))
   );
 }

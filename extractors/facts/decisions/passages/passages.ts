@@ -11,13 +11,13 @@ import { moversIn } from '../../votes/movers.ts';
 import { namedMotion } from '../../votes/named-motions.ts';
 import { joinedFacts, noVote, type VoteFacts } from '../../votes/vote-facts.ts';
 import type { Matter, MatterText, Proposal } from '../matters/matters.ts';
-import { decisionBooks, unbarred } from '../phrase-matchers.ts';
-import { namesNothing } from '../statements/nameless.ts';
+import { decisionMatchers, matchesExcept } from '../phrase-matchers.ts';
 import type { Passage, Statement } from '../statements/statements.ts';
+import { lacksSubject } from '../statements/subjectless.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { belowCapitals } from '../zones/capital-labels.ts';
+import { withAntecedent } from './antecedents.ts';
 import { capitalClauses } from './capital-clauses.ts';
-import { leaning } from './leanings.ts';
 import { clausesAbove, clausesBelow, listBelow } from './lists.ts';
 import { leadsOn, ownWords, quotedInside, quotedMotion, wordsBefore, wordsBeforeMover, wordsBelow } from './motions.ts';
 import { clausesOfSentence } from './open-sentences.ts';
@@ -32,16 +32,16 @@ export function passages(segmented: Segmented, statements: readonly Statement[])
     for (const index of grown?.takes ?? []) taken.add(index);
     return belowCapitals(segmented.layout.text, grown?.texts ?? [statement.unit]);
   };
-  const { formal, bare, void: bars } = decisionBooks(segmented.lexicon);
+  const { formal, bare, void: exclusions } = decisionMatchers(segmented.lexicon);
   return {
     textOf,
     taken,
     ...tallyAhead(),
     confirms: ({ unit }) =>
-      unbarred(formal, bars, unit.folded, unit.keys).length > 0 ||
-      (unit.first && unbarred(bare, bars, unit.folded, unit.keys).some(({ start }) => start === 0)),
+      matchesExcept(formal, exclusions, unit.folded, unit.keys).length > 0 ||
+      (unit.first && matchesExcept(bare, exclusions, unit.folded, unit.keys).some(({ start }) => start === 0)),
     worded: (statement) => ownWords(segmented, statement) > t.moverWords,
-    nameless: ({ unit }) => namesNothing(unit.folded, segmented.lexicon),
+    subjectless: ({ unit }) => lacksSubject(unit.folded, segmented.lexicon),
     carries: ({ unit }) => hasPhrase(voteBooks(segmented.lexicon).carried, unit.folded, unit.keys),
     leadsOn: (at) => leadsOn(segmented, statements, at),
     proposal: (at) => proposalBefore(segmented, statements[at - 1]),
@@ -100,11 +100,11 @@ const growth: Readonly<Partial<Record<Statement['kind'], Growth>>> = {
     clausesOfSentence(statements, at, segmented.lexicon) ??
     listBelow(statements, at) ??
     adoptedClauses(segmented, statements, at) ??
-    leaning(segmented, statements, at),
-  soft: (segmented, statements, at) => listBelow(statements, at) ?? leaning(segmented, statements, at),
+    withAntecedent(segmented, statements, at),
+  soft: (segmented, statements, at) => listBelow(statements, at) ?? withAntecedent(segmented, statements, at),
   bare: (segmented, statements, at) =>
-    listBelow(statements, at) ?? leaning(segmented, statements, at) ?? wholeLine(segmented, statements, at),
-  resolution: ({ lexicon }, statements, at) => resolutionText(statements, at, decisionBooks(lexicon).resolutions),
+    listBelow(statements, at) ?? withAntecedent(segmented, statements, at) ?? wholeLine(segmented, statements, at),
+  resolution: ({ lexicon }, statements, at) => resolutionText(statements, at, decisionMatchers(lexicon).resolutions),
 };
 
 /**
@@ -114,17 +114,17 @@ const growth: Readonly<Partial<Record<Statement['kind'], Growth>>> = {
 function adoptedClauses({ lexicon }: Segmented, statements: readonly Statement[], at: number): Passage | null {
   const unit = statements[at]?.unit;
   if (statements[at - 1]?.unit.folded.endsWith('"')) return null;
-  const names = unit?.first && hasPhrase(decisionBooks(lexicon).proposed, unit.folded, unit.keys);
+  const names = unit?.first && hasPhrase(decisionMatchers(lexicon).proposed, unit.folded, unit.keys);
   return names ? clausesAbove(statements, at) : null;
 }
 
 /** "On motion of Ek the board deferred: "The lease"": what is quoted is what the sentence decides on, not the motion. */
 function decidesBefore({ lexicon }: Segmented, statement: Statement | undefined, { texts }: Passage): boolean {
-  const { formal, void: bars } = decisionBooks(lexicon);
+  const { formal, void: exclusions } = decisionMatchers(lexicon);
   const [quoted] = texts;
   if (!statement || !quoted) return false;
   const { unit } = statement;
-  return unbarred(formal, bars, unit.folded, unit.keys).some(({ end }) => unit.start + end <= quoted.start);
+  return matchesExcept(formal, exclusions, unit.folded, unit.keys).some(({ end }) => unit.start + end <= quoted.start);
 }
 
 /** "Vedtaget – stort flertal. Optællingen blev accepteret.": the line with the outcome, where all of it decides. */
@@ -134,14 +134,15 @@ function wholeLine(segmented: Segmented, statements: readonly Statement[], at: n
   const end = statements.findIndex((statement, i) => i > at && statement.unit.first);
   const rest = statements.slice(at + 1, end < 0 ? undefined : end);
   const words = rest.reduce((sum, statement) => sum + statement.unit.words, unit.words);
-  if (!rest.length || words > t.lineWords || !rest.every((statement) => tells(segmented, statement))) return null;
+  if (!rest.length || words > t.lineWords || !rest.every((statement) => statesOutcome(segmented, statement)))
+    return null;
   return { texts: [unit, ...rest.map((statement) => statement.unit)], takes: rest.map((_, i) => at + 1 + i) };
 }
 
 /** A sentence that states an outcome or a vote. */
-function tells({ lexicon }: Segmented, { kind, unit }: Statement): boolean {
+function statesOutcome({ lexicon }: Segmented, { kind, unit }: Statement): boolean {
   if (kind === 'seconding') return false;
-  return kind !== 'other' || hasPhrase(decisionBooks(lexicon).outcomes, unit.folded, unit.keys);
+  return kind !== 'other' || hasPhrase(decisionMatchers(lexicon).outcomes, unit.folded, unit.keys);
 }
 
 /** The directly preceding resolution ends with a semicolon or comma. */
@@ -155,8 +156,8 @@ function runsInto({ folded }: Segmented, { kind, texts }: Matter, unit: Span): b
 
 /** Two sentences share a content word: "approve the minutes" – "the minutes were approved". */
 function related(folded: string, texts: readonly Span[], unit: Span): boolean {
-  const known = new Set(texts.flatMap((span) => tellingWords(folded, span)));
-  return tellingWords(folded, unit).some((word) => known.has(word));
+  const known = new Set(texts.flatMap((span) => contentWords(folded, span)));
+  return contentWords(folded, unit).some((word) => known.has(word));
 }
 
 /** "Holm, omval 1 år" above "att välja Holm": many of the words of the list are repeated. */
@@ -168,7 +169,7 @@ function repeats(folded: string, texts: readonly Span[], list: readonly Span[]):
   return words.filter((word) => known.has(word)).length >= t.repeatedShare * words.length;
 }
 
-function tellingWords(folded: string, { start, end }: Span): string[] {
+function contentWords(folded: string, { start, end }: Span): string[] {
   const words = folded.slice(start, end).match(/\p{L}+/gu) ?? [];
-  return words.filter((word) => word.length >= t.tellingLetters);
+  return words.filter((word) => word.length >= t.contentWordLength);
 }

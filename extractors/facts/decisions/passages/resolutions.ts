@@ -15,7 +15,7 @@ export function resolutionText(statements: readonly Statement[], at: number, lea
   const takes: number[] = [];
   for (let i = at + 1; i < statements.length; i++) {
     const [before, next] = [statements[i - 1]?.unit, statements[i]];
-    if (!before || !next || !(goesOn(before, next) || (i > at + 1 && beginsAlike(before, next)))) break;
+    if (!before || !next || !(continues(before, next) || (i > at + 1 && beginsAlike(before, next)))) break;
     takes.push(i);
   }
   const below = takes.flatMap((i) => statements[i]?.unit ?? []).map(({ numbered, end }) => ({ start: numbered, end }));
@@ -45,7 +45,7 @@ function beginsAlike(before: Statement['unit'], { unit, kind }: Statement): bool
 const opening = ({ folded }: Statement['unit']): string => folded.slice(0, folded.indexOf(' '));
 
 /** A sentence of the same paragraph, a clause that was announced, the rest of a broken line or the next entry of a list. */
-function goesOn(before: Statement['unit'], { unit, kind }: Statement): boolean {
+function continues(before: Statement['unit'], { unit, kind }: Statement): boolean {
   if (kind === 'tally') return false;
   const opened = /[:;]\s{0,2}(?:\p{L}{2,3})?$/u.test(before.folded);
   const unfinished = /[:;,]$/u.test(before.folded) && !before.last;

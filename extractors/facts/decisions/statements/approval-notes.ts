@@ -7,13 +7,13 @@ import { fold } from '../../../text/folding.ts';
 import { findPhrases, hasPhrase, phraseBook, wholeIn } from '../../../text/phrase.ts';
 import { wordCount } from '../../../text/signs.ts';
 import { looksLikeName } from '../../votes/names.ts';
-import { decisionBooks } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Source } from './statements.ts';
 import type { Unit } from './units.ts';
 
 /** Words for minutes and similar documents. */
-export const minutesBooks = perLexicon(({ language }: Lexicon) => phraseBook([[null, language.decisions.papers]]));
+export const minutesMatcher = perLexicon(({ language }: Lexicon) => phraseBook([[null, language.decisions.papers]]));
 
 /** "Approved: 8/15/2016", "approved at the meeting held on ______" are signed below the minutes; they decide nothing in them. */
 export function isStamp(unit: Unit, source: Source): boolean {
@@ -32,11 +32,11 @@ function isDayOfApproval({ folded, words }: Unit, { lexicon, meetingDate }: Sour
   const [date] = findDates(folded, lexicon.calendar);
   if (!date?.iso || date.iso <= meetingDate) return false;
   const label = folded.slice(0, date.start);
-  const found = findPhrases(decisionBooks(lexicon).outcomes, label).filter(({ meaning }) => meaning === 'adopted');
+  const found = findPhrases(decisionMatchers(lexicon).outcomes, label).filter(({ meaning }) => meaning === 'adopted');
   const isShort = words <= t.approvalWords && wordCount(label) <= t.approvalLabel;
   if (isShort && found.some(({ start }) => start === 0)) return true;
   const isOfDay = found.some(({ end }) => wordCount(label.slice(end)) <= t.approvalGap);
-  return isOfDay && hasPhrase(minutesBooks(lexicon), label);
+  return isOfDay && hasPhrase(minutesMatcher(lexicon), label);
 }
 
 /** "Approved: Ann Ek, chair": who signed below the minutes. */
@@ -45,5 +45,5 @@ function isSignature(unit: Unit, { text, lexicon }: Source): boolean {
   const [, label, name] =
     /^(\p{Lu}\p{L}{2,20}):\s([^,:]{3,50}),\s\p{Ll}{3,20}\.?$/u.exec(text.slice(unit.start, unit.end).trim()) ?? [];
   if (!label || !name || !looksLikeName(name)) return false;
-  return wholeIn(decisionBooks(lexicon).outcomes, fold(label))?.meaning === 'adopted';
+  return wholeIn(decisionMatchers(lexicon).outcomes, fold(label))?.meaning === 'adopted';
 }

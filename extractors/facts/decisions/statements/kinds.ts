@@ -13,27 +13,27 @@ import { moverPairAt } from '../../votes/mover-pairs.ts';
 import { moversIn } from '../../votes/movers.ts';
 import { namedMotion } from '../../votes/named-motions.ts';
 import { isQuotedMotion } from '../passages/motions.ts';
-import { decisionBooks, overlaps, unbarred } from '../phrase-matchers.ts';
+import { decisionMatchers, matchesExcept, overlaps } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { recommendsToAnother } from '../zones/own-recommendations.ts';
-import { isStamp, minutesBooks } from './approval-notes.ts';
-import { decidesOnAll } from './nameless.ts';
+import { isStamp, minutesMatcher } from './approval-notes.ts';
 import type { Source, StatementKind } from './statements.ts';
+import { decidesOnAll } from './subjectless.ts';
 import type { Unit } from './units.ts';
 
 /** Given a unit and the tallies that begin in it, returns its kind. */
 export function kindOf(source: Source, unit: Unit, tallies: readonly Tally[]): StatementKind {
   if (tallies.some((tally) => tally.span.start <= unit.start + t.tallyOpening)) return 'tally';
   if (isCountingLine(unit, source)) return 'tally';
-  const telling = placesOnce(tellingBooks(source.lexicon), unit.keys).length > 0 ? tests : testsOfSigns;
-  const kind = telling.find(([, passes]) => passes(unit, source))?.[0];
+  const applicable = placesOnce(phraseIndex(source.lexicon), unit.keys).length > 0 ? tests : structuralTests;
+  const kind = applicable.find(([, passes]) => passes(unit, source))?.[0];
   return kind ?? (tallies.length > 0 ? 'tally' : 'other');
 }
 
 type Test = (unit: Unit, source: Source) => boolean;
 
 /** Tests that need none of the indexed phrases. */
-const testsOfSigns: readonly (readonly [StatementKind, Test])[] = [
+const structuralTests: readonly (readonly [StatementKind, Test])[] = [
   ['motion', isQuotedMotion],
   ['motion', (unit, { text, lexicon }) => namedMotion(text, unit, lexicon) !== null],
   ['other', isStamp],
@@ -43,8 +43,9 @@ const testsOfSigns: readonly (readonly [StatementKind, Test])[] = [
 ];
 
 /** One index over the phrases of the other tests, because most units contain none. */
-const tellingBooks = perLexicon((lexicon: Lexicon) => {
-  const { resolutions, standing, closings, elected, formal, bare, openings, fragments, soft } = decisionBooks(lexicon);
+const phraseIndex = perLexicon((lexicon: Lexicon) => {
+  const { resolutions, standing, closings, elected, formal, bare, openings, fragments, soft } =
+    decisionMatchers(lexicon);
   const { dropped, motions, moving, seconderAfter, seconderBefore, results, verdicts, tallyLeads } = voteBooks(lexicon);
   const decisive: readonly PhraseBook<unknown>[] = [
     resolutions,
@@ -72,36 +73,36 @@ const tests: readonly (readonly [StatementKind, Test])[] = [
   ['other', isStamp],
   ['tally', (unit, source) => isQuestion(unit) && isTallyLead(unit, source)],
   ['other', isQuestion],
-  ['standing', (unit, { lexicon }) => has(decisionBooks(lexicon).standing, unit)],
-  ['closing', (unit, { lexicon }) => has(decisionBooks(lexicon).closings, unit)],
+  ['standing', (unit, { lexicon }) => has(decisionMatchers(lexicon).standing, unit)],
+  ['closing', (unit, { lexicon }) => has(decisionMatchers(lexicon).closings, unit)],
   ['result', isResult],
   ['elected', isElectedLine],
   ['formal', opensDecision],
   ['bare', isMereVerdict],
-  ['formal', (unit, source) => decides(decisionBooks(source.lexicon).formal, unit, source)],
+  ['formal', (unit, source) => decides(decisionMatchers(source.lexicon).formal, unit, source)],
   ['formal', decidesAround],
   ['formal', (unit, { lexicon, bodies }) => recommendsToAnother(unit, lexicon, bodies)],
   ['verdict', isVerdict],
   ['bare', isBare],
-  ['soft', (unit, source) => decides(decisionBooks(source.lexicon).soft, unit, source)],
+  ['soft', (unit, source) => decides(decisionMatchers(source.lexicon).soft, unit, source)],
   ['tally', (unit, source) => isTallyLead(unit, source) || isNumbers(unit, source)],
 ];
 
-function has(book: PhraseBook<unknown>, unit: Unit): boolean {
-  return hasPhrase(book, unit.folded, unit.keys);
+function has(matcher: PhraseBook<unknown>, unit: Unit): boolean {
+  return hasPhrase(matcher, unit.folded, unit.keys);
 }
 
 function beginsWithResolution(unit: Unit, { lexicon }: Source): boolean {
-  const found = findPhrases(decisionBooks(lexicon).resolutions, unit.folded, unit.keys);
+  const found = findPhrases(decisionMatchers(lexicon).resolutions, unit.folded, unit.keys);
   return found.some((match) => match.start < t.resolutionLead);
 }
 
 /** A motion, or words of moving with the mover's name. */
 function isMotion(unit: Unit, { text, folded, lexicon }: Source): boolean {
   const { motions, moving, noMotions, firstPerson } = voteBooks(lexicon);
-  if (unbarred(motions, noMotions, unit.folded, unit.keys).length > 0) return true;
+  if (matchesExcept(motions, noMotions, unit.folded, unit.keys).length > 0) return true;
   if (isSeconding(unit, { lexicon }) && namesBoth(unit, text, folded, lexicon)) return true;
-  if (unbarred(moving, noMotions, unit.folded, unit.keys).length === 0) return false;
+  if (matchesExcept(moving, noMotions, unit.folded, unit.keys).length === 0) return false;
   return moversIn(text, folded, unit, lexicon, unit.keys).mover !== null || has(firstPerson, unit);
 }
 
@@ -178,12 +179,12 @@ function isCountingLine(unit: Unit, { lexicon }: Source): boolean {
   const found = countsIn(unit.folded, 0, lexicon, unit.keys);
   if (!found || found.counts.yes === null || found.counts.no === null) return false;
   if (has(results, unit) || has(verdicts, unit)) return false;
-  const { formal, outcomes } = decisionBooks(lexicon);
+  const { formal, outcomes } = decisionMatchers(lexicon);
   const isLabel = ({ start, end }: Span) =>
     wholeIn(headings, unit.folded.slice(start, end).replace(/\s?:$/u, '')) !== null;
   if (findPhrases(formal, unit.folded, unit.keys).some((words) => !isLabel(words))) return false;
-  const told = findPhrases(outcomes, unit.folded, unit.keys);
-  if (told.some((words) => !found.spans.some((counted) => overlaps(words, counted)))) return false;
+  const stated = findPhrases(outcomes, unit.folded, unit.keys);
+  if (stated.some((words) => !found.spans.some((counted) => overlaps(words, counted)))) return false;
   const rest = without(found.spans, unit.folded);
   return (rest.match(/\p{L}{2,}/gu) ?? []).length <= t.countingLabel;
 }
@@ -198,7 +199,7 @@ function decidesAround(unit: Unit, source: Source): boolean {
   const counted = countsIn(unit.folded, 0, source.lexicon, unit.keys)?.spans ?? [];
   if (counted.length === 0) return false;
   const folded = without(counted, unit.folded).replaceAll(/\s{0,3}(?:[,;]\s{1,3}){1,4}/gu, ' ');
-  const formal = decisionBooks(source.lexicon).formal;
+  const formal = decisionMatchers(source.lexicon).formal;
   return decides(formal, { ...unit, folded, keys: wordKeys(folded) }, source);
 }
 
@@ -208,7 +209,7 @@ function decidesAround(unit: Unit, source: Source): boolean {
  */
 function isElectedLine(unit: Unit, { text, lexicon }: Source): boolean {
   if (!unit.first || unit.words > t.electedWords || unit.words < 2) return false;
-  const { elected, formal } = decisionBooks(lexicon);
+  const { elected, formal } = decisionMatchers(lexicon);
   const found = findPhrases(elected, unit.folded, unit.keys);
   if (!found.some((match) => match.end === endOf(unit) && match.start > 0)) return false;
   const isRow = text.slice(unit.start, unit.end).includes('\t');
@@ -217,26 +218,26 @@ function isElectedLine(unit: Unit, { text, lexicon }: Source): boolean {
 
 /** "AGREED that the bench be mended and that the clerk be asked to …": a sentence without a subject. */
 function opensDecision(unit: Unit, { lexicon }: Source): boolean {
-  const { openings, void: bars } = decisionBooks(lexicon);
-  return unbarred(openings, bars, unit.folded, unit.keys).some(({ start }) => start === 0);
+  const { openings, void: exclusions } = decisionMatchers(lexicon);
+  return matchesExcept(openings, exclusions, unit.folded, unit.keys).some(({ start }) => start === 0);
 }
 
 /** `ADOPTÉ À L'UNANIMITÉ`: a separate line with the outcome and majority for the text above. */
 function isMereVerdict(unit: Unit, { lexicon }: Source): boolean {
   if (!unit.first || !unit.last || unit.words > t.majorityWords) return false;
-  const { bare, elected, void: bars } = decisionBooks(lexicon);
-  const begins = unbarred(bare, bars, unit.folded, unit.keys).some(({ start }) => start === 0);
+  const { bare, elected, void: exclusions } = decisionMatchers(lexicon);
+  const begins = matchesExcept(bare, exclusions, unit.folded, unit.keys).some(({ start }) => start === 0);
   return begins && !has(elected, unit) && has(voteBooks(lexicon).majorities, unit);
 }
 
 /** The deciding word begins a short line of its own, or ends a fragment: "Referatet godkendt." */
 function isBare(unit: Unit, source: Source): boolean {
-  const { bare, fragments, void: bars } = decisionBooks(source.lexicon);
-  const line = unit.words <= t.bareWords && !(unit.small && !unit.first);
-  if (line && unbarred(bare, bars, unit.folded, unit.keys).some((match) => match.start === 0)) return true;
+  const { bare, fragments, void: exclusions } = decisionMatchers(source.lexicon);
+  const line = unit.words <= t.bareWords && !(unit.lowercase && !unit.first);
+  if (line && matchesExcept(bare, exclusions, unit.folded, unit.keys).some((match) => match.start === 0)) return true;
   if (unit.words > t.fragmentWords) return false;
-  const found = unbarred(fragments, bars, unit.folded, unit.keys);
-  return found.some((match) => match.end === endOf(unit) && tellsOfNow(unit, match, source));
+  const found = matchesExcept(fragments, exclusions, unit.folded, unit.keys);
+  return found.some((match) => match.end === endOf(unit) && isAboutThisMeeting(unit, match, source));
 }
 
 /** Where a unit's last word ends. */
@@ -245,13 +246,13 @@ function endOf({ folded }: Unit): number {
 }
 
 /** A deciding phrase that no condition covers, in a sentence that is neither speech nor about another time. */
-function decides(book: PhraseBook<true>, unit: Unit, source: Source): boolean {
-  const [first] = unbarred(book, decisionBooks(source.lexicon).void, unit.folded, unit.keys);
-  return first !== undefined && tellsOfNow(unit, first, source);
+function decides(matcher: PhraseBook<true>, unit: Unit, source: Source): boolean {
+  const [first] = matchesExcept(matcher, decisionMatchers(source.lexicon).void, unit.folded, unit.keys);
+  return first !== undefined && isAboutThisMeeting(unit, first, source);
 }
 
-function tellsOfNow(unit: Unit, deciding: Span, { lexicon, meetingDate }: Source): boolean {
-  const { reported, otherTimes } = decisionBooks(lexicon);
+function isAboutThisMeeting(unit: Unit, deciding: Span, { lexicon, meetingDate }: Source): boolean {
+  const { reported, otherTimes } = decisionMatchers(lexicon);
   if (findPhrases(reported, unit.folded, unit.keys).some((match) => match.end <= deciding.start)) return false;
   const times = findPhrases(otherTimes, unit.folded, unit.keys).filter((match) => !isOfMinutes(unit, match, lexicon));
   return !times.some((match) => match.start < deciding.end + t.timeReach) && !isOfOtherDay(unit, lexicon, meetingDate);
@@ -259,7 +260,7 @@ function tellsOfNow(unit: Unit, deciding: Span, { lexicon, meetingDate }: Source
 
 /** "The minutes of the last meeting": the time refers to the subject, not to the decision. */
 function isOfMinutes({ folded, keys }: Unit, time: Span, lexicon: Lexicon): boolean {
-  const papers = findPhrases(minutesBooks(lexicon), folded, keys);
+  const papers = findPhrases(minutesMatcher(lexicon), folded, keys);
   return papers.some(({ start, end }) => start < time.end && time.start - end < t.ofMinutes);
 }
 

@@ -9,7 +9,7 @@ import { findPhrases } from '../../../text/phrase.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { hasCapitals, wordCount } from '../../../text/signs.ts';
 import { type Span, trimmed } from '../../../text/span.ts';
-import { decisionBooks } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
 /** Given a span, returns its sentences in printed order. */
@@ -56,7 +56,7 @@ function isMark(text: string, { start, end }: Span): boolean {
   return end - start <= 4 && /^\(?(?:\d{1,2}|[a-zA-Z])[.)]{1,2}$/u.test(text.slice(start, end));
 }
 
-const smallWords = perLexicon(({ language }: Lexicon) => new Set<string>(language.general.functionWords));
+const functionWords = perLexicon(({ language }: Lexicon) => new Set<string>(language.general.functionWords));
 
 /**
  * A sentence that ends with a function word continues in the next block, unless that starts with a label:
@@ -69,7 +69,7 @@ function isBroken(text: string, before: Span, sentence: Span, lexicon: Lexicon):
   return (
     near &&
     last !== undefined &&
-    smallWords(lexicon).has(last) &&
+    functionWords(lexicon).has(last) &&
     wordCount(text, before.start, before.end) >= t.brokenWords
   );
 }
@@ -77,7 +77,7 @@ function isBroken(text: string, before: Span, sentence: Span, lexicon: Lexicon):
 /** "The Council considered the quote RESOLVED: That …": an uppercase resolution keyword starts a new sentence. */
 function splitAtResolution({ layout, folded, lexicon }: Segmented, sentence: Span): Span[] {
   if (!hasCapitals(layout.text.slice(sentence.start, sentence.end), t.resolutionCapitals)) return [sentence];
-  const found = findPhrases(decisionBooks(lexicon).resolutions, folded.slice(sentence.start, sentence.end));
+  const found = findPhrases(decisionMatchers(lexicon).resolutions, folded.slice(sentence.start, sentence.end));
   const match = found.find(
     ({ start, end }) => start >= t.resolutionLead && isCapitals(layout.text, sentence, start, end),
   );

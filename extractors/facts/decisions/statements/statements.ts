@@ -61,17 +61,17 @@ export interface Passage {
 }
 
 /** In a transcript only motions, votes and resolutions decide; the rest is discussion. */
-export function withoutTalk(statements: readonly Statement[]): readonly Statement[] {
+export function withoutDiscussion(statements: readonly Statement[]): readonly Statement[] {
   const speeches = statements.filter(({ unit }) => unit.speaker !== null && unit.first).length;
   if (speeches < t.speeches) return statements;
   return statements.map((statement) => ({
     ...statement,
-    kind: talk.has(statement.kind) ? 'other' : statement.kind,
+    kind: discussion.has(statement.kind) ? 'other' : statement.kind,
     spoken: true,
   }));
 }
 
-const talk: ReadonlySet<StatementKind> = new Set(['formal', 'soft', 'standing', 'closing', 'elected']);
+const discussion: ReadonlySet<StatementKind> = new Set(['formal', 'soft', 'standing', 'closing', 'elected']);
 
 /** Does a unit lie inside a tally, so that it is a part of it? */
 export function insideTally(unit: Unit, tallies: readonly Tally[]): boolean {

@@ -8,8 +8,8 @@ import { rollCallsIn } from '../../votes/roll-calls.ts';
 import { voteTablesIn } from '../../votes/vote-tables.ts';
 import { withOpenClauses } from '../passages/capital-clauses.ts';
 import { overlaps } from '../phrase-matchers.ts';
-import { statementOf } from './stated.ts';
-import { insideTally, type Statement, withoutTalk } from './statements.ts';
+import { statementOf } from './parse-statement.ts';
+import { insideTally, type Statement, withoutDiscussion } from './statements.ts';
 import { type Unit, unitsIn } from './units.ts';
 import { votedParagraphs } from './voted-paragraphs.ts';
 
@@ -37,7 +37,7 @@ function readIn(span: Span, segmented: Segmented, context: FactContext): readonl
   const source = { text: layout.text, folded, lexicon, meetingDate, bodies };
   const beginning = (unit: Span) => tallies.filter(({ span: { start } }) => start >= unit.start && start < unit.end);
   const statements = units.map((unit) => statementOf(source, unit, beginning(unit)));
-  return withoutTalk(votedParagraphs(withOpenClauses(layout.text, statements), segmented));
+  return withoutDiscussion(votedParagraphs(withOpenClauses(layout.text, statements), segmented));
 }
 
 /** `Imod: 41` without a full stop and on the next line "Stemmelighed, forslaget falder.": the line below the tally is a unit. */

@@ -11,7 +11,7 @@ import { linesIn, type Span } from '../../../text/span.ts';
 import { type WordKeys, wordKeysWithin } from '../../../text/word-keys.ts';
 import { bareName } from '../../votes/names.ts';
 import { optionsOf } from '../../votes/options.ts';
-import { decisionBooks } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { printedSentences } from './printed-sentences.ts';
 
@@ -25,7 +25,7 @@ export interface Unit extends Span {
   readonly first: boolean;
   readonly last: boolean;
   /** It begins with a lowercase letter. */
-  readonly small: boolean;
+  readonly lowercase: boolean;
   /** It begins a printed line with a label, whatever is above: "In favour: Ek, Lund". */
   readonly labelled: boolean;
   /** It follows a bullet, number or letter of a list. */
@@ -43,7 +43,7 @@ export function unitsIn(segmented: Segmented, span: Span): Unit[] {
   const { layout } = segmented;
   let speaker: Span | null = null;
   return printedSentences(segmented, span).flatMap((sentence) => {
-    const first = standsFirst(layout.text, sentence, span);
+    const first = startsBlock(layout.text, sentence, span);
     const marked = withoutMark(segmented, sentence, first);
     const spoken = first ? speakerOf(segmented, marked) : null;
     if (first) speaker = spoken?.name ?? null;
@@ -64,7 +64,7 @@ function unitAt(
 ): Unit {
   const keys = wordKeysWithin(segmented.folded, span.start, span.end);
   const { folded } = keys;
-  const clause = traits.first && startsWithPhrase(decisionBooks(segmented.lexicon).clauses, folded) !== null;
+  const clause = traits.first && startsWithPhrase(decisionMatchers(segmented.lexicon).clauses, folded) !== null;
   const last = /^[ ]{0,3}(?:[\n\t]|$)/u.test(segmented.layout.text.slice(span.end, span.end + 4));
   return {
     ...span,
@@ -73,7 +73,7 @@ function unitAt(
     folded,
     keys,
     last,
-    small: isSmallAt(segmented.layout.text, span.start),
+    lowercase: isSmallAt(segmented.layout.text, span.start),
     labelled: /^\p{L}[\p{L} -]{1,24}:\s/u.test(folded) && opensLine(segmented, span.start),
     words: wordCount(folded),
   };
@@ -83,7 +83,7 @@ function opensLine({ layout }: Segmented, start: number): boolean {
   return linesIn(layout, { start, end: start + 1 })[0]?.words[0]?.start === start;
 }
 
-function standsFirst(text: string, sentence: Span, zone: Span): boolean {
+function startsBlock(text: string, sentence: Span, zone: Span): boolean {
   return (
     sentence.start <= zone.start || /[\n\t]\s{0,3}$/u.test(text.slice(Math.max(0, sentence.start - 4), sentence.start))
   );
@@ -124,7 +124,7 @@ function isWord(printed: string, { abbreviations, calendar }: Lexicon): boolean 
 
 /** `SE ACUERDA: …`, `THE COUNCIL RESOLVED: …`: capitals before a colon that are not a name. */
 function decides(label: string, lexicon: Lexicon): boolean {
-  return label === label.toUpperCase() && hasPhrase(decisionBooks(lexicon).formal, fold(`${label}:`));
+  return label === label.toUpperCase() && hasPhrase(decisionMatchers(lexicon).formal, fold(`${label}:`));
 }
 
 /**

@@ -8,7 +8,7 @@ import { wordCount } from '../../../text/signs.ts';
 import { wordKeysWithin } from '../../../text/word-keys.ts';
 import { lonePairIn } from '../../votes/lone-pairs.ts';
 import { joinedFacts } from '../../votes/vote-facts.ts';
-import { decisionBooks } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Statement } from './statements.ts';
 
@@ -40,7 +40,7 @@ function countsAlone(
   const counts = kind === 'tally' && yes !== null && (no !== null || abstain !== null) && vote.ballots.length === 0;
   if (!counts || !unit.first || !unit.last) return false;
   if (!last || /[:?]$/u.test(last.unit.folded) || last.unit.words < t.openSentence) return false;
-  if (last.kind === 'other' && hasPhrase(decisionBooks(lexicon).proposing, last.unit.folded, last.unit.keys))
+  if (last.kind === 'other' && hasPhrase(decisionMatchers(lexicon).proposing, last.unit.folded, last.unit.keys))
     return below === undefined || below.kind === 'other';
   return above.every((other) => other.kind === 'other') && (below === undefined || below.kind === 'other');
 }

@@ -10,7 +10,7 @@ import { fold } from '../../../text/folding.ts';
 import { findPhrases, hasPhrase, phraseBook, startsWithPhrase } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
-import { decisionBooks } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import type { Unit } from '../statements/units.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
@@ -82,7 +82,7 @@ export function isForAnother(texts: readonly Span[], { folded, lexicon }: Segmen
   const [text] = texts;
   const bodies = bodiesOf(context, lexicon);
   if (!text || bodies.length === 0) return false;
-  const subject = startsWithPhrase(decisionBooks(lexicon).assemblies, folded.slice(text.start, text.end));
+  const subject = startsWithPhrase(decisionMatchers(lexicon).assemblies, folded.slice(text.start, text.end));
   if (!subject) return false;
   const printed = folded.slice(text.start, text.start + subject.end).match(/\p{L}+/gu) ?? [];
   return !printed.some((word) => isOurs(word, bodies));
@@ -94,7 +94,7 @@ export function recommendsToAnother(
   lexicon: Lexicon,
   bodies: readonly string[],
 ): boolean {
-  const [verb] = findPhrases(decisionBooks(lexicon).recommending, sentence, keys).toSorted(
+  const [verb] = findPhrases(decisionMatchers(lexicon).recommending, sentence, keys).toSorted(
     (a, b) => a.start - b.start || a.end - b.end,
   );
   if (!verb) return false;

@@ -36,15 +36,15 @@ export function withoutClosing(body: Span, segmented: Segmented, bodies: readonl
  *     ────────
  *     Taxan har varit oförändrad sedan 2011.
  */
-export function partingRule(body: Span, { layout }: Segmented): number {
+export function separatorRule(body: Span, { layout }: Segmented): number {
   if (!layout.pages.some(({ rules }) => rules.length > 0)) return body.end;
   const lines = linesIn(layout, body);
-  const at = lines.findIndex((line, i) => i > 0 && isParted(layout, lines[i - 1], line));
+  const at = lines.findIndex((line, i) => i > 0 && isSeparated(layout, lines[i - 1], line));
   return lines[at]?.words[0]?.start ?? body.end;
 }
 
 /** Is there a short rule between two lines, further from the first than an underline? */
-function isParted({ pages }: Layout, above: Line | undefined, below: Line): boolean {
+function isSeparated({ pages }: Layout, above: Line | undefined, below: Line): boolean {
   if (!above || above.page !== below.page) return false;
   const [from, to] = [above.baseline + t.ruleGapEm * above.size, below.box[1]];
   if (to <= from) return false;
@@ -55,7 +55,7 @@ function isParted({ pages }: Layout, above: Line | undefined, below: Line): bool
   if (!rule || between.length > 1) return false;
   const width = Math.abs(rule.x2 - rule.x1);
   const left = Math.min(rule.x1, rule.x2);
-  return width >= t.partingPt[0] && width <= t.partingPt[1] && Math.abs(left - below.box[0]) < t.partingEdgePt;
+  return width >= t.separatorPt[0] && width <= t.separatorPt[1] && Math.abs(left - below.box[0]) < t.separatorEdgePt;
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Span } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
 import { meetingAbove } from '../../meeting/meeting-lines.ts';
 import { voteBooks } from '../../votes/books.ts';
-import { decisionBooks, overlaps } from '../phrase-matchers.ts';
+import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { belowRecommendation } from './below-recommendations.ts';
 import { ownRecommendation } from './own-recommendations.ts';
@@ -148,7 +148,7 @@ function withHeading(section: SectionSegment): Span {
 function isResolution(section: SectionSegment, { folded, lexicon }: Segmented): boolean {
   if (!section.heading) return false;
   const heading = folded.slice(section.heading.start, section.heading.end).replace(/[\s:.]{1,4}$/u, '');
-  return heading.split(' ').length > 2 && hasPhrase(decisionBooks(lexicon).resolutions, heading);
+  return heading.split(' ').length > 2 && hasPhrase(decisionMatchers(lexicon).resolutions, heading);
 }
 
 /**
@@ -191,7 +191,7 @@ function sentenceTitle(item: Omit<ItemSegment, 'sections'>, { folded, lexicon }:
   const title = folded.slice(item.title.start, item.title.end);
   if (title.split(' ').length < t.titleWords) return [];
   const isSentence = item.number === null || title.endsWith('.') || alone;
-  const deciding = isSentence && hasPhrase(decisionBooks(lexicon).formal, title);
+  const deciding = isSentence && hasPhrase(decisionMatchers(lexicon).formal, title);
   return deciding || hasPhrase(voteBooks(lexicon).motions, title) ? [item.title] : [];
 }
 

@@ -1,0 +1,100 @@
+// Tokenises text and folds case and diacritics by language.
+
+interface Letters {
+  /** Language-specific replacements; other diacritics are removed. */
+  readonly marked: Readonly<Record<string, string>>;
+  /** Digraphs that also have a one-letter spelling: `oe` is `ø`, and both are indexed as `o`. */
+  readonly pairs: Readonly<Record<string, string>>;
+}
+
+/** Letters that have no Unicode decomposition. */
+const everywhere: Readonly<Record<string, string>> = {
+  ø: 'o',
+  æ: 'ae',
+  œ: 'oe',
+  ß: 'ss',
+  ð: 'd',
+  þ: 'th',
+  ł: 'l',
+  đ: 'd',
+  ı: 'i',
+};
+
+/** Finnish and Dutch are not here: their `aa` and `oe` are sounds of their own. */
+const byLanguage: Readonly<Record<string, Letters>> = {
+  da: { marked: { ä: 'ae' }, pairs: { aa: 'a', oe: 'o' } },
+  no: { marked: { ä: 'ae' }, pairs: { aa: 'a', oe: 'o' } },
+  sv: { marked: {}, pairs: { aa: 'a', ae: 'a', oe: 'o' } },
+  de: { marked: {}, pairs: { ae: 'a', oe: 'o', ue: 'u' } },
+};
+
+const plain: Letters = { marked: {}, pairs: {} };
+
+/** Conventional ASCII transliterations, as used in addresses and older systems. */
+const spelledOut: Readonly<Record<string, string>> = { å: 'aa', ø: 'oe', ö: 'oe', ä: 'ae', ü: 'ue' };
+
+/** Words are truncated to this many characters. */
+const longestWord = 64;
+
+/** Languages with distinct folding. The last is the default. */
+export const foldingLanguages = [...Object.keys(byLanguage), 'und'] as const;
+
+/** Folds a word for the index: `Sønderbæk`, `Soenderbaek` → sonderbaek in Danish. */
+export function foldWord(word: string, language: string): string {
+  const { marked, pairs } = byLanguage[language] ?? plain;
+  const lower = word.slice(0, longestWord).normalize('NFC').toLowerCase();
+  const replaced = Array.from(lower, (letter) => marked[letter] ?? everywhere[letter] ?? letter).join('');
+  const bare = replaced.normalize('NFD').replaceAll(/\p{M}/gu, '');
+  return bare.replaceAll(/aa|ae|oe|ue/g, (pair) => pairs[pair] ?? pair);
+}
+
+/**
+ * All foldings under which a searched word may occur in texts of a language. A text of a language without
+ * digraphs may contain the name `Soender` or `Sønder`, whichever of them was searched for.
+ */
+export function foldingsFor(word: string, language: string): ReadonlySet<string> {
+  if (language in byLanguage) return new Set([foldWord(word, language)]);
+  const lower = word.slice(0, longestWord).normalize('NFC').toLowerCase();
+  const spelled = Array.from(lower, (letter) => spelledOut[letter] ?? letter).join('');
+  return new Set([foldWord(word, 'und'), foldWord(spelled, 'und'), foldWord(word, 'da'), foldWord(word, 'de')]);
+}
+
+export interface Token {
+  /** As it is indexed. */
+  readonly word: string;
+  /** UTF-16 offsets into the text. */
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The folded words of a text, in order, with their offsets. */
+export function tokensOf(text: string, language: string): Token[] {
+  const tokens: Token[] = [];
+  const fold = memoisedFold(language);
+  for (const { 0: word, index } of text.matchAll(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu))
+    tokens.push({ word: fold(word), start: index, end: index + word.length });
+  return tokens;
+}
+
+/** Cache entries per language: enough for the frequent words, about 20 MB. */
+const maxCacheEntries = 100_000;
+
+const caches = new Map<string, Map<string, string>>();
+
+/** Memoised `foldWord` for one language. */
+function memoisedFold(language: string): (word: string) => string {
+  const known = caches.get(language) ?? new Map<string, string>();
+  caches.set(language, known);
+  return (word) => {
+    const before = known.get(word);
+    if (before !== undefined) return before;
+    const folded = foldWord(word, language);
+    if (known.size < maxCacheEntries) known.set(word, folded);
+    return folded;
+  };
+}
+
+/** The words alone. */
+export function wordsOf(text: string, language: string): string[] {
+  return tokensOf(text, language).map(({ word }) => word);
+}

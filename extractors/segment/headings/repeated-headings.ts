@@ -1,0 +1,67 @@
+// Detects false headings: repeated results, speaker names and attachment entries.
+//
+//   GRANTED          Mr. Holm: I move …      Attachments
+//   GRANTED          Mrs. Lund: Seconded.    1. Letter from the school
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { type Block, firstLine, type Layout } from '../../layout/model.ts';
+import { isAppendixTitle } from '../document/appendices.ts';
+import { sectionLabel } from '../sections/labels.ts';
+import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
+import type { Candidate } from './heading.ts';
+
+/**
+ * Repeated unnumbered headings, such as results or form labels (`Vote: unanimous`). Run-in leads are speakers
+ * if any of them repeats.
+ */
+export function repeatedHeadings(folded: string, candidates: readonly Candidate[]): Set<Candidate> {
+  const plain = candidates.filter(({ mark }) => mark === null);
+  const counts = new Map<string, number>();
+  const titleOf = ({ title }: Candidate) => folded.slice(title.start, title.end);
+  for (const candidate of plain) counts.set(titleOf(candidate), (counts.get(titleOf(candidate)) ?? 0) + 1);
+  const isRepeated = (candidate: Candidate) => (counts.get(titleOf(candidate)) ?? 0) > 1;
+  const leads = plain.filter(({ score }) => score === headingPoints.lead);
+  const styled = plain.filter(
+    ({ runIn, standardTitle, score }) => runIn && !standardTitle && score !== headingPoints.lead,
+  );
+  const speakers = styled.filter(isRepeated).length > t.speakerShare * styled.length ? styled : [];
+  const often = (candidate: Candidate) => (counts.get(titleOf(candidate)) ?? 0) >= t.repeatedTitles;
+  return new Set([
+    ...(leads.some(isRepeated) ? leads : []),
+    ...speakers,
+    ...plain.filter((candidate) => (!candidate.standardTitle || candidate.runIn) && often(candidate)),
+  ]);
+}
+
+/** Numbered lines right below a label for attachments, underlined ones, which are links to them, and `Appendix A – Map`. */
+export function listedAttachments(
+  layout: Layout,
+  folded: string,
+  lexicon: Lexicon,
+  candidates: readonly Candidate[],
+): Set<Candidate> {
+  const listed = new Set<Candidate>();
+  let end = -1;
+  for (const candidate of candidates) {
+    const isNamed = !candidate.mark && isAppendixTitle(folded, lexicon, candidate.title);
+    if (isNamed || isLink(layout, folded, lexicon, candidate)) listed.add(candidate);
+    if (!candidate.mark || candidate.style.bold || candidate.style.underlined) continue;
+    const above = layout.blocks[candidate.at - 1];
+    const label = above && candidate.at !== end ? sectionLabel(layout, folded, lexicon, above) : null;
+    if (candidate.at !== end && (label?.role !== 'attachments' || label.bodyStart < (above?.end ?? 0))) continue;
+    listed.add(candidate);
+    end = candidate.at + candidate.blocks;
+  }
+  return listed;
+}
+
+/** `Attachments:`, below it one underlined line after the other. */
+function isLink(layout: Layout, folded: string, lexicon: Lexicon, { at, mark, style }: Candidate): boolean {
+  if (mark || style.bold || !style.underlined) return false;
+  const above = layout.blocks.slice(0, at).findLast((block) => !isUnderlined(block));
+  return above !== undefined && sectionLabel(layout, folded, lexicon, above)?.role === 'attachments';
+}
+
+function isUnderlined(block: Block): boolean {
+  const { underlined, bold } = firstLine(block);
+  return underlined && !bold;
+}
