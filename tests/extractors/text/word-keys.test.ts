@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { needsOf } from '../../../extractors/text/anchors.ts';
 import { fold } from '../../../extractors/text/folding.ts';
+import { hashOf } from '../../../extractors/text/key-filter.ts';
 import { keyIndex, mayHoldAny, placesFor } from '../../../extractors/text/key-index.ts';
 import { mayBegin, openingIndexOf } from '../../../extractors/text/opening-words.ts';
 import { findPhrases, phraseBook, startsWithPhrase } from '../../../extractors/text/phrase.ts';
@@ -36,7 +37,9 @@ describe('the keys of a part of a text', () => {
         const within = wordKeysWithin(text, start, end);
         const own = new Set(wordKeys(text.slice(start, end)).list);
         for (const key of pieces.map((piece) => keyNumber(piece.slice(0, 4)))) {
-          expect(hasKey(within, key)).toBe(own.has(key));
+          // In a short text, hasKey may give a false positive for a key in the same 13-bit hash bucket.
+          const collides = [...own].some((other) => ((hashOf(other) ^ hashOf(key)) & 0x1fff) === 0);
+          if (own.has(key) || !collides) expect(hasKey(within, key)).toBe(own.has(key));
         }
       }),
       { numRuns: 200 },
