@@ -1,4 +1,4 @@
-// The interface of an OCR engine, and the input that every engine gives to Tesseract.
+// The interface of an OCR engine, and the parameters that every engine gives to Tesseract.
 import type { OcrLanguage } from '../languages.ts';
 import type { GreyImage } from '../preprocess/grey-image.ts';
 import type { PrintedLine } from './hocr.ts';
@@ -34,9 +34,4 @@ export function tesseractParameters(
     tessedit_do_invert: lightLetters ? '1' : '0',
     user_defined_dpi: String(Math.round(resolution)),
   };
-}
-
-/** Binary PGM: a header and the raw pixels, so nothing has to be compressed or decompressed. */
-export function encodePgm({ width, height, dots }: GreyImage): Buffer {
-  return Buffer.concat([Buffer.from(`P5 ${width} ${height} 255\n`), dots]);
 }

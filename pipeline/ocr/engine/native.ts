@@ -6,9 +6,10 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { OcrLanguage } from '../languages.ts';
-import { type Engine, encodePgm, tesseractParameters } from './engine.ts';
+import { type Engine, tesseractParameters } from './engine.ts';
 import { linesOfHocr } from './hocr.ts';
 import { languageData } from './language-data.ts';
+import { encodeTiff } from './tiff.ts';
 
 interface TesseractProcess {
   readonly command: readonly string[];
@@ -38,8 +39,8 @@ export function openNative(hasSetpriv: boolean): Engine {
       for (const language of languages) unpack(language);
       const command = [...program, ...argumentsFor(languages, tesseractParameters(resolution, options))];
       const tesseract = await processFor(options?.layout ?? 'page', command);
-      const file = `${process.pid}.pgm`;
-      fs.writeFileSync(file, encodePgm(image));
+      const file = `${process.pid}.tif`;
+      fs.writeFileSync(file, encodeTiff(image));
       return linesOfHocr(await tesseract.read(file).finally(() => fs.unlinkSync(file)));
     },
     async close() {

@@ -3,9 +3,10 @@ import { once } from 'node:events';
 import path from 'node:path';
 import Tesseract from 'tesseract.js';
 import type { OcrLanguage } from '../languages.ts';
-import { type Engine, encodePgm, tesseractParameters } from './engine.ts';
+import { type Engine, tesseractParameters } from './engine.ts';
 import { linesOfHocr } from './hocr.ts';
 import { languageData, languageFile } from './language-data.ts';
+import { encodeTiff } from './tiff.ts';
 
 export function openTesseractJs(): Engine {
   let current: { readonly key: string; readonly worker: Tesseract.Worker } | null = null;
@@ -22,7 +23,7 @@ export function openTesseractJs(): Engine {
     async read(image, resolution, languages, options) {
       const worker = await workerFor(languages);
       await worker.setParameters(tesseractParameters(resolution, options));
-      const { data } = await worker.recognize(encodePgm(image), {}, { text: false, hocr: true });
+      const { data } = await worker.recognize(encodeTiff(image), {}, { text: false, hocr: true });
       return linesOfHocr(data.hocr ?? '');
     },
     async close() {
