@@ -89,10 +89,10 @@ export const ocrLimits: OcrLimits = {
   pictureMegapixels: 16,
   // Scanners that part a page into strips and letters paint up to 3,000; each costs a canvas of its own.
   pageImages: 5_000,
-  // The fullest page of the corpus takes 15 s on a busy machine.
-  pageSeconds: 60,
-  // Measured: 350 MB for full pages at 300 dots per inch.
-  memoryBytes: 600 * 1_000_000,
+  // A page of 1,700 words takes tesseract.js 25 s of CPU time, and 70 s on a busy machine.
+  pageSeconds: 180,
+  // A full A4 page peaks below 500 MB at up to 400 dpi, and at about 650 MB as a 600 dpi JPEG.
+  memoryBytes: 800 * 1_000_000,
   heapMebibytes: 256,
   // Leaks of a megabyte a page would not be noticed; a start costs half a second.
   pagesPerProcess: 50,

@@ -30,6 +30,8 @@ export interface ProgramSource {
   readonly reservedBytes?: number;
   /** What it may do besides reading files: options of Node's permission model. */
   readonly permissions?: readonly string[];
+  /** Extra environment variables. */
+  readonly environment?: Readonly<Record<string, string>>;
 }
 
 const tools = {

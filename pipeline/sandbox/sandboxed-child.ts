@@ -11,7 +11,7 @@ export function startSandboxed(source: ProgramSource): SandboxedChild {
   const [command = process.execPath, ...args] = sandboxCommand(source);
   const child = spawn(command, args, {
     cwd: source.folder,
-    env: { PATH: process.env.PATH, LANG: process.env.LANG },
+    env: { PATH: process.env.PATH, LANG: process.env.LANG, ...source.environment },
     stdio: ['pipe', 'pipe', 'ignore'],
     detached: groups,
   });

@@ -74,7 +74,7 @@ describe('the native engine', () => {
 
   it.each([
     ['reader_timeout', 'exec sleep 300', { pageSeconds: 15 }],
-    ['reader_memory', `exec '${process.execPath}' -e 'b = Buffer.alloc(7e8, 1); setTimeout(() => b, 3e5)'`, {}],
+    ['reader_memory', `exec '${process.execPath}' -e 'b = Buffer.alloc(9e8, 1); setTimeout(() => b, 3e5)'`, {}],
     ['reader_crash', 'exit 1', {}],
   ])('fails the page with %s and leaves no process', async (code, body, limits) => {
     standIn(body);
