@@ -50,13 +50,13 @@ async function opened(bytes: Uint8Array): Promise<OpenPdf> {
 
 const openErrorMessages: Readonly<Record<ReturnType<typeof codeOf>, string>> = {
   encrypted: 'The PDF can only be opened with a password.',
-  not_pdf: 'The file begins like a PDF, but what follows is not one; it may be cut off.',
-  malformed: 'The PDF is damaged: its list of pages cannot be read.',
+  not_pdf: 'The file has a PDF header but no valid PDF structure; it may be truncated.',
+  malformed: 'The PDF is damaged: its page tree cannot be read.',
 };
 
 function rejectOversizedStreams(): void {
   if (streamsStopped() === 0) return;
-  throw new DocumentError('limit', 'The PDF holds compressed data that unpacks to more than the limit `streamBytes`.');
+  throw new DocumentError('limit', 'The PDF contains a stream that decompresses to more than the limit `streamBytes`.');
 }
 
 /** Rejects XFA forms and PDF portfolios, whose pages are only placeholders. */
@@ -67,7 +67,7 @@ function rejectUnsupported({ catalog, numPages }: PdfDocument): void {
   if (form?.has('XFA') && (catalog.needsRendering || isEmptyForm)) {
     throw new DocumentError(
       'unsupported',
-      'The PDF is an XFA form: its pages are made only when it is opened in Adobe Reader.',
+      'The PDF is an XFA form: its pages are generated only when it is opened in Adobe Reader.',
     );
   }
   if (catalog.collection !== null && (catalog.attachments?.size ?? 0) > 0 && numPages <= 1) {
@@ -107,7 +107,7 @@ function rejectUnreadable(failures: readonly (string | null)[], tooMany: boolean
       'The pages have more characters than the limits `pageCharacters` or `characters`.',
     );
   }
-  throw new DocumentError('malformed', 'Not one page of the PDF can be read.');
+  throw new DocumentError('malformed', 'No page of the PDF can be read.');
 }
 
 /** An unreadable page is marked as failed and does not fail the document. */

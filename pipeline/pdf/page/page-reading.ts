@@ -27,7 +27,7 @@ function operatorTable(byName: Readonly<Record<string, Operator>>): readonly (Op
   const table: (Operator | undefined)[] = [];
   for (const [name, operator] of Object.entries(byName)) {
     const code = core.OPS[name];
-    if (code === undefined) throw new RangeError(`pdf.js has no instruction ${name}`);
+    if (code === undefined) throw new RangeError(`pdf.js has no operator ${name}`);
     table[code] = operator;
   }
   return table;
@@ -78,7 +78,7 @@ async function interpretPage(pdf: OpenPdf, page: Page, number: number, limits: R
   const { sink, firstError } = sinkFor(pageState);
   await page.getOperatorList({ handler, sink, task, intent });
   if (firstError() !== null) throw firstError();
-  if (pageState.text.full) throw new PageTooFull('The page has more characters than it may');
+  if (pageState.text.full) throw new PageTooFull('The page exceeds the character limit');
   endRow(pageState.text);
   return pageState;
 }
