@@ -36,24 +36,19 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     retry: never,
     exitCode: 6,
     httpStatus: 413,
-    advice:
-      'If a PDF is too large, split it or raise the limit with --limit NAME=VALUE (such as fileBytes=2000000000).',
+    advice: 'If a PDF is too large, split it or raise the limit with --limit NAME=VALUE (such as fileBytes=2GB).',
   },
   reader_timeout: {
     retry: 'once-alone',
     exitCode: 7,
     httpStatus: 422,
-    advice:
-      'Allow more time with --limit totalSeconds=600 --limit budgetSeconds=580 ' +
-      '(for one slow page: stallSeconds or ocr.pageSeconds), or re-save the PDF.',
+    advice: 'Raise the limit named in the message, for example with --limit totalSeconds=600, or re-save the PDF.',
   },
   reader_memory: {
     retry: 'once-alone',
     exitCode: 7,
     httpStatus: 422,
-    advice:
-      'Allow more memory with --limit memoryBytes=2000000000 --limit heapMebibytes=1024 (for OCR: ' +
-      'ocr.memoryBytes), or re-save the PDF.',
+    advice: 'Allow more memory with --limit memoryBytes=2GB (for OCR: ocr.memoryBytes), or re-save the PDF.',
   },
   reader_crash: {
     retry: 'once-alone',
