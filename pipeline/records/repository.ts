@@ -116,6 +116,10 @@ export async function storedRecord(store: Store, id: string, version: string): P
   return (await readVersion(store, id, version))?.record ?? null;
 }
 
+export async function hasRecord(store: Store, id: string, version: string): Promise<boolean> {
+  return (await store.stat(keys.record(id, version))) !== null;
+}
+
 /** True if the record exists and matches its checksum. Cheaper than `readRecord`, because nothing is parsed. */
 export async function isRecordIntact(store: Store, ref: RecordRef): Promise<boolean> {
   const stored = await orCorruption(readVerified(store, ref));

@@ -3,7 +3,7 @@ import { MinutebookError } from '../errors.ts';
 import { isReadOnly } from './faults.ts';
 import type { Store } from './store.ts';
 
-/** Raise this when the previous release would misread a store, or damage it by writing. Format 2 added `history/`. */
+/** Raise this when the previous release would misread a store, or damage it by writing. Format 2 added the history. */
 const storeFormat = 2;
 
 /** Throws `upgrade_required` for a newer format. With `mark`, labels an older store as current unless it is read-only. */

@@ -1,8 +1,8 @@
 // What one part of the way leaves for the next → the store, unless the document is done already.
 
+import { hasRecord } from '../records/repository.ts';
 import type { Context, Original } from '../stages/stage.ts';
 import { gzipped } from '../store/cache.ts';
-import { keys } from '../store/keys.ts';
 
 /**
  * Stages content for the next part. A worker that stood still while others finished its document comes too late: nobody would
@@ -16,5 +16,5 @@ export async function stage(
   { store, build }: Context,
 ): Promise<void> {
   await store.putIfAbsent(key, gzipped(content));
-  if ((await store.stat(keys.record(sha256, build.version))) !== null) await store.delete(key);
+  if (await hasRecord(store, sha256, build.version)) await store.delete(key);
 }

@@ -111,6 +111,21 @@ export function storeConformance(name: string, open: () => Promise<Store>): void
       expect(text(await store.get('runs/20250101T000000Z-abcdef.ndjson'))).toBe('one\ntwo\n');
     });
 
+    it('streams a long run log', async () => {
+      const store = await open();
+      const key = 'runs/20250101T000000Z-abcdef.ndjson';
+      expect(await store.open(key)).toBeNull();
+      const lines = ['one\n'.repeat(20_000), 'two\n'];
+      for (const line of lines) await store.append(key, bytes(line));
+      expect(text(Buffer.concat(await Array.fromAsync((await store.open(key)) ?? [])))).toBe(lines.join(''));
+    });
+
+    it('lists an empty object', async () => {
+      const store = await open();
+      expect(await store.putIfAbsent('history/a/1', new Uint8Array())).toBe('written');
+      expect(await Array.fromAsync(store.list('history/'))).toEqual([{ key: 'history/a/1', size: 0 }]);
+    });
+
     it.each([
       '',
       'x',

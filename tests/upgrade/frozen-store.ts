@@ -1,0 +1,50 @@
+// The frozen store of release 0.1.0 (see fixtures/stores/README.md), and a command line bound to a copy of it.
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, expect } from 'vitest';
+import { end, start } from '../apps/command.ts';
+
+export const frozen = path.join(import.meta.dirname, '..', '..', 'fixtures', 'stores', '0.1.0', 'store');
+export const savedCursor = fs.readFileSync(path.join(frozen, '..', 'cursor.txt'), 'utf8').trim();
+export const firstBatch = '20261225T025454Z-63b8f4';
+export const oldVersions = { auto: '0.1.0-513f23ff-fcc76698', force: '0.1.0-513f23ff-61dcbb78' };
+export const ids = {
+  broken: '0d28a0d3b65144f83417ae4ddb8cd9e4e5dd3510c2fc8c4397edbda12793de6f',
+  forced: '47fd6b5ff71713e9baa118a6e99a5ab198d1f6b0a362d200ce9210865a229205',
+  council: 'b13d56512ec10f73c98732b0630918120dcb82e456be71e09fc92a873fff39a8',
+  late: 'b6acbe62f7cc67172d11649a832e66845f11fff8eaa8f8e9bd1b1926ae46cf8d',
+  scan: 'c97e0ef11f2b29bc092b4cf9cad7fd35975c1a17cb45900924b11d3cb8fb5e64',
+};
+
+const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-upgrade-'));
+afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
+
+export const newFolder = () => fs.mkdtempSync(path.join(scratch, 'f-'));
+export const pdfOf = (id: string) => path.join(frozen, 'originals', `${id}.pdf`);
+
+export function copyFrozen() {
+  const store = newFolder();
+  fs.cpSync(frozen, store, { recursive: true });
+  return store;
+}
+
+export function edit(store: string, key: string, change: (content: string) => string) {
+  const file = path.join(store, key);
+  const before = fs.readFileSync(file, 'utf8');
+  expect(change(before)).not.toBe(before);
+  fs.writeFileSync(file, change(before));
+}
+
+export function cliFor(store: string, environment: Record<string, string> = {}, launch = start) {
+  const begin = (...args: string[]) => launch([...args, '--store', store], scratch, environment);
+  const run = (...args: string[]) => end(begin(...args));
+  const exiting = async (code: number, ...args: string[]) => {
+    const ended = await run(...args, '--json', '--quiet');
+    expect(ended.code, `${args.join(' ')}: ${ended.stderr}`).toBe(code);
+    return JSON.parse(ended.stdout);
+  };
+  const catalogue = store.startsWith('s3:') ? ['--catalogue', path.join(newFolder(), 'catalogue.sqlite')] : [];
+  return { store, catalogue, begin, run, exiting, json: (...args: string[]) => exiting(0, ...args) };
+}
+export type Cli = ReturnType<typeof cliFor>;
