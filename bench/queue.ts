@@ -79,7 +79,7 @@ async function work(count: number, pool: WorkerPool, every: number): Promise<num
   await new Promise<void>((resolve) => {
     const station = openConsumer({
       ...{ redis, store, build, stages: ['read', 'ocr', 'extract', 'emit'], pool, queues, log },
-      tell(word) {
+      onEvent(word) {
         if (word.kind !== 'done' || word.queue !== 'emit') return;
         done += 1;
         if (done % every === 0) void tellMemory(done);

@@ -1,15 +1,15 @@
-// A case number into the items that handled the case, oldest first, with what was decided and where it went.
+// Finds the items that dealt with a case, oldest first, with their decisions and referrals.
 import type { DatabaseSync } from 'node:sqlite';
 import { numberKey } from './links/cases.ts';
 import { textOrNull } from './links/values.ts';
 
-/** Where an item says that its matter goes, or was. */
+/** A referral to another body, or an earlier handling by one. */
 export interface Way {
   readonly kind: 'referral' | 'history';
   readonly body: string | null;
   readonly date: string | null;
   readonly text: string;
-  /** The item there, null if it is not certain; the reason says why it is or is not. */
+  /** The matching item, or null if it is uncertain. `reason` says why. */
   readonly item: string | null;
   readonly reason: string | null;
 }
@@ -37,8 +37,8 @@ export interface CaseThread {
 }
 
 /**
- * The threads of all cases of this number: one in each organization that has it. Where there is none, those of the cases
- * whose number begins so.
+ * One thread for each organization that has a case with this number. If none has, the number is matched as
+ * a prefix.
  */
 export function caseThreads(db: DatabaseSync, number: string): CaseThread[] {
   const key = numberKey(number) ?? number.toLowerCase();

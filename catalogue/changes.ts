@@ -1,4 +1,4 @@
-// The documents that changed since the last update into the rows, the search index and the links of a catalogue.
+// Applies changed documents to the catalogue's rows, search index and links.
 import type { DatabaseSync } from 'node:sqlite';
 import type { Store } from '../pipeline/store/store.ts';
 import { damagedRows, rowsOf } from './document-source.ts';
@@ -18,7 +18,7 @@ export interface Changes {
   readonly unchanged: number;
 }
 
-/** What is to be done so that an open catalogue holds what the store holds. */
+/** Compares the catalogue with the store's inventory. */
 export function changesFor(db: DatabaseSync, inventory: ReadonlyMap<string, Inputs>): Changes {
   const rows = db.prepare('SELECT document, fingerprint FROM document_inputs ORDER BY document').all();
   const known = new Map(rows.map(({ document, fingerprint }) => [String(document), String(fingerprint)]));
@@ -54,7 +54,7 @@ export async function writeChanges(
   const write = documentWriter(db, index);
   const incoming = [...changes.added, ...changes.changed];
   let done = 0;
-  for await (const [inputs, rows] of readAhead(incoming, limits.recordsUnderway, (one) => rowsOf(store, one))) {
+  for await (const [inputs, rows] of readAhead(incoming, limits.concurrentReads, (one) => rowsOf(store, one))) {
     write(inputs, rows);
     for (const scope of scopes(inputs.id)) touched.add(scope);
     done += 1;
@@ -70,7 +70,7 @@ function scopeReader(db: DatabaseSync): (document: string) => string[] {
   return (document) => scope.all(document).map((row) => String(row.scope));
 }
 
-/** Writes one document with all its rows. Ids that stand for two things cost that document alone. */
+/** Writes all rows of one document. Duplicate ids fail that document only. */
 function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, rows: DocumentRows) => void {
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
   const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');

@@ -1,4 +1,4 @@
-// A catalogue into the number of rows of each table.
+// Counts the rows of each catalogue table.
 import type { DatabaseSync } from 'node:sqlite';
 import { tables } from './tables/tables.ts';
 

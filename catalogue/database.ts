@@ -1,4 +1,4 @@
-// A file name into an open SQLite database with the tables of the catalogue in it.
+// Opens the catalogue's SQLite database and defines its tables.
 import { DatabaseSync } from 'node:sqlite';
 import { limits } from './limits.ts';
 import { searchDefinitions } from './search/definitions.ts';
@@ -8,17 +8,17 @@ import { tables } from './tables/tables.ts';
 import { views } from './tables/views.ts';
 import { catalogueVersion } from './version.ts';
 
-/** Stands in the head of the file, so that no file of somebody else is ever taken for a catalogue: `MBUC`. */
+/** `MBUC` in the file header, so that another program's database is never mistaken for a catalogue. */
 export const applicationId = 0x4d425543;
 
-/** What the catalogue knows of itself, beside the tables for people. */
-const ownTables = [
+/** Internal metadata tables. */
+const metadataTables = [
   'CREATE TABLE catalogue_info (key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT',
   'CREATE TABLE column_notes (place TEXT NOT NULL, "column" TEXT NOT NULL, note TEXT NOT NULL, PRIMARY KEY (place, "column")) STRICT',
   'CREATE TABLE document_inputs (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE, fingerprint TEXT NOT NULL) STRICT',
 ];
 
-/** Opens a file that is to be written. Its tables may be there or not. */
+/** The tables need not exist yet. */
 export function openForWriting(file: string): DatabaseSync {
   const db = new DatabaseSync(file, { timeout: limits.busyMilliseconds, enableForeignKeyConstraints: true });
   db.exec(`PRAGMA cache_size = -${limits.cacheKibibytes}`);
@@ -26,15 +26,15 @@ export function openForWriting(file: string): DatabaseSync {
 }
 
 /**
- * Opens a file that is only read: nothing that is given to it can change it. What a killed update left half written is
- * taken back first, by SQLite's own journal.
+ * Opens a read-only connection. If an update was killed in mid-transaction, SQLite's journal is rolled back
+ * first.
  */
 export function openForReading(file: string): DatabaseSync {
   try {
     return readOnly(file);
   } catch (error) {
-    if (!isHalfWritten(error)) throw error;
-    takeBack(file);
+    if (!hasHotJournal(error)) throw error;
+    rollBackJournal(file);
     return readOnly(file);
   }
 }
@@ -50,15 +50,15 @@ function readOnly(file: string): DatabaseSync {
   }
 }
 
-/** SQLITE_READONLY_ROLLBACK (sqlite.org/rescode.html): a journal waits that only a connection for writing may play back. */
+/** SQLITE_READONLY_ROLLBACK (sqlite.org/rescode.html): rolling back a hot journal needs a writable connection. */
 const readOnlyRollback = 776;
 
-function isHalfWritten(error: unknown): boolean {
+function hasHotJournal(error: unknown): boolean {
   return error instanceof Error && 'errcode' in error && error.errcode === readOnlyRollback;
 }
 
-/** The first look into a file opened for writing plays its journal back. */
-function takeBack(file: string): void {
+/** The first read on a writable connection rolls back a hot journal. */
+function rollBackJournal(file: string): void {
   const db = openForWriting(file);
   try {
     db.prepare('SELECT count(*) FROM sqlite_schema').get();
@@ -67,10 +67,10 @@ function takeBack(file: string): void {
   }
 }
 
-/** Makes all tables and views in an empty database; indices come with `addIndices`, when the rows are there. */
+/** Creates all tables and views. Call `addIndices` after the rows are inserted. */
 export function defineTables(db: DatabaseSync): void {
   db.exec(`PRAGMA application_id = ${applicationId}`);
-  for (const statement of ownTables) db.exec(statement);
+  for (const statement of metadataTables) db.exec(statement);
   for (const table of tables) db.exec(definitionOf(table));
   for (const { name, sql } of views) db.exec(`CREATE VIEW ${name} AS ${sql}`);
   for (const statement of searchDefinitions) db.exec(statement);
@@ -92,7 +92,7 @@ export function versionOf(db: DatabaseSync): string | null {
   return typeof value === 'string' ? value : null;
 }
 
-/** All of `work`, or nothing of it, whatever happens meanwhile. */
+/** Commits if `work` resolves and rolls back if it rejects. */
 export async function inTransaction<Result>(db: DatabaseSync, work: () => Promise<Result>): Promise<Result> {
   db.exec('BEGIN IMMEDIATE');
   try {

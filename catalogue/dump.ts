@@ -1,11 +1,11 @@
-// A catalogue into lines of text that are equal whenever its content is, in whatever order it was written.
+// Dumps a catalogue as lines of text that do not depend on insertion order.
 import type { DatabaseSync } from 'node:sqlite';
 import { quoted } from './tables/definitions.ts';
 import { tables } from './tables/tables.ts';
 
 /**
- * Every row of every table in the order of its key, then every word of the search index with the item, column and place
- * where it stands. Row numbers of SQLite are left out: they tell when something was written, not what.
+ * Every row of every table in key order, then every term of the search index with its item, column and offset.
+ * Row ids are omitted, because they reflect insertion order.
  */
 export function* dumpOf(db: DatabaseSync): Generator<string> {
   for (const { name, columns } of tables) {

@@ -1,16 +1,16 @@
-// A file name into what lies there: nothing, a catalogue of ours, or something that is not ours to write.
+// Detects whether a file is missing, is a catalogue, or belongs to another program.
 import { open } from 'node:fs/promises';
 import { errnoOf, storeFault } from '../pipeline/store/faults.ts';
 import { applicationId } from './database.ts';
 
 export type FileStatus = 'missing' | 'catalogue' | 'foreign';
 
-/** The head of an SQLite file: https://www.sqlite.org/fileformat.html. */
+/** The SQLite file header: https://www.sqlite.org/fileformat.html. */
 const magic = 'SQLite format 3\0';
 const headBytes = 100;
 const applicationIdAt = 68;
 
-/** Looks at the head of a file; an empty file counts as missing. Rejects as `storeFault` says if it cannot be read. */
+/** Reads the header. An empty file counts as missing. Read errors go through `storeFault`. */
 export async function statusOfFile(file: string): Promise<FileStatus> {
   try {
     const handle = await open(file);

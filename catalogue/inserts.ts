@@ -1,4 +1,4 @@
-// Rows into the tables of an open catalogue.
+// Prepares insert statements for catalogue tables.
 import type { DatabaseSync, SQLInputValue, StatementSync } from 'node:sqlite';
 import type { Table } from './tables/column.ts';
 import { quoted } from './tables/definitions.ts';

@@ -1,13 +1,14 @@
-// A file made beside its place into its place, when it is whole and flushed.
+// Replaces a file atomically, by renaming a finished temporary file. It needs no hard links.
 import { open, readdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
+import pRetry from 'p-retry';
 import { errnoOf, storeFault } from '../pipeline/store/faults.ts';
 
 /**
- * Lets `make` write a new file under a temporary name in the same folder, and then gives it the name `file`, in the place
- * of what was there. What killed runs left behind is swept.
+ * `make` writes a temporary file in the same folder, which is then flushed and renamed to `file`. Temporary files of
+ * killed processes are removed first.
  */
-export async function besideThenInPlace<Result>(
+export async function replaceAtomically<Result>(
   file: string,
   make: (part: string) => Promise<Result>,
 ): Promise<Result> {
@@ -20,10 +21,19 @@ export async function besideThenInPlace<Result>(
   try {
     const result = await make(part);
     await flushed(part);
-    await rename(part, file);
+    await renameOver(part, file);
     return result;
   } finally {
     await rm(part, { force: true });
+  }
+}
+
+/** Windows refuses to replace a file while a reader or a virus scanner has it open. This waits about three seconds. */
+async function renameOver(part: string, file: string): Promise<void> {
+  try {
+    await pRetry(() => rename(part, file), { retries: 5, minTimeout: 100 });
+  } catch (error) {
+    throw storeFault(error, `Replacing ${file}`);
   }
 }
 

@@ -1,4 +1,4 @@
-// A name into the people of this name, each with attendance by year and votes.
+// Finds the people with a given name, with their attendance by year and their votes.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { nameWords } from './links/names.ts';
@@ -32,7 +32,7 @@ export interface PersonAccount {
   readonly body: string;
   readonly firstDate: string | null;
   readonly lastDate: string | null;
-  /** Ids of the entries of other bodies that are this person for certain. */
+  /** Ids under which the same person is known in other bodies. */
   readonly elsewhere: readonly string[];
   readonly attendance: readonly AttendanceYear[];
   /** Why entries were linked to this person, and how many of each. */
@@ -42,7 +42,7 @@ export interface PersonAccount {
 
 export interface NamedPeople {
   readonly people: readonly PersonAccount[];
-  /** Entries whose name fits but who are nobody for certain. */
+  /** Attendance entries that match the name but could not be linked to one person. */
   readonly unlinked: readonly {
     readonly name: string;
     readonly document: string;
@@ -52,7 +52,7 @@ export interface NamedPeople {
   }[];
 }
 
-/** People one of whose spellings has all words of `name`, or whose id it is. */
+/** Matches a person's id, or any spelling that contains all words of `name`. */
 export function peopleNamed(db: DatabaseSync, name: string): NamedPeople {
   const wanted = nameWords(name);
   const fits = (spelling: string): boolean => {

@@ -1,6 +1,6 @@
-// A list of things that are read from far away into what was read, in the order of the list, with some underway meanwhile.
+// Reads a list of items with bounded concurrency and yields the results in order.
 
-/** Yields each item with what `read` gives for it. At most `width` are underway at a time. Rejects as `read` does. */
+/** At most `width` reads are in flight. Rejects if `read` does. */
 export async function* readAhead<Item, Result>(
   items: readonly Item[],
   width: number,
@@ -13,7 +13,7 @@ export async function* readAhead<Item, Result>(
       const item = items[next];
       if (item === undefined) break;
       const reading = read(item);
-      // A rejection is thrown when its turn comes; until then Node must not take it for one that nobody waits for.
+      // The rejection is thrown in order later. Until then it must not count as unhandled.
       reading.catch(() => undefined);
       underway.push([item, reading]);
     }

@@ -1,4 +1,4 @@
-// A catalogue into what is in it: bodies, years, pages, coverage, grades, failures.
+// Summarises a catalogue: bodies, years, pages, coverage, grades and failures.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowCounts } from './counts.ts';
 import { numberOrNull, textOrNull } from './links/values.ts';
@@ -36,7 +36,7 @@ export interface Statistics {
   readonly coverage: { readonly characters: number; readonly assigned: number };
   readonly grades: readonly Count[];
   readonly languages: readonly Count[];
-  /** Meetings by year, without gaps between the first and the last; those without a date are not among them. */
+  /** Dated meetings by year, including empty years between the first and the last. */
   readonly years: readonly Count[];
   readonly outcomes: readonly Count[];
   readonly issues: readonly Count[];
@@ -47,7 +47,7 @@ export interface Statistics {
   readonly meetingsWithoutDate: number;
 }
 
-/** Years between which gaps are shown as such; a date far off is a misreading, not a gap. */
+/** The longest span in which empty years are filled in. A more distant date is probably an extraction error. */
 const longestGap = 20;
 
 export function statisticsOf(db: DatabaseSync): Statistics {

@@ -1,4 +1,4 @@
-// A store into its catalogue: what changed since the last time is taken out and put in again, all of it or nothing.
+// Updates the catalogue of a store incrementally and atomically.
 import type { DatabaseSync } from 'node:sqlite';
 import PQueue from 'p-queue';
 import { MinutebookError } from '../pipeline/errors.ts';
@@ -8,14 +8,14 @@ import { addIndices, defineTables, inTransaction, openForWriting, versionOf } fr
 import { catalogueFault } from './faults.ts';
 import { statusOfFile } from './file-status.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
-import { besideThenInPlace } from './new-file.ts';
+import { replaceAtomically } from './new-file.ts';
 import { catalogueVersion } from './version.ts';
 
 export interface UpdateOptions {
   readonly store: Store;
-  /** Where the catalogue is, or is to be. */
+  /** The catalogue file. It need not exist. */
   readonly file: string;
-  /** Make everything anew, whatever is there. */
+  /** Rebuild it even if it is up to date. */
   readonly rebuild?: boolean;
   /** Called as documents are read. */
   readonly onProgress?: (done: number, total: number) => void;
@@ -24,7 +24,7 @@ export interface UpdateOptions {
 /** What an update did, in documents. */
 export interface Update {
   readonly file: string;
-  /** True if the catalogue was made from nothing. */
+  /** True if the catalogue was built from scratch. */
   readonly built: boolean;
   readonly added: number;
   readonly changed: number;
@@ -33,10 +33,10 @@ export interface Update {
 }
 
 /**
- * Brings the catalogue up to date with the store, making it where there is none or only one of another version.
- * A reader, and whoever comes after a crash, sees it as it was before or as it is after, nothing between.
+ * Brings the catalogue up to date. It is built from scratch if it is missing or has another version.
+ * Readers see the old state or the new one, also after a crash.
  *
- * Rejects with `bad_args` if another kind of file lies there, else as the store and `catalogueFault` say.
+ * Rejects with `bad_args` if `file` is not a catalogue, otherwise with a store error or a `catalogueFault`.
  */
 export function updateCatalogue(options: UpdateOptions): Promise<Update> {
   return updates.add(() => runUpdate(options));
@@ -49,7 +49,7 @@ async function runUpdate(options: UpdateOptions): Promise<Update> {
   const { store, file } = options;
   const status = await statusOfFile(file);
   if (status === 'foreign')
-    throw new MinutebookError('bad_args', `${file} is there already and is not a catalogue; name another file.`);
+    throw new MinutebookError('bad_args', `${file} exists and is not a catalogue. Choose another file.`);
   try {
     const inventory = await inventoryOf(store);
     if (status === 'catalogue' && options.rebuild !== true) {
@@ -81,7 +81,7 @@ async function updateInPlace(options: UpdateOptions, inventory: ReadonlyMap<stri
 }
 
 async function build(options: UpdateOptions, inventory: ReadonlyMap<string, Inputs>): Promise<Update> {
-  return besideThenInPlace(options.file, async (file) => {
+  return replaceAtomically(options.file, async (file) => {
     const db = openForWriting(file);
     try {
       return await buildIn(db, options, inventory);
@@ -91,7 +91,7 @@ async function build(options: UpdateOptions, inventory: ReadonlyMap<string, Inpu
   });
 }
 
-/** Nobody else sees the new file, so it needs no journal on disk; and what refers to what is checked once at the end. */
+/** The new file is private until it is renamed, so it needs no journal on disk. Foreign keys are checked at the end. */
 async function buildIn(
   db: DatabaseSync,
   options: UpdateOptions,
@@ -108,7 +108,7 @@ async function buildIn(
   if (dangling !== undefined)
     throw new MinutebookError(
       'internal',
-      `A row of ${dangling.table} refers to a row of ${dangling.parent} that is not there.`,
+      `A row of ${dangling.table} refers to a row of ${dangling.parent} that does not exist.`,
     );
   db.exec(`INSERT INTO search_index (search_index) VALUES ('optimize'); PRAGMA optimize = 0x10002`);
   return update;

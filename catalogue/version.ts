@@ -1,4 +1,4 @@
-// The shape of the catalogue and the rules behind it into one version: a file of another version is built anew.
+// The version of the catalogue's schema and rules. A file with another version is rebuilt.
 import { createHash } from 'node:crypto';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { tables } from './tables/tables.ts';

@@ -18,16 +18,16 @@ import { openLocalQueue } from './local-queue.ts';
 
 export interface LocalIntakeOptions {
   readonly store: Store;
-  /** Its address, for the processes that read and write it. */
+  /** The store's address, for the worker processes. */
   readonly address: string;
   readonly configuration: Configuration;
-  /** Documents at the same time. */
+  /** Concurrent documents. */
   readonly jobs: number;
-  /** Seconds that documents in hand are given at the end. */
+  /** Grace period for running documents at shutdown. */
   readonly graceSeconds: number;
 }
 
-/** Opens the intake, and takes up what an earlier one left undone. Rejects as the store does. */
+/** Opens the intake and queues the store's backlog. Rejects if the store is unavailable. */
 export async function openLocalIntake(options: LocalIntakeOptions): Promise<ServerIntake> {
   const { store, address, configuration, jobs, graceSeconds } = options;
   const build = buildWith(configuration);
@@ -35,7 +35,7 @@ export async function openLocalIntake(options: LocalIntakeOptions): Promise<Serv
   const logs = openBatchLogs(store, build, 'serve');
   const own = await logs.of(undefined);
   const listeners = new Set<(event: WatchEvent) => void>();
-  const bench = openLocalQueue({
+  const queue = openLocalQueue({
     store,
     build,
     jobs,
@@ -50,11 +50,11 @@ export async function openLocalIntake(options: LocalIntakeOptions): Promise<Serv
     },
   });
   const resume = async (): Promise<void> => {
-    for await (const left of takeBacklog(store, build.version)) bench.add({ ...left, batch: null });
+    for await (const left of takeBacklog(store, build.version)) queue.add({ ...left, batch: null });
   };
   await resume().catch(ignoreReadOnly);
-  const goOn = (document: NewDocument): void => bench.add(document);
-  const { accept } = openAdmitter({ store, build, logs, maxBytes, goOn });
+  const enqueue = (document: NewDocument): void => queue.add(document);
+  const { accept } = openAdmitter({ store, build, logs, maxBytes, enqueue });
   return {
     build,
     accept,
@@ -63,14 +63,14 @@ export async function openLocalIntake(options: LocalIntakeOptions): Promise<Serv
     async standing(id) {
       const ended = await finalStatus(store, id, build.version);
       if (ended !== null) return ended;
-      const status = bench.placeOf(id);
+      const status = queue.placeOf(id);
       if (status !== null) return { id, status, queue: 'read' };
       return (await store.stat(keys.original(id))) === null ? null : { id, status: 'unqueued' };
     },
     batch: (batch) => statusOfBatch(store, batch),
     async depth() {
       const none = { waiting: 0, active: 0, delayed: 0 };
-      return { read: { ...none, ...bench.depth() }, ocr: none, extract: none, emit: none };
+      return { read: { ...none, ...queue.depth() }, ocr: none, extract: none, emit: none };
     },
     workers: async () => jobs,
     watch(listener) {
@@ -78,7 +78,7 @@ export async function openLocalIntake(options: LocalIntakeOptions): Promise<Serv
       return { close: () => void listeners.delete(listener) };
     },
     async close() {
-      await bench.close(graceSeconds);
+      await queue.close(graceSeconds);
       await logs.close().catch(ignoreReadOnly);
     },
   };

@@ -1,4 +1,4 @@
-// Store, queue and keys into a server that listens, until it is closed in good order.
+// Starts the HTTP server on a store and an optional queue, and shuts it down gracefully.
 import { openChangeFeed } from '../../exports/changes/feed.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
@@ -20,14 +20,14 @@ export interface ServingOptions {
   readonly store: string;
   /** Null: no queue; this process reads the documents itself. */
   readonly redis: URL | null;
-  /** Documents at the same time, where there is no queue. */
+  /** Concurrent documents when there is no queue. */
   readonly jobs: number;
   readonly configuration: Configuration;
   readonly keys: readonly AccessKey[];
   readonly host: string;
-  /** 0 for any that is free. */
+  /** 0 picks a free port. */
   readonly port: number;
-  /** `s3://bucket/prefix` from which documents are taken on a notice, and to which presigned uploads go. */
+  /** `s3://bucket/prefix` for S3 event notifications and presigned uploads. */
   readonly takeFrom: string | null;
   readonly publicEndpoint: URL | null;
   readonly logLevel: 'info' | 'warn' | 'silent';
@@ -38,7 +38,7 @@ export interface ServingOptions {
 export interface Serving {
   /** Where it listens, such as `http://127.0.0.1:8080`. */
   readonly address: string;
-  /** Takes nothing new, lets what is under way finish for some time, and ends. */
+  /** Stops accepting requests and gives running ones a grace period. */
   close(): Promise<void>;
 }
 
@@ -47,7 +47,7 @@ export async function serve(options: ServingOptions): Promise<Serving> {
   const limits = { ...serverLimits, ...options.limits };
   const { redis } = options;
   const store = await openStore(options.store, { create: true });
-  const bucket = await doorOf(options, store.place, limits);
+  const bucket = await bucketIntakeOf(options, store.place, limits);
   const intake = await intakeOf(options, store, limits);
   const { version } = intake.build;
   const closing = new AbortController();
@@ -78,7 +78,7 @@ function intakeOf(options: ServingOptions, store: Store, { graceSeconds }: Serve
   return openLocalIntake({ store, address: options.store, configuration, jobs, graceSeconds });
 }
 
-async function doorOf(
+async function bucketIntakeOf(
   { takeFrom, publicEndpoint }: ServingOptions,
   storePlace: string,
   limits: ServerLimits,
@@ -97,12 +97,12 @@ async function listen(app: App, { host, port }: ServingOptions): Promise<string>
   }
 }
 
-/** Milliseconds between two looks for connections whose last request is answered. */
-const lookEvery = 200;
+/** Milliseconds between checks for idle connections. */
+const idleCheckInterval = 200;
 
-/** Uploads that are not through after the grace are cut off; their senders send them again. */
+/** Uploads that outlast the grace period are cut off, and their clients must retry. */
 async function closeApp(app: App, graceSeconds: number): Promise<void> {
-  const idle = setInterval(() => app.server.closeIdleConnections(), lookEvery);
+  const idle = setInterval(() => app.server.closeIdleConnections(), idleCheckInterval);
   const late = setTimeout(() => app.server.closeAllConnections(), graceSeconds * 1000);
   try {
     await app.close();

@@ -1,4 +1,4 @@
-// Bytes at the door into an original in the store, a line in the log of its batch, and a receipt; what is new goes on.
+// Accepts a file or upload: stores the PDF, logs its name, and queues it unless it already has a result.
 
 import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
@@ -16,34 +16,34 @@ import type { BatchLogs } from './batch-logs.ts';
 import type { Priority } from './jobs.ts';
 import { labelOf, takeUpload } from './upload.ts';
 
-/** What somebody gets for a document: the same bytes give the same id, however often they come. */
+/** The answer to a submission. The same bytes always get the same id. */
 export interface Receipt {
   /** SHA-256 of the bytes. */
   readonly id: string;
   readonly name: string;
   /** `queued`: it will be read. `known`: it has a record already. `failed`: it was tried before, and failed. */
   readonly status: 'queued' | 'known' | 'failed';
-  /** The batch whose log knows its name. */
+  /** The batch whose log holds its name. */
   readonly batch: string;
 }
 
 export interface AcceptOptions {
   readonly priority: Priority;
-  /** From `openBatch`; left out, it belongs to the run of this intake. */
+  /** From `openBatch`. Defaults to the intake's own run. */
   readonly batch?: string;
 }
 
 export interface Admitter {
   /**
-   * Takes an upload. Rejects with `not_pdf`, `limit` or `bad_args` (broken off) for the upload, with
-   * `store_unavailable`, `disk_full` or `queue_unavailable` for the world.
+   * Accepts an upload. Rejects with `not_pdf`, `limit` or `bad_args` (truncated) for a bad upload, and with
+   * `store_unavailable`, `disk_full` or `queue_unavailable` for a transient error.
    */
   accept(body: AsyncIterable<Uint8Array>, name: string, options: AcceptOptions): Promise<Receipt>;
-  /** Takes a file of this machine. Rejects as `accept` does; `bad_args` when it cannot be read. */
+  /** Accepts a local file. Rejects like `accept`, and with `bad_args` if the file cannot be read. */
   acceptFile(path: string, name: string, options: AcceptOptions): Promise<Receipt>;
 }
 
-/** How a document stands that has come to its end. */
+/** The status of a document that has a result. */
 export type FinalStatus =
   | {
       readonly id: string;
@@ -68,31 +68,30 @@ export interface AdmitterOptions {
   readonly store: Store;
   readonly build: Build;
   readonly logs: BatchLogs;
-  /** Of one document. */
+  /** Size limit for one document. */
   readonly maxBytes: number;
-  /** Sees to it that it will be read. */
-  goOn(document: NewDocument): void | Promise<void>;
+  /** Schedules the document for processing. */
+  enqueue(document: NewDocument): void | Promise<void>;
 }
 
-/** Opens the door. */
-export function openAdmitter(door: AdmitterOptions): Admitter {
-  const { logs, maxBytes } = door;
+export function openAdmitter(intake: AdmitterOptions): Admitter {
+  const { logs, maxBytes } = intake;
   return {
     async accept(body, name, options) {
       const log = await logs.of(options.batch);
-      const upload = await refusing(name, log, () => takeUpload(body, name, maxBytes));
-      return admit(door, upload.original, name, options, log).finally(upload.release);
+      const upload = await logRejection(name, log, () => takeUpload(body, name, maxBytes));
+      return admit(intake, upload.original, name, options, log).finally(upload.release);
     },
     async acceptFile(path, name, options) {
       const log = await logs.of(options.batch);
-      const original = await refusing(path, log, () => identify(path, labelOf(name), maxBytes));
-      return admit(door, original, path, options, log);
+      const original = await logRejection(path, log, () => identify(path, labelOf(name), maxBytes));
+      return admit(intake, original, path, options, log);
     },
   };
 }
 
-/** What is not taken is told in the log, too. */
-async function refusing<T>(path: string, log: RunLog, work: () => Promise<T>): Promise<T> {
+/** Logs a rejected file before rethrowing. */
+async function logRejection<T>(path: string, log: RunLog, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
@@ -102,9 +101,9 @@ async function refusing<T>(path: string, log: RunLog, work: () => Promise<T>): P
   }
 }
 
-/** Bytes first, then the name, then the work: whatever breaks in between, the document is found again. */
+/** The PDF and its name are stored before the job is queued, so a sweep can recover from a crash in between. */
 async function admit(
-  { store, build, goOn }: AdmitterOptions,
+  { store, build, enqueue }: AdmitterOptions,
   original: Original,
   path: string,
   { priority }: AcceptOptions,
@@ -117,7 +116,7 @@ async function admit(
   const { status } = await requestImport(store, id, build.version);
   const receipt = { id, name, batch: log.runId };
   if (status !== 'needed') return { ...receipt, status };
-  await goOn({ id, name, size, batch: log.runId, priority });
+  await enqueue({ id, name, size, batch: log.runId, priority });
   return { ...receipt, status: 'queued' };
 }
 

@@ -42,7 +42,7 @@ export async function* eachInBucket(address: string, except: string): AsyncItera
       const open = async () => {
         const found = await attempt(`Reading ${whole}`, () => unlessMissing(client.getObject(bucket, key)));
         if (found !== null) return found;
-        throw new MinutebookError('bad_args', 'The server lists this name, but has no object of it.');
+        throw new MinutebookError('bad_args', 'The server lists this object but does not return it.');
       };
       yield { address: whole, name: key.split('/').at(-1) ?? key, open };
     }

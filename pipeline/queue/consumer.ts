@@ -1,4 +1,4 @@
-// Jobs of the queues into results in the store: the workers of one machine around its crew of processes.
+// Consumes jobs from the queues and runs them in the local worker pool.
 import { type Job, UnrecoverableError, WaitingError, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import type { Build } from '../config/build.ts';
@@ -23,8 +23,8 @@ export interface ConsumerOptions {
   readonly pool: WorkerPool;
   readonly queues: Queues;
   readonly log: RunLog;
-  /** Told of everything a person may want to see. */
-  readonly tell: (word: ConsumerEvent) => void;
+  /** Receives events for logging. */
+  readonly onEvent: (event: ConsumerEvent) => void;
 }
 
 export type ConsumerEvent =
@@ -33,13 +33,13 @@ export type ConsumerEvent =
   | { readonly kind: 'store'; readonly state: 'away' | 'back' };
 
 export interface Consumer {
-  /** Takes no new jobs, gives those in hand `grace` milliseconds, and puts back what is not done by then. */
+  /** Stops taking jobs, gives active ones `grace` milliseconds, and requeues the rest. */
   close(grace: number): Promise<void>;
 }
 
-interface Floor extends ConsumerOptions {
+interface ConsumerContext extends ConsumerOptions {
   readonly outage: OutageWatch;
-  /** Aborted when jobs in hand must be put back. */
+  /** Aborted when active jobs must be requeued. */
   readonly closing: AbortSignal;
 }
 
@@ -54,27 +54,27 @@ export function openConsumer(options: ConsumerOptions): Consumer {
       await options.queues.hasten();
     },
   };
-  const outage = watchForOutage(options.store, work, (state) => options.tell({ kind: 'store', state }));
-  const floor: Floor = { ...options, outage, closing: closing.signal };
-  // One connection serves them all; each takes a second one of its own to wait on.
+  const outage = watchForOutage(options.store, work, (state) => options.onEvent({ kind: 'store', state }));
+  const context: ConsumerContext = { ...options, outage, closing: closing.signal };
+  // The workers share this connection. Each opens a second one for blocking calls.
   const connection = connectRedis(options.redis, { patient: true });
-  workers.push(...options.stages.map((queue) => openWorker(queue, connection, floor)));
+  workers.push(...options.stages.map((queue) => openWorker(queue, connection, context)));
   return {
     async close(grace) {
       outage.close();
-      const alarm = setTimeout(() => closing.abort(), grace);
+      const timer = setTimeout(() => closing.abort(), grace);
       await Promise.all(workers.map((worker) => worker.close()));
-      clearTimeout(alarm);
+      clearTimeout(timer);
       connection.disconnect();
     },
   };
 }
 
-function openWorker(queue: QueueName, connection: Redis, floor: Floor): Worker<JobData, JobResult> {
-  const { store, build, pool } = floor;
+function openWorker(queue: QueueName, connection: Redis, context: ConsumerContext): Worker<JobData, JobResult> {
+  const { store, build, pool } = context;
   const worker = new Worker<JobData, JobResult>(
     queue,
-    (job, token, signal) => carryOut(queue, job, token, signal, floor),
+    (job, token, signal) => processJob(queue, job, token, signal, context),
     {
       connection,
       prefix: prefixOf(store.place, build.version),
@@ -84,76 +84,81 @@ function openWorker(queue: QueueName, connection: Redis, floor: Floor): Worker<J
       maxStalledCount: queueLimits.stalls,
     },
   );
-  // What goes wrong between us and Redis mends itself or ends a lock; jobs tell their own faults.
+  // Connection errors recover by themselves or cost a lock. Jobs report their own errors.
   worker.on('error', () => undefined);
   worker.on('lockRenewalFailed', (ids) => {
     for (const id of ids) worker.cancelJob(id);
   });
-  worker.on('failed', (job) => void abandoned(job, floor));
+  worker.on('failed', (job) => void failStalled(job, context));
   return worker;
 }
 
-/** A job that lost its worker again and again never came to a verdict; then this is it. */
-async function abandoned(job: Job<JobData, JobResult> | undefined, floor: Floor): Promise<void> {
+/** Stores a failure for a job that has stalled too often. */
+async function failStalled(job: Job<JobData, JobResult> | undefined, context: ConsumerContext): Promise<void> {
   const { data } = jobData.safeParse(job?.data);
   if (job?.deferredFailure === undefined || data === undefined) return;
-  const message = `${queueLimits.stalls + 1} workers in a row ended while they worked on this document.`;
+  const message = `${queueLimits.stalls + 1} workers in a row died while processing this document.`;
   const fault: Fault = { code: 'internal', message, stage: job.queueName };
-  const { status } = await settleFault(taskOf('read', data), fault, floor);
-  if (status === 'failed') tellFailure(data, { ...blankResult, status, fault }, floor);
+  const { status } = await settleFault(taskOf('read', data), fault, context);
+  if (status === 'failed') reportFailure(data, { ...blankResult, status, fault }, context);
 }
 
-async function carryOut(
+async function processJob(
   queue: QueueName,
   job: Job<JobData, JobResult>,
   token: string | undefined,
   lost: AbortSignal | undefined,
-  floor: Floor,
+  context: ConsumerContext,
 ): Promise<JobResult> {
   const data = jobData.parse(job.data);
   const task = taskOf(queue, data);
-  const signals = [floor.closing, ...(lost === undefined ? [] : [lost])];
-  const result = await judged(task, await floor.pool.run(task, AbortSignal.any(signals)), job, floor);
-  if (result.status === 'stopped') return putBack(job, token, result, floor);
+  const signals = [context.closing, ...(lost === undefined ? [] : [lost])];
+  const result = await settleCrash(task, await context.pool.run(task, AbortSignal.any(signals)), job, context);
+  if (result.status === 'stopped') return requeue(job, token, result, context);
   if (result.status === 'failed') {
-    tellFailure(data, result, floor);
+    reportFailure(data, result, context);
     throw new UnrecoverableError(result.fault?.code ?? 'internal');
   }
-  await stagePages(queue, data, result, floor);
-  floor.tell({ kind: 'done', queue, data, result });
+  await advance(queue, data, result, context);
+  context.onEvent({ kind: 'done', queue, data, result });
   const { id, batch } = data;
   const pages = result.summary?.pages ?? null;
   return { id, batch, status: result.status, pages, passages: [...result.passages] };
 }
 
-/** The process that had the document may have died with it: it is tried once more, and then that is its verdict. */
-async function judged(task: Task, result: Result, job: Job<JobData, JobResult>, floor: Floor): Promise<Result> {
+/** If the worker process died, the job is retried once before a failure is stored. */
+async function settleCrash(
+  task: Task,
+  result: Result,
+  job: Job<JobData, JobResult>,
+  context: ConsumerContext,
+): Promise<Result> {
   if (result.status !== 'failed' || result.failure !== null || result.fault === null) return result;
   if (job.attemptsMade === 0) return stoppedBy(result.fault);
-  return { ...result, ...(await settleFault(task, result.fault, floor)) };
+  return { ...result, ...(await settleFault(task, result.fault, context)) };
 }
 
-/** Nothing is said about the document; it comes back to a worker, after a while if the world is at fault. */
-async function putBack(
+/** Requeues the job without storing a failure, with backoff after a transient error. */
+async function requeue(
   job: Job<JobData, JobResult>,
   token: string | undefined,
   { fault }: Result,
-  floor: Floor,
+  context: ConsumerContext,
 ): Promise<never> {
-  if (fault === null && floor.closing.aborted) {
+  if (fault === null && context.closing.aborted) {
     await job.moveToWait(token);
     throw new WaitingError();
   }
-  if (fault !== null && isTransient(fault.code)) floor.outage.begin();
+  if (fault !== null && isTransient(fault.code)) context.outage.begin();
   throw new Error(fault?.code ?? 'given up');
 }
 
-/** What comes next for a document whose part went well. */
-async function stagePages(queue: QueueName, data: JobData, result: Result, floor: Floor): Promise<void> {
+/** Queues the next stage of a document, or logs that it is finished. */
+async function advance(queue: QueueName, data: JobData, result: Result, context: ConsumerContext): Promise<void> {
   const next: JobData = { ...data, passages: [...data.passages, ...result.passages] };
-  if (queue === 'read') await floor.queues.addWithPages(next, rangesOf(result.ocrPages ?? []));
-  else if (queue === 'extract') await floor.queues.add('emit', [next]);
-  else if (queue === 'emit') logDone(next, { ...result, passages: next.passages }, floor);
+  if (queue === 'read') await context.queues.addWithPages(next, rangesOf(result.ocrPages ?? []));
+  else if (queue === 'extract') await context.queues.add('emit', [next]);
+  else if (queue === 'emit') logDone(next, { ...result, passages: next.passages }, context);
 }
 
 function rangesOf(pages: readonly number[]): number[][] {
@@ -162,11 +167,11 @@ function rangesOf(pages: readonly number[]): number[][] {
   return starts.map((start) => pages.slice(start, start + pagesPerJob));
 }
 
-function tellFailure(data: JobData, result: Result, floor: Floor): void {
-  logDone(data, { ...result, passages: [...data.passages, ...result.passages] }, floor);
-  if (result.fault !== null) floor.tell({ kind: 'failed', data, fault: result.fault });
+function reportFailure(data: JobData, result: Result, context: ConsumerContext): void {
+  logDone(data, { ...result, passages: [...data.passages, ...result.passages] }, context);
+  if (result.fault !== null) context.onEvent({ kind: 'failed', data, fault: result.fault });
 }
 
-function logDone({ id, name }: JobData, result: Result, { log, build }: Floor): void {
+function logDone({ id, name }: JobData, result: Result, { log, build }: ConsumerContext): void {
   log.write(doneEvent({ sha256: id, name }, build.version, result));
 }

@@ -62,11 +62,11 @@ export async function openIntake({ store, redis, configuration, command }: Intak
   const queues = openQueues({ ...address, patient: false });
   const logs = openBatchLogs(store, build, command);
   const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
-  const goOn = (document: NewDocument): Promise<void> =>
+  const enqueue = (document: NewDocument): Promise<void> =>
     queues.add('read', [{ ...document, attemptsBefore: 0, passages: [] }]);
   return {
     build,
-    ...openAdmitter({ store, build, logs, maxBytes, goOn }),
+    ...openAdmitter({ store, build, logs, maxBytes, enqueue }),
     openBatch: logs.open,
     closeBatch: logs.end,
     standing: (id) => statusOf(id, store, build, queues),

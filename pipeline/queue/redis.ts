@@ -33,7 +33,7 @@ export async function demandFitRedis(url: URL): Promise<void> {
   }
   throw new MinutebookError(
     'queue_unavailable',
-    `The queue server at ${url.host} may throw away jobs when its memory is full: set \`maxmemory-policy noeviction\` in its configuration, or now with \`redis-cli CONFIG SET maxmemory-policy noeviction\`.`,
+    `The queue server at ${url.host} may evict jobs when its memory is full: set \`maxmemory-policy noeviction\` in its configuration, or now with \`redis-cli CONFIG SET maxmemory-policy noeviction\`.`,
   );
 }
 
@@ -54,7 +54,7 @@ export async function queueAnswer<Answer>(what: string, ask: () => Promise<Answe
     return await Promise.race([ask(), late]);
   } catch (error) {
     if (error instanceof MinutebookError) throw error;
-    throw new MinutebookError('queue_unavailable', `${what} failed: the queue server gives no answer.`, {
+    throw new MinutebookError('queue_unavailable', `${what} failed: the queue server does not respond.`, {
       cause: error,
     });
   }

@@ -77,6 +77,6 @@ async function* unbroken(body: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Ar
     yield* body;
   } catch (error) {
     if (error instanceof MinutebookError) throw error;
-    throw new MinutebookError('bad_args', 'The upload broke off before its end.', { cause: error });
+    throw new MinutebookError('bad_args', 'The upload was interrupted.', { cause: error });
   }
 }

@@ -1,4 +1,4 @@
-// One machine's share of a cluster: a crew of processes, the workers that feed it, and the sweep every few minutes.
+// One node of a cluster: a worker pool, the queue consumer that feeds it, and the periodic sweep.
 import os from 'node:os';
 import type { Configuration } from '../config/configuration.ts';
 import { faultOf } from '../run/result.ts';
@@ -25,17 +25,17 @@ export interface WorkerNodeOptions {
   readonly configuration: Configuration;
   readonly jobs: number;
   readonly stages: readonly QueueName[];
-  readonly tell: (word: WorkerNodeEvent) => void;
+  readonly onEvent: (event: WorkerNodeEvent) => void;
 }
 
 export interface WorkerNode {
-  /** Ends in good order within half a minute: what is not done by then goes back into the queue. */
+  /** Shuts down gracefully within half a minute. Unfinished jobs are requeued. */
   close(): Promise<void>;
 }
 
-/** Opens the workshop. Rejects with a fault of store or queue, `queue_unavailable` also when Redis may lose jobs. */
+/** Rejects if the store or the queue is unavailable, or if Redis is configured to evict keys. */
 export async function openWorkerNode(options: WorkerNodeOptions): Promise<WorkerNode> {
-  const { redis, configuration, jobs, stages, tell } = options;
+  const { redis, configuration, jobs, stages, onEvent } = options;
   await demandFitRedis(redis);
   const store = await openStore(options.store, { create: true });
   const build = buildWith(configuration);
@@ -45,38 +45,38 @@ export async function openWorkerNode(options: WorkerNodeOptions): Promise<Worker
   const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / jobs));
   const settings = { store: options.store, configuration, ocrProcesses };
   const pool = openWorkerPool({ size: jobs, settings, signal: new AbortController().signal });
-  const station = openConsumer({ redis, store, build, stages, pool, queues, log, tell });
-  const sweeping = everyNowAndThen(async () => {
+  const consumer = openConsumer({ redis, store, build, stages, pool, queues, log, onEvent });
+  const sweeping = periodically(async () => {
     if (!(await queues.takeTurn('sweep', queueLimits.sweepMilliseconds))) return;
-    tell({ kind: 'swept', swept: await sweep(store, build, queues) });
-  }, tell);
+    onEvent({ kind: 'swept', swept: await sweep(store, build, queues) });
+  }, onEvent);
   const started = performance.now();
   return {
     async close() {
       sweeping.close();
-      await station.close(queueLimits.graceMilliseconds);
+      await consumer.close(queueLimits.graceMilliseconds);
       await pool.close();
       log.write({ event: 'ended', interrupted: false, seconds: (performance.now() - started) / 1000 });
-      // The log is the least of it when the store is away.
-      await log.close().catch((error: unknown) => tell({ kind: 'trouble', message: faultOf(error, 'log').message }));
+      // An unavailable store must not block the shutdown.
+      await log.close().catch((error: unknown) => onEvent({ kind: 'trouble', message: faultOf(error, 'log').message }));
       await queues.close();
     },
   };
 }
 
-/** Looks whether it is time to sweep; an outage is told, and the next look tries again. */
-function everyNowAndThen(work: () => Promise<void>, tell: WorkerNodeOptions['tell']): { close(): void } {
+/** Runs `work` on a timer, without overlap. Errors are reported, and the next tick tries again. */
+function periodically(work: () => Promise<void>, onEvent: WorkerNodeOptions['onEvent']): { close(): void } {
   let busy = false;
-  const look = (): void => {
+  const tick = (): void => {
     if (busy) return;
     busy = true;
     work()
-      .catch((error: unknown) => tell({ kind: 'trouble', message: faultOf(error, 'sweep').message }))
+      .catch((error: unknown) => onEvent({ kind: 'trouble', message: faultOf(error, 'sweep').message }))
       .finally(() => {
         busy = false;
       });
   };
-  const timer = setInterval(look, queueLimits.sweepLookMilliseconds);
-  look();
+  const timer = setInterval(tick, queueLimits.sweepLookMilliseconds);
+  tick();
   return { close: () => clearInterval(timer) };
 }

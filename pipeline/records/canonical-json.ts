@@ -1,12 +1,12 @@
-// A record or failure into the one text that stands for it: keys in the order of the schema, two spaces, a final newline.
+// Serialises a record or failure canonically: keys in schema order, two-space indent, final newline.
 import type * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
 
 /**
- * Checks a value against its schema and writes it. The same value gives the same text, whatever the order in which
- * its keys were set, because zod hands them back in the order of the schema.
+ * Validates and serialises a value. The output does not depend on the order in which its keys were set, because zod
+ * returns them in schema order.
  *
- * Throws `invalid_output` when the value does not fit: then the fault is ours, not the document's.
+ * Throws `invalid_output` for an invalid value, which is a bug in minutebook.
  */
 export function canonicalJson(schema: z.ZodType, value: unknown): string {
   const checked = schema.safeParse(value);

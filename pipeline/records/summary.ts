@@ -1,4 +1,4 @@
-// A record into the few lines by which a person decides whether to look at it.
+// Summarises the quality of a record for reports and run logs.
 import * as z from 'zod';
 import { type IssueCode, issueCode } from '../../schemas/codes.ts';
 import { grade, type MinutesRecord } from '../../schemas/record.ts';
@@ -17,7 +17,7 @@ export const summary = z.strictObject({
 });
 export type Summary = z.infer<typeof summary>;
 
-/** Issues that mean: what is printed on some page is not in the record. */
+/** Issues that mean the content of a page is missing from the record. */
 const pagesMissing: ReadonlySet<IssueCode> = new Set(['PAGE_FAILED', 'PAGE_WITHOUT_TEXT']);
 
 export function summarise(record: MinutesRecord): Summary {

@@ -1,4 +1,4 @@
-// Two records of one document into what changed in its facts: added, removed, altered.
+// Compares two records of a document and lists the facts that were added, removed or altered.
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { type Entry, type Facts, factsOf, type ItemFacts, type Plain } from './facts.ts';
 import { type Keys, paired } from './pairing.ts';
@@ -21,9 +21,9 @@ export type FactKind =
 export interface Difference {
   readonly change: 'added' | 'removed' | 'altered';
   readonly kind: FactKind;
-  /** The item it stands under, as number and title; null beside the items. */
+  /** Number and title of the enclosing item; null for document-level facts. */
   readonly item: string | null;
-  /** Which one, in its own words: a name, a title, the beginning of a text. */
+  /** Identifies the fact by its name, title or text. */
   readonly what: string;
   /** Name of the field that was altered, null for whole facts. */
   readonly field: string | null;
@@ -31,7 +31,7 @@ export interface Difference {
   readonly after: Plain;
 }
 
-/** Nothing counts as a difference but what a reader of the record would notice in its facts. */
+/** Evidence, confidence and positional ids are ignored. */
 export function differencesBetween(before: MinutesRecord, after: MinutesRecord): Difference[] {
   const [old, now] = [factsOf(before), factsOf(after)];
   return [
@@ -55,11 +55,11 @@ function itemDifferences(old: Facts, now: Facts): Difference[] {
     const item = titleOf((after ?? before)?.own ?? {});
     if (before === null) return after === null ? [] : [whole('added', 'item', item, null, after.own)];
     if (after === null) return [whole('removed', 'item', item, before.own, null)];
-    return [...altered('item', item, item, before.own, after.own), ...belowItem(item, before, after)];
+    return [...altered('item', item, item, before.own, after.own), ...withinItem(item, before, after)];
   });
 }
 
-function belowItem(item: string, before: ItemFacts, after: ItemFacts): Difference[] {
+function withinItem(item: string, before: ItemFacts, after: ItemFacts): Difference[] {
   return [
     ...list('section', item, ['role', 'heading'], before.sections, after.sections),
     ...list('decision', item, ['text'], before.decisions, after.decisions),
@@ -71,21 +71,21 @@ function belowItem(item: string, before: ItemFacts, after: ItemFacts): Differenc
   ];
 }
 
-/** Entries of a list: paired by all of their own words, then by the first of them, then by their place among the rest. */
+/** Pairs list entries by all key fields, then by the first key field, then by position. */
 function list(
   kind: FactKind,
   item: string | null,
-  words: readonly [string, ...string[]],
+  fields: readonly [string, ...string[]],
   before: readonly Entry[],
   after: readonly Entry[],
 ): Difference[] {
-  const [first] = words;
+  const [first] = fields;
   const keys: Keys<Entry> = [
-    (entry) => JSON.stringify(words.map((word) => entry[word] ?? null)),
+    (entry) => JSON.stringify(fields.map((field) => entry[field] ?? null)),
     (entry) => JSON.stringify(entry[first] ?? null),
   ];
   return paired(before, after, keys).flatMap(([old, now]) => {
-    const what = wordsOf((now ?? old)?.[first] ?? null) || kind;
+    const what = textOf((now ?? old)?.[first] ?? null) || kind;
     if (old === null) return [whole('added', kind, what, null, now, item)];
     if (now === null) return [whole('removed', kind, what, old, null, item)];
     return altered(kind, item, what, old, now);
@@ -116,6 +116,6 @@ function titleOf({ number, title }: Entry): string {
   return [number, title].filter((part) => typeof part === 'string').join(' ');
 }
 
-function wordsOf(value: Plain): string {
+function textOf(value: Plain): string {
   return typeof value === 'string' ? value : '';
 }

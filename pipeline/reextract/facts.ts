@@ -1,10 +1,10 @@
-// A record into its facts as plain data: what the paper says, without where it says it and how sure we are.
+// Reduces a record to its facts, without evidence or confidence.
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 
 export type Plain = null | boolean | number | string | readonly Plain[] | { readonly [field: string]: Plain };
 export type Entry = Readonly<Record<string, Plain>>;
 
-/** The facts of a record; people and items are named, as their ids move when one is added before them. */
+/** People and items are referred to by name, because their ids shift when an earlier one is added. */
 export interface Facts {
   readonly document: Entry;
   readonly meeting: Entry;
@@ -25,8 +25,8 @@ export interface ItemFacts {
   readonly actions: readonly Entry[];
 }
 
-/** Fields that are about a fact, not facts: place, certainty, and ids that only count. */
-const beside = new Set(['id', 'order', 'confidence', 'evidence', 'votes', 'pageStart', 'pageEnd']);
+/** Location, confidence and positional ids, which are not compared. */
+const ignoredFields = new Set(['id', 'order', 'confidence', 'evidence', 'votes', 'pageStart', 'pageEnd']);
 
 export function factsOf(record: MinutesRecord): Facts {
   const names = namesIn(record);
@@ -85,7 +85,7 @@ function namesIn({ attendance, items }: MinutesRecord): Names {
 function plain(content: object): Entry {
   return Object.fromEntries(
     Object.entries(content)
-      .filter(([field]) => !beside.has(field))
+      .filter(([field]) => !ignoredFields.has(field))
       .map(([field, value]) => [field, plainValue(value)]),
   );
 }

@@ -1,14 +1,14 @@
-// Two lists of one kind into pairs of what is the same thing in both, and what is in one of them only.
+// Aligns two lists into matching pairs and unmatched entries.
 
-/** From the most telling key to the least; null: this one cannot tell. */
+/** Most specific key first. A key returns null if it does not apply. */
 export type Keys<Entry> = readonly ((entry: Entry) => string | null)[];
 
 export type Pair<Entry> = readonly [before: Entry | null, after: Entry | null];
 
 /**
- * Pairs entries by the first key, what is left by the second, and so on; of equal ones the first with the first. If one
- * of each is left where a list had one too many words changed, they are a pair when they have the same neighbours. In the
- * order of the later list, with what is gone where it stood.
+ * Pairs entries by the first key, the remainder by the second, and so on. Equal keys pair in order. Two leftover
+ * entries are paired if they have the same neighbours. The result follows the order of `after`, with removed entries
+ * at their former position.
  */
 export function paired<Entry>(before: readonly Entry[], after: readonly Entry[], keys: Keys<Entry>): Pair<Entry>[] {
   const partner = new Map<number, number>();
@@ -35,7 +35,7 @@ export function paired<Entry>(before: readonly Entry[], after: readonly Entry[],
   return inOrder(before, after, partner);
 }
 
-/** The place in the later list of the one entry between the partners of both neighbours, or null. */
+/** The index in `after` of the only entry between both neighbours' partners, or null. */
 function between(old: number, partner: ReadonlyMap<number, number>, befores: number, afters: number): number | null {
   const previous = old === 0 ? -1 : partner.get(old - 1);
   const next = old === befores - 1 ? afters : partner.get(old + 1);

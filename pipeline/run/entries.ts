@@ -1,4 +1,4 @@
-// Files, or documents of a store, into what there is to do about each: a task, or an outcome that already stands.
+// Turns files or stored documents into the entries of a run: a task, or an outcome that is already known.
 
 import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
@@ -13,24 +13,23 @@ import { type Fault, faultOf, type Task } from './result.ts';
 import type { RunLog } from './run-log.ts';
 import type { Source } from './sources.ts';
 
-/** What became of one file. */
+/** The outcome for one file. */
 export interface Outcome {
   readonly source: Source;
   /** SHA-256 of its bytes, null if they could not be read. */
   readonly id: string | null;
   /**
    * `known`: its record was in the store before. `duplicate`: an earlier file of this run has the same bytes.
-   * `stopped`: nothing was done, or not all, because the run was interrupted or the store gave way.
+   * `stopped`: not finished, because the run was interrupted or the store was unavailable.
    */
   readonly status: 'read' | 'partly-read' | 'failed' | 'known' | 'duplicate' | 'stopped';
   readonly fault: Fault | null;
-  /** True if the failure is one of an earlier run, and nothing was tried in this one. */
+  /** True if the failure comes from an earlier run and was not retried. */
   readonly failedBefore: boolean;
   readonly duplicateOf: Source | null;
   readonly summary: Summary | null;
 }
 
-/** Something to do, or nothing to do. */
 export type Entry = { readonly source: Source; readonly task: Task } | { readonly outcome: Outcome };
 
 export interface Intake {
@@ -41,7 +40,7 @@ export interface Intake {
   readonly log: RunLog | null;
 }
 
-/** Files in hand: each becomes a task of its own, whatever else is there. For callers that keep no store. */
+/** For callers without a store: one task per file, duplicates included. */
 export async function* eachFile(sources: readonly Source[], intake: Intake): AsyncIterable<Entry> {
   for (const source of sources) {
     const original = await taken(source, intake, () => null);
@@ -49,7 +48,7 @@ export async function* eachFile(sources: readonly Source[], intake: Intake): Asy
   }
 }
 
-/** Files for a store: one task for each content that has no result in it yet. */
+/** For `import`: requests this version of each distinct PDF, and yields a task if it has no result yet. */
 export async function* eachNewContent(sources: readonly Source[], intake: Intake): AsyncIterable<Entry> {
   const first = new Map<string, Source>();
   for (const source of sources) {

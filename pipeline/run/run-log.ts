@@ -1,4 +1,4 @@
-// What happened in a run, line by line: names, times, durations and workers live only here, never in a record.
+// The NDJSON log of a run. Paths, times, durations and worker ids are kept here and never in a record.
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { errorCode } from '../../schemas/failure.ts';
@@ -18,7 +18,7 @@ const started = z.strictObject({
   documents: z.int(),
 });
 
-/** A file was hashed: from here on its document has an identity, and this name for it. */
+/** A file was hashed. This maps its name to a document id. */
 const taken = z.strictObject({
   event: z.literal('taken'),
   time,
@@ -26,7 +26,7 @@ const taken = z.strictObject({
   name: z.string(),
   path: z.string(),
   size: z.int(),
-  /** The file that was taken before and has the same bytes. */
+  /** An earlier file of this run with the same bytes. */
   duplicateOf: z.string().nullable(),
 });
 
@@ -46,7 +46,7 @@ const done = z.strictObject({
   notes: z.array(z.string()),
 });
 
-/** A file that has no identity because it could not be read to its end. */
+/** A file that was rejected before it had an id. */
 const refused = z.strictObject({
   event: z.literal('refused'),
   time,
@@ -78,8 +78,8 @@ export interface RunLog {
 }
 
 /**
- * Starts the log of a new run in the store. Lines that come while others are being written go together with the next
- * write; what could not be written is tried again with the next line, so that a log outlives an outage of its store.
+ * Starts a run log. Lines that arrive during a write are batched into the next one. A failed write is retried with the
+ * next line, so the log survives a store outage.
  */
 export function openRunLog(store: Store): RunLog {
   const runId = `${new Date().toISOString().replaceAll(/[-:]|\.\d+/g, '')}-${randomBytes(3).toString('hex')}`;
@@ -94,7 +94,7 @@ export function openRunLog(store: Store): RunLog {
       await store.append(keys.run(runId), Buffer.from(lines.join('')));
       written += lines.filter((line) => line !== '\n').length;
     } catch (error) {
-      // Half a line may be there: it is passed over when the log is read, and these begin on a new one.
+      // A partial line may have been written. Readers skip it, and the retry starts on a new line.
       waiting = ['\n', ...lines, ...waiting];
       throw error;
     } finally {
@@ -113,7 +113,7 @@ export function openRunLog(store: Store): RunLog {
     write(event) {
       waiting.push(`${JSON.stringify({ time: new Date().toISOString(), ...event })}\n`);
       added += 1;
-      // A failure is told by the next `flush` or `close`; without this, Node would end the process at once.
+      // The next `flush` or `close` reports the error. An unhandled rejection would end the process.
       flush().catch(() => undefined);
     },
     flush,
@@ -121,7 +121,7 @@ export function openRunLog(store: Store): RunLog {
   };
 }
 
-/** All events of all runs, oldest run first. A line that a killed run left unfinished is passed over. */
+/** All events of all runs, oldest run first. Truncated lines are skipped. */
 export async function* runEvents(store: Store): AsyncIterable<RunEvent> {
   for await (const { key } of store.list('runs/')) yield* eventsAt(store, key);
 }

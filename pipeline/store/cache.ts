@@ -1,4 +1,4 @@
-// Values that can be made again into compressed copies in the store, and back; a copy that is damaged is none.
+// Caches reproducible values in the store as compressed JSON. A damaged entry is a cache miss.
 import { promisify } from 'node:util';
 import { constants, gunzip, gzip } from 'node:zlib';
 import type * as z from 'zod';
@@ -7,7 +7,7 @@ import type { Context } from '../stages/stage.ts';
 
 /**
  * A value as compressed JSON, the same bytes on every machine. Fastest level: page models shrink to a tenth at any
- * level, and they are written once per document. It is made only when the store wants it, so a store that keeps nothing
+ * level, and they are written once per document. Compression is lazy, so with the null store it
  * costs nothing.
  */
 export function gzipped(content: object): () => Promise<Uint8Array> {
@@ -23,8 +23,8 @@ const gzipSystemByte = 9;
 const gzipUnknownSystem = 255;
 
 /**
- * The copy at a key, or null if there is none. One that cannot be used any more is noted and removed, so that it can be
- * made anew. Rejects with a fault of the world only.
+ * The cached value, or null. An unusable entry is logged and deleted so that it can be written again.
+ * Rejects only with a transient error.
  */
 export async function readCache<Content>(
   key: string,
@@ -36,7 +36,7 @@ export async function readCache<Content>(
     return bytes && schema.parse(JSON.parse((await promisify(gunzip)(bytes)).toString()));
   } catch (error) {
     if (error instanceof MinutebookError && error.code !== 'store_corrupt') throw error;
-    note(`${key.split('/')[0]}: a stored copy could not be used and was made anew (${briefly(error)}).`);
+    note(`${key.split('/')[0]}: a cache entry was unusable and was rebuilt (${briefly(error)}).`);
     await store.delete(key);
     return null;
   }

@@ -36,5 +36,5 @@ export function checkBytes(bytes: Uint8Array, { algorithm, digest }: Checksum, k
 }
 
 function corrupt(key: string): MinutebookError {
-  return new MinutebookError('store_corrupt', `The stored bytes of ${key} are not those that were written.`);
+  return new MinutebookError('store_corrupt', `${key} does not match its checksum.`);
 }

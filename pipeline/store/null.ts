@@ -1,8 +1,8 @@
-// Objects into nothing: the store of `extract`, whose results are handed over instead of kept.
+// The null store, used by `extract`, which returns its results instead of storing them.
 import { checkKey } from './keys.ts';
 import type { Store } from './store.ts';
 
-/** A store that takes everything, starts no stream, and never has anything. */
+/** Accepts every write without consuming its body, and is always empty. */
 export function openNullStore(): Store {
   return {
     place: 'nowhere',

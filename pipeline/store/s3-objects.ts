@@ -54,7 +54,7 @@ export function openObjects({ client, attempt }: S3Requests, { bucket, prefix }:
   };
   const putOnce = async (key: string, body: Spooled): Promise<'written' | 'present'> => {
     const { status, digest } = await send(key, body, { 'If-None-Match': '*' });
-    if (status === conflictStatus && (await head(key)) === null) throw new Error('A rival gave up.');
+    if (status === conflictStatus && (await head(key)) === null) throw new Error('A concurrent write was aborted.');
     if (presentStatus.has(status)) return 'present';
     if (digest !== base64Of(body)) await demandArrived(await head(key), body, key);
     return 'written';
@@ -140,7 +140,10 @@ function digestIn(headers: Headers): string | null {
 /** A written object only counts when the server shows it whole. */
 async function demandArrived(head: IncomingHead | null, body: Spooled, key: string): Promise<void> {
   if (head?.size === body.size && head.sha256 === body.sha256) return;
-  throw new MinutebookError('store_unavailable', `The server took ${key}, but does not show it whole.`);
+  throw new MinutebookError(
+    'store_unavailable',
+    `The server accepted ${key}, but reports a different size or checksum.`,
+  );
 }
 
 /** What the bytes must give: by their key, by what was written beside them, or by what the server says of them. */
@@ -150,7 +153,7 @@ function checksumOf(headers: Headers, key: string): Checksum {
   const tag = /^"([0-9a-f]{32})"$/.exec(headers.etag ?? '')?.[1];
   const checksum = byKey ?? (tag === undefined ? null : ({ algorithm: 'md5', digest: tag } as const));
   if (checksum !== null) return checksum;
-  throw new MinutebookError('store_corrupt', `${key} has no checksum: another program has put it there.`);
+  throw new MinutebookError('store_corrupt', `${key} has no checksum: another program uploaded it.`);
 }
 
 async function gathered(response: IncomingMessage | null, key: string): Promise<Uint8Array | null> {

@@ -19,12 +19,12 @@ const advice: Readonly<Record<string, string>> = {
   NoSuchBucket: 'there is no such bucket',
   AccessDenied: 'the server does not allow it with this key',
   InvalidAccessKeyId: 'the server does not know this access key',
-  SignatureDoesNotMatch: 'the secret key is not the right one',
-  AuthorizationHeaderMalformed: 'the region is not the right one',
-  InvalidBucketName: 'this cannot be the name of a bucket',
-  BucketAlreadyOwnedByYou: 'it is there already',
-  BucketAlreadyExists: 'it is there already',
-  NotImplemented: 'the server cannot do this',
+  SignatureDoesNotMatch: 'the secret key is wrong',
+  AuthorizationHeaderMalformed: 'the region is wrong',
+  InvalidBucketName: 'the bucket name is invalid',
+  BucketAlreadyOwnedByYou: 'it already exists',
+  BucketAlreadyExists: 'it already exists',
+  NotImplemented: 'the server does not support this request',
 };
 
 /** How servers say that they are full. */
@@ -97,7 +97,7 @@ function faultOf(error: unknown, what: string): MinutebookError {
   if (error instanceof TypeError) return storeFault(error, what);
   const code = error instanceof S3Error ? (error.code ?? '') : '';
   if (full.has(code)) return new MinutebookError('disk_full', `${what} failed: the server is full.`, { cause: error });
-  const reason = advice[code] ?? (code || errnoOf(error) || 'no good answer from the server');
+  const reason = advice[code] ?? (code || errnoOf(error) || 'no valid response from the server');
   return new MinutebookError('store_unavailable', `${what} failed: ${reason}.`, { cause: error });
 }
 
@@ -125,5 +125,5 @@ function impatient({ request: patient }: Transport, milliseconds: number): Trans
 }
 
 function silence(): Error {
-  return Object.assign(new Error('The server is silent.'), { code: 'ETIMEDOUT' });
+  return Object.assign(new Error('The request timed out.'), { code: 'ETIMEDOUT' });
 }

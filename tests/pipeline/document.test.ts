@@ -78,7 +78,7 @@ describe('processing a document', () => {
     const store = openMemoryStore();
     await store.putIfAbsent(keys.pages(original.sha256, readVersion), Buffer.from('no gzip'));
     const result = await processDocument(task, sampleLine, sampleContext(store));
-    expect(result).toMatchObject({ status: 'read', notes: [expect.stringContaining('made anew')] });
+    expect(result).toMatchObject({ status: 'read', notes: [expect.stringContaining('rebuilt')] });
   });
 
   it('keeps no pages of a document of which a page failed, so that another run may fare better', async () => {

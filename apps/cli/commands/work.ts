@@ -61,7 +61,7 @@ async function work(options: WorkOptions, command: Command): Promise<void> {
     redis: await demandRedis(),
     configuration: configurationOf(options),
     jobs,
-    tell: (word) => show(word, { json, quiet }),
+    onEvent: (word) => show(word, { json, quiet }),
   });
   if (!quiet) notice(`Working on ${options.store}, ${jobs} at a time. Press Ctrl-C to shut down gracefully.`);
   await stop;
