@@ -1,5 +1,7 @@
 // Counts the documents of a store by status: read, partly read, failed or unfinished.
+
 import type { Failure } from '../../schemas/failure.ts';
+import type { MinutebookError } from '../errors.ts';
 import { type FailureGroup, failureGroups, type NamedSummary, type Quality, qualityOf } from '../run/report.ts';
 import { runEvents } from '../run/run-log.ts';
 import { orCorruption } from '../store/faults.ts';
@@ -35,7 +37,7 @@ export interface StoreStatus extends Quality {
 
 /** `ours` is this program's version. It only determines what counts as outdated. */
 export async function statusOf(store: Store, ours: string): Promise<StoreStatus> {
-  const { logged, starts } = await readLogs(store);
+  const { summaryOf, starts } = await readLogs(store);
   const counts = { documents: 0, bytes: 0, unfinished: 0, outdated: 0, pending: 0, failedWithRecord: 0 };
   const versions = new Map<string, number>();
   const summaries: NamedSummary[] = [];
@@ -53,7 +55,7 @@ export async function statusOf(store: Store, ours: string): Promise<StoreStatus>
     if (isOutdated(record.version, ours)) counts.outdated += 1;
     if (pending !== null) counts.pending += 1;
     if (failure !== null) counts.failedWithRecord += 1;
-    const summary = logged.get(`${id}/${record.version}`) ?? (await orCorruption(readSummary(store, record)));
+    const summary = await summaryOf(record);
     if (summary === null) counts.unfinished += 1;
     else if (summary instanceof Error)
       failures.push({ code: summary.code, message: summary.message, name: `${id}.pdf` });
@@ -85,21 +87,25 @@ export async function* currentFailures(store: Store): AsyncIterable<CurrentFailu
   }
 }
 
-interface Logs {
-  /** Summaries by `<id>/<version>`. They save reading every record. */
-  readonly logged: Map<string, NamedSummary>;
+export interface Logs {
+  /** Reads the record only if no log has its summary. Returns the error if that record is damaged. */
+  summaryOf(record: RecordRef): Promise<NamedSummary | MinutebookError | null>;
+  /** Oldest first. */
   readonly starts: { readonly time: string; readonly version: string }[];
 }
 
-async function readLogs(store: Store): Promise<Logs> {
-  const logs: Logs = { logged: new Map(), starts: [] };
+export async function readLogs(store: Store): Promise<Logs> {
+  const logged = new Map<string, NamedSummary>();
+  const starts: Logs['starts'] = [];
   for await (const event of runEvents(store)) {
-    if (event.event === 'started') logs.starts.push(event);
+    if (event.event === 'started') starts.push(event);
     if (event.event === 'done' && event.summary !== null)
-      logs.logged.set(`${event.id}/${event.version}`, { id: event.id, name: event.name, summary: event.summary });
+      logged.set(`${event.id}/${event.version}`, { id: event.id, name: event.name, summary: event.summary });
   }
-  logs.starts.sort((one, other) => Date.parse(one.time) - Date.parse(other.time));
-  return logs;
+  return {
+    summaryOf: async (ref) => logged.get(`${ref.id}/${ref.version}`) ?? orCorruption(readSummary(store, ref)),
+    starts: starts.sort((one, other) => Date.parse(one.time) - Date.parse(other.time)),
+  };
 }
 
 async function readSummary(store: Store, ref: RecordRef): Promise<NamedSummary | null> {

@@ -136,8 +136,10 @@ describe.each([
       ]);
       expect((await json('changes')).changes.at(-1)).toMatchObject({ document: ids.late, version });
     }
-    await exiting(6, 'import', pdfOf(ids.council), '--limit', 'pages=1');
+    await exiting(6, 'import', pdfOf(ids.council), '--limit', 'pageCharacters=5');
     expect(await json('failures')).toMatchObject([{ code: 'not_pdf' }, { code: 'limit' }]);
+    expect(await json('retry', '--code', 'limit', '--limit', 'pages=1')).toMatchObject({ partlyRead: 1 });
+    expect(await exiting(2, 'retry')).toMatchObject({ read: 0, partlyRead: 0 });
     expect(await exiting(2, 'retry', '--limit', 'pages=50')).toMatchObject({ read: 1, failed: 1 });
     expect(await json('failures')).toMatchObject([{ code: 'not_pdf' }]);
     const { batch } = await json('enqueue', pdfOf(ids.late), '--ocr', 'never');

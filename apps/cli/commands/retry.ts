@@ -26,7 +26,8 @@ export function addRetry(program: Command): void {
     .summary('process failed, unfinished and outdated documents again')
     .description(
       'Processes the failed and unfinished documents in a store again, from the stored PDFs and with the options given ' +
-        'here. It also updates records that an older version made with the same options.',
+        'here. It also updates records that an older version made with the same options. With --limit or ' +
+        '--code partial, it processes partly read documents again.',
     )
     .addOption(storeOption())
     .addOption(new Option('--code <code>', 'only documents that failed with this code').argParser(codeFrom))
@@ -52,7 +53,13 @@ async function retry(options: RetryOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
   const configuration = configurationOf(options);
   const store = await openStore(options.store, { create: false });
-  const { documents, otherOptions } = await selectForRetry(store, buildWith(configuration).version, options.code);
+  const { code, limit } = options;
+  // Most limits cost a document some of its pages instead of failing it.
+  const partlyRead = code === undefined ? limit !== undefined : code === 'partial';
+  const { documents, otherOptions } = await selectForRetry(store, buildWith(configuration).version, {
+    code,
+    partlyRead,
+  });
   if (otherOptions > 0 && !settings.quiet)
     notice(
       `Skipping ${counted(otherOptions, 'outdated or pending document')} imported with other options. ` +

@@ -139,7 +139,7 @@ describe('a failure', () => {
   it('ends when other options succeed, even if the first import is repeated', async () => {
     const { store, add, fail, request } = documentIn();
     await fail(auto);
-    expect((await selectForRetry(store, force, 'limit')).documents).toMatchObject([{ name: 'a.pdf' }]);
+    expect((await selectForRetry(store, force, { code: 'limit' })).documents).toMatchObject([{ name: 'a.pdf' }]);
     await add(force);
     expect(await request(auto)).toEqual({ status: 'known' });
     expect(await Array.fromAsync(currentFailures(store))).toEqual([]);
