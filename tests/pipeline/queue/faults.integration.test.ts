@@ -172,7 +172,7 @@ describe('a cluster of which a part breaks', () => {
     const [receipt] = receipts;
     expect(await cluster.intake.standing(receipt?.id ?? '')).toMatchObject({ status: 'read', name: '000.pdf' });
     expect(Object.keys(await objectsIn(cluster.store)).sort()).toEqual(
-      Object.keys(undisturbed).filter((key) => key.includes(receipt?.id ?? 'none')),
+      Object.keys(undisturbed).filter((key) => key.startsWith('format/') || key.includes(receipt?.id ?? 'none')),
     );
   });
 
