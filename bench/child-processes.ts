@@ -1,33 +1,34 @@
-// This process into those that it has started, and what they hold and take (Linux).
-import { readdirSync, readFileSync } from 'node:fs';
+// Memory and CPU time of the processes that this one has started (Linux).
+import { readFileSync } from 'node:fs';
 import { processorSeconds } from './processor-time.ts';
 
-/** Ids of its children, their children, and so on. */
-function descendants(of: number): readonly number[] {
-  const parents = new Map(
-    readdirSync('/proc')
-      .filter((entry) => /^\d{1,9}$/.test(entry))
-      .map((id) => [Number(id), Number(/^PPid:\s{1,8}(\d{1,9})$/m.exec(statusOf(Number(id)))?.[1] ?? 0)]),
-  );
-  const below = (id: number): number[] =>
-    [...parents].flatMap(([child, parent]) => (parent === id ? [child, ...below(child)] : []));
-  return below(of);
+/** Resident bytes of each child whose command line matches, including its descendants. */
+export function childMemory(command = /^/): number[] {
+  const resident = (pid: number): number =>
+    Number(/^VmRSS:\s{1,8}(\d{1,12})/m.exec(procFile(pid, 'status'))?.[1] ?? 0) * 1024;
+  return childrenOf(process.pid)
+    .filter((child) => command.test(procFile(child, 'cmdline')))
+    .map((child) => treeOf(child).reduce((sum, pid) => sum + resident(pid), 0));
 }
 
-/** Bytes that each of them holds. */
-export function heldMemory(): number[] {
-  return descendants(process.pid).map((id) => Number(/^VmRSS:\s{1,8}(\d{1,12})/m.exec(statusOf(id))?.[1] ?? 0) * 1024);
+/** CPU seconds of all descendants so far, including those that have exited. */
+export function childCpuSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return processorSeconds(treeOf(process.pid)) - (user + system) / 1e6;
 }
 
-/** Seconds of processor time that this process and all of them have taken so far, those that ended included. */
-export function takenSeconds(): number {
-  return processorSeconds([process.pid, ...descendants(process.pid)]);
+function treeOf(pid: number): number[] {
+  return [pid, ...childrenOf(pid).flatMap(treeOf)];
 }
 
-/** A process that ends while we look has no status any more. */
-function statusOf(id: number): string {
+function childrenOf(pid: number): number[] {
+  return procFile(pid, `task/${pid}/children`).split(' ').filter(Boolean).map(Number);
+}
+
+/** Empty for a process that has exited. */
+function procFile(pid: number, name: string): string {
   try {
-    return readFileSync(`/proc/${id}/status`, 'utf8');
+    return readFileSync(`/proc/${pid}/${name}`, 'utf8');
   } catch (error) {
     if (Object(error).code === 'ENOENT' || Object(error).code === 'ESRCH') return '';
     throw error;

@@ -1,14 +1,14 @@
-// A PDF with text and a scan of the same pages into the error rates of recognition, ours and that of the system.
+// Character error rates of OCR on a scan whose pages also exist as text, against the bare `tesseract` program.
 
 import { readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { ocrLimits } from '../pipeline/limits.ts';
+import { encodeTiff } from '../pipeline/ocr/engine/tiff.ts';
 import type { OcrLanguage } from '../pipeline/ocr/languages.ts';
 import { openOcrPool } from '../pipeline/ocr/pool.ts';
-import type { GreyImage } from '../pipeline/ocr/preprocess/grey-image.ts';
-import { pagePicture } from '../pipeline/ocr/render/page-image.ts';
+import { pageImage } from '../pipeline/ocr/render/page-image.ts';
 import { openDrawable } from '../pipeline/ocr/render/pdf-drawing.ts';
 import { openReaderPool } from '../pipeline/pdf/pool.ts';
 import { characterErrorRate, rowText } from './error-rate.ts';
@@ -25,11 +25,11 @@ export interface PairRow {
   readonly page: number;
   /** Characters printed. */
   readonly characters: number;
-  /** Share of characters that are wrong, by name of the recogniser. */
+  /** Share of characters that are wrong, by name of the engine. */
   readonly rates: Readonly<Record<string, number>>;
 }
 
-/** One row for each page that both have. Every recogniser is given the same picture: the scanned page's own image. */
+/** One row for each page that both have. Every engine is given the same input: the scanned page's own image. */
 export async function comparePair({ text, scan, language }: ScanPair): Promise<readonly PairRow[]> {
   const readers = await openReaderPool({ size: 1 });
   const pool = await openOcrPool({ size: 1 });
@@ -45,14 +45,14 @@ export async function comparePair({ text, scan, language }: ScanPair): Promise<r
       const ours = await pool.recognise({ path: scan, page: number, images: 1, languages: [language] });
       const rates: Record<string, number> = { minutebook: characterErrorRate(expected, rowText(ours.words)) };
       if (native) {
-        const picture = path.join(folder, `${number}.pgm`);
-        const { placed } = await pagePicture(pdf, number, 1, ocrLimits);
-        await writeFile(picture, greymap(placed.picture));
+        const image = path.join(folder, `${number}.tif`);
+        const { placed } = await pageImage(pdf, number, 1, ocrLimits);
+        await writeFile(image, encodeTiff(placed.image));
         for (const [name, from] of [
           ['tesseract', null],
           ['same data', data.folder],
         ] as const)
-          rates[name] = characterErrorRate(expected, rowText(await readNative(picture, language, from)));
+          rates[name] = characterErrorRate(expected, rowText(await readNative(image, language, from)));
       }
       rows.push({ page: number, characters: expected.length, rates });
     }
@@ -75,9 +75,4 @@ export function pairTable(rows: readonly PairRow[]): string {
     ...rows.map(({ page, rates }) => line(`page ${page}`, Object.values(rates))),
     line('all', names.map(mean)),
   ].join('\n');
-}
-
-/** The simplest of picture files: a line of text and the dots (Netpbm "P5"). */
-function greymap({ width, height, dots }: GreyImage): Uint8Array {
-  return Buffer.concat([Buffer.from(`P5\n${width} ${height}\n255\n`), dots]);
 }

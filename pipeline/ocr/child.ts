@@ -6,7 +6,7 @@ import { openNative } from './engine/native.ts';
 import { openTesseractJs } from './engine/tesseract-js.ts';
 import type { OcrChildRequest, OcrMessage } from './messages.ts';
 import { processPage } from './process-page.ts';
-import { PictureFault } from './render/page-image.ts';
+import { PageImageError } from './render/page-image.ts';
 
 const send: (message: OcrMessage) => void = sendLine;
 
@@ -20,7 +20,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   try {
     send({ kind: 'page', page: await processPage(request, engine) });
   } catch (error) {
-    if (!(error instanceof PictureFault)) throw error;
+    if (!(error instanceof PageImageError)) throw error;
     send({ kind: 'failed', code: error.code, message: error.message });
   }
 }

@@ -1,7 +1,7 @@
-// Languages of documents into the language data of the recogniser that is installed with minutebook.
+// The OCR languages, and the document languages they serve.
 import * as z from 'zod';
 
-/** As the recogniser names them (ISO 639-2); each is an npm package `@tesseract.js-data/<name>`. */
+/** As Tesseract names them (ISO 639-2); each is an npm package `@tesseract.js-data/<name>`. */
 export const ocrLanguage = z.enum(['dan', 'deu', 'eng', 'fin', 'fra', 'nld', 'nor', 'por', 'spa', 'swe']);
 export type OcrLanguage = z.infer<typeof ocrLanguage>;
 
@@ -25,10 +25,10 @@ export function ocrLanguageOf(tag: string): OcrLanguage | null {
 }
 
 /**
- * What a first look at a document of unknown language is taken with: small words without accents, by which languages
- * are told apart, come out right in any of them, and English needs no second look.
+ * For the detection pass. Unaccented stop words are read correctly with any language data, and English documents then
+ * need no second pass.
  */
-export const firstLook: readonly OcrLanguage[] = ['eng'];
+export const detectionLanguages: readonly OcrLanguage[] = ['eng'];
 
-/** What a document is recognised with whose language cannot be told: letters of the north and of the south. */
-export const anyLanguage: readonly OcrLanguage[] = ['dan', 'deu', 'fra'];
+/** Used when detection fails: together these cover Nordic, German and French diacritics. */
+export const fallbackLanguages: readonly OcrLanguage[] = ['dan', 'deu', 'fra'];

@@ -1,11 +1,11 @@
-// The lines a recogniser process and its parent exchange: one JSON object each, checked by the parent.
+// The JSON lines that an OCR process and its parent exchange. The parent validates them.
 import * as z from 'zod';
 import type { OcrEngine } from '../config/configuration.ts';
 import type { OcrLimits } from '../limits.ts';
 import { ocrPage } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
 
-/** From a recogniser: `ready` once, then for each order the page, or why the page cannot be recognised. */
+/** From an OCR process: `ready` once, then for each request the page, or why the page cannot be read by OCR. */
 export const ocrMessage = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('ready') }),
   z.strictObject({ kind: z.literal('page'), page: ocrPage }),
@@ -13,7 +13,7 @@ export const ocrMessage = z.discriminatedUnion('kind', [
 ]);
 export type OcrMessage = z.infer<typeof ocrMessage>;
 
-/** To a recogniser. */
+/** To an OCR process. */
 export interface OcrChildRequest extends OcrRequest {
   readonly limits: OcrLimits;
   readonly engine: OcrEngine;

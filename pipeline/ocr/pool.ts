@@ -9,7 +9,7 @@ import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
 import { messageIn } from '../sandbox/sandboxed-child.ts';
 import type { Exchange } from '../sandbox/supervisor.ts';
 import { type OcrChildRequest, ocrMessage } from './messages.ts';
-import { failedPage, type OcrPage, pageFault } from './ocr-page.ts';
+import { failedPage, type OcrPage, pageErrorCode } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
 
 export interface OcrPool {
@@ -75,7 +75,7 @@ export async function openOcrPool({
           signal,
         );
       } catch (error) {
-        const code = error instanceof MinutebookError ? pageFault.safeParse(error.code).data : undefined;
+        const code = error instanceof MinutebookError ? pageErrorCode.safeParse(error.code).data : undefined;
         if (code === undefined) throw error;
         return failedPage(request.page, [...request.languages], code);
       }

@@ -1,25 +1,25 @@
-// An order for a page into the recognised page: drawn, read, and put into points.
+// Handles one OCR request: renders the page, reads it and converts the result to points.
 import fs from 'node:fs';
 import type { OcrLimits } from '../limits.ts';
 import type { Engine } from './engine/engine.ts';
 import type { OcrChildRequest } from './messages.ts';
 import type { OcrPage } from './ocr-page.ts';
 import { wordsInPoints } from './postprocess/line-words.ts';
-import { rulesInPicture } from './preprocess/ruling-lines.ts';
-import { readPicture } from './read-image.ts';
-import { type PagePicture, PictureFault, pagePicture } from './render/page-image.ts';
+import { rulesInImage } from './preprocess/ruling-lines.ts';
+import { readImage } from './read-image.ts';
+import { type PageImage, PageImageError, pageImage } from './render/page-image.ts';
 import { type DrawablePdf, openDrawableFile } from './render/pdf-drawing.ts';
 import { resolutionOf } from './render/placed-image.ts';
 
 const pdfCache = openPdfCache();
 
-/** Processes one page at a time. Rejects with a `PictureFault` when the page itself is the problem. */
+/** Processes one page at a time. Rejects with a `PageImageError` when the page itself is the problem. */
 export async function processPage(
   { path, page, images, languages, limits }: OcrChildRequest,
   engine: Engine,
 ): Promise<OcrPage> {
-  const drawn = await pictureOf(await pdfCache.pdf(path, limits), page, images, limits);
-  const reading = await readPicture(drawn.placed, engine, languages);
+  const drawn = await loadPageImage(await pdfCache.pdf(path, limits), page, images, limits);
+  const reading = await readImage(drawn.placed, engine, languages);
   return {
     page,
     languages: [...languages],
@@ -29,16 +29,16 @@ export async function processPage(
     skew: reading.skew,
     resolution: Math.round(resolutionOf(drawn.placed)),
     ...wordsInPoints(reading),
-    rules: rulesInPicture(reading.ink, reading.placed),
+    rules: rulesInImage(reading.ink, reading.placed),
   };
 }
 
-async function pictureOf(pdf: DrawablePdf, page: number, images: number, limits: OcrLimits): Promise<PagePicture> {
+async function loadPageImage(pdf: DrawablePdf, page: number, images: number, limits: OcrLimits): Promise<PageImage> {
   try {
-    return await pagePicture(pdf, page, images, limits);
+    return await pageImage(pdf, page, images, limits);
   } catch (error) {
-    if (error instanceof PictureFault) throw error;
-    throw new PictureFault('malformed', 'The page cannot be drawn.', { cause: error });
+    if (error instanceof PageImageError) throw error;
+    throw new PageImageError('malformed', 'The page cannot be drawn.', { cause: error });
   }
 }
 
@@ -61,7 +61,7 @@ function openPdfCache(): PdfCache {
         }
         return held.pdf;
       } catch (error) {
-        throw new PictureFault('malformed', 'The document cannot be opened for drawing.', { cause: error });
+        throw new PageImageError('malformed', 'The document cannot be opened for drawing.', { cause: error });
       }
     },
   };

@@ -1,4 +1,4 @@
-// What a recogniser is asked for: one page of a PDF, and the languages it may be in.
+// An OCR request: one page of a PDF and its languages.
 import type { OcrLanguage } from './languages.ts';
 
 export interface OcrRequest {

@@ -1,4 +1,4 @@
-// A judged document into pages whose words can all be read: what the judgement asks for is recognised, once, and kept.
+// The OCR stage: runs OCR on the pages that need it, caches each page, and merges the results with the text layers.
 import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/judgement.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
@@ -13,17 +13,17 @@ import { keys } from '../store/keys.ts';
 import type { Carried, Context, Original, Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
 
-/** Fourth stage. Takes what is kept of earlier runs, recognises only the rest, and joins both with the text layers. */
+/** Uses cached pages, runs OCR on the rest, and merges both with the text layers. */
 export const recognise: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = {
   ...labelOf('recognise'),
   async run({ original, content }, context) {
     const numbers = pagesNeedingOcr(content, context.configuration);
-    const found = await recognisedPages(original, content, numbers, context);
+    const found = await ocrPages(original, content, numbers, context);
     return { original, content: merged(content, found, context.configuration) };
   },
 };
 
-/** Numbers (1-based) of the pages of which something must be recognised, in their order. */
+/** The 1-based numbers of the pages that need OCR, in order. */
 export function pagesNeedingOcr({ judgements, document }: JudgedDocument, { ocr }: Configuration): number[] {
   if (ocr === 'never') return [];
   const readable = new Set(document.pages.filter(({ failed }) => failed === null).map(({ number }) => number));
@@ -32,8 +32,8 @@ export function pagesNeedingOcr({ judgements, document }: JudgedDocument, { ocr 
 }
 
 /**
- * Recognises some pages of a document and keeps each under its own key: work for one of several machines. Pages that
- * are kept already are left alone. Rejects with a fault of the world, or when the signal is aborted.
+ * Runs OCR on some pages and caches each, so that several machines can share a document. Cached pages are skipped.
+ * Rejects on a transient error or when the signal aborts.
  */
 export async function ocrAndCache(
   original: Original,
@@ -41,10 +41,10 @@ export async function ocrAndCache(
   pageNumbers: readonly number[],
   context: Context,
 ): Promise<void> {
-  await recognisedPages(original, judged, pageNumbers, context);
+  await ocrPages(original, judged, pageNumbers, context);
 }
 
-async function recognisedPages(
+async function ocrPages(
   original: Original,
   judged: JudgedDocument,
   numbers: readonly number[],
@@ -60,7 +60,7 @@ async function recognisedPages(
     if (tooLarge.has(page)) return failedPage(page, [...languages], 'limit');
     const key = `${page} ${languages.join('+')}`;
     const request = { path: original.path, page, languages, images: imagesOn(page) };
-    const result = results.get(key) ?? keptOrNew(request, original, context);
+    const result = results.get(key) ?? cachedOrNew(request, original, context);
     results.set(key, result);
     return result;
   };
@@ -68,28 +68,28 @@ async function recognisedPages(
   return Promise.all(numbers.map((page) => readPage(page, languages)));
 }
 
-/** Pages with an image of more dots than may be unpacked: told from its size alone. */
+/** Pages with an image whose declared size exceeds the pixel limit. */
 function pagesTooLarge({ document }: JudgedDocument, { ocrLimits }: Configuration): ReadonlySet<number> {
-  const most = (ocrLimits?.imageMegapixels ?? defaultLimits.imageMegapixels) * 1e6;
+  const max = (ocrLimits?.imageMegapixels ?? defaultLimits.imageMegapixels) * 1e6;
   const large = document.pages.filter(({ images }) =>
-    images.some((image) => image.pixelWidth * image.pixelHeight > most),
+    images.some((image) => image.pixelWidth * image.pixelHeight > max),
   );
   return new Set(large.map(({ number }) => number));
 }
 
-/** A page that was recognised before is taken from the store; one that cannot be used any more is made anew. */
-async function keptOrNew(order: OcrRequest, original: Original, context: Context): Promise<OcrPage> {
+/** Returns the cached page, or runs OCR if it is missing or corrupt. */
+async function cachedOrNew(request: OcrRequest, original: Original, context: Context): Promise<OcrPage> {
   const { store, build, recognise, signal } = context;
-  const key = keys.ocr(original.sha256, `${build.ocrVersion}-${order.languages.join('-')}`, order.page);
-  const kept = await readCache(key, ocrPage, context);
-  if (kept !== null) return kept;
-  const found = await recognise(order, signal);
-  if (comesAgain(found)) await store.putIfAbsent(key, gzipped(found));
+  const key = keys.ocr(original.sha256, `${build.ocrVersion}-${request.languages.join('-')}`, request.page);
+  const cached = await readCache(key, ocrPage, context);
+  if (cached !== null) return cached;
+  const found = await recognise(request, signal);
+  if (isCacheable(found)) await store.putIfAbsent(key, gzipped(found));
   return found;
 }
 
-/** A page that failed for want of time or memory, or by a crash, may fare better in another run: it is not kept. */
-function comesAgain({ failed }: OcrPage): boolean {
+/** A timeout, memory kill or crash may not recur, so those results are not cached. */
+function isCacheable({ failed }: OcrPage): boolean {
   return failed === null || failed === 'limit' || failed === 'malformed';
 }
 

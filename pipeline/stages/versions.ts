@@ -1,5 +1,4 @@
-// The stages of the house with their versions: all that a command must know of them to find what they have made. It is
-// apart from the stages themselves, so that nobody who only looks at results waits for the extractors to load.
+// The stage versions. They are separate from the stages, so commands that only look up results need not load those.
 import pdfjs from 'pdfjs-dist/package.json' with { type: 'json' };
 import type { StageLabel } from '../config/build.ts';
 import { engineVersion } from '../ocr/engine/version.ts';

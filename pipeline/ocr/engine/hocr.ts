@@ -1,20 +1,20 @@
-// What Tesseract writes about a page (hOCR) into lines of words in dots of the picture.
+// Parses Tesseract's hOCR output into lines of words, in image pixels.
 
-/** `[left, top, right, bottom]` in dots. */
-export type DotBounds = readonly [number, number, number, number];
+/** `[left, top, right, bottom]` in pixels. */
+export type PixelBounds = readonly [number, number, number, number];
 
-export interface ReadWord {
+export interface HocrWord {
   readonly text: string;
-  readonly bounds: DotBounds;
+  readonly bounds: PixelBounds;
   /** 0..1 */
   readonly confidence: number;
 }
 
-export interface PrintedLine {
-  readonly bounds: DotBounds;
+export interface HocrLine {
+  readonly bounds: PixelBounds;
   /** Baseline at the left and at the right end of the line. */
   readonly baseline: readonly [number, number];
-  readonly words: readonly ReadWord[];
+  readonly words: readonly HocrWord[];
 }
 
 /**
@@ -24,8 +24,8 @@ export interface PrintedLine {
  * One line of markup for each line and each word; the text is escaped as in HTML. The baseline is a slope and a height
  * over the bottom left corner of the line.
  */
-export function linesOfHocr(hocr: string): readonly PrintedLine[] {
-  const lines: { bounds: DotBounds; baseline: readonly [number, number]; words: ReadWord[] }[] = [];
+export function linesOfHocr(hocr: string): readonly HocrLine[] {
+  const lines: { bounds: PixelBounds; baseline: readonly [number, number]; words: HocrWord[] }[] = [];
   for (const markup of hocr.split('\n')) {
     const bounds = boundsIn(markup);
     if (bounds === null) continue;
@@ -43,14 +43,14 @@ const bbox = /bbox (\d{1,6}) (\d{1,6}) (\d{1,6}) (\d{1,6})/u;
 const slope = /baseline (-?\d{0,4}\.?\d{0,8}) (-?\d{1,6})/u;
 const wordText = /x_wconf (\d{1,3})[^>]{0,200}>([^<]{1,800})/u;
 
-function boundsIn(markup: string): DotBounds | null {
+function boundsIn(markup: string): PixelBounds | null {
   const found = bbox.exec(markup);
   if (found === null) return null;
   const [, left, top, right, bottom] = found.map(Number);
   return [left ?? 0, top ?? 0, right ?? 0, bottom ?? 0];
 }
 
-function baselineIn(markup: string, [left, , right, bottom]: DotBounds): readonly [number, number] {
+function baselineIn(markup: string, [left, , right, bottom]: PixelBounds): readonly [number, number] {
   const [, rise = '0', height = '0'] = slope.exec(markup) ?? [];
   const start = bottom + Number(height);
   return [start, start + Number(rise) * (right - left)];
@@ -59,14 +59,14 @@ function baselineIn(markup: string, [left, , right, bottom]: DotBounds): readonl
 /** Longer words are rows of dots or dashes. */
 const longestWord = 100;
 
-function wordIn(markup: string, bounds: DotBounds): ReadWord | null {
-  const [, certainty, escaped] = wordText.exec(markup) ?? [];
-  if (certainty === undefined || escaped === undefined) return null;
+function wordIn(markup: string, bounds: PixelBounds): HocrWord | null {
+  const [, confidence, escaped] = wordText.exec(markup) ?? [];
+  if (confidence === undefined || escaped === undefined) return null;
   const text = unescaped(escaped)
     .normalize('NFC')
     .replace(/[\s\p{Cc}]/gu, '')
     .slice(0, longestWord);
-  return text === '' ? null : { text, bounds, confidence: Number(certainty) / 100 };
+  return text === '' ? null : { text, bounds, confidence: Number(confidence) / 100 };
 }
 
 const entities: ReadonlyMap<string, string> = new Map([

@@ -1,4 +1,4 @@
-// Names of languages into the files of language data that were installed with minutebook.
+// Locates the language data that is installed with minutebook.
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -7,7 +7,7 @@ import { type OcrLanguage, ocrLanguage } from '../languages.ts';
 
 const { resolve } = createRequire(import.meta.url);
 
-/** The integer form of the most exact networks: as small as the fast ones for most of our languages. */
+/** The quantised `tessdata_best` models: for most of these languages no larger than the fast ones. */
 const dataForm = '4.0.0_best_int';
 
 /** Path of a language's data, packed with gzip. Throws if the package is not installed. */

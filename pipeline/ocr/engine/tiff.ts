@@ -11,7 +11,7 @@ const signature = 'II*\0\x08\0\0\0';
 const firstEntry = 10;
 const entryBytes = 12;
 
-export function encodeTiff({ width, height, dots }: GreyImage): Buffer {
+export function encodeTiff({ width, height, pixels }: GreyImage): Buffer {
   // The last four bytes stay zero: there is no further directory.
   const header = Buffer.alloc(firstEntry + entryBytes * Object.keys(tags).length + 4);
   const entries = [
@@ -20,7 +20,7 @@ export function encodeTiff({ width, height, dots }: GreyImage): Buffer {
     [tags.bitsPerSample, 8],
     [tags.photometric, blackIsZero],
     [tags.stripOffset, header.length],
-    [tags.stripBytes, dots.length],
+    [tags.stripBytes, pixels.length],
   ] as const;
   header.writeUInt16LE(entries.length, header.write(signature));
   for (const [index, [tag, value]] of entries.entries()) {
@@ -30,5 +30,5 @@ export function encodeTiff({ width, height, dots }: GreyImage): Buffer {
     header.writeUInt32LE(1, at + 4);
     header.writeUInt32LE(value, at + 8);
   }
-  return Buffer.concat([header, dots]);
+  return Buffer.concat([header, pixels]);
 }

@@ -1,4 +1,4 @@
-// The packages that recognition rests on into one label: another version may read other words.
+// The versions of the packages that can change OCR results, as one label for cache keys.
 import canvas from '@napi-rs/canvas/package.json' with { type: 'json' };
 import dan from '@tesseract.js-data/dan/package.json' with { type: 'json' };
 import deu from '@tesseract.js-data/deu/package.json' with { type: 'json' };

@@ -1,17 +1,17 @@
-// Signs that a recogniser takes for others of the same form → those that only can stand where they stand.
+// Corrects characters that OCR confuses, where the context allows only one of them.
 //
-//    2 against, O abstained      a capital alone within a sentence, before a small letter: nothing
-//    For: 3  Against: O          behind a colon, in a line where a number is behind another: nothing
-//    39 $ Budget                 at the head of a line, between a number and a title: the sign of a section
-import type { PrintedLine, ReadWord } from '../engine/hocr.ts';
+//    2 against, O abstained      a capital alone within a sentence, before a lowercase letter: zero
+//    For: 3  Against: O          after a colon, in a line where a number is after another: zero
+//    39 $ Budget                 at the head of a line, between a number and a title: a section sign
+import type { HocrLine, HocrWord } from '../engine/hocr.ts';
 
-/** Given a line, the same with a lone `O` that is a nought, and a `$` that is a section sign, put right. */
-export function withTrueSigns(line: PrintedLine): PrintedLine {
+/** Corrects a lone `O` that is a zero, and a `$` that is a section sign. */
+export function fixConfusables(line: HocrLine): HocrLine {
   if (!line.words.some(({ text }) => text === 'O' || text === '$')) return line;
-  return { ...line, words: line.words.map((word, at) => ({ ...word, text: trueText(line.words, word, at) })) };
+  return { ...line, words: line.words.map((word, at) => ({ ...word, text: correctedText(line.words, word, at) })) };
 }
 
-function trueText(words: readonly ReadWord[], { text }: ReadWord, at: number): string {
+function correctedText(words: readonly HocrWord[], { text }: HocrWord, at: number): string {
   const [before = '', after = ''] = [words[at - 1]?.text, words[at + 1]?.text];
   if (text === 'O' && /[\p{Ll}\d][,;:]?$/u.test(before) && /^\p{Ll}/u.test(after)) return '0';
   if (text === 'O' && before.endsWith(':') && hasCount(words)) return '0';
@@ -19,6 +19,6 @@ function trueText(words: readonly ReadWord[], { text }: ReadWord, at: number): s
   return text;
 }
 
-function hasCount(words: readonly ReadWord[]): boolean {
+function hasCount(words: readonly HocrWord[]): boolean {
   return words.some(({ text }, at) => text.endsWith(':') && /^\d{1,3}[,;]?$/u.test(words[at + 1]?.text ?? ''));
 }

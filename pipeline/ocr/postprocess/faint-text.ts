@@ -1,70 +1,69 @@
-// Pale print, which a page's one threshold takes for paper → lines that are read by themselves, with their ink made dark.
+// Finds text that is too faint for the page's global threshold, darkens it and reads it line by line.
 
-import type { DotBounds, PrintedLine } from '../engine/hocr.ts';
+import type { HocrLine, PixelBounds } from '../engine/hocr.ts';
 import { type Blob, blobsOf } from '../preprocess/blobs.ts';
 import { type GreyImage, white } from '../preprocess/grey-image.ts';
 import { type Ink, upTo } from '../preprocess/ink.ts';
 import { halved } from '../preprocess/resize.ts';
-import { pale as t } from '../thresholds.ts';
-import { isSure, letterGroups } from './missed-text.ts';
+import { faintText as t } from '../thresholds.ts';
+import { isConfident, letterGroups } from './missed-text.ts';
 
-/** Reads one part of a picture as one line; places are those of the picture. */
-export type PictureReader = (picture: GreyImage, part: DotBounds) => Promise<readonly PrintedLine[]>;
+/** Reads one part of an image as one line; positions are those of the image. */
+export type ImageReader = (image: GreyImage, part: PixelBounds) => Promise<readonly HocrLine[]>;
 
 /**
- * Given a picture on white paper, its ink and the lines that were read, returns the lines of pale print besides. What
- * shines through from the back of a sheet is pale, too: it is no line, because nobody can be sure of words that are
- * mirrored. `resolution` in dots per inch.
+ * Returns the lines of faint text that `lines` lacks. Show-through from the back of the sheet is faint too, but
+ * mirrored words have low confidence and are dropped. `resolution` is in dpi.
  */
-export async function paleLines(
-  picture: GreyImage,
+export async function faintLines(
+  image: GreyImage,
   ink: Ink,
-  lines: readonly PrintedLine[],
+  lines: readonly HocrLine[],
   resolution: number,
-  read: PictureReader,
-): Promise<readonly PrintedLine[]> {
-  const blobs = palePieces(picture, ink);
-  if (blobs.length > t.mostPieces) return [];
+  read: ImageReader,
+): Promise<readonly HocrLine[]> {
+  const blobs = faintBlobs(image, ink);
+  if (blobs.length > t.maxBlobs) return [];
   const groups = letterGroups(lines, blobs, resolution).filter(({ length }) => length >= t.lineLetters);
   if (groups.length === 0) return [];
-  const darker = darkened(picture);
-  const found: PrintedLine[] = [];
-  for (const group of groups.slice(0, t.mostLines)) found.push(...(await read(darker, boundsAround(group))));
-  return found.filter(isSure);
+  const darker = darkened(image);
+  const found: HocrLine[] = [];
+  for (const group of groups.slice(0, t.maxLines)) found.push(...(await read(darker, boundsAround(group))));
+  return found.filter(isConfident);
 }
 
 /**
- * Pieces of what is darker than paper and not dark enough for ink, in dots of the picture. They are looked for in half
+ * Pieces of what is darker than paper and not dark enough for ink, in pixels of the image. They are looked for in half
  * the size, so that the grain of the paper is gone.
  */
-function palePieces(picture: GreyImage, ink: Ink): readonly Blob[] {
-  return blobsOf(upTo(t.paper, halved(picture)))
-    .map(({ left, top, right, bottom, ink: dots }) => ({
+function faintBlobs(image: GreyImage, ink: Ink): readonly Blob[] {
+  return blobsOf(upTo(t.paper, halved(image)))
+    .map(({ left, top, right, bottom, ink: pixels }) => ({
       left: left * 2,
       top: top * 2,
       right: right * 2,
       bottom: bottom * 2,
-      ink: dots * 4,
+      ink: pixels * 4,
     }))
     .filter((blob) => inkIn(ink, blob) <= t.darkShare * blob.ink);
 }
 
-function inkIn({ width, height, dots }: Ink, { left, top, right, bottom }: Blob): number {
+function inkIn({ width, height, pixels }: Ink, { left, top, right, bottom }: Blob): number {
   let sum = 0;
   for (let y = top; y < Math.min(bottom, height); y += 1)
-    for (let x = left; x < Math.min(right, width); x += 1) sum += dots[y * width + x] ?? 0;
+    for (let x = left; x < Math.min(right, width); x += 1) sum += pixels[y * width + x] ?? 0;
   return sum;
 }
 
-/** Grey that pale print has becomes black, paper stays white. */
-function darkened({ width, height, dots }: GreyImage): GreyImage {
+/** Grey that faint text has becomes black, paper stays white. */
+function darkened({ width, height, pixels }: GreyImage): GreyImage {
   const greys = Uint8Array.from({ length: white + 1 }, (_, grey) =>
     Math.max(0, white - ((white - grey) * white) / (white - t.black)),
   );
-  return { width, height, dots: dots.map((grey) => greys[grey] ?? white) };
+  return { width, height, pixels: pixels.map((grey) => greys[grey] ?? white) };
 }
 
-function boundsAround(blobs: readonly Blob[]): DotBounds {
+function boundsAround(blobs: readonly Blob[]): PixelBounds {
   return [
     Math.min(...blobs.map(({ left }) => left)),
     Math.min(...blobs.map(({ top }) => top)),

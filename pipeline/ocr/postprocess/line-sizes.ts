@@ -1,5 +1,5 @@
-// Lines of words into the size of the font of each, the same for lines that look alike.
-import type { PrintedLine, ReadWord } from '../engine/hocr.ts';
+// Estimates the font size of each line; similar lines get the same size.
+import type { HocrLine, HocrWord } from '../engine/hocr.ts';
 
 /** Height of capitals and digits, in ems: Times has 0.66, Arial 0.72. */
 const capitalHeight = 0.7;
@@ -7,28 +7,28 @@ const capital = /[\p{Lu}0-9]/u;
 /** Height of capitals with a ring or accent, in ems. */
 const accentedHeight = 0.9;
 const accentedCapital = /[ÅÁÀÂÄÉÈÊËÍÎÏÓÔÖÕÚÛÜ]/u;
-/** Height of small letters with a ring or accent, or an upper stroke, in ems. */
+/** Height of lowercase letters with a ring or accent, or an upper stroke, in ems. */
 const ascenderHeight = 0.74;
 const ascender = /[bdfhklßåáàâäãéèêëíîïóôöõúûü]/u;
-/** Height of small letters, in ems: Times has 0.45, Arial 0.52. */
-const smallHeight = 0.48;
-/** Heights that differ by less than this share are taken for one: a dot more or less on letters of 20 dots. */
+/** Height of lowercase letters, in ems: Times has 0.45, Arial 0.52. */
+const xHeight = 0.48;
+/** Heights that differ by less than this share are treated as one: a pixel more or less on letters of 20 pixels. */
 const sameSize = 0.1;
 
-/** Given lines, the size of each in dots. */
-export function sizesOf(lines: readonly PrintedLine[]): readonly number[] {
+/** Given lines, the size of each in pixels. */
+export function sizesOf(lines: readonly HocrLine[]): readonly number[] {
   const measured = lines.map((line) => ({ size: sizeOf(line), weight: lettersIn(line) }));
   const groups = grouped(measured);
   return measured.map(({ size }) => nearest(groups, size));
 }
 
-function sizeOf({ words, baseline, bounds }: PrintedLine): number {
+function sizeOf({ words, baseline, bounds }: HocrLine): number {
   const heights = words.flatMap((word) => heightOf(word, (baseline[0] + baseline[1]) / 2));
   return median(heights) ?? bounds[3] - bounds[1];
 }
 
 /** One entry a letter, so that long words count for more. */
-function heightOf({ text, bounds }: ReadWord, baseline: number): number[] {
+function heightOf({ text, bounds }: HocrWord, baseline: number): number[] {
   const height = baseline - bounds[1];
   const em = height / heightInEms(text);
   return /[\p{L}\p{N}]/u.test(text) && height > 0 ? Array.from(text, () => em) : [];
@@ -38,10 +38,10 @@ function heightOf({ text, bounds }: ReadWord, baseline: number): number[] {
 function heightInEms(text: string): number {
   if (accentedCapital.test(text)) return accentedHeight;
   if (ascender.test(text)) return ascenderHeight;
-  return capital.test(text) ? capitalHeight : smallHeight;
+  return capital.test(text) ? capitalHeight : xHeight;
 }
 
-function lettersIn({ words }: PrintedLine): number {
+function lettersIn({ words }: HocrLine): number {
   return words.reduce((sum, { text }) => sum + text.length, 0);
 }
 

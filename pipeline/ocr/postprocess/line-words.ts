@@ -1,12 +1,12 @@
-// Lines of words in dots into words of the page: in points, on level baselines, with a style each.
+// Converts OCR lines in pixels to page words in points, with horizontal baselines and font styles.
 import type { TextStyle } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
-import type { PrintedLine, ReadWord } from '../engine/hocr.ts';
+import type { HocrLine, HocrWord } from '../engine/hocr.ts';
 import type { OcrWord } from '../ocr-page.ts';
 import type { PageReading, ReadLeader } from '../read-image.ts';
-import { boxOfDots, type PlacedImage, pointOf } from '../render/placed-image.ts';
+import { boxOfPixels, type PlacedImage, pointOf } from '../render/placed-image.ts';
 import { noise } from '../thresholds.ts';
-import { withTrueSigns } from './confusable-characters.ts';
+import { fixConfusables } from './confusable-characters.ts';
 import { sizesOf } from './line-sizes.ts';
 import { boldWords } from './stroke-width.ts';
 
@@ -16,11 +16,11 @@ export interface PageWords {
 }
 
 export function wordsInPoints({ lines, leaders, placed }: PageReading): PageWords {
-  const sure = sureWords(lines);
+  const sure = confidentWords(lines);
   const print = lines.map((line) => withoutSpecks(line, sure)).filter(({ words }) => words.length > 0);
-  const whole = withLeaders(print.map(withTrueSigns), leaders);
+  const whole = withLeaders(print.map(fixConfusables), leaders);
   const sizes = sizesOf(whole);
-  const bold = boldWords(whole, sizes, placed.picture);
+  const bold = boldWords(whole, sizes, placed.image);
   const styles: TextStyle[] = [];
   const words = whole.flatMap((line, index) => {
     const size = inPoints(sizes[index] ?? 0, placed);
@@ -30,15 +30,15 @@ export function wordsInPoints({ lines, leaders, placed }: PageReading): PageWord
         { font: '', size, bold: bold[index]?.[at] ?? false, italic: false, colour: '#000000' },
         styles,
       );
-      return { text, box: boxOfDots(placed, ...bounds), baseline: rounded(level), style, confidence };
+      return { text, box: boxOfPixels(placed, ...bounds), baseline: rounded(level), style, confidence };
     });
   });
   return { words, styles };
 }
 
 /** Half points: what scanning leaves of a size is not finer. */
-function inPoints(dots: number, { scaleY }: PlacedImage): number {
-  return Math.round((dots / scaleY) * 2) / 2;
+function inPoints(pixels: number, { scaleY }: PlacedImage): number {
+  return Math.round((pixels / scaleY) * 2) / 2;
 }
 
 function placeOf(style: TextStyle, styles: TextStyle[]): number {
@@ -46,32 +46,32 @@ function placeOf(style: TextStyle, styles: TextStyle[]): number {
   return known >= 0 ? known : styles.push(style) - 1;
 }
 
-/** Words of the page of which the recogniser is sure. */
-function sureWords(lines: readonly PrintedLine[]): ReadonlySet<string> {
+/** Words of the page of which OCR is confident. */
+function confidentWords(lines: readonly HocrLine[]): ReadonlySet<string> {
   const words = lines.flatMap((line) => line.words);
   const long = words.filter(({ text, confidence }) => confidence >= noise.sure && text.length >= noise.longWord);
   return new Set(long.map(({ text }) => text.toLowerCase()));
 }
 
 /**
- * Without what dirt, borders and pictures were taken for: words of which the recogniser is not sure at all. A picture
- * beside a heading makes it doubt the last word of it; where that word is on the page for certain, it is one.
+ * Drops low-confidence words, which come from noise, borders and illustrations. A logo lowers the confidence of the
+ * word beside it, so a word that was read confidently elsewhere on the page stays.
  */
-function withoutSpecks(line: PrintedLine, sureOnes: ReadonlySet<string>): PrintedLine {
+function withoutSpecks(line: HocrLine, confident: ReadonlySet<string>): HocrLine {
   const letters = line.words.reduce((sum, { text }) => sum + text.length, 0);
   const sure = line.words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0);
   const isClear = sure >= noise.line * letters;
-  const words = line.words.filter((word) => sureOnes.has(word.text.toLowerCase()) || !isSpeck(word, isClear));
+  const words = line.words.filter((word) => confident.has(word.text.toLowerCase()) || !isSpeck(word, isClear));
   return { ...line, words };
 }
 
-function isSpeck({ text, confidence }: ReadWord, lineIsClear: boolean): boolean {
-  return /[\p{L}\p{N}]/u.test(text) ? !lineIsClear && confidence < noise.word : confidence < noise.signs;
+function isSpeck({ text, confidence }: HocrWord, lineIsClear: boolean): boolean {
+  return /[\p{L}\p{N}]/u.test(text) ? !lineIsClear && confidence < noise.word : confidence < noise.symbols;
 }
 
 /** Rows of dots, and the numbers they lead to, are words of the line they stand on. */
-function withLeaders(lines: readonly PrintedLine[], leaders: readonly ReadLeader[]): readonly PrintedLine[] {
-  const added = new Map<PrintedLine, ReadWord[]>();
+function withLeaders(lines: readonly HocrLine[], leaders: readonly ReadLeader[]): readonly HocrLine[] {
+  const added = new Map<HocrLine, HocrWord[]>();
   for (const leader of leaders) {
     const line = lineUnder(leader, lines);
     if (line !== null) added.set(line, [...(added.get(line) ?? []), ...wordsOf(leader)]);
@@ -83,8 +83,8 @@ function withLeaders(lines: readonly PrintedLine[], leaders: readonly ReadLeader
 }
 
 /** Of the lines that end about where the dots begin, the one whose baseline is nearest. */
-function lineUnder({ bounds }: ReadLeader, lines: readonly PrintedLine[]): PrintedLine | null {
-  const distance = ({ baseline }: PrintedLine): number => Math.abs(bounds[3] - (baseline[0] + baseline[1]) / 2);
+function lineUnder({ bounds }: ReadLeader, lines: readonly HocrLine[]): HocrLine | null {
+  const distance = ({ baseline }: HocrLine): number => Math.abs(bounds[3] - (baseline[0] + baseline[1]) / 2);
   const fitting = lines.filter((line) => {
     const height = line.bounds[3] - line.bounds[1];
     return distance(line) < noise.leaderShift * height && line.bounds[2] < bounds[0] + noise.leaderOverlap * height;
@@ -92,10 +92,10 @@ function lineUnder({ bounds }: ReadLeader, lines: readonly PrintedLine[]): Print
   return fitting.toSorted((one, other) => distance(one) - distance(other))[0] ?? null;
 }
 
-function wordsOf({ bounds, dots, number }: ReadLeader): ReadWord[] {
-  return [{ text: '.'.repeat(Math.min(dots, noise.mostDots)), bounds, confidence: 1 }, ...number];
+function wordsOf({ bounds, dots, number }: ReadLeader): HocrWord[] {
+  return [{ text: '.'.repeat(Math.min(dots, noise.maxDots)), bounds, confidence: 1 }, ...number];
 }
 
-function byPlace(one: ReadWord, other: ReadWord): number {
+function byPlace(one: HocrWord, other: HocrWord): number {
   return one.bounds[0] - other.bounds[0];
 }

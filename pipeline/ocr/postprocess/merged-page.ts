@@ -1,18 +1,18 @@
-// The text layer of a page and what was recognised on it into one page model, each word keeping its source.
+// Merges a page's text layer and its OCR result into one page model; each word keeps its source.
 import type { PageJudgement } from '../../../extractors/judgement/judgement.ts';
 import type { Box, PageModel, Rule, TextSource, Word } from '../../../schemas/pages.ts';
 import type { OcrPage, OcrWord } from '../ocr-page.ts';
 import { turnedPage } from './page-rotation.ts';
-import { healedLayer } from './repaired-layer.ts';
+import { repairedLayer } from './repaired-layer.ts';
 
-/** Share of a recognised word that must lie under words of the layer to be one of them. */
+/** Share of an OCR word that must lie under words of the layer to be one of them. */
 const sameWord = 0.4;
-/** Points: a rule of the picture this close to a drawn one is that one. */
+/** Points: a rule of the image this close to a drawn one is that one. */
 const sameRule = 3;
 
 /**
- * Given a page as it was read, how it is judged, and what was recognised on it (null: nothing was asked for), the page
- * as everything after uses it. With `force` the recognised words count, however good the layer is.
+ * Returns the page model for the later stages. `found` is null if the page needed no OCR. With `force`, OCR words
+ * replace the text layer however good it is.
  */
 export function mergedPage(
   page: PageModel,
@@ -37,19 +37,21 @@ export function mergedPage(
   };
 }
 
-/** Words of both, those recognised with a certainty; where letters are broken, places and styles are those of the layer. */
+/**
+ * The merged words; only OCR words have a confidence. A layer with broken glyphs still supplies positions and styles.
+ */
 function wordsOf(layer: PageModel, judgement: PageJudgement, found: OcrPage, force: boolean): Word[] {
-  const inOwnLook = (word: OcrWord): Word => ({ ...word, style: word.style + layer.styles.length });
+  const inOwnStyle = (word: OcrWord): Word => ({ ...word, style: word.style + layer.styles.length });
   if (judgement.reason === 'broken-letters' && judgement.layer === 'false' && !force) {
-    const { words, beside } = healedLayer(layer, found.words);
-    return [...words, ...beside.map(inOwnLook)];
+    const { words, beside } = repairedLayer(layer, found.words);
+    return [...words, ...beside.map(inOwnStyle)];
   }
   const kept = keptWords(layer, judgement, force);
   const visible = kept.filter(({ hidden }) => hidden === undefined);
-  return [...kept, ...addedWords(layer, judgement, found, visible, force).map(inOwnLook)];
+  return [...kept, ...addedWords(layer, judgement, found, visible, force).map(inOwnStyle)];
 }
 
-/** Words of the layer that stay: none of a layer that is wrong, and of a page recognised by force those nobody sees. */
+/** The layer's words to keep: none if the layer is wrong, and only hidden ones under forced OCR. */
 function keptWords({ words }: PageModel, { layer, reason }: PageJudgement, force: boolean): Word[] {
   if (layer === 'false') return [];
   if (!force) return words;
@@ -63,7 +65,7 @@ function addedWords(
   visible: readonly Word[],
   force: boolean,
 ): OcrWord[] {
-  // Regions are those of the page before it was turned: where it was, the whole of it was a picture.
+  // Regions are those of the page before it was rotated: where it was, the whole of it was an image.
   const everywhere = force || layer !== 'partial' || turn !== 0;
   const whole: Box = [0, 0, width, height];
   return words.filter(
@@ -95,16 +97,16 @@ function isSameRule(one: Rule, other: Rule): boolean {
   );
 }
 
-/** A page on which nothing was found was recognised all the same: a blank sheet, or a picture. */
-function sourceOf(fromLayer: boolean, recognised: boolean): TextSource {
+/** A page without any words, such as a blank sheet or a photograph, counts as `ocr`. */
+function sourceOf(fromLayer: boolean, fromOcr: boolean): TextSource {
   if (!fromLayer) return 'ocr';
-  return recognised ? 'mixed' : 'text-layer';
+  return fromOcr ? 'mixed' : 'text-layer';
 }
 
 /** Mean over the letters, in hundredths; null without words. */
 function confidenceOf(words: readonly Word[]): number | null {
   const letters = words.reduce((sum, { text }) => sum + text.length, 0);
   if (letters === 0) return null;
-  const sure = words.reduce((sum, { text, confidence }) => sum + text.length * (confidence ?? 0), 0);
-  return Math.round((sure / letters) * 100) / 100;
+  const weighted = words.reduce((sum, { text, confidence }) => sum + text.length * (confidence ?? 0), 0);
+  return Math.round((weighted / letters) * 100) / 100;
 }

@@ -1,30 +1,30 @@
-// Letters of a page that no word covers → the numbers before lines, and the lines, that the recogniser passed over.
+// Reads the item numbers and lines that Tesseract's layout analysis skipped.
 //
-//    1.  Election of a chair       a column of numbers is taken for dirt
+//    1.  Election of a chair       a column of numbers is treated as noise
 //   ╶──╴ Bo Lund was elected.
 
-import type { DotBounds, PrintedLine, ReadWord } from '../engine/hocr.ts';
+import type { HocrLine, HocrWord, PixelBounds } from '../engine/hocr.ts';
 import type { Blob } from '../preprocess/blobs.ts';
-import { unread as t } from '../thresholds.ts';
+import { missedText as t } from '../thresholds.ts';
 
-/** Reads one part of the picture as one line; places are those of the picture. */
-export type PartReader = (part: DotBounds) => Promise<readonly PrintedLine[]>;
+/** Reads one part of the image as one line; positions are those of the image. */
+export type PartReader = (part: PixelBounds) => Promise<readonly HocrLine[]>;
 
-/** Given the lines of a page and its pieces of ink, returns the lines with what was passed over. `resolution` in dots per inch. */
-export async function withUnread(
-  lines: readonly PrintedLine[],
+/** Given the lines of a page and its blobs, returns the lines with what was skipped. `resolution` in dpi. */
+export async function withMissedText(
+  lines: readonly HocrLine[],
   blobs: readonly Blob[],
   resolution: number,
   read: PartReader,
-): Promise<readonly PrintedLine[]> {
-  const groups = letterGroups(lines, blobs, resolution).slice(0, t.mostParts);
-  const marks = new Map<PrintedLine, ReadWord[]>();
-  const lost: PrintedLine[] = [];
+): Promise<readonly HocrLine[]> {
+  const groups = letterGroups(lines, blobs, resolution).slice(0, t.maxParts);
+  const marks = new Map<HocrLine, HocrWord[]>();
+  const lost: HocrLine[] = [];
   for (const group of groups) {
     const bounds = boundsAround(group);
     const beside = lineBeside(bounds, lines);
     if (beside) marks.set(beside, [...(marks.get(beside) ?? []), ...(await markIn(bounds, beside, read))]);
-    else if (group.length >= t.lineLetters) lost.push(...(await read(bounds)).filter(isSure));
+    else if (group.length >= t.lineLetters) lost.push(...(await read(bounds)).filter(isConfident));
   }
   const marked = lines.map((line) => {
     const more = marks.get(line) ?? [];
@@ -33,20 +33,20 @@ export async function withUnread(
   return [...marked, ...lost];
 }
 
-/** Pieces of ink of the size of letters outside all words, those that follow each other on one level together. */
+/** Blobs of the size of letters outside all words, those that follow each other on one level together. */
 export function letterGroups(
-  lines: readonly PrintedLine[],
+  lines: readonly HocrLine[],
   blobs: readonly Blob[],
   resolution: number,
 ): readonly (readonly Blob[])[] {
   return groupsOf(unreadLetters(lines, blobs, resolution));
 }
 
-/** Pieces of ink of the size of letters outside all words. */
-function unreadLetters(lines: readonly PrintedLine[], blobs: readonly Blob[], resolution: number): readonly Blob[] {
-  const [short, tall] = [t.letter.least * resolution, t.letter.most * resolution];
+/** Blobs of the size of letters outside all words. */
+function unreadLetters(lines: readonly HocrLine[], blobs: readonly Blob[], resolution: number): readonly Blob[] {
+  const [short, tall] = [t.letter.min * resolution, t.letter.max * resolution];
   const words = lines.flatMap((line) => line.words.map(({ bounds }) => bounds)).toSorted((a, b) => a[1] - b[1]);
-  const highest = words.reduce((most, [, top, , bottom]) => Math.max(most, bottom - top), 0);
+  const highest = words.reduce((max, [, top, , bottom]) => Math.max(max, bottom - top), 0);
   return blobs.filter((blob) => {
     const [wide, high] = [blob.right - blob.left, blob.bottom - blob.top];
     if (high < short || high > tall || wide > tall) return false;
@@ -56,7 +56,7 @@ function unreadLetters(lines: readonly PrintedLine[], blobs: readonly Blob[], re
 }
 
 /** Given bounds from the topmost down, says whether a place lies in one of them; none is higher than `highest`. */
-function isCovered(words: readonly DotBounds[], x: number, y: number, highest: number): boolean {
+function isCovered(words: readonly PixelBounds[], x: number, y: number, highest: number): boolean {
   let [low, high] = [0, words.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -90,7 +90,7 @@ function groupsOf(letters: readonly Blob[]): readonly (readonly Blob[])[] {
   return groups;
 }
 
-function boundsAround(blobs: readonly Blob[]): DotBounds {
+function boundsAround(blobs: readonly Blob[]): PixelBounds {
   return [
     Math.min(...blobs.map(({ left }) => left)),
     Math.min(...blobs.map(({ top }) => top)),
@@ -99,8 +99,8 @@ function boundsAround(blobs: readonly Blob[]): DotBounds {
   ];
 }
 
-/** The line that begins behind a few letters, on their level. */
-function lineBeside([left, top, right, bottom]: DotBounds, lines: readonly PrintedLine[]): PrintedLine | null {
+/** The line that begins after a few letters, on their level. */
+function lineBeside([left, top, right, bottom]: PixelBounds, lines: readonly HocrLine[]): HocrLine | null {
   const high = bottom - top;
   if (right - left > t.markWidth * high) return null;
   const fitting = lines.filter(({ words, baseline }) => {
@@ -112,22 +112,26 @@ function lineBeside([left, top, right, bottom]: DotBounds, lines: readonly Print
 
 /** What is read between the letters and the line, where it is the number or letter of an entry. */
 async function markIn(
-  [left, top, right, bottom]: DotBounds,
-  line: PrintedLine,
+  [left, top, right, bottom]: PixelBounds,
+  line: HocrLine,
   read: PartReader,
-): Promise<readonly ReadWord[]> {
+): Promise<readonly HocrWord[]> {
   const high = bottom - top;
   const reach = Math.min(right + t.sign * high, (line.words[0]?.bounds[0] ?? right) - t.edge);
   const words = (await read([left, top, Math.round(Math.max(right, reach)), bottom])).flatMap((found) => found.words);
   const isMark = mark.test(words.map(({ text }) => text).join(' '));
-  return isMark && words.every(({ confidence }) => confidence >= t.sureMark) ? words : [];
+  return isMark && words.every(({ confidence }) => confidence >= t.minMarkConfidence) ? words : [];
 }
 
 const mark = /^\(?(?:§\s?)?(?:\d{1,3}(?:[.-]\d{1,2}){0,2}(?:[.-]?[a-h])?|[a-h]|[ivx]{1,4})(?:\s?§)?[.):]{0,2}$/iu;
 
-/** A line of words of which the recogniser is sure. */
-export function isSure({ words }: PrintedLine): boolean {
+/** A line of words of which OCR is confident. */
+export function isConfident({ words }: HocrLine): boolean {
   const letters = words.reduce((sum, { text }) => sum + text.length, 0);
-  const sure = words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0);
-  return letters >= t.lineLetters && sure >= t.sureLine * letters && words.some(({ text }) => /\p{L}{3}/u.test(text));
+  const weighted = words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0);
+  return (
+    letters >= t.lineLetters &&
+    weighted >= t.minLineConfidence * letters &&
+    words.some(({ text }) => /\p{L}{3}/u.test(text))
+  );
 }

@@ -1,6 +1,6 @@
-// A page that lies on its side or stands on its head into the same page as it is read.
+// Rotates the model of a sideways or upside-down page upright.
 //
-// Everything on it is turned with it, and so is `rotation`: a viewer that shows the page at that rotation shows it
+// Everything on it is rotated with it, and so is `rotation`: a viewer that shows the page at that rotation shows it
 // upright, with every box where it belongs.
 import type { Box, PageModel, Rule, Word } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
@@ -8,7 +8,7 @@ import type { QuarterTurn } from '../preprocess/grey-image.ts';
 
 type Point = readonly [number, number];
 
-/** Given a page as displayed, the page turned clockwise. */
+/** Given a page as displayed, the page rotated clockwise. */
 export function turnedPage(page: PageModel, turn: QuarterTurn): PageModel {
   if (turn === 0) return page;
   const { width, height } = page;

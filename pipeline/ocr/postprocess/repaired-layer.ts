@@ -1,65 +1,65 @@
-// A text layer with broken letters and what was recognised over it → words with the look of the one and the letters of both.
+// Repairs a text layer with a broken glyph map: positions and styles from the layer, characters from OCR.
 //
-//   layer       haf  möjligheten  at   39 §     places, sizes and weights are those of the print, some letters are not
-//   recognised  haft möjligheten  att  398      letters are those of the print, but for look-alikes
-//   healed      haft möjligheten  att  39 §
+//   layer       haf  möjligheten  at   39 §     positions, sizes and weights are those of the print, some letters are not
+//   OCR         haft möjligheten  att  398      letters are those of the print, but for look-alikes
+//   repaired    haft möjligheten  att  39 §
 import { picturesOf } from '../../../extractors/judgement/pictures.ts';
 import { judgementThresholds } from '../../../extractors/judgement/thresholds.ts';
 import { skeletonOf } from '../../../extractors/text/look-alikes.ts';
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import type { OcrWord } from '../ocr-page.ts';
-import { healing as t } from '../thresholds.ts';
+import { layerRepair as t } from '../thresholds.ts';
 
-/** Words of the layer and recognised words that stand at one place; either may be none. */
+/** Words of the layer and OCR words that stand at one place; either may be none. */
 interface Place {
   readonly layer: readonly Word[];
-  readonly recognised: readonly OcrWord[];
+  readonly ocr: readonly OcrWord[];
 }
 
-export interface Healed {
-  /** Words as the layer has them, and recognised ones in the look of the layer. */
+export interface RepairedLayer {
+  /** Words as the layer has them, and OCR ones in the font style of the layer. */
   readonly words: readonly (Word | OcrWord)[];
-  /** Recognised words beside the layer, in their own look. */
+  /** OCR words beside the layer, in their own font style. */
   readonly beside: readonly OcrWord[];
 }
 
-/** Given a page whose layer has broken letters, and the words recognised on it, both as the page is displayed. */
-export function healedLayer(page: PageModel, recognised: readonly OcrWord[]): Healed {
+/** Given a page whose layer has broken letters, and the words read by OCR on it, both as the page is displayed. */
+export function repairedLayer(page: PageModel, ocr: readonly OcrWord[]): RepairedLayer {
   const visible = page.words.filter(({ hidden, turned }) => hidden === undefined && !turned);
-  const places = placesOf(page, visible, recognised);
+  const places = placesOf(page, visible, ocr);
   const trusted = trustedLetters(page, places);
   const kept = new Set(places.filter((place) => place.layer.length > 0 && isRight(page, place, trusted)));
   const letters = (some: Iterable<Place>): number =>
     [...some].reduce((sum, { layer }) => sum + joined(layer).length, 0);
-  const readable = letters(kept) >= t.readable * letters(places.filter((place) => place.recognised.length > 0));
+  const readable = letters(kept) >= t.readable * letters(places.filter((place) => place.ocr.length > 0));
   const words = places.flatMap((place) => {
     if (kept.has(place)) return place.layer;
-    if (place.recognised.length === 0) return readable ? place.layer : [];
-    return place.layer.length === 0 ? [] : inLookOf(place);
+    if (place.ocr.length === 0) return readable ? place.layer : [];
+    return place.layer.length === 0 ? [] : inStyleOf(place);
   });
-  const alone = places.flatMap(({ layer, recognised: read }) => (layer.length === 0 ? read : []));
-  return { words, beside: withoutPictures(page, alone) };
+  const alone = places.flatMap(({ layer, ocr: read }) => (layer.length === 0 ? read : []));
+  return { words, beside: withoutImages(page, alone) };
 }
 
-/** What a small picture shows, a logo as a rule, is not read: nor is it on pages with a layer that is right. */
-function withoutPictures(page: PageModel, words: readonly OcrWord[]): readonly OcrWord[] {
-  const pictures = picturesOf(page);
-  if (pictures.share >= judgementThresholds.mainPicture) return words;
-  return words.filter(({ box }) => !pictures.covers(box));
+/** What a small image shows, a logo as a rule, is not read: nor is it on pages with a layer that is right. */
+function withoutImages(page: PageModel, words: readonly OcrWord[]): readonly OcrWord[] {
+  const images = picturesOf(page);
+  if (images.share >= judgementThresholds.mainPicture) return words;
+  return words.filter(({ box }) => !images.covers(box));
 }
 
 function joined(words: readonly Pick<Word, 'text'>[]): string {
   return words.map(({ text }) => text).join('');
 }
 
-/** Words of both kinds by place: those that overlap on one line belong together, however each side parts them. */
-function placesOf(page: PageModel, layer: readonly Word[], recognised: readonly OcrWord[]): readonly Place[] {
+/** Words of both kinds by place: those that overlap on one line belong together, however each side splits them. */
+function placesOf(page: PageModel, layer: readonly Word[], ocr: readonly OcrWord[]): readonly Place[] {
   const byHeight = layer.toSorted((a, b) => a.baseline - b.baseline);
   const beginnings = byHeight.map(({ baseline }) => baseline);
-  const groups = new Map<Word, { layer: Word[]; recognised: OcrWord[] }>();
-  for (const word of layer) groups.set(word, { layer: [word], recognised: [] });
+  const groups = new Map<Word, { layer: Word[]; ocr: OcrWord[] }>();
+  for (const word of layer) groups.set(word, { layer: [word], ocr: [] });
   const alone: Place[] = [];
-  for (const word of recognised) {
+  for (const word of ocr) {
     const reach = t.sameLine * word.box[3];
     const from = firstFrom(beginnings, word.baseline - reach);
     const under: Word[] = [];
@@ -68,8 +68,8 @@ function placesOf(page: PageModel, layer: readonly Word[], recognised: readonly 
       if (other && overlap(other, word) >= t.samePlace * Math.min(other.box[2], word.box[2])) under.push(other);
     }
     const group = joinedGroup(groups, under);
-    if (group) group.recognised.push(word);
-    else alone.push({ layer: [], recognised: [word] });
+    if (group) group.ocr.push(word);
+    else alone.push({ layer: [], ocr: [word] });
   }
   const order = new Map(page.words.map((word, index) => [word, index]));
   const found = [...new Set(groups.values())];
@@ -77,12 +77,12 @@ function placesOf(page: PageModel, layer: readonly Word[], recognised: readonly 
   return [...found, ...alone];
 }
 
-/** Index of the first of rising values that is not below `least`. */
-function firstFrom(rising: readonly number[], least: number): number {
+/** Index of the first of rising values that is not below `min`. */
+function firstFrom(rising: readonly number[], min: number): number {
   let [low, high] = [0, rising.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((rising[middle] ?? 0) < least) low = middle + 1;
+    if ((rising[middle] ?? 0) < min) low = middle + 1;
     else high = middle;
   }
   return low;
@@ -92,7 +92,7 @@ function overlap({ box: [left, , width] }: Word, { box: [from, , wide] }: OcrWor
   return Math.min(left + width, from + wide) - Math.max(left, from);
 }
 
-type Group = { layer: Word[]; recognised: OcrWord[] };
+type Group = { layer: Word[]; ocr: OcrWord[] };
 
 /** The one group of all these words; null for none. */
 function joinedGroup(groups: Map<Word, Group>, words: readonly Word[]): Group | null {
@@ -100,7 +100,7 @@ function joinedGroup(groups: Map<Word, Group>, words: readonly Word[]): Group | 
   if (!first) return null;
   for (const other of others) {
     first.layer.push(...other.layer);
-    first.recognised.push(...other.recognised);
+    first.ocr.push(...other.ocr);
     for (const word of other.layer) groups.set(word, first);
   }
   return first;
@@ -112,7 +112,7 @@ type Agreement = Map<string, { seen: number; same: number }>;
 function trustedLetters(page: PageModel, places: readonly Place[]): (word: Word, letter: string) => number | null {
   const agreement: Agreement = new Map();
   for (const place of places) {
-    const read = [...joined(place.recognised)];
+    const read = [...joined(place.ocr)];
     if (place.layer.length === 0 || read.length !== [...joined(place.layer)].length) continue;
     lettersOf(page, place.layer).forEach(({ key, letter }, at) => {
       const tally = agreement.get(key) ?? { seen: 0, same: 0 };
@@ -133,13 +133,13 @@ function keyOf(page: PageModel, { style }: Word, letter: string): string {
   return `${page.styles[style]?.font ?? ''} ${letter}`;
 }
 
-/** True where the layer's letters are those of the print: recognised alike, but for slips of the recogniser. */
+/** True if the layer agrees with OCR, apart from typical OCR errors. */
 function isRight(
   page: PageModel,
-  { layer, recognised }: Place,
+  { layer, ocr }: Place,
   trusted: (word: Word, letter: string) => number | null,
 ): boolean {
-  const [own, read] = [joined(layer), joined(recognised)];
+  const [own, read] = [joined(layer), joined(ocr)];
   if (own === read) return true;
   if (read === '' || [...own].length !== [...read].length) return false;
   const others = [...read];
@@ -156,15 +156,15 @@ function isRight(
 
 const isLetters = /^\p{L}{2}$/u;
 
-/** What recognisers, whose language data do not have the sign §, read for it. */
+/** What Tesseract reads for § when the language data lacks it. */
 const readForSection = /^[3568&$Ss]$/u;
 
-/** Recognised words at the height and in the look of the layer's words under them. */
-function inLookOf({ layer, recognised }: Place): OcrWord[] {
-  return recognised.map((word, at) => {
+/** OCR words at the height and in the font style of the layer's words under them. */
+function inStyleOf({ layer, ocr }: Place): OcrWord[] {
+  return ocr.map((word, at) => {
     const under = layer.toSorted((a, b) => overlap(b, word) - overlap(a, word))[0] ?? layer[0];
     if (!under) return word;
-    const [x, , width] = layer.length === recognised.length ? (layer[at]?.box ?? word.box) : word.box;
+    const [x, , width] = layer.length === ocr.length ? (layer[at]?.box ?? word.box) : word.box;
     const box: Word['box'] = [x, under.box[1], width, under.box[3]];
     return { ...word, box, baseline: under.baseline, style: under.style };
   });

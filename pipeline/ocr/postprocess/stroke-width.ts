@@ -1,23 +1,23 @@
-// Words in a picture into the width of their strokes, and so into bold or not.
+// Detects bold words by their stroke width.
 
-import type { DotBounds, PrintedLine } from '../engine/hocr.ts';
+import type { HocrLine, PixelBounds } from '../engine/hocr.ts';
 import { type GreyImage, white } from '../preprocess/grey-image.ts';
 import { strokes as t } from '../thresholds.ts';
 
-/** Given lines and the size of each in dots, for each word whether it is bold. */
+/** Given lines and the size of each in pixels, for each word whether it is bold. */
 export function boldWords(
-  lines: readonly PrintedLine[],
+  lines: readonly HocrLine[],
   sizes: readonly number[],
-  picture: GreyImage,
+  image: GreyImage,
 ): readonly (readonly boolean[])[] {
   const widths = lines.map(({ words }, index) =>
-    words.map(({ bounds }) => strokeWidth(picture, bounds) / Math.max(1, sizes[index] ?? 1)),
+    words.map(({ bounds }) => strokeWidth(image, bounds) / Math.max(1, sizes[index] ?? 1)),
   );
   const usual = usualWidth(lines, widths);
   return lines.map(({ words }, index) => {
     const plain = words.map((_, at) => (widths[index]?.[at] ?? 0) > usual * t.bold);
     const bold = words.map(({ text }, at) =>
-      lettersIn(text) >= t.leastLetters ? (plain[at] ?? false) : likeOthers(words, plain, at),
+      lettersIn(text) >= t.minLetters ? (plain[at] ?? false) : likeOthers(words, plain, at),
     );
     return isBoldAsWhole(words, bold, widths[index] ?? [], usual) ? words.map(() => true) : bold;
   });
@@ -28,7 +28,7 @@ export function boldWords(
  * mark. A label and the lead of a paragraph are bold alone, and end in a stop or colon.
  */
 function isBoldAsWhole(
-  words: PrintedLine['words'],
+  words: HocrLine['words'],
   bold: readonly boolean[],
   widths: readonly number[],
   usual: number,
@@ -43,16 +43,16 @@ function isBoldAsWhole(
 }
 
 /** Of all letters of the page, the width that half of them stay below. */
-function usualWidth(lines: readonly PrintedLine[], widths: readonly (readonly number[])[]): number {
+function usualWidth(lines: readonly HocrLine[], widths: readonly (readonly number[])[]): number {
   const all = lines.flatMap(({ words }, index) =>
     words.flatMap(({ text }, at) => Array.from({ length: lettersIn(text) }, () => widths[index]?.[at] ?? 0)),
   );
   return median(all);
 }
 
-function likeOthers(words: PrintedLine['words'], bold: readonly boolean[], at: number): boolean {
-  const next = words.findIndex(({ text }, index) => index > at && lettersIn(text) >= t.leastLetters);
-  const before = words.findLastIndex(({ text }, index) => index < at && lettersIn(text) >= t.leastLetters);
+function likeOthers(words: HocrLine['words'], bold: readonly boolean[], at: number): boolean {
+  const next = words.findIndex(({ text }, index) => index > at && lettersIn(text) >= t.minLetters);
+  const before = words.findLastIndex(({ text }, index) => index < at && lettersIn(text) >= t.minLetters);
   if (next < 0 && before < 0) return bold[at] ?? false;
   return (next < 0 || (bold[next] ?? false)) && (before < 0 || (bold[before] ?? false));
 }
@@ -61,13 +61,13 @@ function lettersIn(text: string): number {
   return text.match(/[\p{L}\p{N}]/gu)?.length ?? 0;
 }
 
-/** Ink in a run across a stroke, grey counted as a part of it: half of all runs have less. In dots. */
-function strokeWidth({ width, height, dots }: GreyImage, [left, top, right, bottom]: DotBounds): number {
+/** Ink in a run across a stroke, grey counted as a part of it: half of all runs have less. In pixels. */
+function strokeWidth({ width, height, pixels }: GreyImage, [left, top, right, bottom]: PixelBounds): number {
   const runs: number[] = [];
   for (let y = Math.max(0, top); y < Math.min(height, bottom); y += 1) {
     let [ink, darkest] = [0, 0];
     for (let x = Math.max(0, left); x <= Math.min(width - 1, right); x += 1) {
-      const dark = white - (dots[y * width + x] ?? white);
+      const dark = white - (pixels[y * width + x] ?? white);
       if (dark >= faint && x < right) {
         ink += dark;
         darkest = Math.max(darkest, dark);

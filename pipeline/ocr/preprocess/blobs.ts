@@ -1,13 +1,13 @@
-// Ink into its connected pieces: the dots, letters and lines of a page.
+// Finds the connected components (blobs) of a binary image.
 import { type Ink, rowOf } from './ink.ts';
 
-/** A piece of connected ink; edges in dots, `right` and `bottom` exclusive. */
+/** A piece of connected ink; edges in pixels, `right` and `bottom` exclusive. */
 export interface Blob {
   left: number;
   top: number;
   right: number;
   bottom: number;
-  /** Dots of ink. */
+  /** Pixels of ink. */
   ink: number;
 }
 
@@ -25,7 +25,7 @@ interface Pieces {
   readonly parents: number[];
 }
 
-/** Pieces that touch at a corner are one. In the order of their topmost, then leftmost dot. */
+/** Pieces that touch at a corner are one. In the order of their topmost, then leftmost pixel. */
 export function blobsOf(ink: Ink): readonly Blob[] {
   const pieces: Pieces = { blobs: [], parents: [] };
   let above = emptyRow(ink);
@@ -39,16 +39,16 @@ export function blobsOf(ink: Ink): readonly Blob[] {
 }
 
 function emptyRow({ width }: Ink): Row {
-  const most = (width >> 1) + 1;
-  return { starts: new Int32Array(most), ends: new Int32Array(most), pieces: new Int32Array(most), count: 0 };
+  const max = (width >> 1) + 1;
+  return { starts: new Int32Array(max), ends: new Int32Array(max), pieces: new Int32Array(max), count: 0 };
 }
 
 function findRuns(ink: Ink, y: number, row: Row): void {
-  const dots = rowOf(ink, y);
+  const pixels = rowOf(ink, y);
   row.count = 0;
-  for (let at = dots.indexOf(1); at !== -1; at = dots.indexOf(1, at)) {
+  for (let at = pixels.indexOf(1); at !== -1; at = pixels.indexOf(1, at)) {
     row.starts[row.count] = at;
-    while (dots[at] === 1) at += 1;
+    while (pixels[at] === 1) at += 1;
     row.ends[row.count] = at;
     row.count += 1;
   }

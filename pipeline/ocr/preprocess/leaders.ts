@@ -1,16 +1,16 @@
-// Rows of dots between a title and its page number into words, and out of the picture: they confuse recognisers.
+// Finds and erases the dot leaders between a title and its page number, which confuse Tesseract.
 
-import type { DotBounds } from '../engine/hocr.ts';
+import type { PixelBounds } from '../engine/hocr.ts';
 import { leaders as t } from '../thresholds.ts';
 import type { Blob } from './blobs.ts';
 import { type GreyImage, white } from './grey-image.ts';
 
 export interface Leader {
-  readonly bounds: DotBounds;
+  readonly bounds: PixelBounds;
   /** How many dots it has. */
   readonly dots: number;
   /** Where the number after it stands; null if it leads nowhere. */
-  readonly target: DotBounds | null;
+  readonly target: PixelBounds | null;
 }
 
 /**
@@ -25,24 +25,24 @@ export function leadersOf(blobs: readonly Blob[], resolution: number): readonly 
     .map((row) => leaderOf(row, letters, resolution));
 }
 
-/** The picture without them and the numbers after them: numbers alone in a column are taken for dirt. */
-export function withoutLeaders(picture: GreyImage, leaders: readonly Leader[]): GreyImage {
+/** The image without them and the numbers after them: numbers alone in a column are treated as noise. */
+export function withoutLeaders(image: GreyImage, leaders: readonly Leader[]): GreyImage {
   return erased(
-    picture,
+    image,
     leaders.flatMap(({ bounds, target }) => (target === null ? [bounds] : [bounds, target])),
   );
 }
 
-/** The picture with some parts white. */
-export function erased({ width, height, dots }: GreyImage, parts: readonly DotBounds[]): GreyImage {
-  if (parts.length === 0) return { width, height, dots };
-  const result = dots.slice();
+/** The image with some parts white. */
+export function erased({ width, height, pixels }: GreyImage, parts: readonly PixelBounds[]): GreyImage {
+  if (parts.length === 0) return { width, height, pixels };
+  const result = pixels.slice();
   for (const [left, top, right, bottom] of parts) {
     const [from, to] = [Math.max(0, left - t.halo), Math.min(width, right + t.halo)];
     for (let y = Math.max(0, top - t.halo); y < Math.min(height, bottom + t.halo); y += 1)
       result.fill(white, y * width + from, y * width + to);
   }
-  return { width, height, dots: result };
+  return { width, height, pixels: result };
 }
 
 function isDot({ left, top, right, bottom, ink }: Blob, resolution: number): boolean {
@@ -88,7 +88,7 @@ function rowsOfDots(dots: readonly Blob[]): readonly (readonly Blob[])[] {
     }
   }
   rows.push(row);
-  return rows.filter(({ length }) => length >= t.leastDots);
+  return rows.filter(({ length }) => length >= t.minDots);
 }
 
 function leaderOf(row: readonly Blob[], letters: readonly Blob[], resolution: number): Leader {
@@ -105,11 +105,11 @@ function leaderOf(row: readonly Blob[], letters: readonly Blob[], resolution: nu
 }
 
 function isLetter({ left, top, right, bottom }: Blob, resolution: number): boolean {
-  const [short, tall] = [t.letter.least * resolution, t.letter.most * resolution];
+  const [short, tall] = [t.letter.min * resolution, t.letter.max * resolution];
   return bottom - top >= short && bottom - top <= tall && right - left <= tall;
 }
 
-function boundsAround(blobs: readonly Blob[]): DotBounds {
+function boundsAround(blobs: readonly Blob[]): PixelBounds {
   return [
     Math.min(...blobs.map(({ left }) => left)),
     Math.min(...blobs.map(({ top }) => top)),

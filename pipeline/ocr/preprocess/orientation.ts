@@ -1,7 +1,7 @@
-// A placed picture into the quarter turn that makes it upright.
+// Detects the rotation, in quarter turns, that makes an image upright.
 
 import type { Engine } from '../engine/engine.ts';
-import type { PrintedLine } from '../engine/hocr.ts';
+import type { HocrLine } from '../engine/hocr.ts';
 import type { OcrLanguage } from '../languages.ts';
 import { skews, orientation as t } from '../thresholds.ts';
 import { blobsOf } from './blobs.ts';
@@ -12,7 +12,7 @@ import { erased, leadersOf } from './leaders.ts';
 import { halved } from './resize.ts';
 import { type Slope, slopeOf } from './skew.ts';
 
-/** How a picture is read, for trying. */
+/** The engine and settings for the OCR passes on one page. */
 export interface Reading {
   readonly engine: Engine;
   readonly resolution: number;
@@ -20,60 +20,60 @@ export interface Reading {
 }
 
 export interface Slopes {
-  /** Of the lines across the picture. */
+  /** Of the lines across the image. */
   readonly across: Slope;
-  /** Of the lines across the picture once it is turned clockwise by 90°. */
+  /** Of the lines across the image once it is rotated clockwise by 90°. */
   readonly down: Slope;
 }
 
-/** Slopes are looked for in a small picture: the large one has no more of them. */
-export function slopesOf(picture: GreyImage, resolution: number): Slopes {
-  if (resolution > skews.fine) return slopesOf(halved(picture), resolution / 2);
-  const ink = inkOf(picture);
+/** Estimates skew on a downscaled image, which is faster and sufficient. */
+export function slopesOf(image: GreyImage, resolution: number): Slopes {
+  if (resolution > skews.fine) return slopesOf(halved(image), resolution / 2);
+  const ink = inkOf(image);
   return { across: slopeOf(ink, resolution), down: slopeOf(turned(ink, 90), resolution) };
 }
 
-/** True where lines run up and down the picture, not across it. */
-export function liesSideways({ across, down }: Slopes): boolean {
+/** True where lines run up and down the image, not across it. */
+export function isSideways({ across, down }: Slopes): boolean {
   return down.sharpness > across.sharpness * t.sideways;
 }
 
-/** Whether a picture reads better as it is (0) or upside down (180): a strip of it is tried both ways. */
-export async function wayUp(picture: GreyImage, reading: Reading): Promise<0 | 180> {
-  const dots = leadersOf(blobsOf(inkOf(picture)), reading.resolution).map(({ bounds }) => bounds);
-  const strip = fullestStrip(erased(picture, dots), Math.round(reading.resolution * t.strip));
-  const upright = certaintyOf(await readStrip(strip, reading));
+/** Whether an image reads better as it is (0) or upside down (180): a strip of it is tried both ways. */
+export async function detectRotation(image: GreyImage, reading: Reading): Promise<0 | 180> {
+  const leaders = leadersOf(blobsOf(inkOf(image)), reading.resolution).map(({ bounds }) => bounds);
+  const strip = fullestStrip(erased(image, leaders), Math.round(reading.resolution * t.strip));
+  const upright = confidenceOf(await readStrip(strip, reading));
   // Confidence is at most 1, so a second pass could not win.
   if (upright + t.margin >= 1) return 0;
-  const overturned = certaintyOf(await readStrip(turned(strip, 180), reading));
-  return overturned > upright + t.margin ? 180 : 0;
+  const upsideDown = confidenceOf(await readStrip(turned(strip, 180), reading));
+  return upsideDown > upright + t.margin ? 180 : 0;
 }
 
-/** True where words are so uncertain that the page may stand on its head. */
-export function mayStandOnHead(lines: readonly PrintedLine[]): boolean {
-  return lettersOf(lines) >= t.leastLetters && certaintyOf(lines) < t.doubtful;
+/** True where words are so uncertain that the page may be upside down. */
+export function mayBeUpsideDown(lines: readonly HocrLine[]): boolean {
+  return lettersOf(lines) >= t.minLetters && confidenceOf(lines) < t.doubtful;
 }
 
-function readStrip(strip: GreyImage, { engine, resolution, languages }: Reading): Promise<readonly PrintedLine[]> {
+function readStrip(strip: GreyImage, { engine, resolution, languages }: Reading): Promise<readonly HocrLine[]> {
   return engine.read(strip, resolution, languages);
 }
 
 /** Rows with the most ink: lines of text, whatever the page has besides. */
-function fullestStrip(picture: GreyImage, rows: number): GreyImage {
-  const { width, height, dots } = picture;
-  if (rows >= height) return picture;
-  const inRow = inkInRows(inkOf(picture));
+function fullestStrip(image: GreyImage, rows: number): GreyImage {
+  const { width, height, pixels } = image;
+  if (rows >= height) return image;
+  const inRow = inkInRows(inkOf(image));
   let [sum, best, top] = [0, -1, 0];
   for (let y = 0; y < height; y += 1) {
     sum += (inRow[y] ?? 0) - (inRow[y - rows] ?? 0);
     if (y >= rows && sum > best) [best, top] = [sum, y - rows];
   }
-  return { width, height: rows, dots: dots.slice(top * width, (top + rows) * width) };
+  return { width, height: rows, pixels: pixels.slice(top * width, (top + rows) * width) };
 }
 
-function inkInRows({ width, height, dots }: Ink): Uint32Array {
+function inkInRows({ width, height, pixels }: Ink): Uint32Array {
   const counts = new Uint32Array(height);
-  for (let at = dots.indexOf(1); at !== -1; at = dots.indexOf(1, at + 1)) {
+  for (let at = pixels.indexOf(1); at !== -1; at = pixels.indexOf(1, at + 1)) {
     const row = Math.floor(at / width);
     counts[row] = (counts[row] ?? 0) + 1;
   }
@@ -81,12 +81,12 @@ function inkInRows({ width, height, dots }: Ink): Uint32Array {
 }
 
 /** Mean over the letters, 0..1. */
-function certaintyOf(lines: readonly PrintedLine[]): number {
+function confidenceOf(lines: readonly HocrLine[]): number {
   const words = lines.flatMap((line) => line.words);
-  const sure = words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0);
-  return sure / Math.max(1, lettersOf(lines));
+  const weighted = words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0);
+  return weighted / Math.max(1, lettersOf(lines));
 }
 
-function lettersOf(lines: readonly PrintedLine[]): number {
+function lettersOf(lines: readonly HocrLine[]): number {
   return lines.reduce((sum, { words }) => sum + words.reduce((letters, { text }) => letters + text.length, 0), 0);
 }

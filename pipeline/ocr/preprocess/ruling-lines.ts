@@ -1,11 +1,11 @@
-// The ink of a page into its drawn lines: borders of tables, lines under headings.
+// Finds ruling lines in a binary image: table borders and underlines.
 import type { Rule } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
 import { type PlacedImage, pointOf } from '../render/placed-image.ts';
-import { pictureRules as t } from '../thresholds.ts';
+import { rulingLines as t } from '../thresholds.ts';
 import type { Ink } from './ink.ts';
 
-/** A stretch of ink along one axis, in dots: `from` to `to`, and across it `near` to `far`; ends exclusive. */
+/** A stretch of ink along one axis, in pixels: `from` to `to`, and across it `near` to `far`; ends exclusive. */
 interface Bar {
   from: number;
   to: number;
@@ -13,15 +13,15 @@ interface Bar {
   far: number;
 }
 
-/** Given the ink of a placed picture, its rules in points: level ones first, then upright ones. */
-export function rulesInPicture(ink: Ink, placed: PlacedImage): Rule[] {
-  const { width, height, dots } = ink;
-  const rows: Lines = { dots, lines: height, length: width, step: 1, stride: width };
-  const columns: Lines = { dots, lines: width, length: height, step: width, stride: 1 };
+/** Given the ink of a placed image, its rules in points: level ones first, then upright ones. */
+export function rulesInImage(ink: Ink, placed: PlacedImage): Rule[] {
+  const { width, height, pixels } = ink;
+  const rows: Lines = { pixels, lines: height, length: width, step: 1, stride: width };
+  const columns: Lines = { pixels, lines: width, length: height, step: width, stride: 1 };
   const level = barsOf(rows, placed.scaleX, placed.scaleY, t.level).map((bar) => ruleOf(bar, placed, true));
   const bars = barsOf(columns, placed.scaleY, placed.scaleX, t.upright);
   const upright = bars.map((bar) => ruleOf(bar, placed, false)).filter((rule) => isBorder(rule, level));
-  return [...level, ...upright].slice(0, t.most);
+  return [...level, ...upright].slice(0, t.max);
 }
 
 /** Short upright strokes are letters, unless they meet a level rule. */
@@ -60,36 +60,42 @@ function barsOf(ink: Lines, along: number, across: number, shape: BarShape): rea
 
 /** In points. */
 interface BarShape {
-  /** Shortest run of ink in one row of dots. */
+  /** Shortest run of ink in one row of pixels. */
   readonly run: number;
   readonly length: number;
   readonly thickness: number;
 }
 
-/** Ink line by line, across the picture or down it: from one dot of a line to the next it is `step`, between lines `stride`. */
+/**
+ * Ink line by line, across the image or down it: from one pixel of a line to the next it is `step`, between lines
+ * `stride`.
+ */
 interface Lines {
-  readonly dots: Uint8Array;
+  readonly pixels: Uint8Array;
   readonly lines: number;
   readonly length: number;
   readonly step: number;
   readonly stride: number;
 }
 
-/** Runs of ink of at least `least` dots in a line: each has ink at some multiple of that length, so no more is looked at. */
+/**
+ * Runs of ink of at least `min` pixels in a line: each has ink at some multiple of that length, so no more is looked
+ * at.
+ */
 function longRuns(
-  { dots, length, step, stride }: Lines,
+  { pixels, length, step, stride }: Lines,
   line: number,
-  least: number,
+  min: number,
 ): readonly (readonly [number, number])[] {
   const runs: (readonly [number, number])[] = [];
-  const pitch = Math.max(1, Math.floor(least));
-  const isInk = (place: number): boolean => dots[line * stride + place * step] === 1;
+  const pitch = Math.max(1, Math.floor(min));
+  const isInk = (place: number): boolean => pixels[line * stride + place * step] === 1;
   for (let place = pitch - 1; place < length; place += pitch) {
     if (!isInk(place)) continue;
     let [from, to] = [place, place + 1];
     while (from > 0 && isInk(from - 1)) from -= 1;
     while (to < length && isInk(to)) to += 1;
-    if (to - from >= least) runs.push([from, to]);
+    if (to - from >= min) runs.push([from, to]);
     while (place + pitch < to) place += pitch;
   }
   return runs;

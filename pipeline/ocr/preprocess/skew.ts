@@ -1,4 +1,4 @@
-// The ink of a page into how far its lines fall, and whether they run across it or up and down.
+// Estimates the skew of text lines from projection profiles.
 
 import { skews } from '../thresholds.ts';
 import { type Ink, rowOf } from './ink.ts';
@@ -6,7 +6,7 @@ import { type Ink, rowOf } from './ink.ts';
 export interface Slope {
   /** Degrees by which lines fall to the right; 0 where there are too few to tell. */
   readonly degrees: number;
-  /** How sharply lines part from the space between them; to be compared with that of the page turned by 90°. */
+  /** How sharply lines separate from the space between them; to be compared with that of the page rotated by 90°. */
   readonly sharpness: number;
 }
 
@@ -14,30 +14,30 @@ export interface Slope {
  *     ▁▂▁▁▂▁▁  lower edges of letters, gathered along lines of one slope: level lines give few high peaks,
  *     ▁▁▂▁▂▁▁  wrong slopes many low ones (W. Postl, 1986)
  *
- * `resolution` in dots per inch.
+ * `resolution` in dpi.
  */
 export function slopeOf(ink: Ink, resolution: number): Slope {
   const edges = lowerEdges(ink, skews.longestEdge * resolution);
-  const dots = dotsOf(edges);
-  if (dots < skews.leastEdges) return { degrees: 0, sharpness: 0 };
-  const sharp = (degrees: number): number => sharpnessAt(edges, ink, degrees) / dots ** 2;
-  const coarse = sharpest(0, skews.most, skews.coarseStep, sharp);
+  const pixels = pixelCount(edges);
+  if (pixels < skews.minEdges) return { degrees: 0, sharpness: 0 };
+  const sharp = (degrees: number): number => sharpnessAt(edges, ink, degrees) / pixels ** 2;
+  const coarse = sharpest(0, skews.max, skews.coarseStep, sharp);
   const fine = sharpest(coarse, skews.coarseStep, skews.fineStep, sharp);
-  return { degrees: Math.abs(fine) < skews.least ? 0 : fine, sharpness: sharp(fine) };
+  return { degrees: Math.abs(fine) < skews.min ? 0 : fine, sharpness: sharp(fine) };
 }
 
 function sharpest(middle: number, reach: number, step: number, sharp: (degrees: number) => number): number {
-  let [best, most] = [middle, -1];
+  let [best, max] = [middle, -1];
   const steps = Math.round(reach / step);
   for (let index = -steps; index <= steps; index += 1) {
     const degrees = Math.round((middle + index * step) * 100) / 100;
     const found = sharp(degrees);
-    if (found > most) [best, most] = [degrees, found];
+    if (found > max) [best, max] = [degrees, found];
   }
   return best;
 }
 
-/** Runs of ink with paper below, three numbers each: where its middle is, x and y, and how many dots it has. */
+/** Runs of ink with paper below, three numbers each: where its middle is, x and y, and how many pixels it has. */
 type Edges = Int32Array;
 
 /** Without those of drawn lines: runs longer than a letter is wide. */
@@ -55,10 +55,10 @@ function lowerEdges(ink: Ink, longest: number): Edges {
   return new Int32Array(edges);
 }
 
-function dotsOf(edges: Edges): number {
-  let dots = 0;
-  for (let index = 2; index < edges.length; index += 3) dots += edges[index] ?? 0;
-  return dots;
+function pixelCount(edges: Edges): number {
+  let pixels = 0;
+  for (let index = 2; index < edges.length; index += 3) pixels += edges[index] ?? 0;
+  return pixels;
 }
 
 function sharpnessAt(edges: Edges, { width, height }: Ink, degrees: number): number {

@@ -1,9 +1,9 @@
-// The head of a JPEG file into the size of its picture, and where it keeps a colour profile.
+// Reads the size and the colour profile offsets from a JPEG header.
 
 export interface JpegFrame {
   readonly width: number;
   readonly height: number;
-  /** Places of the marker segments with a colour profile: a PDF says itself what the colours of its pictures are. */
+  /** Positions of the marker segments with a colour profile: a PDF says itself what the colours of its images are. */
   readonly profiles: readonly number[];
 }
 
@@ -16,7 +16,7 @@ const notFrames: ReadonlySet<number> = new Set([0xc4, 0xc8, 0xcc]);
  *     FF D8 | FF E0 length … | FF E2 length … | FF C0 length precision height width …
  *             a segment: its length counts its own two bytes
  *
- * Null if there is no whole frame header, or its height is left to be told later.
+ * Null if there is no whole frame header, or its height is left to be determined later.
  */
 export function jpegFrame(bytes: Uint8Array): JpegFrame | null {
   if (bytes[0] !== 0xff || bytes[1] !== markers.start) return null;

@@ -1,12 +1,12 @@
-// A page's drawing instructions into what is painted on it: how many images, how fine, and whether that is all.
+// Summarises a page's operator list: its images, and whether anything else is painted.
 import { OPS } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import { type Bounds, boundsOf, compose, imageOf, type Matrix, matrixOf } from '../../pdf/matrix.ts';
-import { pictures } from '../thresholds.ts';
+import { rendering } from '../thresholds.ts';
 
 export interface PaintedImage {
   /** Name under which pdf.js holds its pixels; null for masks and images within the instructions. */
   readonly name: string | null;
-  /** In dots. */
+  /** In pixels. */
   readonly width: number;
   readonly height: number;
   /** From the unit square (origin bottom left) to display points. */
@@ -21,7 +21,7 @@ export interface Instructions {
 
 export interface PagePaint {
   readonly images: readonly PaintedImage[];
-  /** Images in all: scanners part pages into strips and letters, which pdf.js paints in groups. */
+  /** Images in all: scanners split pages into strips and letters, which pdf.js paints in groups. */
   readonly imageCount: number;
   /** True if anything but images is painted: text that shows, lines, areas, shadings; or if something is cut off. */
   readonly other: boolean;
@@ -123,7 +123,7 @@ function path(walk: Walk, [painting, , bounds]: readonly unknown[]): void {
 }
 
 function covers([left, top, right, bottom]: Bounds, page: Bounds): boolean {
-  const margin = pictures.clipMargin;
+  const margin = rendering.clipMargin;
   return left <= page[0] + margin && top <= page[1] + margin && right >= page[2] - margin && bottom >= page[3] - margin;
 }
 

@@ -1,4 +1,4 @@
-// The bytes of a PDF into a document whose pages can be drawn.
+// Opens a PDF for rendering.
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,18 +9,18 @@ import {
   VerbosityLevel,
 } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import type { OcrLimits } from '../../limits.ts';
-import { offerDecoder, takingJpegs } from '../../pdf/patches/native-jpeg.ts';
-import { pictures } from '../thresholds.ts';
+import { capturingJpegs, installDecoder } from '../../pdf/patches/native-jpeg.ts';
+import { rendering } from '../thresholds.ts';
 
 const home = path.dirname(fileURLToPath(import.meta.resolve('pdfjs-dist/package.json')));
 const folder = (name: string): string => `${path.join(home, name)}${path.sep}`;
 
 export interface DrawablePdf {
   readonly document: PDFDocumentProxy;
-  /** Does `work` with JPEG images as mere dots (see `native-jpeg.ts`); for one work at a time in a process. */
-  taking<Result>(work: () => Promise<Result>): Promise<Result>;
-  /** To be called before a page is drawn: images that were taken as dots are let go of. True if there were any. */
-  letGo(): Promise<boolean>;
+  /** Runs `work` while JPEG images are captured as raw pixels (`native-jpeg.ts`). One call at a time per process. */
+  capturing<Result>(work: () => Promise<Result>): Promise<Result>;
+  /** To be called before a page is drawn: images that were captured as pixels are released. True if there were any. */
+  release(): Promise<boolean>;
   close(): Promise<void>;
 }
 
@@ -29,10 +29,12 @@ export async function openDrawable(bytes: Uint8Array, limits: OcrLimits): Promis
   return drawable(await task.promise, limits, () => task.destroy());
 }
 
-/** Of a large file only the parts are read that a page needs: a long scan is larger than the memory of a recogniser. */
+/**
+ * Of a large file only the parts are read that a page needs: a long scan is larger than the memory of an OCR process.
+ */
 export async function openDrawableFile(file: string, limits: OcrLimits): Promise<DrawablePdf> {
   const { size } = fs.statSync(file);
-  if (size <= pictures.wholeFile) return openDrawable(new Uint8Array(fs.readFileSync(file)), limits);
+  if (size <= rendering.wholeFile) return openDrawable(new Uint8Array(fs.readFileSync(file)), limits);
   const descriptor = fs.openSync(file, 'r');
   const range = new PDFDataRangeTransport(size, null);
   range.requestDataRange = (begin, end) => {
@@ -53,16 +55,16 @@ export async function openDrawableFile(file: string, limits: OcrLimits): Promise
 }
 
 function drawable(document: PDFDocumentProxy, limits: OcrLimits, close: () => Promise<void>): DrawablePdf {
-  let holdsDots = false;
-  const onTaken = (): void => {
-    holdsDots = true;
+  let holdsPixels = false;
+  const onCapture = (): void => {
+    holdsPixels = true;
   };
   return {
     document,
-    taking: (work) => takingJpegs({ mostDots: limits.imageMegapixels * 1e6, onTaken }, work),
-    async letGo() {
-      if (!holdsDots) return false;
-      holdsDots = false;
+    capturing: (work) => capturingJpegs({ maxPixels: limits.imageMegapixels * 1e6, onCapture }, work),
+    async release() {
+      if (!holdsPixels) return false;
+      holdsPixels = false;
       await document.cleanup();
       return true;
     },
@@ -72,7 +74,7 @@ function drawable(document: PDFDocumentProxy, limits: OcrLimits, close: () => Pr
 
 /** Everything that pdf.js may need comes from its own package: character maps, fonts, colour profiles, decoders. */
 function settings({ imageMegapixels }: OcrLimits) {
-  offerDecoder();
+  installDecoder();
   return {
     verbosity: VerbosityLevel.ERRORS,
     maxImageSize: imageMegapixels * 1e6,

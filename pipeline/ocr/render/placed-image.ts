@@ -1,15 +1,15 @@
-// A picture and where it lies on its page: dots into points, through every turn.
+// An image with its position on the page; converts pixels to points.
 import type { Box } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
 import { type GreyImage, type QuarterTurn, turned } from '../preprocess/grey-image.ts';
 import { scaled } from '../preprocess/resize.ts';
 
 export interface PlacedImage {
-  readonly picture: GreyImage;
-  /** Points of the page where the picture's top left corner lies. */
+  readonly image: GreyImage;
+  /** Points of the page where the image's top left corner lies. */
   readonly left: number;
   readonly top: number;
-  /** Dots in a point. */
+  /** Pixels in a point. */
   readonly scaleX: number;
   readonly scaleY: number;
   /** Points. */
@@ -19,16 +19,16 @@ export interface PlacedImage {
 
 const pointsPerInch = 72;
 
-/** Dots per inch, across. */
+/** Horizontal resolution in dpi. */
 export function resolutionOf({ scaleX }: PlacedImage): number {
   return scaleX * pointsPerInch;
 }
 
-/** Page and picture turned clockwise together. */
+/** Page and image rotated clockwise together. */
 export function turnedWithPage(placed: PlacedImage, turn: QuarterTurn): PlacedImage {
-  const { picture, left, top, scaleX, scaleY, pageWidth, pageHeight } = placed;
-  const below = pageHeight - top - picture.height / scaleY;
-  const beside = pageWidth - left - picture.width / scaleX;
+  const { image, left, top, scaleX, scaleY, pageWidth, pageHeight } = placed;
+  const below = pageHeight - top - image.height / scaleY;
+  const beside = pageWidth - left - image.width / scaleX;
   const sideways = { scaleX: scaleY, scaleY: scaleX, pageWidth: pageHeight, pageHeight: pageWidth };
   const moved = {
     0: {},
@@ -36,16 +36,16 @@ export function turnedWithPage(placed: PlacedImage, turn: QuarterTurn): PlacedIm
     180: { left: beside, top: below },
     270: { left: top, top: beside, ...sideways },
   }[turn];
-  return { ...placed, ...moved, picture: turned(picture, turn) };
+  return { ...placed, ...moved, image: turned(image, turn) };
 }
 
 export function scaledInPlace(placed: PlacedImage, factor: number): PlacedImage {
-  const picture = scaled(placed.picture, factor);
+  const image = scaled(placed.image, factor);
   return {
     ...placed,
-    picture,
-    scaleX: (placed.scaleX * picture.width) / placed.picture.width,
-    scaleY: (placed.scaleY * picture.height) / placed.picture.height,
+    image,
+    scaleX: (placed.scaleX * image.width) / placed.image.width,
+    scaleY: (placed.scaleY * image.height) / placed.image.height,
   };
 }
 
@@ -54,8 +54,8 @@ export function pointOf({ left, top, scaleX, scaleY }: PlacedImage, x: number, y
   return [left + x / scaleX, top + y / scaleY];
 }
 
-/** Given corners in dots, the box in points. */
-export function boxOfDots(placed: PlacedImage, x0: number, y0: number, x1: number, y1: number): Box {
+/** Given corners in pixels, the box in points. */
+export function boxOfPixels(placed: PlacedImage, x0: number, y0: number, x1: number, y1: number): Box {
   const [left, top] = pointOf(placed, x0, y0);
   const [right, bottom] = pointOf(placed, x1, y1);
   return [rounded(left), rounded(top), rounded(right - left), rounded(bottom - top)];

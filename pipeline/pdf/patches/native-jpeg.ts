@@ -1,58 +1,58 @@
-// The JPEG image that is a whole page into grey dots, by the canvas's decoder: pdf.js takes ten times as long.
+// Decodes full-page JPEG images to greyscale with the canvas decoder; pdf.js takes ten times as long.
 //
 // pdf.js asks the web's `ImageDecoder` first, where there is one, and decodes for itself what that one refuses. Ours
-// hands over plain dots, which can be read but not painted: so it refuses whatever is to be painted.
+// hands over plain pixels, which can be read but not painted: so it refuses whatever is to be painted.
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { createCanvas, type Image, loadImage } from '@napi-rs/canvas';
 import { type GreyImage, greysOfRgba } from '../../ocr/preprocess/grey-image.ts';
 import { jpegFrame } from '../../ocr/render/jpeg-frame.ts';
-import { pictures } from '../../ocr/thresholds.ts';
+import { rendering } from '../../ocr/thresholds.ts';
 
-/** For whom images are taken: one page at a time. */
-let errand: Errand | null = null;
+/** The active capture: one page at a time. */
+let capture: Capture | null = null;
 
-export interface Errand {
-  /** Images with more dots are left to pdf.js. */
-  readonly mostDots: number;
-  /** Called as soon as the first is taken, and maybe again. */
-  onTaken(): void;
+export interface Capture {
+  /** Images with more pixels are left to pdf.js. */
+  readonly maxPixels: number;
+  /** Called as soon as the first is captured, and maybe again. */
+  onCapture(): void;
 }
 
-/** While `work` goes on, pdf.js is given JPEG images as dots. Throws where other work is going on already. */
-export async function takingJpegs<Result>(mine: Errand, work: () => Promise<Result>): Promise<Result> {
-  if (errand !== null) throw new Error('Images are being taken for another page.');
-  errand = mine;
+/** While `work` goes on, pdf.js is given JPEG images as pixels. Throws where other work is going on already. */
+export async function capturingJpegs<Result>(mine: Capture, work: () => Promise<Result>): Promise<Result> {
+  if (capture !== null) throw new Error('Images are being captured for another page.');
+  capture = mine;
   try {
     return await work();
   } finally {
-    errand = null;
+    capture = null;
   }
 }
 
 /** Puts our decoder where pdf.js looks for one: it must be there before pdf.js is first asked for a document. */
-export function offerDecoder(): void {
+export function installDecoder(): void {
   Object.assign(globalThis, { ImageDecoder: JpegDecoder });
 }
 
 /**
  * What pdf.js keeps in place of a decoded image: it wants something that can be handed to another thread, and closed.
- * A message port is that, and the dots wait in it.
+ * A message port is that, and the pixels wait in it.
  */
 type Handle = MessagePort & { readonly displayWidth: number; readonly displayHeight: number };
 
-/** The dots of a taken image; null if somebody had them before. */
-export function dotsIn(handle: MessagePort): Uint8Array | null {
-  const dots: unknown = receiveMessageOnPort(handle)?.message;
-  return dots instanceof Uint8Array ? dots : null;
+/** The pixels of a captured image, or null if they were already consumed. */
+export function pixelsIn(handle: MessagePort): Uint8Array | null {
+  const pixels: unknown = receiveMessageOnPort(handle)?.message;
+  return pixels instanceof Uint8Array ? pixels : null;
 }
 
-interface TransferableDots extends GreyImage {
-  readonly dots: Uint8Array<ArrayBuffer>;
+interface TransferableImage extends GreyImage {
+  readonly pixels: Uint8Array<ArrayBuffer>;
 }
 
-function handleFor({ width, height, dots }: TransferableDots): Handle {
+function handleFor({ width, height, pixels }: TransferableImage): Handle {
   const { port1: from, port2: to } = new MessageChannel();
-  from.postMessage(dots, [dots.buffer]);
+  from.postMessage(pixels, [pixels.buffer]);
   return Object.assign(to, { displayWidth: width, displayHeight: height });
 }
 
@@ -70,10 +70,10 @@ class JpegDecoder {
 
   async decode(): Promise<{ readonly image: Handle }> {
     const frame = jpegFrame(this.#bytes);
-    if (errand === null || frame === null || frame.width * frame.height > errand.mostDots)
+    if (capture === null || frame === null || frame.width * frame.height > capture.maxPixels)
       throw new Error('This image is left to pdf.js.');
-    errand.onTaken();
-    return { image: handleFor(greyDots(await loadImage(withoutProfiles(this.#bytes, frame.profiles)))) };
+    capture.onCapture();
+    return { image: handleFor(greyPixels(await loadImage(withoutProfiles(this.#bytes, frame.profiles)))) };
   }
 
   close(): void {}
@@ -90,18 +90,20 @@ function withoutProfiles(bytes: Uint8Array, profiles: readonly number[]): Uint8A
 /** ITU-T T.81, table B.1. */
 const comment = 0xfe;
 
-/** Row by row, so that the coloured dots are not held as a whole for a second time. What is missing is white paper. */
-function greyDots(image: Image): TransferableDots {
+/**
+ * Row by row, so that the coloured pixels are not held as a whole for a second time. What is missing is white paper.
+ */
+function greyPixels(image: Image): TransferableImage {
   const { width, height } = image;
-  const dots = new Uint8Array(width * height);
-  const canvas = createCanvas(width, Math.min(height, pictures.stripRows));
+  const pixels = new Uint8Array(width * height);
+  const canvas = createCanvas(width, Math.min(height, rendering.stripRows));
   const context = canvas.getContext('2d');
   for (let top = 0; top < height; top += canvas.height) {
     const rows = Math.min(canvas.height, height - top);
     context.clearRect(0, 0, width, rows);
     context.drawImage(image, 0, top, width, rows, 0, 0, width, rows);
     const colours = context.getImageData(0, 0, width, rows).data;
-    greysOfRgba(colours, dots.subarray(top * width, (top + rows) * width));
+    greysOfRgba(colours, pixels.subarray(top * width, (top + rows) * width));
   }
-  return { width, height, dots };
+  return { width, height, pixels };
 }

@@ -1,6 +1,6 @@
 // Discs beside lines of print.
 import { describe, expect, it } from 'vitest';
-import type { PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
+import type { HocrLine } from '../../../pipeline/ocr/engine/hocr.ts';
 import { withBullets } from '../../../pipeline/ocr/postprocess/bullets.ts';
 import type { Blob } from '../../../pipeline/ocr/preprocess/blobs.ts';
 
@@ -12,7 +12,7 @@ function piece(left: number, top: number, fullness = 0.79): Blob {
 }
 
 /** A line 26 dots high on a baseline at `foot`; each word is 50 dots wide, signs are 9. */
-function line(text: string, left: number, foot: number): PrintedLine {
+function line(text: string, left: number, foot: number): HocrLine {
   let x = left;
   const words = text.split(' ').map((word) => {
     const wide = word.length > 2 ? 50 : 9;
@@ -23,7 +23,7 @@ function line(text: string, left: number, foot: number): PrintedLine {
   return { bounds: [left, foot - 22, x - 15, foot + 4], baseline: [foot, foot], words };
 }
 
-const textOf = (lines: readonly PrintedLine[]) => lines.map(({ words }) => words.map(({ text }) => text).join(' '));
+const textOf = (lines: readonly HocrLine[]) => lines.map(({ words }) => words.map(({ text }) => text).join(' '));
 const two = (text: string) => [line(text, 200, 100), line(text, 200, 140)];
 const before = [piece(170, 86), piece(170, 126)];
 

@@ -134,12 +134,12 @@ describe('a scan', () => {
   it('is read the same in a fresh process, after another page, and in the same file as another', async () => {
     const { pdf } = await scanOf(printed.pdf, { resolution: 100 }, 1, 2);
     const path = await fileOf(pdf);
-    const order = (page: number) => ({ path, page, images: 1, languages: ['dan'] as const });
+    const request = (page: number) => ({ path, page, images: 1, languages: ['dan'] as const });
     const fresh = await openOcrPool({ size: 1 });
-    const alone = await fresh.recognise(order(1));
+    const alone = await fresh.recognise(request(1));
     await fresh.close();
-    await pool.recognise(order(2));
-    expect(await pool.recognise(order(1))).toEqual(alone);
+    await pool.recognise(request(2));
+    expect(await pool.recognise(request(1))).toEqual(alone);
   });
 });
 

@@ -1,6 +1,6 @@
 // Strokes of the words of a line into bold or not.
 import { expect, it } from 'vitest';
-import type { DotBounds, PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
+import type { HocrLine, PixelBounds } from '../../../pipeline/ocr/engine/hocr.ts';
 import { boldWords } from '../../../pipeline/ocr/postprocess/stroke-width.ts';
 
 const [width, height] = [800, 400];
@@ -8,15 +8,15 @@ const size = 20;
 
 /** Words of which each letter is one upright stroke: `Budget 4` is six strokes four dots wide. */
 function drawn(lines: readonly (readonly (readonly [string, number])[])[]): readonly (readonly boolean[])[] {
-  const dots = new Uint8Array(width * height).fill(255);
-  const printed = lines.map((words, index): PrintedLine => {
+  const pixels = new Uint8Array(width * height).fill(255);
+  const printed = lines.map((words, index): HocrLine => {
     const top = 20 + 40 * index;
     let x = 20;
     const read = words.map(([text, stroke]) => {
-      const bounds: DotBounds = [x, top, x + 14 * text.length, top + size];
+      const bounds: PixelBounds = [x, top, x + 14 * text.length, top + size];
       for (let letter = 0; letter < text.length; letter += 1)
         for (let y = top; y < top + size; y += 1)
-          dots.fill(0, y * width + x + 14 * letter + 2, y * width + x + 14 * letter + 2 + stroke);
+          pixels.fill(0, y * width + x + 14 * letter + 2, y * width + x + 14 * letter + 2 + stroke);
       x = bounds[2] + 14;
       return { text, bounds, confidence: 1 };
     });
@@ -25,7 +25,7 @@ function drawn(lines: readonly (readonly (readonly [string, number])[])[]): read
   return boldWords(
     printed,
     printed.map(() => size),
-    { width, height, dots },
+    { width, height, pixels },
   );
 }
 

@@ -1,11 +1,11 @@
 // Signs of one form and another meaning.
 import { expect, it } from 'vitest';
-import { withTrueSigns } from '../../../pipeline/ocr/postprocess/confusable-characters.ts';
+import { fixConfusables } from '../../../pipeline/ocr/postprocess/confusable-characters.ts';
 
 function corrected(text: string): string {
   const bounds = [0, 0, 10, 10] as const;
   const words = text.split(' ').map((word) => ({ text: word, bounds, confidence: 0.9 }));
-  return withTrueSigns({ bounds, baseline: [10, 10], words })
+  return fixConfusables({ bounds, baseline: [10, 10], words })
     .words.map((word) => word.text)
     .join(' ');
 }

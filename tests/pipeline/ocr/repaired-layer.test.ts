@@ -1,7 +1,7 @@
 // A text layer with broken letters and the words recognised over it.
 import { describe, expect, it } from 'vitest';
 import type { OcrWord } from '../../../pipeline/ocr/ocr-page.ts';
-import { healedLayer } from '../../../pipeline/ocr/postprocess/repaired-layer.ts';
+import { repairedLayer } from '../../../pipeline/ocr/postprocess/repaired-layer.ts';
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { documentOf } from '../../extractors/typeset.ts';
 
@@ -28,7 +28,7 @@ const enough = ['the board had met there and the harbour had been there'];
 describe('a word of a layer with broken letters', () => {
   it('that lost letters is written as it was recognised, in the place and look of the layer', () => {
     const layer = page('!Möjligheten at haf', ...enough);
-    const { words } = healedLayer(layer, recognised(layer, { at: 'att', haf: 'haft' }));
+    const { words } = repairedLayer(layer, recognised(layer, { at: 'att', haf: 'haft' }));
     expect(textOf(words.slice(0, 3))).toBe('Möjligheten att haft');
     expect(words[1]).toMatchObject({
       box: layer.words[1]?.box,
@@ -41,14 +41,14 @@ describe('a word of a layer with broken letters', () => {
 
   it('that a recogniser took for another one stays where its letters are right everywhere else', () => {
     const layer = page('Nämnden', 'nu kan ingen annan finna den i en minnesbok');
-    const { words } = healedLayer(layer, recognised(layer, { Nämnden: 'Nämhden' }));
+    const { words } = repairedLayer(layer, recognised(layer, { Nämnden: 'Nämhden' }));
     expect(words[0]).toEqual(layer.words[0]);
   });
 
   it('keeps the sign § that recognisers read as a digit, however they part the words', () => {
     const layer = page('44 § Rekrytering', ...enough);
     const joined: OcrWord = { text: '448', box: [50, 53, 24, 8], baseline: 60, style: 0, confidence: 0.9 };
-    const { words } = healedLayer(layer, [joined, ...recognised(layer).slice(2)]);
+    const { words } = repairedLayer(layer, [joined, ...recognised(layer).slice(2)]);
     expect(textOf(words.slice(0, 3))).toBe('44 § Rekrytering');
   });
 
@@ -60,7 +60,7 @@ describe('a word of a layer with broken letters', () => {
       jokajen: 'lokalen',
       jämnade: 'lämnade',
     });
-    expect(textOf(healedLayer(layer, read).words)).toBe(
+    expect(textOf(repairedLayer(layer, read).words)).toBe(
       'protokollet lästes och godkändes lokalen i huset två röster lämnade',
     );
   });
@@ -70,10 +70,10 @@ describe('what only one side has', () => {
   it('stays from a layer that is right for the most part, and goes from one that cannot be read', () => {
     const layer = page('the harbour of the town', 'Bo');
     const seen = recognised(layer).slice(0, -1);
-    expect(textOf(healedLayer(layer, seen).words)).toBe('the harbour of the town Bo');
+    expect(textOf(repairedLayer(layer, seen).words)).toBe('the harbour of the town Bo');
     const garbled = page('!"# $%&\'() *+ ,-.', '!"');
     const read = recognised(garbled).map((word, i) => ({ ...word, text: ['The', 'meeting', 'of', 'May'][i] ?? '' }));
-    const { words } = healedLayer(garbled, read.slice(0, 4));
+    const { words } = repairedLayer(garbled, read.slice(0, 4));
     expect(textOf(words)).toBe('The meeting of May');
   });
 
@@ -87,7 +87,7 @@ describe('what only one side has', () => {
       style: 0,
       confidence: 0.9,
     });
-    const { beside } = healedLayer(layer, [...recognised(layer), at(60, 715, 'LOGO'), at(300, 715, 'note')]);
+    const { beside } = repairedLayer(layer, [...recognised(layer), at(60, 715, 'LOGO'), at(300, 715, 'note')]);
     expect(textOf(beside)).toBe('note');
   });
 });

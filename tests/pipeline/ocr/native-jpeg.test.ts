@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { type RawObject, rawPdf } from '../../../fixtures/hostile/raw-pdf.ts';
 import { ocrLimits } from '../../../pipeline/limits.ts';
 import { jpegFrame } from '../../../pipeline/ocr/render/jpeg-frame.ts';
-import { type PagePicture, pagePicture } from '../../../pipeline/ocr/render/page-image.ts';
+import { type PageImage, pageImage } from '../../../pipeline/ocr/render/page-image.ts';
 import { openDrawable } from '../../../pipeline/ocr/render/pdf-drawing.ts';
-import { takingJpegs } from '../../../pipeline/pdf/patches/native-jpeg.ts';
+import { capturingJpegs } from '../../../pipeline/pdf/patches/native-jpeg.ts';
 
 const [width, height] = [120, 160];
 
@@ -42,18 +42,18 @@ function scan(jpeg: Uint8Array, over: readonly string[], colours = '/DeviceRGB')
   ]);
 }
 
-async function picturesOf(pdf: Uint8Array, pages: number, limits = ocrLimits): Promise<readonly PagePicture[]> {
+async function picturesOf(pdf: Uint8Array, pages: number, limits = ocrLimits): Promise<readonly PageImage[]> {
   const drawable = await openDrawable(pdf, limits);
-  const pictures: PagePicture[] = [];
-  for (let number = 1; number <= pages; number += 1) pictures.push(await pagePicture(drawable, number, 1, limits));
+  const rendering: PageImage[] = [];
+  for (let number = 1; number <= pages; number += 1) rendering.push(await pageImage(drawable, number, 1, limits));
   await drawable.close();
-  return pictures;
+  return rendering;
 }
 
 /** How dark the bar, and how dark the paper under it, in points of the page. */
-function greys({ placed: { picture, scaleX, scaleY } }: PagePicture): { bar: number; paper: number } {
+function greys({ placed: { image, scaleX, scaleY } }: PageImage): { bar: number; paper: number } {
   const at = (x: number, y: number): number =>
-    picture.dots[Math.round(y * scaleY) * picture.width + Math.round(x * scaleX)] ?? -1;
+    image.pixels[Math.round(y * scaleY) * image.width + Math.round(x * scaleX)] ?? -1;
   return { bar: Math.round(at(60, 40) / 8), paper: Math.round(at(60, 120) / 8) };
 }
 
@@ -83,21 +83,21 @@ describe('the head of a JPEG file', () => {
 
 describe('a page that is one JPEG image', () => {
   it('has the dots of the image, page after page', async () => {
-    const pictures = await picturesOf(scan(sheet(), ['', '', '']), 3);
-    expect(pictures.map(greys)).toEqual([asPrinted, asPrinted, asPrinted]);
-    expect(pictures.map(({ placed }) => placed.picture.width)).toEqual([width, width, width]);
+    const rendering = await picturesOf(scan(sheet(), ['', '', '']), 3);
+    expect(rendering.map(greys)).toEqual([asPrinted, asPrinted, asPrinted]);
+    expect(rendering.map(({ placed }) => placed.image.width)).toEqual([width, width, width]);
   });
 
   it('may come before and after one on which the same image is painted over', async () => {
-    const pictures = await picturesOf(scan(sheet(), ['', line, '', line, '']), 5);
-    expect(pictures.map(greys)).toEqual([asPrinted, asPrinted, asPrinted, asPrinted, asPrinted]);
-    expect(pictures.map(({ damaged }) => damaged)).toEqual([false, false, false, false, false]);
-    expect(pictures.map(({ placed }) => placed.picture.width === width)).toEqual([true, false, true, false, true]);
+    const rendering = await picturesOf(scan(sheet(), ['', line, '', line, '']), 5);
+    expect(rendering.map(greys)).toEqual([asPrinted, asPrinted, asPrinted, asPrinted, asPrinted]);
+    expect(rendering.map(({ damaged }) => damaged)).toEqual([false, false, false, false, false]);
+    expect(rendering.map(({ placed }) => placed.image.width === width)).toEqual([true, false, true, false, true]);
   });
 
   it('looks the same where its colours are left to pdf.js', async () => {
-    const pictures = await picturesOf(scan(sheet(), [''], '[/CalRGB << /WhitePoint [0.95 1 1.09] >>]'), 1);
-    expect(pictures.map(greys)).toEqual([{ bar: 0, paper: expect.closeTo(asPrinted.paper, -0.5) }]);
+    const rendering = await picturesOf(scan(sheet(), [''], '[/CalRGB << /WhitePoint [0.95 1 1.09] >>]'), 1);
+    expect(rendering.map(greys)).toEqual([{ bar: 0, paper: expect.closeTo(asPrinted.paper, -0.5) }]);
   });
 
   it('is white from where the file is cut off', async () => {
@@ -110,7 +110,7 @@ describe('a page that is one JPEG image', () => {
     const pdf = scan(sheet(), ['']);
     const taken: string[] = [];
     const drawable = await openDrawable(pdf, ocrLimits);
-    await takingJpegs({ mostDots: width * height - 1, onTaken: () => taken.push('image') }, async () => {
+    await capturingJpegs({ maxPixels: width * height - 1, onCapture: () => taken.push('image') }, async () => {
       await (await drawable.document.getPage(1)).getOperatorList();
     });
     await drawable.close();
@@ -119,8 +119,8 @@ describe('a page that is one JPEG image', () => {
 });
 
 it('images are taken for one page at a time', async () => {
-  const errand = { mostDots: 1, onTaken: () => undefined };
-  const nested = takingJpegs(errand, () => takingJpegs(errand, () => Promise.resolve(1)));
+  const capture = { maxPixels: 1, onCapture: () => undefined };
+  const nested = capturingJpegs(capture, () => capturingJpegs(capture, () => Promise.resolve(1)));
   await expect(nested).rejects.toThrow('another page');
-  await expect(takingJpegs(errand, () => Promise.resolve(2))).resolves.toBe(2);
+  await expect(capturingJpegs(capture, () => Promise.resolve(2))).resolves.toBe(2);
 });

@@ -1,7 +1,7 @@
 // Ink that no recognised word covers.
 import { describe, expect, it } from 'vitest';
-import type { DotBounds, PrintedLine } from '../../../pipeline/ocr/engine/hocr.ts';
-import { withUnread } from '../../../pipeline/ocr/postprocess/missed-text.ts';
+import type { HocrLine, PixelBounds } from '../../../pipeline/ocr/engine/hocr.ts';
+import { withMissedText } from '../../../pipeline/ocr/postprocess/missed-text.ts';
 import type { Blob } from '../../../pipeline/ocr/preprocess/blobs.ts';
 
 const resolution = 200;
@@ -17,7 +17,7 @@ function letters(count: number, x: number, baseline: number): Blob[] {
   }));
 }
 
-function line(text: string, bounds: DotBounds, confidence = 0.95): PrintedLine {
+function line(text: string, bounds: PixelBounds, confidence = 0.95): HocrLine {
   const [left, top, , bottom] = bounds;
   const words = text.split(' ').map((word, i) => ({
     text: word,
@@ -29,8 +29,8 @@ function line(text: string, bounds: DotBounds, confidence = 0.95): PrintedLine {
 
 /** A reader that says the same of every part, and notes which parts it was asked for. */
 function reader(text: string, confidence = 0.95) {
-  const parts: DotBounds[] = [];
-  const read = async (part: DotBounds): Promise<PrintedLine[]> => {
+  const parts: PixelBounds[] = [];
+  const read = async (part: PixelBounds): Promise<HocrLine[]> => {
     parts.push(part);
     return text === '' ? [] : [line(text, part, confidence)];
   };
@@ -38,19 +38,19 @@ function reader(text: string, confidence = 0.95) {
 }
 
 const heading = line('Election of a chair', [200, 280, 430, 300]);
-const textOf = (lines: readonly PrintedLine[]) => lines.map(({ words }) => words.map(({ text }) => text).join(' '));
+const textOf = (lines: readonly HocrLine[]) => lines.map(({ words }) => words.map(({ text }) => text).join(' '));
 
 describe('letters before a line', () => {
   it('are its number when they are read as one', async () => {
     const { parts, read } = reader('1.');
-    expect(textOf(await withUnread([heading], letters(1, 160, 300), resolution, read))).toEqual([
+    expect(textOf(await withMissedText([heading], letters(1, 160, 300), resolution, read))).toEqual([
       '1. Election of a chair',
     ]);
     expect(parts[0]?.[2]).toBeLessThan(200);
   });
 
   it.each(['12.', '4-A', '7.2', '§ 3', 'b)', 'iv.'])('may be %s', async (mark) => {
-    const [found] = await withUnread([heading], letters(2, 140, 300), resolution, reader(mark).read);
+    const [found] = await withMissedText([heading], letters(2, 140, 300), resolution, reader(mark).read);
     expect(textOf(found ? [found] : [])).toEqual([`${mark} Election of a chair`]);
   });
 
@@ -60,13 +60,13 @@ describe('letters before a line', () => {
     ['nothing', '', 1],
   ])('are left where they are %s', async (_, text, confidence) =>
     expect(
-      textOf(await withUnread([heading], letters(1, 160, 300), resolution, reader(text, confidence).read)),
+      textOf(await withMissedText([heading], letters(1, 160, 300), resolution, reader(text, confidence).read)),
     ).toEqual(['Election of a chair']),
   );
 
   it('belong to no line on another level or far off', async () => {
     const { parts, read } = reader('1.');
-    await withUnread([heading], [...letters(1, 160, 330), ...letters(1, 20, 300)], resolution, read);
+    await withMissedText([heading], [...letters(1, 160, 330), ...letters(1, 20, 300)], resolution, read);
     expect(parts).toEqual([]);
   });
 });
@@ -74,17 +74,21 @@ describe('letters before a line', () => {
 describe('a row of letters', () => {
   it('that no line covers is read as a line', async () =>
     expect(
-      textOf(await withUnread([heading], letters(14, 200, 400), resolution, reader('The accounts were approved').read)),
+      textOf(
+        await withMissedText([heading], letters(14, 200, 400), resolution, reader('The accounts were approved').read),
+      ),
     ).toEqual(['Election of a chair', 'The accounts were approved']));
 
   it('is left out where the reading is doubtful: a signature, a drawing', async () =>
     expect(
-      textOf(await withUnread([heading], letters(14, 200, 400), resolution, reader('Tke aooounls vvere', 0.5).read)),
+      textOf(
+        await withMissedText([heading], letters(14, 200, 400), resolution, reader('Tke aooounls vvere', 0.5).read),
+      ),
     ).toEqual(['Election of a chair']));
 
   it('is not read again where words cover it', async () => {
     const { parts, read } = reader('again');
-    await withUnread([heading], letters(3, 200, 300), resolution, read);
+    await withMissedText([heading], letters(3, 200, 300), resolution, read);
     expect(parts).toEqual([]);
   });
 });

@@ -37,10 +37,10 @@ function judgedDocument(count: number, scans: readonly number[], language: strin
 }
 
 let store: Store;
-let orders: OcrRequest[];
+let requests: OcrRequest[];
 beforeEach(() => {
   store = openMemoryStore();
-  orders = [];
+  requests = [];
 });
 
 /** A context whose recogniser reads `text` on every page and remembers what it was asked. */
@@ -52,8 +52,8 @@ function contextWith(
   return {
     ...sampleContext(store, { build: describeBuild(pipeline.stages, configuration), configuration }),
     note: () => undefined,
-    async recognise(order) {
-      orders.push(order);
+    async recognise(request) {
+      requests.push(request);
       const words = text.split(' ').map((word, index) => ({
         text: word,
         box: [50, 20 * index, 50, 12] satisfies Box,
@@ -64,8 +64,8 @@ function contextWith(
       const styles = [{ font: '', size: 11, bold: false, italic: false, colour: '#000000' }];
       const found = failed === null ? words : [];
       return {
-        page: order.page,
-        languages: [...order.languages],
+        page: request.page,
+        languages: [...request.languages],
         failed,
         turn: 0,
         skew: 0,
@@ -81,7 +81,7 @@ function contextWith(
 const run = async (judged: JudgedDocument, context: Context) =>
   (await recognise.run({ original, content: judged }, context)).content;
 
-const asked = (): string[] => orders.map(({ page, languages }) => `${page} ${languages.join('+')}`);
+const asked = (): string[] => requests.map(({ page, languages }) => `${page} ${languages.join('+')}`);
 
 describe('pages to recognise', () => {
   it.each([
@@ -106,7 +106,7 @@ describe('recognition', () => {
     const first = await run(judged, contextWith());
     expect(asked()).toEqual(['2 dan', '3 dan']);
     expect(await run(judged, contextWith())).toEqual(first);
-    expect(orders).toHaveLength(2);
+    expect(requests).toHaveLength(2);
   });
 
   it('done for some pages elsewhere leaves only the rest', async () => {
@@ -130,12 +130,12 @@ describe('recognition', () => {
 
   it('is done anew when what is kept is broken', async () => {
     await run(judgedDocument(1, [1]), contextWith());
-    const [kept] = await Array.fromAsync(store.list('ocr/'));
-    await store.delete(kept?.key ?? '');
-    await store.putIfAbsent(kept?.key ?? '', Buffer.from('no gzip'));
+    const [cached] = await Array.fromAsync(store.list('ocr/'));
+    await store.delete(cached?.key ?? '');
+    await store.putIfAbsent(cached?.key ?? '', Buffer.from('no gzip'));
     const { pages } = await run(judgedDocument(1, [1]), contextWith());
     expect(pages[0]).toMatchObject({ textSource: 'ocr' });
-    expect(orders).toHaveLength(2);
+    expect(requests).toHaveLength(2);
   });
 
   it('that failed for want of time is tried again in another run, and one that will always fail is not', async () => {
@@ -143,7 +143,7 @@ describe('recognition', () => {
     const { pages } = await run(judgedDocument(1, [1]), contextWith(defaultConfiguration, '', 'malformed'));
     expect(pages[0]?.failed).toBe('malformed');
     await run(judgedDocument(1, [1]), contextWith());
-    expect(orders).toHaveLength(2);
+    expect(requests).toHaveLength(2);
   });
 
   it('of a page with an image of too many dots fails with limit, unasked', async () => {
@@ -154,7 +154,7 @@ describe('recognition', () => {
     }));
     const found = await run({ ...judged, document: { ...judged.document, pages } }, contextWith());
     expect(found.pages[0]?.failed).toBe('limit');
-    expect(orders).toEqual([]);
+    expect(requests).toEqual([]);
   });
 });
 

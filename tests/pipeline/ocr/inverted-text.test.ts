@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
 import type { Ink } from '../../../pipeline/ocr/preprocess/ink.ts';
-import { hasLightLetters } from '../../../pipeline/ocr/preprocess/inverted-text.ts';
+import { hasInvertedText } from '../../../pipeline/ocr/preprocess/inverted-text.ts';
 
 const resolution = 200;
 
@@ -11,10 +11,10 @@ type Area = readonly [left: number, top: number, right: number, bottom: number];
 /** A page on which areas are filled one after the other, with ink (1) or with paper (0). */
 function page(...areas: readonly (readonly [0 | 1, Area])[]): Ink {
   const [width, height] = [600, 300];
-  const dots = new Uint8Array(width * height);
+  const pixels = new Uint8Array(width * height);
   for (const [ink, [left, top, right, bottom]] of areas)
-    for (let y = top; y < bottom; y += 1) dots.fill(ink, y * width + left, y * width + right);
-  return { width, height, dots };
+    for (let y = top; y < bottom; y += 1) pixels.fill(ink, y * width + left, y * width + right);
+  return { width, height, pixels };
 }
 
 /** Upright strokes as high as print of 10 points. */
@@ -40,6 +40,6 @@ describe('light letters on a dark ground', () => {
     ],
     ['are not there in the hole of a punch', page([1, [20, 50, 70, 100]], ...letters(1, 65, 6)), false],
   ])('%s', (_, ink, expected) => {
-    expect(hasLightLetters(ink, blobsOf(ink), resolution)).toBe(expected);
+    expect(hasInvertedText(ink, blobsOf(ink), resolution)).toBe(expected);
   });
 });

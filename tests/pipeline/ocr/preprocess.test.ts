@@ -1,42 +1,42 @@
 // Small pictures, drawn by hand, turned, cleaned and searched.
 import { describe, expect, it } from 'vitest';
-import { onWhitePaper } from '../../../pipeline/ocr/preprocess/background.ts';
+import { normaliseBackground } from '../../../pipeline/ocr/preprocess/background.ts';
 import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
 import {
+  deskewed,
   type GreyImage,
   greyOf,
   greyOfBits,
   mirrored,
-  straightened,
   turned,
 } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
 import { leadersOf, withoutLeaders } from '../../../pipeline/ocr/preprocess/leaders.ts';
-import { liesSideways, slopesOf } from '../../../pipeline/ocr/preprocess/orientation.ts';
+import { isSideways, slopesOf } from '../../../pipeline/ocr/preprocess/orientation.ts';
 import { scaled } from '../../../pipeline/ocr/preprocess/resize.ts';
-import { rulesInPicture } from '../../../pipeline/ocr/preprocess/ruling-lines.ts';
+import { rulesInImage } from '../../../pipeline/ocr/preprocess/ruling-lines.ts';
 import { slopeOf } from '../../../pipeline/ocr/preprocess/skew.ts';
 
 /** `#` is black, everything else white. */
 function drawing(...rows: string[]): GreyImage {
   const width = rows[0]?.length ?? 0;
-  const dots = Uint8Array.from(rows.join(''), (sign) => (sign === '#' ? 0 : 255));
-  return { width, height: rows.length, dots };
+  const pixels = Uint8Array.from(rows.join(''), (sign) => (sign === '#' ? 0 : 255));
+  return { width, height: rows.length, pixels };
 }
 
-const shown = ({ width, height, dots }: GreyImage): string[] =>
+const shown = ({ width, height, pixels }: GreyImage): string[] =>
   Array.from({ length: height }, (_, y) =>
-    Array.from(dots.subarray(y * width, (y + 1) * width), (grey) => (grey < 128 ? '#' : '.')).join(''),
+    Array.from(pixels.subarray(y * width, (y + 1) * width), (grey) => (grey < 128 ? '#' : '.')).join(''),
   );
 
 /** A page of lines of little boxes, as print looks from afar. */
 function linesOfPrint(width: number, height: number): GreyImage {
-  const dots = new Uint8Array(width * height).fill(255);
+  const pixels = new Uint8Array(width * height).fill(255);
   for (let top = 20; top < height - 20; top += 16)
     for (let left = 20; left < width - 20; left += 7)
       if ((left * 31 + top * 17) % 5 !== 0)
-        for (let y = top; y < top + 7; y += 1) dots.fill(0, y * width + left, y * width + left + 4);
-  return { width, height, dots };
+        for (let y = top; y < top + 7; y += 1) pixels.fill(0, y * width + left, y * width + left + 4);
+  return { width, height, pixels };
 }
 
 describe('a picture', () => {
@@ -59,25 +59,25 @@ describe('a picture', () => {
   });
 
   it('in a size that is no multiple has between its dots what lies between them, row by row', () => {
-    const slope: GreyImage = { width: 3, height: 2, dots: Uint8Array.of(0, 60, 120, 30, 90, 150) };
-    expect([...scaled(slope, 1.5).dots]).toEqual([0, 24, 60, 96, 120, 15, 39, 75, 111, 135, 30, 54, 90, 126, 150]);
-    const square: GreyImage = { width: 3, height: 3, dots: Uint8Array.of(0, 40, 80, 40, 80, 120, 80, 120, 160) };
-    expect([...scaled(square, 2 / 3).dots]).toEqual([40, 80, 80, 120]);
+    const slope: GreyImage = { width: 3, height: 2, pixels: Uint8Array.of(0, 60, 120, 30, 90, 150) };
+    expect([...scaled(slope, 1.5).pixels]).toEqual([0, 24, 60, 96, 120, 15, 39, 75, 111, 135, 30, 54, 90, 126, 150]);
+    const square: GreyImage = { width: 3, height: 3, pixels: Uint8Array.of(0, 40, 80, 40, 80, 120, 80, 120, 160) };
+    expect([...scaled(square, 2 / 3).pixels]).toEqual([40, 80, 80, 120]);
   });
 
   it('of bits, and of colours half seen through, is grey', () => {
     expect(shown(greyOfBits(Uint8Array.of(0b01000000), 3, 1))).toEqual(['#.#']);
-    expect([...greyOf(Uint8Array.of(255, 255, 255, 0, 0, 0), 2, 1, 3).dots]).toEqual([255, 0]);
-    expect([...greyOf(Uint8Array.of(0, 0, 0, 255, 0, 0, 0, 0), 2, 1, 4).dots]).toEqual([0, 255]);
+    expect([...greyOf(Uint8Array.of(255, 255, 255, 0, 0, 0), 2, 1, 3).pixels]).toEqual([255, 0]);
+    expect([...greyOf(Uint8Array.of(0, 0, 0, 255, 0, 0, 0, 0), 2, 1, 4).pixels]).toEqual([0, 255]);
   });
 
   it('in a shadow comes out on white paper with its ink', () => {
     const page = linesOfPrint(200, 120);
-    const shadowed = page.dots.map((grey, at) => Math.max(0, grey - (at % 200) * 0.2 - (grey === 0 ? 0 : 20)));
-    const clean = onWhitePaper({ ...page, dots: shadowed }, 100);
+    const shadowed = page.pixels.map((grey, at) => Math.max(0, grey - (at % 200) * 0.2 - (grey === 0 ? 0 : 20)));
+    const clean = normaliseBackground({ ...page, pixels: shadowed }, 100);
     expect(shown(clean)).toEqual(shown(page));
-    expect(clean.dots.filter((grey) => grey > 240).length).toBeGreaterThan(
-      0.9 * page.dots.filter((grey) => grey === 255).length,
+    expect(clean.pixels.filter((grey) => grey > 240).length).toBeGreaterThan(
+      0.9 * page.pixels.filter((grey) => grey === 255).length,
     );
   });
 });
@@ -86,9 +86,9 @@ describe('lines of print', () => {
   const page = linesOfPrint(600, 600);
 
   it.each([0.5, -1.2, 3, -3])('that fall by %f° are found to, and made level', (degrees) => {
-    const askew = straightened(page, -degrees);
+    const askew = deskewed(page, -degrees);
     expect(slopeOf(inkOf(askew), 100).degrees).toBeCloseTo(degrees, 0.7);
-    expect(slopeOf(inkOf(straightened(askew, degrees)), 100).degrees).toBe(0);
+    expect(slopeOf(inkOf(deskewed(askew, degrees)), 100).degrees).toBe(0);
   });
 
   it('that are level stay as they are', () => expect(slopeOf(inkOf(page), 100).degrees).toBe(0));
@@ -98,8 +98,8 @@ describe('lines of print', () => {
   });
 
   it('that run up and down are found to', () => {
-    expect(liesSideways(slopesOf(page, 100))).toBe(false);
-    expect(liesSideways(slopesOf(turned(page, 90), 100))).toBe(true);
+    expect(isSideways(slopesOf(page, 100))).toBe(false);
+    expect(isSideways(slopesOf(turned(page, 90), 100))).toBe(true);
   });
 });
 
@@ -129,8 +129,8 @@ describe('ink', () => {
     const border = '#'.repeat(60);
     const row = `#${'.'.repeat(58)}#`;
     const table = drawing(border, ...Array.from({ length: 40 }, () => row), border);
-    const placed = { picture: table, left: 10, top: 20, scaleX: 1, scaleY: 1, pageWidth: 100, pageHeight: 100 };
-    expect(rulesInPicture(inkOf(table), placed)).toEqual([
+    const placed = { image: table, left: 10, top: 20, scaleX: 1, scaleY: 1, pageWidth: 100, pageHeight: 100 };
+    expect(rulesInImage(inkOf(table), placed)).toEqual([
       { x1: 10, y1: 20.5, x2: 70, y2: 20.5, width: 1 },
       { x1: 10, y1: 61.5, x2: 70, y2: 61.5, width: 1 },
       { x1: 10.5, y1: 20, x2: 10.5, y2: 62, width: 1 },
@@ -155,10 +155,10 @@ describe('a row of dots', () => {
   };
 
   it('is found with the number after it, and taken out with it', () => {
-    const picture = contents(12);
-    const leaders = leadersOf(blobsOf(inkOf(picture)), 100);
+    const image = contents(12);
+    const leaders = leadersOf(blobsOf(inkOf(image)), 100);
     expect(leaders).toEqual([{ bounds: [0, 8, 68, 10], dots: 12, target: [78, 0, 80, 10] }]);
-    expect(new Set(shown(withoutLeaders(picture, leaders)).join(''))).toEqual(new Set(['.']));
+    expect(new Set(shown(withoutLeaders(image, leaders)).join(''))).toEqual(new Set(['.']));
   });
 
   it('is no row when it is an ellipsis', () => {
