@@ -1,11 +1,12 @@
 // The default OCR engine: tesseract.js in a worker thread, offline. docs/ocr.md explains which core it loads.
 import { once } from 'node:events';
+import fs from 'node:fs';
 import path from 'node:path';
 import Tesseract from 'tesseract.js';
 import type { OcrLanguage } from '../languages.ts';
 import { type Engine, tesseractParameters } from './engine.ts';
 import { linesOfHocr } from './hocr.ts';
-import { languageData, languageFile } from './language-data.ts';
+import { languageFile } from './language-data.ts';
 import { encodeTiff } from './tiff.ts';
 
 export function openTesseractJs(): Engine {
@@ -34,21 +35,28 @@ export function openTesseractJs(): Engine {
 }
 
 /**
- * A worker loads languages from one folder, but each language is a package of its own. Further languages are therefore
- * copied to the worker's in-memory file system. There is no `errorHandler`: with one, a failed start never settles,
- * whereas without one any engine error ends the process, which the pool replaces.
+ * A worker loads its languages from one folder, but each language is a package of its own. Several languages are
+ * therefore copied into the sandbox's working folder until they are loaded.
  */
-async function startWorker([primary = 'eng', ...others]: readonly OcrLanguage[]): Promise<Tesseract.Worker> {
-  const mode = Tesseract.OEM.LSTM_ONLY;
-  const langPath = path.dirname(languageFile(primary));
+async function startWorker(languages: readonly OcrLanguage[]): Promise<Tesseract.Worker> {
+  const files = languages.map(languageFile);
+  if (files[0] !== undefined && files.length === 1) return createWorker(languages, path.dirname(files[0]));
+  const folder = fs.mkdtempSync(path.resolve('tessdata-'));
+  try {
+    for (const file of files) fs.copyFileSync(file, path.join(folder, path.basename(file)));
+    return await createWorker(languages, folder);
+  } finally {
+    fs.rmSync(folder, { recursive: true });
+  }
+}
+
+/** With an `errorHandler`, a failed start would never settle. Without one it ends the process, which the pool replaces. */
+async function createWorker(languages: readonly OcrLanguage[], langPath: string): Promise<Tesseract.Worker> {
   const [[thread], worker] = await Promise.all([
     once(process, 'worker'),
-    Tesseract.createWorker(primary, mode, { langPath, cacheMethod: 'none' }),
+    Tesseract.createWorker([...languages], Tesseract.OEM.LSTM_ONLY, { langPath, cacheMethod: 'none' }),
   ]);
   // Standard output carries the messages to the parent process, so whatever Tesseract prints is discarded.
   thread.stdout.unpipe().resume();
-  if (others.length === 0) return worker;
-  for (const language of others) await worker.FS('writeFile', [`${language}.traineddata`, languageData(language)]);
-  await worker.reinitialize(primary, mode, `tessedit_load_sublangs ${others.join('+')}`);
   return worker;
 }

@@ -1,23 +1,31 @@
-// How the tesseract.js engine loads languages.
+// How the tesseract.js engine loads languages inside the sandbox.
 import fs from 'node:fs';
-import { expect, it, onTestFinished } from 'vitest';
+import os from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
-import { ocrLimits } from '../../../pipeline/limits.ts';
-import { openTesseractJs } from '../../../pipeline/ocr/engine/tesseract-js.ts';
 import type { OcrLanguage } from '../../../pipeline/ocr/languages.ts';
-import { pageImage } from '../../../pipeline/ocr/render/page-image.ts';
-import { openDrawable } from '../../../pipeline/ocr/render/pdf-drawing.ts';
+import { openOcrPool } from '../../../pipeline/ocr/pool.ts';
 
 it('uses exactly the requested languages, and writes no cache files', async () => {
-  const bytes = onePage(content(String.raw`BT /F1 14 Tf 60 700 Td (N\346ste m\370de i byr\345det) Tj ET`));
-  const pdf = await openDrawable(new Uint8Array(bytes), ocrLimits);
-  const { placed } = await pageImage(pdf, 1, 0, ocrLimits).finally(pdf.close);
-  const engine = openTesseractJs();
-  onTestFinished(engine.close);
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-languages-test-'));
+  const file = path.join(folder, 'page.pdf');
+  const text = String.raw`S\370ren \330sterg\345rd forel\346gger \346ndringsforslaget`;
+  fs.writeFileSync(file, onePage(content(`BT /F1 14 Tf 60 700 Td (${text}) Tj ET`)));
+  vi.stubEnv('TMPDIR', folder);
+  const pool = await openOcrPool({ size: 1 });
+  onTestFinished(async () => {
+    vi.unstubAllEnvs();
+    await pool.close();
+    fs.rmSync(folder, { recursive: true });
+  });
   const read = async (...languages: OcrLanguage[]) =>
-    (await engine.read(placed.image, 300, languages)).flatMap(({ words }) => words.map(({ text }) => text)).join(' ');
+    (await pool.recognise({ path: file, page: 1, images: 0, languages })).words.map((word) => word.text).join(' ');
 
-  expect(await read('eng', 'fra', 'dan')).toContain('møde');
-  expect(await read('eng')).toMatch(/^N[^æøå]+det$/);
-  expect(fs.globSync('*.traineddata')).toEqual([]);
+  expect(await read('eng', 'fra', 'dan')).toBe('Søren Østergård forelægger ændringsforslaget');
+  expect(await read('eng')).toMatch(/^S[^æøå]+forslaget$/);
+  expect(fs.readdirSync(folder, { recursive: true }).sort()).toEqual([
+    expect.stringMatching(/^minutebook-ocr-/),
+    'page.pdf',
+  ]);
 });
