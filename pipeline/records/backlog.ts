@@ -1,12 +1,10 @@
-// Selects the stored documents that still need processing, for `retry` and for servers and workers.
+// Selects the stored documents that a server or worker processes without being asked.
 
-import type { ErrorCode } from '../../schemas/failure.ts';
 import { runEvents } from '../run/run-log.ts';
 import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import { appendRequest } from './history.ts';
-import { currentResult, type DocumentState, listDocuments, type RecordRef, readFailure } from './repository.ts';
-import { readLogs } from './status.ts';
+import { currentResult, type DocumentState, listDocuments } from './repository.ts';
 import { hasSameOptions, isOutdated } from './versions.ts';
 
 /** A document to process from its stored PDF. */
@@ -48,44 +46,6 @@ export async function* takeBacklog(store: Store, version: string): AsyncIterable
     await requestRefresh(store, document, version);
     yield describe(document);
   }
-}
-
-export interface RetrySelection {
-  readonly documents: readonly StoredDocument[];
-  /** Outdated or pending documents that keep their record, because they were requested with other options. */
-  readonly otherOptions: number;
-}
-
-export interface RetryFilter {
-  readonly code?: ErrorCode | undefined;
-  /** Also select partly read documents whose record has another version. */
-  readonly partlyRead?: boolean;
-}
-
-/** Failures of any version (of one code, if given). Without a code, also unfinished and outdated documents. */
-export async function selectForRetry(
-  store: Store,
-  version: string,
-  { code, partlyRead }: RetryFilter = {},
-): Promise<RetrySelection> {
-  const logs = partlyRead ? await readLogs(store) : null;
-  const isPartial = async (record: RecordRef | null): Promise<boolean> => {
-    const found = record === null || record.version === version ? null : await logs?.summaryOf(record);
-    return !(found instanceof Error) && found?.summary.status === 'partly-read';
-  };
-  const describe = documentDescriber(store);
-  const documents: StoredDocument[] = [];
-  let otherOptions = 0;
-  for await (const document of listDocuments(store)) {
-    const { record, failure, pending } = document;
-    const partial = await isPartial(record);
-    if (!partial && code !== undefined && (await readFailure(store, failure))?.code !== code) continue;
-    if (partial || record === null || failure !== null) documents.push(await describe(document));
-    else if (pending === null && !isOutdated(record.version, version)) continue;
-    else if (hasSameOptions(pending ?? record.version, version)) documents.push(await describe(document));
-    else otherOptions += 1;
-  }
-  return { documents, otherOptions };
 }
 
 /** Names documents by the file they were first imported from. The run logs are read once, on first use. */

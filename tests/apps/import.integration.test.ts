@@ -41,7 +41,14 @@ describe('an import of many PDFs', () => {
     const counts = Object.fromEntries(
       [...Map.groupBy(rooms, (room) => room)].map(([room, files]) => [room, files.length]),
     );
-    expect(counts).toEqual({ originals: documents, pages: documents, records: documents, text: documents });
+    expect(counts).toEqual({
+      format: 1,
+      history: 2 * documents,
+      originals: documents,
+      pages: documents,
+      records: documents,
+      text: documents,
+    });
   });
 
   it('finishes after a kill -9 in the middle: nothing twice, nothing half-written', async () => {

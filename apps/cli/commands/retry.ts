@@ -1,7 +1,7 @@
 // `minutebook retry`: processes failed, unfinished and outdated documents again.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { selectForRetry } from '../../../pipeline/records/backlog.ts';
+import { selectForRetry } from '../../../pipeline/records/retry-selection.ts';
 import { eachStored } from '../../../pipeline/run/entries.ts';
 import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';

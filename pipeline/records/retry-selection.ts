@@ -1,0 +1,46 @@
+// Selects the documents that `retry` processes.
+
+import type { ErrorCode } from '../../schemas/failure.ts';
+import type { Store } from '../store/store.ts';
+import { documentDescriber, type StoredDocument } from './backlog.ts';
+import { listDocuments, type RecordRef, readFailure } from './repository.ts';
+import { readLogs } from './status.ts';
+import { hasSameOptions, isOutdated } from './versions.ts';
+
+export interface RetrySelection {
+  readonly documents: readonly StoredDocument[];
+  /** Outdated or pending documents that keep their record, because they were requested with other options. */
+  readonly otherOptions: number;
+}
+
+export interface RetryFilter {
+  readonly code?: ErrorCode | undefined;
+  /** Also select partly read documents whose record has another version. */
+  readonly partlyRead?: boolean;
+}
+
+/** Failures of any version (of one code, if given). Without a code, also unfinished and outdated documents. */
+export async function selectForRetry(
+  store: Store,
+  version: string,
+  { code, partlyRead }: RetryFilter = {},
+): Promise<RetrySelection> {
+  const logs = partlyRead ? await readLogs(store) : null;
+  const isPartial = async (record: RecordRef | null): Promise<boolean> => {
+    const found = record === null || record.version === version ? null : await logs?.summaryOf(record);
+    return !(found instanceof Error) && found?.summary.status === 'partly-read';
+  };
+  const describe = documentDescriber(store);
+  const documents: StoredDocument[] = [];
+  let otherOptions = 0;
+  for await (const document of listDocuments(store)) {
+    const { record, failure, pending } = document;
+    const partial = await isPartial(record);
+    if (!partial && code !== undefined && (await readFailure(store, failure))?.code !== code) continue;
+    if (partial || record === null || failure !== null) documents.push(await describe(document));
+    else if (pending === null && !isOutdated(record.version, version)) continue;
+    else if (hasSameOptions(pending ?? record.version, version)) documents.push(await describe(document));
+    else otherOptions += 1;
+  }
+  return { documents, otherOptions };
+}
