@@ -1,4 +1,4 @@
-// Pictures of pages to words with the `tesseract` of the system: the yardstick for recognition.
+// Runs the bare `tesseract` program on an image: the baseline of the OCR benchmark.
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
@@ -20,16 +20,11 @@ export async function hasNativeTesseract(): Promise<boolean> {
   );
 }
 
-/** The words of a picture; `data` is a folder of language data, null for that of the system. */
-export async function readNative(
-  picture: string,
-  language: string,
-  data: string | null,
-): Promise<readonly BoxedWord[]> {
-  const where = data === null ? [] : ['--tessdata-dir', data];
+/** The words of an image; `data` is a folder of language data. */
+export async function readNative(image: string, language: string, data: string): Promise<readonly BoxedWord[]> {
   const { stdout } = await run(
     'tesseract',
-    [picture, 'stdout', '-l', language, ...where, '-c', 'tessedit_create_tsv=1'],
+    [image, 'stdout', '-l', language, '--tessdata-dir', data, '-c', 'tessedit_create_tsv=1'],
     {
       env: environment,
       maxBuffer: 2 ** 26,

@@ -48,11 +48,7 @@ export async function comparePair({ text, scan, language }: ScanPair): Promise<r
         const image = path.join(folder, `${number}.tif`);
         const { placed } = await pageImage(pdf, number, 1, ocrLimits);
         await writeFile(image, encodeTiff(placed.image));
-        for (const [name, from] of [
-          ['tesseract', null],
-          ['same data', data.folder],
-        ] as const)
-          rates[name] = characterErrorRate(expected, rowText(await readNative(image, language, from)));
+        rates.tesseract = characterErrorRate(expected, rowText(await readNative(image, language, data.folder)));
       }
       rows.push({ page: number, characters: expected.length, rates });
     }
