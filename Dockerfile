@@ -1,26 +1,15 @@
-# The image of `minutebook serve`, `minutebook work` and every other command.
+# The image for `minutebook serve`, `minutebook work` and every other command.
 #
 #   docker build -t minutebook .
 #   docker run --rm --read-only --tmpfs /tmp -v "$PWD:/in:ro" minutebook extract /in/minutes.pdf
 #
-# The Node.js of the image is the one in package.json; a test holds both to the same version.
-FROM node:24.21.0-bookworm-slim AS packages
+# A test keeps the Node.js version equal to the one in package.json.
+FROM node:24.21.0-bookworm-slim AS build
 WORKDIR /app
-COPY package.json package-lock.json ./
-# No script of any package runs: the one that would (a second Node.js) is not needed here.
-RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund && npm cache clean --force
-
-FROM node:24.21.0-bookworm-slim
-ENV NODE_ENV=production TMPDIR=/scratch
-# unshare, setpriv and prlimit, with which the readers of PDFs are fenced in, are part of the base (util-linux).
-# What is on its way (uploads, originals for a reader) goes to /scratch, the only place that is written.
-RUN mkdir /scratch && chown node:node /scratch \
-  && rm -rf /usr/local/lib/node_modules/npm /usr/local/lib/node_modules/corepack \
-     /usr/local/bin/npm /usr/local/bin/npx /usr/local/bin/corepack /opt/yarn-* /usr/local/bin/yarn /usr/local/bin/yarnpkg
-WORKDIR /app
-COPY --from=packages /app/node_modules ./node_modules
-COPY package.json ./
-COPY bin ./bin
+COPY package.json package-lock.json tsconfig.json ./
+RUN npm ci --ignore-scripts --no-audit --no-fund
+COPY index.ts ./
+COPY scripts ./scripts
 COPY schemas ./schemas
 COPY extractors ./extractors
 COPY pipeline ./pipeline
@@ -28,6 +17,22 @@ COPY catalogue ./catalogue
 COPY exports ./exports
 COPY evaluation ./evaluation
 COPY apps ./apps
+# The image has the right Node.js already, so the package's own copy goes.
+RUN node scripts/bundle.ts && npm prune --omit=dev --ignore-scripts --no-audit --no-fund \
+  && rm -rf node_modules/node-linux-* node_modules/.bin/node
+
+FROM node:24.21.0-bookworm-slim
+ENV NODE_ENV=production TMPDIR=/scratch
+# The sandbox tools unshare, setpriv and prlimit are in the base image (util-linux).
+# Temporary files go to /scratch, the only place that is written.
+RUN mkdir /scratch && chown node:node /scratch \
+  && rm -rf /usr/local/lib/node_modules/npm /usr/local/lib/node_modules/corepack \
+     /usr/local/bin/npm /usr/local/bin/npx /usr/local/bin/corepack /opt/yarn-* /usr/local/bin/yarn /usr/local/bin/yarnpkg
+WORKDIR /app
+COPY --from=build /app/node_modules ./node_modules
+COPY --from=build /app/dist ./dist
+COPY package.json ./
+COPY bin ./bin
 COPY fixtures/golden ./fixtures/golden
 VOLUME /scratch
 USER node

@@ -12,6 +12,7 @@ export default defineConfig({
   test: {
     // Node loads the code as it does for users.
     experimental: { viteModuleRunner: false, nodeLoader: false },
+    globalSetup: 'tests/global-setup.ts',
     projects: [
       {
         test: {

@@ -9,7 +9,7 @@ import path from 'node:path';
 const file = path.join(import.meta.dirname, '..', 'package-lock.json');
 const lock = JSON.parse(fs.readFileSync(file, 'utf8'));
 
-const systems = /-(android|darwin|freebsd|linux|openharmony|win32)(?=-|$)/;
+const systems = /-(android|darwin|freebsd|linux|openharmony|win32|win)(?=-|$)/;
 const processors = /-(arm64|arm|ia32|ppc64|riscv64|s390x|x64)(?=-|$)/;
 const libraries = { musl: 'musl', gnu: 'glibc' };
 
@@ -18,13 +18,19 @@ function platformOf(name) {
   const library = Object.entries(libraries).find(([ending]) => name.endsWith(`-${ending}`))?.[1];
   const [, os] = systems.exec(name) ?? [];
   const [, cpu] = processors.exec(name) ?? [];
-  return { cpu: cpu && [cpu], libc: os === 'linux' && library ? [library] : undefined, os: os && [os] };
+  return {
+    cpu: cpu && [cpu],
+    libc: os === 'linux' && library ? [library] : undefined,
+    os: os && [os === 'win' ? 'win32' : os],
+  };
 }
 
 for (const { dev, optionalDependencies = {} } of Object.values(lock.packages)) {
   for (const [name, version] of Object.entries(optionalDependencies)) {
     const { cpu, libc, os } = platformOf(name);
-    lock.packages[`node_modules/${name}`] ??= { version, cpu, dev, libc, optional: true, os };
+    // npm scripts run on the package's own Node.js only if npm links it.
+    const bin = name.startsWith('node-') && os ? { node: os[0] === 'win32' ? 'bin/node.exe' : 'bin/node' } : undefined;
+    lock.packages[`node_modules/${name}`] ??= { version, bin, cpu, dev, libc, optional: true, os };
   }
 }
 lock.packages = Object.fromEntries(

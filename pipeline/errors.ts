@@ -122,6 +122,11 @@ export class MinutebookError extends Error {
     this.code = code;
   }
 
+  /** What the user can do about it. */
+  get advice(): string {
+    return this.row.advice;
+  }
+
   get row(): ErrorRow {
     return errorTable[this.code];
   }

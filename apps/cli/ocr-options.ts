@@ -1,7 +1,8 @@
 // The options by which a user says which pages are recognised, and in which languages, into the configuration.
 import { InvalidArgumentError, Option } from 'commander';
 import { type Configuration, type OcrEngine, ocrEngines } from '../../pipeline/config/configuration.ts';
-import { type LimitOverrides, resolveLimits } from '../../pipeline/config/limit-overrides.ts';
+import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
+import { resolveConfiguration } from '../../pipeline/config/options.ts';
 import { type OcrLanguage, ocrLanguage } from '../../pipeline/ocr/languages.ts';
 
 export interface OcrOptions {
@@ -42,12 +43,6 @@ function languagesFrom(list: string): readonly OcrLanguage[] {
   );
 }
 
-/** What is left out stays out, so that the same choices always make the same configuration. */
-export function configurationOf({ ocr, ocrLanguages, ocrEngine, limit = {} }: OcrOptions): Configuration {
-  return {
-    ocr,
-    ...resolveLimits(limit),
-    ...(ocrLanguages === undefined ? {} : { ocrLanguages }),
-    ...(ocrEngine === 'native' && { ocrEngine }),
-  };
+export function configurationOf(options: OcrOptions): Configuration {
+  return resolveConfiguration({ ...options, limits: options.limit });
 }

@@ -17,7 +17,7 @@ function send(message: QueryMessage): Promise<void> {
   return new Promise((written) => process.stdout.write(`${JSON.stringify(message)}\n`, () => written()));
 }
 
-async function answer(file: string, sql: string): Promise<void> {
+async function answer(file: string, { sql, parameters }: { sql: string; parameters: QueryValue[] }): Promise<void> {
   const db = openForReading(file);
   db.limits.length = longestValue;
   restrictToReads(db);
@@ -26,7 +26,9 @@ async function answer(file: string, sql: string): Promise<void> {
   statement.setReturnArrays(true);
   await send({ columns: statement.columns().map(({ name }) => name) });
   let rows: QueryValue[][] = [];
-  for (const row of statement.iterate()) {
+  // A number would be bound as REAL, and 2010.0 does not equal the text '2010'.
+  const bound = parameters.map((value) => (Number.isSafeInteger(value) ? BigInt(Number(value)) : value));
+  for (const row of statement.iterate(...bound)) {
     rows.push(Object.values(row).map(plain));
     if (rows.length < batch) continue;
     await send({ rows });
@@ -45,7 +47,7 @@ function plain(value: SQLOutputValue): QueryValue {
 }
 
 try {
-  await answer(process.argv[2] ?? '', await text(process.stdin));
+  await answer(process.argv[2] ?? '', JSON.parse(await text(process.stdin)));
 } catch (error) {
   if (!(error instanceof Error) || !('errcode' in error || 'code' in error)) throw error;
   await send({ problem: error.message });

@@ -11,6 +11,8 @@ export interface Question {
   /** The catalogue. */
   readonly file: string;
   readonly sql: string;
+  /** Values for the `?` placeholders. */
+  readonly parameters?: readonly QueryValue[];
   /** Seconds after which it is stopped. */
   readonly seconds?: number;
   readonly signal?: AbortSignal;
@@ -26,7 +28,13 @@ const heapMebibytes = 256;
  * Queries a catalogue. Rejects with `bad_args` when the SQL cannot be run, or would write, and with `limit`
  * when it took longer than `seconds`. Ends the process when the caller stops iterating.
  */
-export async function* ask({ file, sql, seconds = limits.querySeconds, signal }: Question): AsyncGenerator<Answer> {
+export async function* ask({
+  file,
+  sql,
+  parameters = [],
+  seconds = limits.querySeconds,
+  signal,
+}: Question): AsyncGenerator<Answer> {
   const program = programPath('query');
   const child = spawn(process.execPath, [`--max-old-space-size=${heapMebibytes}`, program, file], {
     stdio: ['pipe', 'pipe', 'ignore'],
@@ -42,7 +50,7 @@ export async function* ask({ file, sql, seconds = limits.querySeconds, signal }:
   const closed = once(child, 'close');
   // A child that ends at once closes its input before all is written; its message says why.
   child.stdin.on('error', () => undefined);
-  child.stdin.end(sql);
+  child.stdin.end(JSON.stringify({ sql, parameters }));
   try {
     let isWhole = false;
     for await (const line of createInterface({ input: child.stdout })) {

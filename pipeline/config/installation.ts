@@ -1,13 +1,15 @@
 // Locates the files of this package, whether it runs from TypeScript source or from the compiled bundle.
+
+import { createRequire } from 'node:module';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 /** The folder that holds package.json. */
-export const packageRoot: string = path.dirname(fileURLToPath(import.meta.resolve('minutebook/package.json')));
+export const packageRoot: string = path.dirname(createRequire(import.meta.url).resolve('minutebook/package.json'));
 
 /** Modules that are started as a process or thread. The build makes each an entry point. */
 export const programs = {
   cli: 'apps/cli/main.ts',
+  'library-host': 'apps/library/host/main.ts',
   worker: 'pipeline/workers/worker.ts',
   'pdf-reader': 'pipeline/pdf/child.ts',
   ocr: 'pipeline/ocr/child.ts',

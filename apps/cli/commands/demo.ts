@@ -5,6 +5,7 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { packageRoot } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { storedRecord } from '../../../pipeline/records/repository.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
@@ -22,7 +23,7 @@ import { type Settings, settingsOf } from '../settings.ts';
 import { notice, print, printJson } from '../terminal.ts';
 
 /** The sample minutes that come with the program: one folder each. */
-const samples = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'golden');
+const samples = path.join(packageRoot, 'fixtures', 'golden');
 
 export function addDemo(program: Command): void {
   const command = program

@@ -1,0 +1,25 @@
+// The library's `openArchive`: a store with its catalogue and change feed.
+import { openClient } from './client.ts';
+import { absolutePath } from './paths.ts';
+import type { Archive, ArchiveOptions } from './types.ts';
+
+/** Opens the archive in a folder or at `s3://bucket/prefix`. S3 credentials are configured as for the CLI. */
+export async function openArchive(store: string | URL, options: ArchiveOptions = {}): Promise<Archive> {
+  const archive = { ...options, store: String(store).startsWith('s3://') ? String(store) : absolutePath(store) };
+  const { call, close } = openClient({ cwd: process.cwd(), env: { ...process.env } });
+  try {
+    await call('open', { archive });
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  return {
+    import: async (paths, { signal, onProgress, ...options } = {}) =>
+      call('import', { archive, paths: [paths].flat().map(absolutePath), options }, { signal, onProgress }),
+    get: (id) => call('get', { archive, id }),
+    search: (query, options = {}) => call('search', { archive, query, options }),
+    query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),
+    changes: (options = {}) => call('changes', { archive, options }),
+    close,
+  };
+}

@@ -1,0 +1,29 @@
+// The library's `extract`: one PDF in, one record out, nothing stored.
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { types } from 'node:util';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { openClient } from './client.ts';
+import { absolutePath } from './paths.ts';
+import type { ExtractOptions } from './types.ts';
+
+const client = openClient();
+
+/** Extracts the record of one PDF, given as a path or as bytes. Rejects with a MinutebookError if it cannot be read. */
+export async function extract(
+  source: string | URL | Uint8Array | ArrayBuffer,
+  { signal, ...options }: ExtractOptions = {},
+): Promise<MinutesRecord> {
+  const extractFile = (file: string): Promise<MinutesRecord> => client.call('extract', { file, options }, { signal });
+  const bytes = types.isArrayBuffer(source) ? new Uint8Array(source) : source;
+  if (!types.isUint8Array(bytes)) return extractFile(absolutePath(source));
+  const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-extract-'));
+  try {
+    const file = path.join(folder, 'document.pdf');
+    await writeFile(file, bytes);
+    return await extractFile(file);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}

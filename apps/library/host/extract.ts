@@ -1,0 +1,61 @@
+// Runs the library's `extract` calls on workers that stay warm between calls.
+import os from 'node:os';
+import path from 'node:path';
+import PQueue from 'p-queue';
+import type { Configuration } from '../../../pipeline/config/configuration.ts';
+import { resolveConfiguration } from '../../../pipeline/config/options.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { readLimits } from '../../../pipeline/limits.ts';
+import { identify } from '../../../pipeline/stages/intake.ts';
+import { openWorkerPool, type WorkerPool } from '../../../pipeline/workers/pool.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { CallContext } from '../protocol.ts';
+import { inputs, parseInput } from './inputs.ts';
+
+const cores = os.availableParallelism();
+
+/** Bounds open files and busy workers, however many calls are made at once. */
+const queue = new PQueue({ concurrency: cores });
+
+interface SharedPool {
+  readonly pool: WorkerPool;
+  users: number;
+}
+
+/** A worker serves one configuration. */
+const pools = new Map<string, SharedPool>();
+
+export async function extractFile(input: unknown, { signal }: CallContext): Promise<MinutesRecord> {
+  const { file, options } = parseInput(inputs.extract, input);
+  const configuration = resolveConfiguration(options);
+  const run = async (): Promise<MinutesRecord> => {
+    const original = await identify(
+      file,
+      options.name ?? path.basename(file),
+      configuration.limits.fileBytes ?? readLimits.fileBytes,
+    );
+    const shared = poolFor(configuration);
+    shared.users += 1;
+    const { delivered, fault } = await shared.pool.run({ original, attemptsBefore: 0, deliver: true }, signal);
+    shared.users -= 1;
+    if (delivered !== null) return JSON.parse(delivered.json);
+    throw fault === null ? signal.reason : new MinutebookError(fault.code, fault.message);
+  };
+  return queue.add(run, { signal });
+}
+
+function poolFor(configuration: Configuration): SharedPool {
+  const key = JSON.stringify(configuration);
+  const existing = pools.get(key);
+  if (existing !== undefined) return existing;
+  for (const [other, { pool, users }] of pools) if (users === 0 && pools.delete(other)) void pool.close();
+  // Two OCR processes speed up a single scan, and keep memory bounded when every worker has one.
+  const settings = { store: null, configuration, ocrProcesses: Math.min(2, cores) };
+  const shared = { pool: openWorkerPool({ size: cores, settings, signal: new AbortController().signal }), users: 0 };
+  pools.set(key, shared);
+  return shared;
+}
+
+export async function closeWorkers(): Promise<void> {
+  await Promise.all([...pools.values()].map(({ pool }) => pool.close()));
+}

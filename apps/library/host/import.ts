@@ -1,0 +1,45 @@
+// Runs the library's `archive.import`.
+import os from 'node:os';
+import { resolveConfiguration } from '../../../pipeline/config/options.ts';
+import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
+import { eachNewContent } from '../../../pipeline/run/entries.ts';
+import { runDocuments } from '../../../pipeline/run/run.ts';
+import { listSources } from '../../../pipeline/run/sources.ts';
+import { isS3Address } from '../../../pipeline/store/s3-address.ts';
+import type { CallContext } from '../protocol.ts';
+import type { ImportedDocument, ImportReport } from '../types.ts';
+import { inputs, parseInput } from './inputs.ts';
+
+export async function importPaths(input: unknown, { signal, onProgress }: CallContext): Promise<ImportReport> {
+  const { archive, paths, options } = parseInput(inputs.import, input);
+  const configuration = resolveConfiguration(options);
+  const { sources, skipped } = await listSources(paths, isS3Address(archive.store) ? null : archive.store);
+  const documents: ImportedDocument[] = [];
+  const { stop } = await runDocuments({
+    command: 'import',
+    store: archive.store,
+    configuration,
+    jobs: options.jobs ?? os.availableParallelism(),
+    signal,
+    total: sources.length,
+    entries: (intake) => eachNewContent(sources, intake),
+    onOutcome({ source, id, status, summary, fault }) {
+      if (status === 'stopped') return;
+      const error = fault && { code: fault.code, message: fault.message, advice: errorTable[fault.code].advice };
+      const document = { path: source.path, id, status, grade: summary?.grade ?? null, error };
+      documents.push(document);
+      onProgress({ done: documents.length, total: sources.length, document });
+    },
+  });
+  if (stop !== null) throw new MinutebookError(stop.code, stop.message);
+  const count = (status: ImportedDocument['status']): number => documents.filter((one) => one.status === status).length;
+  return {
+    read: count('read'),
+    partlyRead: count('partly-read'),
+    failed: count('failed'),
+    known: count('known'),
+    duplicates: count('duplicate'),
+    documents,
+    skipped,
+  };
+}

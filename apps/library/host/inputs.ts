@@ -1,0 +1,61 @@
+// Validates the arguments of library calls, which may come from untyped JavaScript.
+import * as z from 'zod';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { ocrLanguage } from '../../../pipeline/ocr/languages.ts';
+import { outcome } from '../../../schemas/record.ts';
+
+const text = z.string().optional();
+const archive = z.strictObject({ store: z.string(), create: z.boolean().default(true), catalogue: text });
+export type ArchiveInput = z.infer<typeof archive>;
+
+const processing = z.strictObject({
+  ocr: z.enum(['auto', 'never', 'force']).optional(),
+  ocrLanguages: z.array(ocrLanguage).min(1).max(4).optional(),
+  ocrEngine: z.enum(['tesseract.js', 'native']).optional(),
+  limits: z.record(z.string(), z.unknown()).optional(),
+});
+
+export const inputs = {
+  extract: z.object({ file: z.string(), options: processing.extend({ name: text }) }),
+  open: z.object({ archive }),
+  import: z.object({
+    archive,
+    paths: z.array(z.string()),
+    options: processing.extend({ jobs: z.int().min(1).max(1024).optional() }),
+  }),
+  get: z.object({ archive, id: z.string() }),
+  search: z.object({
+    archive,
+    query: z.string(),
+    options: z.strictObject({
+      body: text,
+      organization: text,
+      from: text,
+      to: text,
+      outcome: outcome.optional(),
+      language: text,
+      public: z.boolean().optional(),
+      limit: z.int().min(1).max(1000).default(10),
+    }),
+  }),
+  query: z.object({
+    archive,
+    sql: z.string(),
+    options: z.strictObject({
+      parameters: z.array(z.union([z.string(), z.number(), z.null()])).default([]),
+      timeoutSeconds: z.number().positive().max(86_400).optional(),
+    }),
+  }),
+  changes: z.object({
+    archive,
+    options: z.strictObject({ since: z.string().nullable().default(null), limit: z.int().positive().optional() }),
+  }),
+};
+
+/** Throws `bad_args` with the name of the first invalid argument. */
+export function parseInput<Input>(schema: z.ZodType<Input>, input: unknown): Input {
+  const parsed = schema.safeParse(input);
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
+  throw new MinutebookError('bad_args', `${issue?.path.join('.')}: ${issue?.message}.`);
+}

@@ -1,0 +1,158 @@
+// The public types of the library. They are written out so that an internal change cannot alter the API unnoticed.
+import type { Change } from '../../exports/changes/entry.ts';
+import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
+import type { OcrLanguage } from '../../pipeline/ocr/languages.ts';
+import type { ErrorCode } from '../../schemas/failure.ts';
+import type { Box } from '../../schemas/pages.ts';
+import type { Grade, MinutesRecord, Outcome } from '../../schemas/record.ts';
+
+export interface Abortable {
+  /** Stops the call, which then rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface ProcessingOptions extends Abortable {
+  /** Default `auto`: OCR only where the text layer is missing or broken. */
+  readonly ocr?: 'auto' | 'never' | 'force';
+  /** Up to four, most likely first. Default: detected per document. */
+  readonly ocrLanguages?: readonly OcrLanguage[];
+  /** Default `tesseract.js`; `native` runs an installed `tesseract`. */
+  readonly ocrEngine?: 'tesseract.js' | 'native';
+  readonly limits?: LimitOverrides;
+}
+
+export interface ExtractOptions extends ProcessingOptions {
+  /** The record's `file.name`. Default: the file's name, or `document.pdf` for bytes. */
+  readonly name?: string;
+}
+
+export interface ArchiveOptions {
+  /** Default true: create the store if it does not exist. */
+  readonly create?: boolean;
+  /** File of the SQLite catalogue. Default: the one that the CLI uses for this store. */
+  readonly catalogue?: string;
+}
+
+export interface ImportOptions extends ProcessingOptions {
+  /** Documents processed at the same time. Default: one per core. */
+  readonly jobs?: number;
+  /** Called after each file. If it throws, the import stops and rejects with that error. */
+  onProgress?(progress: ImportProgress): void;
+}
+
+export interface ImportProgress {
+  readonly done: number;
+  readonly total: number;
+  readonly document: ImportedDocument;
+}
+
+export interface ImportedDocument {
+  readonly path: string;
+  /** SHA-256 of the file; null if it could not be read. */
+  readonly id: string | null;
+  /** `known`: already in the archive. `duplicate`: the same bytes as an earlier file of this import. */
+  readonly status: 'read' | 'partly-read' | 'failed' | 'known' | 'duplicate';
+  /** Null unless this import made the record. */
+  readonly grade: Grade | null;
+  readonly error: { readonly code: ErrorCode; readonly message: string; readonly advice: string } | null;
+}
+
+export interface ImportReport {
+  readonly read: number;
+  readonly partlyRead: number;
+  readonly failed: number;
+  readonly known: number;
+  readonly duplicates: number;
+  /** In order of completion. */
+  readonly documents: readonly ImportedDocument[];
+  readonly skipped: readonly { readonly path: string; readonly reason: string }[];
+}
+
+export interface SearchOptions {
+  readonly body?: string;
+  readonly organization?: string;
+  /** `2010`, `2010-05` or `2010-05-31`; both ends are inclusive. */
+  readonly from?: string;
+  readonly to?: string;
+  readonly outcome?: Outcome;
+  readonly language?: string;
+  /** Leave out items that were closed to the public. */
+  readonly public?: boolean;
+  /** Default 10, at most 1,000. */
+  readonly limit?: number;
+}
+
+export interface HighlightedText {
+  readonly text: string;
+  /** UTF-16 ranges that match the query. */
+  readonly highlights: readonly (readonly [start: number, end: number])[];
+}
+
+export interface SearchSnippet extends HighlightedText {
+  readonly kind: 'title' | 'decision' | 'section';
+  readonly label: string | null;
+  readonly page: number | null;
+  readonly box: Box | null;
+}
+
+export interface SearchHit {
+  /** The item's id in the catalogue. */
+  readonly item: string;
+  /** The id for `Archive.get`. */
+  readonly document: string;
+  readonly number: string | null;
+  readonly title: HighlightedText;
+  readonly organization: string | null;
+  readonly body: string | null;
+  readonly date: string | null;
+  readonly closed: boolean;
+  readonly caseNumber: string | null;
+  readonly outcomes: readonly string[];
+  /** Position of the item's heading. */
+  readonly page: number;
+  readonly box: Box | null;
+  readonly snippet: SearchSnippet | null;
+  /** True if the query matched only as part of a compound word. */
+  readonly byCompound: boolean;
+}
+
+export interface SearchResult {
+  readonly hits: readonly SearchHit[];
+  readonly total: number;
+}
+
+export type SqlValue = string | number | null;
+
+export interface QueryOptions extends Abortable {
+  /** Values for the `?` placeholders. */
+  readonly parameters?: readonly SqlValue[];
+  readonly timeoutSeconds?: number;
+}
+
+export interface ChangesOptions {
+  /** The cursor of an earlier page. Default: the start of the feed. */
+  readonly since?: string | null | undefined;
+  readonly limit?: number;
+}
+
+export interface ChangePage {
+  readonly changes: readonly Change[];
+  readonly cursor: string;
+  /** True if another page is available now. */
+  readonly more: boolean;
+}
+
+export interface Archive {
+  /** Imports PDFs and folders. A document that fails is reported and does not stop the others. */
+  import(paths: string | URL | readonly (string | URL)[], options?: ImportOptions): Promise<ImportReport>;
+  /** The current record for an id or a unique id prefix; null if there is none. */
+  get(id: string): Promise<MinutesRecord | null>;
+  /** Full-text search over items, best first. */
+  search(query: string, options?: SearchOptions): Promise<SearchResult>;
+  /** Runs one read-only SQL statement on the catalogue. */
+  query(sql: string, options?: QueryOptions): Promise<Record<string, SqlValue>[]>;
+  /** One page of the change feed, oldest first. */
+  changes(options?: ChangesOptions): Promise<ChangePage>;
+  /** Waits for running calls and frees the archive's resources. An open archive does not keep the program alive. */
+  close(): Promise<void>;
+}

@@ -1,0 +1,31 @@
+// The library API; see docs/library.md.
+export { openArchive } from './apps/library/archive.ts';
+export { extract } from './apps/library/extract.ts';
+export { schemas } from './apps/library/schemas.ts';
+export type * from './apps/library/types.ts';
+export type { Change } from './exports/changes/entry.ts';
+export type { LimitName, LimitOverrides } from './pipeline/config/limit-overrides.ts';
+export { MinutebookError } from './pipeline/errors.ts';
+export type { Issue, IssueCode } from './schemas/codes.ts';
+export type { Evidence } from './schemas/evidence.ts';
+export type { ErrorCode, Failure } from './schemas/failure.ts';
+export type { GoldRecord } from './schemas/gold.ts';
+export type { Box } from './schemas/pages.ts';
+export type {
+  Action,
+  Amount,
+  Attachment,
+  Attendance,
+  AttendanceChange,
+  Ballot,
+  Decision,
+  Grade,
+  HistoryEntry,
+  Item,
+  Meeting,
+  MinutesRecord,
+  Outcome,
+  Referral,
+  Section,
+  Vote,
+} from './schemas/record.ts';

@@ -1,0 +1,52 @@
+// Compiles the package's JavaScript into dist/.
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { type BuildOptions, build } from 'esbuild';
+import packageFile from '../package.json' with { type: 'json' };
+import { packageRoot, programs } from '../pipeline/config/installation.ts';
+
+const dist = path.join(packageRoot, 'dist');
+
+/**
+ * Dependencies that are compiled in. Every process loads zod's hundred modules at start-up, and its Fastify adapter must
+ * use the same copy. All others are loaded from node_modules.
+ */
+const inlined: readonly string[] = ['zod', 'fastify-type-provider-zod'];
+
+const packageFolder = /^.{0,500}node_modules\/(?:@[^/]{1,100}\/)?[^/]{1,100}/;
+
+const shared: BuildOptions = {
+  absWorkingDir: packageRoot,
+  outdir: dist,
+  bundle: true,
+  format: 'esm',
+  platform: 'node',
+  external: Object.keys(packageFile.dependencies).filter((name) => !inlined.includes(name)),
+  define: { 'import.meta.main': 'false' },
+  logLevel: 'warning',
+};
+
+export async function bundle(): Promise<void> {
+  rmSync(path.join(dist, 'chunks'), { recursive: true, force: true });
+  // These two run in the user's own Node.js.
+  await build({ ...shared, target: 'node20', entryPoints: { index: 'index.ts', launch: 'apps/cli/launch.ts' } });
+  const { metafile } = await build({
+    ...shared,
+    target: 'node24',
+    metafile: true,
+    entryPoints: programs,
+    splitting: true,
+    chunkNames: 'chunks/[name]-[hash]',
+  });
+  const folders = Object.keys(metafile.inputs).flatMap((input) => packageFolder.exec(input)?.[0] ?? []);
+  writeFileSync(path.join(dist, 'THIRD-PARTY-LICENSES.txt'), [...new Set(folders)].map(licenceOf).join('\n\n'));
+}
+
+function licenceOf(name: string): string {
+  const folder = path.join(packageRoot, name);
+  const file = readdirSync(folder).find((candidate) => /^licen[cs]e/i.test(candidate));
+  if (file === undefined) throw new Error(`${name} has no licence file, so it cannot be compiled in.`);
+  return `${name.split('node_modules/').at(-1)}\n\n${readFileSync(path.join(folder, file), 'utf8')}`;
+}
+
+if (import.meta.main) await bundle();

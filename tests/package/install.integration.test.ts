@@ -1,0 +1,126 @@
+// Installs the package into empty folders with Node.js 20 as the system's Node.js, and uses it.
+import { execFile } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { packageRoot } from '../../pipeline/config/installation.ts';
+
+const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-install-'));
+const inRepository = (file: string) => path.join(packageRoot, file);
+const read = (file: string) => fs.readFileSync(inRepository(file), 'utf8');
+const text = 'fixtures/golden/da-association';
+const scan = 'fixtures/golden-scans/da-association-agenda';
+
+// Removes what `npm run` adds, which would lead back to this checkout and its Node.js.
+const fromNpmRun =
+  /^(npm_(package|lifecycle|command|node|exec)|npm_config_(\w{0,9}prefix|allow_scripts)|NODE(_ENV|_PATH)?$|INIT_CWD)/;
+const systemPath = (process.env.PATH ?? '').split(path.delimiter).filter((folder) => !folder.includes('node_modules'));
+const env = {
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !fromNpmRun.test(name))),
+  PATH: [path.join(scratch, 'node20', 'node_modules', '.bin'), ...systemPath].join(path.delimiter),
+};
+
+async function run(cwd: string, command: string, ...args: string[]) {
+  const running = promisify(execFile)(command, args, { cwd, env, maxBuffer: 2 ** 26 });
+  return (await running.catch((error) => Promise.reject(new Error(`${error.message}\n${error.stdout}`)))).stdout;
+}
+
+const install = (cwd: string, ...args: string[]) =>
+  run(cwd, 'npm', 'install', '--no-audit', '--no-fund', '--prefer-offline', ...args);
+
+function emptyProject(name: string) {
+  const folder = path.join(scratch, name);
+  fs.mkdirSync(folder);
+  fs.writeFileSync(path.join(folder, 'package.json'), '{ "private": true, "type": "module" }');
+  return folder;
+}
+
+/** Commits the working tree to a new repository, so that uncommitted changes are tested too. */
+async function gitUrl() {
+  const repository = path.join(scratch, 'minutebook.git');
+  await run(scratch, 'git', 'init', '--bare', repository);
+  const git = [
+    '--git-dir',
+    repository,
+    '--work-tree',
+    '.',
+    '-c',
+    'user.name=Test',
+    '-c',
+    'user.email=test@example.org',
+  ];
+  await run(packageRoot, 'git', ...git, 'add', '--all');
+  await run(packageRoot, 'git', ...git, 'commit', '--quiet', '--no-gpg-sign', '--message', 'Snapshot');
+  return `git+${pathToFileURL(repository)}`;
+}
+
+const sources = { tarball: '', git: '' };
+
+beforeAll(async () => {
+  await install(emptyProject('node20'), 'node@20');
+  expect(await run(scratch, 'node', '--version')).toMatch(/^v20\./);
+  const packed = await run(packageRoot, 'npm', 'pack', '--silent', '--pack-destination', scratch);
+  sources.tarball = path.join(scratch, packed.trim());
+  sources.git = await gitUrl();
+});
+afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
+
+it('packs compiled code and declarations, and no sources or tests', async () => {
+  const files = (await run(scratch, 'tar', '-tzf', sources.tarball)).trim().split('\n');
+  expect(files).toEqual(expect.arrayContaining(['package/dist/index.js', 'package/dist/types/index.d.ts']));
+  expect(files.filter((file) => /(?<!\.d)\.ts$|\/tests\//.test(file))).toEqual([]);
+});
+
+// Known failure: in a global install from git, npm runs the prepare script without the dependencies.
+it.todo('installs globally from a git URL');
+
+describe.each([
+  ['tarball', 'local', ['--ignore-scripts']],
+  ['tarball', 'global', []],
+  ['git', 'local', []],
+] as const)('the %s, in a %s install', (source, scope, flags) => {
+  const folder = emptyProject(`${source} ${scope} æ`);
+  const prefix = path.join(folder, 'prefix');
+  const bin = scope === 'global' ? path.join(prefix, 'bin') : path.join(folder, 'node_modules', '.bin');
+  const minutebook = (...args: string[]) => run(folder, path.join(bin, 'minutebook'), ...args);
+
+  beforeAll(async () => {
+    await install(folder, sources[source], ...flags, ...(scope === 'global' ? ['--global', '--prefix', prefix] : []));
+    fs.cpSync(inRepository(`${text}/source.pdf`), path.join(folder, 'minutes', 'meeting.pdf'));
+  });
+  afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
+
+  it.each([text, scan])('extracts the golden record of %s', async (golden) => {
+    expect(await minutebook('extract', inRepository(`${golden}/source.pdf`))).toBe(read(`${golden}/expected.json`));
+  });
+
+  it('imports and searches', async () => {
+    await minutebook('import', 'minutes');
+    expect(JSON.parse(await minutebook('search', 'hegn', '--json')).hits[0].title.text).toBe('Nyt hegn mod stien');
+  });
+
+  it('loads every command and runs the demo', async () => {
+    expect(await minutebook('--help')).toContain('serve');
+    expect(JSON.parse(await minutebook('demo', '--json')).type).toBe('minutes');
+  });
+
+  if (scope === 'global') return;
+  const example = (language: string) => read('docs/library.md').split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+
+  it('runs the library example of the manual', async () => {
+    fs.writeFileSync(path.join(folder, 'example.js'), example('js'));
+    const output = await run(folder, 'node', 'example.js');
+    expect(output).toMatch(/^2018-04-17 \d\d items\n1\/1\n1 read, 0 failed\np\. \d: Budget/);
+    expect(output).toMatch(/^[1-9]\d? adopted\nupsert meeting\.pdf$/m);
+  });
+
+  it('type-checks the examples against the declarations', async () => {
+    const misuse = '// @ts-expect-error\nrecord.meeting.unknownField;\n';
+    fs.writeFileSync(path.join(folder, 'typed.ts'), example('js') + example('ts') + misuse);
+    const options = ['--noEmit', '--strict', '--module', 'nodenext'];
+    expect(await run(folder, process.execPath, inRepository('node_modules/.bin/tsc'), ...options, 'typed.ts')).toBe('');
+  });
+});
