@@ -71,6 +71,7 @@ export const extraction = z.strictObject({
     }),
   ),
   textSha256: z.string().describe('of the canonical text, hex'),
+  quality: z.number().min(0).max(1).optional().describe('estimated F1 score of the record, 0..1'),
   grade: grade.describe('overall extraction quality'),
 });
 export type Extraction = z.infer<typeof extraction>;
