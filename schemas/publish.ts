@@ -10,8 +10,10 @@ import * as pages from './pages.ts';
 import * as record from './record.ts';
 
 interface Published {
-  /** File name before `.schema.json`, and the last part of the schema's `$id`. */
+  /** File name before `.schema.json`, and part of the schema's `$id`. */
   name: string;
+  /** Ends the `$id`. Default: 1.0.0. */
+  version?: string;
   schema: z.ZodType;
   title: string;
   description: string;
@@ -20,6 +22,7 @@ interface Published {
 const published: readonly Published[] = [
   {
     name: 'minutes-record',
+    version: record.schemaVersion,
     schema: record.minutesRecord,
     title: 'Minutes record',
     description:
@@ -50,9 +53,9 @@ const published: readonly Published[] = [
 export function publishedSchemas(): Map<string, string> {
   nameParts();
   return new Map(
-    published.map(({ name, schema, title, description }) => {
+    published.map(({ name, version = '1.0.0', schema, title, description }) => {
       const { $schema, ...rest } = z.toJSONSchema(schema, { target: 'draft-2020-12' });
-      const head = { $schema, $id: `urn:minutebook:schema:${name}:${record.schemaVersion}`, title, description };
+      const head = { $schema, $id: `urn:minutebook:schema:${name}:${version}`, title, description };
       return [`${name}.schema.json`, `${JSON.stringify({ ...head, ...rest }, null, 2)}\n`];
     }),
   );

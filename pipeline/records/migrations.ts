@@ -16,7 +16,13 @@ export interface Migration {
 }
 
 /** Oldest first. Every change of a `schemaVersion` appends a step here, and no step is ever removed. */
-export const migrations: Readonly<Record<'minutes' | 'failure', Migration[]>> = { minutes: [], failure: [] };
+export const migrations: Readonly<Record<'minutes' | 'failure', Migration[]>> = {
+  minutes: [
+    // 1.1.0 only adds optional fields and issue codes.
+    { from: '1.0.0', to: '1.1.0', migrate: (old) => old },
+  ],
+  failure: [],
+};
 
 const schemas = { minutes: minutesRecord, failure };
 const envelope = z.looseObject({ schemaVersion: z.string().max(40), type: z.string() });
