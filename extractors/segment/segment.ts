@@ -5,7 +5,7 @@ import type { Lexicon } from '../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../layout/model.ts';
 import { fold } from '../text/folding.ts';
 import { blankParts } from '../text/signs.ts';
-import { type Span, sliceOf, trimmed } from '../text/span.ts';
+import { sliceOf } from '../text/span.ts';
 import { announcedCandidates } from './document/agenda-entries.ts';
 import { appendedFrom } from './document/appendices.ts';
 import { documentKindOf } from './document/kind.ts';
@@ -22,6 +22,7 @@ import { numberedPeople } from './headings/numbered-people.ts';
 import { listedAttachments, repeatedHeadings } from './headings/repeated-headings.ts';
 import { rosterDetector } from './headings/rosters.ts';
 import { numberedMotions, votesAsHeadings } from './headings/vote-lines.ts';
+import { itemsUnder } from './items.ts';
 import type { ItemSegment, Segmented } from './model.ts';
 import { withNumbersBelow } from './numbering/numbers-below.ts';
 import { withOcrAlternatives } from './numbering/ocr-alternatives.ts';
@@ -30,7 +31,6 @@ import { leadStarts } from './outline/lead-lines.ts';
 import { outlineOf } from './outline/outline.ts';
 import { unheadedItems } from './outline/unheaded-items.ts';
 import { sectionLabel } from './sections/labels.ts';
-import { sectionsOf } from './sections/sections.ts';
 import { columnRoles } from './tables/column-roles.ts';
 import { withDocketNumbers } from './tables/docket-rows.ts';
 import { segmentThresholds as t } from './thresholds.ts';
@@ -215,49 +215,21 @@ function itemsOf(
   columns: ColumnRoles,
 ): ItemSegment[] {
   const starts = leadStarts(layout, folded, lexicon, headings);
-  let parent: string | null = null;
-  return headings.map((heading, i) => {
-    const { level } = heading;
-    const id = `i${i + 1}`;
-    if (level === 1) parent = id;
-    const end = starts[i + 1] ?? tail;
-    const item = itemSegment(layout, heading, id, level > 1 ? parent : null, end);
-    const blocks = layout.blocks.filter((block) => block.end > item.body.start && block.start < item.body.end);
-    return { ...item, sections: sectionsOf(layout, folded, lexicon, item.body, blocks, columns, days) };
-  });
-}
-
-function itemSegment(
-  layout: Layout,
-  heading: Heading,
-  id: string,
-  parent: string | null,
-  end: number,
-): Omit<ItemSegment, 'sections'> {
-  const { candidate, level } = heading;
-  const body = behind(layout, candidate.heading.end, end);
-  return {
-    id,
+  const found = headings.map(({ candidate, level, confidence }, i) => ({
+    start: starts[i] ?? candidate.heading.start,
     number: numberText(layout.text, candidate),
     numberSpan: candidate.number,
     title: candidate.title,
     heading: candidate.heading,
     level,
-    parent,
-    body,
-    confidence: heading.confidence,
-  };
+    confidence,
+  }));
+  return itemsUnder(found, tail, { layout, folded, lexicon, days, columns });
 }
 
 function numberText(text: string, { mark, number }: Candidate): string | null {
   if (mark?.misread) return mark.text;
   return number ? text.slice(number.start, number.end).replaceAll(/\s/gu, '') : null;
-}
-
-/** The text behind a heading: a colon or dash that closed the title is not part of it. */
-function behind(layout: Layout, from: number, end: number): Span {
-  const sign = /^[\s:,.–—-]{0,4}/u.exec(layout.text.slice(from, Math.min(end, from + 4)))?.[0].length ?? 0;
-  return trimmed(layout.text, { start: Math.min(end, from + sign), end: Math.max(end, from + sign) });
 }
 
 /** The page on which a span begins; 1 for an empty document. */
