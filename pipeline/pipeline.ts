@@ -13,8 +13,11 @@ import { validate } from './stages/validate.ts';
 /** From a stored PDF to its pages, each with a judgement of its text layer. */
 export const reading = startWith(read).to(judge);
 
+/** From a stored PDF to its pages, with OCR where they need it. */
+export const pageReading = reading.to(recognise);
+
 /** From a stored PDF to its record and canonical text. */
-export const extraction = reading.to(recognise).to(layout).to(segment).to(extract).to(validate);
+export const extraction = pageReading.to(layout).to(segment).to(extract).to(validate);
 
 /** From a file to its stored record. */
 export const pipeline = startWith(intake).join(extraction).to(emit);

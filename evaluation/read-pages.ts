@@ -1,0 +1,46 @@
+// Reads PDFs to their pages, OCR included, so that learning and calibration can extract them many times.
+import path from 'node:path';
+import { describeBuild } from '../pipeline/config/build.ts';
+import type { Configuration } from '../pipeline/config/configuration.ts';
+import { readLimits } from '../pipeline/limits.ts';
+import { openOcrPool } from '../pipeline/ocr/pool.ts';
+import { openReaderPool } from '../pipeline/pdf/pool.ts';
+import { pageReading } from '../pipeline/pipeline.ts';
+import { identify } from '../pipeline/stages/intake.ts';
+import type { Context } from '../pipeline/stages/stage.ts';
+import { stageLabels } from '../pipeline/stages/versions.ts';
+import { openNullStore } from '../pipeline/store/null.ts';
+import type { ReadDocument } from '../schemas/pages.ts';
+
+export interface PageReader {
+  /** Parses the file in the sandbox. Rejects with a MinutebookError or the abort reason. */
+  read(pdf: string): Promise<ReadDocument>;
+  close(): Promise<void>;
+}
+
+export async function openPageReader(
+  configuration: Configuration,
+  jobs: number,
+  signal: AbortSignal = new AbortController().signal,
+): Promise<PageReader> {
+  const ocr = await openOcrPool({ size: jobs, engine: configuration.ocrEngine, limits: configuration.ocrLimits ?? {} });
+  const readers = await openReaderPool({ size: 1, limits: configuration.limits });
+  const context: Context = {
+    store: openNullStore(),
+    build: describeBuild(stageLabels, configuration),
+    configuration,
+    signal,
+    read: readers.read,
+    recognise: ocr.recognise,
+    note: () => undefined,
+  };
+  return {
+    async read(pdf) {
+      const original = await identify(pdf, path.basename(pdf), configuration.limits.fileBytes ?? readLimits.fileBytes);
+      return (await pageReading.run(original, context, () => undefined)).content;
+    },
+    async close() {
+      await Promise.all([readers.close(), ocr.close()]);
+    },
+  };
+}
