@@ -43,6 +43,8 @@ export interface Segmented {
   /** Blocks of contents lists and of an agenda printed before the minutes: not the meeting's text. */
   readonly announced: readonly Block[];
   readonly items: readonly ItemSegment[];
+  /** 0..1: the lead of the chosen outline; 0 if the runner-up is as good. Absent if the rules did not choose it. */
+  readonly outlineMargin?: number;
   /** Titles of further meetings in the same document; the record's meeting is the first. */
   readonly furtherHeads: readonly Block[];
   /** Behind the last item: closing sentence, signatures, certificates. */
