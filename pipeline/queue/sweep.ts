@@ -2,7 +2,8 @@
 
 import type { Build } from '../config/build.ts';
 import { documentDescriber, isDue, requestRefresh } from '../records/backlog.ts';
-import { documentState, listDocuments } from '../records/repository.ts';
+import { documentState, hasRecord, listDocuments } from '../records/repository.ts';
+import { partsOfKey } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import type { JobData } from './jobs.ts';
 import { queueLimits } from './limits.ts';
@@ -46,5 +47,14 @@ export async function sweep(store: Store, { version }: Build, queues: Sweepable)
     if (chunk.length >= queueLimits.chunk) await enqueue(chunk.splice(0));
   }
   await enqueue(chunk);
+  await removeLeftovers(store, version);
   return counts;
+}
+
+/** A worker that lost its lock can stage a result after another has finished the document, and be killed before it cleans up. */
+async function removeLeftovers(store: Store, version: string): Promise<void> {
+  for await (const { key } of store.list('staged/')) {
+    const parts = partsOfKey(key);
+    if (parts?.version?.startsWith(version) && (await hasRecord(store, parts.id, version))) await store.delete(key);
+  }
 }

@@ -116,9 +116,11 @@ describe('a cluster of which a part breaks', () => {
     await until(async () => (await cluster.intake.batch(batch)).left === 0);
     for (const pid of family) if (!isGone(pid)) process.kill(pid, 'SIGCONT');
     await sleep(3_000);
-    // On a busy machine it may just be taking back what it staged too late.
-    await until(async () => !Object.keys(await objectsIn(cluster.store)).some((key) => key.startsWith('staged/')));
     expect(frozen.process.exitCode).toBeNull();
+    frozen.signal('SIGTERM');
+    expect(await frozen.ended()).toBe(0);
+    // It may have staged a result just before it noticed the lost lock.
+    expect(await cluster.run('sweep')).toMatchObject({ queued: 0 });
     await expectAll(batch);
     expect(frozen.said()).not.toContain('nondeterministic');
   });

@@ -53,6 +53,16 @@ describe('a sweep', () => {
     expect(new Set(queues.added.map(({ id }) => id)).size).toBe(1_200);
   });
 
+  it('deletes the staged results of finished documents only', async () => {
+    const { store, ids } = await filled(['done', 'running']);
+    const [done = '', running = ''] = ids;
+    const needed = [keys.staged(running, version), keys.staged(done, 'another-version')];
+    for (const key of [keys.record, keys.staged, keys.stagedPages].map((name) => name(done, version)).concat(needed))
+      await store.putIfAbsent(key, Buffer.from('{}'));
+    await sweep(store, sampleBuild, openStandIn([running]));
+    expect((await Array.fromAsync(store.list('staged/'), ({ key }) => key)).sort()).toEqual(needed.sort());
+  });
+
   it('finds nothing in an empty store', async () => {
     expect(await sweep(openMemoryStore(), sampleBuild, openStandIn([]))).toEqual({
       originals: 0,
