@@ -74,13 +74,11 @@ it('packs compiled code and declarations, and no sources or tests', async () => 
   expect(files.filter((file) => /(?<!\.d)\.ts$|\/tests\//.test(file))).toEqual([]);
 });
 
-// Known failure: in a global install from git, npm runs the prepare script without the dependencies.
-it.todo('installs globally from a git URL');
-
 describe.each([
   ['tarball', 'local', ['--ignore-scripts']],
   ['tarball', 'global', []],
   ['git', 'local', []],
+  ['git', 'global', []],
 ] as const)('the %s, in a %s install', (source, scope, flags) => {
   const folder = emptyProject(`${source} ${scope} æ`);
   const prefix = path.join(folder, 'prefix');
