@@ -38,6 +38,13 @@ export interface MinutesFacts {
   readonly dateAmbiguous: boolean;
   /** Spans of attendance statements, for coverage. */
   readonly statements: readonly Span[];
+  /** Set if a profile was applied. */
+  readonly profile?: {
+    /** Share of the facts, 0..1, on which the profile and the rules disagree. */
+    readonly disagreement: number;
+    /** The profile's leave-one-out F1, 0..1, if it has one. */
+    readonly score: number | null;
+  };
 }
 
 /** Reads all facts. Pure. */

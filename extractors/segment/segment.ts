@@ -38,10 +38,14 @@ import { withAgendaTitles } from './titles/agenda-titles.ts';
 import { withWholeTitles } from './titles/full-titles.ts';
 
 /** Segments a layout with the knowledge of its language, one of `known`, which is told from its small words. Pure. */
-export function segment(layout: Layout, known: readonly Lexicon[] = lexicons): Segmented {
+export function segment(
+  layout: Layout,
+  known: readonly Lexicon[] = lexicons,
+  fallback: Lexicon = fallbackLexicon,
+): Segmented {
   const uncorrected = fold(layout.text);
   const guess = detectLanguage(uncorrected, known);
-  const lexicon = guess?.lexicon ?? fallbackLexicon;
+  const lexicon = guess?.lexicon ?? fallback;
   const folded = fixOcrErrors(layout, uncorrected, lexicon);
   const columns = columnRoles(layout, folded, lexicon);
   const { open, announced, titles, days, furtherHeads, labelled } = openCandidates(layout, folded, lexicon, columns);
