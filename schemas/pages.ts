@@ -16,6 +16,11 @@ export const textStyle = z.strictObject({
   bold: z.boolean(),
   italic: z.boolean(),
   colour: z.string().describe('#rrggbb of the fill'),
+  opacity: z.number().optional().describe('0..1; omitted when opaque'),
+  descent: z.number().optional().describe('points from the baseline to the foot of the box; only for turned text'),
+  diagonal: z.literal(true).optional().describe('the baseline is parallel to no edge of the page'),
+  struck: z.literal(true).optional().describe('a line is drawn through the text'),
+  footnoteMark: z.literal(true).optional().describe('a superscript that refers to a note'),
 });
 export type TextStyle = z.infer<typeof textStyle>;
 

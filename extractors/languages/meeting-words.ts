@@ -37,6 +37,8 @@ export interface MeetingWords {
   readonly meetings: readonly string[];
   /** How the paper calls its own state. */
   readonly status: readonly (readonly [Exclude<ApprovalStatus, 'unknown'>, readonly string[]])[];
+  /** Words that state a status only as a watermark or stamp. */
+  readonly stamps: MeetingWords['status'];
   /** What kind of meeting it was. */
   readonly classification: readonly (readonly [NonNullable<Meeting['classification']>, readonly string[]])[];
   /** Labels of the header block. */

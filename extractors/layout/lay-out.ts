@@ -4,6 +4,8 @@ import { readWords } from '../judgement/scan-layer.ts';
 import { writeCanonical } from './canonical.ts';
 import { markContents } from './contents.ts';
 import { findFurniture, type PageRows } from './furniture.ts';
+import { logicalPages } from './geometry/logical-pages.ts';
+import { overlaysOf, withoutStruck, wordsIn } from './geometry/overlays.ts';
 import { partedAtHeads } from './inner-heads.ts';
 import { levelled } from './level.ts';
 import { withoutFillers } from './line-fillers.ts';
@@ -18,9 +20,36 @@ import { type Row, rowsOf } from './rows.ts';
 import { type SideColumn, sideColumns } from './side-columns.ts';
 
 /** Lays out a read document. Pure: the same pages give the same layout. */
-export function layOut({ info, pages: printedPages }: ReadDocument): Layout {
-  const pages = printedPages.map(levelled);
-  const wordsOn = perPage(readWords);
+export function layOut({ info, pages: pdfPages }: ReadDocument): Layout {
+  const logical = logicalPages(pdfPages);
+  const pages = logical.pages.map(levelled);
+  const visibleOn = perPage(readWords);
+  const overlays = overlaysOf(pages, visibleOn);
+  const found = findBlocks(
+    pages,
+    perPage((page) => without(visibleOn(page), wordsIn(overlays[page.number - 1] ?? []))),
+  );
+  const { blocks: kept, furniture } = withoutStruck(pages, found.blocks, [...found.furniture, ...overlays.flat()]);
+  const blocks = partedAtHeads(pages, withoutFillers(pages, kept));
+  markContents(blocks);
+  const hidden = hiddenWords(pdfPages, perPage(readWords));
+  return {
+    info,
+    pdfPages,
+    pages,
+    origins: logical.origins,
+    blocks,
+    furniture,
+    hidden,
+    ...writeCanonical(blocks, furniture),
+  };
+}
+
+/** Groups words into blocks in reading order, and separates what is printed in the margins. */
+function findBlocks(
+  pages: readonly PageModel[],
+  wordsOn: (page: PageModel) => readonly Word[],
+): Pick<Layout, 'blocks' | 'furniture'> {
   const numbers = lineNumbers(pages, wordsOn);
   const textWords = perPage((page) => without(wordsOn(page), numbers.get(page.number)));
   const uprightWords = perPage((page) => textWords(page).filter((word) => !word.turned));
@@ -63,17 +92,7 @@ export function layOut({ info, pages: printedPages }: ReadDocument): Layout {
       filled.push(...partBlocks);
     }
   });
-  const blocks = partedAtHeads(pages, withoutFillers(pages, filled));
-  markContents(blocks);
-  const canonical = writeCanonical(blocks, furniture);
-  return {
-    info,
-    pages,
-    blocks,
-    furniture,
-    hidden: hiddenWords(pages, wordsOn),
-    ...canonical,
-  };
+  return { blocks: filled, furniture };
 }
 
 /** Several rules ask for the same words of a page. */
@@ -87,7 +106,7 @@ function perPage(wordsOf: (page: PageModel) => readonly Word[]): (page: PageMode
 }
 
 function without(words: readonly Word[], others: ReadonlySet<Word> | undefined): readonly Word[] {
-  return others ? words.filter((word) => !others.has(word)) : words;
+  return others?.size ? words.filter((word) => !others.has(word)) : words;
 }
 
 interface RowPart extends Omit<PrintPart, 'words'> {

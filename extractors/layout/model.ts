@@ -18,6 +18,7 @@ export interface PlacedWord {
 
 /** A run of words on one baseline, not parted by a column or cell gap. */
 export interface Line {
+  /** The logical page. Records use `pdfPageOf` and `displayedBox`, as `evidenceOf` does. */
   readonly page: number;
   readonly box: Box;
   readonly baseline: number;
@@ -61,22 +62,38 @@ export interface Block {
   end: number;
 }
 
-export type FurnitureKind = 'running-line' | 'page-number' | 'margin';
+export type FurnitureKind = 'running-line' | 'page-number' | 'margin' | 'watermark' | 'footnote' | 'struck';
 
-/** A printed line outside the text: running heads and feet, page numbers, stamps in the margin. */
+/** A printed line outside the text: running heads and feet, page numbers, stamps, footnotes, struck-through words. */
 export interface Furniture {
   readonly kind: FurnitureKind;
   readonly line: Line;
 }
 
+/** Where a logical page is in the PDF. */
+export interface PageOrigin {
+  readonly page: number;
+  /** Clockwise degrees by which the PDF page was rotated. */
+  readonly turn: PageModel['rotation'];
+  /** The size of the rotated PDF page, and the x at which the logical page begins on it. */
+  readonly width: number;
+  readonly height: number;
+  readonly left: number;
+}
+
 export interface Layout {
   /** What is known of the file as a whole. */
   readonly info: DocumentInfo;
+  /** The pages of the PDF, as displayed. */
+  readonly pdfPages: readonly PageModel[];
+  /** The logical pages, to which all lines and boxes refer: upright, and two for a spread. */
   readonly pages: readonly PageModel[];
+  /** One for each logical page. */
+  readonly origins: readonly PageOrigin[];
   /** Body blocks in reading order. */
   readonly blocks: Block[];
   readonly furniture: Furniture[];
-  /** Words a reader of the printed page would not see; they are in no block. */
+  /** Words a reader of the printed page would not see; they are in no block. By PDF page. */
   readonly hidden: { readonly page: number; readonly word: Word }[];
   /** Body text, blocks parted by line feeds (cells of a row by tabs), then a form feed and the furniture. */
   readonly text: string;
@@ -113,6 +130,7 @@ export function enclosing(boxes: readonly Box[]): Box {
   return boxes.length ? [round(x0), round(y0), round(x1 - x0), round(y1 - y0)] : [0, 0, 0, 0];
 }
 
-function round(value: number): number {
+/** Rounds points to hundredths. */
+export function round(value: number): number {
   return Math.round(value * 100) / 100;
 }

@@ -2,6 +2,7 @@
 import type { DocumentKind } from '../../schemas/record.ts';
 import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
+import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { type Block, firstLine, type Layout } from '../layout/model.ts';
 import { fold } from '../text/folding.ts';
 import { blankParts } from '../text/signs.ts';
@@ -240,5 +241,5 @@ function numberText(text: string, { mark, number }: Candidate): string | null {
 export function pageAt(layout: Layout, offset: number): number {
   const block = layout.blocks.find((candidate) => candidate.end > offset);
   const line = block?.lines.findLast((candidate) => (candidate.words[0]?.start ?? 0) <= offset);
-  return line?.page ?? (block ? firstLine(block).page : 1);
+  return pdfPageOf(layout, line?.page ?? (block ? firstLine(block).page : 1));
 }

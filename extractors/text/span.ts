@@ -1,5 +1,6 @@
 // A span of the canonical text → its words on the page: evidence.
 import type { Evidence } from '../../schemas/evidence.ts';
+import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { enclosing, type Layout, type Line } from '../layout/model.ts';
 import { closedUp, isBlankAt } from './signs.ts';
 
@@ -33,17 +34,14 @@ export function sliceOf(text: string, span: Span): string {
 /** Where a span is printed: one entry a line, each with the box of its words there. */
 export function evidenceOf(layout: Layout, span: Span, rule: string): Evidence[] {
   return linesIn(layout, span).flatMap((line) => {
-    const inside = line.words.every((placed) => placed.start < span.end && placed.end > span.start);
-    const words = inside
-      ? line.words
-      : line.words.filter((placed) => placed.start < span.end && placed.end > span.start);
+    const words = line.words.filter((placed) => placed.start < span.end && placed.end > span.start);
     const first = words[0];
     const last = words.at(-1);
     if (!first || !last) return [];
     return [
       {
-        page: line.page,
-        box: inside ? line.box : enclosing(words.map((placed) => placed.word.box)),
+        page: pdfPageOf(layout, line.page),
+        box: displayedBox(layout, line.page, enclosing(words.map((placed) => placed.word.box))),
         start: Math.max(first.start, span.start),
         end: Math.min(last.end, span.end),
         source: line.source,

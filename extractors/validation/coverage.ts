@@ -10,14 +10,14 @@ import type { Span } from '../text/span.ts';
 /** Counts pages by source and body characters (white space aside) by whether they belong to a fact. */
 export function coverageOf(facts: MinutesFacts): Coverage {
   const { layout } = facts.segmented;
-  const bySource = (source: string) => layout.pages.filter((page) => page.textSource === source).length;
+  const bySource = (source: string) => layout.pdfPages.filter((page) => page.textSource === source).length;
   return {
-    pages: layout.pages.length,
+    pages: layout.pdfPages.length,
     textPages: bySource('text-layer'),
     ocrPages: bySource('ocr'),
     mixedPages: bySource('mixed'),
-    blankPages: layout.pages.filter((page) => page.textSource === 'none' && page.failed === null).length,
-    failedPages: layout.pages.filter((page) => page.failed !== null).map((page) => page.number),
+    blankPages: layout.pdfPages.filter((page) => page.textSource === 'none' && page.failed === null).length,
+    failedPages: layout.pdfPages.filter((page) => page.failed !== null).map((page) => page.number),
     characters: inkIn(layout, [{ start: 0, end: layout.bodyEnd }]),
     charactersAssigned: inkIn(layout, merged(assignedSpans(facts), layout.bodyEnd)),
   };

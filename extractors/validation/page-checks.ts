@@ -8,7 +8,7 @@ import { validationThresholds as t } from './thresholds.ts';
 
 /** Checks every page and what the file carries besides its text. */
 export function pageIssues(layout: Layout, info: DocumentInfo): Issue[] {
-  const pages = layout.pages.flatMap((page, i) => issuesOfPage(page, `/extraction/pages/${i}`));
+  const pages = layout.pdfPages.flatMap((page, i) => issuesOfPage(page, `/extraction/pages/${i}`));
   return [...pages, ...missingPages(layout, info), ...hiddenIssues(layout), ...fileIssues(info)];
 }
 
@@ -89,7 +89,7 @@ const wrongLayers: Readonly<Partial<Record<LayerFinding, string>>> = {
 
 /** Pages beyond the limit are not read; the record says so. */
 function missingPages(layout: Layout, info: DocumentInfo): Issue[] {
-  const missing = info.pageCount - layout.pages.length;
+  const missing = info.pageCount - layout.pdfPages.length;
   if (missing <= 0) return [];
   return [
     issueOf(

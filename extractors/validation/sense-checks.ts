@@ -2,6 +2,7 @@
 import type { Issue } from '../../schemas/codes.ts';
 import type { Item } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
+import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { firstLine } from '../layout/model.ts';
 import { similarity } from '../segment/document/agenda-entries.ts';
 import { fold } from '../text/folding.ts';
@@ -61,7 +62,7 @@ function missingParts(facts: MinutesFacts): Issue[] {
 function severalMeetings({ segmented }: MinutesFacts): Issue[] {
   const { furtherHeads, layout } = segmented;
   if (furtherHeads.length === 0) return [];
-  const pages = furtherHeads.map((head) => firstLine(head).page).join(', ');
+  const pages = furtherHeads.map((head) => pdfPageOf(layout, firstLine(head).page)).join(', ');
   const message = `The document holds the minutes of ${furtherHeads.length + 1} meetings: the further ones begin on page ${pages}. The head and attendance of the record are the first one's, the items are all's.`;
   const evidence = furtherHeads.flatMap((head) => evidenceOf(layout, head, 'meeting-head'));
   return [issueOf('SEVERAL_MEETINGS', 'warning', '/meeting', message, evidence)];

@@ -78,7 +78,7 @@ function extractionFacts(
     pipelineVersion: build.pipelineVersion,
     configHash: build.configHash,
     coverage,
-    pages: layout.pages.map(({ number, width, height, rotation, textSource, textTrust, ocrConfidence }) => ({
+    pages: layout.pdfPages.map(({ number, width, height, rotation, textSource, textTrust, ocrConfidence }) => ({
       number,
       width,
       height,

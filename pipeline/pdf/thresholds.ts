@@ -20,6 +20,26 @@ export const gaps = {
   raisedSize: 0.85,
   /** Of an accent's width: how much of it must lie over a letter to belong to it. */
   accentOverlap: 0.5,
+  /** TeX raises the accent of a capital by a quarter of an em; the next line is a whole em away. */
+  accentRise: 0.5,
+  /** A footnote mark is raised by at least this; small capitals and subscripts are not. */
+  markRise: 0.15,
+  /** Superscripts have 0.55 to 0.8 of the size of their word. Body text beside a watermark has less. */
+  markSize: 0.4,
+  /** The furthest that a footnote mark is from its word, sideways and upwards: a wide space. */
+  mark: 0.65,
+} as const;
+
+/** Lines that strike text out, in ems. */
+export const strikes = {
+  /** Height above the baseline. Word processors use 0.2 to 0.35, annotations up to 0.5; underlines are below 0. */
+  height: [0.14, 0.55],
+  /** A thicker line is a highlight. */
+  thickest: 0.25,
+  /** A strike may include a space or tab at its ends. A table border behind overflowing text reaches further. */
+  overhang: 1.5,
+  /** Share of the line that is over glyphs; the rest is over spaces and tabs. */
+  covered: 0.4,
 } as const;
 
 /** Letter-spaced headings: `R e f e r a t`. */

@@ -1,9 +1,10 @@
 // The title block → the meeting's title, number and kind, and what the paper says of its own state.
 import type { ApprovalStatus, Meeting } from '../../../schemas/record.ts';
+import { watermarkStatus } from '../../languages/watermark-status.ts';
 import type { Line } from '../../layout/model.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { findPhrases, hasPhrase, type PhraseBook } from '../../text/phrase.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { linesIn, type Span, sliceOf } from '../../text/span.ts';
 import type { Claim } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { type HeadZone, headZoneOf, type ZoneLine } from './head-zone.ts';
@@ -124,12 +125,22 @@ export function classificationOf(
 
 /** What the paper says of itself: draft, provisional, approved, corrected. */
 export function approvalStatusOf(segmented: Segmented): ApprovalStatus {
+  const stamped = stampedStatus(segmented);
+  if (stamped) return stamped;
   const found = firstMeaning(
     segmented,
     titleLines(segmented, headZoneOf(segmented)).map(({ span }) => span),
     meetingBooks(segmented.lexicon).status,
   );
   return found?.meaning ?? 'unknown';
+}
+
+/** A watermark counts up to the page of the first item. Further on, it may belong to an appended draft. */
+function stampedStatus({ layout, items }: Segmented): ApprovalStatus | undefined {
+  const lastPage = (items[0] && linesIn(layout, items[0].heading)[0]?.page) ?? 1;
+  return layout.furniture
+    .filter(({ kind, line }) => kind === 'watermark' && line.page <= lastPage)
+    .flatMap(({ line }) => watermarkStatus(line.text) ?? [])[0];
 }
 
 /** The first phrase in the book's order in the first span that has any. */

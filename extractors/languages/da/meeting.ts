@@ -22,6 +22,7 @@ export const meeting = {
     'samlet dokument',
   ],
   meetings: ['møde', 'mødet', 'møder', 'samling', 'session', '(ordinært|ekstraordinært|åbent|lukket|fælles) møde'],
+  stamps: [['approved', ['godkendt']]],
   status: [
     ['corrected', ['revideret referat', 'rettet referat', 'korrigeret referat', 'revideret', 'rettet udgave']],
     ['provisional', ['foreløbig', 'foreløbigt', 'ikke godkendt', 'ej godkendt']],

@@ -37,6 +37,10 @@ export const meeting = {
     '#. sitzung',
     'tagung',
   ],
+  stamps: [
+    ['provisional', ['(nicht genehmigt|ungenehmigt)']],
+    ['approved', ['genehmigt']],
+  ],
   status: [
     [
       'corrected',

@@ -49,6 +49,10 @@ export const meeting = {
     'regularly scheduled',
     'regular scheduled',
   ],
+  stamps: [
+    ['provisional', ['(not [yet] approved|unofficial|preliminary|until approved|to be approved)']],
+    ['approved', ['approved']],
+  ],
   status: [
     ['corrected', ['corrected minutes', 'revised minutes', 'amended minutes', 'as corrected']],
     [

@@ -35,6 +35,11 @@ export const meeting = {
     'ordinario',
     'extraordinario',
   ],
+  stamps: [
+    ['draft', ['proyecto']],
+    ['provisional', ['no (aprobada|aprobado)']],
+    ['approved', ['(aprobada|aprobado)']],
+  ],
   status: [
     ['corrected', ['acta (corregida|rectificada)', 'rectificación']],
     ['provisional', ['provisional', 'pendiente de aprobación', 'sin aprobar', 'a reserva de']],

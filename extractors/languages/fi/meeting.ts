@@ -26,6 +26,10 @@ export const meeting = {
     '(varsinainen|ylimääräinen|sähköinen|järjestäytymis) kokous',
     'kokouksesta',
   ],
+  stamps: [
+    ['provisional', ['ei hyväksytty']],
+    ['approved', ['hyväksytty']],
+  ],
   status: [
     ['corrected', ['korjattu pöytäkirja', 'oikaistu pöytäkirja', 'korjattu']],
     ['provisional', ['tarkastamaton', 'tarkastamatta', 'alustava']],

@@ -38,6 +38,11 @@ export const meeting = {
     'en session ordinaire',
     'rencontre',
   ],
+  stamps: [
+    ['draft', ['(projet|brouillon)']],
+    ['provisional', ['non approuvé']],
+    ['approved', ['approuvé']],
+  ],
   status: [
     [
       'corrected',

@@ -34,6 +34,11 @@ export const meeting = {
     'extra',
     'openbaar',
   ],
+  stamps: [
+    ['draft', ['(concept|ontwerp)']],
+    ['provisional', ['niet (goedgekeurd|vastgesteld)']],
+    ['approved', ['(goedgekeurd|vastgesteld)']],
+  ],
   status: [
     ['corrected', ['gecorrigeerde notulen', 'gewijzigde notulen', 'herziene versie', 'gecorrigeerd', 'gewijzigd']],
     [

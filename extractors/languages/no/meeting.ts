@@ -40,6 +40,11 @@ export const meeting = {
     'sesjon',
     '(ordinært|ekstraordinært|konstituerende|åpent|lukket|ope|felles|ekstra) møte',
   ],
+  stamps: [
+    ['draft', ['kladd']],
+    ['provisional', ['ikke godkjent']],
+    ['approved', ['godkjent']],
+  ],
   status: [
     [
       'corrected',

@@ -34,6 +34,11 @@ export const meeting = {
     'solene',
     'reunida',
   ],
+  stamps: [
+    ['draft', ['projeto']],
+    ['provisional', ['não (aprovada|aprovado)']],
+    ['approved', ['(aprovada|aprovado)']],
+  ],
   status: [
     ['corrected', ['ata (corrigida|retificada)', 'retificação']],
     ['provisional', ['provisória', 'pendente de aprovação', 'por aprovar', 'sujeita a aprovação']],

@@ -36,6 +36,10 @@ export const meeting = {
     'ordinarie',
     'sammanträden',
   ],
+  stamps: [
+    ['draft', ['koncept']],
+    ['approved', ['justerat']],
+  ],
   status: [
     ['corrected', ['rättat protokoll', 'reviderat protokoll', 'korrigerat protokoll', 'rättelse av protokoll']],
     [

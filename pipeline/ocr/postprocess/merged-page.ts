@@ -1,8 +1,8 @@
 // Merges a page's text layer and its OCR result into one page model; each word keeps its source.
 import type { PageJudgement } from '../../../extractors/judgement/judgement.ts';
+import { turnedPage } from '../../../extractors/layout/geometry/rotation.ts';
 import type { Box, PageModel, Rule, TextSource, Word } from '../../../schemas/pages.ts';
 import type { OcrPage, OcrWord } from '../ocr-page.ts';
-import { turnedPage } from './page-rotation.ts';
 import { repairedLayer } from './repaired-layer.ts';
 
 /** Share of an OCR word that must lie under words of the layer to be one of them. */

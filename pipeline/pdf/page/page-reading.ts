@@ -9,7 +9,7 @@ import { paintModeCodes, pathOperators } from '../graphics/path-operators.ts';
 import { rulesOf } from '../graphics/rules.ts';
 import { boundsOf, boxOf, rounded } from '../matrix.ts';
 import { core } from '../patches/pdfjs.ts';
-import { endRow } from '../text/printed-text.ts';
+import { assembleWords } from '../text/printed-text.ts';
 import { type Operator, textOperators } from '../text/text-operators.ts';
 import { textTrust } from '../text/text-trust.ts';
 import { twinGlyphs } from '../text/twin-glyphs.ts';
@@ -53,14 +53,16 @@ export async function readPage(pdf: OpenPdf, page: Page, number: number, limits:
   const { width, height } = frame;
   const rows = outlineRows(pageState.shapes);
   const twins = twinGlyphs(pageState.glyphs);
-  const { words, styles, shown } = pageWords(pageState.text.words, backdropOf(width, height, regions));
+  const rules = rulesOf(pageState.strokes);
+  const printed = assembleWords(pageState.text, rules);
+  const { words, styles, shown } = pageWords(printed, backdropOf(width, height, regions));
   return {
     ...blankPage(number, frame),
     textSource: words.length > 0 ? 'text-layer' : 'none',
-    textTrust: textTrust(pageState.text.words, shown, pageState.text.controls),
+    textTrust: textTrust(printed, shown, pageState.text.controls),
     styles,
     words,
-    rules: rulesOf(pageState.strokes),
+    rules,
     areas: areas.map(({ bounds, fill }) => ({ box: boxOf(bounds), fill })),
     images,
     links: await linksOf(page, frame, limits.pageDrawings),
@@ -79,7 +81,6 @@ async function interpretPage(pdf: OpenPdf, page: Page, number: number, limits: R
   await page.getOperatorList({ handler, sink, task, intent });
   if (firstError() !== null) throw firstError();
   if (pageState.text.full) throw new PageTooFull('The page exceeds the character limit');
-  endRow(pageState.text);
   return pageState;
 }
 

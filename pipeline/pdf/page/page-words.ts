@@ -2,9 +2,10 @@
 import type { TextStyle, Word } from '../../../schemas/pages.ts';
 import { black } from '../graphics/colour.ts';
 import { boxOf, rounded, roundedTo } from '../matrix.ts';
+import type { Run } from '../text/glyphs.ts';
 import { mergeOverprints } from '../text/overprint.ts';
-import type { PrintedWord, Run } from '../text/printed-text.ts';
-import { angles } from '../thresholds.ts';
+import type { PrintedWord } from '../text/printed-text.ts';
+import { angles, sight } from '../thresholds.ts';
 import { type Backdrop, hiddenReason } from './visibility.ts';
 
 export interface PageWords {
@@ -50,8 +51,9 @@ function openStyles(): StyleTable {
   return { styles: [], byKey: new Map(), byRun: new Map() };
 }
 
-/** Words of one run share a style, unless overprinting made one bold. */
-function styleOf({ run, bold }: PrintedWord, table: StyleTable): number {
+/** Words of one run share a style, unless overprinting made one bold or it has a role. */
+function styleOf({ run, bold, role }: PrintedWord, table: StyleTable): number {
+  if (role) return styleIndex({ ...styleLike(run, bold), [role]: true }, table);
   if (bold !== run.bold) return styleIndex(styleLike(run, bold), table);
   const known = table.byRun.get(run);
   if (known !== undefined) return known;
@@ -60,12 +62,17 @@ function styleOf({ run, bold }: PrintedWord, table: StyleTable): number {
   return index;
 }
 
-function styleLike({ font, em, italic, colour }: Run, bold: boolean): TextStyle {
-  return { font, size: roundedTo(em, 10), bold, italic, colour: colour ?? black };
+function styleLike(run: Run, bold: boolean): TextStyle {
+  const { font, em, italic, colour, opacity, along } = run;
+  const style: TextStyle = { font, size: roundedTo(em, 10), bold, italic, colour: colour ?? black };
+  if (opacity < sight.opaque && !run.invisible) style.opacity = rounded(opacity);
+  if (rotationOf(run) === null) return style;
+  const isDiagonal = Math.min(Math.abs(along[0]), Math.abs(along[1])) > Math.sin((angles.upright * Math.PI) / 180);
+  return isDiagonal ? { ...style, diagonal: true } : { ...style, descent: rounded(run.descent) };
 }
 
 function styleIndex(style: TextStyle, { styles, byKey }: StyleTable): number {
-  const key = `${style.font}|${style.size}|${style.bold}|${style.italic}|${style.colour}`;
+  const key = JSON.stringify(style);
   const known = byKey.get(key);
   if (known !== undefined) return known;
   byKey.set(key, styles.length);

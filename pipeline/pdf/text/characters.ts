@@ -52,20 +52,24 @@ const combining = new Map([
   ['\u02d9', '\u0307'],
   ['\u00a8', '\u0308'],
   ['\u02da', '\u030a'],
+  ['\u00b0', '\u030a'],
   ['\u02dd', '\u030b'],
   ['\u02c7', '\u030c'],
   ['\u00b8', '\u0327'],
   ['\u02db', '\u0328'],
 ]);
 
+const diacritics = new Set(combining.values());
+
 export function isAccent(text: string): boolean {
-  return combining.has(text);
+  const code = text.charCodeAt(0);
+  if (code < 0xa8) return text === '`' || text === '^' || text === '~';
+  return combining.has(text) || diacritics.has(text);
 }
 
 /** `a` with `˚` printed over it → `å`; null if there is no such letter. */
 export function accented(letter: string, accent: string): string | null {
-  const mark = combining.get(accent);
-  if (mark === undefined) return null;
+  const mark = combining.get(accent) ?? accent;
   const base = letter === '\u0131' ? 'i' : letter;
   const joined = (base + mark).normalize('NFC');
   return [...joined].length === [...letter].length ? joined : null;

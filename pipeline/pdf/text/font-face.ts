@@ -3,10 +3,13 @@ import type { Dict, Font, TranslatedFont } from 'pdfjs-dist/legacy/build/pdf.wor
 import { readOr } from '../document/fallible.ts';
 import { core } from '../patches/pdfjs.ts';
 import { type FontTraits, traitsOfFile, traitsOfName } from './font-traits.ts';
+import { type SymbolTable, symbolTable } from './symbol-fonts.ts';
 import type { UnicodeMap } from './unmapped-glyphs.ts';
 
 export interface FontFace extends FontTraits {
   readonly name: string;
+  /** Set for a symbol font. */
+  readonly symbols: SymbolTable | null;
   readonly vertical: boolean;
   /** The ToUnicode map of a composite font; otherwise null. */
   readonly named: UnicodeMap | null;
@@ -43,6 +46,7 @@ export function fontFace({ font, dict }: TranslatedFont): FontFace {
       filed.italic ||
       (entry('Flags') & italicFlag) !== 0 ||
       Math.abs(entry('ItalicAngle')) >= italicAngle,
+    symbols: symbolTable(name),
     vertical: font.vertical === true,
     named: (font.composite && font.toUnicode) || null,
     unmapped: isUnmapped(font, dict),

@@ -1,42 +1,15 @@
 // Assembles glyphs, in painting order, into words with bounds and font style.
 
+import type { Rule } from '../../../schemas/pages.ts';
 import type { Bounds } from '../matrix.ts';
 import { gaps } from '../thresholds.ts';
-import { accented, isAccent, isControl, isSpace, wordText } from './characters.ts';
+import { joinAccents } from './accents.ts';
+import { isControl, isSpace, wordText } from './characters.ts';
+import { tagFootnoteMarks } from './footnote-marks.ts';
+import { glyphIndex, type PrintedGlyph, type Run } from './glyphs.ts';
+import { tagStruck } from './strikethrough.ts';
+import { isBullet } from './symbol-fonts.ts';
 import { wordsOf } from './word-breaks.ts';
-
-/** Properties shared by the glyphs of one text-showing operator. */
-export interface Run {
-  readonly font: string;
-  readonly bold: boolean;
-  readonly italic: boolean;
-  /** The font has no Unicode mapping, so the characters are guesses. */
-  readonly unmapped: boolean;
-  /** Height of the font as displayed, in points. */
-  readonly em: number;
-  readonly ascent: number;
-  readonly descent: number;
-  /** Unit vector along the baseline, in display space. */
-  readonly along: readonly [number, number];
-  /** Baseline offset perpendicular to that vector. */
-  readonly across: number;
-  /** Visible colour; null for a pattern. */
-  readonly colour: string | null;
-  /** Invisible because of its rendering mode, layer or transparency. */
-  readonly invisible: boolean;
-  readonly clip: Bounds;
-  readonly order: number;
-}
-
-interface PrintedGlyph {
-  text: string;
-  readonly start: number;
-  end: number;
-  readonly em: number;
-  readonly spaced: boolean;
-  readonly run: Run;
-  overprinted: boolean;
-}
 
 export interface PrintedWord {
   readonly text: string;
@@ -45,12 +18,12 @@ export interface PrintedWord {
   readonly end: number;
   readonly bounds: Bounds;
   bold: boolean;
+  readonly role?: PrintedGlyph['role'];
 }
 
 export interface PrintedText {
-  readonly words: PrintedWord[];
-  /** Glyphs of the current row: one baseline, left to right. */
-  row: PrintedGlyph[];
+  /** In painting order. */
+  readonly glyphs: PrintedGlyph[];
   spaced: boolean;
   characters: number;
   /** Number of dropped control characters, which indicate a wrong Unicode mapping. */
@@ -61,7 +34,7 @@ export interface PrintedText {
 }
 
 export function openText(maxCharacters: number): PrintedText {
-  return { words: [], row: [], spaced: false, characters: 0, controls: 0, max: maxCharacters, full: false };
+  return { glyphs: [], spaced: false, characters: 0, controls: 0, max: maxCharacters, full: false };
 }
 
 /** Adds a glyph that reaches from `start` to `end` along its run's baseline. */
@@ -77,13 +50,50 @@ export function addGlyph(printed: PrintedText, run: Run, text: string, start: nu
   printed.characters += text.length;
   printed.full ||= printed.characters > printed.max;
   if (printed.full) return;
-  const last = printed.row.at(-1);
-  if (last !== undefined && (!sameRow(last.run, run) || !follows(last, run, start))) endRow(printed);
-  const before = printed.row.at(-1);
-  if (before !== undefined && mergesInto(before, run, text, start, end)) return;
-  const spaced = printed.spaced && !(before !== undefined && touches(before, run, text, start));
-  printed.row.push({ text, start, end, em: run.em, spaced, run, overprinted: false });
+  printed.glyphs.push({ text, start, end, em: run.em, spaced: printed.spaced, run, overprinted: false, role: null });
   printed.spaced = false;
+}
+
+/** Runs once the page is complete, since accents and strike lines may be painted long after their letters. */
+export function assembleWords({ glyphs }: PrintedText, rules: readonly Rule[]): PrintedWord[] {
+  const near = glyphIndex(glyphs);
+  const rows = rowsOf(joinAccents(glyphs, near));
+  tagStruck(rows, rules, near);
+  const words: PrintedWord[] = [];
+  for (const row of rows) {
+    tagFootnoteMarks(row, near);
+    for (const [first, after] of wordsOf(row)) {
+      for (const part of byRole(row.slice(first, after))) addWord(words, part, after === row.length);
+    }
+  }
+  return words;
+}
+
+/** `5-1³.` becomes `5-1.` and `³`. */
+function byRole(glyphs: PrintedGlyph[]): Iterable<PrintedGlyph[]> {
+  return glyphs.every(({ role }) => role === null) ? [glyphs] : Map.groupBy(glyphs, ({ role }) => role).values();
+}
+
+/** Groups consecutive glyphs that share a baseline. */
+function rowsOf(glyphs: readonly PrintedGlyph[]): PrintedGlyph[][] {
+  const rows: PrintedGlyph[][] = [];
+  let row: PrintedGlyph[] = [];
+  for (const glyph of glyphs) {
+    const { run, text, start, end } = glyph;
+    const before = row.at(-1);
+    if (before === undefined || !sameRow(before.run, run) || !follows(before, run, start)) {
+      glyph.spaced = false;
+      row = [glyph];
+      rows.push(row);
+    } else if (text === before.text && Math.abs(start - before.start) < gaps.overprint * run.em) {
+      before.overprinted ||= start !== before.start;
+      before.end = Math.max(before.end, end);
+    } else {
+      glyph.spaced = glyph.spaced ? !touches(before, run, text, start) : row.length === 1 && isBullet(before.text);
+      row.push(glyph);
+    }
+  }
+  return rows;
 }
 
 /** Cosine; below it two directions differ by more than a degree. */
@@ -99,7 +109,7 @@ function sameRow(one: Run, other: Run): boolean {
   return shift <= gaps.raised && Math.min(one.em, other.em) <= larger * gaps.raisedSize;
 }
 
-/** Whether a glyph starts near where the last one ended, or over it, as accents and fake bold do. */
+/** Whether a glyph starts near where the last one ended, or over it, as fake bold does. */
 function follows(last: PrintedGlyph, run: Run, start: number): boolean {
   const larger = Math.max(last.em, run.em);
   const gap = (start - last.end) / larger;
@@ -120,37 +130,7 @@ function touches(before: PrintedGlyph, run: Run, text: string, start: number): b
 /** `Leif` `Hansen` printed without a gap are still two words. */
 const oneCase = /^(?:\p{Ll}[\p{Ll}-]|\p{Lu}[\p{Lu}-])$/u;
 
-/** Merges an overprinted glyph, or an accent with its letter. */
-function mergesInto(before: PrintedGlyph, run: Run, text: string, start: number, end: number): boolean {
-  if (text === before.text && Math.abs(start - before.start) < gaps.overprint * run.em) {
-    before.overprinted ||= start !== before.start;
-    before.end = Math.max(before.end, end);
-    return true;
-  }
-  if (isAccent(text)) return joinAccent(before, before.text, text, start, end);
-  if (isAccent(before.text)) return joinAccent(before, text, before.text, start, end);
-  return false;
-}
-
-function joinAccent(before: PrintedGlyph, letter: string, accent: string, start: number, end: number): boolean {
-  const shared = Math.min(before.end, end) - Math.max(before.start, start);
-  const width = Math.min(before.end - before.start, end - start);
-  const joined = shared >= width * gaps.accentOverlap && shared > 0 ? accented(letter, accent) : null;
-  if (joined === null) return false;
-  before.text = joined;
-  before.end = Math.max(before.end, end);
-  return true;
-}
-
-/** Ends the current row and splits it into words. */
-export function endRow(printed: PrintedText): void {
-  const { row } = printed;
-  for (const [first, after] of wordsOf(row)) addWord(printed, row.slice(first, after), after === row.length);
-  printed.row = [];
-  printed.spaced = false;
-}
-
-function addWord(printed: PrintedText, glyphs: readonly PrintedGlyph[], endsRow: boolean): void {
+function addWord(words: PrintedWord[], glyphs: readonly PrintedGlyph[], endsRow: boolean): void {
   const [first] = glyphs;
   const last = glyphs.at(-1);
   if (first === undefined || last === undefined) return;
@@ -165,7 +145,7 @@ function addWord(printed: PrintedText, glyphs: readonly PrintedGlyph[], endsRow:
   if (text === '') return;
   const run = mainRun(glyphs, first.run);
   const bold = run.bold || overprinted * 2 > glyphs.length;
-  printed.words.push({ text, run, start, end, bounds: placeOf(run, start, end), bold });
+  words.push({ text, run, start, end, bounds: placeOf(run, start, end), bold, role: first.role });
 }
 
 /** Ems; a soft hyphen narrower than this is invisible. */

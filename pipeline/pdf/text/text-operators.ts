@@ -5,7 +5,9 @@ import { compose, identity, type Matrix, matrixOf } from '../matrix.ts';
 import { inHiddenLayer, inMask, type PageState } from '../page/page-state.ts';
 import { angles, sight } from '../thresholds.ts';
 import type { FontFace } from './font-face.ts';
-import { addGlyph, type Run } from './printed-text.ts';
+import type { Run } from './glyphs.ts';
+import { addGlyph } from './printed-text.ts';
+import { symbolText } from './symbol-fonts.ts';
 import { countGlyph } from './twin-glyphs.ts';
 import { textOfUnmapped } from './unmapped-glyphs.ts';
 
@@ -116,7 +118,9 @@ function showAcross(
   text.x += x * text.stretch * direction;
 }
 
-function lettersOf({ unicode, originalCharCode }: Glyph, { named }: FontFace): string {
+function lettersOf({ unicode, originalCharCode }: Glyph, { named, symbols }: FontFace): string {
+  const symbol = symbolText(unicode, symbols);
+  if (symbol !== undefined) return symbol;
   if (named === null || originalCharCode === undefined || named.has(originalCharCode)) return unicode;
   return textOfUnmapped(originalCharCode);
 }
@@ -189,6 +193,7 @@ function runOf(page: PageState, state: GraphicsState, face: FontFace, matrix: Ma
     along,
     across: acrossOf(matrix, along),
     colour: strokesOnly(state.text.mode) ? state.stroke : state.fill,
+    opacity: opacityOf(state),
     invisible: isInvisible(state) || inHiddenLayer(page),
     clip: state.clip,
     order: page.order,
@@ -202,9 +207,12 @@ function strokesOnly(mode: number): boolean {
   return mode % modes.count === modes.stroke;
 }
 
-function isInvisible({ text, groupAlpha, fillAlpha, strokeAlpha }: GraphicsState): boolean {
-  if (text.mode % modes.count === modes.none) return true;
-  return groupAlpha * (strokesOnly(text.mode) ? strokeAlpha : fillAlpha) < sight.transparent;
+function opacityOf({ text, groupAlpha, fillAlpha, strokeAlpha }: GraphicsState): number {
+  return groupAlpha * (strokesOnly(text.mode) ? strokeAlpha : fillAlpha);
+}
+
+function isInvisible(state: GraphicsState): boolean {
+  return state.text.mode % modes.count === modes.none || opacityOf(state) < sight.transparent;
 }
 
 /** Minimum stroke width, in ems, at which filled and stroked text of one colour looks bold. */

@@ -51,6 +51,7 @@ const face = (): FontFace => ({
   italic: false,
   vertical: false,
   named: null,
+  symbols: null,
   unmapped: false,
   unit: [0.001, 0.001],
   em: 1,

@@ -1,6 +1,6 @@
 // How painted glyphs become words with a place.
 import { describe, expect, it } from 'vitest';
-import { addGlyph, endRow, openText } from '../../../pipeline/pdf/text/printed-text.ts';
+import { addGlyph, assembleWords, openText } from '../../../pipeline/pdf/text/printed-text.ts';
 import { type Printed, run, typed, wordsPrinted } from './printed.ts';
 
 const texts = (glyphs: readonly Printed[]): string[] => wordsPrinted(glyphs).map(({ text }) => text);
@@ -81,8 +81,7 @@ describe('words from glyphs', () => {
   it('control characters are left out and counted; they leave the gap they take up', () => {
     const printed = openText(10);
     for (const [text, start, end] of typed('a\u0003b')) addGlyph(printed, run(), text, start, end);
-    endRow(printed);
-    expect([printed.words.map(({ text }) => text), printed.controls]).toEqual([['a', 'b'], 1]);
+    expect([assembleWords(printed, []).map(({ text }) => text), printed.controls]).toEqual([['a', 'b'], 1]);
   });
 
   it('no more characters are kept than may be', () => {

@@ -1,6 +1,7 @@
 // Test material: runs, glyphs and words as they are on an ordinary page, with what a test wants different.
-import type { PrintedWord, Run } from '../../../pipeline/pdf/text/printed-text.ts';
-import { addGlyph, endRow, openText } from '../../../pipeline/pdf/text/printed-text.ts';
+import type { Run } from '../../../pipeline/pdf/text/glyphs.ts';
+import type { PrintedWord } from '../../../pipeline/pdf/text/printed-text.ts';
+import { addGlyph, assembleWords, openText } from '../../../pipeline/pdf/text/printed-text.ts';
 
 /** Ten-point upright black text on the baseline y = 100. */
 export function run(different: Partial<Run> = {}): Run {
@@ -15,6 +16,7 @@ export function run(different: Partial<Run> = {}): Run {
     along: [1, 0],
     across: 100,
     colour: '#000000',
+    opacity: 1,
     invisible: false,
     clip: [0, 0, 600, 800],
     order: 1,
@@ -35,8 +37,7 @@ export function wordsPrinted(glyphs: readonly Printed[]): readonly PrintedWord[]
   const printed = openText(1_000);
   const ordinary = run();
   for (const [text, start, end, own] of glyphs) addGlyph(printed, own ?? ordinary, text, start, end);
-  endRow(printed);
-  return printed.words;
+  return assembleWords(printed, []);
 }
 
 /** Letters of 5 points each from x = 0 on; a space advances by 3 and is typed. */

@@ -1,0 +1,48 @@
+// Separates watermarks, footnotes and struck-through text from the body. They are kept as furniture.
+import type { PageModel, Word } from '../../../schemas/pages.ts';
+import { lineOf } from '../lines.ts';
+import type { Block, Furniture, Line } from '../model.ts';
+import { footnoteLines } from './footnotes.ts';
+import { watermarksOf } from './watermarks.ts';
+
+/** The watermarks, footnote marks and footnotes of each page. */
+export function overlaysOf(pages: readonly PageModel[], wordsOn: (page: PageModel) => readonly Word[]): Furniture[][] {
+  const watermarks = watermarksOf(pages, wordsOn);
+  return pages.map((page, i) => {
+    const stamps = (watermarks[i] ?? []).map((words): Furniture => ({ kind: 'watermark', line: lineOf(page, words) }));
+    if (!page.styles.some(({ footnoteMark }) => footnoteMark)) return stamps;
+    const stamped = wordsIn(stamps);
+    const { marks = [], text = [] } = Object.groupBy(
+      wordsOn(page).filter((word) => !word.turned && !stamped.has(word)),
+      ({ style }) => (page.styles[style]?.footnoteMark ? 'marks' : 'text'),
+    );
+    const lines = [...marks.map((mark) => lineOf(page, [mark])), ...footnoteLines(page, text, marks)];
+    return [...stamps, ...lines.map((line): Furniture => ({ kind: 'footnote', line }))];
+  });
+}
+
+export function wordsIn(furniture: readonly Furniture[]): Set<Word> {
+  return new Set(furniture.flatMap(({ line }) => line.words.map(({ word }) => word)));
+}
+
+/** Runs after lines and paragraphs are formed: removed earlier, struck words would leave gaps like those of a table. */
+export function withoutStruck(
+  pages: readonly PageModel[],
+  blocks: readonly Block[],
+  furniture: readonly Furniture[],
+): { blocks: Block[]; furniture: Furniture[] } {
+  const removed: Furniture[] = [];
+  const remainder = (line: Line): Line[] => {
+    const page = pages[line.page - 1];
+    const isStruck = ({ style }: Word): boolean => page?.styles[style]?.struck === true;
+    if (!page || !line.words.some(({ word }) => isStruck(word))) return [line];
+    const words = line.words.map(({ word }) => word);
+    const kept = words.filter((word) => !isStruck(word));
+    removed.push({ kind: 'struck', line: lineOf(page, words.filter(isStruck)) });
+    // The line keeps its box, so that its indent and length still match those of its neighbours.
+    return kept.length > 0 ? [{ ...lineOf(page, kept), box: line.box }] : [];
+  };
+  const body = blocks.map((block) => ({ ...block, lines: block.lines.flatMap(remainder) }));
+  const rest = furniture.flatMap(({ kind, line }) => remainder(line).map((kept) => ({ kind, line: kept })));
+  return { blocks: body.filter(({ lines }) => lines.length > 0), furniture: [...rest, ...removed] };
+}
