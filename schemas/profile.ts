@@ -1,6 +1,7 @@
 // A profile: what is known about one template of minutes. Fields are explained in docs/profiles.md.
 import * as z from 'zod';
 import { outcome } from './decision.ts';
+import { template } from './template.ts';
 
 export const profileVersion = '1.0.0';
 
@@ -57,6 +58,7 @@ export const profile = z.strictObject({
     .optional()
     .describe('unusual month names'),
   useRules: z.array(profileGroup).optional().describe('fact groups for which the learned part is turned off'),
+  template: template.optional().describe('identifies its documents; without it, the profile applies to all'),
   learned: learned.optional().describe('written by `minutebook learn`; do not edit'),
 });
 export type Profile = z.infer<typeof profile>;
