@@ -11,6 +11,7 @@ export type { Evidence } from './schemas/evidence.ts';
 export type { ErrorCode, Failure } from './schemas/failure.ts';
 export type { GoldRecord } from './schemas/gold.ts';
 export type { Box } from './schemas/pages.ts';
+export type { Profile } from './schemas/profile.ts';
 export type {
   Action,
   Amount,

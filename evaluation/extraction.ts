@@ -1,6 +1,8 @@
 // The PDFs beside gold records to their records, made on the spot by the pipeline.
+
 import type { Configuration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
+import type { ProfileOffer } from '../pipeline/profiles/offer.ts';
 import { eachFile, type Outcome } from '../pipeline/run/entries.ts';
 import { runDocuments } from '../pipeline/run/run.ts';
 import { listSources } from '../pipeline/run/sources.ts';
@@ -9,6 +11,7 @@ import type { GoldDocument, RecordFinder } from './gold-set.ts';
 
 export interface Extraction {
   readonly configuration: Configuration;
+  readonly offer?: ProfileOffer | undefined;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** Called once for each document, as soon as it is done. */

@@ -1,5 +1,5 @@
 // What goes into the making of a record besides its pages, and what comes out.
-import type { MinutesRecord } from '../schemas/record.ts';
+import type { AppliedProfile, MinutesRecord } from '../schemas/record.ts';
 
 /** The original as a store knows it; `name` is only a label. */
 export interface Original {
@@ -13,6 +13,7 @@ export interface Original {
 export interface Build {
   readonly pipelineVersion: string;
   readonly configHash: string;
+  readonly profile?: AppliedProfile | undefined;
 }
 
 export interface Minutes {

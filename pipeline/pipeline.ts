@@ -1,4 +1,5 @@
 // The order of the stages. The CLI, library, workers, golden tests and evaluation all run this one list.
+import { annotate } from './stages/annotate.ts';
 import { emit } from './stages/emit.ts';
 import { extract } from './stages/extract.ts';
 import { intake } from './stages/intake.ts';
@@ -17,7 +18,7 @@ export const reading = startWith(read).to(judge);
 export const pageReading = reading.to(recognise);
 
 /** From a stored PDF to its record and canonical text. */
-export const extraction = pageReading.to(layout).to(segment).to(extract).to(validate);
+export const extraction = pageReading.to(layout).to(segment).to(extract).to(annotate).to(validate);
 
 /** From a file to its stored record. */
 export const pipeline = startWith(intake).join(extraction).to(emit);

@@ -7,6 +7,7 @@ import * as evidence from './evidence.ts';
 import * as failure from './failure.ts';
 import * as gold from './gold.ts';
 import * as pages from './pages.ts';
+import { profile, profileVersion } from './profile.ts';
 import * as record from './record.ts';
 
 interface Published {
@@ -46,6 +47,13 @@ const published: readonly Published[] = [
     schema: gold.goldRecord,
     title: 'Gold record',
     description: 'The labelled facts of one PDF of minutes; records are evaluated against it.',
+  },
+  {
+    name: 'profile',
+    version: profileVersion,
+    schema: profile,
+    title: 'Profile',
+    description: 'The labels, phrases, names and learned models for one template of minutes.',
   },
 ];
 

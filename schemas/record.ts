@@ -55,9 +55,17 @@ export type Coverage = z.infer<typeof coverage>;
 export const grade = z.enum(['excellent', 'good', 'fair', 'poor']);
 export type Grade = z.infer<typeof grade>;
 
+export const appliedProfile = z.strictObject({
+  name: z.string(),
+  hash: z.string().describe('SHA-256 of the profile as canonical JSON, hex'),
+  similarity: z.number().min(0).max(1).nullable().describe("to the profile's template; null if it has none"),
+});
+export type AppliedProfile = z.infer<typeof appliedProfile>;
+
 export const extraction = z.strictObject({
   pipelineVersion: z.string().describe('version of the stages that made the record'),
   configHash: z.string().describe('hash of the settings that can change the record'),
+  profile: appliedProfile.optional().describe('omitted if no profile was applied'),
   coverage,
   pages: z.array(
     z.strictObject({

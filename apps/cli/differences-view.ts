@@ -16,7 +16,9 @@ const signs = { added: pc.green('+'), removed: pc.red('-'), altered: pc.yellow('
 
 /** A document with its differences; nothing for one whose facts are the same. */
 export function differencesText({ document, differences, outcome }: Reextracted): string {
-  const head = `${pc.cyan(document.id.slice(0, shownDigits))}  ${oneLine(document.name, mostOfName)}`;
+  const profile = outcome.summary?.profile;
+  const using = profile ? pc.dim(` (profile ${oneLine(profile.name, mostOfName)})`) : '';
+  const head = `${pc.cyan(document.id.slice(0, shownDigits))}  ${oneLine(document.name, mostOfName)}${using}`;
   if (outcome.fault !== null) return `${head}  ${pc.red(outcome.fault.code)} ${oneLine(outcome.fault.message)}`;
   if (differences === null) return `${head}  ${pc.green('new record')}`;
   if (differences.length === 0) return '';

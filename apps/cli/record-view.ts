@@ -39,7 +39,8 @@ function aboutText({ documentKind, approvalStatus, language, file, extraction, i
   const { pages: all, textPages, ocrPages, mixedPages, blankPages } = coverage;
   const without = all - textPages - ocrPages - mixedPages - blankPages;
   const pages = counted(all, 'page') + (without > 0 ? ` (${without} without text)` : '');
-  const facts = [documentKind, ...approval, language, pages, `grade ${grade}`, id.slice(0, shownDigits)];
+  const profile = extraction.profile ? [`profile ${oneLine(extraction.profile.name, 40)}`] : [];
+  const facts = [documentKind, ...approval, language, pages, `grade ${grade}`, ...profile, id.slice(0, shownDigits)];
   return `${pc.dim(oneLine(file.name))}\n${pc.dim(facts.join(' · '))}`;
 }
 

@@ -1,6 +1,6 @@
 // Reports on runs and stores into text for people.
 import pc from 'picocolors';
-import type { FailureGroup, NamedSummary, Quality, Report } from '../../pipeline/run/report.ts';
+import type { FailureGroup, NamedSummary, ProfileUsage, Quality, Report } from '../../pipeline/run/report.ts';
 import type { Skipped } from '../../pipeline/run/sources.ts';
 import { spanOf } from './progress.ts';
 import { counted, oneLine, printable } from './terminal.ts';
@@ -23,6 +23,7 @@ export function reportText(report: Report, skipped: readonly Skipped[], seconds:
     row('duplicates', report.duplicates.length, pc.dim, 'identical to another file'),
     row('left', report.left, pc.yellow, 'run the same command again to resume'),
     skippedText(skipped),
+    report.profiles ? usageText(report.profiles) : '',
     gradesText(report),
     failuresText(report.failures),
     duplicatesText(report.duplicates),
@@ -35,6 +36,19 @@ export function reportText(report: Report, skipped: readonly Skipped[], seconds:
 export function row(label: string, count: number, colour: (text: string) => string, remark: string): string {
   if (count === 0) return '';
   return `${label.padEnd(columnWidth)}${colour(count.toLocaleString('en').padStart(7))}  ${pc.dim(remark)}`.trimEnd();
+}
+
+export function usageText({ used, unmatched }: ProfileUsage): string {
+  return [
+    ...used.map(({ name, documents }) => row('with profile', documents, pc.green, oneLine(name))),
+    row('no profile', unmatched, pc.yellow, 'matched no template; --force-profile applies a profile anyway'),
+  ]
+    .filter((line) => line !== '')
+    .join('\n');
+}
+
+export function unmatchedNotice(documents: number): string {
+  return pc.yellow(`${counted(documents, 'document')} matched no profile. Add --force-profile to apply one anyway.`);
 }
 
 export function gradesText({ grades }: Quality): string {

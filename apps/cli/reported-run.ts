@@ -1,16 +1,18 @@
 // A run over many documents, as the commands show it: progress while it goes on, a report at its end, an exit code.
+
 import { errorTable } from '../../pipeline/errors.ts';
-import { type Report, reportOn } from '../../pipeline/run/report.ts';
+import { profileOfOutcome, profileUsage, type Report, reportOn } from '../../pipeline/run/report.ts';
 import { type RunOptions, type RunResult, runDocuments } from '../../pipeline/run/run.ts';
 import type { Skipped } from '../../pipeline/run/sources.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { listenForInterruption } from './interruption.ts';
 import { startProgress } from './progress.ts';
-import { failuresText, reportText } from './report-view.ts';
+import { failuresText, reportText, unmatchedNotice } from './report-view.ts';
 import type { Settings } from './settings.ts';
 import { notice, print, printJson } from './terminal.ts';
 
-export interface ReportedRun extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'total' | 'entries'> {
+export interface ReportedRun
+  extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'offer' | 'total' | 'entries'> {
   readonly settings: Settings;
   readonly skipped: readonly Skipped[];
   readonly strict: boolean;
@@ -34,7 +36,8 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
       progress.add(outcome);
     },
   }).finally(progress.end);
-  show(end, reportOn(end.outcomes, total), run);
+  const profiles = end.hadProfiles && { profiles: profileUsage(end.outcomes.map(profileOfOutcome)) };
+  show(end, { ...reportOn(end.outcomes, total), ...profiles }, run);
   if (end.stop !== null) tell(end.stop, settings.json);
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
   return interruption.exitCode() ?? stopCode ?? exitCodeOf(end.outcomes, strict);
@@ -50,6 +53,7 @@ function show(
   const say = besideResults ? notice : print;
   if (besideResults && outcomes.length === 1 && only) {
     if (only.status === 'failed' && only.fault) tell(only.fault, settings.json);
+    else if (report.profiles?.unmatched && !settings.quiet) notice(unmatchedNotice(1));
   } else if (settings.json && !besideResults) printJson({ ...report, skipped });
   else if (!settings.quiet) say(reportText(report, skipped, seconds));
   else if (report.failed > 0) notice(failuresText(report.failures));

@@ -1,6 +1,6 @@
 // The library's `openArchive`: a store with its catalogue and change feed.
 import { openClient } from './client.ts';
-import { absolutePath } from './paths.ts';
+import { absolutePath, withProfilePaths } from './paths.ts';
 import type { Archive, ArchiveOptions } from './types.ts';
 
 /** Opens the archive in a folder or at `s3://bucket/prefix`. S3 credentials are configured as for the CLI. */
@@ -15,7 +15,11 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
   }
   return {
     import: async (paths, { signal, onProgress, ...options } = {}) =>
-      call('import', { archive, paths: [paths].flat().map(absolutePath), options }, { signal, onProgress }),
+      call(
+        'import',
+        { archive, paths: [paths].flat().map(absolutePath), options: withProfilePaths(options) },
+        { signal, onProgress },
+      ),
     get: (id) => call('get', { archive, id }),
     search: (query, options = {}) => call('search', { archive, query, options }),
     query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),

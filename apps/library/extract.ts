@@ -5,7 +5,7 @@ import path from 'node:path';
 import { types } from 'node:util';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { openClient } from './client.ts';
-import { absolutePath } from './paths.ts';
+import { absolutePath, withProfilePaths } from './paths.ts';
 import type { ExtractOptions } from './types.ts';
 
 const client = openClient();
@@ -15,7 +15,8 @@ export async function extract(
   source: string | URL | Uint8Array | ArrayBuffer,
   { signal, ...options }: ExtractOptions = {},
 ): Promise<MinutesRecord> {
-  const extractFile = (file: string): Promise<MinutesRecord> => client.call('extract', { file, options }, { signal });
+  const extractFile = (file: string): Promise<MinutesRecord> =>
+    client.call('extract', { file, options: withProfilePaths(options) }, { signal });
   const bytes = types.isArrayBuffer(source) ? new Uint8Array(source) : source;
   if (!types.isUint8Array(bytes)) return extractFile(absolutePath(source));
   const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-extract-'));

@@ -1,10 +1,19 @@
 // Resolves the paths that library callers give, because the host process may have another working folder.
+
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import type { ProcessingOptions } from './types.ts';
 
 export function absolutePath(given: unknown): string {
   if (typeof given === 'string' && given !== '') return path.resolve(given);
   if (given instanceof URL && given.protocol === 'file:') return fileURLToPath(given);
   throw new MinutebookError('bad_args', 'A path must be a non-empty string or a file: URL.');
+}
+
+/** Resolves the paths among `profiles`. The host validates everything else. */
+export function withProfilePaths(options: Pick<ProcessingOptions, 'profiles'>): object {
+  if (!Array.isArray(options.profiles)) return options;
+  const isPath = (given: unknown): boolean => typeof given === 'string' || given instanceof URL;
+  return { ...options, profiles: options.profiles.map((given) => (isPath(given) ? absolutePath(given) : given)) };
 }

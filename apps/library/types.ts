@@ -1,9 +1,11 @@
 // The public types of the library. They are written out so that an internal change cannot alter the API unnoticed.
+
 import type { Change } from '../../exports/changes/entry.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/ocr/languages.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Box } from '../../schemas/pages.ts';
+import type { Profile } from '../../schemas/profile.ts';
 import type { Grade, MinutesRecord, Outcome } from '../../schemas/record.ts';
 
 export interface Abortable {
@@ -19,6 +21,10 @@ export interface ProcessingOptions extends Abortable {
   /** Default `tesseract.js`; `native` runs an installed `tesseract`. */
   readonly ocrEngine?: 'tesseract.js' | 'native';
   readonly limits?: LimitOverrides;
+  /** Paths or parsed profiles. Each document gets the one that matches best, or none. An archive keeps them. */
+  readonly profiles?: readonly (string | URL | Profile)[];
+  /** Apply the only one of `profiles` whether or not it matches. */
+  readonly forceProfile?: boolean;
 }
 
 export interface ExtractOptions extends ProcessingOptions {
@@ -54,6 +60,8 @@ export interface ImportedDocument {
   readonly status: 'read' | 'partly-read' | 'failed' | 'known' | 'duplicate';
   /** Null unless this import made the record. */
   readonly grade: Grade | null;
+  /** The name of its profile, if this import selected one. */
+  readonly profile?: string;
   readonly error: { readonly code: ErrorCode; readonly message: string; readonly advice: string } | null;
 }
 
@@ -63,6 +71,8 @@ export interface ImportReport {
   readonly failed: number;
   readonly known: number;
   readonly duplicates: number;
+  /** Documents that matched no profile. Only if the archive has profiles. */
+  readonly unmatched?: number;
   /** In order of completion. */
   readonly documents: readonly ImportedDocument[];
   readonly skipped: readonly { readonly path: string; readonly reason: string }[];

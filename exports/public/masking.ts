@@ -5,7 +5,18 @@ import { personalNumbersIn } from '../../extractors/validation/personal-number-f
 const mask = '█';
 
 /** Values that are made by us, not printed: digits in them are nobody's number. */
-const made = new Set(['id', 'sha256', 'textSha256', 'configHash', 'pipelineVersion', 'rule', 'code', 'path', 'parent']);
+const made = new Set([
+  'id',
+  'hash',
+  'sha256',
+  'textSha256',
+  'configHash',
+  'pipelineVersion',
+  'rule',
+  'code',
+  'path',
+  'parent',
+]);
 
 /** Masks every number that is, or looks like, a personal number of the language; also those without check digits. */
 function masked(text: string, language: string): string {

@@ -77,6 +77,7 @@ function extractionFacts(
   return {
     pipelineVersion: build.pipelineVersion,
     configHash: build.configHash,
+    ...(build.profile && { profile: build.profile }),
     coverage,
     pages: layout.pdfPages.map(({ number, width, height, rotation, textSource, textTrust, ocrConfidence }) => ({
       number,

@@ -3,6 +3,8 @@
 import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
 import { MinutebookError } from '../errors.ts';
+import { offerToDocument } from '../profiles/assignment.ts';
+import type { ProfileOffer } from '../profiles/offer.ts';
 import { documentState, readFailure, readRecord } from '../records/repository.ts';
 import { requestImport } from '../records/requests.ts';
 import { type Summary, summarise } from '../records/summary.ts';
@@ -70,6 +72,8 @@ export interface AdmitterOptions {
   readonly logs: BatchLogs;
   /** Size limit for one document. */
   readonly maxBytes: number;
+  /** Profiles that the user named for these documents. They must be in the store. */
+  readonly offer?: ProfileOffer | undefined;
   /** Schedules the document for processing. */
   enqueue(document: NewDocument): void | Promise<void>;
 }
@@ -103,7 +107,7 @@ async function logRejection<T>(path: string, log: RunLog, work: () => Promise<T>
 
 /** The PDF and its name are stored before the job is queued, so a sweep can recover from a crash in between. */
 async function admit(
-  { store, build, enqueue }: AdmitterOptions,
+  { store, build, offer, enqueue }: AdmitterOptions,
   original: Original,
   path: string,
   { priority }: AcceptOptions,
@@ -113,6 +117,7 @@ async function admit(
   await keepOriginal(store, original);
   log.write({ event: 'taken', id, name, path, size, duplicateOf: null });
   await log.flush();
+  if (offer) await offerToDocument(store, id, build.version, offer);
   const { status } = await requestImport(store, id, build.version);
   const receipt = { id, name, batch: log.runId };
   if (status !== 'needed') return { ...receipt, status };

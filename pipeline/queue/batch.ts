@@ -1,8 +1,11 @@
 // Reports the progress of a batch from the store alone, because the queue may have been lost.
+
 import type { Failure } from '../../schemas/failure.ts';
 import { MinutebookError } from '../errors.ts';
+import { listProfiles } from '../profiles/repository.ts';
 import { type DocumentState, documentState, listDocuments, readFailure } from '../records/repository.ts';
-import { type FailureGroup, failureGroups } from '../run/report.ts';
+import { profileDigest, profileOfVersion } from '../records/versions.ts';
+import { type FailureGroup, failureGroups, type ProfileUsage, profileUsage } from '../run/report.ts';
 import { eventsOfRun } from '../run/run-log.ts';
 import type { Store } from '../store/store.ts';
 
@@ -47,6 +50,19 @@ export async function statusOfBatch(store: Store, batch: string): Promise<BatchS
     refused,
     closed,
   };
+}
+
+/** The profiles of a batch's finished documents. Null if the store has no active profile. */
+export async function profilesOfBatch(store: Store, batch: string): Promise<ProfileUsage | null> {
+  const listed = await listProfiles(store);
+  if (!listed.some(({ active }) => active)) return null;
+  const byDigest = new Map(listed.map(({ hash, name }) => [profileDigest(hash), name]));
+  const { ids, version } = await membersOf(store, batch);
+  const names = await Array.fromAsync(statesOf(store, ids), ({ records }) => {
+    const record = records.get(version);
+    return record && (byDigest.get(profileOfVersion(record.version) ?? '') ?? null);
+  });
+  return profileUsage(names);
 }
 
 async function* statesOf(store: Store, ids: ReadonlySet<string>): AsyncIterable<DocumentState> {

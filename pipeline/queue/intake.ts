@@ -1,4 +1,4 @@
-// Files and uploads into originals in the store and jobs in the queue: the door of a cluster, for `enqueue` and `serve`.
+// The intake of a cluster, for `enqueue` and `serve`: stores files and uploads, and queues their jobs.
 //
 //   const intake = await openIntake({ store, redis, configuration, command: 'serve' });
 //   const receipt = await intake.accept(stream, 'minutes.pdf', { priority: 'interactive' });
@@ -7,9 +7,12 @@
 //
 // The bytes and the name are safe in the store before the queue hears of them: if the queue is away, `accept` rejects
 // with `queue_unavailable`, and the next sweep finds the document.
+
 import type { Build } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { readLimits } from '../limits.ts';
+import type { ProfileOffer } from '../profiles/offer.ts';
+import { addProfiles } from '../profiles/repository.ts';
 import { buildWith } from '../run/run.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
@@ -50,14 +53,17 @@ export interface IntakeOptions {
   readonly store: Store;
   readonly redis: URL;
   readonly configuration: Configuration;
+  /** These profiles are added to the store. */
+  readonly offer?: ProfileOffer | undefined;
   /** Name of the command, for the run log. */
   readonly command: string;
 }
 
 /** Opens the intake. Rejects with `queue_unavailable` when Redis does not answer, or may throw jobs away. */
-export async function openIntake({ store, redis, configuration, command }: IntakeOptions): Promise<QueueIntake> {
+export async function openIntake({ store, redis, configuration, offer, command }: IntakeOptions): Promise<QueueIntake> {
   await demandFitRedis(redis);
   const build = buildWith(configuration);
+  if (offer) await addProfiles(store, offer.profiles);
   const address = { redis, place: store.place, version: build.version };
   const queues = openQueues({ ...address, patient: false });
   const logs = openBatchLogs(store, build, command);
@@ -66,7 +72,7 @@ export async function openIntake({ store, redis, configuration, command }: Intak
     queues.add('read', [{ ...document, attemptsBefore: 0, passages: [] }]);
   return {
     build,
-    ...openAdmitter({ store, build, logs, maxBytes, enqueue }),
+    ...openAdmitter({ store, build, logs, maxBytes, offer, enqueue }),
     openBatch: logs.open,
     closeBatch: logs.end,
     standing: (id) => statusOf(id, store, build, queues),

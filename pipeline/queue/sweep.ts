@@ -2,7 +2,7 @@
 
 import type { Build } from '../config/build.ts';
 import { documentDescriber, isDue, requestRefresh } from '../records/backlog.ts';
-import { documentState, hasRecord, listDocuments } from '../records/repository.ts';
+import { documentState, finishedRecord, listDocuments } from '../records/repository.ts';
 import { partsOfKey } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import type { JobData } from './jobs.ts';
@@ -55,6 +55,7 @@ export async function sweep(store: Store, { version }: Build, queues: Sweepable)
 async function removeLeftovers(store: Store, version: string): Promise<void> {
   for await (const { key } of store.list('staged/')) {
     const parts = partsOfKey(key);
-    if (parts?.version?.startsWith(version) && (await hasRecord(store, parts.id, version))) await store.delete(key);
+    if (parts?.version?.startsWith(version) && (await finishedRecord(store, parts.id, version)))
+      await store.delete(key);
   }
 }

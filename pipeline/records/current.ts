@@ -1,8 +1,10 @@
 // Decides which record and which failure of a document are current. This rule exists nowhere else.
+
 import { partsOfKey } from '../store/keys.ts';
 import type { Store, StoredObject } from '../store/store.ts';
 import { type History, parseHistory } from './history.ts';
 import { inLoggedOrder } from './logged-order.ts';
+import { baseVersion } from './versions.ts';
 
 interface ResultRef extends StoredObject {
   /** SHA-256 of the PDF. */
@@ -30,8 +32,10 @@ export interface DocumentState {
   readonly failure: FailureRef | null;
   /** The most recently requested version, if it has no result yet. */
   readonly pending: string | null;
-  /** All records, by version. */
+  /** By base version, the record with the profile that is assigned to the document. */
   readonly records: ReadonlyMap<string, RecordRef>;
+  /** Includes the records of earlier profiles. */
+  readonly allRecords: readonly RecordRef[];
   /** The last failure of each version. */
   readonly failures: ReadonlyMap<string, FailureRef>;
   readonly history: History;
@@ -48,30 +52,56 @@ export async function resolveState(store: Store, id: string, objects: readonly S
   const inFolder = (folder: (typeof stateFolders)[number]): StoredObject[] =>
     objects.filter(({ key }) => key.startsWith(`${folder}/`));
   const history = parseHistory(inFolder('history'));
-  const records = byVersion(
-    refsOf(inFolder('records')).map((ref) => ({ ...ref, checksums: history.checksums.get(ref.version) ?? [] })),
-  );
+  const allRecords = refsOf(inFolder('records')).map((ref) => ({
+    ...ref,
+    checksums: history.checksums.get(ref.version) ?? [],
+  }));
+  const { served, records } = resolveProfiles(allRecords, history);
   const failures = byVersion(
     refsOf(inFolder('failures'))
       .map(failureRef)
       .sort((one, other) => one.attemptsBefore - other.attemptsBefore),
   );
   const finished = new Set([...records.keys(), ...failures.keys()]);
-  const ranked = history.requested.filter((version) => finished.has(version));
-  if (!ranked.some((version) => records.has(version)))
-    ranked.push(...(await inLoggedOrder(store, id, [...finished.difference(new Set(ranked))])));
+  const withResult = finished.union(served);
+  const ranked = history.requested.filter((version) => withResult.has(version));
+  if (!ranked.some((version) => served.has(version)))
+    ranked.push(...(await inLoggedOrder(store, id, [...withResult.difference(new Set(ranked))])));
   const [latest = ''] = ranked;
   const [requested] = history.requested;
   return {
     id,
     originalSize: inFolder('originals')[0]?.size ?? null,
-    record: ranked.flatMap((version) => records.get(version) ?? [])[0] ?? null,
+    record: ranked.flatMap((version) => served.get(version) ?? [])[0] ?? null,
     failure: records.has(latest) ? null : (failures.get(latest) ?? null),
     pending: requested === undefined || finished.has(requested) ? null : requested,
     records,
+    allRecords,
     failures,
     history,
   };
+}
+
+/**
+ * Picks one record per base version. `served` has the one with the highest assignment. `records` omits it while a still
+ * higher assignment has no record, which makes the document pending.
+ */
+function resolveProfiles(
+  refs: readonly RecordRef[],
+  history: History,
+): Record<'served' | 'records', Map<string, RecordRef>> {
+  const served = new Map<string, RecordRef>();
+  const records = new Map<string, RecordRef>();
+  for (const [base, variants] of Map.groupBy(refs, ({ version }) => baseVersion(version))) {
+    const stored = byVersion(variants);
+    const assignments = history.assignments.filter(({ version }) => baseVersion(version) === base);
+    const fulfilled = assignments.find(({ version }) => stored.has(version));
+    const record = stored.get(fulfilled?.version ?? base) ?? variants[0];
+    if (record === undefined) continue;
+    served.set(base, record);
+    if (fulfilled?.rank === assignments[0]?.rank) records.set(base, record);
+  }
+  return { served, records };
 }
 
 /** Ignores stray files, such as an editor's backup next to a record. */

@@ -1,8 +1,10 @@
-// The append-only history of a document: which versions were requested, and the checksums of its records.
+// The append-only history of a document: requested versions, assigned profiles and the checksums of its records.
 //
 //   history/<id>/000001.request.<version>      an import, upload, retry or re-extraction asked for this version
 //   history/<id>/000002.refresh.<version>      a server or worker asked for it after an upgrade
 //   history/<id>/sha256.<version>.<digest>     the checksum of that version's record
+//   history/<id>/pin.000001.force.<digest>     an import forced or preferred the profile whose name has this digest
+//   history/<id>/assign.<rank>.<version>       profile selection gave this version, with or without a profile
 //
 // Entries are empty objects. All their data is in the key, so a listing reads the history without one GET.
 import { keys } from '../store/keys.ts';
@@ -11,17 +13,37 @@ import type { Store } from '../store/store.ts';
 /** Concurrent writers may pick the same number. Key order then decides, so a `request` beats a `refresh`. */
 export type RequestKind = 'refresh' | 'request';
 
+export interface Pin {
+  readonly number: number;
+  /** `prefer` only breaks ties. */
+  readonly kind: 'force' | 'prefer';
+  /** A digest of the profile's name, or `none`. */
+  readonly profile: string;
+}
+
+interface Assignment {
+  /** See `assignmentRank`. */
+  readonly rank: string;
+  readonly version: string;
+}
+
 export interface History {
   /** Requested versions, most recent first, each once. */
   readonly requested: readonly string[];
   readonly lastNumber: number;
   /** By version. There are several when copies of a PDF with different file names were processed at the same time. */
   readonly checksums: ReadonlyMap<string, readonly string[]>;
+  /** The most recent one. */
+  readonly pin: Pin | null;
+  /** Highest rank first. */
+  readonly assignments: readonly Assignment[];
 }
 
 /** Fixed width, so that key order is numeric order. Only a change of version uses up a number. */
-const numberDigits = 6;
+const padded = (number: number): string => String(number).padStart(6, '0');
 const requestName = /^(\d{6})\.(?:refresh|request)\.(.{1,120})$/;
+const pinName = /^pin\.(\d{6})\.(force|prefer)\.(\w{1,64})$/;
+const assignmentName = /^assign\.(\d{6}-\d{6})\.(.{1,120})$/;
 const checksumName = /^sha256\.(.{1,120})\.([0-9a-f]{64})$/;
 
 /** Parses one document's history keys, given in key order. */
@@ -29,8 +51,8 @@ export function parseHistory(objects: readonly { readonly key: string }[]): Hist
   const requested: string[] = [];
   const checksums = new Map<string, string[]>();
   let lastNumber = 0;
-  for (const { key } of objects) {
-    const name = key.slice(key.lastIndexOf('/') + 1);
+  const names = objects.map(({ key }) => key.slice(key.lastIndexOf('/') + 1));
+  for (const name of names) {
     const [, number, version] = requestName.exec(name) ?? [];
     if (version !== undefined) {
       requested.push(version);
@@ -40,7 +62,23 @@ export function parseHistory(objects: readonly { readonly key: string }[]): Hist
     if (recorded !== undefined && digest !== undefined)
       checksums.set(recorded, [...(checksums.get(recorded) ?? []), digest]);
   }
-  return { requested: [...new Set(requested.reverse())], lastNumber, checksums };
+  return {
+    requested: [...new Set(requested.reverse())],
+    lastNumber,
+    checksums,
+    pin: names.flatMap(parsePin).at(-1) ?? null,
+    assignments: names.flatMap(parseAssignment).reverse(),
+  };
+}
+
+function parsePin(name: string): Pin[] {
+  const [, number, kind, profile] = pinName.exec(name) ?? [];
+  return profile === undefined ? [] : [{ number: Number(number), kind: kind === 'force' ? kind : 'prefer', profile }];
+}
+
+function parseAssignment(name: string): Assignment[] {
+  const [, rank, version] = assignmentName.exec(name) ?? [];
+  return rank === undefined || version === undefined ? [] : [{ rank, version }];
 }
 
 export async function readHistory(store: Store, id: string): Promise<History> {
@@ -55,8 +93,29 @@ export async function appendRequest(
   kind: RequestKind = 'request',
 ): Promise<void> {
   if (history.requested[0] === version) return;
-  const number = String(history.lastNumber + 1).padStart(numberDigits, '0');
+  const number = padded(history.lastNumber + 1);
   await store.putIfAbsent(keys.history(id, `${number}.${kind}.${version}`), new Uint8Array());
+}
+
+/** Appends a pin to the history that the caller has read, unless it is already the most recent one. */
+export async function appendPin(
+  store: Store,
+  { id, history }: { readonly id: string; readonly history: History },
+  kind: Pin['kind'],
+  profile: string,
+): Promise<void> {
+  const last = history.pin ?? { number: 0, kind: 'prefer', profile: 'none' };
+  if (last.kind === kind && last.profile === profile) return;
+  await store.putIfAbsent(keys.history(id, `pin.${padded(last.number + 1)}.${kind}.${profile}`), new Uint8Array());
+}
+
+/** Ranks an assignment by the profile revision and the pin it was made from, so a late job cannot override a newer one. */
+export function assignmentRank(revision: number, pin: Pin | null): string {
+  return `${padded(revision)}-${padded(pin?.number ?? 0)}`;
+}
+
+export async function appendAssignment(store: Store, id: string, rank: string, version: string): Promise<void> {
+  await store.putIfAbsent(keys.history(id, `assign.${rank}.${version}`), new Uint8Array());
 }
 
 export async function appendChecksum(store: Store, id: string, version: string, sha256: string): Promise<void> {

@@ -116,8 +116,11 @@ export async function storedRecord(store: Store, id: string, version: string): P
   return (await readVersion(store, id, version))?.record ?? null;
 }
 
-export async function hasRecord(store: Store, id: string, version: string): Promise<boolean> {
-  return (await store.stat(keys.record(id, version))) !== null;
+/** The record of a base version with the document's assigned profile, or null while that is not written. */
+export async function finishedRecord(store: Store, id: string, version: string): Promise<RecordRef | null> {
+  // A new document is settled with one request.
+  if ((await Array.fromAsync(store.list(`records/${id}/${version}`))).length === 0) return null;
+  return (await documentState(store, id)).records.get(version) ?? null;
 }
 
 /** True if the record exists and matches its checksum. Cheaper than `readRecord`, because nothing is parsed. */

@@ -5,7 +5,7 @@ import type { Store } from '../store/store.ts';
 import { documentDescriber, type StoredDocument } from './backlog.ts';
 import { listDocuments, type RecordRef, readFailure } from './repository.ts';
 import { readLogs } from './status.ts';
-import { hasSameOptions, isOutdated } from './versions.ts';
+import { baseVersion, hasSameOptions, isOutdated } from './versions.ts';
 
 export interface RetrySelection {
   readonly documents: readonly StoredDocument[];
@@ -27,7 +27,7 @@ export async function selectForRetry(
 ): Promise<RetrySelection> {
   const logs = partlyRead ? await readLogs(store) : null;
   const isPartial = async (record: RecordRef | null): Promise<boolean> => {
-    const found = record === null || record.version === version ? null : await logs?.summaryOf(record);
+    const found = record === null || baseVersion(record.version) === version ? null : await logs?.summaryOf(record);
     return !(found instanceof Error) && found?.summary.status === 'partly-read';
   };
   const describe = documentDescriber(store);

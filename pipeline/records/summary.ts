@@ -1,7 +1,7 @@
 // Summarises the quality of a record for reports and run logs.
 import * as z from 'zod';
 import { type IssueCode, issueCode } from '../../schemas/codes.ts';
-import { grade, type MinutesRecord } from '../../schemas/record.ts';
+import { appliedProfile, grade, type MinutesRecord } from '../../schemas/record.ts';
 
 export const summary = z.strictObject({
   /** `partly-read`: a record was made, but not from all pages. */
@@ -14,6 +14,7 @@ export const summary = z.strictObject({
   warnings: z.int().nonnegative(),
   /** Codes of these issues, each once, errors first. */
   codes: z.array(issueCode),
+  profile: appliedProfile.optional(),
 });
 export type Summary = z.infer<typeof summary>;
 
@@ -23,7 +24,7 @@ const pagesMissing: ReadonlySet<IssueCode> = new Set(['PAGE_FAILED', 'PAGE_WITHO
 export function summarise(record: MinutesRecord): Summary {
   const errors = record.issues.filter((issue) => issue.severity === 'error');
   const warnings = record.issues.filter((issue) => issue.severity === 'warning');
-  const { coverage, pages } = record.extraction;
+  const { coverage, pages, profile } = record.extraction;
   const partly =
     pages.length < record.file.pageCount ||
     coverage.failedPages.length > 0 ||
@@ -36,5 +37,6 @@ export function summarise(record: MinutesRecord): Summary {
     errors: errors.length,
     warnings: warnings.length,
     codes: [...new Set([...errors, ...warnings].map((issue) => issue.code))],
+    ...(profile && { profile }),
   };
 }

@@ -1,5 +1,7 @@
-// Checks every original, record and text of a store, and optionally quarantines the damaged ones.
+// Checks every original, record, text and active profile of a store, and optionally quarantines the damaged ones.
+
 import { MinutebookError } from '../errors.ts';
+import { lastRevision, readRevision, readStoredProfile } from '../profiles/repository.ts';
 import { isIntact } from '../stages/intake.ts';
 import { orCorruption } from '../store/faults.ts';
 import { keys, partsOfKey } from '../store/keys.ts';
@@ -33,16 +35,16 @@ export async function* verifyStore(store: Store, options: VerifyOptions = {}): A
     options.repair
       ? `Moved to quarantine/. Now ${step}.`
       : `Restore it from a backup, or run \`minutebook verify --repair\` and then ${step}.`;
-  for await (const { id, originalSize, records } of listDocuments(store)) {
+  for await (const { id, originalSize, allRecords } of listDocuments(store)) {
     const key = keys.original(id);
     if (originalSize === null) {
-      if (records.size > 0) yield { key, fault: 'The original is missing.', advice: 'Import the PDF again.' };
+      if (allRecords.length > 0) yield { key, fault: 'The original is missing.', advice: 'Import the PDF again.' };
     } else if (await isIntact(store, id)) yield { key, fault: null };
     else {
       if (options.repair) await quarantine(store, key);
       yield { key, fault: 'The PDF does not match the hash in its name.', advice: advise(importAgain) };
     }
-    for (const record of records.values()) {
+    for (const record of allRecords) {
       const checked = await orCorruption(checkRecord(store, record, options));
       if (checked instanceof Error) {
         if (options.repair) await quarantineRecord(store, record);
@@ -50,6 +52,7 @@ export async function* verifyStore(store: Store, options: VerifyOptions = {}): A
       } else if (checked !== null) yield checked;
     }
   }
+  yield* checkProfiles(store);
   yield* strayFiles(store);
 }
 
@@ -64,6 +67,22 @@ async function checkRecord(store: Store, ref: RecordRef, { journalHash }: Verify
   if (typeof expected !== 'string') return { key, fault: null, unverified: true };
   if (expected === loaded.contentHash()) return { key, fault: null };
   throw new MinutebookError('store_corrupt', `${key} does not match its hash in the change journal.`);
+}
+
+async function* checkProfiles(store: Store): AsyncIterable<Checked> {
+  const revision = await lastRevision(store);
+  const refs = await orCorruption(readRevision(store, revision));
+  if (refs instanceof Error) {
+    const advice = 'Restore it from a backup, or repeat the last `minutebook profiles add` or `remove`.';
+    yield { key: keys.profileRevision(revision), fault: 'The list of profiles is damaged.', advice };
+    return;
+  }
+  for (const ref of refs) {
+    const key = keys.profile(ref.hash);
+    const found = await orCorruption(readStoredProfile(store, ref));
+    const advice = 'Add its file again with `minutebook profiles add`, or remove the profile.';
+    yield found instanceof Error ? { key, fault: found.message, advice } : { key, fault: null };
+  }
 }
 
 async function* strayFiles(store: Store): AsyncIterable<Checked> {

@@ -3,6 +3,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { lastRevision, readRevision } from '../profiles/repository.ts';
+import { appendPin, parseHistory, readHistory } from '../records/history.ts';
 import { isReadOnly } from '../store/faults.ts';
 import { openFolderStore } from '../store/folder.ts';
 import { keys } from '../store/keys.ts';
@@ -12,7 +14,7 @@ import type { Store } from '../store/store.ts';
 export interface Preview {
   /** Address of its store. */
   readonly place: string;
-  /** Copies a document's PDF, cached pages and cached OCR from the real store. */
+  /** Copies a document's PDF, profile pin, cached pages and cached OCR from the real store. */
   fetch(id: string): Promise<void>;
   /** Copies new cache entries to the real store, unless it is read-only, and deletes the document here. */
   release(id: string): Promise<void>;
@@ -25,10 +27,19 @@ const cacheFolders = ['pages', 'ocr'] as const;
 export async function openPreview(store: Store): Promise<Preview> {
   const place = await mkdtemp(path.join(os.tmpdir(), 'minutebook-reextract-'));
   const preview = await openFolderStore(place, { create: true });
+  const close = (): Promise<void> => rm(place, { recursive: true, force: true });
+  try {
+    await copyProfiles(store, preview);
+  } catch (error) {
+    await close();
+    throw error;
+  }
   return {
     place,
     async fetch(id) {
       await copy(store, preview, keys.original(id));
+      const { pin } = await readHistory(store, id);
+      if (pin !== null) await appendPin(preview, { id, history: parseHistory([]) }, pin.kind, pin.profile);
       for (const folder of cacheFolders)
         for await (const { key } of store.list(`${folder}/${id}/`)) await copy(store, preview, key);
     },
@@ -42,8 +53,14 @@ export async function openPreview(store: Store): Promise<Preview> {
         for await (const { key } of preview.list(`${folder}/${id}/`)) await preview.delete(key);
       await preview.delete(keys.original(id));
     },
-    close: () => rm(place, { recursive: true, force: true }),
+    close,
   };
+}
+
+async function copyProfiles(from: Store, to: Store): Promise<void> {
+  const revision = await lastRevision(from);
+  await copy(from, to, keys.profileRevision(revision));
+  for (const { hash } of await readRevision(from, revision)) await copy(from, to, keys.profile(hash));
 }
 
 /** Skips objects that already exist. */

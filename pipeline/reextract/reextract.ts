@@ -2,6 +2,8 @@
 
 import type { Build } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
+import { hasCurrentProfile } from '../profiles/assignment.ts';
+import { currentProfiles } from '../profiles/repository.ts';
 import { documentDescriber, nameInResult, type StoredDocument } from '../records/backlog.ts';
 import { parseResult } from '../records/migrations.ts';
 import { listDocuments, storedRecord } from '../records/repository.ts';
@@ -22,7 +24,7 @@ export interface Chosen extends StoredDocument {
 
 export interface Selected {
   readonly chosen: readonly Chosen[];
-  /** Documents whose record is of this version already: extracting them again gives the same bytes. */
+  /** Documents whose record is of this version and profile already: extracting them again gives the same bytes. */
   readonly upToDate: number;
 }
 
@@ -33,16 +35,18 @@ export interface Reextracted {
   readonly differences: readonly Difference[] | null;
 }
 
-/** Of these documents, those with a stored PDF whose current record is not of this build. In id order. */
+/** Of these documents, those with a stored PDF whose current record has another build or profile. In id order. */
 export async function selectOutdated(store: Store, ids: readonly string[], build: Build): Promise<Selected> {
   const wanted = new Set(ids);
   const describe = documentDescriber(store);
+  const profiles = await currentProfiles(store);
   const chosen: Chosen[] = [];
   let upToDate = 0;
   for await (const document of listDocuments(store)) {
     const { id, record, originalSize: size } = document;
     if (!wanted.has(id)) continue;
-    if (record?.version === build.version && document.pending === null) upToDate += 1;
+    const hasBuild = record === document.records.get(build.version) && document.pending === null;
+    if (hasBuild && (await hasCurrentProfile(store, document, profiles))) upToDate += 1;
     else if (size !== null) {
       const name = (await nameInResult(store, document)) ?? (await describe(document)).name;
       chosen.push({ id, name, size, version: record?.version ?? null });

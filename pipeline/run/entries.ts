@@ -2,6 +2,8 @@
 
 import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
+import { offerToDocument } from '../profiles/assignment.ts';
+import type { ProfileOffer } from '../profiles/offer.ts';
 import type { StoredDocument } from '../records/backlog.ts';
 import { type Requested, requestImport, requestRetry } from '../records/requests.ts';
 import type { Summary } from '../records/summary.ts';
@@ -28,6 +30,8 @@ export interface Outcome {
   readonly failedBefore: boolean;
   readonly duplicateOf: Source | null;
   readonly summary: Summary | null;
+  /** For a `known` document that was offered profiles: the name of its profile, or null for none. */
+  readonly knownProfile?: string | null | undefined;
 }
 
 export type Entry = { readonly source: Source; readonly task: Task } | { readonly outcome: Outcome };
@@ -38,6 +42,7 @@ export interface Intake {
   /** Largest file in bytes. */
   readonly maxBytes: number;
   readonly log: RunLog | null;
+  readonly offer?: ProfileOffer | undefined;
 }
 
 /** For callers without a store: one task per file, duplicates included. */
@@ -61,8 +66,16 @@ export async function* eachNewContent(sources: readonly Source[], intake: Intake
     first.set(original.sha256, earlier ?? source);
     if (earlier)
       yield { outcome: { ...blank, source, id: original.sha256, status: 'duplicate', duplicateOf: earlier } };
-    else yield entryFor(source, original, await requestImport(intake.store, original.sha256, intake.build.version));
+    else yield importEntry(source, original, intake);
   }
+}
+
+async function importEntry(source: Source, original: Original, { store, build, offer }: Intake): Promise<Entry> {
+  const knownProfile = offer && (await offerToDocument(store, original.sha256, build.version, offer));
+  const entry = entryFor(source, original, await requestImport(store, original.sha256, build.version));
+  return 'outcome' in entry && entry.outcome.status === 'known'
+    ? { outcome: { ...entry.outcome, knownProfile } }
+    : entry;
 }
 
 /** For `retry`: processes documents from their stored PDFs. */

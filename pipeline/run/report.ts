@@ -1,4 +1,4 @@
-// Outcomes of a run into what a person wants to know at its end: how many, which failed and why, what to look at first.
+// Summarises the outcomes of a run: counts, failures, profiles used and the documents to review first.
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Grade } from '../../schemas/record.ts';
 import { errorTable } from '../errors.ts';
@@ -43,6 +43,8 @@ export interface Report extends Quality {
   readonly duplicates: readonly { readonly name: string; readonly of: string }[];
   /** Not done because the run was interrupted or the store gave way. */
   readonly left: number;
+  /** Only if there were profiles to select from. */
+  readonly profiles?: ProfileUsage;
 }
 
 /** The report on a run that was to work through `total` files. */
@@ -58,6 +60,28 @@ export function reportOn(outcomes: readonly Outcome[], total: number): Report {
     known: withStatus('known').length,
     duplicates: withStatus('duplicate').map(duplicate),
     left: withStatus('stopped').length + total - outcomes.length,
+  };
+}
+
+export interface ProfileUsage {
+  /** Most used first. */
+  readonly used: readonly { readonly name: string; readonly documents: number }[];
+  /** Documents that matched no profile. */
+  readonly unmatched: number;
+}
+
+/** The name of the document's profile: null if it matched none, undefined if the run made no selection for it. */
+export function profileOfOutcome({ summary, knownProfile }: Outcome): string | null | undefined {
+  return summary === null ? knownProfile : (summary.profile?.name ?? null);
+}
+
+/** Counts documents by the name of their profile. */
+export function profileUsage(names: readonly (string | null | undefined)[]): ProfileUsage {
+  const byName = Map.groupBy(names, (name) => name);
+  const used = [...byName].flatMap(([name, { length }]) => (name == null ? [] : [{ name, documents: length }]));
+  return {
+    used: used.sort((one, other) => other.documents - one.documents || (one.name < other.name ? -1 : 1)),
+    unmatched: byName.get(null)?.length ?? 0,
   };
 }
 

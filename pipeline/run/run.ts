@@ -1,9 +1,12 @@
-// A list of files, or the documents of a store, into outcomes: opens crew and run log, works, and closes them again.
+// Processes files or stored documents on this machine: opens the worker pool and the run log, and closes them afterwards.
+
 import os from 'node:os';
 import type { Build } from '../config/build.ts';
 import { describeBuild } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { readLimits } from '../limits.ts';
+import type { ProfileOffer } from '../profiles/offer.ts';
+import { addProfiles, currentProfiles } from '../profiles/repository.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import type { Store } from '../store/store.ts';
@@ -20,6 +23,8 @@ export interface RunOptions {
   /** Address of the store, null to keep nothing. */
   readonly store: string | null;
   readonly configuration: Configuration;
+  /** With a store, these profiles are added to it. */
+  readonly offer?: ProfileOffer | undefined;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** How many entries there will be. */
@@ -33,6 +38,8 @@ export interface RunResult {
   /** In the order in which they became known. */
   readonly outcomes: readonly Outcome[];
   readonly stop: Stop;
+  /** True if there were profiles to select from. */
+  readonly hadProfiles: boolean;
   /** From the first file to the last. */
   readonly seconds: number;
 }
@@ -49,24 +56,33 @@ const retry: RetryPolicy = { retries: 3, minTimeout: 2_000 };
 export async function runDocuments(session: RunOptions): Promise<RunResult> {
   const store = await openStore(session.store, { create: true });
   const build = buildWith(session.configuration);
+  const { offer } = session;
+  if (offer && session.store !== null) await addProfiles(store, offer.profiles);
+  // Loading them here lets a damaged profile stop the run before it fails every document.
+  const hadProfiles = (await currentProfiles(store)).profiles.length > 0 || offer !== undefined;
   const log = session.store === null ? null : startLog(store, build, session);
   const size = Math.max(1, Math.min(session.jobs, session.total));
   const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / size));
-  const settings = { store: session.store, configuration: session.configuration, ocrProcesses };
+  const settings = {
+    store: session.store,
+    configuration: session.configuration,
+    ocrProcesses,
+    ...(session.store === null && { offer }),
+  };
   const pool = openWorkerPool({ size, settings, signal: session.signal });
   const outcomes: Outcome[] = [];
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;
   try {
     const maxBytes = session.configuration.limits.fileBytes ?? readLimits.fileBytes;
-    const entries = session.entries({ store, build, maxBytes, log });
+    const entries = session.entries({ store, build, maxBytes, log, offer });
     const onOutcome = (outcome: Outcome, result: Result | null): void | Promise<void> => {
       outcomes.push(outcome);
       return session.onOutcome(outcome, result);
     };
     const { signal } = session;
     const stop = await runBatch({ entries, pool, store, build, signal, log, retry, onOutcome });
-    return { outcomes, stop, seconds: seconds() };
+    return { outcomes, stop, hadProfiles, seconds: seconds() };
   } finally {
     await pool.close();
     log?.write({ event: 'ended', interrupted: session.signal.aborted, seconds: seconds() });

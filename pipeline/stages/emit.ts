@@ -1,6 +1,7 @@
 // The last stage: stores the record and its canonical text.
 
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { versionWith } from '../records/versions.ts';
 import { writeRecord } from '../records/write.ts';
 import type { Carried, Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
@@ -19,6 +20,7 @@ export interface Emitted extends Extracted {
 export const emit: Stage<Carried<Extracted>, Emitted> = {
   ...labelOf('emit'),
   async run({ content }, { store, build }) {
-    return { ...content, json: await writeRecord(store, build.version, content.record, content.text) };
+    const version = versionWith(build.version, content.record.extraction.profile);
+    return { ...content, json: await writeRecord(store, version, content.record, content.text) };
   },
 };

@@ -1,10 +1,12 @@
 // Defines a stage, and chains stages into a pipeline in which each takes the output of the one before.
+
 import type { CalibrationTable } from '../../extractors/confidence.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Build, StageLabel } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
 import type { OcrPage } from '../ocr/ocr-page.ts';
 import type { OcrRequest } from '../ocr/request.ts';
+import type { ProfileOffer } from '../profiles/offer.ts';
 import type { Store } from '../store/store.ts';
 
 /** A PDF whose bytes are known. The identity is the hash; the name is a label, without folders. */
@@ -32,6 +34,8 @@ export interface Context {
   readonly configuration: Configuration;
   /** Replaces the committed confidence weights while new ones are fitted. */
   readonly calibration?: CalibrationTable | undefined;
+  /** The profiles of a run without a store. Otherwise the store's profiles are used. */
+  readonly offer?: ProfileOffer | undefined;
   readonly signal: AbortSignal;
   /** Reads a PDF in the sandbox; rejects with a MinutebookError. */
   read(path: string, signal: AbortSignal): Promise<ReadDocument>;

@@ -12,6 +12,7 @@ const versions = {
   'lay out': '7',
   segment: '8',
   extract: '8',
+  annotate: '1',
   validate: '3',
   emit: '1',
 };

@@ -23,6 +23,8 @@ export const keys = {
   staged: (id: string, version: string) => `staged/${id}/${version}.json.gz`,
   /** Pages that are not for keeping, from one machine to the next; removed when the document is extracted. */
   stagedPages: (id: string, version: string) => `staged/${id}/${version}-pages.json.gz`,
+  profile: (hash: string) => `profiles/objects/${hash}.json`,
+  profileRevision: (revision: number) => `profiles/revisions/${String(revision).padStart(6, '0')}.json`,
   run: (runId: string) => `runs/${runId}.ndjson`,
 } as const;
 

@@ -1,9 +1,9 @@
-// A part of the way of a document into what the next part needs, kept in the store: what one machine of a cluster does.
+// Runs the part of the pipeline that one cluster job covers, and stores its output for the next job.
 import * as z from 'zod';
 import { minutesRecord } from '../../schemas/record.ts';
 import { extraction, pipeline, reading } from '../pipeline.ts';
 import { canonicalJson } from '../records/canonical-json.ts';
-import { storedRecord } from '../records/repository.ts';
+import { finishedRecord, readRecord } from '../records/repository.ts';
 import { summarise } from '../records/summary.ts';
 import { faultOf, isTransient, type Part, partDone, type Result, type Task } from '../run/result.ts';
 import { type Extracted, emit } from '../stages/emit.ts';
@@ -22,7 +22,7 @@ export function processTask(task: Task, context: Omit<Context, 'note'>): Promise
   return task.part ? processPart(task, task.part, context) : processDocument(task, pipeline, context);
 }
 
-/** Goes one part of the way. Never rejects: whatever happens is in the result. */
+/** Runs one part. Never rejects: whatever happens is in the result. */
 export function processPart(task: Task, part: Part, context: Omit<Context, 'note'>): Promise<Result> {
   return travel(task, context, (original, world, enter) => {
     if (part.kind === 'read') return readPart(original, world, enter);
@@ -71,8 +71,9 @@ async function emitPart(task: Task, original: Original, context: Context, enter:
   const { store, build } = context;
   const key = keys.staged(original.sha256, build.version);
   const content = await readCache(key, staged, context);
-  const record = content === null ? await storedRecord(store, original.sha256, build.version) : null;
-  if (record !== null) return { status: summarise(record).status, summary: summarise(record) };
+  const finished = content === null ? await finishedRecord(store, original.sha256, build.version) : null;
+  const record = (await readRecord(store, finished))?.record;
+  if (record !== undefined) return { status: summarise(record).status, summary: summarise(record) };
   const carried = content === null ? await extraction.run(original, context, enter) : { original, content };
   enter('emit');
   const emitted = await emit.run(carried, context);

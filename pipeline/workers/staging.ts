@@ -1,6 +1,6 @@
-// What one part of the way leaves for the next → the store, unless the document is done already.
+// Stores the output of one cluster job for the next, unless the document is already finished.
 
-import { hasRecord } from '../records/repository.ts';
+import { finishedRecord } from '../records/repository.ts';
 import type { Context, Original } from '../stages/stage.ts';
 import { gzipped } from '../store/cache.ts';
 
@@ -16,5 +16,5 @@ export async function stage(
   { store, build }: Context,
 ): Promise<void> {
   await store.putIfAbsent(key, gzipped(content));
-  if (await hasRecord(store, sha256, build.version)) await store.delete(key);
+  if (await finishedRecord(store, sha256, build.version)) await store.delete(key);
 }

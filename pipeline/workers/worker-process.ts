@@ -1,8 +1,10 @@
 // The parent's side of one worker process: sends it documents one at a time, and kills it when it exceeds a limit.
+
 import { type ChildProcess, fork } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import type { Readable } from 'node:stream';
 import type { Configuration } from '../config/configuration.ts';
+import type { ProfileOffer } from '../profiles/offer.ts';
 import { cancelled, type Fault, failedWith, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
 import type { PooledProcess } from '../sandbox/process-pool.ts';
 import type { WorkerLimits } from './limits.ts';
@@ -12,6 +14,8 @@ export interface WorkerSettings {
   /** Address of the store (`openStore`), null to store nothing. */
   readonly store: string | null;
   readonly configuration: Configuration;
+  /** Only without a store. */
+  readonly offer?: ProfileOffer | undefined;
   /** Pages it may OCR at the same time. */
   readonly ocrProcesses: number;
 }

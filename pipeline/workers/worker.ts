@@ -51,7 +51,7 @@ async function run(task: Task): Promise<Result> {
   }
 }
 
-async function openWorker({ store: address, configuration, ocrProcesses }: WorkerSettings): Promise<Worker> {
+async function openWorker({ store: address, configuration, offer, ocrProcesses }: WorkerSettings): Promise<Worker> {
   const store = await openStore(address, { create: false });
   const ocr = await openOcrPool({
     size: ocrProcesses,
@@ -65,6 +65,7 @@ async function openWorker({ store: address, configuration, ocrProcesses }: Worke
     store,
     build: describeBuild(stageLabels, configuration),
     configuration,
+    offer,
     signal: interruption.signal,
     read: readers.read,
     // A long scan is not a stuck document.

@@ -21,10 +21,11 @@ describe('outside pipeline/records', () => {
     expect(matching(parsesResult, /\bStore\b|\bopenStore\b|\bstore\./)).toEqual([]);
   });
 
-  it('only the known readers of originals, caches, logs and the journal read objects', () => {
+  it('only the known readers of originals, caches, logs, profiles and the journal read objects', () => {
     expect(matching(readsStore)).toEqual([
       'apps/server/routes/documents.ts',
       'exports/changes/journal.ts',
+      'pipeline/profiles/repository.ts',
       'pipeline/run/run-log.ts',
       'pipeline/stages/intake.ts',
       'pipeline/store/cache.ts',

@@ -12,6 +12,7 @@ describe('the way of a document', () => {
       'lay out',
       'segment',
       'extract',
+      'annotate',
       'validate',
       'emit',
     ]);

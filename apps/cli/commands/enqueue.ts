@@ -1,12 +1,14 @@
 // `minutebook enqueue`: PDFs into a store and the queue, for `minutebook work` on any machine.
+
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import { demandRedis } from '../../../pipeline/config/services.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
-import type { BatchStatus } from '../../../pipeline/queue/batch.ts';
+import { type BatchStatus, profilesOfBatch } from '../../../pipeline/queue/batch.ts';
 import { type Admission, enqueue } from '../../../pipeline/queue/enqueue.ts';
 import { openIntake, type QueueIntake } from '../../../pipeline/queue/intake.ts';
 import type { Priority } from '../../../pipeline/queue/jobs.ts';
+import type { ProfileUsage } from '../../../pipeline/run/report.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { awaitBatch, batchText } from '../batch-view.ts';
 import { addExamples } from '../examples.ts';
@@ -14,11 +16,12 @@ import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
-import { row } from '../report-view.ts';
+import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
+import { row, usageText } from '../report-view.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
 
-interface EnqueueOptions extends OcrOptions {
+interface EnqueueOptions extends OcrOptions, ProfileOptions {
   readonly store: string;
   readonly priority: Priority;
   readonly wait?: true;
@@ -35,6 +38,8 @@ export function addEnqueue(program: Command): void {
     )
     .argument('<pdf|folder|s3-prefix...>', 'PDF files, folders (searched recursively) or s3://bucket/prefix')
     .addOption(storeOption())
+    .addOption(profileOption('add a profile to the store and use it where it matches'))
+    .addOption(forceProfileOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
@@ -67,17 +72,19 @@ interface Tally {
 
 async function enqueuePaths(paths: string[], options: EnqueueOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
+  const offer = await readOffer(options);
   const redis = await demandRedis();
   const store = await openStore(options.store, { create: true });
-  const intake = await openIntake({ store, redis, configuration: configurationOf(options), command: 'enqueue' });
+  const intake = await openIntake({ store, redis, configuration: configurationOf(options), offer, command: 'enqueue' });
   const interruption = listenForInterruption();
   try {
     const batch = await intake.openBatch(0);
     const tally = await admitAll(paths, options, { intake, batch, place: store.place, settings, interruption });
     await intake.closeBatch(batch);
-    const standing = options.wait ? await awaitBatch(intake, batch, settings, interruption.signal) : null;
-    await show(intake, batch, tally, standing, settings);
-    process.exitCode = interruption.exitCode() ?? Math.max(tally.exitCode, exitCodeOf(standing));
+    const status = options.wait ? await awaitBatch(intake, batch, settings, interruption.signal) : null;
+    const profiles = status && (await profilesOfBatch(store, batch));
+    await show(intake, batch, tally, status && { ...status, ...(profiles && { profiles }) }, settings);
+    process.exitCode = interruption.exitCode() ?? Math.max(tally.exitCode, exitCodeOf(status));
   } finally {
     await intake.close();
   }
@@ -94,9 +101,9 @@ interface Admitter {
 /** Files between two lines of progress. */
 const lineEvery = 1_000;
 
-async function admitAll(paths: string[], { priority }: EnqueueOptions, door: Admitter): Promise<Tally> {
+async function admitAll(paths: string[], { priority }: EnqueueOptions, admitter: Admitter): Promise<Tally> {
   const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, exitCode: 0 };
-  const { intake, batch, place, settings, interruption } = door;
+  const { intake, batch, place, settings, interruption } = admitter;
   const onAdmission = (admission: Admission): void => {
     count(tally, admission);
     const all = tally.queued + tally.known + tally.failed + tally.refused;
@@ -116,22 +123,23 @@ function count(tally: Tally, admission: Admission): void {
   }
 }
 
-function exitCodeOf(standing: BatchStatus | null): number {
-  return Math.max(0, ...(standing?.failures ?? []).map(({ code }) => errorTable[code].exitCode));
+function exitCodeOf(status: BatchStatus | null): number {
+  return Math.max(0, ...(status?.failures ?? []).map(({ code }) => errorTable[code].exitCode));
 }
 
 async function show(
   intake: QueueIntake,
   batch: string,
   { exitCode: _, ...tally }: Tally,
-  standing: BatchStatus | null,
+  status: (BatchStatus & { readonly profiles?: ProfileUsage }) | null,
   { json, quiet }: Settings,
 ): Promise<void> {
-  if (json) return printJson(standing === null ? { batch, ...tally } : { ...tally, ...standing });
+  if (json) return printJson(status === null ? { batch, ...tally } : { ...tally, ...status });
   if (quiet) return;
   print(`batch ${batch}`);
   for (const line of rows(tally)) print(line);
-  if (standing !== null) return print(batchText(standing));
+  if (status?.profiles) print(usageText(status.profiles));
+  if (status !== null) return print(batchText(status));
   if (tally.queued > 0 && (await intake.workers()) === 0)
     notice(pc.yellow('No workers are running. Start `minutebook work` on at least one machine.'));
 }

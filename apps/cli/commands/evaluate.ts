@@ -1,4 +1,5 @@
 // `minutebook evaluate`: records against gold, as tables or JSON.
+
 import { type Command, Option } from 'commander';
 import { extractGold } from '../../../evaluation/extraction.ts';
 import { type GoldDocument, type RecordFinder, readGold, recordsIn } from '../../../evaluation/gold-set.ts';
@@ -6,13 +7,17 @@ import { type LeaveOutReport, leaveOut } from '../../../evaluation/leave-out.ts'
 import { type DocumentReport, type EvaluationReport, evaluate } from '../../../evaluation/report.ts';
 import { leaveOutLines, missLines, reportLines } from '../../../evaluation/report-text.ts';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
+import type { Outcome } from '../../../pipeline/run/entries.ts';
+import { profileOfOutcome } from '../../../pipeline/run/report.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
+import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { startProgress } from '../progress.ts';
+import { unmatchedNotice } from '../report-view.ts';
 import { type Settings, settingsOf } from '../settings.ts';
-import { print, printable, printJson } from '../terminal.ts';
+import { notice, print, printable, printJson } from '../terminal.ts';
 
-interface EvaluateOptions {
+interface EvaluateOptions extends ProfileOptions {
   readonly gold: string;
   readonly out?: string;
   readonly only?: string;
@@ -40,6 +45,8 @@ export function addEvaluate(program: Command): void {
         .choices(['auto', 'never'])
         .default('auto'),
     )
+    .addOption(profileOption().conflicts('out'))
+    .addOption(forceProfileOption().conflicts('out'))
     .action(async (options: EvaluateOptions, self: Command) => evaluateGold(options, settingsOf(self)));
   addExamples(command, [
     ['evaluate --gold labelled/', 'extracts the PDFs next to the gold files and scores the records'],
@@ -58,17 +65,24 @@ async function evaluateGold(options: EvaluateOptions, settings: Settings): Promi
   else process.exitCode = interrupted;
 }
 
-function extract(
+async function extract(
   golds: readonly GoldDocument[],
-  { ocr }: EvaluateOptions,
+  options: EvaluateOptions,
   settings: Settings,
   { signal }: Interruption,
 ): Promise<RecordFinder> {
+  const offer = await readOffer(options);
   const progress = startProgress(golds.length, settings, signal);
-  const configuration = { ocr, limits: {} };
-  return extractGold(golds, { configuration, jobs: settings.jobs, signal, onOutcome: progress.add }).finally(
-    progress.end,
-  );
+  const configuration = { ocr: options.ocr, limits: {} };
+  let unmatched = 0;
+  const onOutcome = (outcome: Outcome): void => {
+    if (offer && profileOfOutcome(outcome) === null) unmatched += 1;
+    progress.add(outcome);
+  };
+  const { jobs } = settings;
+  const find = await extractGold(golds, { configuration, offer, jobs, signal, onOutcome }).finally(progress.end);
+  if (unmatched > 0 && !settings.quiet) notice(unmatchedNotice(unmatched));
+  return find;
 }
 
 function show(report: EvaluationReport, options: EvaluateOptions, { json }: Settings): void {

@@ -1,4 +1,5 @@
 // `minutebook extract`: PDFs into JSON files or standard output, without a store.
+
 import { stat } from 'node:fs/promises';
 import type { Command } from 'commander';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
@@ -10,10 +11,11 @@ import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { strictOption } from '../options.ts';
+import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
 
-interface ExtractOptions extends OcrOptions {
+interface ExtractOptions extends OcrOptions, ProfileOptions {
   readonly out?: string;
   readonly text?: true;
   readonly strict?: true;
@@ -31,6 +33,8 @@ export function addExtract(program: Command): void {
     .argument('<pdf|folder...>', 'PDF files or folders (searched recursively)')
     .option('--out <dir>', 'output folder')
     .option('--text', 'also write the canonical text that evidence offsets refer to (needs --out)')
+    .addOption(profileOption())
+    .addOption(forceProfileOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
@@ -40,6 +44,7 @@ export function addExtract(program: Command): void {
   addExamples(command, [
     ['extract minutes.pdf', 'prints the record of one PDF'],
     ['extract minutes/ --out records/', 'writes a record for every PDF under minutes/'],
+    ['extract minutes/ --profile council.json', 'uses a profile for the minutes that match its template'],
     ['extract scans/ --ocr-languages swe,fin', 'runs OCR in Swedish and Finnish'],
     ['extract minutes/ | jq -r .meeting.date', 'prints the date of every meeting'],
   ]);
@@ -54,6 +59,7 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
     command: 'extract',
     store: null,
     configuration,
+    offer: await readOffer(options),
     settings: settingsOf(command),
     total: sources.length,
     entries: (intake) => eachFile(sources, intake),

@@ -1,4 +1,5 @@
 // `minutebook import`: PDFs into a store, resumable, with a report at the end.
+
 import type { Command } from 'commander';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
@@ -8,10 +9,11 @@ import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption, strictOption } from '../options.ts';
+import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
 
-interface ImportOptions extends OcrOptions {
+interface ImportOptions extends OcrOptions, ProfileOptions {
   readonly store: string;
   readonly strict?: true;
 }
@@ -27,6 +29,8 @@ export function addImport(program: Command): void {
     )
     .argument('<pdf|folder...>', 'PDF files or folders (searched recursively)')
     .addOption(storeOption())
+    .addOption(profileOption('add a profile to the store and use it where it matches'))
+    .addOption(forceProfileOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
@@ -39,17 +43,21 @@ export function addImport(program: Command): void {
       'import scans/ 2024.pdf --store /srv/minutes --jobs 8',
       'imports a folder and a file into another store, eight at a time',
     ],
+    ['import minutes/ --profile council.json', 'adds a profile, and applies it also to files imported before'],
     ['import minutes/ --json --quiet > report.json', 'saves the report as JSON'],
   ]);
 }
 
 async function importPaths(paths: string[], options: ImportOptions, command: Command): Promise<void> {
+  const offer = await readOffer(options);
   const { place } = await openStore(options.store, { create: true });
   const { sources, skipped } = await listSources(paths, isS3Address(options.store) ? null : place);
+  const configuration = configurationOf(options);
   process.exitCode = await runAndReport({
     command: 'import',
     store: options.store,
-    configuration: configurationOf(options),
+    configuration,
+    offer,
     settings: settingsOf(command),
     total: sources.length,
     entries: (intake) => eachNewContent(sources, intake),

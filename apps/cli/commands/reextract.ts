@@ -29,7 +29,7 @@ export function addReextract(program: Command): void {
     .command('reextract')
     .summary('extract stored documents again and show what changes')
     .description(
-      'Extracts documents again whose current record comes from another version or other options, and shows how their ' +
+      'Extracts documents again whose current record comes from another version, other options or another profile than the store would select now, and shows how their ' +
         'facts change. Cached pages and OCR are reused where valid. With --apply the new records become current, and ' +
         `the old ones stay in the store. --where is an SQL condition on ${Object.keys(whereColumns).join(', ')}.`,
     )
@@ -136,5 +136,13 @@ function show(text: string): void {
 
 function jsonOf({ document, outcome, differences }: Reextracted): object {
   const { id, name, version } = document;
-  return { id, name, before: version, status: outcome.status, fault: outcome.fault, differences };
+  return {
+    id,
+    name,
+    before: version,
+    status: outcome.status,
+    fault: outcome.fault,
+    profile: outcome.summary?.profile,
+    differences,
+  };
 }

@@ -4,6 +4,7 @@ import { open, readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import type { ProfileOffer } from '../../../pipeline/profiles/offer.ts';
 import { parseResult } from '../../../pipeline/records/migrations.ts';
 import { findResult } from '../../../pipeline/records/repository.ts';
 import { eachFile } from '../../../pipeline/run/entries.ts';
@@ -18,9 +19,11 @@ import { addExamples } from '../examples.ts';
 import { exitCodeOf } from '../exit.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { storeOption } from '../options.ts';
+import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { failureText, recordText } from '../record-view.ts';
+import { unmatchedNotice } from '../report-view.ts';
 import { settingsOf } from '../settings.ts';
-import { print, printJson } from '../terminal.ts';
+import { notice, print, printJson } from '../terminal.ts';
 
 /** Fewer digits of an id would rarely tell two documents apart. */
 const idPrefix = /^[0-9a-f]{4,64}$/;
@@ -34,8 +37,13 @@ export function addShow(program: Command): void {
     )
     .argument('<id|file>', 'the first digits of an id, a PDF, or a JSON file written by extract')
     .addOption(storeOption())
-    .action(async (subject: string, options: { store: string }, self: Command) => {
-      const found = (await fromFile(subject)) ?? (await fromStore(subject, options.store));
+    .addOption(profileOption())
+    .addOption(forceProfileOption())
+    .action(async (subject: string, options: ProfileOptions & { store: string }, self: Command) => {
+      const offer = await readOffer(options);
+      const found = await find(subject, options.store, offer);
+      if (offer && found.type === 'minutes' && !found.extraction.profile && !settingsOf(self).quiet)
+        notice(unmatchedNotice(1));
       if (settingsOf(self).json) printJson(found);
       else print(found.type === 'minutes' ? recordText(found) : failureText(found));
     });
@@ -48,11 +56,15 @@ export function addShow(program: Command): void {
 
 type Found = MinutesRecord | Failure;
 
-/** What a file says, or null if there is no such file. */
-async function fromFile(file: string): Promise<Found | null> {
-  const content = await beginningOf(file);
-  if (content === null) return null;
-  return content.trimStart().startsWith('{') ? fromJson(file) : fromPdf(file);
+async function find(subject: string, store: string, offer: ProfileOffer | undefined): Promise<Found> {
+  const content = await beginningOf(subject);
+  if (content !== null && !content.trimStart().startsWith('{')) return fromPdf(subject, offer);
+  if (offer)
+    throw new MinutebookError(
+      'bad_args',
+      `--profile needs a PDF file, and ${subject} is not one. For stored documents, use \`profiles add\` and \`reextract\`.`,
+    );
+  return content === null ? fromStore(subject, store) : fromJson(subject);
 }
 
 async function beginningOf(file: string): Promise<string | null> {
@@ -76,7 +88,7 @@ async function fromJson(file: string): Promise<Found> {
   }
 }
 
-async function fromPdf(file: string): Promise<Found> {
+async function fromPdf(file: string, offer: ProfileOffer | undefined): Promise<Found> {
   const results: Result[] = [];
   const interruption = listenForInterruption();
   const { sources } = await listSources([file], null);
@@ -84,6 +96,7 @@ async function fromPdf(file: string): Promise<Found> {
     command: 'show',
     store: null,
     configuration: defaultConfiguration,
+    offer,
     jobs: 1,
     signal: interruption.signal,
     total: 1,

@@ -1,4 +1,5 @@
 // Runs the library's `extract` calls on workers that stay warm between calls.
+
 import os from 'node:os';
 import path from 'node:path';
 import PQueue from 'p-queue';
@@ -6,11 +7,12 @@ import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { readLimits } from '../../../pipeline/limits.ts';
+import { type ProfileOffer, profileHash } from '../../../pipeline/profiles/offer.ts';
 import { identify } from '../../../pipeline/stages/intake.ts';
 import { openWorkerPool, type WorkerPool } from '../../../pipeline/workers/pool.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { CallContext } from '../protocol.ts';
-import { inputs, parseInput } from './inputs.ts';
+import { inputs, parseInput, resolveOffer } from './inputs.ts';
 
 const cores = os.availableParallelism();
 
@@ -22,7 +24,7 @@ interface SharedPool {
   users: number;
 }
 
-/** A worker serves one configuration. */
+/** A worker serves one configuration and one set of profiles. */
 const pools = new Map<string, SharedPool>();
 
 export async function extractFile(input: unknown, { signal }: CallContext): Promise<MinutesRecord> {
@@ -34,7 +36,7 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
       options.name ?? path.basename(file),
       configuration.limits.fileBytes ?? readLimits.fileBytes,
     );
-    const shared = poolFor(configuration);
+    const shared = poolFor(configuration, await resolveOffer(options));
     shared.users += 1;
     const { delivered, fault } = await shared.pool.run({ original, attemptsBefore: 0, deliver: true }, signal);
     shared.users -= 1;
@@ -44,13 +46,13 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
   return queue.add(run, { signal });
 }
 
-function poolFor(configuration: Configuration): SharedPool {
-  const key = JSON.stringify(configuration);
+function poolFor(configuration: Configuration, offer: ProfileOffer | undefined): SharedPool {
+  const key = JSON.stringify([configuration, offer?.profiles.map(profileHash), offer?.force]);
   const existing = pools.get(key);
   if (existing !== undefined) return existing;
   for (const [other, { pool, users }] of pools) if (users === 0 && pools.delete(other)) void pool.close();
   // Two OCR processes speed up a single scan, and keep memory bounded when every worker has one.
-  const settings = { store: null, configuration, ocrProcesses: Math.min(2, cores) };
+  const settings = { store: null, configuration, offer, ocrProcesses: Math.min(2, cores) };
   const shared = { pool: openWorkerPool({ size: cores, settings, signal: new AbortController().signal }), users: 0 };
   pools.set(key, shared);
   return shared;

@@ -1,32 +1,44 @@
 // Runs the library's `archive.import`.
+
 import os from 'node:os';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
+import { profileOfOutcome, profileUsage } from '../../../pipeline/run/report.ts';
 import { runDocuments } from '../../../pipeline/run/run.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import type { CallContext } from '../protocol.ts';
 import type { ImportedDocument, ImportReport } from '../types.ts';
-import { inputs, parseInput } from './inputs.ts';
+import { inputs, parseInput, resolveOffer } from './inputs.ts';
 
 export async function importPaths(input: unknown, { signal, onProgress }: CallContext): Promise<ImportReport> {
   const { archive, paths, options } = parseInput(inputs.import, input);
   const configuration = resolveConfiguration(options);
   const { sources, skipped } = await listSources(paths, isS3Address(archive.store) ? null : archive.store);
   const documents: ImportedDocument[] = [];
-  const { stop } = await runDocuments({
+  const { stop, outcomes, hadProfiles } = await runDocuments({
     command: 'import',
     store: archive.store,
     configuration,
+    offer: await resolveOffer(options),
     jobs: options.jobs ?? os.availableParallelism(),
     signal,
     total: sources.length,
     entries: (intake) => eachNewContent(sources, intake),
-    onOutcome({ source, id, status, summary, fault }) {
+    onOutcome(outcome) {
+      const { source, id, status, summary, fault } = outcome;
       if (status === 'stopped') return;
       const error = fault && { code: fault.code, message: fault.message, advice: errorTable[fault.code].advice };
-      const document = { path: source.path, id, status, grade: summary?.grade ?? null, error };
+      const profile = profileOfOutcome(outcome);
+      const document = {
+        path: source.path,
+        id,
+        status,
+        grade: summary?.grade ?? null,
+        ...(profile && { profile }),
+        error,
+      };
       documents.push(document);
       onProgress({ done: documents.length, total: sources.length, document });
     },
@@ -39,6 +51,7 @@ export async function importPaths(input: unknown, { signal, onProgress }: CallCo
     failed: count('failed'),
     known: count('known'),
     duplicates: count('duplicate'),
+    ...(hadProfiles && { unmatched: profileUsage(outcomes.map(profileOfOutcome)).unmatched }),
     documents,
     skipped,
   };

@@ -1,7 +1,10 @@
 // Validates the arguments of library calls, which may come from untyped JavaScript.
+
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { ocrLanguage } from '../../../pipeline/ocr/languages.ts';
+import { checkProfile, readProfile } from '../../../pipeline/profiles/file.ts';
+import { offerOf, type ProfileOffer } from '../../../pipeline/profiles/offer.ts';
 import { outcome } from '../../../schemas/record.ts';
 
 const text = z.string().optional();
@@ -13,7 +16,17 @@ const processing = z.strictObject({
   ocrLanguages: z.array(ocrLanguage).min(1).max(4).optional(),
   ocrEngine: z.enum(['tesseract.js', 'native']).optional(),
   limits: z.record(z.string(), z.unknown()).optional(),
+  profiles: z.array(z.unknown()).default([]),
+  forceProfile: z.boolean().optional(),
 });
+
+/** Reads and validates the profiles of a call. */
+export async function resolveOffer(options: z.infer<typeof processing>): Promise<ProfileOffer | undefined> {
+  const profiles = await Array.fromAsync(options.profiles, (given, index) =>
+    typeof given === 'string' ? readProfile(given) : checkProfile(given, `options.profiles[${index}]`),
+  );
+  return offerOf(profiles, options.forceProfile);
+}
 
 export const inputs = {
   extract: z.object({ file: z.string(), options: processing.extend({ name: text }) }),

@@ -1,0 +1,145 @@
+// The profiles of a store: immutable objects, and an append-only sequence of revisions that list the ones in use.
+import { hash } from 'node:crypto';
+import * as z from 'zod';
+import { type Profile, profile as profileSchema, profileVersion } from '../../schemas/profile.ts';
+import { MinutebookError } from '../errors.ts';
+import { quarantine } from '../records/quarantine.ts';
+import { isNewer } from '../records/versions.ts';
+import { orCorruption } from '../store/faults.ts';
+import { parseStored } from '../store/json.ts';
+import { keys } from '../store/keys.ts';
+import type { Store } from '../store/store.ts';
+import { profileHash, profileJson, withHash } from './offer.ts';
+
+const profileRef = z.object({ name: z.string(), hash: z.string().regex(/^[0-9a-f]{64}$/) });
+export type ProfileRef = z.infer<typeof profileRef>;
+
+const revisionSchema = z.object({ profiles: z.array(profileRef) });
+
+export interface StoredProfiles {
+  /** Counts from 1; 0 if the store has never had a profile. */
+  readonly revision: number;
+  readonly profiles: readonly Profile[];
+}
+
+const loaded = new WeakMap<Store, StoredProfiles>();
+
+/** The profiles in use now. While they are unchanged this costs one `stat`, so workers call it for every document. */
+export async function currentProfiles(store: Store): Promise<StoredProfiles> {
+  const known = loaded.get(store);
+  if (known !== undefined && (await store.stat(keys.profileRevision(known.revision + 1))) === null) return known;
+  const revision = await lastRevision(store);
+  const profiles: Profile[] = [];
+  for (const ref of await readRevision(store, revision))
+    profiles.push(
+      known?.profiles.find((one) => profileHash(one) === ref.hash) ?? (await readStoredProfile(store, ref)),
+    );
+  loaded.set(store, { revision, profiles });
+  return { revision, profiles };
+}
+
+export async function lastRevision(store: Store): Promise<number> {
+  const objects = await Array.fromAsync(store.list('profiles/revisions/'));
+  return objects.reduce((last, { key }) => Number(/\/(\d{6})\.json$/.exec(key)?.[1] ?? last), 0);
+}
+
+/** Sorted by name. Throws `store_corrupt` if the revision is missing or damaged. */
+export async function readRevision(store: Store, revision: number): Promise<ProfileRef[]> {
+  if (revision === 0) return [];
+  const key = keys.profileRevision(revision);
+  return parseStored(revisionSchema, (await store.get(key)) ?? new Uint8Array(), key).profiles;
+}
+
+/** Throws `store_corrupt` if it is missing or damaged, and `upgrade_required` for a newer format. */
+export async function readStoredProfile(store: Store, ref: ProfileRef): Promise<Profile> {
+  const key = keys.profile(ref.hash);
+  const bytes = await store.get(key);
+  if (bytes === null || hash('sha256', bytes) !== ref.hash)
+    throw new MinutebookError('store_corrupt', `The stored profile "${ref.name}" is missing or was modified.`);
+  const { formatVersion } = parseStored(z.object({ formatVersion: z.string() }), bytes, key);
+  if (isNewer(formatVersion, profileVersion))
+    throw new MinutebookError(
+      'upgrade_required',
+      `The stored profile "${ref.name}" has format ${formatVersion}, but this minutebook reads up to ${profileVersion}.`,
+    );
+  return withHash(parseStored(profileSchema, bytes, key), ref.hash);
+}
+
+export interface AddedProfile extends ProfileRef {
+  readonly status: 'added' | 'replaced' | 'unchanged';
+  /** The hash that this name had before. */
+  readonly previous: string | null;
+}
+
+/** Adds profiles in one revision. Each replaces the profile of its name. No record changes. */
+export async function addProfiles(store: Store, profiles: readonly Profile[]): Promise<AddedProfile[]> {
+  const added = new Map<string, ProfileRef>();
+  for (const profile of profiles) {
+    const ref = { name: profile.name, hash: profileHash(profile) };
+    if (added.has(ref.name))
+      throw new MinutebookError('bad_args', `Two profiles are named "${ref.name}". Change the "name" in one of them.`);
+    added.set(ref.name, ref);
+    const key = keys.profile(ref.hash);
+    if ((await orCorruption(readStoredProfile(store, ref))) instanceof Error) await quarantine(store, key);
+    await store.putIfAbsent(key, Buffer.from(profileJson(profile)));
+  }
+  const before = await revise(store, (refs) => [...refs.filter(({ name }) => !added.has(name)), ...added.values()]);
+  return [...added.values()].map((ref) => {
+    const previous = before.find(({ name }) => name === ref.name)?.hash ?? null;
+    return { ...ref, status: previous === null ? 'added' : previous === ref.hash ? 'unchanged' : 'replaced', previous };
+  });
+}
+
+/** Takes a profile out of use. Its object stays, because records name it. */
+export async function removeProfile(store: Store, { hash: removed }: ProfileRef): Promise<void> {
+  await revise(store, (refs) => refs.filter((ref) => ref.hash !== removed));
+}
+
+/** Appends a revision unless nothing changes, and returns the list before it. A writer that loses a race starts again. */
+async function revise(store: Store, change: (refs: ProfileRef[]) => ProfileRef[]): Promise<ProfileRef[]> {
+  for (;;) {
+    const last = await lastRevision(store);
+    const { revision, refs } = await lastIntact(store, last);
+    const profiles = change(refs).toSorted((one, other) => (one.name < other.name ? -1 : 1));
+    if (revision === last && JSON.stringify(profiles) === JSON.stringify(refs)) return refs;
+    const bytes = Buffer.from(`${JSON.stringify({ profiles }, null, 2)}\n`);
+    if ((await store.putIfAbsent(keys.profileRevision(last + 1), bytes)) === 'written') return refs;
+  }
+}
+
+/** Skips damaged revisions, so that repeating the lost change repairs the store. */
+async function lastIntact(store: Store, revision: number): Promise<{ revision: number; refs: ProfileRef[] }> {
+  const refs = await orCorruption(readRevision(store, revision));
+  return refs instanceof Error ? lastIntact(store, revision - 1) : { revision, refs };
+}
+
+export interface ListedProfile extends ProfileRef {
+  /** False if it was replaced or removed. */
+  readonly active: boolean;
+  /** The revision that first had it. */
+  readonly revision: number;
+}
+
+/** Every profile that the store has ever used, oldest first. */
+export async function listProfiles(store: Store): Promise<ListedProfile[]> {
+  const last = await lastIntact(store, await lastRevision(store));
+  const active = new Set(last.refs.map((ref) => ref.hash));
+  const listed = new Map<string, ListedProfile>();
+  for (let revision = 1; revision <= last.revision; revision += 1)
+    for (const ref of (await lastIntact(store, revision)).refs)
+      if (!listed.has(ref.hash)) listed.set(ref.hash, { ...ref, active: active.has(ref.hash), revision });
+  return [...listed.values()];
+}
+
+/** The active profile of a name, or any profile by a hash prefix. Throws `bad_args` unless there is exactly one. */
+export async function findProfile(store: Store, subject: string): Promise<ListedProfile> {
+  const listed = await listProfiles(store);
+  const byHash = /^[0-9a-f]{4,64}$/.test(subject) ? listed.filter((ref) => ref.hash.startsWith(subject)) : [];
+  const byName = listed.find(({ name, active }) => active && name === subject.normalize('NFC'));
+  const found = byName ?? (byHash.length === 1 ? byHash[0] : undefined);
+  if (found !== undefined) return found;
+  throw new MinutebookError(
+    'bad_args',
+    `"${subject}" does not identify a profile in ${store.place}. \`minutebook profiles list --all\` shows names and hashes.`,
+  );
+}
