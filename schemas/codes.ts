@@ -29,6 +29,9 @@ export const issueCode = z.enum([
   'ACTIVE_CONTENT',
   'PERSONAL_NUMBER',
   'HIDDEN_TEXT',
+  'TEXT_STRUCK',
+  'TEXT_LOST',
+  'EVIDENCE_MISMATCH',
   'TEXT_UNASSIGNED',
 ]);
 export type IssueCode = z.infer<typeof issueCode>;

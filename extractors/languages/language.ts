@@ -4,6 +4,7 @@ import type { AttendanceWords } from './attendance-words.ts';
 import type { DecisionWords } from './decision-words.ts';
 import type { GeneralWords } from './general-words.ts';
 import type { HandlingWords } from './handling-words.ts';
+import type { HistoricalWords } from './historical-words.ts';
 import type { ItemWords } from './item-words.ts';
 import type { MeetingWords } from './meeting-words.ts';
 import type { SectionWords } from './section-words.ts';
@@ -22,4 +23,5 @@ export interface Language {
   readonly votes: VoteWords;
   readonly attachments: AttachmentWords;
   readonly handling: HandlingWords;
+  readonly historical: HistoricalWords;
 }

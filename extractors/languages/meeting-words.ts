@@ -47,6 +47,10 @@ export interface MeetingWords {
   readonly headEnds: readonly string[];
   /** Words near a date that is not the meeting's: sent out, approved, printed, earlier minutes, signed. */
   readonly otherDates: readonly string[];
+  /** Directly before the date for which a meeting was first called. */
+  readonly rescheduledFrom: readonly string[];
+  /** Between that date and the date on which it was held. */
+  readonly rescheduledTo: readonly string[];
   /** Words before the date of the next and of the previous meeting. */
   readonly next: readonly string[];
   readonly previous: readonly string[];

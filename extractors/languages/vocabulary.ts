@@ -6,6 +6,8 @@ export interface Vocabulary {
   readonly whole: ReadonlySet<string>;
   /** `godkend*`: the beginning of a word. */
   readonly open: ReadonlySet<string>;
+  /** `*udvalg`: the last part of a compound. */
+  readonly endings: readonly string[];
 }
 
 /** Letters of the shortest words that are kept. */
@@ -13,12 +15,23 @@ const shortestWord = 3;
 
 /** Every word of every list of phrases of a language, and its months, folded. */
 export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ language, calendar }) => {
-  const printed = [...phrasesIn(language), ...calendar.months.keys(), ...Object.keys(language.general.numberWords)];
+  const printed = [
+    ...phrasesIn({ ...language, historical: null }),
+    ...calendar.months.keys(),
+    ...Object.keys(language.general.numberWords),
+  ];
   const words = printed.flatMap((phrase) => fold(phrase).match(phraseWord) ?? []);
   const long = words.filter((word) => word.replaceAll('*', '').length >= shortestWord && !word.startsWith('*'));
   return {
     whole: new Set(long.filter((word) => !word.endsWith('*'))),
     open: new Set(long.filter((word) => word.endsWith('*')).map((word) => word.slice(0, -1))),
+    endings: [
+      ...new Set(
+        words
+          .filter((word) => word.startsWith('*') && word.length > shortestWord)
+          .map((word) => word.replaceAll('*', '')),
+      ),
+    ],
   };
 });
 

@@ -5,6 +5,7 @@ import type { Lexicon } from '../languages/lexicon.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { type Block, firstLine, type Layout } from '../layout/model.ts';
 import { fold } from '../text/folding.ts';
+import { withModernSpelling } from '../text/old-spelling.ts';
 import { blankParts } from '../text/signs.ts';
 import { sliceOf } from '../text/span.ts';
 import { announcedCandidates } from './document/agenda-entries.ts';
@@ -47,7 +48,7 @@ export function segment(
   const uncorrected = fold(layout.text);
   const guess = detectLanguage(uncorrected, known);
   const lexicon = guess?.lexicon ?? fallback;
-  const folded = fixOcrErrors(layout, uncorrected, lexicon);
+  const folded = fixOcrErrors(layout, withModernSpelling(uncorrected, lexicon), lexicon);
   const columns = columnRoles(layout, folded, lexicon);
   const { open, announced, titles, days, furtherHeads, labelled } = openCandidates(layout, folded, lexicon, columns);
   const decisive = decisiveBlocks(layout, folded, lexicon);

@@ -32,20 +32,17 @@ export interface PrintedDate {
   readonly iso: string | null;
   /** Day and month could be the other way round. */
   readonly ambiguous: boolean;
+  /** The century of `year` is a default. */
+  readonly twoDigitYear?: boolean;
 }
 
-const calendars = new Map<string, Calendar>();
-
-/** Given a BCP 47 code, the order of all-number dates and extra month words, returns its calendar. */
+/** Given a BCP 47 code, the order of all-number dates and extra month words, builds its calendar. Each lexicon caches its own. */
 export function calendarOf(
   code: string,
   order: Calendar['order'],
   extraMonths: Readonly<Record<string, number>>,
   numbers: NumberWords | null = null,
 ): Calendar {
-  const key = `${code} ${order} ${numbers === null}`;
-  const known = calendars.get(key);
-  if (known) return known;
   const months = monthNames(code);
   for (const [name, month] of Object.entries(extraMonths)) months.set(fold(name), month);
   const names = [...months.keys()]
@@ -58,7 +55,7 @@ export function calendarOf(
   const monthFirst = String.raw`(?<!\p{L})${month}(?!\p{L})\.?\s{1,2}(\d{1,2})(?!\d)(?:\s?${letter}{2}(?!${letter}))?${year}`;
   const worded = new RegExp(`${dayFirst}|${monthFirst}`, 'gu');
   const openings = new Set(names.map((name) => lettersAt(name, 0)));
-  const calendar = {
+  return {
     months,
     order,
     worded,
@@ -67,8 +64,6 @@ export function calendarOf(
     numbers,
     thousands: [...(numbers?.values ?? [])].flatMap(([word, value]) => (value === 1000 ? [word] : [])),
   };
-  calendars.set(key, calendar);
-  return calendar;
 }
 
 function monthNames(code: string): Map<string, number> {
@@ -191,19 +186,30 @@ function isYear(value: number): boolean {
 
 function numericDates(folded: string, calendar: Calendar): PrintedDate[] {
   return Array.from(folded.matchAll(numeric), (match) => {
-    const [, isoYear, isoMonth, isoDay, a, , b, shortYear] = match;
+    const [, isoYear, isoMonth, isoDay, a, , b, digits = ''] = match;
     if (isoYear) return dated(match, Number(isoDay), Number(isoMonth), Number(isoYear), false);
     const [first, second] = [Number(a), Number(b)];
-    const year = Number(shortYear) < 100 ? century(Number(shortYear)) : Number(shortYear);
+    const year = fullYear(digits);
     const dayFirst = second > 12 ? false : first > 12 ? true : calendar.order !== 'mdy';
     const ambiguous = first <= 12 && second <= 12 && first !== second && calendar.order === null;
-    return dayFirst ? dated(match, first, second, year, ambiguous) : dated(match, second, first, year, ambiguous);
+    const date = dayFirst ? dated(match, first, second, year, ambiguous) : dated(match, second, first, year, ambiguous);
+    return date && { ...date, twoDigitYear: digits.length === 2 };
   }).filter((date) => date !== null);
 }
 
-/** Two-digit years: minutes typed on computers are of 1970 to 2069. */
-function century(year: number): number {
-  return year < 70 ? 2000 + year : 1900 + year;
+/** Two-digit years from this one on are read as 19xx. It is fixed, since a record must not depend on the clock. */
+const pivotYear = 40;
+
+/** The year that two or four digits stand for, in the absence of other clues. */
+export function fullYear(digits: string): number {
+  const year = Number(digits);
+  if (digits.length > 2) return year;
+  return year + (year < pivotYear ? 2000 : 1900);
+}
+
+/** 0 for Sunday. */
+export function weekdayOf(iso: string): number {
+  return new Date(`${iso}T00:00:00Z`).getUTCDay();
 }
 
 function dated(

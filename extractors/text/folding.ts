@@ -1,6 +1,7 @@
 // Text → the same text of the same length in one case and with plain quotes and dashes, for matching phrases.
 
 const plain = new Map([
+  ['ſ', 's'],
   ['’', "'"],
   ['‘', "'"],
   ['´', "'"],
@@ -23,7 +24,7 @@ const plain = new Map([
 export function fold(text: string): string {
   const lower = text.toLowerCase();
   const sameLength = lower.length === text.length ? lower : Array.from(text, lowerOne).join('');
-  const signs = sameLength.replace(/[’‘´“”„«»–—‐‑\u00AD\u00A0\n\t]/gu, (sign) => plain.get(sign) ?? sign);
+  const signs = sameLength.replace(/[ſ’‘´“”„«»–—‐‑\u00AD\u00A0\n\t]/gu, (sign) => plain.get(sign) ?? sign);
   return signs.includes('(') ? withOpenEndings(signs) : signs;
 }
 

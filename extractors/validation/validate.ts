@@ -6,6 +6,7 @@ import { type CalibrationTable, committedTable, withConfidence } from '../confid
 import type { MinutesFacts } from '../facts/facts.ts';
 import type { Build, Minutes, Original } from '../making.ts';
 import { coverageOf } from './coverage.ts';
+import { evidenceIssues } from './evidence-checks.ts';
 import { gradeOf } from './grade.ts';
 import { issueOf } from './issues.ts';
 import { pageIssues } from './page-checks.ts';
@@ -13,6 +14,7 @@ import { peopleIssues } from './people-checks.ts';
 import { personalNumberIssues } from './personal-numbers.ts';
 import { senseIssues } from './sense-checks.ts';
 import { validationThresholds as t } from './thresholds.ts';
+import { wordIssues } from './word-checks.ts';
 
 /** Puts the record together and says what a person should look at. Pure: same input, same record. */
 export function validate(
@@ -25,6 +27,8 @@ export function validate(
   const coverage = coverageOf(facts);
   const issues = [
     ...pageIssues(layout, layout.info),
+    ...wordIssues(layout),
+    ...evidenceIssues(facts),
     ...senseIssues(facts, coverage.characters > 0),
     ...peopleIssues(facts.items, facts.attendance),
     ...personalNumberIssues(facts.segmented),

@@ -5,7 +5,7 @@
 //   MINUTES, Tuesday, 8 December 2014    ← is the meeting's
 import type { HeadLabel } from '../../languages/meeting-words.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { isoDate } from '../../text/dates.ts';
+import { isoDate, weekdayOf } from '../../text/dates.ts';
 import { findPhrases, hasPhrase, type PhraseBook } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import { type Claim, type Verdict, verdictsOf } from './claims.ts';
@@ -16,6 +16,7 @@ import { latestMeetingLine } from './meeting-lines.ts';
 import { clockTimesIn } from './meeting-times.ts';
 import type { Passage } from './passages.ts';
 import { type HeadDate, headDatesIn } from './printed-dates.ts';
+import { isSuperseded, replacementOf } from './rescheduling.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 /** Ends the rule's name where the year is not printed with the day. */
@@ -49,10 +50,20 @@ export function meetingDateOf(
   return { verdict: first ?? null, rival: close ? second : null };
 }
 
+/** The dates in a span, without those from which the meeting was moved. */
+function heldDatesIn(segmented: Segmented, span: Span, short: boolean): HeadDate[] {
+  return headDatesIn(segmented, span, short).flatMap((date) => {
+    const moved = replacementOf(segmented, date);
+    // The new date takes the position of the old one, so the words before that apply to it.
+    if (moved) return [{ ...moved, span: { start: date.span.start, end: moved.span.end } }];
+    return isSuperseded(segmented, date) ? [] : [date];
+  });
+}
+
 function fieldClaims(segmented: Segmented, fields: readonly HeadField[]): Claim<string>[] {
   return fields.flatMap(({ label, value }) => {
     if (label !== 'date' && label !== 'time' && label !== 'time-and-place' && label !== 'start') return [];
-    const date = headDatesIn(segmented, value, true)[0];
+    const date = heldDatesIn(segmented, value, true)[0];
     return date ? claimOf(segmented, date, t.strength.label, 'date-label') : [];
   });
 }
@@ -69,7 +80,7 @@ function withoutLetterDate(
 ): readonly Claim<string>[] {
   if (fields.some(({ label }) => timeLabels.has(label))) return claims;
   const timed = zone.head.flatMap(({ span, title }) => {
-    const [date, ...others] = title ? headDatesIn(segmented, span, false) : [];
+    const [date, ...others] = title ? heldDatesIn(segmented, span, false) : [];
     if (!date || others.length > 0 || claimedElsewhere(segmented, span, date, false)) return [];
     return clockTimesIn(segmented, { start: date.span.end, end: span.end }).length > 0 ? [date.iso] : [];
   });
@@ -93,7 +104,7 @@ function lineClaims(segmented: Segmented, lines: readonly ZoneLine[], fields: re
     const nearness = Math.max(nearnessOf(titled, from, to), 0.9 * nearnessOf(named, from, to));
     const base = lead.running ? t.strength.running : lead.title ? nearness : t.strength.certificate;
     const prose = span.end - span.start > t.titleLineChars || !lead.title;
-    const dates = headDatesIn(segmented, span, lead.title && !prose);
+    const dates = heldDatesIn(segmented, span, lead.title && !prose);
     return dates
       .filter((date) => date.iso !== null || lead.title)
       .flatMap((date) => {
@@ -141,9 +152,14 @@ function linesWith<T>({ folded }: Segmented, lines: readonly ZoneLine[], book: P
 }
 
 /** A word such as "next", "approved", in prose also "minutes of", stands before the date with no label in between. */
-function claimedElsewhere({ folded, lexicon }: Segmented, span: Span, date: HeadDate, prose: boolean): boolean {
+function claimedElsewhere(segmented: Segmented, span: Span, date: HeadDate, prose: boolean): boolean {
+  const { folded, lexicon } = segmented;
   const books = meetingBooks(lexicon);
-  const from = Math.max(span.start, date.span.start - t.dateContext);
+  const original = headDatesIn(segmented, span, false).findLast((other) => other.span.end <= date.span.start);
+  // In `originally scheduled for March 5, March 12`, the words before the first date say nothing about the second.
+  const isMoved =
+    original && isSuperseded(segmented, original) && !hasPhrase(books.next, folded.slice(span.start, date.span.start));
+  const from = Math.max(isMoved ? original.span.end : span.start, date.span.start - t.dateContext);
   const before = folded.slice(from, date.span.start);
   const cut = Math.max(before.lastIndexOf('. '), before.lastIndexOf(';'), lastLabel(before, lexicon));
   const near = cut >= 0 ? before.slice(cut) : before;
@@ -170,7 +186,7 @@ function otherField(date: HeadDate, fields: readonly HeadField[]): boolean {
 function headingClaims(segmented: Segmented): Claim<string>[] {
   const dates = segmented.items.flatMap((item) =>
     item.sections.flatMap(({ role, heading }) =>
-      role === 'decision' && heading ? headDatesIn(segmented, heading, false).slice(0, 1) : [],
+      role === 'decision' && heading ? heldDatesIn(segmented, heading, false).slice(0, 1) : [],
     ),
   );
   const latest = dates
@@ -197,7 +213,7 @@ function sentenceClaims(segmented: Segmented, passages: readonly Passage[]): Cla
     const has = (name: 'held' | 'opened' | 'next') => hasPhrase(books[name], keys.folded, keys);
     if (!((lead || place === 'closing') && has('held')) && !has('opened')) return [];
     if (has('next')) return [];
-    return headDatesIn(segmented, span, false)
+    return heldDatesIn(segmented, span, false)
       .slice(0, 1)
       .flatMap((date) => {
         const factor = claimedElsewhere(segmented, span, date, true) ? t.claimed : 1;
@@ -224,10 +240,6 @@ function claimOf(segmented: Segmented, date: HeadDate, strength: number, rule: s
           rule: `${rule}${yearInferred}`,
         },
       ];
-}
-
-function weekdayOf(iso: string): number {
-  return new Date(`${iso}T00:00:00Z`).getUTCDay();
 }
 
 /** A day without a year is believed where the title names one year, or the printed weekday fits just one year that the text names. */

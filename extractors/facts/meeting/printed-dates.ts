@@ -3,8 +3,10 @@
 //   onsdag den 27. august 2025  ·  12 – 15 September 1995  ·  090901  ·  28/2 2022  ·  tirsdag 9. februar
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findDates, isoDate, type PrintedDate } from '../../text/dates.ts';
+import { findDates, fullYear, isoDate, type PrintedDate } from '../../text/dates.ts';
+import { overlaps, withOldDates } from '../../text/old-dates.ts';
 import { type Span, spanKey } from '../../text/span.ts';
+import { resolvedYear } from './century.ts';
 import { meetingBooks } from './meeting-lexicon.ts';
 
 export interface HeadDate {
@@ -38,7 +40,10 @@ export function headDatesIn(segmented: Segmented, span: Span, short: boolean): r
 function findHeadDates(segmented: Segmented, span: Span, short: boolean): readonly HeadDate[] {
   const { lexicon } = segmented;
   const folded = segmented.folded.slice(span.start, span.end);
-  const plain = findDates(folded, lexicon.calendar).map((date) => ({ ...date, short: false }));
+  const plain = withOldDates(folded, findDates(folded, lexicon.calendar), lexicon).map((date) => ({
+    ...date,
+    short: false,
+  }));
   const brief =
     short && /\d/u.test(folded)
       ? shortDates(folded, lexicon).filter((date) => !plain.some((other) => overlaps(other, date)))
@@ -46,10 +51,6 @@ function findHeadDates(segmented: Segmented, span: Span, short: boolean): readon
   return [...plain, ...brief]
     .sort((a, b) => a.start - b.start)
     .map((date) => headDateOf(segmented, span.start, folded, date));
-}
-
-function overlaps(a: PrintedDate, b: PrintedDate): boolean {
-  return a.start < b.end && b.start < a.end;
 }
 
 function headDateOf(
@@ -63,14 +64,15 @@ function headDateOf(
   const year = turned.year === null ? yearBehindRange(folded, turned) : null;
   const parts = [...(first?.parts ?? [turned]), ...(year ? [year.part] : [])];
   const day = first?.day ?? turned.day;
-  const known = turned.year ?? year?.year ?? null;
+  const weekday = weekdayBefore(folded, turned.start, segmented.lexicon);
+  const known = resolvedYear(segmented, turned, weekday) ?? year?.year ?? null;
   return {
     span: { start: offset + turned.start, end: offset + (year?.part.end ?? turned.end) },
     printed: parts.map(({ start, end }) => ({ start: offset + start, end: offset + end })),
     iso: known === null ? null : isoDate(known, turned.month, day),
     month: turned.month,
     day,
-    weekday: weekdayBefore(folded, turned.start, segmented.lexicon),
+    weekday,
     ambiguous: turned.ambiguous,
     short: date.short,
   };
@@ -98,7 +100,7 @@ function firstOfRange(folded: string, date: PrintedDate): { day: number; parts: 
 /** `June 10-11, 2013`, `10. og 11. juni 2013`: the year stands behind the last day. */
 function yearBehindRange(folded: string, date: PrintedDate): { year: number; part: Span } | null {
   const behind =
-    /^\s{0,2}(?:-|&|\p{L}{2,3})\s{0,2}(?:\p{L}{3,9}\s)?\d{1,2}(?:\p{L}{2})?,?\s{1,2}((?:19|20)\d{2})(?!\d)/u.exec(
+    /^\s{0,2}(?:-|&|\p{L}{2,3})\s{0,2}(?:\p{L}{3,9}\s)?\d{1,2}(?:\p{L}{2})?,?\s{1,2}((?:1[89]|20)\d{2})(?!\d)/u.exec(
       folded.slice(date.end, date.end + 30),
     );
   if (!behind?.[1]) return null;
@@ -108,8 +110,10 @@ function yearBehindRange(folded: string, date: PrintedDate): { year: number; par
 
 function weekdayBefore(folded: string, start: number, lexicon: Lexicon): number | null {
   const words = folded.slice(Math.max(0, start - 24), start).match(/\p{L}{2,14}/gu) ?? [];
+  const { weekdays } = meetingBooks(lexicon);
   for (const word of words.slice(-3).reverse()) {
-    const day = meetingBooks(lexicon).weekdays.get(word);
+    // `tisdagen`, `tiistaina`
+    const day = weekdays.get(word) ?? (word.length > 6 ? weekdays.get(word.slice(0, -2)) : undefined);
     if (day !== undefined) return day;
   }
   return null;
@@ -144,8 +148,8 @@ function turnedDate<T extends PrintedDate>(date: T): T {
 
 const shortForms = {
   sixDigits: /(?<![\d./-])(\d{2})(\d{2})(\d{2})(?![\d./-])/gu,
-  eightDigits: /(?<![\d./-])((?:19|20)\d{2})(\d{2})(\d{2})(?![\d./-])/gu,
-  slashed: /(?<![\d./-])(\d{1,2})\s?[./]\s?(\d{1,2})\s?[-./\s]\s?((?:19|20)\d{2}|\d{2})(?![\d./:])/gu,
+  eightDigits: /(?<![\d./-])((?:1[89]|20)\d{2})(\d{2})(\d{2})(?![\d./-])/gu,
+  slashed: /(?<![\d./-])(\d{1,2})\s?[./]\s?(\d{1,2})\s?[-./\s]\s?((?:1[89]|20)\d{2}|\d{2})(?![\d./:])/gu,
   dayMonth: /(?<![\d./:-])(\d{1,2})\/(\d{1,2})(?![\d./-])/gu,
   /** `tirsdag 07.03`: only behind a weekday. */
   dotted: /(?<=\p{L}{2}[.,]{0,2}\s)(\d{1,2})\.(\d{1,2})\.?(?![\d:])/gu,
@@ -154,16 +158,16 @@ const shortForms = {
 
 function shortDates(folded: string, lexicon: Lexicon): (PrintedDate & { short: boolean })[] {
   const found: (PrintedDate | null)[] = [
-    ...Array.from(folded.matchAll(shortForms.eightDigits), (m) => short(m, Number(m[1]), Number(m[2]), Number(m[3]))),
-    ...Array.from(folded.matchAll(shortForms.sixDigits), (m) => short(m, fullYear(m[1]), Number(m[2]), Number(m[3]))),
-    ...Array.from(folded.matchAll(shortForms.slashed), (m) => short(m, fullYear(m[3]), Number(m[2]), Number(m[1]))),
+    ...Array.from(folded.matchAll(shortForms.eightDigits), (m) => short(m, m[1], Number(m[2]), Number(m[3]))),
+    ...Array.from(folded.matchAll(shortForms.sixDigits), (m) => short(m, m[1], Number(m[2]), Number(m[3]))),
+    ...Array.from(folded.matchAll(shortForms.slashed), (m) => short(m, m[3], Number(m[2]), Number(m[1]))),
     ...Array.from(folded.matchAll(shortForms.glued), (m) =>
-      short(m, fullYear(m[3]), lexicon.calendar.months.get(m[2] ?? '') ?? 0, Number(m[1])),
+      short(m, m[3], lexicon.calendar.months.get(m[2] ?? '') ?? 0, Number(m[1])),
     ),
     ...Array.from(folded.matchAll(shortForms.dotted))
       .filter((m) => weekdayBefore(folded, m.index, lexicon) !== null)
-      .map((m) => short(m, null, Number(m[2]), Number(m[1]))),
-    ...Array.from(folded.matchAll(shortForms.dayMonth), (m) => short(m, null, Number(m[2]), Number(m[1]))),
+      .map((m) => short(m, undefined, Number(m[2]), Number(m[1]))),
+    ...Array.from(folded.matchAll(shortForms.dayMonth), (m) => short(m, undefined, Number(m[2]), Number(m[1]))),
   ];
   const dates = found.filter((date) => date !== null);
   return dates
@@ -171,15 +175,20 @@ function shortDates(folded: string, lexicon: Lexicon): (PrintedDate & { short: b
     .map((date) => ({ ...date, short: true }));
 }
 
-function fullYear(digits: string | undefined): number {
-  const year = Number(digits);
-  return year >= 100 ? year : year < 70 ? 2000 + year : 1900 + year;
-}
-
-function short(match: RegExpMatchArray, year: number | null, month: number, day: number): PrintedDate | null {
+function short(match: RegExpMatchArray, digits: string | undefined, month: number, day: number): PrintedDate | null {
+  const year = digits === undefined ? null : fullYear(digits);
   if (month < 1 || month > 12 || day < 1 || day > 31) return null;
   const iso = year === null ? null : isoDate(year, month, day);
   if (year !== null && iso === null) return null;
   const start = match.index ?? 0;
-  return { start, end: start + match[0].trimEnd().length, day, month, year, iso, ambiguous: false };
+  return {
+    start,
+    end: start + match[0].trimEnd().length,
+    day,
+    month,
+    year,
+    iso,
+    ambiguous: false,
+    twoDigitYear: digits?.length === 2,
+  };
 }

@@ -5,6 +5,7 @@ import { attendance } from './attendance.ts';
 import { decisions } from './decisions.ts';
 import { general } from './general.ts';
 import { handling } from './handling.ts';
+import { historical } from './historical.ts';
 import { items } from './items.ts';
 import { meeting } from './meeting.ts';
 import { sections } from './sections.ts';
@@ -22,4 +23,5 @@ export const danish: Language = {
   votes,
   attachments,
   handling,
+  historical,
 };

@@ -241,6 +241,14 @@ export const meeting = {
     'der var repræsenteret',
     '*forsamlingen blev afholdt med følgende',
   ],
+  rescheduledFrom: [
+    '(flyttet|udsat|udskudt|rykket|ændret|fremrykket) fra',
+    '(oprindelig|oprindeligt) [planlagt|indkaldt|berammet|fastsat|dato|mødedato]',
+    '(i stedet for|erstatter) [mødet]',
+    'aflyste møde',
+    'skulle have været (afholdt|holdt)',
+  ],
+  rescheduledTo: ['[blev] (flyttet|udsat|udskudt|rykket|ændret) til', '[blev] afholdt'],
   otherDates: [
     'næste',
     'kommende',
@@ -343,7 +351,7 @@ export const meeting = {
     'kom kl.',
     'næste møde',
   ],
-  held: ['afholdt*', 'holdtes', 'fandt sted', 'mødtes', 'blev holdt', 'samledes', 'finder sted'],
+  held: ['afholdt*', 'holdtes', 'holdt … møde', 'fandt sted', 'mødtes', 'blev holdt', 'samledes', 'finder sted'],
   placeLinks: ['i', 'på', 'hos', 'ved'],
   mediumLinks: ['via', 'over', 'som', 'per'],
   placeEnds: ['med', 'hvor', 'under', 'til', 'for at', 'blev', 'var', 'og blev', 'fra', 'kl.'],

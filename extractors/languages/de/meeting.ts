@@ -382,6 +382,13 @@ export const meeting = {
     'folgende punkte',
     'verhandelt',
   ],
+  rescheduledFrom: [
+    '(verschoben|verlegt|vertagt|vorverlegt) (vom|von)',
+    'ursprünglich* [geplant|vorgesehen|angesetzt|anberaumt|termin]',
+    '(anstatt|anstelle|ersatztermin für)',
+    '\\(statt',
+  ],
+  rescheduledTo: ['(verschoben|verlegt) auf', 'abgehalten'],
   otherDates: [
     'nächste*',
     'nächsten',

@@ -307,6 +307,18 @@ export const meeting = {
     'honorable',
     'call to order',
   ],
+  rescheduledFrom: [
+    '(rescheduled|re-scheduled|postponed|moved|adjourned|continued|deferred|rearranged|changed|recessed|reconvened) [meeting] from',
+    '(originally|initially|previously|first) (scheduled|planned|called|set|convened|noticed|due) [to be held|to take place]',
+    'originally',
+    'original [meeting] date',
+    '(instead of|in place of|in lieu of|replaces|replacing) [the] [regular] [meeting]',
+    '(cancelled|canceled) meeting',
+  ],
+  rescheduledTo: [
+    '[meeting] (rescheduled|re-scheduled|postponed|moved|rearranged|changed) (to|for|until)',
+    '[postponed and|rescheduled and|actually] held',
+  ],
   otherDates: [
     'next',
     'approved',

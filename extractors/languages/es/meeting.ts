@@ -219,6 +219,13 @@ export const meeting = {
     'tenientes *',
     'lista de asistencia',
   ],
+  rescheduledFrom: [
+    '(aplazad*|trasladad*|pospuest*) (del|desde)',
+    '(inicialmente|originalmente) [previst*|convocad*|programad*] [para]',
+    'en lugar del',
+    'fecha original',
+  ],
+  rescheduledTo: ['(aplazad*|trasladad*|pospuest*) (al|para|hasta)'],
   otherDates: [
     'fecha firma',
     'firmado',

@@ -181,6 +181,12 @@ export const meeting = {
     'päätöshistoria',
     'tiivistelmä',
   ],
+  rescheduledFrom: [
+    'siirretty (päivältä|päivästä)',
+    '(alun perin|alunperin)',
+    'alkuperäinen (aika|ajankohta|kokouspäivä)',
+  ],
+  rescheduledTo: ['siirretty [pidettäväksi|päivälle]', 'sijaan'],
   otherDates: [
     'seuraava*',
     'tarkastettu',

@@ -287,6 +287,13 @@ export const meeting = {
     'invités',
     "à l'attention de",
   ],
+  rescheduledFrom: [
+    '(reporté*|déplacé*|ajourné*|report) du',
+    'initialement [prévu*|fixé*|convoqué*] [pour]',
+    'date initiale',
+    '(au lieu|en remplacement de la séance) du',
+  ],
+  rescheduledTo: ['(reporté*|déplacé*) au'],
   otherDates: [
     'convocation*',
     'convoqué* (le|en date)',

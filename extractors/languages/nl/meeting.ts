@@ -277,6 +277,12 @@ export const meeting = {
     'opening',
     'burgemeester',
   ],
+  rescheduledFrom: [
+    '(verplaatst|verzet|uitgesteld|verdaagd|verschoven) van',
+    'oorspronkelijk* [gepland|voorzien|datum] [voor]',
+    'in plaats van',
+  ],
+  rescheduledTo: ['(verplaatst|verzet|uitgesteld|verschoven) (naar|tot)', 'gehouden'],
   otherDates: [
     'vastgesteld',
     'goedgekeurd',

@@ -377,6 +377,12 @@ export const meeting = {
     'møtte',
     'innkalte',
   ],
+  rescheduledFrom: [
+    '(flyttet|flytta|utsatt|utsett|endret|framskyndet) (fra|frå)',
+    '(opprinnelig|opphavleg) [planlagt|innkalt|berammet|fastsatt|dato|møtedato]',
+    '(i stedet for|erstatter) [møtet]',
+  ],
+  rescheduledTo: ['(flyttet|flytta|utsatt|utsett|endret) til', 'avholdt'],
   otherDates: [
     'neste',
     'kommende',

@@ -182,6 +182,13 @@ export const meeting = {
     'convocados',
     'executivo',
   ],
+  rescheduledFrom: [
+    '(adiad*|transferid*|remarcad*|reagendad*) (de|do)',
+    '(inicialmente|originalmente) [previst*|marcad*|agendad*|convocad*] [para]',
+    'em vez de',
+    'data original',
+  ],
+  rescheduledTo: ['(adiad*|transferid*|remarcad*|reagendad*) para'],
   otherDates: [
     'publicad*',
     'aprovad* em',

@@ -359,6 +359,12 @@ export const meeting = {
     'kallade',
     'punkt',
   ],
+  rescheduledFrom: [
+    '(flyttat|flyttad|framflyttat|framflyttad|uppskjutet|ajournerat|ändrat) från',
+    '(ursprungligen|ursprungligt) [planerat|utsatt|kallat|datum] [till]',
+    '(i stället för|istället för|ersätter) [mötet|sammanträdet]',
+  ],
+  rescheduledTo: ['(flyttat|flyttad|framflyttat|uppskjutet|ändrat) till', 'hållet'],
   otherDates: [
     'nästa',
     'kommande',

@@ -1,0 +1,40 @@
+// Chooses the century of a two-digit year, from the printed weekday and the full years in the text.
+//
+//   Tuesday, 10/13/25 … budget for 1926      ← 1925: in 2025 that day was a Monday
+import type { Segmented } from '../../segment/model.ts';
+import { isoDate, type PrintedDate, weekdayOf } from '../../text/dates.ts';
+
+/** Either clue outweighs the default century, but a mistyped weekday does not outweigh the default and the text together. */
+const weights = { usual: 1, text: 2, weekday: 2.5 } as const;
+/** Minutes mention the accounts, budgets and terms of office of nearby years. */
+const nearYears = 3;
+
+/** Leaves out amounts, and round numbers that may be times of day (`1930`) unless a longer word precedes them. */
+const printedYear = /(?<![\d.,:/$£€-])(?:(?<=\p{L}{3},? )|(?!\d{2}(?:00|15|30|45)))(?:1[89]|20)\d{2}(?!\d|[.,]\d)/gu;
+const yearsByDocument = new WeakMap<Segmented, readonly number[]>();
+
+/** The year of a date; `weekday` is 0 for Sunday, or null if none is printed. */
+export function resolvedYear(
+  segmented: Segmented,
+  { year, month, day, twoDigitYear }: PrintedDate,
+  weekday: number | null,
+): number | null {
+  if (year === null || !twoDigitYear) return year;
+  const years = yearsByDocument.get(segmented) ?? (segmented.folded.match(printedYear) ?? []).map(Number);
+  yearsByDocument.set(segmented, years);
+  const score = (candidate: number): number => {
+    const iso = isoDate(candidate, month, day);
+    const near = years.filter((other) => Math.abs(other - candidate) <= nearYears).length;
+    const later = years.filter((other) => other > candidate + 50).length;
+    const isPlausible = candidate === year || near > later || (later === 0 && candidate >= 1900 && candidate < year);
+    if (iso === null || !isPlausible) return 0;
+    return (
+      weights.usual * Number(candidate === year) +
+      weights.text * Number(near > 0) +
+      weights.weekday * Number(weekdayOf(iso) === weekday)
+    );
+  };
+  // Plans and postcodes name years far ahead, so a later century needs the weekday too.
+  const ahead = score(year + 100) > weights.weekday ? [year + 100] : [];
+  return [year, year - 100, year - 200, ...ahead].reduce((best, other) => (score(other) > score(best) ? other : best));
+}

@@ -1,0 +1,11 @@
+// The spellings and date forms of older Portuguese minutes.
+import type { HistoricalWords } from '../historical-words.ts';
+
+export const historical: HistoricalWords = {
+  until: 1950,
+  markers: ['anno', 'approvada'],
+  spellings: { pp: 'p', ll: 'l', nn: 'n', mm: 'm', ff: 'f', cc: 'c', tt: 't', ph: 'f', th: 't', y: 'i' },
+  words: { mez: 'mês' },
+  days: 'primeiro',
+  dateFillers: 'ano|anno|de|do|aos|dias|dia|mês|mez',
+};

@@ -1,0 +1,63 @@
+// Checks that every visible word of the PDF is body text or furniture, and reports what was left out of the facts.
+import type { Issue } from '../../schemas/codes.ts';
+import type { Word } from '../../schemas/pages.ts';
+import { readWords } from '../judgement/scan-layer.ts';
+import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
+import { isInMargin } from '../layout/geometry/rotation.ts';
+import type { Layout, Line } from '../layout/model.ts';
+import { issueOf } from './issues.ts';
+
+/** Fewer sideways words within the margins are column headings or the labels of a chart. */
+const sidewaysPassage = 20;
+
+/** Messages give counts and never quote, since the words may belong to a closed item. */
+export function wordIssues(layout: Layout): Issue[] {
+  const byPage = (lines: readonly Line[]): Map<number, Line[]> =>
+    Map.groupBy(lines, ({ page }) => pdfPageOf(layout, page));
+  const placed = byPage([...layout.blocks.flatMap(({ lines }) => lines), ...layout.furniture.map(({ line }) => line)]);
+  const struck = byPage(layout.furniture.flatMap(({ kind, line }) => (kind === 'struck' ? [line] : [])));
+  const margins = byPage(layout.furniture.flatMap(({ kind, line }) => (kind === 'margin' ? [line] : [])));
+  return layout.pdfPages.flatMap((page, i) => {
+    const report = (code: Issue['code'], severity: Issue['severity'], count: number, what: string): Issue[] =>
+      count > 0
+        ? [
+            issueOf(
+              code,
+              severity,
+              `/extraction/pages/${i}`,
+              `Page ${page.number} has ${count} ${count === 1 ? 'word' : 'words'} ${what}.`,
+            ),
+          ]
+        : [];
+    const sideways = countOf((margins.get(page.number) ?? []).flatMap((line) => sidewaysWords(layout, line)));
+    return [
+      ...report(
+        'TEXT_LOST',
+        'error',
+        countOf(readWords(page)) - countIn(placed.get(page.number)),
+        'missing from the extracted text',
+      ),
+      ...report(
+        'TEXT_LOST',
+        sideways < sidewaysPassage ? 'info' : 'warning',
+        sideways,
+        'at an angle to the rest, from which no facts were read',
+      ),
+      ...report('TEXT_STRUCK', 'info', countIn(struck.get(page.number)), 'struck through and excluded from the facts'),
+    ];
+  });
+}
+
+function sidewaysWords({ pages }: Layout, line: Line): Word[] {
+  const page = pages[line.page - 1];
+  return line.words.flatMap(({ word }) => (page && word.turned && !isInMargin(page, word.box) ? [word] : []));
+}
+
+function countIn(lines: readonly Line[] = []): number {
+  return lines.reduce((sum, { words }) => sum + countOf(words.map(({ word }) => word)), 0);
+}
+
+/** Dashes that fill a line are no words. */
+function countOf(words: readonly Word[]): number {
+  return words.reduce((sum, { text }) => sum + Number(/[\p{L}\p{N}]/u.test(text)), 0);
+}
