@@ -33,6 +33,12 @@ export const dissent = z.strictObject({
 });
 export type Dissent = z.infer<typeof dissent>;
 
+const decisionPart = z.strictObject({
+  text: text.describe('verbatim, without its bullet or number'),
+  evidence: evidenceList,
+});
+export type DecisionPart = z.infer<typeof decisionPart>;
+
 export const decision = z.strictObject({
   id: z
     .string()
@@ -40,6 +46,7 @@ export const decision = z.strictObject({
     .describe('i3.d1: item and running number'),
   number: text.nullable().describe('decision or resolution number as printed'),
   text: text.describe('verbatim, joined over lines and pages'),
+  parts: z.array(decisionPart).optional().describe('its bulleted, numbered or lettered entries, if there are several'),
   outcome: outcome.describe(
     'noted: taken note of; recommended: this body recommends to another that decides; referred: sent to another body or back for work; returned: sent back to where it came from',
   ),
@@ -72,7 +79,7 @@ export const ballot = z.strictObject({
   option: ballotOption,
   basis: z
     .enum(['explicit', 'inferred-unanimous', 'inferred-majority'])
-    .describe('explicit: printed with the name; inferred: follows from a unanimous or majority vote of those present'),
+    .describe('always explicit: printed with the name; the inferred values are reserved'),
   evidence: evidenceList,
 });
 export type Ballot = z.infer<typeof ballot>;

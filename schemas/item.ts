@@ -110,6 +110,7 @@ export const item = z.strictObject({
     .array(z.string())
     .nullable()
     .describe('ids of those present for it where changes are recorded, else null'),
+  participantIds: z.array(z.string()).optional().describe('ids of people stated to have taken part in this item'),
   pageStart: z.int().positive().describe('1-based page of the heading'),
   pageEnd: z.int().positive().describe('1-based page on which it ends'),
   confidence,

@@ -28,8 +28,17 @@ export function itemText(item: Item, record: MinutesRecord): string {
   const below = (text: string): string => wrapped(text, indent + factIndent + levelIndent);
   return [
     wrapped(headingText(item, record), indent),
-    ...item.decisions.map(decisionText).map(fact),
+    ...record.attendance
+      .filter(({ id }) => item.participantIds?.includes(id))
+      .map(({ name }) => fact(`${pc.dim('took part')} ${oneLine(name)}`)),
+    ...item.decisions.flatMap((decision) => {
+      const [lead = '', ...parts] = decisionLines(decision);
+      return [fact(decisionText({ ...decision, text: lead })), ...parts.map((part) => below(cut(printable(part))))];
+    }),
     ...item.votes.flatMap((vote) => [fact(voteText(vote)), ...ballotLines(vote.ballots).map(below)]),
+    ...record.items
+      .filter(({ votes }) => votes.some(({ appliesTo }) => appliesTo.includes(item.id)))
+      .map(({ number, title }) => fact(`${pc.blue('vote')} under ${oneLine(number ?? title)}`)),
     ...item.attachments.map((attachment) => fact(`${pc.dim('attachment')} ${attachmentLine(attachment)}`)),
     ...item.referrals.map(referralText).map(fact),
     ...item.actions.map(actionText).map(fact),
@@ -71,10 +80,25 @@ const outcomeColours: Partial<Record<Outcome, (text: string) => string>> = {
   withdrawn: pc.yellow,
 };
 
+/** The text before the first part, then a line for each part and for any text between or after them. */
+function decisionLines({ text, parts = [] }: Decision): string[] {
+  const lines: string[] = [];
+  let at = 0;
+  for (const part of parts) {
+    const start = text.indexOf(part.text, at);
+    if (start < 0) return [text];
+    const before = text.slice(at, start).trim();
+    const marker = /(?<!\S)(?:\(?(?:\d{1,2}|[a-z]|[ivx]{2,4})[.)]|[^\p{L}\d])$/iu.exec(before);
+    lines.push(before.slice(0, marker?.index), `${marker?.[0] ?? '•'} ${part.text}`);
+    at = start + part.text.length;
+  }
+  return [...lines, text.slice(at)].map((line) => line.trim()).filter((line, i) => i === 0 || line !== '');
+}
+
 function decisionText({ outcome, text, number }: Decision): string {
   const label = (outcomeColours[outcome] ?? pc.dim)(`decision: ${outcome}`);
   const printed = number === null ? '' : `${oneLine(number)} `;
-  return `${label} ${printed}${cut(printable(text))}`;
+  return `${label} ${printed}${cut(printable(text))}`.trimEnd();
 }
 
 function voteText({ counts, result, method, mover, seconder }: Vote): string {

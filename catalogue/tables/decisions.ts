@@ -69,10 +69,7 @@ export const ballots = table({
     person: link('people', 'the person across meetings, through the attendance entry'),
     party: optional('text', 'as printed'),
     option: column('text', '`yes`, `no`, `abstain`, `blank`, `absent`, `excused`, `recused`, `not-voting`, `other`'),
-    basis: column(
-      'text',
-      '`explicit`: printed with the name; `inferred-unanimous`, `inferred-majority`: follows from the vote',
-    ),
+    basis: column('text', '`explicit`: printed with the name; `inferred-unanimous`, `inferred-majority`: reserved'),
     ...place,
   },
   indices: ['option'],

@@ -1,4 +1,5 @@
 // The segmented document → all its facts with their evidence.
+
 import type {
   ApprovalStatus,
   Attachment,
@@ -22,7 +23,8 @@ import { handlingOf } from './handling/handling.ts';
 import { itemMetaOf } from './handling/item-meta.ts';
 import { approvalStatusOf, meetingOf } from './meeting/meeting.ts';
 import { withParentFacts } from './parent-facts.ts';
-import { withPresence } from './presence.ts';
+import { withParticipants, withPresence } from './presence.ts';
+import { withConsentVotes } from './votes/consent.ts';
 import { voteColumnsIn } from './votes/vote-columns.ts';
 
 export interface MinutesFacts {
@@ -50,7 +52,7 @@ export interface MinutesFacts {
 /** Reads all facts. Pure. */
 export function extractFacts(printed: Segmented): MinutesFacts {
   const segmented = withEnclosureLines(printed);
-  const { attendance, changes, statements } = attendanceOf(segmented);
+  const { attendance, changes, statements, participants } = attendanceOf(segmented);
   const { meeting, dateAmbiguous } = meetingOf(segmented);
   const context: FactContext = {
     personId: personFinder(attendance),
@@ -71,7 +73,11 @@ export function extractFacts(printed: Segmented): MinutesFacts {
     meeting: { ...meeting, chair: withRole('chair'), secretary: withRole('secretary'), quorum: quorumOf(segmented) },
     attendance,
     changes,
-    items: withPresence(items, attendance, changes),
+    items: withParticipants(
+      withPresence(withConsentVotes(items, segmented.lexicon), attendance, changes),
+      attendance,
+      participants,
+    ),
     attachments: attachments.document,
     dateAmbiguous,
     statements,

@@ -2,7 +2,10 @@
 //
 //   Bo Lund left at item 4      → not there from item 5 on
 //   Eva Bro was recused: item 2 → not there for item 2
+
 import type { Attendance, AttendanceChange, Item } from '../../schemas/record.ts';
+import { personFinder } from './attendance/people/person-finder.ts';
+import type { Participant } from './attendance/sentences/participants.ts';
 
 /** Adds `recusals` and `presentIds` to items; without recorded changes `presentIds` stays null: nothing is inferred. */
 export function withPresence(
@@ -37,4 +40,24 @@ function misses({ change, timing }: AttendanceChange, at: number, where: number)
   if (change === 'recusal') return at === where;
   if (change === 'arrival') return timing === 'after' ? at <= where : at < where;
   return timing === 'before' ? at >= where : at > where;
+}
+
+/** Adds `participantIds` to items that have any. Guests and staff who came for some items are not present for the others. */
+export function withParticipants(
+  items: readonly Item[],
+  attendance: readonly Attendance[],
+  participants: readonly Participant[] = [],
+): Item[] {
+  const personId = personFinder(attendance);
+  const idsOf = (list: readonly Participant[]): string[] => [
+    ...new Set(list.flatMap(({ name }) => personId(name) ?? [])),
+  ];
+  const visitors = idsOf(participants).filter((id) =>
+    attendance.some((person) => person.id === id && (person.role === 'guest' || person.role === 'staff')),
+  );
+  return items.map((item) => {
+    const participantIds = idsOf(participants.filter((participant) => participant.item === item.id));
+    const presentIds = item.presentIds?.filter((id) => participantIds.includes(id) || !visitors.includes(id)) ?? null;
+    return { ...item, presentIds, ...(participantIds.length > 0 && { participantIds }) };
+  });
 }

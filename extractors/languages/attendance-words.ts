@@ -63,6 +63,10 @@ export interface AttendanceWords {
   readonly relatives: readonly string[];
   /** Someone came, left or took no part; {name} stands first or last. */
   readonly changes: Rows<ChangeWord>;
+  /** Someone took part in the item under which this is printed, or in the items that it names. */
+  readonly participated: readonly string[];
+  /** The same in the present tense, which is only an announcement in text written before the meeting. */
+  readonly participates: readonly string[];
   /** Where in the handling of an item that was. */
   readonly timing: Rows<'before' | 'during' | 'after'>;
   /** A quorum was there, or was not; {number} of # where numbers are told. */
@@ -132,6 +136,17 @@ export const nameSuffixes: ReadonlySet<string> = new Set([
   'ii',
   'iii',
   'iv',
+  'jnr',
+  'jnr.',
+  'snr',
+  'snr.',
+  'junior',
+  'senior',
+  'júnior',
+  'd.y.',
+  'd.ä.',
+  'd.e.',
+  'd.æ.',
 ]);
 
 /** Letters that have no accent to lose, as names are spelt without them. */

@@ -1,4 +1,5 @@
 // What minutebook knows of one language: words and phrases as data, one file a field of knowledge.
+
 import type { AttachmentWords } from './attachment-words.ts';
 import type { AttendanceWords } from './attendance-words.ts';
 import type { DecisionWords } from './decision-words.ts';
@@ -7,6 +8,7 @@ import type { HandlingWords } from './handling-words.ts';
 import type { HistoricalWords } from './historical-words.ts';
 import type { ItemWords } from './item-words.ts';
 import type { MeetingWords } from './meeting-words.ts';
+import type { ResultWords } from './result-words.ts';
 import type { SectionWords } from './section-words.ts';
 import type { VoteWords } from './vote-words.ts';
 
@@ -21,6 +23,7 @@ export interface Language {
   readonly sections: SectionWords;
   readonly decisions: DecisionWords;
   readonly votes: VoteWords;
+  readonly results: ResultWords;
   readonly attachments: AttachmentWords;
   readonly handling: HandlingWords;
   readonly historical: HistoricalWords;

@@ -3,6 +3,7 @@
 //   Mr B W Holm (Chairman), Mrs E Ek (Chief Executive) and Mr C Dam
 //   └─────────────────────┘ └──────────────────────────┘     └──────────┘
 
+import { isSuffix, nameTailEnd } from './name-suffixes.ts';
 import type { NameWords } from './name-words.ts';
 import { longestAt } from './phrase.ts';
 import { isBlankAt, isWordAt } from './signs.ts';
@@ -45,6 +46,12 @@ export function piecesIn(text: string, folded: string, span: Span, words: NameWo
       at++;
       continue;
     }
+    const marker = markerEnd(text, at, start);
+    if (marker > at) {
+      close(at, marker, 'strong');
+      at = marker;
+      continue;
+    }
     const sign = text[at] ?? '';
     const bracketEnd = openers.includes(sign) ? closingBracket(text, at, span.end) : -1;
     if (bracketEnd > 0) {
@@ -71,6 +78,20 @@ function closingBracket(text: string, at: number, end: number): number {
   return -1;
 }
 
+const listMarker = /(?:\(?(?:[a-z]|[ivx]{2,4})\)|(\(?(?:\d{1,2}|[A-Z])\)))\s{1,3}(?=\p{Lu})/uy;
+
+/** The end of "(a) " or "ii) ". "(3)" and "(A)" count only at the start of a piece: after a name they are a total or a party. */
+function markerEnd(text: string, at: number, pieceStart: number): number {
+  listMarker.lastIndex = at;
+  const match = at === 0 || isBlankAt(text, at - 1) ? listMarker.exec(text) : null;
+  return match && (!match[1] || text.slice(pieceStart, at).trim() === '') ? at + match[0].length : at;
+}
+
+function isBeforeSuffix(text: string, comma: number, end: number): boolean {
+  const word = text.slice(comma + 1, nameTailEnd(text, comma, end)).trim();
+  return isSuffix(word);
+}
+
 interface Cut {
   readonly next: number;
   readonly separator: Separator;
@@ -78,7 +99,7 @@ interface Cut {
 
 function cutAt(text: string, folded: string, at: number, span: Span, words: NameWords): Cut | null {
   const sign = text[at] ?? '';
-  if (sign === ',') return { next: at + 1, separator: 'comma' };
+  if (sign === ',') return isBeforeSuffix(text, at, span.end) ? null : { next: at + 1, separator: 'comma' };
   if (sign === ';' || sign === '\n' || sign === '\t' || bullets.includes(sign))
     return { next: at + 1, separator: 'strong' };
   if (sign === ':') return /[\d\p{Ll}]/u.test(text[at + 1] ?? '') ? null : { next: at + 1, separator: 'colon' };
@@ -126,6 +147,7 @@ function endsSentence(text: string, at: number, end: number, words: NameWords): 
   if (closers.includes(text[at - 1] ?? '')) return true;
   const word = /([^\s,;:(]{1,30})$/u.exec(text.slice(Math.max(0, at - 30), at))?.[1] ?? '';
   const last = word.slice(word.lastIndexOf('-') + 1).toLowerCase();
+  if (isSuffix(`${word}.`) && !/^\s\p{Lu}/u.test(text.slice(at + 1, at + 3))) return false;
   return word.length > 2 && !areInitials.test(word) && !words.abbreviations.has(last);
 }
 

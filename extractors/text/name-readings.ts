@@ -3,8 +3,8 @@
 import { nameParticles } from '../languages/attendance-words.ts';
 import { behindHouseNumber, type Piece } from './name-pieces.ts';
 import { isInitial, isInitials, isRemainder, isTooBare, nameLength, wordsIn } from './name-shape.ts';
-import { type ListWords, type NameWords, wordsHeld } from './name-words.ts';
-import { foundIn, longestAt, openingOf, type PhraseBook, possible } from './phrase.ts';
+import { type ListWords, lastStop, type NameWords, wordsHeld } from './name-words.ts';
+import { foundIn, longestAt, openingOf, type PhraseBook } from './phrase.ts';
 import { representingEnd } from './representing.ts';
 import { partCount } from './signs.ts';
 import type { Span } from './span.ts';
@@ -216,7 +216,7 @@ function isTitle({ text, folded, words, keys }: Source, span: Span): boolean {
 function named(source: Source, prefixes: { spans: Span[]; end: number }, run: Span, folded: string): Reading {
   const { text, piece, core, words, keys } = source;
   const prefixed = prefixes.end > core.start;
-  const stop = keys === noKeys ? null : lastMatch(words.stops, source.folded.slice(run.start, run.end), keys);
+  const stop = keys === noKeys ? null : lastStop(words, source.folded.slice(run.start, run.end), keys);
   const titleEnd = stop === null ? prefixes.end : run.start + stop;
   const nameTokens = wordsIn(text, { start: titleEnd, end: run.end });
   const first = nameTokens[0];
@@ -291,10 +291,4 @@ function restOf(source: Source, span: Span): Rest | null {
 function behindBracket(text: string, start: number, end: number): number {
   const bracket = /^[([{][^()[\]{}]{0,60}[)\]}]\s{1,3}(?=\p{Ll})/u.exec(text.slice(start, end))?.[0].length;
   return bracket === undefined ? end : start + bracket;
-}
-
-/** Where the last of the phrases ends. */
-function lastMatch(book: PhraseBook<null>, folded: string, keys: WordKeys): number | null {
-  const ends = possible(book, folded, keys).flatMap((phrase) => phrase.places(folded, keys).map(({ end }) => end));
-  return ends.length ? Math.max(...ends) : null;
 }

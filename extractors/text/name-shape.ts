@@ -4,14 +4,14 @@ import type { NameWords } from './name-words.ts';
 import { hasWord, inkRuns } from './signs.ts';
 import type { Span } from './span.ts';
 
-/** Longer runs of capitalised words are headings or institutions. */
-const mostNameWords = 6;
+/** Longer runs of capitalised words, not counting particles, are headings or institutions. */
+const mostNameWords = 7;
 
 /** Signs after which a word without a blank is cut. */
 const longestWord = 80;
 
 const capitalised =
-  /^["“”‘'’]?(?:\p{Lu}[\p{L}\p{M}'’.\-\u00AD]*|\p{Ll}{1,3}['’]?\p{Lu}\p{L}[\p{L}\p{M}'’-]*)["“”’'*]{0,2}$/u;
+  /^["“”‘'’]?(?:\p{Lu}[\p{L}\p{M}'’.\-‐‑\u00AD]*|\p{Ll}{1,3}['’-]?\p{Lu}\p{L}[\p{L}\p{M}'’-]*)["“”’'*]{0,2}$/u;
 const initial = /^\p{Lu}(?:\.?\p{Lu}\.?)?\.?$|^(?:\p{Lu}\p{Ll}?\.){2,6}$/u;
 
 /** The words of a span with their places; signs that stand alone are no words. */
@@ -22,17 +22,20 @@ export function wordsIn(text: string, span: Span): Span[] {
 /** Given words in order, how many of the first form a name: capitalised words, initials, particles between, suffixes behind. */
 export function nameLength(text: string, tokens: readonly Span[], words: NameWords): number {
   let length = 0;
-  for (let i = 0; i < Math.min(tokens.length, mostNameWords + 1); i++) {
-    const word = wordAt(text, tokens, i);
-    const next = wordAt(text, tokens, i + 1);
-    if (isNameWord(word, words) || (i > 0 && nameSuffixes.has(word.toLowerCase()))) length = i + 1;
-    else if (!(nameParticles.has(word) && isParticleFollowed(next, words))) break;
+  let counted = 0;
+  for (let i = 0; i < tokens.length && counted <= mostNameWords; i++) {
+    const word = wordAt(text, tokens, i).replace(/,$/u, '');
+    const next = wordAt(text, tokens, i + 1).replace(/,$/u, '');
+    if (nameParticles.has(i > 0 ? word.toLowerCase() : word) && isParticleFollowed(next, words)) continue;
+    if (!isNameWord(word, words) && !(i > 0 && nameSuffixes.has(word.toLowerCase()))) break;
+    length = i + 1;
+    counted++;
   }
-  return length > mostNameWords ? 0 : length;
+  return counted > mostNameWords ? 0 : length;
 }
 
 function isParticleFollowed(next: string, words: NameWords): boolean {
-  return isNameWord(next, words) || nameParticles.has(next);
+  return isNameWord(next, words) || nameParticles.has(next.toLowerCase());
 }
 
 function wordAt(text: string, tokens: readonly Span[], i: number): string {

@@ -1,8 +1,9 @@
 // A language's words around names → books and sets that tell titles, honours and groups from names.
+import { nameParticles } from '../languages/attendance-words.ts';
 import { perLexicon } from '../languages/lexicon.ts';
 import { mayHoldAny } from './key-index.ts';
 import type { Phrase } from './one-phrase.ts';
-import { type PhraseBook, phraseBook } from './phrase.ts';
+import { findPhrases, type PhraseBook, phraseBook } from './phrase.ts';
 import { holdsAnywhere, type PhraseFilter, phraseFilter } from './phrase-filter.ts';
 import type { WordKeys } from './word-keys.ts';
 
@@ -92,4 +93,12 @@ function phrasesOf(books: NameBooks): Phrase<null>[] {
 export function wordsHeld(words: ListWords, keys: WordKeys): NameWords | null {
   if (holdsAnywhere(words.filter, keys)) return words;
   return mayHoldAny(words.filter.index, keys) ? words.keyed : null;
+}
+
+/** The end of the last word that cannot be part of a name. "von" and "von der" can, between a given name and a surname. */
+export function lastStop({ stops }: NameWords, folded: string, keys: WordKeys): number | null {
+  const matches = findPhrases(stops, folded, keys);
+  const areParticles = matches.every(({ start, end }) => nameParticles.has(folded.slice(start, end)));
+  if (matches.length === 0 || (areParticles && /\S v\p{L}{2}(?: \p{L}{3})? \S{2,40}$/u.test(folded))) return null;
+  return Math.max(...matches.map(({ end }) => end));
 }

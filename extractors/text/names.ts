@@ -1,12 +1,15 @@
 // A printed list of people → one entry a person: the name by itself, and what is printed with it.
 //
 //   Mr B C Holm, OBE (Chairman); HANSEN, Peter (A); Lori Dam – representing Acme, alternate for Bo Ek
+
 import { nameSuffixes } from '../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { fold } from './folding.ts';
 import { type Draft, draftsOf } from './name-drafts.ts';
+import { withWholeNames } from './name-joins.ts';
 import { piecesIn } from './name-pieces.ts';
 import { type Reading, readingOf } from './name-readings.ts';
+import { isDottedInitials } from './name-suffixes.ts';
 import { nameWordsOf } from './name-words.ts';
 import { type Span, spanKey } from './span.ts';
 
@@ -65,7 +68,7 @@ function partsIn(text: string, lexicon: Lexicon): ListPart[] {
   const words = nameWordsOf(lexicon);
   const pieces = piecesIn(text, folded, { start: 0, end: text.length }, words);
   const readings = pieces.map((piece) => readingOf(text, folded, piece, words));
-  return draftsOf(text, parted(text, readings), words).map((part) =>
+  return draftsOf(text, withWholeNames(text, parted(text, readings)), words).map((part) =>
     part.kind === 'person' ? { kind: 'person', person: finished(part.person) } : part,
   );
 }
@@ -114,6 +117,8 @@ function finished(draft: Draft): NameSpan {
   const bare = joined.replace(/^["“”‘'*]{1,3}|["”*,]{1,3}$/gu, '');
   const last = () => bare.slice(bare.lastIndexOf(' ') + 1).toLowerCase();
   const stopped = bare.endsWith('.') && /\p{Ll}\.$/u.test(bare) && !nameSuffixes.has(last());
-  const clean = stopped ? bare.slice(0, -1) : bare;
+  const [surname, given = ''] = bare.split(', ');
+  const ordered = isDottedInitials(given) ? `${given} ${surname}` : bare;
+  const clean = stopped ? ordered.slice(0, -1) : ordered;
   return { name: clean, nameSpan, span: { start, end }, titles, remarks, party, organization, initials };
 }

@@ -28,7 +28,7 @@ const slots: Readonly<Record<string, string>> = {
   no: count,
   abstain: count,
   absent: count,
-  tally: String.raw`\d{1,4}\s?-\s?\d{1,4}(?:\s?-\s?\d{1,4})?(?!\s?-?\d)`,
+  tally: String.raw`\d{1,4}\s?-\s?\d{1,4}(?:\s?-\s?\d{1,4}){0,2}(?!\s?-?\d)|\d{1,3}\s?[:/]\s?\d{1,2}\s?[:/]\s?\d(?![:/]?\d)`,
   item: String.raw`[§a-zæøåäöü]{0,12}\.?\s?\d{1,4}(?:\.\d{1,3}){0,2}`,
 };
 

@@ -1,6 +1,8 @@
 // A span of text → its sentences: a full stop ends one unless it belongs to an abbreviation, number, initial or date.
+
 import type { Calendar } from './dates.ts';
 import { fold } from './folding.ts';
+import { isSuffix } from './name-suffixes.ts';
 import { hasWord, isBlankAt, isSmallAt } from './signs.ts';
 import { type Span, spanKey } from './span.ts';
 
@@ -77,6 +79,7 @@ function endsSentence(text: string, at: number, end: number, words: SentenceWord
   if (text.charAt(at) !== '.') return next < 0 || !isSmallAt(text, next);
   if (next >= 0 && isSmallAt(text, next)) return false;
   const before = wordBefore(text, at);
+  if (text[next - 1] === '(' && isSuffix(before)) return false;
   if (/^\p{Lu}$|^(?:\p{L}{1,3}\.){1,4}\p{L}{1,2}$/u.test(before)) return false;
   if (isAbbreviation(before.toLowerCase(), words) || /^§{1,2}\d{3}/u.test(before))
     return next < 0 || (isAmount(text, at - before.length, before, words) && /\p{Lu}/u.test(text.charAt(next)));

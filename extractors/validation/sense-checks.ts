@@ -1,4 +1,5 @@
 // Facts → issues: what is missing, what contradicts itself.
+
 import type { Issue } from '../../schemas/codes.ts';
 import type { Item } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
@@ -8,6 +9,7 @@ import { similarity } from '../segment/document/agenda-entries.ts';
 import { fold } from '../text/folding.ts';
 import { evidenceOf } from '../text/span.ts';
 import { issueOf } from './issues.ts';
+import { outcomeIssues } from './outcome-checks.ts';
 import { validationThresholds as t } from './thresholds.ts';
 
 /** Checks the facts as a whole; `read` is false where there was no text to find facts in. */
@@ -18,6 +20,7 @@ export function senseIssues(facts: MinutesFacts, read: boolean): Issue[] {
     ...numberIssues(facts.items),
     ...contentsIssues(facts),
     ...decisionIssues(facts),
+    ...outcomeIssues(facts.items, facts.segmented.lexicon),
     ...attachmentIssues(facts.items),
   ];
 }
@@ -113,7 +116,10 @@ function contentsIssues(facts: MinutesFacts): Issue[] {
 }
 
 function decisionIssues(facts: MinutesFacts): Issue[] {
-  const leaves = facts.items.filter((item) => !facts.items.some((other) => other.parent === item.id));
+  const covered = new Set(facts.items.flatMap(({ votes }) => votes.flatMap(({ appliesTo }) => appliesTo)));
+  const leaves = facts.items.filter(
+    (item) => !covered.has(item.id) && !facts.items.some((other) => other.parent === item.id),
+  );
   const decided = leaves.filter((item) => item.decisions.length > 0);
   const missing =
     decided.length >= t.decisionShare * leaves.length ? leaves.filter((item) => item.decisions.length === 0) : [];
@@ -135,7 +141,7 @@ function decisionIssues(facts: MinutesFacts): Issue[] {
         'OUTCOME_UNKNOWN',
         'warning',
         `/items/${item.order - 1}/decisions/${i}/outcome`,
-        'It could not be told how this decision went.',
+        'The outcome of this decision could not be determined. Check its text.',
         decision.evidence,
       ),
     ),

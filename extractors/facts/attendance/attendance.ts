@@ -1,4 +1,5 @@
 // Extracts attendance from a segmented document: people, roles, changes and the supporting text.
+
 import type { Attendance, AttendanceChange } from '../../../schemas/record.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { fold } from '../../text/folding.ts';
@@ -10,6 +11,7 @@ import { takeMovements } from './people/moves.ts';
 import { findPerson, type Person, peopleOf, settleChair } from './people/people.ts';
 import { nameKey } from './people/person-match.ts';
 import { changeOf, headMentions, movementsOf, remarkedMovements } from './sentences/changes.ts';
+import { type Participant, participationOf } from './sentences/participants.ts';
 
 export interface AttendanceFacts {
   /** `p1`… in printed order. */
@@ -17,11 +19,13 @@ export interface AttendanceFacts {
   readonly changes: AttendanceChange[];
   /** Attendance text, which is excluded from decisions and counted in coverage. */
   readonly statements: Span[];
+  readonly participants?: readonly Participant[];
 }
 
 /** Pure. Status and role follow the labelling conventions of the gold records. */
 export function attendanceOf(segmented: Segmented): AttendanceFacts {
-  const { mentions, passages, signers, spans } = gather(segmented);
+  const { mentions: listed, passages, signers, spans } = gather(segmented);
+  const { mentions, participants } = participationOf(segmented, listed, 11e9);
   const movements = [...remarkedMovements(mentions, segmented), ...movementsOf(segmented, passages)];
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
   takeSignatures(people, signers);
@@ -32,6 +36,7 @@ export function attendanceOf(segmented: Segmented): AttendanceFacts {
     attendance: people.map((person) => recordOf(person, ids, segmented)),
     changes: moves.map(({ movement, person }) => changeOf(movement, ids.get(person) ?? null, segmented)),
     statements: [...spans],
+    participants,
   };
 }
 

@@ -1,4 +1,5 @@
 // Runs all attendance rules and collects their mentions of people.
+
 import type { Segmented } from '../../segment/model.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Chunk, chunksOf } from './chunks/chunks.ts';
@@ -6,6 +7,7 @@ import { unstacked } from './chunks/label-stacks.ts';
 import { inReadingOrder } from './chunks/reading-order.ts';
 import { attendanceZone, type ZoneBlock } from './chunks/zone.ts';
 import { listedPeople } from './lists/lists.ts';
+import { markUnparsedLines } from './lists/unparsed-lines.ts';
 import type { Mention, Statements } from './mentions.ts';
 import { letterheadOf } from './offices/letterhead.ts';
 import { officeHolders } from './offices/office-holders.ts';
@@ -99,7 +101,8 @@ function listsOutside(reported: readonly Span[], chunks: readonly Chunk[], segme
     if (first === undefined) return [chunk];
     return first <= value.start + 2 ? [] : [{ ...chunk, value: { start: value.start, end: first } }];
   });
-  return listedPeople(unstacked(withoutDialogue(open, segmented.layout.text)), segmented, firstListOf.lists);
+  const ordered = unstacked(withoutDialogue(open, segmented.layout.text));
+  return listedPeople(markUnparsedLines(ordered, segmented), segmented, firstListOf.lists);
 }
 
 /** An office that repeatedly precedes a colon is a speaker, not a label. */

@@ -1,21 +1,23 @@
 // Extracts the decisions and votes of an item.
+
 import type { Decision, Vote } from '../../../schemas/record.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
-import { hasPhrase } from '../../text/phrase.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
 import type { FactContext } from '../context.ts';
 import { classificationOf } from '../handling/item-meta.ts';
-import { voteBooks } from '../votes/books.ts';
 import { withProposer } from '../votes/proposers.ts';
 import { voteOf } from '../votes/votes.ts';
 import { amountsIn } from './fields/amounts.ts';
 import { dissentIn } from './fields/dissent.ts';
+import { finalOutcome, isOnlyMoved } from './fields/final-outcome.ts';
 import { numberIn } from './fields/numbers.ts';
 import { type FoundOutcome, outcomeIn, outcomeWithAntecedent } from './fields/outcome.ts';
+import { partsIn } from './fields/parts.ts';
 import type { DecisionCandidate } from './matters/candidate.ts';
 import { ofElection } from './matters/elections.ts';
 import { candidatesOf } from './matters/item-candidates.ts';
 import type { Matter } from './matters/matters.ts';
+import { withRulings } from './matters/settled.ts';
 import { isForAnother, recommendedOutcome } from './zones/own-recommendations.ts';
 
 export interface DecisionFacts {
@@ -27,7 +29,7 @@ export interface DecisionFacts {
 export function decisionsOf(item: ItemSegment, segmented: Segmented, context: FactContext): DecisionFacts {
   const decisions: Decision[] = [];
   const votes: Vote[] = [];
-  for (const candidate of candidatesOf(item, segmented, context)) {
+  for (const candidate of withRulings(candidatesOf(item, segmented, context), item, segmented)) {
     const outcome = ofElection(ownOutcome(candidate, segmented, context), candidate.matter, item, segmented);
     const id = () => `${item.id}.v${votes.length + 1}`;
     for (const facts of candidate.matter.earlier) {
@@ -53,6 +55,7 @@ function isInformation(item: ItemSegment, segmented: Segmented): boolean {
 
 /** Recommended, where the body that met leaves it to another to decide. */
 function ownOutcome({ matter }: DecisionCandidate, segmented: Segmented, context: FactContext): FoundOutcome | null {
+  if (matter.ruling) return matter.ruling;
   const reported = outcomeOf(matter, segmented);
   const adopts = reported === null || reported.outcome === 'adopted' || reported.outcome === 'elected';
   const [text] = matter.texts;
@@ -85,13 +88,13 @@ function votedOn(
   context: FactContext,
 ): Vote | null {
   const { matter } = candidate;
-  const seconded = !matter.vote.held && isSecondedAndAdopted(matter, outcome);
+  const seconded = !matter.vote.held && isSecondedAndAdopted(matter, outcome) && !isOnlyMoved(candidate, segmented);
   if (!matter.vote.held && !seconded) return null;
   const frame = {
     id,
     motion: matter.kind === 'motion' ? matter.texts : [],
     stated: matter.kind === 'motion' && !seconded ? null : statedResult(outcome),
-    appliesTo: consentItems(item, segmented, matter),
+    appliesTo: [],
     confidence: confidenceOf(candidate),
   };
   return voteOf(segmented, withProposer(matter.vote, item, segmented), frame, context);
@@ -129,35 +132,21 @@ function decisionOf(
     .map((span) => numberIn(folded, span, lexicon))
     .find((span) => span !== null);
   const rule = labelled ? 'decision-label' : `decision-${matter.kind}`;
+  const final = finalOutcome(candidate, outcome, vote, segmented);
+  const parts = partsIn(segmented, matter.texts);
   return {
     id,
     number: number ? sliceOf(layout.text, number) : null,
     text,
-    outcome: failed(vote, matter, outcome) ? 'rejected' : (outcome?.outcome ?? untoldOutcome(matter)),
-    outcomeVerbatim: outcome ? sliceOf(layout.text, outcome.span) : null,
+    ...(parts.length > 0 && { parts }),
+    outcome: final.outcome,
+    outcomeVerbatim: final.span ? sliceOf(layout.text, final.span) : null,
     votes: vote ? [vote.id] : [],
     dissent: dissentIn(segmented, matter.texts, context),
     amounts: amountsIn(text, lexicon),
     confidence: confidenceOf(candidate) * (outcome ? 1 : noOutcomeFactor),
     evidence: matter.texts.flatMap((span: Span) => evidenceOf(layout, span, rule)),
   };
-}
-
-/**
- * A vote that failed rejects, unless a later sentence decides: "The amendment fell 5 to 10. The plan was then approved.";
- * numbers above or beside the whole text are of the vote on it.
- */
-function failed(vote: Vote | null, { vote: { spans }, texts }: Matter, outcome: FoundOutcome | null): boolean {
-  if (vote?.result !== 'fail') return false;
-  const adopts = outcome?.outcome === 'adopted' || outcome?.outcome === 'adopted-amended';
-  const outside = spans.every(({ end }) => texts.every(({ start }) => end <= start));
-  return !adopts || outside || spans.some(({ end }) => end > outcome.span.start);
-}
-
-/** The default outcome when none is stated. */
-function untoldOutcome({ kind, open }: Matter): Decision['outcome'] {
-  if (open) return 'unknown';
-  return kind === 'elected' ? 'elected' : 'adopted';
 }
 
 /** Confidence factor when no outcome is stated. */
@@ -176,11 +165,4 @@ function confidenceOf({ matter, labelled }: DecisionCandidate): number {
     soft: 0.5,
   };
   return base[matter.kind] ?? 0.5;
-}
-
-/** A consent block is voted on once for the items below it. */
-function consentItems(item: ItemSegment, { items, folded, lexicon }: Segmented, matter: Matter): string[] {
-  const { consent } = voteBooks(lexicon);
-  const isBlock = matter.texts.some((span) => hasPhrase(consent, folded.slice(span.start, span.end)));
-  return isBlock ? items.filter((other) => other.parent === item.id).map((other) => other.id) : [];
 }

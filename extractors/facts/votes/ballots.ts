@@ -1,13 +1,18 @@
 // Text of a vote → votes with a name: roll calls, lists under "Ayes:", party lists, single voters in prose.
 //
 //   Crockett-yes; Oswald-yes        Ayes: Holm, Ek (2); Nays: (0)        For stemte: A, B og Ø (Ek, Holm)
+
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import { fold } from '../../text/folding.ts';
+import { mayBeName } from '../../text/name-gaps.ts';
+import { isNameTail } from '../../text/name-suffixes.ts';
 import { longestAt, phraseBook, wholeIn } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
+import { trimmed } from '../../text/span.ts';
 import { voteBooks } from './books.ts';
 import { countedAs, noCounts, type VoteCounts } from './counts.ts';
+import { type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
 import { bareName, behindAddress, isTitle, looksLikeName } from './names.ts';
 import { type PartyList, partyListAt } from './party-lists.ts';
@@ -129,7 +134,8 @@ function namesFrom(text: string, span: Span, lexicon: Lexicon): Entries {
   let number: number | null = null;
   let end = span.start;
   let group: Group | null = null;
-  for (const printedPart of partsOf(text, span, lexicon)) {
+  const parts = partsOf(text, span, lexicon);
+  for (const [i, printedPart] of parts.entries()) {
     group = groupOf(text, printedPart, lexicon) ?? group;
     const part = withoutGroup(text, printedPart, group, lexicon);
     const printed = text.slice(part.start, part.end);
@@ -142,7 +148,7 @@ function namesFrom(text: string, span: Span, lexicon: Lexicon): Entries {
     if (tellsResult(printed, lexicon)) break;
     const tail = /\s?\((\d{1,4})\)[\s.;]{0,3}$/u.exec(printed);
     const body = tail ? { start: part.start, end: part.start + tail.index } : part;
-    const found = votersIn(text, body, lexicon);
+    const found = votersIn(text, body, lexicon) ?? unparsedVoter(text, part, parts[i + 1], lexicon);
     if (!found) break;
     if (found.length === 0 && votes.length === 0 && !tail) number = 0;
     votes.push(...found.map((voter) => ofGroup(voter, group)));
@@ -154,6 +160,18 @@ function namesFrom(text: string, span: Span, lexicon: Lexicon): Entries {
     if (part.last) break;
   }
   return { votes, number, end };
+}
+
+/** An entry that does not parse is kept as printed if a name follows it in the same sentence. */
+function unparsedVoter(text: string, part: Part, next: Part | undefined, lexicon: Lexicon): Voter[] | null {
+  const name = trimmed(text, part);
+  const printed = text.slice(name.start, name.end);
+  if (!next || part.last || /[\n\t]/u.test(text.charAt(part.end)) || !/^\S?\p{L}/u.test(printed)) return null;
+  const isInside = /[,;]/u.test(text.charAt(part.start - 1));
+  const words = fold(printed).split(' ');
+  const isProse = words.some((word) => lexicon.language.general.functionWords.includes(word));
+  const isEntry = isInside ? mayBeName(printed) || (words.length <= 2 && !isProse) : mayBeName(printed) && !isProse;
+  return isEntry && votersIn(text, next, lexicon)?.length ? [{ name, party: null, heads: 'one-if-known' }] : null;
 }
 
 /** "11 votes" has the form of a party with its members, "11 SPD". */
@@ -211,57 +229,14 @@ function ofGroup(voter: Voter, group: Group | null): Voter {
   return group.party === null ? { ...voter, heads: 'unknown' } : { ...voter, party: voter.party ?? group.party };
 }
 
-interface Part extends Span {
-  /** A sentence ends behind it. */
-  readonly last: boolean;
-}
-
-const borders = perLexicon(({ language }: Lexicon) => {
-  const and = language.general.and.filter((word) => /\p{L}/u.test(word)).join('|');
-  return new RegExp(String.raw`[,;\n\t]|\s(?:${and}|&)\s|(?<=[\p{Ll}\p{Lu})]{2})\.(?=\s{1,3}\p{Lu}|\s*$)`, 'gu');
-});
-
-/** Parts between commas, semicolons, line ends and "and", outside brackets; a full stop ends the last. */
-function partsOf(text: string, span: Span, lexicon: Lexicon): Part[] {
-  const parts: Part[] = [];
-  let start = span.start;
-  const within = text.slice(span.start, Math.min(span.end, span.start + longestList));
-  for (const match of within.matchAll(borders(lexicon))) {
-    const at = span.start + match.index;
-    if (insideBrackets(text, start, at) || (match[0] === '.' && isShortForm(text, at, lexicon))) continue;
-    if (match[0] === '\n' && endsWithInitial(text, at)) continue;
-    parts.push({ start, end: at, last: match[0] === '.' });
-    start = at + match[0].length;
-  }
-  parts.push({ start, end: span.start + within.length, last: true });
-  return parts.filter((part) => /\S/u.test(text.slice(part.start, part.end)));
-}
-
-/** Characters of the longest list of voters: some 200 names. */
-const longestList = 6000;
-
-function insideBrackets(text: string, from: number, to: number): boolean {
-  const part = text.slice(from, to);
-  return part.lastIndexOf('(') > part.lastIndexOf(')');
-}
-
-/** "Mayor N." at the end of a line: the name goes on. */
-function endsWithInitial(text: string, at: number): boolean {
-  return /\s\p{Lu}\.$/u.test(text.slice(Math.max(0, at - 3), at));
-}
-
-function isShortForm(text: string, at: number, lexicon: Lexicon): boolean {
-  const word = /([\p{L}.]{1,12})$/u.exec(text.slice(Math.max(0, at - 12), at))?.[1]?.toLowerCase() ?? '';
-  return lexicon.abbreviations.has(word) || word.length < 2;
-}
-
 const party = /^(?:\p{Lu}{1,4}|\p{Lu}\p{Ll}{0,2}|Ø|Å)$/u;
 
 /** One entry: a name, "Name (A)", a party "A", "A (Name, Name)" or "(A, B)"; null if it is none of these. */
 export function votersIn(text: string, span: Span, lexicon: Lexicon): Voter[] | null {
   const lead = /^[\s•●▪*\-–:]{0,6}/u.exec(text.slice(span.start, span.end))?.[0].length ?? 0;
   const start = span.start + lead;
-  const printed = text.slice(start, span.end).trimEnd().replace(/[.:]$/u, '');
+  const entry = text.slice(start, span.end).trimEnd();
+  const printed = isNameTail(/ (\S{2,6})$/u.exec(entry)?.[1] ?? '') ? entry : entry.replace(/[.:]$/u, '');
   if (/^\([^()]{1,400}\)$/u.test(printed)) {
     const voters = partsOf(text, { start: start + 1, end: start + printed.length - 1 }, lexicon);
     return voters.flatMap((part) => single(text, part, null, lexicon) ?? []);

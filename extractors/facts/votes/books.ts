@@ -7,7 +7,7 @@ function plain(phrases: readonly string[]): PhraseBook<true> {
   return phraseBook([[true, phrases]]);
 }
 
-export const voteBooks = perLexicon(({ language: { votes } }: Lexicon) => ({
+export const voteBooks = perLexicon(({ language: { votes, results } }: Lexicon) => ({
   motions: plain(votes.motions),
   moving: plain(votes.moving),
   dropped: plain(votes.dropped),
@@ -21,6 +21,7 @@ export const voteBooks = perLexicon(({ language: { votes } }: Lexicon) => ({
   firstPerson: plain(votes.firstPerson),
   results: phraseBook(votes.results),
   verdicts: phraseBook(votes.verdicts),
+  wordings: plain(results.wordings ?? []),
   carried: plain(votes.carried),
   beside: phraseBook(votes.beside),
   held: plain(votes.held),

@@ -123,7 +123,7 @@ function valuesOf(match: PhraseMatch<true>, folded: string, lexicon: Lexicon): C
   let { start } = match;
   for (const [slot, place] of Object.entries(match.slots)) {
     const printed = folded.slice(place.start, place.end);
-    if (slot === 'tally') values.push(...tallyValues(printed));
+    if (slot === 'tally' && !isDate(printed)) values.push(...tallyValues(printed));
     const key = countedSlots[slot];
     if (!key) continue;
     const number = numberOf(printed, lexicon);
@@ -146,10 +146,10 @@ const countedSlots: Readonly<Record<string, keyof VoteCounts>> = {
   lost: 'no',
 };
 
-/** "6-0", "5-1-1": for, against, abstained. */
+/** "6-0", "5-1-1", "5-1-1-2": for, against, abstained, absent. */
 function tallyValues(printed: string): [keyof VoteCounts, number][] {
-  const keys = ['yes', 'no', 'abstain'] as const;
-  return printed.split('-').flatMap((part, i) => {
+  const keys = ['yes', 'no', 'abstain', 'absent'] as const;
+  return printed.split(/[-:/]/u).flatMap((part, i) => {
     const key = keys[i];
     return key ? [[key, Number(part)] as [keyof VoteCounts, number]] : [];
   });
@@ -234,4 +234,9 @@ export function countedAs(option: BallotOption | undefined): keyof VoteCounts | 
   if (option === 'yes' || option === 'no' || option === 'abstain') return option;
   if (option === 'blank') return 'abstain';
   return option === 'absent' || option === 'excused' ? 'absent' : null;
+}
+
+/** "Approved 12-10-2022", "approved 01-03-19": no count is a year or has a leading zero. */
+function isDate(printed: string): boolean {
+  return /(?<!\d)(?:0\d|(?:19|20)\d\d)(?!\d)/u.test(printed);
 }

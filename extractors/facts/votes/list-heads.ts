@@ -13,7 +13,7 @@ export interface ListHead extends Span {
 }
 
 /** What may stand before a head, `before` and `ahead` below: a sign, blanks, a bullet, blanks, a number, blanks. */
-const beginning = { reach: 19, signs: '.:;,)\n\t' } as const;
+const beginning = { reach: 19, signs: '.:;,()\n\t' } as const;
 
 /** "84%", "62,5 %": a share of the votes, not their number. */
 const share = String.raw`\d{1,3}(?:[.,]\d{1,2})?\s?%`;
@@ -22,7 +22,7 @@ const share = String.raw`\d{1,3}(?:[.,]\d{1,2})?\s?%`;
 const heads = perLexicon((lexicon: Lexicon) => {
   const { source, phrases, meaning } = optionsOf(lexicon);
   const leads = leadsOf(lexicon);
-  const before = String.raw`((?:^|[.:;,)\n\t])\s{0,3}(?:[•●○◦▪■□‣*·–-]\s{0,3})?)`;
+  const before = String.raw`((?:^|[.:;,()\n\t])\s{0,3}(?:[•●○◦▪■□‣*·–-]\s{0,3})?)`;
   const ahead = String.raw`(?:(?:[a-zß-öø-ſ]{2,5} )?(?<ahead>\d{1,3}) {1,2})?`;
   const after = String.raw`\s{0,2}(?:${share}\s?:?(?=\s)|\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\((\d{1,4})\)\s{0,2}[:–-]?|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|[–-](?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
   return {

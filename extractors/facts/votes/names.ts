@@ -2,13 +2,15 @@
 //
 //   seconded by Vice President Holm.        Board Member Ek moved to …
 //               ^^^^^^^^^^^^^^~~~~                       ~~
+
 import { nameParticles, nameSuffixes } from '../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
+import { isNameTail, isSuffix, nameTailEnd } from '../../text/name-suffixes.ts';
 import type { Span } from '../../text/span.ts';
 
 /** A word of a name: a capital, then letters; soft hyphens and zero-width signs of the text layer are let through. */
-const nameWord = String.raw`(?:\p{Ll}{1,3})?\p{Lu}[\p{L}\p{M}'’.\u00AD\u200B‐‑-]{0,40}`;
+const nameWord = String.raw`(?:\p{Ll}{1,3}['’-]?)?\p{Lu}[\p{L}\p{M}'’.\u00AD\u200B‐‑-]{0,40}`;
 const smallWord = [...nameParticles].map((word) => word.replace('.', String.raw`\.`)).join('|');
 const wordsOfName = `${nameWord}(?:[ /]{1,2}(?:${nameWord}|(?:${smallWord})(?= ))){0,8}`;
 const ahead = new RegExp(String.raw`[\s:,(–-]{0,4}((?:\p{Ll}{1,14}\s){0,2}?)(${wordsOfName})`, 'uy');
@@ -42,7 +44,7 @@ export function nameAfter(text: string, at: number, lexicon: Lexicon): Span | nu
   const match = ahead.exec(text);
   if (!match?.[2] || !skippable(match[1] ?? '', lexicon)) return null;
   const start = at + match[0].length - match[2].length;
-  const end = start + endOfName(match[2], lexicon);
+  const end = suffixEnd(text, start + endOfName(match[2], lexicon));
   return bareName(text, { start, end }, lexicon) ?? behindSmallTitle(text, end, lexicon);
 }
 
@@ -60,6 +62,11 @@ function skippable(words: string, lexicon: Lexicon): boolean {
 /** Given the offset of "moved", returns the span of the name that stands before it, not before `first`. */
 export function nameBefore(text: string, end: number, lexicon: Lexicon, first = 0): Span | null {
   const from = Math.max(first, end - reach);
+  const tail = /(?<=\p{L})(?:, ?| (?=\p{Ll}))([\p{L}.]{2,6})[\s,]{0,3}$/u.exec(text.slice(from, end));
+  if (tail?.[1] && isNameTail(tail[1])) {
+    const name = nameBefore(text, from + tail.index, lexicon, from);
+    return name && { start: name.start, end: text.indexOf(tail[1], from + tail.index) + tail[1].length };
+  }
   const match = behind.exec(text.slice(from, end));
   if (!match?.[1]) return null;
   const start = from + match.index + startOfName(match[1], lexicon);
@@ -118,8 +125,10 @@ export function bareName(text: string, span: Span, lexicon: Lexicon): Span | nul
     }),
   );
   const isSmallWord = ({ folded }: { folded: string }) => isSmall(folded, lexicon.language.general.functionWords);
+  const isTail = (word: Span): boolean => words.length > 1 && isNameTail(text.slice(word.start, word.end));
   while (words[0] && isTitle(words[0].folded, lexicon)) words.shift();
-  while (words.length && isTitle(words.at(-1)?.folded ?? '', lexicon)) words.pop();
+  for (let word = words.at(-1); word && isTitle(word.folded, lexicon) && !isTail(word); word = words.at(-1))
+    words.pop();
   const [first, last] = [words[0], words.at(-1)];
   if (!first || !last) return null;
   if (smallWords(lexicon).has(first.folded) && (words.length === 1 || words.slice(1).some(isSmallWord))) return null;
@@ -155,12 +164,23 @@ function officeBefore(printed: string, lexicon: Lexicon): number {
   return office !== '' && words.every((word) => isTitle(fold(word), lexicon)) ? office.length : 0;
 }
 
-/** Does a text look like one printed name: capitals, no digits, at most six words. */
+/** Does a text look like one printed name: capitals, no digits, at most ten words. */
 export function looksLikeName(text: string): boolean {
-  return entryPattern.test(text.trim());
+  const name = text
+    .trim()
+    .replace(/,? ((?:\p{Lu}\. )?[\p{L}.]{1,6})$/u, (tail, word: string) =>
+      isNameTail(word) || isNameTail(`${word}.`) ? '' : tail,
+    );
+  return entryPattern.test(name);
 }
 
 const entryPattern = new RegExp(
-  String.raw`^(?:(?:${smallWord})\s)?${nameWord}(?:[\s/]{1,2}(?:${nameWord}|${smallWord})){0,6}$`,
+  String.raw`^(?:(?:${smallWord})\s){0,2}${nameWord}(?:[\s/]{1,2}(?:${nameWord}|${smallWord})){0,9}$`,
   'u',
 );
+
+/** Extends a name that ends at an offset over ", Jr.", " jun." or ", P.". */
+function suffixEnd(text: string, at: number): number {
+  const word = /^ (\p{Ll}{2,3}\.)/u.exec(text.slice(at, at + 5));
+  return word?.[1] && isSuffix(word[1]) ? at + word[0].length : nameTailEnd(text, at);
+}

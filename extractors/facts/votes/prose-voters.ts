@@ -1,12 +1,15 @@
 // A sentence about a vote → the voters it names behind its words: in brackets, or behind "the abstention of".
 //
 //   nine votes for (Greens, Ek) and two against (Holm)        with the abstention of Ms. Holm and Mr. Ek
+
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import { fold } from '../../text/folding.ts';
 import { nearWords } from '../../text/near-words.ts';
+import { hasPhrase } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import { type NamedVote, votersIn } from './ballots.ts';
+import { voteBooks } from './books.ts';
 import { countedAs, numberOf, type VoteCounts } from './counts.ts';
 import { behindAddress, behindTitle, nameAfter } from './names.ts';
 import { leadsOf, optionsOf } from './options.ts';
@@ -84,6 +87,7 @@ function besideNumbers(
     const voters = votersIn(text, { start: end - (match[3]?.length ?? 0), end }, lexicon) ?? [];
     const [option] = options;
     if (!option || options.length > 1 || voters.length !== number?.value) return [];
+    if (hasPhrase(voteBooks(lexicon).spoken, match[3] ?? '')) return [];
     return voters.map((voter) => ({ ...voter, option }));
   });
 }

@@ -1,7 +1,10 @@
 // Text of a vote → roll calls and voters named in prose.
 //
 //   Roll call: Trustee Ek – yes, Trustee Holm – no.        … with Ms. Holm abstaining        (Ø) stemte imod.
+
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { fold } from '../../text/folding.ts';
+import { nameTailEnd } from '../../text/name-suffixes.ts';
 import { nearWords } from '../../text/near-words.ts';
 import { findPhrases, hasPhrase } from '../../text/phrase.ts';
 import { type Span, trimmed } from '../../text/span.ts';
@@ -9,6 +12,7 @@ import { type WordKeys, wordKeysWithin } from '../../text/word-keys.ts';
 import type { NamedVote, Tally } from './ballots.ts';
 import { voteBooks } from './books.ts';
 import { noCounts } from './counts.ts';
+import { isShortForm } from './list-entries.ts';
 import { bareName, behindTitle, looksLikeName, nameBefore } from './names.ts';
 import { optionsOf } from './options.ts';
 
@@ -130,7 +134,7 @@ function partyBehind(text: string, name: Span): string | null {
 /** What stands before a name; a bracket only where the sentence stands in it: "(Mr. Ek abstained.)", not "(Ø) stemte imod". */
 const borders = perLexicon(({ language }: Lexicon) => {
   const and = language.general.and.filter((word) => /\p{L}/u.test(word)).join('|');
-  return new RegExp(String.raw`(?:,|\s(?:${and})\s|^(?:\((?![^()]{0,90}\)))?|[.;:])`, 'gu');
+  return new RegExp(String.raw`(?:,|\s(?:${and})\s|\((?![^()]{0,90}\))|^|[.;:])`, 'gu');
 });
 
 /** The names at the end of a stretch of text: "Liste B", "(Ø)", "Holm og Ek". */
@@ -139,22 +143,29 @@ function namesEndingAt(text: string, span: Span, lexicon: Lexicon): Span[] {
   const parts = Array.from(text.slice(span.start, span.end).matchAll(borders(lexicon)));
   let end = span.end;
   for (const border of parts.toReversed()) {
-    const start = span.start + border.index + border[0].length;
-    const part = withoutBrackets(text, trimmed(text, { start, end }));
-    const name = looksLikeName(text.slice(part.start, part.end))
-      ? bareName(text, part, lexicon)
-      : nameInFront(text, part, lexicon, names.length);
-    if (!name) break;
-    names.unshift(name);
-    if (/[.;:]/u.test(border[0])) break;
-    end = span.start + border.index;
+    const at = span.start + border.index;
+    if (nameTailEnd(text, at) > at || (border[0] === '.' && isShortForm(text, at, lexicon))) continue;
+    const part = withoutBrackets(text, trimmed(text, { start: at + border[0].length, end }));
+    end = at;
+    if (part.end <= part.start && border[0] === ',') continue;
+    const isWhole = looksLikeName(text.slice(part.start, part.end));
+    const name = isWhole ? bareName(text, part, lexicon) : nameInFront(text, part, lexicon, names.length);
+    if (name) names.unshift(name);
+    if (!name || !isWhole || /[.;:(]/u.test(border[0])) break;
   }
   return names;
 }
 
-/** The last name of a longer stretch ("excepting Mr. Hou"): only as the first one read. */
+/** The name that ends a longer text ("carried 4-2 with Mr. Hou"). Before other names it must not be a mover: "by Ek". */
 function nameInFront(text: string, span: Span, lexicon: Lexicon, already: number): Span | null {
-  return already === 0 ? nameBefore(text, span.end, lexicon, span.start) : null;
+  const folded = fold(text.slice(span.start, span.end));
+  const { moverAfter, seconderAfter } = voteBooks(lexicon);
+  const mayVote =
+    /^\p{Ll}{2,5} \p{Lu}/u.test(text.slice(span.start, span.end)) ||
+    /\d/u.test(folded) ||
+    hasPhrase(voteBooks(lexicon).verdicts, folded);
+  if (already > 0 && (!mayVote || hasPhrase(moverAfter, folded) || hasPhrase(seconderAfter, folded))) return null;
+  return nameBefore(text, span.end, lexicon, span.start);
 }
 
 function withoutBrackets(text: string, span: Span): Span {

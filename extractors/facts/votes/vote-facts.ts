@@ -64,10 +64,7 @@ export function voteFactsIn(
   const books = voteBooks(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
   const { keys } = reading;
-  const told =
-    firstPhrase(books.results, inside, keys) ??
-    firstPhrase(books.beside, inside, keys) ??
-    verdictIn(inside, reading, lexicon);
+  const told = resultIn(inside, reading, lexicon);
   const numbers = countsIn(inside, sentence.start, lexicon, keys);
   const majority = firstPhrase(books.majorities, inside, keys);
   const listed = reading.tallies.flatMap((tally) => tally.ballots);
@@ -127,6 +124,18 @@ function votersOf(
 /** The head of a table of votes names no voters. */
 function isTally({ start, end }: Span, { tallies }: Reading): boolean {
   return tallies.some(({ span }) => span.start <= start && end <= span.end);
+}
+
+/** "… that the plan be approved" is the wording of a motion, not its result. */
+function resultIn(inside: string, reading: Reading, lexicon: Lexicon): PhraseMatch<VoteResult> | null {
+  const { results, beside, wordings } = voteBooks(lexicon);
+  const isResult = (match: Span | null): boolean =>
+    match !== null &&
+    !findPhrases(wordings, inside, reading.keys).some(
+      ({ start, end }) => start < match.end - 1 && match.end - 1 <= end,
+    );
+  const find = (matcher: typeof results) => findPhrases(matcher, inside, reading.keys).find(isResult);
+  return find(results) ?? find(beside) ?? [verdictIn(inside, reading, lexicon)].find(isResult) ?? null;
 }
 
 function verdictIn(inside: string, { verdicts, keys }: Reading, lexicon: Lexicon): PhraseMatch<VoteResult> | null {

@@ -1,4 +1,5 @@
 // What the paper tells of a vote → the vote of the record, with its result and whether numbers and names agree.
+
 import type { Ballot, Vote } from '../../../schemas/record.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { hasPhrase } from '../../text/phrase.ts';
@@ -7,6 +8,7 @@ import type { FactContext } from '../context.ts';
 import type { NamedVote } from './ballots.ts';
 import { voteBooks } from './books.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
+import { withThirdFigure } from './third-figure.ts';
 import type { VoteFacts } from './vote-facts.ts';
 
 export interface VoteFrame {
@@ -20,8 +22,13 @@ export interface VoteFrame {
 }
 
 /** Given what was found, returns the vote. Numbers that are not printed follow from listed names, else stay null. */
-export function voteOf(segmented: Segmented, facts: VoteFacts, frame: VoteFrame, context: FactContext): Vote {
+export function voteOf(segmented: Segmented, found: VoteFacts, frame: VoteFrame, context: FactContext): Vote {
   const { text } = segmented.layout;
+  const facts = {
+    ...found,
+    counts: withThirdFigure(found, segmented),
+    ballots: withInvertedNames(found.ballots, text, context),
+  };
   const fallen = (facts.result ?? frame.stated) === 'fail';
   const printed = facts.sided && fallen ? againstMatter(facts.counts) : facts.counts;
   const countable = facts.ballots.every((ballot) => isOneHead(ballot, text, context)) ? facts.ballots : [];
@@ -84,11 +91,30 @@ function merged(spans: readonly Span[]): Span[] {
   );
 }
 
+/** "Holm, Per", "Holm, P": two entries are one voter if together they name an attendee, and neither names another. */
+function withInvertedNames(ballots: readonly NamedVote[], text: string, { personId }: FactContext): NamedVote[] {
+  const out: NamedVote[] = [];
+  for (const ballot of ballots) {
+    const last = out.at(-1);
+    const name = { start: last?.name.start ?? ballot.name.start, end: ballot.name.end };
+    const words = /^([^\s,]{2,40}), ([^\s,]{1,40})$/u.exec(text.slice(name.start, name.end));
+    const person = words && personId(words[0]);
+    if (last && person && words.slice(1).every((word) => (personId(word) ?? person) === person))
+      out[out.length - 1] = { ...last, name };
+    else out.push(ballot);
+  }
+  return out;
+}
+
 function ballotOf(segmented: Segmented, vote: NamedVote, context: FactContext): Ballot {
   const name = sliceOf(segmented.layout.text, vote.name);
   const evidence = evidenceOf(segmented.layout, vote.name, 'ballot');
-  const person = context.personId(name);
-  const party = person !== null && vote.party === name ? null : vote.party;
+  const named = context.personId(name);
+  // "Holm (P.)", "Holm (Per)": the bracket distinguishes namesakes. A bare letter is a party.
+  const namesake =
+    named === null && /[.\p{Ll}]/u.test(vote.party ?? '') ? context.personId(`${vote.party} ${name}`) : null;
+  const person = named ?? namesake;
+  const party = namesake !== null || (person !== null && vote.party === name) ? null : vote.party;
   return { name, person, party, option: vote.option, basis: 'explicit', evidence };
 }
 
@@ -115,8 +141,8 @@ function outweighs({ yes, no }: VoteCounts, { sided, majority }: VoteFacts): boo
 
 /** Where no result is printed: what the numbers or a unanimous vote say. */
 function resultFrom(counts: VoteCounts, facts: VoteFacts): Vote['result'] {
-  if (facts.majority !== null) return 'pass';
   const [yes, no] = [counts.yes ?? 0, counts.no ?? 0];
+  if (facts.majority !== null && (yes === 0 || yes !== no)) return 'pass';
   if (yes > no) return 'pass';
   if (no > yes) return 'fail';
   return yes > 0 ? 'tied' : null;

@@ -1089,4 +1089,11 @@ export const attendance = {
     'adj.',
   ],
   postNominals: ['ph.d.', 'phd', 'm.v.', 'm.fl.', 'mfl.', 'm.fl', 'statsaut. revisor', 'r.'],
+  participated: [
+    '{names} (deltog|medvirkede|var til stede|var med|mødte) [i mødet] (under|i|ved|til) [behandling* af|drøftelse* af|gennemgang* af] (punktet|punktets|dagsordenspunktet|emnet|sagen|sagens|dette punkt|denne sag|(punkt*|pkt.|pkt|sag) #)',
+    '(under|ved|til|i) [behandling* af|drøftelse* af] (punktet|emnet|sagen|dette punkt|(punkt|pkt.) #) deltog {names}',
+  ],
+  participates: [
+    '{names} deltager [i mødet] (under|i|ved|til) [behandling* af|drøftelse* af] (punktet|punktets|emnet|sagen|sagens|dette punkt|(punkt*|pkt.|pkt) #)',
+  ],
 } as const satisfies AttendanceWords;

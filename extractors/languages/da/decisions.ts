@@ -34,6 +34,8 @@ export const decisions = {
     [
       'postponed',
       [
+        'sat på pause',
+        'lagt på is',
         '(behandle*|tages op|drøftes|afgøres|vedtages|fremlægges|findes|besluttes) … på en [ny] ekstraordinær generalforsamling',
         'indkalder … til en ekstraordinær generalforsamling, hvor',
         'ekstraordinær generalforsamling … skal* behandle',
@@ -43,6 +45,11 @@ export const decisions = {
     [
       'rejected',
       [
+        'skrinlagt',
+        'skrinlægges',
+        'droppet',
+        'droppes',
+        'opgives',
         '(bestyrelsen|udvalget|rådet|menighedsrådet|forsamlingen|generalforsamlingen|byrådet|vi|man) (afviste|afviser|afslog|afslår|afvist)',
         '(besluttet|besluttede|vedtaget|vedtog|beslutter) [at] ikke at',
       ],

@@ -113,6 +113,7 @@ export const votes = {
     ['voice', ['akklamation']],
   ],
   counts: [
+    '(vedtaget|godkendt|forkastet|nedstemt|afstemning) [med|:] [\\(]{tally}',
     'for [*] [*] stemte[:] {yes}',
     'for [*] [*] stemte … \\({yes}\\)',
     '(imod|mod) [*] [*] stemte … \\({no}\\)',
@@ -233,5 +234,11 @@ export const votes = {
     'stemme',
     'stemmer',
   ],
-  consent: [],
+  consent: [
+    'en bloc',
+    'under (et|ét)',
+    'samlet afstemning',
+    '(godkendt|vedtaget|behandlet) samlet',
+    'samlet (godkendt|vedtaget)',
+  ],
 } as const satisfies VoteWords;

@@ -1254,4 +1254,12 @@ export const attendance = {
     'm.sc.',
     'b.sc.',
   ],
+  participated: [
+    '{names} (nahm|nahmen|war|waren) (an|zu|bei) (diesem (punkt|top|tagesordnungspunkt)|(top|punkt) #) (teil|anwesend)',
+    '(zu|an|bei) diesem (punkt|top|tagesordnungspunkt) (nahm|nahmen|war|waren) {names} (teil|anwesend)',
+  ],
+  participates: [
+    '{names} (nimmt|nehmen|ist|sind) (an|zu|bei) diesem (punkt|top|tagesordnungspunkt) (teil|anwesend)',
+    '(zu|an|bei) diesem (punkt|top|tagesordnungspunkt) (nimmt|nehmen|ist|sind) {names} (teil|anwesend)',
+  ],
 } as const satisfies AttendanceWords;

@@ -23,6 +23,8 @@ export const decisions = {
     [
       'rejected',
       [
+        'fallen gelassen',
+        'fallengelassen',
         'abgewiesen',
         'abgelehnt',
         'lehnt … ab',
@@ -94,6 +96,7 @@ export const decisions = {
     [
       'postponed',
       [
+        'auf eis gelegt',
         '(auf|in) (einer|der) außerordentlichen (*versammlung|sitzung) (behandelt|beraten|entschieden|beschlossen)',
         'vertagt',
         'vertagung',

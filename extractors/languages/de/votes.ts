@@ -219,6 +219,8 @@ export const votes = {
     ['consent', ['stillschweigend']],
   ],
   counts: [
+    '(angenommen|beschlossen|abgelehnt|abstimmung*) [mit|:] [\\(]{tally}',
+    'mit {tally} stimmen',
     'stimmen {yes} [mitglieder|personen|anwesende] dafür[,|und] {no} dagegen [[,|und] {abstain} (enthalten|enthielten) sich]',
 
     '{yes} stimme[n] (dafür|pro|für (den|die|das) *) [,|;|und|bei] {no} (gegenstimme[n]|stimme[n] (dagegen|contra|kontra)) [[,|;|und|bei] {abstain} (enthaltung*|stimmenthaltung*)]',
@@ -408,5 +410,11 @@ export const votes = {
     'stimme',
     'stimmen',
   ],
-  consent: [],
+  consent: [
+    'en bloc',
+    'im block',
+    'blockabstimmung',
+    'sammelabstimmung',
+    'gemeinsam (abgestimmt|beschlossen|angenommen)',
+  ],
 } as const satisfies VoteWords;

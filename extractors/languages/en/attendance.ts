@@ -1323,4 +1323,9 @@ export const attendance = {
     'kcb',
     'cb',
   ],
+  participated: [
+    '{names} (attended|joined|was present|were present|was in attendance|were in attendance|took part|participated) [the meeting] (for|during|in|under) [the] [discussion of|consideration of] (this [agenda] (item|matter)|the item|[agenda] (item|items) #)',
+    '(present|in attendance|attending) for this item (was|were|:) {names}',
+  ],
+  participates: ['{names} (attends|attend|will attend) for this item'],
 } as const satisfies AttendanceWords;

@@ -15,6 +15,10 @@ export const decisions = {
     [
       'rejected',
       [
+        'turned down',
+        'thrown out',
+        '(idea|plan|proposal|project|scheme) was (dropped|abandoned)',
+        'not to proceed',
         'failed to (get|obtain|reach|secure) (a|the) [required|necessary|*] majority',
         '(motion|amendment|proposal|resolution) … (lost|failed|defeated|rejected|not carried)',
         'not (approved|adopted|carried|accepted|granted|supported|agreed|passed)',
@@ -95,6 +99,11 @@ export const decisions = {
     [
       'postponed',
       [
+        'shelved',
+        'put on hold',
+        'parked',
+        'left (over|until)',
+        'put off',
         '(considered|discussed|decided|voted on|dealt with) at (an|a) (extraordinary|special|separate) [general|members] meeting',
         'postpone',
         'postponed',

@@ -371,6 +371,7 @@ export const votes = {
     ['consent', ['unanimous consent', 'by consent', 'consent vote']],
   ],
   counts: [
+    '(carried|carries|passed|passes|failed|fails|lost|defeated|vote) [unanimously] \\({tally}',
     '{yes} (yea|yeas|aye|ayes) [,|;|and|to] {no} (nay|nays|no|noes) [[,|;|and] {abstain} abst*]',
     '(motion|resolution|amendment|vote|bylaw|ordinance) (carried|passed|failed|was defeated|lost|defeated) {yes} (to|-) {no}',
     '(carried|carries|passed|passes|approved|adopted|agreed|failed|fails|lost|defeated|accepted|granted|denied|vote|voted|vote:|seconded|unanimously) [by|with|on] [a|the] [roll call|voice|recorded|unanimous] [vote of|vote|of] [-|,|:] {tally}',
@@ -435,6 +436,7 @@ export const votes = {
     [
       'yes',
       [
+        '(for|in favour of|in favor of) the (motion|amendment|proposal|resolution|recommendation|recommendations)',
         'ayes',
         'aye',
         'yeas',
@@ -460,6 +462,7 @@ export const votes = {
     [
       'no',
       [
+        'against the (motion|amendment|proposal|resolution|recommendation|recommendations)',
         'nays',
         'nayes',
         'nay',
@@ -564,5 +567,15 @@ export const votes = {
     'vote',
     'votes',
   ],
-  consent: ['consent (calendar|agenda|items)', 'consent'],
+  consent: [
+    'en bloc',
+    'en masse',
+    'omnibus',
+    '(in one|by one|single) (motion|vote)',
+    'as a (block|group)',
+    '(approve|adopt|approval of) [agenda] items',
+    'items … (be|were) [all] (approved|adopted)',
+    'consent (calendar|agenda|items)',
+    'consent',
+  ],
 } as const satisfies VoteWords;

@@ -969,4 +969,8 @@ export const attendance = {
     'd~.',
   ],
   postNominals: ['phd', 'msc', 'mba', 'cpa'],
+  participated: [
+    '{names} (asistió|asistieron|participó|participaron|estuvo presente) (a|en|para|durante) (este (punto|asunto)|el punto #)',
+  ],
+  participates: ['{names} (asiste|asisten|participa|participan) (a|en|para) este (punto|asunto)'],
 } as const satisfies AttendanceWords;

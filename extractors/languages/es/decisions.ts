@@ -17,6 +17,7 @@ export const decisions = {
     [
       'rejected',
       [
+        'se (descarta|descartó)',
         'no (obtuvo|obtiene|alcanza|alcanzó) la mayoría',
         '(rechazad*|rechaza|rechazan|rechazó|rechazar|rechazaron|rechazándose)',
         '(desestimad*|desestima|desestimar|desestimó)',
@@ -56,6 +57,7 @@ export const decisions = {
     [
       'postponed',
       [
+        '(queda|quedó) aparcad*',
         'se (tratará|debatirá|decidirá|votará) … en [una] (junta|asamblea) [general] extraordinaria',
         '(queda|quede|dejar|deja|quedan|dejado|quedando) sobre la mesa',
         'sobre la mesa',
@@ -107,6 +109,7 @@ export const decisions = {
     [
       'adopted',
       [
+        'no (tiene|tienen|formula|formulan) (objeciones|objeción|reparos)',
         'aprueb*',
         'aprob*',
         'ratific*',

@@ -122,6 +122,7 @@ export const votes = {
     ['written', ['por escrito', 'voto por correo']],
   ],
   counts: [
+    '(aprobad*|rechazad*|votación) (por|:) {tally}',
     '{yes} (síes|sí|votos sí) [,|y|;] {no} (noes|no|votos no) [[,|y|;] {abstain} abst*]',
     `{yes} ${voices} (a favor|favorables|afirmativos|sí) [*|de los *|del *|de *] [*] [*] [,|y|;] {no} [${voices}] (en contra|negativos|contrarios|no) [[,|y|;] {abstain} abst*]`,
     `{yes} ${voices} (a favor|favorables|favorable|afirmativos)`,
@@ -249,5 +250,5 @@ export const votes = {
     'voto',
     'votos',
   ],
-  consent: ['en bloque', 'votación conjunta'],
+  consent: ['conjuntamente', 'en bloque', 'votación conjunta'],
 } as const satisfies VoteWords;

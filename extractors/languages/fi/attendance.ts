@@ -783,4 +783,9 @@ export const attendance = {
   ],
   honorifics: ['herra', 'rouva', 'neiti', 'tri', 'prof.', 'professori', 'ylil.'],
   postNominals: ['ym.', 'vt.', 'vs.', 'va.', 'dipl.ins.', 'htm', 'kht', 'jhtt', 'fm', 'ktm', 'di'],
+  participated: [
+    '{names} (oli|olivat) [läsnä|paikalla] [asiantuntijana] [läsnä] tämän (asian|pykälän|kohdan) [käsittelyn] (ajan|aikana)',
+    '{names} (osallistui|osallistuivat) [tämän] (asian|pykälän|kohdan) käsittelyyn',
+  ],
+  participates: ['{names} (osallistuu|osallistuvat) [tämän] (asian|pykälän|kohdan) käsittelyyn'],
 } as const satisfies AttendanceWords;

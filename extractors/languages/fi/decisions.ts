@@ -27,6 +27,7 @@ export const decisions = {
     [
       'rejected',
       [
+        'luovuttiin',
         'ei saanut (enemmistöä|kannatusta)',
         '(päätti|päättää|päätettiin|päätetään) (olla|jättää) (myöntämättä|hyväksymättä|hankkimatta|ottamatta|lähtemättä|osallistumatta)',
         'ei (myönnä|hyväksy|anna|puolla|myönnetä|hyväksytä)',
@@ -96,6 +97,7 @@ export const decisions = {
     [
       'postponed',
       [
+        'pantiin jäihin',
         '(käsitellään|päätetään|ratkaistaan) … ylimääräisessä (*kokouksessa|kokouksessa)',
         'pöydälle',
         'pöydätty',

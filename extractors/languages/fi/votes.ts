@@ -232,5 +232,5 @@ export const votes = {
     'ääni',
     'ääntä',
   ],
-  consent: [],
+  consent: ['yhdellä (päätöksellä|kertaa)', 'yhtenä kokonaisuutena'],
 } as const satisfies VoteWords;

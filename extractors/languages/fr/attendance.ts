@@ -1102,4 +1102,12 @@ export const attendance = {
     'ms',
   ],
   postNominals: ['ing.', 'avocat', 'avocate', 'phd', 'md', 'cpa', 'm.d.', 'ph.d.'],
+  participated: [
+    "{names} (a|ont) (participé|assisté) (à [l'examen de|la discussion de] ce point|au point #)",
+    '{names} (était|étaient) présent* pour (ce point|le point #)',
+  ],
+  participates: [
+    "{names} (participe|participent|assiste|assistent) à [l'examen de] ce point",
+    '{names} (est|sont) présent* pour ce point',
+  ],
 } as const satisfies AttendanceWords;

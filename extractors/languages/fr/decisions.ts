@@ -24,6 +24,7 @@ export const decisions = {
     [
       'rejected',
       [
+        'est abandonné*',
         "n'(obtient|a pas obtenu|obtenant) [pas] la majorité",
         '(rejeté|rejetée|rejetés|rejetées|rejette|rejettent|rejeter|rejete|repoussé|repoussée)',
         '(refuse|refusent|refusé|refusée|refusés|refusées|refuser)',
@@ -59,6 +60,7 @@ export const decisions = {
     [
       'postponed',
       [
+        '(mis|mise) en suspens',
         "(traité*|examiné*|tranché*|décidé*) … (lors d'une|en|par une) assemblée [générale] extraordinaire",
         '(retiré|retirée|retirés|retirées) … … … (prochain|prochaine|ultérieur|ultérieure) (conseil|séance|réunion|assemblée|date)',
       ],
@@ -137,6 +139,7 @@ export const decisions = {
     [
       'adopted',
       [
+        "pas d'objection*",
         'adopt*',
         'approuv*',
         'aprouve',

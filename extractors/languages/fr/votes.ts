@@ -181,6 +181,7 @@ export const votes = {
     ['consent', ['consentement unanime']],
   ],
   counts: [
+    '(adopté*|rejeté*|vote) (par|:) {tally}',
     `{yes} [${voices}] pour [,|;|/|et|-|:|.] {no} [${voices}] contre [[,|;|/|et|-|.] {abstain} abst*]`,
     `{no} [${voices}] contre[,] [et|/|;|-|.] {abstain} abst*[,] [et|/|;|-|.] {yes} [${voices}] pour`,
     `{no} [${voices}] contre [,|et|/|;|-] [{abstain} abst*] [,|et|/|;|-] {yes} [${voices}] pour`,
@@ -391,5 +392,5 @@ export const votes = {
     'suffrage',
     'suffrages',
   ],
-  consent: ['en bloc', 'vote groupé', 'points sans débat', 'liste a'],
+  consent: ['vote unique', 'en bloc', 'vote groupé', 'points sans débat', 'liste a'],
 } as const satisfies VoteWords;

@@ -1075,4 +1075,14 @@ export const attendance = {
     'emba',
     'mmc',
   ],
+  participated: [
+    '{names} (was|waren) (bij|voor) dit (punt|agendapunt) aanwezig',
+    '{names} (was|waren) aanwezig (bij|voor) (dit (punt|agendapunt)|(punt|agendapunt) #)',
+    '(bij|voor) dit (punt|agendapunt) (was|waren) {names} aanwezig',
+  ],
+  participates: [
+    '{names} (is|zijn) (bij|voor) dit (punt|agendapunt) aanwezig',
+    '{names} (is|zijn) aanwezig (bij|voor) dit (punt|agendapunt)',
+    '(bij|voor) dit (punt|agendapunt) (is|zijn) {names} aanwezig',
+  ],
 } as const satisfies AttendanceWords;

@@ -19,6 +19,8 @@ export const decisions = {
     [
       'rejected',
       [
+        'van de baan',
+        'afgeblazen',
         'geweigerd',
 
         '(verworpen|verwerpt|verwerpen|verwierp)',
@@ -69,6 +71,7 @@ export const decisions = {
     [
       'postponed',
       [
+        'in de ijskast',
         '(behandeld|besproken|beslist|besloten) … (in|op|tijdens) een (extra|buitengewone) (alv|ledenvergadering|*vergadering)',
         '(aangehouden|aan te houden|houdt … aan|houden … aan)',
         '(verdaagd|verdagen|uitgesteld|uit te stellen|uitstel|doorgeschoven|door te schuiven|opgeschort|verschoven)',

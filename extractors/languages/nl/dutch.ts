@@ -1,4 +1,5 @@
 // Dutch, put together from its files.
+
 import type { Language } from '../language.ts';
 import { attachments } from './attachments.ts';
 import { attendance } from './attendance.ts';
@@ -8,6 +9,7 @@ import { handling } from './handling.ts';
 import { historical } from './historical.ts';
 import { items } from './items.ts';
 import { meeting } from './meeting.ts';
+import { results } from './results.ts';
 import { sections } from './sections.ts';
 import { votes } from './votes.ts';
 
@@ -21,6 +23,7 @@ export const dutch: Language = {
   sections,
   decisions,
   votes,
+  results,
   attachments,
   handling,
   historical,

@@ -168,6 +168,8 @@ export const votes = {
     ['voice', ['acclamatie']],
   ],
   counts: [
+    '(aangenomen|verworpen|stemming) [met|:] [\\(]{tally}',
+    'met {tally} stemmen',
     `{yes} [${voices}] vóór [,|;|en|-|/|bij] {no} [${voices}] tegen [[,|;|en|-|/|bij] {abstain} (onthouding*|blanco*)]`,
     `{no} [${voices}] tegen [,|en|;|-] {yes} [${voices}] vóór`,
     `met {yes} tegen {no} ${voices}`,
@@ -330,5 +332,5 @@ export const votes = {
     'stem',
     'stemmen',
   ],
-  consent: ['hamerstuk', 'hamerstukken', 'als hamerstuk*'],
+  consent: ['en bloc', 'in één stemming', 'hamerstuk', 'hamerstukken', 'als hamerstuk*'],
 } as const satisfies VoteWords;

@@ -1168,4 +1168,9 @@ export const attendance = {
   ],
   honorifics: ['hr', 'hr.', 'fru', 'frk', 'frk.', 'dr', 'dr.', 'prof.', 'professor', 'herr'],
   postNominals: ['ph.d.', 'phd', 'm.fl.', 'mfl.', 'm.fl', 'mfl', 'statsaut. revisor', 'mba'],
+  participated: [
+    '{names} (deltok|møtte|var til stede) (under|i|ved|på) [behandling* av] (saken|saka|sakens|punktet|denne saken|dette punktet|(sak|sakene|punkt) #)',
+    'under (saken|denne saken|punktet) (deltok|møtte) {names}',
+  ],
+  participates: ['{names} (deltar|møter) (under|i) [behandling* av] (saken|punktet|denne saken)'],
 } as const satisfies AttendanceWords;

@@ -24,6 +24,7 @@ export const decisions = {
     [
       'postponed',
       [
+        'lagt på is',
         '(behandles|tas opp|drøftes|diskuteres|avgjøres|vedtas) … (ekstraordinært årsmøte|ekstraordinær generalforsamling|en annen gang)',
         '(utsettelsesforslaget|forslaget om utsettelse|utsetjingsframlegget) … (vedtatt|vedteke|vedtas)',
       ],
@@ -41,6 +42,9 @@ export const decisions = {
     [
       'rejected',
       [
+        'skrinlagt',
+        'skrinlegges',
+        'droppes',
         '(vedtatt|vedtok|bestemt|besluttet|vedtar|vedteke) [at|å] (ikke|ikkje) [å]',
         '(ønsker|ønsket|ønskjer) (ikke|ikkje) å',
         'falt',

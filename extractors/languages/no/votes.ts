@@ -232,6 +232,7 @@ export const votes = {
     ['voice', ['akklamasjon']],
   ],
   counts: [
+    '(vedtatt|godkjent|forkastet|falt|votering) [med|:] [stemmene] [\\(]{tally}',
     '{won} (mot|imot|i mot) {lost} (stemme|stemmer|røyst|røyster)',
     'for [*] [*] (stemte|røysta) {yes}',
     '(mot|imot) [*] [*] (stemte|røysta) {no}',
@@ -373,5 +374,5 @@ export const votes = {
     'røyst',
     'røyster',
   ],
-  consent: [],
+  consent: ['en bloc', 'under ett', 'samlet votering', '(godkjent|vedtatt|behandlet) samlet'],
 } as const satisfies VoteWords;

@@ -902,4 +902,8 @@ export const attendance = {
     'irmão',
   ],
   postNominals: ['phd', 'msc'],
+  participated: [
+    '{names} (participou|participaram|esteve presente|estiveram presentes) (neste ponto|deste ponto|na discussão deste ponto|no ponto #)',
+  ],
+  participates: ['{names} (participa|participam) (neste|deste) ponto'],
 } as const satisfies AttendanceWords;

@@ -17,6 +17,7 @@ export const decisions = {
     [
       'rejected',
       [
+        'foi (descartad*|abandonad*)',
         'não (obteve|obtém|alcançou) [a] maioria',
         '(reprovad*|reprovou|reprovar)',
         '(rejeitad*|rejeitou|rejeitar|rejeitaram)',
@@ -62,6 +63,7 @@ export const decisions = {
     [
       'postponed',
       [
+        'ficou em suspenso',
         '(tratad*|decidid*|discutid*|votad*|apreciad*) … em assembleia [geral] extraordinária',
         '(adiado|adiada|adiar|adiou|adiados|adiamento|adiadas|protelar|diferir)',
         '(para|em|numa|na) (próxima|uma próxima|posterior|ulterior) (reunião|sessão|assembleia)',
@@ -114,6 +116,7 @@ export const decisions = {
     [
       'adopted',
       [
+        'não (tem|têm|teve) (objeções|objecções)',
         'aprov*',
         'ratific*',
         'homolog*',

@@ -108,6 +108,7 @@ export const votes = {
     ['written', ['por escrito', 'voto por correspondência', 'por correspondência']],
   ],
   counts: [
+    '(aprovad*|rejeitad*|votação) (por|:) {tally}',
     '(por|com) {yes} votos (a|contra) {no}',
     '(a abstenção|abstenção) de {abstain} (vereador*|membro*|deputad*|eleito*|conselheir*|associad*|sócio*)',
     `{yes} ${voices} (a favor|favoráveis|sim) [*|do *|da *|dos *] [*] [,|e|;] {no} ${voices} (contra|não) [[,|e|;] {abstain} abst*]`,
@@ -232,5 +233,5 @@ export const votes = {
     'voto',
     'votos',
   ],
-  consent: ['em bloco', 'votação em bloco', 'em conjunto'],
+  consent: ['conjuntamente', 'em bloco', 'votação em bloco', 'em conjunto'],
 } as const satisfies VoteWords;

@@ -1083,4 +1083,9 @@ export const attendance = {
   ],
   honorifics: ['herr', 'fru', 'fröken', 'dr', 'dr.', 'prof.', 'professor'],
   postNominals: ['m.fl.', 'm.fl', 'mfl', 'mfl.', 'fil.dr', 'jur.kand.', 'phd', 'ph.d.', 'auktoriserad revisor'],
+  participated: [
+    '{names} (deltog|närvarade|medverkade|var närvarande) (under|i|vid|på) [behandlingen av] (ärendet|ärendets|punkten|denna punkt|detta ärende|(punkt|§) #)',
+    'under (punkten|denna punkt|ärendet) (deltog|närvarade) {names}',
+  ],
+  participates: ['{names} (deltar|närvarar|medverkar) (under|i|vid) (ärendet|punkten|denna punkt|detta ärende)'],
 } as const satisfies AttendanceWords;

@@ -44,6 +44,8 @@ export const decisions = {
     [
       'rejected',
       [
+        'skrotas',
+        'skrinlades',
         '(fick|får) (inte|ej) [tillräcklig] majoritet',
         '(röstade|röstar) (ned|ner|nej)',
         '(röstades|röstas) (ned|ner)',
@@ -115,6 +117,7 @@ export const decisions = {
     [
       'postponed',
       [
+        'lades på is',
         '(behandlas|tas upp|avgörs|beslutas|diskuteras) … (på|vid) en extra (stämma|föreningsstämma|*stämma)',
         'återupptas',
         '(utgår|utgick|lyfts|lyftes) … och tas upp (på|vid|till)',

@@ -146,6 +146,7 @@ export const votes = {
     ['voice', ['acklamation', 'ja-rop']],
   ],
   counts: [
+    '(rösterna|röstsiffrorna|röstetalen) {tally}',
     '{yes} ja-röster [,|och|mot] {no} nej-röster[,] [[och|samt] {abstain} (avstår*|avstående|avstod|som avstår|nedlagda|blanka|ledam*)]',
     '{yes} ja-röster mot {no} [nej-röster]',
     '{yes} ja [,|och|mot] {no} nej [[,|och] {abstain} (avstår|avstod|blanka|tom*)]',
@@ -258,5 +259,5 @@ export const votes = {
     'röst',
     'röster',
   ],
-  consent: [],
+  consent: ['i klump', 'en bloc', 'i ett sammanhang', 'i ett beslut'],
 } as const satisfies VoteWords;

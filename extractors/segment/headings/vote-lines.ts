@@ -50,6 +50,8 @@ export function votesAsHeadings(folded: string, lexicon: Lexicon, candidates: re
     }
     if (listsVoters(bare, options)) return true;
     if (bare.length > longest) return false;
+    const counted = /^(.{2,50}?)\s?\(\d{1,3}\)$/u.exec(bare)?.[1];
+    if (counted && wholeIn(options, counted) !== null) return true;
     if (wholeIn(options, bare) !== null && /^\s?:?\s?\d{1,4}(?!\d)/u.test(folded.slice(title.end, title.end + 8)))
       return true;
     const plain = runIn && !style.caps && !style.bold && !style.underlined;

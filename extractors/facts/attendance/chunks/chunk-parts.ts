@@ -1,7 +1,9 @@
 // Splits a list chunk into people, titles, words for none and other text.
 //
 //   Cllrs Holm, Ek and              two people, and more to come
+
 import type { Lexicon } from '../../../languages/lexicon.ts';
+import { withoutUnparsed } from '../../../text/name-gaps.ts';
 import type { ListPart, NameSpan } from '../../../text/names.ts';
 import { sliceOf } from '../../../text/span.ts';
 import { affiliatedIn } from '../lists/affiliations.ts';
@@ -24,7 +26,7 @@ export interface ListText {
 export function partsOf({ text, lexicon, affiliated, inverted }: ListText, chunk: Chunk): readonly ListPart[] {
   if (inverted.has(chunk)) return invertedPart(text, chunk, lexicon);
   if (affiliated.has(chunk)) return affiliatedIn(text, chunk, lexicon);
-  const parts = entriesIn(text, chunk.zone, chunk.value, lexicon);
+  const parts = withoutUnparsed(text, entriesIn(text, chunk.zone, chunk.value, lexicon));
   const others = parts.flatMap((part) => (part.kind === 'other' ? [sliceOf(text, part.span)] : []));
   const small = others.every((other) => other.split(' ').length <= 2);
   return small && others.length <= peopleOf(parts).length * t.brokenWordShare

@@ -22,6 +22,8 @@ export interface Chunk {
   readonly office?: Span | null;
   /** A column header row follows this label, so the other cells of a row describe its person. */
   readonly headed?: boolean;
+  /** An entry between two names that does not parse; the list continues after it. */
+  readonly unparsed?: boolean;
   readonly page: number;
   /** Points: left and right edge and baseline of the chunk's first line. */
   readonly left: number;

@@ -11,7 +11,9 @@ export function entriesIn(text: string, zone: ZoneBlock, value: Span, lexicon: L
   const entries = wrappedEntries(text, linesOf(zone.block.lines, value)).map((entry) =>
     listParts(text, entry, lexicon),
   );
-  const apart = entries.length > 1 && entries.every(isOnePerson);
+  const failed = entries.filter((parts) => !isOnePerson(parts));
+  const isColumn = entries.length > 3 * failed.length && failed.every((parts) => parts.length === 1);
+  const apart = entries.length > 1 && isColumn;
   return apart ? entries.flat() : sentenceParts(text, value, lexicon);
 }
 

@@ -84,3 +84,15 @@ function officeRoleInfo(office: Office): RoleInfo {
   if (office === 'presiding') return { role: 'member', explicit: true, presiding: true };
   return { role: office, explicit: true, presiding: false };
 }
+
+/** "A. Ida Holm", "B. Per Ek", "C. Eva Lund": consecutive letters before full names are not initials. */
+export function withoutLetters(entries: readonly ListEntry[]): readonly ListEntry[] {
+  const isLettered = entries.every(
+    ({ person: { name } }, i) => name.charCodeAt(0) - i === 'A'.charCodeAt(0) && /^\p{Lu}\. \S{2,40} \S/u.test(name),
+  );
+  if (entries.length < 2 || !isLettered) return entries;
+  return entries.map((entry) => ({
+    ...entry,
+    person: { ...entry.person, name: entry.person.name.slice('A. '.length) },
+  }));
+}

@@ -36,7 +36,7 @@ import {
   spreadCells,
 } from './list-geometry.ts';
 import { groupsOfLists } from './list-groups.ts';
-import { type ListEntry, listMentions } from './list-mentions.ts';
+import { type ListEntry, listMentions, withoutLetters } from './list-mentions.ts';
 import { entryAbove } from './notes-below.ts';
 import { remarksIn, statusWith } from './remarks.ts';
 import { joinLines, splitNameAt } from './split-names.ts';
@@ -67,7 +67,7 @@ export function listedPeople(chunks: readonly Chunk[], segmented: Segmented, fir
   }
   for (const list of parser.lists) spreadCells(list);
   const mentions = parser.lists.flatMap((list) =>
-    list.entries.flatMap((entry) => listMentions(entry, list, text, lexicon)),
+    withoutLetters(list.entries).flatMap((entry) => listMentions(entry, list, text, lexicon)),
   );
   return { mentions, spans: parser.spans };
 }
@@ -177,7 +177,7 @@ function continueList(parser: ParserState, chunk: Chunk): void {
       isNextEntry(candidate, chunk, parser.before) || (isOnNextLine(candidate, chunk) && areNames(parser, chunk)),
   );
   if (list && fill(parser, list, chunk, false)) return;
-  if (list && isGroupWithoutNames(parser, list, chunk)) {
+  if (list && (chunk.unparsed || isGroupWithoutNames(parser, list, chunk))) {
     [list.entryLeft, list.page, list.baseline] = [chunk.left, chunk.page, chunk.baseline];
     return;
   }

@@ -13,14 +13,21 @@ export interface NameKey {
   readonly initials: string | null;
   /** The printed name is nothing but initials. */
   readonly bare: boolean;
+  /** Distinguishes namesakes: the first letter of "Jr." or "sen.", or a Roman numeral. */
+  readonly suffix: string | null;
 }
 
 /** The comparison key of a name without titles. */
 export function nameKey(name: string, initials: string | null = null): NameKey {
-  const tokens = plain(name)
-    .split(/[\s.,]+/u)
-    .filter((token) => token !== '' && !nameParticles.has(token) && !nameSuffixes.has(token));
-  return { tokens, initials: initials?.toLowerCase() ?? null, bare: /^\p{Lu}{2,4}$/u.test(name) };
+  const words = name.split(/[\s.,]+/u).filter((word) => word !== '');
+  const last = plain(words.at(-1) ?? '');
+  const isSuffix = words.length > 1 && nameSuffixes.has(last);
+  const suffix = isSuffix ? last.replace(/^([js])\p{L}{1,5}$/u, '$1') : null;
+  const tokens = (isSuffix ? words.slice(0, -1) : words)
+    .filter((word) => /^\p{Lu}$/u.test(word) || !nameParticles.has(plain(word)))
+    .map(plain)
+    .filter((token) => token !== '');
+  return { tokens, suffix, initials: initials?.toLowerCase() ?? null, bare: /^\p{Lu}{2,4}$/u.test(name) };
 }
 
 /** Lowercases and removes diacritics, hyphens and apostrophes, which vary between spellings. */
@@ -34,6 +41,17 @@ export function plain(text: string): string {
 
 /** The similarity rank of two names. */
 export function similarity(one: NameKey, other: NameKey): number {
+  const rank = rankOf(one, other);
+  if (rank === fits.not || (one.suffix && other.suffix && one.suffix !== other.suffix)) return fits.not;
+  const sameSuffix = one.suffix === other.suffix && (one.suffix !== null || rank === fits.same);
+  const sameSurname = one.tokens.at(-1) === other.tokens.at(-1);
+  return rank + tieBreak * (Number(sameSuffix) + Number(sameSurname));
+}
+
+/** Added for an equal suffix or an exactly equal surname ("Hansen" beside "Hanson"); too small to change the rank. */
+const tieBreak = 0.25;
+
+function rankOf(one: NameKey, other: NameKey): number {
   if (one.bare !== other.bare) return one.bare ? initialsFit(one, other) : initialsFit(other, one);
   const [few, many] =
     one.tokens.length <= other.tokens.length ? [one.tokens, other.tokens] : [other.tokens, one.tokens];
@@ -41,7 +59,13 @@ export function similarity(one: NameKey, other: NameKey): number {
   if (few.length === 1) return oneWordFit(few[0] ?? '', many);
   const all = few.every((token) => many.some((candidate) => alike(token, candidate)));
   if (all) return few.length === many.length ? fits.same : fits.some;
-  return initialedFit(few, many) ? fits.initials : fits.not;
+  return initialedFit(initialsFirst(few), initialsFirst(many)) ? fits.initials : fits.not;
+}
+
+/** "Holm, J. O." in the order "J. O. Holm". */
+function initialsFirst(tokens: readonly string[]): readonly string[] {
+  const end = tokens.findLastIndex(({ length }) => length > 1) + 1;
+  return [...tokens.slice(end), ...tokens.slice(0, end)];
 }
 
 function oneWordFit(word: string, many: readonly string[]): number {

@@ -1,8 +1,10 @@
 // Finds names at the end of running text.
 //
 //   Bestyrelsen foreslog Anna Holm (AH)      → Anna Holm
+
 import { nameParticles } from '../../../languages/attendance-words.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
+import { withoutUnparsed } from '../../../text/name-gaps.ts';
 import { type ListPart, listParts, type NameSpan } from '../../../text/names.ts';
 import type { Span } from '../../../text/span.ts';
 
@@ -20,7 +22,7 @@ export function personAtEnd(text: string, span: Span, lexicon: Lexicon): NameSpa
  * are not a list.
  */
 export function peopleBeside(text: string, span: Span, side: 'left' | 'right' | 'both', lexicon: Lexicon): NameSpan[] {
-  const parts = listParts(text, span, lexicon);
+  const parts = withoutUnparsed(text, listParts(text, span, lexicon));
   const isText = (part: ListPart) => part.kind === 'other';
   const first = parts.findIndex(isText);
   if (side === 'both' && first >= 0) return [];

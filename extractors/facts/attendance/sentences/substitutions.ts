@@ -66,6 +66,7 @@ function pairsIn(sentence: Span, block: Span, segmented: Segmented): Pair[] {
     for (const match of pattern.between.places(keys.folded, keys)) {
       const start = sentence.start + match.start;
       const at = { start, end: start + match.end - match.start };
+      if (/^\p{L}-\s?\p{L}/u.test(folded.slice(start - 1, start + 3))) continue; // a hyphenated name, not a dash
       if ([...found.keys()].some((start) => Math.abs(start - at.start) < 12)) continue;
       const pair = pairAt(pattern, at, { sentence, block }, layout.text, lexicon);
       if (pair) found.set(at.start, pair);

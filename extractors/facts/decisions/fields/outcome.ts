@@ -6,11 +6,12 @@
 import type { Outcome } from '../../../languages/decision-words.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases, hasPhrase, type PhraseMatch } from '../../../text/phrase.ts';
+import { findPhrases, hasPhrase, openingOf, type PhraseMatch } from '../../../text/phrase.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
 import { wordKeys } from '../../../text/word-keys.ts';
 import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
+import { resultMatchers } from '../statements/rulings.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
 export interface FoundOutcome {
@@ -74,8 +75,11 @@ function outcomeOfSentence(folded: string, sentence: Span, lexicon: Lexicon): Fo
   const inside = folded.slice(sentence.start, sentence.end);
   const keys = wordKeys(inside);
   const dissent = findPhrases(matchers.dissent, inside, keys);
+  const negations = findPhrases(resultMatchers(lexicon).negations, inside, keys);
   const matches = findPhrases(matchers.outcomes, inside, keys).filter(
-    (match) => !dissent.some((exclusion) => overlaps(exclusion, match) && !saysWho(match, exclusion)),
+    (match) =>
+      !isNegated(match, negations, inside) &&
+      !dissent.some((exclusion) => overlaps(exclusion, match) && !saysWho(match, exclusion)),
   );
   const always = new Set<string>(lexicon.language.decisions.outcomes[0]?.[1]);
   const first =
@@ -98,4 +102,31 @@ const trailingOutcomes: ReadonlySet<Outcome> = new Set(['adopted-amended', 'reje
 
 function spanOf(match: PhraseMatch<Outcome>, sentence: Span): Span {
   return { start: sentence.start + match.start, end: sentence.start + match.end };
+}
+
+/** "could not agree", "godkendes ikke": an approval with a negation directly after it or at most two words before. */
+function isNegated(match: PhraseMatch<Outcome>, negations: readonly Span[], folded: string): boolean {
+  if (match.meaning !== 'adopted' && match.meaning !== 'elected') return false;
+  return negations.some(({ start, end }) =>
+    end <= match.start
+      ? /^ (?:\p{L}{1,20} ){0,2}$/u.test(folded.slice(end, match.start))
+      : folded.slice(match.end, start) === ' ',
+  );
+}
+
+/** Whether the text orders something ("That two benches be bought.") instead of reporting what happened. */
+export function isOperative({ layout, folded, lexicon }: Segmented, spans: readonly Span[]): boolean {
+  const { operative, operativeOpenings, negations, disagreement } = resultMatchers(lexicon);
+  const sentences = spans
+    .flatMap((span) => sentencesIn(layout.text, span, lexicon))
+    .map(({ start, end }) => folded.slice(start, end));
+  const end = sentences.findIndex((sentence) => hasPhrase(negations, sentence) || hasPhrase(disagreement, sentence));
+  return sentences
+    .slice(0, end < 0 ? undefined : end)
+    .some(
+      (sentence) =>
+        hasPhrase(operative, sentence) ||
+        openingOf(operativeOpenings, sentence) !== null ||
+        hasPhrase(decisionMatchers(lexicon).formal, sentence),
+    );
 }

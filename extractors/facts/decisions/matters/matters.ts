@@ -1,6 +1,8 @@
 // Defines a matter: one motion or decision with its vote, built from statements by steps.ts.
+
 import type { Span } from '../../../text/span.ts';
 import type { VoteFacts } from '../../votes/vote-facts.ts';
+import type { FoundOutcome } from '../fields/outcome.ts';
 import type { Statement, StatementKind } from '../statements/statements.ts';
 import type { Unit } from '../statements/units.ts';
 
@@ -18,6 +20,8 @@ export interface Matter {
   readonly numbered?: Span;
   /** The outcome given by a separate label: "Status: Goedgekeurd". */
   readonly said?: readonly Span[];
+  /** The outcome of a motion that was lost, not seconded or withdrawn; it overrides the wording. */
+  readonly ruling?: FoundOutcome;
   /** A label says that the body that met only recommends it to another. */
   readonly recommended?: boolean;
   /** A motion whose own sentence states the result: "On motion of Ek the board approved …". */

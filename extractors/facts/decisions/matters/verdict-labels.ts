@@ -2,10 +2,12 @@
 //
 //   STATUS                                BESLUIT
 //   Goedgekeurd met 35 stemmen voor.      Artikel 1. De raad stelt het reglement vast.
+
 import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
 import { joinedFacts } from '../../votes/vote-facts.ts';
 import { outcomeIn } from '../fields/outcome.ts';
+import { lacksSubject } from '../statements/subjectless.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter } from './matters.ts';
 
@@ -17,7 +19,9 @@ export interface LabelledMatter {
 
 /** Given the matters under an item's decision labels, returns them with each mere verdict joined to the decision beside it. */
 export function verdictsJoined(labelled: readonly LabelledMatter[], segmented: Segmented): Matter[] {
-  const verdicts = labelled.filter(({ matter }) => isVerdict(matter, segmented));
+  const short = labelled.filter(({ matter }) => isVerdict(matter, segmented));
+  const isBare = ({ start, end }: Span): boolean => lacksSubject(segmented.folded.slice(start, end), segmented.lexicon);
+  const verdicts = short.length > 1 ? short.filter(({ matter }) => matter.texts.every(isBare)) : short;
   const [verdict] = verdicts;
   const decision = labelled.find((each) => !verdicts.includes(each) && isOtherLabel(each, verdict, segmented));
   if (!verdict || !decision || verdicts.length > 1) return labelled.map(({ matter }) => matter);

@@ -175,7 +175,9 @@ function untilVote(segmented: Segmented, statements: readonly Statement[], at: n
 
 /** Words of a motion's line beyond those that say who moved and seconded, and how the vote went: none in "It was moved and seconded". */
 export function ownWords(segmented: Segmented, statement: Statement): number {
-  return contentWords(segmented, statement).length;
+  const { folded, keys } = statement.unit;
+  const isWorded = hasPhrase(voteBooks(segmented.lexicon).wordings, folded, keys);
+  return contentWords(segmented, statement).length + Number(isWorded);
 }
 
 function contentWords({ layout: { text }, folded, lexicon }: Segmented, { unit, vote }: Statement): readonly Span[] {

@@ -1,5 +1,7 @@
 // Classifies a text unit by the first statement test that it passes.
+
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
+import type { Ruling } from '../../../languages/result-words.ts';
 import { findDates } from '../../../text/dates.ts';
 import { placesOnce } from '../../../text/key-index.ts';
 import { findPhrases, firstPhrase, hasPhrase, type PhraseBook, shelve, wholeIn } from '../../../text/phrase.ts';
@@ -17,6 +19,7 @@ import { decisionMatchers, matchesExcept, overlaps } from '../phrase-matchers.ts
 import { decisionThresholds as t } from '../thresholds.ts';
 import { recommendsToAnother } from '../zones/own-recommendations.ts';
 import { isStamp, minutesMatcher } from './approval-notes.ts';
+import { isDefeat, resultMatchers, rulingIn } from './rulings.ts';
 import type { Source, StatementKind } from './statements.ts';
 import { decidesOnAll } from './subjectless.ts';
 import type { Unit } from './units.ts';
@@ -58,7 +61,7 @@ const phraseIndex = perLexicon((lexicon: Lexicon) => {
     soft,
   ];
   const further = [fragments, dropped, motions, moving, seconderAfter, seconderBefore, results, verdicts, tallyLeads];
-  return shelve([...decisive, ...further]);
+  return shelve([...decisive, ...further, resultMatchers(lexicon).rulings]);
 });
 
 const tests: readonly (readonly [StatementKind, Test])[] = [
@@ -68,6 +71,7 @@ const tests: readonly (readonly [StatementKind, Test])[] = [
   ['dropped', (unit, { lexicon }) => has(voteBooks(lexicon).dropped, unit)],
   ['tally', (unit, source) => opensTally(unit, source) && !isMotion(unit, source)],
   ['motion', isMotion],
+  ['dropped', (unit, source) => isSeconding(unit, source) && rulingOf(unit, source) === 'unseconded'],
   ['seconding', isSeconding],
   ['seconding', isPairOfMovers],
   ['other', isStamp],
@@ -83,10 +87,15 @@ const tests: readonly (readonly [StatementKind, Test])[] = [
   ['formal', decidesAround],
   ['formal', (unit, { lexicon, bodies }) => recommendsToAnother(unit, lexicon, bodies)],
   ['verdict', isVerdict],
+  ['formal', (unit, source) => isDefeat(rulingOf(unit, source))],
   ['bare', isBare],
   ['soft', (unit, source) => decides(decisionMatchers(source.lexicon).soft, unit, source)],
   ['tally', (unit, source) => isTallyLead(unit, source) || isNumbers(unit, source)],
 ];
+
+function rulingOf({ folded, keys }: Unit, { lexicon }: Source): Ruling | undefined {
+  return rulingIn(folded, lexicon, keys)?.meaning;
+}
 
 function has(matcher: PhraseBook<unknown>, unit: Unit): boolean {
   return hasPhrase(matcher, unit.folded, unit.keys);

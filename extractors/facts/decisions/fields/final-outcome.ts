@@ -1,0 +1,87 @@
+// Reconciles the outcome that a decision's wording states with the result of its vote.
+
+import type { Outcome, Vote } from '../../../../schemas/record.ts';
+import type { Segmented } from '../../../segment/model.ts';
+import { firstPhrase, hasPhrase } from '../../../text/phrase.ts';
+import type { Span } from '../../../text/span.ts';
+import { wordKeys } from '../../../text/word-keys.ts';
+import { voteBooks } from '../../votes/books.ts';
+import type { DecisionCandidate } from '../matters/candidate.ts';
+import type { Matter } from '../matters/matters.ts';
+import { decisionMatchers, matchesExcept } from '../phrase-matchers.ts';
+import { resultMatchers } from '../statements/rulings.ts';
+import { type FoundOutcome, isOperative } from './outcome.ts';
+
+interface FinalOutcome {
+  readonly outcome: Outcome;
+  /** The words that state it. */
+  readonly span: Span | null;
+}
+
+const unknown: FinalOutcome = { outcome: 'unknown', span: null };
+
+export function finalOutcome(
+  candidate: DecisionCandidate,
+  stated: FoundOutcome | null,
+  vote: Vote | null,
+  segmented: Segmented,
+): FinalOutcome {
+  const { matter, labelled } = candidate;
+  if (matter.ruling) return matter.ruling;
+  if (vote?.result === 'fail' && !isDecidedAfterVote(matter, stated)) {
+    const result = matter.vote.result === 'fail' && stated?.outcome !== 'rejected' ? matter.vote.resultSpan : null;
+    return { outcome: 'rejected', span: result ?? (matter.kind === 'motion' ? null : stated?.span) ?? null };
+  }
+  const isWording = !stated || matter.vote.spans.some(({ start }) => start >= stated.span.end);
+  if (vote?.result === 'tied' && isWording && stated?.outcome !== 'rejected') return unknown;
+  if (!vote?.result && isOnlyMoved(candidate, segmented)) return unknown;
+  if (stated) return stated;
+  if (matter.kind === 'elected') return { outcome: 'elected', span: null };
+  // Unlabelled text was selected for a deciding phrase; a label says nothing about what follows it.
+  const decides =
+    vote?.result === 'pass' || isOperative(segmented, matter.texts) || followsDecidingVerb(matter, segmented);
+  return decides || (!labelled && !hasNegatedApproval(segmented, matter.texts))
+    ? { outcome: 'adopted', span: null }
+    : unknown;
+}
+
+/** "The amendment fell 5 to 10. The plan was then approved." Counts above the whole text are of the vote on it. */
+function isDecidedAfterVote({ vote: { spans }, texts }: Matter, stated: FoundOutcome | null): boolean {
+  if (stated?.outcome !== 'adopted' && stated?.outcome !== 'adopted-amended') return false;
+  const isAbove = spans.every(({ end }) => texts.every(({ start }) => end <= start));
+  return !isAbove && spans.every(({ end }) => end <= stated.span.start);
+}
+
+/** A motion with no result. Under a label, that is a text whose sentences only move or second. */
+export function isOnlyMoved({ matter, labelled }: DecisionCandidate, { folded, lexicon }: Segmented): boolean {
+  const { moving, seconderAfter, seconderBefore, wordings } = voteBooks(lexicon);
+  const { formal } = decisionMatchers(lexicon);
+  const texts = matter.texts.map(({ start, end }) => folded.slice(start, end));
+  if (matter.said || texts.some((text) => matchesExcept(formal, wordings, text, wordKeys(text)).length > 0))
+    return false;
+  if (!labelled) return matter.open && matter.kind === 'motion';
+  const moves = (text: string): boolean =>
+    [moving, seconderAfter, seconderBefore].some((matcher) => hasPhrase(matcher, text));
+  return matter.vote.mover !== null && texts.every(moves);
+}
+
+/** For text with no outcome: any outcome word in it was negated. */
+function hasNegatedApproval({ folded, lexicon }: Segmented, texts: readonly Span[]): boolean {
+  const matchers = [decisionMatchers(lexicon).outcomes, resultMatchers(lexicon).negations];
+  return texts.some(({ start, end }) =>
+    matchers.every((matcher) => hasPhrase<unknown>(matcher, folded.slice(start, end))),
+  );
+}
+
+/** "RESOLVED:", "The board decided:": unlike "Decision:", such a label states that its text was adopted. */
+function followsDecidingVerb({ texts: [first] }: Matter, { layout, folded, lexicon }: Segmented): boolean {
+  const end = first?.start ?? 0;
+  const above = layout.text.slice(Math.max(0, end - labelReach), end);
+  const label = /[^\n.]{4,80}[\s\d.•)-]{0,8}$/u.exec(above)?.[0] ?? '';
+  const printed = folded.slice(end - label.length, end);
+  const { outcomes, resolutions } = decisionMatchers(lexicon);
+  return hasPhrase(resolutions, printed) || firstPhrase(outcomes, printed)?.meaning === 'adopted';
+}
+
+/** Characters before a decision that are searched for its label. */
+const labelReach = 90;

@@ -1,0 +1,49 @@
+// Decides what the third figure of a tally counts. It counts abstentions unless the text explains it otherwise.
+//
+//   Carried 4-2-1 (Ek abstained).        Carried 6-1-1 (Holm absent).
+
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { BallotOption } from '../../languages/vote-words.ts';
+import type { Segmented } from '../../segment/model.ts';
+import { findPhrases, phraseBook } from '../../text/phrase.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import type { VoteCounts } from './counts.ts';
+import type { VoteFacts } from './vote-facts.ts';
+
+const optionWords = perLexicon(({ language: { votes } }: Lexicon) => phraseBook([...votes.options, ...votes.spoken]));
+
+/** Characters after a tally that may explain it. */
+const reach = 200;
+
+export function withThirdFigure(
+  { counts, spans, ballots }: VoteFacts,
+  { layout, folded, lexicon }: Segmented,
+): VoteCounts {
+  const { yes, no, abstain } = counts;
+  if (!abstain || ballots.some(({ option }) => option === 'abstain')) return counts;
+  const tally = spans.find(({ start, end }) => {
+    const figures = /(\d{1,4}) ?[-:/] ?(\d{1,4}) ?[-:/] ?(\d{1,4})(?!-?\d)/u.exec(folded.slice(start, end));
+    return figures?.slice(1).join() === [yes, no, abstain].join();
+  });
+  if (!tally) return counts;
+  const [next] = sentencesIn(
+    layout.text,
+    { start: tally.end, end: Math.min(layout.bodyEnd, tally.end + reach) },
+    lexicon,
+  );
+  const words = [...spans, next ?? tally].flatMap(({ start, end }) =>
+    findPhrases(optionWords(lexicon), folded.slice(start, end)).filter(
+      (match) => !isFollowedByNone(folded, start + match.end, lexicon),
+    ),
+  );
+  const has = (option: BallotOption): boolean => words.some(({ meaning }) => meaning === option);
+  if (has('abstain') || has('blank')) return counts;
+  if (has('absent') || has('excused')) return { yes, no, abstain: null, absent: counts.absent ?? abstain };
+  return has('recused') ? { ...counts, abstain: null } : counts;
+}
+
+/** "Abstain: None" */
+function isFollowedByNone(folded: string, at: number, { language }: Lexicon): boolean {
+  const word = /^:\s{1,3}([\p{L}\d]{1,12})/u.exec(folded.slice(at, at + 16))?.[1] ?? '';
+  return word === '0' || language.general.none.includes(word);
+}

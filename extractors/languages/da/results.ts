@@ -1,0 +1,75 @@
+// Danish vocabulary for the result of a motion and the items it covers.
+import type { ResultWords } from '../result-words.ts';
+
+const motion = '(*forslaget|indstillingen|vedtægtsændringen)';
+const thus = '[dermed|derfor|hermed|således|herefter|derved]';
+
+export const results: ResultWords = {
+  rulings: [
+    [
+      'unseconded',
+      [
+        `ingen (støttede|sekunderede) ${motion}`,
+        `${motion} (fik|fandt|vandt|opnåede) (ingen|ikke) (støtte|tilslutning|opbakning)`,
+        'ikke sekunderet',
+      ],
+    ],
+    [
+      'short',
+      [
+        `(opnåede|opnår|fik|opnåedes|samlede) ${thus} ikke … (flertal|majoritet)`,
+        'ikke (opnået|opnåede|opnås|opnå) … (flertal|majoritet)',
+        '(flertal|majoritet) … ikke [blev|var] (opnået|nået|til stede)',
+      ],
+    ],
+    [
+      'casting-against',
+      [
+        '(afgørende|udslagsgivende) stemme (imod|mod)',
+        '(formandens|borgmesterens) stemme [var] imod',
+        '(afgørende|udslagsgivende) … stemte imod',
+      ],
+    ],
+    [
+      'lost',
+      [
+        `${motion} ${thus} (faldt|falder|bortfaldt|bortfalder|forkastedes|nedstemtes)`,
+        `${motion} [blev|er|var] ${thus} (faldet|bortfaldet|forkastet|nedstemt|ikke vedtaget)`,
+        `(faldt|bortfaldt) ${motion}`,
+        `(blev|er|var) ${motion} (faldet|forkastet|nedstemt|ikke vedtaget)`,
+      ],
+    ],
+    ['withdrawn', [`${motion} [blev] ${thus} trukket`, `trak ${thus} (${motion}|sit forslag)`]],
+    [
+      'casting-for',
+      [
+        '(afgørende|udslagsgivende) stemme for',
+        '(formandens|borgmesterens) stemme for',
+        '(afgørende|udslagsgivende) … stemte for',
+      ],
+    ],
+  ],
+  thresholds: [
+    [2 / 3, ['(to tredjedele*|2/3) [-] (flertal|majoritet|af stemmerne)']],
+    [3 / 4, ['(tre fjerdedele*|3/4) [-] (flertal|majoritet|af stemmerne)']],
+  ],
+  amendments: ['*ændringsforslag*', 'ændringsforslag*', 'modforslag*'],
+  conditions: ['hvis', 'såfremt', 'medmindre'],
+  negations: ['ikke', 'aldrig'],
+  operative: [
+    'skal',
+    'bliver',
+    'får',
+    'må',
+    'der *es',
+    '*es (til|med|på|i|af|for|fra|og|om|en|et|ud|op|som|ved|efter|pr.|hurtigst)',
+    '*es.',
+    '(vi|*udvalget|*rådet|*bestyrelsen|*forvaltningen|direktionen|administrationen|formanden|kassereren) *er',
+  ],
+  operativeOpenings: ['at', 'ja', 'ok', '(vi|*en|*et) (*ker|*ter|*der|*ber|*per|*ger|*ler|*rer|*ner|*ver|*ser)'],
+  itemWords: ['punkt', 'punkterne', 'pkt.', 'pkt', 'sag', 'sagerne', 'dagsordenspunkt*'],
+  through: ['til og med', 'til'],
+  except: ['undtagen', 'undtaget', 'med undtagelse af', 'bortset fra', 'på nær', 'dog ikke'],
+  pulled: ['særskilt', 'taget ud', 'udgik'],
+  disagreement: ['delte meninger', 'meningerne', 'uenig*'],
+};

@@ -1,0 +1,63 @@
+// German vocabulary for the result of a motion and the items it covers.
+import type { ResultWords } from '../result-words.ts';
+
+const motion = '(*antrag|*vorschlag|vorlage)';
+const thus = '[damit|somit|daher|deshalb|demnach]';
+
+export const results: ResultWords = {
+  rulings: [
+    [
+      'unseconded',
+      [
+        `${motion} (fand|findet|erhielt) keine unterstützung`,
+        `${motion} (wurde|wird) (nicht|von niemandem) unterstützt`,
+        'mangels unterstützung',
+      ],
+    ],
+    [
+      'short',
+      [
+        '*mehrheit … (nicht erreicht|verfehlt|nicht zustande)',
+        'verfehlt* … *mehrheit',
+        `(erreicht*|erhielt|erhält|fand|findet) ${thus} (nicht die|keine) … *mehrheit`,
+        'erreicht* … *mehrheit nicht',
+      ],
+    ],
+    ['casting-against', ['(stichentscheid|ausschlag) … (dagegen|gegen den|abgelehnt)']],
+    [
+      'lost',
+      [
+        `${motion} (ist|war|wurde|wird|gilt) ${thus} [als] (abgelehnt|gescheitert|gefallen|nicht angenommen)`,
+        `(ist|war|gilt) (der|die) ${motion} ${thus} [als] (abgelehnt|gescheitert)`,
+        `${motion} scheitert*`,
+        '(damit|somit|stimmengleichheit) abgelehnt',
+      ],
+    ],
+    ['withdrawn', [`${motion} (wurde|wird) [daraufhin] zurückgezogen`]],
+    ['casting-for', ['(stichentscheid|ausschlag) … (dafür|für den)']],
+  ],
+  thresholds: [
+    [2 / 3, ['(zweidrittel|zwei-drittel|2/3) [-] mehrheit', 'zweidrittelmehrheit']],
+    [3 / 4, ['(dreiviertel|drei-viertel|3/4) [-] mehrheit', 'dreiviertelmehrheit']],
+  ],
+  amendments: ['änderungsantrag*', 'gegenantrag*', 'ergänzungsantrag*', 'geschäftsordnungsantrag*'],
+  conditions: ['wenn', 'falls', 'sofern'],
+  negations: ['nicht', 'nie'],
+  operative: [
+    'wird',
+    'werden',
+    'soll',
+    'sollen',
+    'erhält',
+    'erhalten',
+    '(ist|sind) … zu *en',
+    '(*rat|*ausschuss|vorstand|*versammlung|gemeinde|stadt|*vertretung|verwaltung) *t',
+    'wir *en',
+  ],
+  operativeOpenings: ['dass', 'ja', 'ok'],
+  itemWords: ['top', 'tops', 'punkt', 'punkte*', 'tagesordnungspunkt*', 'traktand*'],
+  through: ['bis'],
+  except: ['außer', 'ausser', 'mit ausnahme', 'ausgenommen'],
+  pulled: ['gesondert', 'getrennt', 'abgesetzt', 'herausgenommen'],
+  disagreement: ['uneinig*', 'keine einigung'],
+};

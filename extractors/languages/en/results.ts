@@ -1,0 +1,105 @@
+// English vocabulary for the result of a motion and the items it covers.
+import type { ResultWords } from '../result-words.ts';
+
+const motion = '(motion|proposal|proposition|resolution|recommendation|amendment)';
+const thus = '[therefore|thus|then|accordingly|consequently|thereby|narrowly]';
+
+export const results: ResultWords = {
+  rulings: [
+    [
+      'unseconded',
+      [
+        '(not|failed to) (receive|get|find|attract|obtain|gain|secure) a (second|seconder)',
+        '(not|never|nobody|no one|no-one|no member) seconded',
+        'unseconded',
+        'no seconder',
+        '(lack|want|absence) of [a] (second|seconder)',
+        '(there was|there being|received|found|hearing|had|with) no second(.|,| and| to| for| the)',
+        'no second(.| was)',
+        '(without|lacking|lacked) a (seconder|second.|second,)',
+        '(second|seconded|seconder) [by]: none',
+      ],
+    ],
+    [
+      'short',
+      [
+        '(not|failed to|failing to|fails to|not having) (obtain*|achiev*|reach*|receiv*|secur*|gain*|get|meet|met|attain*|attract*) … (majority|supermajority|two-thirds|three-quarters|four-fifths|(required|necessary|requisite) [*] [*] vote*)',
+        '(majority|supermajority|two-thirds|three-quarters) … (was not|not having been|not being|had not been) (obtained|achieved|reached|met|attained|secured)',
+        '(short of|lack of|want of|lacked|lacking) … (majority|supermajority|two-thirds|three-quarters|four-fifths)',
+      ],
+    ],
+    [
+      'casting-against',
+      [
+        '(casting|deciding|tie-breaking) vote [was] [cast|used] [,] [and voted|to vote|voting] (against|no|nay|in the negative|in opposition|to (reject|defeat))',
+        '(broke|breaking) the tie … (against|no|nay)',
+        '(voted|voting) (no|nay|against) [,] (to break|breaking) the tie',
+        '(lost|defeated|fell|failed) … casting vote',
+      ],
+    ],
+    [
+      'lost',
+      [
+        `${motion} ${thus} (fell|falls|failed|fails|died|dies|lapsed)`,
+        `${motion} ${thus} [was|is] ${thus} [declared|deemed] (lost|defeated|negatived|unsuccessful|voted down|not carried)`,
+        `(${motion}|it|this) ${thus} (did|does) not (carry|pass|prevail|succeed)`,
+        `(it|this|vote) was ${thus} [declared] (lost|defeated|negatived|not carried)`,
+        '(put|vote|hands) [,] and [was] [declared] (lost|defeated|negatived)',
+        `declared (it|the ${motion}) (lost|defeated)`,
+      ],
+    ],
+    ['withdrawn', [`${motion} [was] [then|later|subsequently] withdrawn`, `withdrew (his|her|their|the) ${motion}`]],
+    [
+      'casting-for',
+      [
+        '(casting|deciding|tie-breaking) vote [was] [cast|used] [,] [and voted|to vote|voting] (in favo*|in support|for|yes|aye|in the affirmative)',
+        '(broke|breaking) the tie … (in favo*|yes|aye)',
+        '(voted|voting) (yes|aye|in favo*) [,] (to break|breaking) the tie',
+      ],
+    ],
+  ],
+  thresholds: [
+    [2 / 3, ['(two-thirds|two thirds|2/3) [-] (majority|vote)']],
+    [3 / 4, ['(three-quarters|three quarters|three-fourths|3/4) [-] (majority|vote)']],
+  ],
+  amendments: ['amendment*', 'substitute motion', 'counter-proposal'],
+  conditions: ['if', 'unless', 'should', 'would'],
+  negations: [
+    'not',
+    'never',
+    'cannot',
+    'unable to',
+    'failed to',
+    'refused to',
+    'nobody',
+    'little',
+    'insufficient',
+    'lack of',
+  ],
+  operative: [
+    'shall',
+    'must',
+    'hereby',
+    'be',
+    '(is|are) *ed',
+    '(is|are) to',
+    '(clerk|staff|officers|chair|secretary|treasurer|manager) to',
+    '(council|board|committee|commission|cabinet) (*es|*ts|*ds|*ns|*ys|*ls|*ks)',
+  ],
+  operativeOpenings: [
+    'that',
+    'to',
+    '(send|sign|make|give|hold|install|order|repair|replace|renew|sell|set|add|ask|invite|create|extend|move|start|book)',
+    '(buy|purchase|pay|proceed|hire|keep|continue|go ahead|increase|reduce|write|apply|use|yes|ok)',
+  ],
+  itemWords: ['(item|items) [no.|nos.|number|numbers]'],
+  through: ['through', 'thru', 'to'],
+  except: ['except*', 'excluding', 'other than', 'apart from', 'save for', 'but not', 'minus', 'less'],
+  pulled: ['pull*', 'removed', 'separate*', 'withdrawn'],
+  wordings: [
+    '(failed|fails) to (address|take|consider|recogni*|provide|explain|mention|include|comply|reflect|deal|show|account)',
+    '(fell|falls) (within|outside|under|into)',
+    'be [not|now|hereby] [* and] (approved|adopted|accepted|agreed|passed|ratified|rejected)',
+  ],
+  disagreement: ['(split|divided)', 'no (agreement|consensus)'],
+};

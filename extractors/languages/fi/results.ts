@@ -1,0 +1,33 @@
+// Finnish vocabulary for the result of a motion and the items it covers.
+import type { ResultWords } from '../result-words.ts';
+
+const motion = '(*ehdotus|*esitys)';
+const thus = '[siten|näin ollen|siis]';
+
+export const results: ResultWords = {
+  rulings: [
+    [
+      'unseconded',
+      ['(ehdotusta|esitystä) ei kannatettu', 'ei saanut kannatusta', 'kannattamattomana', 'kannatuksen puutt*'],
+    ],
+    ['short', ['ei (saanut|saavuttanut|saavutettu) … *enemmistöä', '*enemmistöä ei (saavutettu|saatu)']],
+    ['casting-against', ['puheenjohtajan ääni ratkaisi … (vastaan|hylkäämisen)']],
+    ['lost', [`${motion} ${thus} (kaatui|hävisi|hylättiin|tuli hylätyksi)`]],
+    ['withdrawn', [`${motion} vedettiin (pois|takaisin)`]],
+    ['casting-for', ['puheenjohtajan ääni ratkaisi … (puolesta|hyväksi)']],
+  ],
+  thresholds: [
+    [2 / 3, ['(kahden kolmasosan|2/3) [-] (enemmistö*)']],
+    [3 / 4, ['(kolmen neljäsosan|3/4) [-] (enemmistö*)']],
+  ],
+  amendments: ['muutosehdotu*', 'vastaehdotu*', 'muutosesity*', 'vastaesity*'],
+  conditions: ['jos', 'mikäli'],
+  negations: ['ei', 'eivät'],
+  operative: ['*taan', '*tään', '*daan', '*dään', 'tulee', '(*hallitus|*lautakunta|*valtuusto) (*aa|*ää|*ee)'],
+  operativeOpenings: ['että', 'ok'],
+  itemWords: ['kohta', 'kohdat', 'kohtaa', 'asiat', 'pykälät', '§§', '§'],
+  through: ['-'],
+  except: ['paitsi', 'lukuun ottamatta'],
+  pulled: ['erikseen', 'poistettiin'],
+  disagreement: ['erimieli*'],
+};

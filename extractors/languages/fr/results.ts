@@ -1,0 +1,53 @@
+// French vocabulary for the result of a motion and the items it covers.
+import type { ResultWords } from '../result-words.ts';
+
+const motion = '(proposition|motion|résolution|délibération|amendement)';
+const thus = '[donc|ainsi|par conséquent]';
+
+export const results: ResultWords = {
+  rulings: [
+    ['unseconded', ["(faute|pas) d'appuyeur", `${motion} (n'est pas|n'a pas été|non) (appuyé*|secondé*)`]],
+    [
+      'short',
+      [
+        'pas (obtenu|atteint|recueilli|réuni) … majorité',
+        "(n'obtient|n'atteint|recueille) pas … majorité",
+        'majorité … pas [été] (atteinte|obtenue|réunie)',
+        'faute de [la] majorité',
+      ],
+    ],
+    ['casting-against', ['prépondérant* … contre (la|le|.)']],
+    [
+      'lost',
+      [
+        `${motion} (est|a été) ${thus} (rejeté*|repoussé*|battu*)`,
+        `${motion} (n'est|n'a) ${thus} pas [été] (adopté*|retenu*)`,
+      ],
+    ],
+    ['withdrawn', [`${motion} (est|a été) retiré*`]],
+    ['casting-for', ['prépondérant* … (en faveur|pour (la|le|.))']],
+  ],
+  thresholds: [
+    [2 / 3, ['majorité des (deux tiers|2/3)']],
+    [3 / 4, ['majorité des (trois quarts|3/4)']],
+  ],
+  amendments: ['amendement*', 'contre-proposition'],
+  conditions: ['si', 'à moins'],
+  negations: ['pas', 'jamais'],
+  operative: [
+    'sera',
+    'seront',
+    '*era',
+    '*eront',
+    'doit',
+    'devra',
+    '(est|sont) (*é|*ée|*és|*ées)',
+    '(conseil|municipal|bureau|comité|assemblée) *e',
+  ],
+  operativeOpenings: ['que', 'de', "d'*", '*er', '*e (le|la|les|de|à|que|un|une)', 'oui', 'ok', 'article #'],
+  itemWords: ['(point|points|délibérations) [n°]'],
+  through: ['à'],
+  except: ['sauf', "à l'exception", 'hormis', 'excepté'],
+  pulled: ['séparé*', 'retiré*'],
+  disagreement: ['partagés', 'aucun accord'],
+};

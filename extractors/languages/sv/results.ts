@@ -1,0 +1,55 @@
+// Swedish vocabulary for the result of a motion and the items it covers.
+import type { ResultWords } from '../result-words.ts';
+
+const motion = '(*förslaget|yrkandet|motionen)';
+const thus = '[därmed|därför|således|alltså|därefter]';
+
+export const results: ResultWords = {
+  rulings: [
+    [
+      'unseconded',
+      [`${motion} (fick|vann) (inget|inte) (stöd|understöd|gehör)`, 'ingen understödde', 'brist på understöd'],
+    ],
+    [
+      'short',
+      [
+        `(fick|uppnådde|nådde|erhöll) ${thus} (inte|ej) … majoritet*`,
+        'majoritet* … (uppnåddes|nåddes) (inte|ej)',
+        'majoritet* (inte|ej) uppnåddes',
+      ],
+    ],
+    ['casting-against', ['utslagsröst* (mot|emot|för avslag)', 'föll … utslagsröst']],
+    [
+      'lost',
+      [
+        `${motion} ${thus} (föll|faller|röstades ned|röstades ner)`,
+        `(föll|faller) ${motion}`,
+        `${motion} (har|hade) ${thus} fallit`,
+      ],
+    ],
+    ['withdrawn', [`${motion} (drogs ${thus} tillbaka|återtogs)`]],
+    ['casting-for', ['utslagsröst* för']],
+  ],
+  thresholds: [
+    [2 / 3, ['(två tredjedel*|2/3) [-] (majoritet)']],
+    [3 / 4, ['(tre fjärdedel*|3/4) [-] (majoritet)']],
+  ],
+  amendments: ['ändringsförslag*', 'ändringsyrkande*', 'tilläggsyrkande*', 'motförslag*'],
+  conditions: ['ifall', 'såvida'],
+  negations: ['inte', 'ej', 'aldrig'],
+  operative: [
+    'ska',
+    'skall',
+    'får',
+    'ges',
+    '*as',
+    '*s (till|med|enligt|från|in|ut|av|på)',
+    '(vi|*nämnden|*styrelsen|*fullmäktige|*utskottet|mötet) (*ar|*er)',
+  ],
+  operativeOpenings: ['att', 'ja', 'ok', '* [*] (*ar|*er)'],
+  itemWords: ['punkt', 'punkterna', 'ärende', 'ärendena', '§§', '§'],
+  through: ['till och med', 'till'],
+  except: ['utom', 'förutom', 'med undantag (av|för)'],
+  pulled: ['separat', 'lyftes ut', 'utgick'],
+  disagreement: ['oenig*', 'delade meningar'],
+};
