@@ -21,6 +21,10 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     failures: async () => (await import('./commands/failures.ts')).addFailures,
     verify: async () => (await import('./commands/verify.ts')).addVerify,
   },
+  'Templates and profiles:': {
+    templates: async () => (await import('./commands/templates.ts')).addTemplates,
+    profiles: async () => (await import('./commands/profiles.ts')).addProfilesCommand,
+  },
   'Search and query:': {
     search: async () => (await import('./commands/search.ts')).addSearch,
     query: async () => (await import('./commands/query.ts')).addQuery,

@@ -53,7 +53,7 @@ function labelsOf(stages: readonly StageLabel[]): string {
 }
 
 /** Keys in alphabetical order, so that the order in which options were given does not count. */
-function sortedJson(content: object): string {
+export function sortedJson(content: object): string {
   const sorted = (_key: string, value: unknown): unknown =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))

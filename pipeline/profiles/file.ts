@@ -8,6 +8,7 @@ import { MinutebookError } from '../errors.ts';
 import { isNewer } from '../records/versions.ts';
 import { errnoOf } from '../store/faults.ts';
 import { type JsonPath, parseEditedJson } from './edited-json.ts';
+import { canonicalProfile } from './offer.ts';
 
 /** Far above a learned profile. Every worker holds all profiles in memory. */
 const maxMegabytes = 8;
@@ -33,8 +34,6 @@ export function checkProfile(value: unknown, name: string, lineOf?: (path: JsonP
     throw notAProfile(name);
   // Editors use `$schema` for completion. It is not part of the profile.
   const { $schema: _, ...content }: Record<string, unknown> = { ...value };
-  // Records and gold records are the JSON files most likely to be passed by mistake.
-  if (Array.isArray(content.items) && 'meeting' in content) throw notAProfile(name);
   const version = content.formatVersion;
   if (typeof version === 'string' && isNewer(version, profileVersion))
     throw new MinutebookError(
@@ -42,7 +41,7 @@ export function checkProfile(value: unknown, name: string, lineOf?: (path: JsonP
       `${name} has profile format ${version.slice(0, 40)}, but this minutebook reads up to ${profileVersion}.`,
     );
   const parsed = profile.safeParse(content, { error: issueMessage });
-  if (parsed.success) return parsed.data;
+  if (parsed.success) return canonicalProfile(parsed.data);
   const { issues } = parsed.error;
   const lines = issues.slice(0, maxIssues).map((issue) => {
     const parent = issue.path.filter((part) => typeof part !== 'symbol');
@@ -60,6 +59,11 @@ export function checkProfile(value: unknown, name: string, lineOf?: (path: JsonP
 function issueMessage(issue: z.core.$ZodRawIssue): string | undefined {
   if (issue.code === 'unrecognized_keys' && issue.inst instanceof z.ZodObject)
     return `Unknown key; use one of ${Object.keys(issue.inst.shape).join(', ')}`;
+  if (issue.inst instanceof z.ZodRecord && issue.inst.keyType instanceof z.ZodEnum && issue.code !== 'invalid_type')
+    return `Unknown key; use one of ${issue.inst.keyType.options.join(', ')}`;
+  if (issue.code === 'invalid_key') return `The key ${issue.issues[0]?.message}`;
+  if (issue.code === 'invalid_value' && issue.input === undefined)
+    return `Missing; add it with the value ${JSON.stringify(issue.values[0])}`;
   if (issue.code !== 'invalid_type') return undefined;
   if (issue.input === undefined) return `Missing; add this ${issue.expected}`;
   return issue.expected === 'array' ? 'Expected a list in square brackets' : undefined;

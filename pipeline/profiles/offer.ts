@@ -1,8 +1,8 @@
 // The profiles that a user offers to a run, and how a profile is identified.
 import { hash } from 'node:crypto';
 import { type Profile, profile as schema } from '../../schemas/profile.ts';
+import { sortedJson } from '../config/build.ts';
 import { MinutebookError } from '../errors.ts';
-import { canonicalJson } from '../records/canonical-json.ts';
 
 export interface ProfileOffer {
   readonly profiles: readonly Profile[];
@@ -10,9 +10,14 @@ export interface ProfileOffer {
   readonly force?: boolean;
 }
 
-/** The bytes that a store keeps. Encoding, white space and comments of the user's file do not affect them. */
+/** Fields in schema order, the keys of maps sorted. Profiles with the same hash then behave the same. */
+export function canonicalProfile(profile: Profile): Profile {
+  return schema.parse(JSON.parse(sortedJson(profile)));
+}
+
+/** The bytes that a store keeps. Encoding, layout, key order and comments of the user's file do not affect them. */
 export function profileJson(profile: Profile): string {
-  return canonicalJson(schema, profile);
+  return `${JSON.stringify(canonicalProfile(profile), null, 2)}\n`;
 }
 
 const hashes = new WeakMap<Profile, string>();

@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { minutesRecord } from '../../schemas/record.ts';
 import { extraction, pipeline, reading } from '../pipeline.ts';
+import { currentProfiles } from '../profiles/repository.ts';
 import { canonicalJson } from '../records/canonical-json.ts';
 import { finishedRecord, readRecord } from '../records/repository.ts';
 import { summarise } from '../records/summary.ts';
@@ -78,5 +79,9 @@ async function emitPart(task: Task, original: Original, context: Context, enter:
   enter('emit');
   const emitted = await emit.run(carried, context);
   await store.delete(key);
+  // A request with another profile may have arrived since the extraction. The queue drops it as a duplicate of this job.
+  const mayBeStale = content !== null && (await currentProfiles(store)).revision > 0;
+  if (mayBeStale && !(await finishedRecord(store, original.sha256, build.version)))
+    return emitPart(task, original, context, enter);
   return delivered(task, emitted, context);
 }

@@ -1,0 +1,137 @@
+// Groups the current records of a store by template. It reads records and texts only, and writes nothing.
+import { Readable } from 'node:stream';
+import { fingerprintOf } from '../../extractors/profiles/template/fingerprint.ts';
+import { startGrouping } from '../../extractors/profiles/template/grouping.ts';
+import { type ReviewCandidate, worthReviewing } from '../../extractors/profiles/template/review.ts';
+import type { Grade } from '../../schemas/record.ts';
+import { type RecordRef, readRecord, readText } from '../records/repository.ts';
+import { summarise } from '../records/summary.ts';
+import { type ProfileUsage, profileUsage } from '../run/report.ts';
+import { orCorruption } from '../store/faults.ts';
+import { keys } from '../store/keys.ts';
+import type { Store } from '../store/store.ts';
+
+export interface ReviewDocument {
+  readonly id: string;
+  readonly name: string;
+  readonly date: string | null;
+  readonly pages: number;
+  readonly quality: number;
+  /** Where its PDF is stored. */
+  readonly original: string;
+}
+
+export interface TemplateGroup {
+  /** The most frequent in the group. */
+  readonly organization: string | null;
+  readonly body: string | null;
+  readonly size: number;
+  /** Null if no document has a date. */
+  readonly years: { readonly from: number; readonly to: number } | null;
+  /** Mean estimated F1, 0..1. */
+  readonly quality: number;
+  readonly profiles: ProfileUsage;
+  readonly review: readonly ReviewDocument[];
+  /** Ids of all its documents. */
+  readonly documents: readonly string[];
+}
+
+export interface Templates {
+  /** Largest first. */
+  readonly templates: readonly TemplateGroup[];
+  /** Documents that are in no group. */
+  readonly withoutText: number;
+  readonly damaged: number;
+}
+
+interface Member extends ReviewCandidate, Omit<ReviewDocument, 'original'> {
+  readonly organization: string | null;
+  readonly body: string | null;
+  readonly profile: string | null;
+}
+
+/** For records of 0.1.0, which have no estimate: roughly what its grades scored on minutes of unseen organisations. */
+const qualityOfGrade: Readonly<Record<Grade, number>> = { excellent: 0.75, good: 0.5, fair: 0.45, poor: 0.2 };
+
+/** Hides the latency of S3. */
+const concurrentReads = 8;
+
+/** Ids are hashes, so the first documents of a group are a random sample. */
+const reviewSample = 100;
+const reviewCount = 2;
+
+export interface TemplateOptions {
+  readonly signal?: AbortSignal;
+  readonly onDocument?: () => void;
+}
+
+/** `records` are in id order, which makes the result deterministic. Rejects when the signal aborts. */
+export async function groupByTemplate(
+  store: Store,
+  records: readonly RecordRef[],
+  { signal, onDocument }: TemplateOptions = {},
+): Promise<Templates> {
+  const grouping = startGrouping();
+  const members: (Member & { readonly exemplar: number })[] = [];
+  const skipped = { withoutText: 0, damaged: 0 };
+  const reading: AsyncIterable<{ member: Member | Error | null }> = Readable.from(records).map(
+    async (ref: RecordRef) => ({ member: await orCorruption(readMember(store, ref)) }),
+    { concurrency: concurrentReads },
+  );
+  for await (const { member } of reading) {
+    signal?.throwIfAborted();
+    onDocument?.();
+    if (member === null || member instanceof Error) skipped.damaged += 1;
+    else if (member.fingerprint.wording.length === 0) skipped.withoutText += 1;
+    else members.push({ ...member, exemplar: grouping.add(member.fingerprint) });
+  }
+  const groups = Map.groupBy(members, ({ exemplar }) => grouping.groupOf(exemplar));
+  const templates = Array.from(groups.values(), (group) => describeGroup(store, group));
+  return {
+    templates: templates.sort((one, other) => other.size - one.size || one.quality - other.quality),
+    ...skipped,
+  };
+}
+
+async function readMember(store: Store, ref: RecordRef): Promise<Member | null> {
+  const record = (await readRecord(store, ref))?.record;
+  if (record === undefined) return null;
+  const { id, file, meeting, extraction, documentKind } = record;
+  const text = Buffer.from(await readText(store, record, ref.version)).toString();
+  return {
+    id,
+    name: file.name,
+    date: meeting.date,
+    organization: meeting.organization,
+    body: meeting.body,
+    pages: file.pageCount,
+    quality: extraction.quality ?? qualityOfGrade[extraction.grade],
+    profile: extraction.profile?.name ?? null,
+    covered: extraction.profile?.similarity ?? 0,
+    isCompleteMinutes: documentKind !== 'agenda' && documentKind !== 'other' && summarise(record).status === 'read',
+    fingerprint: fingerprintOf({ text }),
+  };
+}
+
+function describeGroup(store: Store, members: readonly Member[]): TemplateGroup {
+  const dates = members.flatMap(({ date }) => date ?? []).sort();
+  const yearAt = (at: number): number => Number(dates.at(at)?.slice(0, 4));
+  return {
+    organization: mostFrequent(members.flatMap(({ organization }) => organization ?? [])),
+    body: mostFrequent(members.flatMap(({ body }) => body ?? [])),
+    size: members.length,
+    years: dates.length === 0 ? null : { from: yearAt(0), to: yearAt(-1) },
+    quality: Math.round((100 * members.reduce((sum, { quality }) => sum + quality, 0)) / members.length) / 100,
+    profiles: profileUsage(members.map(({ profile }) => profile)),
+    review: worthReviewing(members.slice(0, reviewSample), reviewCount).map(({ id, name, date, pages, quality }) => {
+      const key = keys.original(id);
+      return { id, name, date, pages, quality, original: store.filePath(key) ?? `${store.place}/${key}` };
+    }),
+    documents: members.map(({ id }) => id),
+  };
+}
+
+function mostFrequent(values: readonly string[]): string | null {
+  const groups = [...Map.groupBy(values, (value) => value.toLowerCase()).values()];
+  return groups.sort((one, other) => other.length - one.length)[0]?.[0] ?? null;
+}
