@@ -35,12 +35,18 @@ export function isEmpty({ added, changed, removed }: Changes): boolean {
   return added.length + changed.length + removed.length === 0;
 }
 
+interface WriteOptions {
+  readonly public?: boolean;
+  beforeLinks(): void;
+  readonly onProgress?: (done: number, total: number) => void;
+}
+
 /** Writes the changes; the caller holds the transaction. `beforeLinks` is called when all rows are there. */
 export async function writeChanges(
   db: DatabaseSync,
   store: Store,
   changes: Changes,
-  { beforeLinks, onProgress }: { beforeLinks(): void; onProgress?: (done: number, total: number) => void },
+  { beforeLinks, onProgress, public: isPublic = false }: WriteOptions,
 ): Promise<void> {
   const index = openSearchIndex(db);
   const scopes = scopeReader(db);
@@ -54,7 +60,9 @@ export async function writeChanges(
   const write = documentWriter(db, index);
   const incoming = [...changes.added, ...changes.changed];
   let done = 0;
-  for await (const [inputs, rows] of readAhead(incoming, limits.concurrentReads, (one) => rowsOf(store, one))) {
+  for await (const [inputs, rows] of readAhead(incoming, limits.concurrentReads, (one) =>
+    rowsOf(store, one, isPublic),
+  )) {
     write(inputs, rows);
     for (const scope of scopes(inputs.id)) touched.add(scope);
     done += 1;

@@ -68,13 +68,13 @@ function rollBackJournal(file: string): void {
 }
 
 /** Creates all tables and views. Call `addIndices` after the rows are inserted. */
-export function defineTables(db: DatabaseSync): void {
+export function defineTables(db: DatabaseSync, isPublic = false): void {
   db.exec(`PRAGMA application_id = ${applicationId}`);
   for (const statement of metadataTables) db.exec(statement);
   for (const table of tables) db.exec(definitionOf(table));
   for (const { name, sql } of views) db.exec(`CREATE VIEW ${name} AS ${sql}`);
   for (const statement of searchDefinitions) db.exec(statement);
-  db.prepare('INSERT INTO catalogue_info VALUES (?, ?)').run('version', catalogueVersion());
+  db.prepare('INSERT INTO catalogue_info VALUES (?, ?)').run('version', catalogueVersion(isPublic));
   const note = db.prepare('INSERT INTO column_notes VALUES (?, ?, ?)');
   for (const table of tables) for (const [column, text] of notesOf(table)) note.run(table.name, column, text);
   for (const view of views) note.run(view.name, '', view.note);

@@ -30,6 +30,12 @@ export function catalogueFileOf(store: Store, named: string | null, { update } =
   }
 }
 
+/** Public search has its own catalogue, so that hidden text cannot affect matches, ranking or counts. */
+export function publicCatalogueFile(file: string): string {
+  const { dir, name, ext } = path.parse(file);
+  return path.join(dir, `${name}.public${ext}`);
+}
+
 function isWritable(folder: string): boolean {
   try {
     accessSync(folder, constants.W_OK);

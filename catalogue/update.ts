@@ -17,6 +17,8 @@ export interface UpdateOptions {
   readonly file: string;
   /** Rebuild it even if it is up to date. */
   readonly rebuild?: boolean;
+  /** Index the public view of each record. Use a separate file: see `publicCatalogueFile`. */
+  readonly public?: boolean;
   /** Called as documents are read. */
   readonly onProgress?: (done: number, total: number) => void;
 }
@@ -66,7 +68,7 @@ async function runUpdate(options: UpdateOptions): Promise<Update> {
 async function updateInPlace(options: UpdateOptions, inventory: ReadonlyMap<string, Inputs>): Promise<Update | null> {
   const db = openForWriting(options.file);
   try {
-    if (versionOf(db) !== catalogueVersion()) return null;
+    if (versionOf(db) !== catalogueVersion(options.public)) return null;
     const changes = changesFor(db, inventory);
     if (isEmpty(changes)) return described(options, changes, false);
     return await inTransaction(db, async () => {
@@ -99,7 +101,7 @@ async function buildIn(
 ): Promise<Update> {
   db.exec('PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF');
   const update = await inTransaction(db, async () => {
-    defineTables(db);
+    defineTables(db, options.public);
     const changes = changesFor(db, inventory);
     await writeChanges(db, options.store, changes, { ...options, beforeLinks: () => addIndices(db) });
     return described(options, changes, true);

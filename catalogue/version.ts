@@ -7,11 +7,14 @@ import { views } from './tables/views.ts';
 /** Raised whenever the same records may give other rows: rules for people, cases, folding, stems. */
 const rules = '1';
 
+/** Raised whenever the same records may get another public view. */
+const publicRules = '1';
+
 /** Digest of all definitions and rules. */
-export function catalogueVersion(): string {
+export function catalogueVersion(isPublic = false): string {
   const definitions = tables.flatMap((table) => [definitionOf(table), ...indicesOf(table)]);
   return createHash('sha256')
-    .update(JSON.stringify([rules, definitions, views]))
+    .update(JSON.stringify([rules, definitions, views, ...(isPublic ? [publicRules] : [])]))
     .digest('hex')
     .slice(0, 16);
 }

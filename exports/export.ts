@@ -5,6 +5,7 @@ import type { Store } from '../pipeline/store/store.ts';
 import { openChangeFeed } from './changes/feed.ts';
 import type { ExportFormat, ExportSettings, ExportWriter } from './format.ts';
 import { openOutFolder } from './output/out-folder.ts';
+import { openWithheldList } from './output/withheld-list.ts';
 import { documentsOf, type Selection, type Step } from './selection/documents.ts';
 
 export interface ExportOrder {
@@ -36,6 +37,8 @@ export interface ExportSummary {
   readonly removed: number;
   /** Documents that the filter left out. */
   readonly passed: number;
+  /** Number of entries in `withheld.ndjson`, for a public export. */
+  readonly withheld?: number;
 }
 
 /**
@@ -50,14 +53,25 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   try {
     const writer = await format.open(folder, order.settings);
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
+    const withheld = openWithheldList(folder);
     for await (const step of documentsOf(store, selection)) {
       signal.throwIfAborted();
       await take(writer, step, counts);
+      await withheld.add(step.withheld ?? []);
       order.onDocument();
     }
     await writer.finish();
+    const withheldCount = await withheld.finish();
     const { filter, since } = selection;
-    const summary = { format: format.name, public: selection.onlyPublic, filter, since, cursor, ...counts };
+    const summary = {
+      format: format.name,
+      public: selection.onlyPublic,
+      filter,
+      since,
+      cursor,
+      ...counts,
+      ...(selection.onlyPublic && { withheld: withheldCount }),
+    };
     await folder.commit(summary);
     return summary;
   } catch (error) {
@@ -75,11 +89,12 @@ interface Counts {
 }
 
 async function take(writer: ExportWriter, step: Step, counts: Counts): Promise<void> {
-  if ('passed' in step) counts.passed += 1;
-  else if ('gone' in step) {
+  if (step.passed) counts.passed += 1;
+  if (step.gone) {
     counts.removed += 1;
     await writer.remove(step.gone);
-  } else {
+  }
+  if (step.shown) {
     const { record, changed } = step.shown;
     counts.documents += 1;
     counts.items += changed === null ? record.items.length : record.items.filter(({ id }) => changed.has(id)).length;

@@ -1,5 +1,6 @@
 // The minutes record: what one PDF becomes. Meaning and origin of every name: docs/record.md.
 import * as z from 'zod';
+import { closure } from './closure.ts';
 import { issue } from './codes.ts';
 import { attachment, item } from './item.ts';
 import { attendance, attendanceChange, meeting } from './meeting.ts';
@@ -101,6 +102,7 @@ export const minutesRecord = z.strictObject({
   attendanceChanges: z.array(attendanceChange).describe('arrivals, departures and recusals'),
   items: z.array(item).describe('flat, in printed order; sub-items point to their parent'),
   attachments: z.array(attachment).describe('those listed for the document as a whole'),
+  closures: z.array(closure).optional().describe('business that is closed to the public'),
   issues: z.array(issue).describe('findings that need review'),
 });
 export type MinutesRecord = z.infer<typeof minutesRecord>;

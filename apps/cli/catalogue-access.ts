@@ -6,7 +6,7 @@ import pc from 'picocolors';
 import { openForReading } from '../../catalogue/database.ts';
 import { catalogueFault } from '../../catalogue/faults.ts';
 import { statusOfFile } from '../../catalogue/file-status.ts';
-import { catalogueFileOf } from '../../catalogue/location.ts';
+import { catalogueFileOf, publicCatalogueFile } from '../../catalogue/location.ts';
 import { type Update, updateCatalogue } from '../../catalogue/update.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { openStore } from '../../pipeline/store/address.ts';
@@ -19,6 +19,8 @@ export interface CatalogueOptions {
   readonly catalogue?: string;
   /** False after `--no-update`. */
   readonly update: boolean;
+  /** Use the catalogue of the public view. */
+  readonly public?: boolean;
 }
 
 /** Adds the options by which every command that asks the catalogue finds it. */
@@ -34,8 +36,8 @@ export const catalogueOption = (): Option =>
 
 /** The catalogue as a file, up to date unless the user does not want to wait for that. */
 export async function catalogueFile(options: CatalogueOptions, self: Command): Promise<string> {
-  const file = options.update ? (await update(options, self, false)).file : await existing(options);
-  return file;
+  const file = options.update ? null : await existing(options);
+  return file ?? (await update(options, self, false)).file;
 }
 
 /** Opens the catalogue for reading, hands it over, and closes it. */
@@ -57,9 +59,11 @@ export async function withCatalogue<Result>(
   }
 }
 
-/** Without a look at the store: it need not even be there. */
-async function existing({ store, catalogue }: CatalogueOptions): Promise<string> {
+/** Does not read the store. Null if the public catalogue is wanted and has yet to be built. */
+async function existing({ store, catalogue, public: isPublic }: CatalogueOptions): Promise<string | null> {
   const file = catalogue ?? catalogueFileOf(await openStore(store, { create: false }), null, { update: false });
+  const publicFile = publicCatalogueFile(file);
+  if (isPublic) return (await statusOfFile(publicFile)) === 'catalogue' ? publicFile : null;
   if ((await statusOfFile(file)) === 'catalogue') return file;
   throw new MinutebookError(
     'bad_args',
@@ -73,17 +77,19 @@ export interface TimedUpdate extends Update {
 
 /** Brings the catalogue up to date, and says on standard error how long it took if there was anything to do. */
 export async function update(
-  { store: address, catalogue }: Pick<CatalogueOptions, 'store' | 'catalogue'>,
+  { store: address, catalogue, public: isPublic = false }: Omit<CatalogueOptions, 'update'>,
   self: Command,
   rebuild: boolean,
 ): Promise<TimedUpdate> {
   const store = await openStore(address, { create: false });
   const { quiet } = settingsOf(self);
+  const file = catalogueFileOf(store, catalogue ?? null);
   const started = performance.now();
   const progress = startBar(quiet);
   const updated = await updateCatalogue({
     store,
-    file: catalogueFileOf(store, catalogue ?? null),
+    file: isPublic ? publicCatalogueFile(file) : file,
+    public: isPublic,
     rebuild,
     onProgress: progress.show,
   }).finally(progress.end);

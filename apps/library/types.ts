@@ -86,7 +86,7 @@ export interface SearchOptions {
   readonly to?: string;
   readonly outcome?: Outcome;
   readonly language?: string;
-  /** Leave out items that were closed to the public. */
+  /** Search only the public view: no closed business or identity numbers. */
   readonly public?: boolean;
   /** Default 10, at most 1,000. */
   readonly limit?: number;

@@ -8,8 +8,8 @@ import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
 
-/** `read`: records, texts, originals. `write`: uploads. `events`: notices of a bucket. None includes another. */
-export const scopes = ['read', 'write', 'events', 'metrics', 'admin'] as const;
+/** `read`: records, texts, originals. `public`: the public view. `write`: uploads. `events`: S3 event notifications. */
+export const scopes = ['read', 'public', 'write', 'events', 'metrics', 'admin'] as const;
 export type Scope = (typeof scopes)[number];
 
 export interface AccessKey {

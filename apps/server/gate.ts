@@ -11,6 +11,8 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** What a key must allow for this route. */
     scope?: Scope;
+    /** Also admits keys with the scope `public`. The handler must check `isPublicRequest`. */
+    hasPublicView?: boolean;
   }
   interface FastifyRequest {
     /** Who asks, after the gate. */
@@ -50,8 +52,14 @@ function whoAsks({ accessKey, ip }: FastifyRequest): string {
   return accessKey === null ? `address ${ip}` : `key ${accessKey.name}`;
 }
 
+/** True if the response must be limited to the public view. */
+export function isPublicRequest({ accessKey }: FastifyRequest): boolean {
+  return !accessKey?.scopes.has('read');
+}
+
 function demandScope({ accessKey, routeOptions }: FastifyRequest): void {
   if (accessKey === null) throw new Refusal('no_key', 'The API key is missing or unknown.');
+  if (routeOptions.config.hasPublicView && accessKey.scopes.has('public')) return;
   const scope = routeOptions.config.scope ?? 'admin';
   if (!accessKey.scopes.has(scope)) throw new Refusal('no_scope', `This route needs a key with the scope “${scope}”.`);
 }

@@ -15,7 +15,7 @@ export interface Filters {
   readonly outcome?: string | undefined;
   /** BCP 47. */
   readonly language?: string | undefined;
-  /** Exclude closed items. */
+  /** Exclude items marked as closed. This masks nothing: public output must come from the public catalogue. */
   readonly publicOnly?: boolean | undefined;
 }
 

@@ -1,16 +1,16 @@
 // Hashes the items of a record, so that the feed can report which of them changed.
 import { hash } from 'node:crypto';
+import { publicView } from '../../pipeline/public/view.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { itemLine } from '../ndjson/item-line.ts';
-import { publicRecord } from '../public/public-record.ts';
 
 /**
  * By item id, a hash of all that an index of items may show of it: the item with its meeting, as it is and as the public
  * sees it. So an item changes when another one closes it, or when one that was closed is opened again.
  */
 export function itemHashes(record: MinutesRecord): ReadonlyMap<string, string> {
-  const shown = publicRecord(record);
-  const open = new Map(shown.items.map((item) => [item.id, JSON.stringify(itemLine(shown, item))]));
+  const shown = publicView(record).record;
+  const open = new Map(shown?.items.map((item) => [item.id, JSON.stringify(itemLine(shown, item))]));
   return new Map(
     record.items.map((item) => {
       const whole = JSON.stringify(itemLine(record, item));

@@ -1,11 +1,13 @@
 // Selects the documents of an export, one at a time.
-import { currentRecords, readRecord, readVersion } from '../../pipeline/records/repository.ts';
+
+import { hash } from 'node:crypto';
+import { type PublicView, readPublicView } from '../../pipeline/public/view.ts';
+import type { Withheld } from '../../pipeline/public/withheld.ts';
+import { currentRecords, type LoadedRecord, readRecord, readVersion } from '../../pipeline/records/repository.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import { openChangeFeed } from '../changes/feed.ts';
 import type { Gone, Shown } from '../format.ts';
-import { publicRecord } from '../public/public-record.ts';
 import { type Filter, matches } from './filter.ts';
 
 export interface Selection {
@@ -16,7 +18,13 @@ export interface Selection {
   readonly since: string | null;
 }
 
-export type Step = { readonly shown: Shown } | { readonly gone: Gone } | { readonly passed: string };
+export interface Step {
+  readonly shown?: Shown | null;
+  readonly gone?: Gone | null;
+  /** Id of a document that the filter excludes. */
+  readonly passed?: string;
+  readonly withheld?: readonly Withheld[];
+}
 
 /** One step for each document: shown, gone, or passed over by the filter. In the order of ids. */
 export async function* documentsOf(store: Store, selection: Selection): AsyncIterable<Step> {
@@ -26,7 +34,10 @@ export async function* documentsOf(store: Store, selection: Selection): AsyncIte
       const { id, version } = ref;
       const found = await readRecord(store, ref);
       if (found === null || !matches(selection.filter, found.record)) yield { passed: id };
-      else yield { shown: { sha256: found.sha256, record: visible(found.record, selection), version, changed: null } };
+      else {
+        const { record, sha256, withheld } = await visible(store, found, version, selection);
+        yield { shown: record && { sha256, record, version, changed: null }, withheld };
+      }
     }
 }
 
@@ -56,11 +67,11 @@ async function* changedDocuments(store: Store, selection: Selection, since: stri
       yield { gone: { document, items: [...changed.union(removed)], whole: true } };
       continue;
     }
-    const record = visible(found.record, selection);
-    const left = new Set(record.items.map(({ id }) => id));
+    const { record, sha256, withheld } = await visible(store, found, version, selection);
+    const left = new Set(record?.items.map(({ id }) => id));
     const items = [...found.record.items.map(({ id }) => id), ...removed].filter((id) => !left.has(id));
-    if (items.length > 0) yield { gone: { document, items, whole: false } };
-    yield { shown: { sha256: found.sha256, record, version, changed } };
+    const gone = record === null || items.length > 0 ? { document, items, whole: record === null } : null;
+    yield { gone, shown: record && { sha256, record, version, changed }, withheld };
   }
 }
 
@@ -82,6 +93,13 @@ function later(before: Altered | undefined, { version, changed, removed }: Chang
   };
 }
 
-function visible(record: MinutesRecord, { onlyPublic }: Selection): MinutesRecord {
-  return onlyPublic ? publicRecord(record) : record;
+async function visible(
+  store: Store,
+  { record, sha256 }: LoadedRecord,
+  version: string,
+  { onlyPublic }: Selection,
+): Promise<PublicView & { readonly sha256: string }> {
+  if (!onlyPublic) return { record, sha256, withheld: [] };
+  const view = await readPublicView(store, record, version);
+  return { ...view, sha256: hash('sha256', JSON.stringify(view.record)) };
 }

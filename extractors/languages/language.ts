@@ -1,5 +1,6 @@
 // What minutebook knows of one language: words and phrases as data, one file a field of knowledge.
 
+import type { AccessWords } from './access-words.ts';
 import type { AttachmentWords } from './attachment-words.ts';
 import type { AttendanceWords } from './attendance-words.ts';
 import type { DecisionWords } from './decision-words.ts';
@@ -27,4 +28,5 @@ export interface Language {
   readonly attachments: AttachmentWords;
   readonly handling: HandlingWords;
   readonly historical: HistoricalWords;
+  readonly access: AccessWords;
 }

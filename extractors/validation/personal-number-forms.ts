@@ -2,6 +2,7 @@
 //
 //   070761-4285   a Danish CPR number made up to fit its check digit: certain
 //   070761-4286   the form and a day of the calendar, but not the check digit (numbers since 2007 have none): plausible
+import { labelledNumbersIn } from './labelled-numbers.ts';
 import { digitsOf, isDay, iso7064, luhn, pairAt, weighed } from './personal-number-checks.ts';
 
 export interface PersonalNumber {
@@ -14,6 +15,8 @@ export interface PersonalNumber {
 interface NumberForm {
   /** Languages of the texts it is looked for in; null for any: the form alone is telling enough. */
   readonly languages: readonly string[] | null;
+  /** Too many other numbers have this format and checksum. */
+  readonly needsLabel?: true;
   readonly pattern: RegExp;
   readonly verdict: (text: string) => 'certain' | 'plausible' | 'no';
 }
@@ -36,7 +39,7 @@ function danish(text: string): 'certain' | 'plausible' | 'no' {
   if (!isDay(pairAt(digits, 0), pairAt(digits, 2))) return 'no';
   if (weighed(digits, danishWeights) % 11 === 0) return 'certain';
   // Without its hyphen, ten digits are too often something else.
-  return /\d[-–‑]/u.test(text) || / [-–‑]/u.test(text) ? 'plausible' : 'no';
+  return /[\p{Pd}−]/u.test(text) ? 'plausible' : 'no';
 }
 
 function norwegian(text: string): 'certain' | 'no' {
@@ -112,7 +115,12 @@ function portuguese(text: string): 'certain' | 'no' {
  * and Population Data Services Agency, and the registers' own descriptions of the other numbers.
  */
 const forms: readonly NumberForm[] = [
-  { languages: ['da'], pattern: /(?<![\p{L}\d-])\d{6} ?[-–‑]? ?\d{4}(?![\d-])/gu, verdict: danish },
+  { languages: ['da'], pattern: /(?<![\p{L}\d-])\d{6}\s?\d{4}(?![\d-])/gu, verdict: danish },
+  {
+    languages: null,
+    pattern: /(?<![\p{L}\d]|\d[-.])\d\d[. ]?\d\d[. ]?\d\d\s?[\p{Pd}−]\s?\d{4}(?!-?\d)/gu,
+    verdict: danish,
+  },
   { languages: null, pattern: /(?<![\p{L}\d-])\d{6} ?\d{5}(?![\d-])/gu, verdict: norwegian },
   { languages: ['sv', 'fi'], pattern: /(?<![\p{L}\d-])(?:19|20)?\d{6}[-+–]\d{4}(?![\d-])/gu, verdict: swedish },
   { languages: ['sv'], pattern: /(?<![\p{L}\d-])(?:19|20)\d{10}(?![\d-])/gu, verdict: swedish },
@@ -130,8 +138,8 @@ const forms: readonly NumberForm[] = [
     verdict: spanish,
   },
   { languages: null, pattern: /(?<![\p{L}\d.])\d{3}\.\d{3}\.\d{3}-\d{2}(?!\d)/gu, verdict: brazilian },
-  { languages: ['nl'], pattern: /(?<=BSN[: .]{0,3})\d{9}(?!\d)/gu, verdict: dutch },
-  { languages: ['pt'], pattern: /(?<=NIF[: .]{0,3})[123]\d{2} ?\d{3} ?\d{3}(?!\d)/gu, verdict: portuguese },
+  { languages: ['nl'], needsLabel: true, pattern: /(?<!\d)\d{9}(?!\d)/gu, verdict: dutch },
+  { languages: ['pt'], needsLabel: true, pattern: /(?<!\d)[123]\d{2} ?\d{3} ?\d{3}(?!\d)/gu, verdict: portuguese },
   {
     languages: ['en'],
     // British insurance numbers; seven pairs of letters are never given out.
@@ -179,12 +187,12 @@ export function personalNumbersIn(text: string, language: string): PersonalNumbe
   const stretches = numberStretches(text);
   return forms
     .filter(({ languages }) => languages === null || language === 'und' || languages.includes(language.slice(0, 2)))
-    .flatMap(({ pattern, verdict }) =>
+    .flatMap(({ pattern, verdict, needsLabel }) =>
       stretches.flatMap(({ start, end }) =>
         Array.from(text.slice(start, end).matchAll(pattern), ({ 0: printed, index }) => ({
           start: start + index,
           end: start + index + printed.length,
-          found: verdict(printed),
+          found: needsLabel && labelledNumbersIn(text.slice(start, end)).length === 0 ? 'no' : verdict(printed),
         })),
       ),
     )

@@ -9,8 +9,9 @@ import { personalNumbersIn } from './personal-number-forms.ts';
 
 /** Points out personal numbers without repeating them; those that only look like one are masked in public exports. */
 export function personalNumberIssues({ layout, language }: Segmented): Issue[] {
-  return personalNumbersIn(layout.text, language)
-    .filter(({ certain }) => certain)
+  const numbers = personalNumbersIn(layout.text, language).filter(({ certain }) => certain);
+  return numbers
+    .filter(({ start }, index) => numbers[index - 1]?.start !== start)
     .map((span) =>
       issueOf(
         'PERSONAL_NUMBER',

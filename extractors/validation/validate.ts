@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { Issue } from '../../schemas/codes.ts';
 import { type Coverage, type MinutesRecord, schemaVersion } from '../../schemas/record.ts';
+import { withClosures } from '../access/closures.ts';
 import { type CalibrationTable, committedTable, withConfidence } from '../confidence.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import type { Build, Minutes, Original } from '../making.ts';
@@ -50,7 +51,7 @@ export function validate(
     attachments: facts.attachments,
     issues,
   };
-  return { record: withConfidence(record, table), text: layout.text };
+  return { record: withConfidence(withClosures(record, layout), table), text: layout.text };
 }
 
 function fileFacts(facts: MinutesFacts, original: Original): MinutesRecord['file'] {

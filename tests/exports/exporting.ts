@@ -68,3 +68,13 @@ function filesIn(folder: string): ReadonlyMap<string, Buffer> {
     }),
   );
 }
+
+/** All text of an export: that of its files, and for Parquet what an independent reader finds in them. */
+export async function everyWord(format: string, { files, folder }: Exported): Promise<string> {
+  const plain = [...files].map(([name, content]) => `${name}\n${content.toString()}`);
+  if (format !== 'parquet') return plain.join('\n');
+  const { parquetRows } = await import('./duck.ts');
+  const tables = [...files.keys()].filter((name) => name.endsWith('.parquet'));
+  const rows = await Promise.all(tables.map((name) => parquetRows(path.join(folder, name))));
+  return [...plain, JSON.stringify(rows)].join('\n');
+}

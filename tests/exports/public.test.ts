@@ -1,10 +1,8 @@
-import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { exportFormats } from '../../exports/formats.ts';
-import { publicRecord } from '../../exports/public/public-record.ts';
+import { publicView } from '../../pipeline/public/view.ts';
 import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
-import { parquetRows } from './duck.ts';
-import { type Exported, exported, removeFolders } from './exporting.ts';
+import { everyWord, exported, removeFolders } from './exporting.ts';
 import { attachment, attendee, decision, idOf, inventedRecord, item, storeOf, vote } from './invented.ts';
 
 afterAll(removeFolders);
@@ -96,15 +94,6 @@ function planted(): MinutesRecord {
   });
 }
 
-/** All text of an export: that of its files, and for Parquet what an independent reader finds in them. */
-async function everyWord(format: string, { files, folder }: Exported): Promise<string> {
-  const plain = [...files].map(([name, content]) => `${name}\n${content.toString()}`);
-  if (format !== 'parquet') return plain.join('\n');
-  const tables = [...files.keys()].filter((name) => name.endsWith('.parquet'));
-  const rows = await Promise.all(tables.map((name) => parquetRows(path.join(folder, name))));
-  return [...plain, JSON.stringify(rows)].join('\n');
-}
-
 /** A secret in any of the ways in which a format may write it. */
 const spellings = (secret: string): string[] => [secret, secret.replaceAll(' ', '\n'), secret.replaceAll(' ', '\\n')];
 
@@ -146,10 +135,10 @@ describe('everything of a record', () => {
 });
 
 describe('the public part of a record', () => {
-  const shown = publicRecord(planted());
+  const shown = minutesRecord.parse(publicView(planted()).record);
 
   it('is a record itself, with the ids that its items had', () => {
-    expect(minutesRecord.parse(shown)).toEqual(shown);
+    expect(publicView(planted()).record).toEqual(shown);
     expect(shown.items.map(({ id }) => id)).toEqual(['i1', 'i6']);
     expect(shown.id).toBe(idOf(`Letter about ${numbers[0]}`));
   });
@@ -163,6 +152,10 @@ describe('the public part of a record', () => {
   it('is the record itself where nothing has to be left out', () => {
     const open = inventedRecord('open', { issues: [] });
     const file = { ...open.file, title: null, author: null, attachmentsEmbedded: [] };
-    expect(publicRecord(open)).toEqual({ ...open, file });
+    expect(publicView(open).record).toEqual({
+      ...open,
+      file,
+      extraction: { ...open.extraction, textSha256: '0'.repeat(64) },
+    });
   });
 });

@@ -1,8 +1,10 @@
 // `minutebook catalogue`: the SQLite file of a store, made or brought up to date.
+import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { rowCounts } from '../../../catalogue/counts.ts';
 import { openForReading } from '../../../catalogue/database.ts';
+import { publicCatalogueFile } from '../../../catalogue/location.ts';
 import { catalogueOption, type TimedUpdate, update } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
@@ -29,6 +31,8 @@ export function addCatalogue(program: Command): void {
     .option('--rebuild', 'rebuild from scratch')
     .action(async (options: CommandOptions, self: Command) => {
       const updated = await update(options, self, options.rebuild ?? false);
+      if (existsSync(publicCatalogueFile(updated.file)))
+        await update({ ...options, public: true }, self, options.rebuild ?? false);
       const db = openForReading(updated.file);
       const rows = rowCounts(db);
       db.close();

@@ -37,7 +37,7 @@ export function addExport(program: Command): void {
     .command('export')
     .summary('export records as CSV, Parquet, search feeds or open standards')
     .description(
-      `Writes the current records of a store into a folder, in one of these formats:\n\n${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nThe folder is written atomically and replaces an earlier export. --public excludes closed items and attachments, PDF metadata and personal identity numbers. Search feeds are public unless --all is given.`,
+      `Writes the current records of a store into a folder, in one of these formats:\n\n${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nThe folder is written atomically and replaces an earlier export. --public excludes closed documents, items and attachments, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. Search feeds are public unless --all is given.`,
     )
     .addOption(storeOption())
     .addOption(new Option('--to <format>', 'export format').choices(names).makeOptionMandatory())
@@ -116,11 +116,12 @@ function selectionFrom(options: ExportOptions, publicByDefault: boolean): Select
 }
 
 function summaryText(summary: ExportSummary, out: string): string {
-  const { documents, items, removed, passed, cursor } = summary;
+  const { documents, items, removed, passed, withheld, cursor } = summary;
   return [
     `${counted(documents, 'document')} with ${counted(items, 'item')} written to ${out} (${summary.public ? 'public part' : 'everything'}).`,
     removed > 0 ? `${counted(removed, 'document')} with deletions.` : '',
     passed > 0 ? `${counted(passed, 'document')} excluded by the filter.` : '',
+    withheld ? `${counted(withheld, 'closed part')} withheld; withheld.ndjson gives the reasons.` : '',
     `Next incremental export: --since ${cursor}`,
   ]
     .filter((line) => line !== '')

@@ -15,7 +15,6 @@ interface SearchOptions extends CatalogueOptions {
   readonly to?: string;
   readonly outcome?: string;
   readonly language?: string;
-  readonly public?: true;
   readonly limit: number;
 }
 
@@ -40,7 +39,7 @@ export function addSearch(program: Command): void {
     .option('--to <date>', 'latest year, month or day (inclusive)')
     .addOption(new Option('--outcome <outcome>', 'only items with a decision of this outcome').choices(outcome.options))
     .option('--language <code>', 'only documents in this language: da, en, …')
-    .option('--public', 'exclude items that were closed to the public')
+    .option('--public', 'search only the public view: no closed business or identity numbers')
     .option('--limit <n>', 'maximum number of results', limitFrom, usualLimit);
   addCatalogueOptions(command).action(async (words: string[], options: SearchOptions, self: Command) => {
     const { limit, public: publicOnly, ...filters } = options;

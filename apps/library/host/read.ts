@@ -2,7 +2,7 @@
 import PQueue from 'p-queue';
 import { openForReading } from '../../../catalogue/database.ts';
 import { catalogueFault } from '../../../catalogue/faults.ts';
-import { catalogueFileOf } from '../../../catalogue/location.ts';
+import { catalogueFileOf, publicCatalogueFile } from '../../../catalogue/location.ts';
 import { ask } from '../../../catalogue/query/query.ts';
 import { search } from '../../../catalogue/search/search.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
@@ -55,7 +55,7 @@ export async function searchCatalogue(input: unknown): Promise<Results['search']
   const { archive, query, options } = parseInput(inputs.search, input);
   const { limit, public: publicOnly, ...filters } = options;
   return catalogueAccess.add(async () => {
-    const file = await updatedCatalogue(archive);
+    const file = await updatedCatalogue(archive, publicOnly);
     try {
       using db = openForReading(file);
       return search(db, query, { ...filters, publicOnly }, limit);
@@ -88,9 +88,10 @@ function uniqueColumns(columns: readonly string[]): readonly string[] {
   );
 }
 
-async function updatedCatalogue(archive: ArchiveInput): Promise<string> {
+async function updatedCatalogue(archive: ArchiveInput, isPublic = false): Promise<string> {
   const store = await storeOf(archive);
-  const file = catalogueFileOf(store, archive.catalogue ?? null);
-  await updateCatalogue({ store, file, rebuild: false });
+  const full = catalogueFileOf(store, archive.catalogue ?? null);
+  const file = isPublic ? publicCatalogueFile(full) : full;
+  await updateCatalogue({ store, file, public: isPublic });
   return file;
 }

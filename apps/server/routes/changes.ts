@@ -1,13 +1,15 @@
-// A cursor into the changes of the store that came after it.
+// The route of the change feed.
+import { publicChanges } from '../../../exports/changes/public-changes.ts';
 import { otherwise } from '../answers.ts';
 import type { App, Premises } from '../app.ts';
+import { isPublicRequest } from '../gate.ts';
 import { changePage, changesQuery } from '../messages.ts';
 
-export function addChangeRoute(app: App, { feed }: Premises): void {
+export function addChangeRoute(app: App, { feed, store }: Premises): void {
   app.get(
     '/v1/changes',
     {
-      config: { scope: 'read' },
+      config: { scope: 'read', hasPublicView: true },
       schema: {
         summary: 'List changes since a cursor',
         description: 'Apply the changes in order to keep an index in sync with the store.',
@@ -15,6 +17,9 @@ export function addChangeRoute(app: App, { feed }: Premises): void {
         response: { 200: changePage, ...otherwise },
       },
     },
-    async ({ query }, reply) => reply.code(200).send(await feed.since(query.since ?? null, query.limit)),
+    async (request, reply) => {
+      const page = await feed.since(request.query.since ?? null, request.query.limit);
+      return reply.code(200).send(isPublicRequest(request) ? await publicChanges(store, page) : page);
+    },
   );
 }

@@ -4,12 +4,14 @@ import { Readable } from 'node:stream';
 import { create as contentDisposition } from 'content-disposition';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { readPublicView } from '../../../pipeline/public/view.ts';
 import { nameInResult } from '../../../pipeline/records/backlog.ts';
 import { documentState, type LoadedRecord, readRecord, readText } from '../../../pipeline/records/repository.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import { content, otherwise } from '../answers.ts';
 import type { App, PlainApp, Premises } from '../app.ts';
+import { isPublicRequest } from '../gate.ts';
 import { documentPath, documentStanding } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
 
@@ -18,10 +20,15 @@ export function addDocuments(app: App, premises: Premises): void {
   const plain: PlainApp = app.withTypeProvider();
   addResult(plain, premises, {
     url: '/v1/documents/:id/record',
-    summary: 'The minutes record of a document',
+    summary: 'The minutes record of a document, or its public view for a key with the scope public',
     type: 'application/json',
     schema: minutesRecord,
     body: async (loaded) => loaded.json(),
+    async publicBody(loaded, version) {
+      const { record } = await readPublicView(premises.store, loaded.record, version);
+      if (record === null) throw noDocument();
+      return Buffer.from(JSON.stringify(record));
+    },
   });
   addResult(plain, premises, {
     url: '/v1/documents/:id/text',
@@ -58,20 +65,31 @@ interface ResultRoute {
   readonly type: string;
   readonly schema: z.ZodType;
   body(loaded: LoadedRecord, version: string): Promise<Uint8Array>;
+  /** Without it, the route is closed to public keys. */
+  publicBody?(loaded: LoadedRecord, version: string): Promise<Uint8Array>;
 }
 
 /** Serves from the current record, whichever version produced it. */
-function addResult(app: PlainApp, premises: Premises, { url, summary, type, schema, body }: ResultRoute): void {
+function addResult(
+  app: PlainApp,
+  premises: Premises,
+  { url, summary, type, schema, body, publicBody }: ResultRoute,
+): void {
   const response = { 200: content(type, schema, summary), ...otherwise };
   app.get(
     url,
-    { config: { scope: 'read' }, schema: { summary, params: documentPath, response } },
+    {
+      config: { scope: 'read', hasPublicView: publicBody !== undefined },
+      schema: { summary, params: documentPath, response },
+    },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
       const { record } = await documentState(premises.store, id);
       const loaded = await readRecord(premises.store, record);
-      if (record === null || loaded === null) throw await reasonWithout(premises, id);
-      const bytes = await body(loaded, record.version);
+      const isPublic = publicBody !== undefined && isPublicRequest(request);
+      // A failure message may name the file.
+      if (record === null || loaded === null) throw isPublic ? noDocument() : await reasonWithout(premises, id);
+      const bytes = await (isPublic ? publicBody : body)(loaded, record.version);
       return reply.type(`${type}; charset=utf-8`).send(Buffer.from(bytes));
     },
   );

@@ -2,10 +2,10 @@
 //
 //   Punkt 21: Lukket: Køb af ejendom     ← closed
 import type { Item } from '../../../schemas/record.ts';
+import { signalOf } from '../../access/signals.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { findPhrases, hasPhrase } from '../../text/phrase.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Access, groupAccess } from './access-groups.ts';
 import { itemNumbersOf, metaLines } from './case-numbers.ts';
 import { handlingBooks } from './handling-lexicon.ts';
 
@@ -26,10 +26,15 @@ export function itemMetaOf(item: ItemSegment, segmented: Segmented): ItemMeta {
   };
 }
 
-/** In the title, on a line below it, or in the last group head above it. */
+interface Access {
+  readonly open: boolean;
+  readonly reason: string | null;
+}
+
+/** The item's own marker, in the title or on a line below it. `access/closures.ts` handles wider scopes. */
 function accessOf(item: ItemSegment, segmented: Segmented): Access | null {
   const own = [item.title, ...metaLines(item, segmented)].flatMap((span, i) => markIn(segmented, span, i === 0));
-  return own[0] ?? groupAccess(item, segmented);
+  return own[0] ?? null;
 }
 
 /** A title begins or ends with a mark, set off by a sign; another line is nothing but the mark and a reason. */
@@ -40,6 +45,9 @@ function markIn({ folded, layout, lexicon }: Segmented, span: Span, title: boole
     title ? isSetOff(text, found) : found.start <= 1 && isAlone(text.slice(found.end)),
   );
   if (!mark) return [];
+  // "Besloten: …" is a decision, and "Møtet ble lukket" or a part heading concerns what follows.
+  const kind = signalOf(sliceOf(layout.text, span), lexicon.language.code, 'meta')?.kind;
+  if (!title && !mark.meaning && (kind === undefined || kind === 'closing' || kind === 'closed-part')) return [];
   const rest = layout.text.slice(span.start + mark.end, span.end).replaceAll(/^[\s:,()–-]{1,5}|[\s).]{1,4}$/gu, '');
   return [{ open: mark.meaning, reason: title || rest === '' ? null : rest }];
 }

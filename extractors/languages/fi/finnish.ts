@@ -1,6 +1,7 @@
 // Finnish, put together from its files.
 
 import type { Language } from '../language.ts';
+import { access } from './access.ts';
 import { attachments } from './attachments.ts';
 import { attendance } from './attendance.ts';
 import { decisions } from './decisions.ts';
@@ -27,4 +28,5 @@ export const finnish: Language = {
   attachments,
   handling,
   historical,
+  access,
 };

@@ -1,6 +1,7 @@
 // Norwegian, put together from its files.
 
 import type { Language } from '../language.ts';
+import { access } from './access.ts';
 import { attachments } from './attachments.ts';
 import { attendance } from './attendance.ts';
 import { decisions } from './decisions.ts';
@@ -28,4 +29,5 @@ export const norwegian: Language = {
   attachments,
   handling,
   historical,
+  access,
 };

@@ -61,12 +61,15 @@ describe('the gate', () => {
       opened.inject({ url: `/v1/documents/${original.sha256}/record`, headers: { authorization } });
   };
 
-  it.each(scopes.filter((scope) => scope !== 'read'))('gives no record to a key that may only %s', async (scope) => {
-    const answer = await (await openWith(scope))();
-    expect(answer.statusCode).toBe(403);
-    expect(answer.json()).toMatchObject({ code: 'no_scope' });
-    expect(answer.body).not.toContain(original.name);
-  });
+  it.each(scopes.filter((scope) => scope !== 'read' && scope !== 'public'))(
+    'gives no record to a key that may only %s',
+    async (scope) => {
+      const answer = await (await openWith(scope))();
+      expect(answer.statusCode).toBe(403);
+      expect(answer.json()).toMatchObject({ code: 'no_scope' });
+      expect(answer.body).not.toContain(original.name);
+    },
+  );
 
   it('gives it to one that may read', async () => {
     const answer = await (await openWith('read'))();

@@ -144,22 +144,6 @@ describe('what is printed with an item', () => {
     expect(itemMetaOf(firstItem(segmented), segmented).public).toBe(false);
   });
 
-  it('tells open items by the group head above them', () => {
-    const segmented = segmentedText([
-      'MINUTES of a meeting of the Cabinet',
-      ...englishText,
-      '',
-      '!UNRESTRICTED ITEMS',
-      '',
-      '!1. Apologies',
-      ...englishText,
-      '',
-      '!2. Budget',
-      ...englishText,
-    ]);
-    expect(segmented.items.map((item) => itemMetaOf(item, segmented).public)).toEqual([true, true]);
-  });
-
   it.each([
     ['1. Valg af dirigent', 'election'],
     ['1. Godkendelse af dagsorden', 'approval'],

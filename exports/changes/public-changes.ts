@@ -1,0 +1,31 @@
+// Restricts a page of the change feed to the public view.
+import { hash } from 'node:crypto';
+import { readPublicView } from '../../pipeline/public/view.ts';
+import { documentState, readRecord } from '../../pipeline/records/repository.ts';
+import { orCorruption } from '../../pipeline/store/faults.ts';
+import type { Store } from '../../pipeline/store/store.ts';
+import { itemLine } from '../ndjson/item-line.ts';
+import type { Change } from './entry.ts';
+import type { ChangePage } from './feed.ts';
+
+/** Whatever is withheld now appears as removed. Hashes cover the public view, so they cannot confirm a guessed number. */
+export async function publicChanges(store: Store, page: ChangePage): Promise<ChangePage> {
+  const changes: Change[] = [];
+  for (const change of page.changes) changes.push(change.op === 'delete' ? change : await publicChange(store, change));
+  return { ...page, changes };
+}
+
+async function publicChange(store: Store, change: Change): Promise<Change> {
+  const { record: current } = await documentState(store, change.document);
+  const loaded = await orCorruption(readRecord(store, current));
+  const isReadable = current !== null && loaded !== null && !(loaded instanceof Error);
+  const record = isReadable ? (await readPublicView(store, loaded.record, current.version)).record : null;
+  const open = new Set(record?.items.map(({ id }) => id));
+  const all = Array.from({ length: change.items }, (_, index) => `i${index + 1}`);
+  const removed = [...all.filter((id) => !open.has(id)), ...change.removed];
+  if (record === null) return { ...change, op: 'delete', version: null, sha256: null, items: 0, changed: [], removed };
+  const changed = record.items
+    .filter(({ id }) => change.changed.some(({ item }) => item === id))
+    .map((item) => ({ item: item.id, sha256: hash('sha256', JSON.stringify(itemLine(record, item))) }));
+  return { ...change, sha256: hash('sha256', JSON.stringify(record)), items: open.size, changed, removed };
+}

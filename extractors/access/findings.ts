@@ -1,0 +1,42 @@
+// Collects the closures of a document while it is scanned.
+import type { Closure } from '../../schemas/closure.ts';
+import type { Span } from '../text/span.ts';
+
+/** A closure whose wording has not been converted to evidence. */
+export interface Finding extends Omit<Closure, 'evidence'> {
+  readonly span: Span | null;
+}
+
+export class Findings {
+  readonly all: Finding[] = [];
+  /** Ids of the items under the heading of an open part. */
+  readonly open = new Set<string>();
+  /** The closure that applies at the current position. */
+  active: Finding | null = null;
+  inOpenPart = false;
+
+  add(scope: Closure['scope'], span: Span | null, items: string[] = [], suspectedItems: string[] = []): Finding {
+    const finding = { scope, items, suspectedItems, span };
+    this.all.push(finding);
+    return finding;
+  }
+
+  /** Closes everything from here on, unless it is closed already. */
+  close(scope: Closure['scope'], span: Span): Finding {
+    this.inOpenPart = false;
+    this.active ??= this.add(scope, span);
+    return this.active;
+  }
+
+  reopen(): void {
+    if (this.active?.scope === 'document') this.active.scope = 'part';
+    this.active = null;
+    this.inOpenPart = true;
+  }
+
+  /** Applies the current state to an item. */
+  enter(id: string): void {
+    this.active?.items.push(id);
+    if (this.inOpenPart) this.open.add(id);
+  }
+}

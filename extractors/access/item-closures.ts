@@ -1,0 +1,170 @@
+// Finds the closures that begin or end in one item.
+//
+//   2. Playground
+//   It was resolved that the swings be repaired.
+//   PART II - EXEMPT ITEMS         ← closes the following items. Item 2 stays open, unless more text follows here.
+import { perLexicon } from '../languages/lexicon.ts';
+import { fold } from '../text/folding.ts';
+import { hasPhrase, phraseBook, wholeIn } from '../text/phrase.ts';
+import { sentencesIn } from '../text/sentences.ts';
+import { type Span, sliceOf } from '../text/span.ts';
+import type { Findings } from './findings.ts';
+import { referencedItems } from './item-references.ts';
+import { accessPhrases, lexiconFor } from './phrases.ts';
+import { isOpening, type Signal, signalOf } from './signals.ts';
+import type { ItemText, Source } from './source.ts';
+
+/** Sentences below a heading in which a template may print a marker. */
+const metaSentences = 6;
+/** Maximum characters of a sentence that only reports a result: "Motion carried unanimously." */
+const resultLength = 32;
+
+const phrases = perLexicon(({ language }) => ({
+  none: phraseBook([[true, language.general.none]]),
+  results: phraseBook([...language.votes.verdicts, ...language.votes.beside]),
+}));
+
+interface Sentence {
+  readonly span: Span;
+  readonly text: string;
+  readonly signal: Signal | null;
+}
+
+interface Scan {
+  readonly source: Source;
+  readonly entry: ItemText;
+  readonly findings: Findings;
+  /** The item is the motion to exclude the public, which is itself public business. */
+  readonly isMotion: boolean;
+  /** Its sentences, except those that only open or close something. */
+  readonly content: readonly Sentence[];
+}
+
+export function scanItem(source: Source, entry: ItemText, findings: Findings): void {
+  const { language } = source.record;
+  const lexicon = lexiconFor(language);
+  const sentences = sentencesIn(source.text, entry.body, lexicon).map((span, index) => {
+    const text = sliceOf(source.text, span);
+    return { span, text, signal: signalOf(text, language, index < metaSentences ? 'meta' : 'text') };
+  });
+  const title =
+    signalOf(sliceOf(source.text, entry.heading), language, 'title') ?? signalOf(entry.item.title, language, 'title');
+  const isMotion = title?.kind === 'closing';
+  const isProcedure = ({ text, signal }: Sentence): boolean =>
+    signal?.kind === 'closing' ||
+    entry.item.sections.some(({ heading }) => heading === text.replace(/:$/u, '')) ||
+    (text.length <= resultLength && hasPhrase(phrases(lexicon).results, fold(text)));
+  const content = sentences.filter(
+    (sentence) =>
+      sentence.span.start < entry.contentEnd && !sentence.signal?.bare && !(isMotion && isProcedure(sentence)),
+  );
+  const scan = { source, entry, findings, isMotion, content };
+  const isUnused =
+    content.length === 1 && wholeIn(phrases(lexicon).none, fold(content[0]?.text ?? '').replace(/\.$/u, '')) !== null;
+  if (title?.kind === 'reopening' || (title?.kind === 'open-part' && findings.active)) findings.reopen();
+  findings.enter(entry.item.id);
+  // "Executive session: None."
+  if (title && !isOpening(title) && !(isUnused && (title.bare || isMotion))) applyTitle(scan, title);
+  for (const sentence of sentences) if (sentence.signal) applySentence(scan, sentence, sentence.signal);
+}
+
+function applyTitle({ source, entry: { item, heading }, findings, content, isMotion }: Scan, title: Signal): void {
+  const hasSubItems = source.record.items.some(({ parent }) => parent === item.id);
+  const isNumbered = /\d/u.test(item.number ?? '');
+  // The outline may have taken the heading of a part for an item.
+  const isPartHeading =
+    title.kind === 'closed-part'
+      ? !isNumbered || (!hasSubItems && (title.bare || title.at === 0))
+      : !isNumbered && content.length === 0 && title.kind !== 'item-marker';
+  if (isMotion) {
+    const session = findings.close('session', heading);
+    if (content.length > 0 || !title.bare) session.suspectedItems.push(item.id);
+  } else if (isPartHeading) findings.close('part', heading).items.push(item.id);
+  else if (title.kind === 'mention') findings.add('item', heading, [], [item.id]);
+  else findings.add('item', heading, [item.id]);
+}
+
+function applySentence(scan: Scan, sentence: Sentence, signal: Signal): void {
+  const { source, findings } = scan;
+  if (isOpening(signal)) {
+    applyOpening(scan, sentence, signal);
+    return;
+  }
+  findings.add('item', sentence.span, referencedItems(sentence.text, source.record));
+  if (signal.kind === 'whole-document') findings.add('document', sentence.span);
+  else if (signal.kind === 'closing' || signal.kind === 'closed-part') applyClosing(scan, sentence, signal);
+  else if (!isAboutSomethingElse(scan, sentence, signal)) applyMarker(scan, sentence, signal);
+}
+
+function isLast({ content }: Scan, { span }: Sentence): boolean {
+  return (content.at(-1)?.span.start ?? -1) < span.start;
+}
+
+/** True if the sentence follows all the content of an item that has some, and so introduces what comes next. */
+function isBetweenItems(scan: Scan, sentence: Sentence): boolean {
+  const isLabelValue = scan.entry.item.sections.some(
+    ({ heading, text }) => heading !== null && text.trim() === sentence.text,
+  );
+  return scan.content.length > 0 && isLast(scan, sentence) && !isLabelValue;
+}
+
+function applyOpening(scan: Scan, sentence: Sentence, { kind }: Signal): void {
+  const { findings, entry, source } = scan;
+  if (kind === 'reopening') {
+    // The meeting was closed in words that were not understood.
+    if (findings.active === null) findings.add('session', sentence.span, [], [entry.item.id]);
+    findings.reopen();
+    return;
+  }
+  const isOwnLine = source.text[sentence.span.start - 1] === '\n';
+  // A lone "Public" after a list of attachments describes the last attachment.
+  const isHeading =
+    kind === 'open-part'
+      ? isLast(scan, sentence)
+      : isOwnLine && isBetweenItems(scan, sentence) && entry.item.attachments.length === 0;
+  if (isHeading && (kind === 'open-part' || (findings.active?.scope ?? 'part') === 'part')) findings.reopen();
+}
+
+function applyClosing(scan: Scan, sentence: Sentence, { kind }: Signal): void {
+  const closure = scan.findings.close(kind === 'closing' ? 'session' : 'part', sentence.span);
+  const staysOpen = scan.isMotion ? isLast(scan, sentence) : isBetweenItems(scan, sentence);
+  if (!staysOpen) closure.suspectedItems.push(scan.entry.item.id);
+}
+
+/** "Bilag 2: Købsaftale (lukket)", or "Item 7 will be taken in private" under the approval of the agenda. */
+function isAboutSomethingElse({ source, entry }: Scan, { text, span }: Sentence, { at, bare }: Signal): boolean {
+  const row = source.text.slice(source.text.lastIndexOf('\n', span.start) + 1, entry.body.end).split('\n', 1)[0] ?? '';
+  const isAttachment = entry.item.attachments.some(
+    (attachment) =>
+      attachment.public === false && attachment.name !== text && (bare ? row : text).includes(attachment.name),
+  );
+  const named = referencedItems(text.slice(0, at), source.record);
+  const isLater = source.record.items.some(({ id, order }) => named.includes(id) && order > entry.item.order);
+  return isAttachment || isLater;
+}
+
+function applyMarker(scan: Scan, sentence: Sentence, { kind }: Signal): void {
+  const { source, entry, findings } = scan;
+  const { span, text } = sentence;
+  const next = source.items[source.items.indexOf(entry) + 1]?.item.id;
+  const isSentence = /[.)]$/u.test(text);
+  const endsItem = scan.content.length > 1 && scan.content.at(-1) === sentence;
+  if (isBetweenItems(scan, sentence) && !isSentence) {
+    // A marker between two items may belong to either. After the last item it may be the footer of the page.
+    if (kind === 'item-marker') findings.add('item', span, [], next ? [entry.item.id, next] : [entry.item.id]);
+    else if (next) findings.close('part', span);
+    else findings.add('part', span, [], itemsOnPage(source, entry.item.pageEnd));
+  } else if (endsItem && !isSentence && source.text[span.start - 1] === '\n' && !/^[\p{P}\p{S}]/u.test(text))
+    // Probably a part heading in unknown words: "Sager til behandling for lukkede døre".
+    findings.close('part', span).suspectedItems.push(entry.item.id);
+  else if (kind === 'mention' && !isStatedOfItem(text)) findings.add('item', span, [], [entry.item.id]);
+  else findings.add('item', span, [entry.item.id]);
+}
+
+function isStatedOfItem(text: string): boolean {
+  return hasPhrase(accessPhrases('thisItem'), fold(text));
+}
+
+function itemsOnPage({ record }: Source, page: number): string[] {
+  return record.items.filter(({ pageEnd }) => pageEnd >= page).map(({ id }) => id);
+}

@@ -1,0 +1,72 @@
+// Danish phrases for closed business and identity numbers.
+import type { AccessWords } from '../access-words.ts';
+
+export const access: AccessWords = {
+  ambiguous: ['lukket', 'lukkede', 'closed'],
+  itemMarkers: ['(lukket|fortroligt) *punkt', '(lukket|fortrolig) *sag'],
+  markers: ['ikke offentlig[t]', 'ikke-offentlig[t]', 'strengt fortrolig[t]', 'hemmelig[t]', 'tavshedspligt'],
+  closedParts: [
+    '(lukket|lukkede|fortrolig|fortroligt|fortrolige) (del|*møde|*dagsorden|*referat|*protokol|*punkter|*sager|afdeling)',
+    '(den|det|mødets) lukkede (del|møde|dagsorden) [af mødet]',
+    'sager (på|til) lukket (møde|dagsorden|behandling)',
+    '(ikke-offentlig|ikke offentlig) del',
+  ],
+  openParts: ['(åben|åbent|åbne|offentlig|offentligt) (del|møde|dagsorden|referat|*punkter|*sager)'],
+  mentions: [
+    'lukkede (døre|dore)',
+    '(lukket|lukkede) (*møde|dagsorden|del|behandling|punkt|sag|*referat|*protokol)',
+    '(punktet|sagen|beslutningen|drøftelsen|behandlingen|punkterne|sagerne|punkter|sager) (er|var) (lukket|lukkede|fortrolig*|ikke offentlig*)',
+    '(punkt|pkt.) # … (lukket|lukkede|fortrolig*)',
+    '(behandl*|drøfte*) [som|i] (lukket|lukkede|fortrolig*)',
+    'undtaget [fra] (offentlighed*|aktindsigt)',
+    'ikke til offentliggørelse',
+    'må ikke offentliggøres',
+    '(omfattet af|underlagt) tavshedspligt',
+    'uden (offentlighedens adgang|tilhørere)',
+    '(møde|mødet|punktet) … lukket for offentligheden',
+  ],
+  wholeDocument: [
+    '(referatet|dette referat|protokollen|dette dokument) er (fortrolig*|lukket|ikke offentlig*)',
+    'hele mødet … lukkede døre',
+  ],
+  closing: [
+    'dørene [blev] [herefter|derefter] (lukket|lukkedes|lukkes)',
+    '(lukkede|lukke|lukkedes|lukning af) [herefter] dørene',
+    'dørlukning',
+    '(fortsatte|fortsattes|fortsætter|overgik|gik) … (lukkede døre|lukket møde|lukkede del|lukket dagsorden|lukkede dagsorden)',
+    'mødet … lukket for (offentligheden|tilhørere|pressen)',
+    '(tilhørerne|offentligheden|pressen) forlod',
+  ],
+  reopening: [
+    'dørene [blev] [herefter|igen|atter] (åbnet|åbnedes|genåbnet)',
+    '(åbnede|genåbnede|åbnedes) dørene',
+    'mødet (fortsatte|fortsattes|blev genoptaget) … åbne døre',
+    'mødet [blev] (åbnet|genåbnet) (igen|for offentligheden)',
+  ],
+  hypothetical: ['ikke', 'hvis', 'når', 'vil', 'skal', 'inden', 'før'],
+  following: [
+    '(følgende|efterfølgende|resterende|øvrige|næste|disse|nedenstående) … (*punkt*|sag*)',
+    'resten af',
+    'herefter',
+    'derefter',
+  ],
+  thisItem: ['dette punkt', 'denne sag', 'punktet[s]', 'sagen[s]'],
+  exceptions: [
+    'ingen (lukkede|fortrolige) (punkter|sager)',
+    'ikke [behandlet] for lukkede døre',
+    'ingen (sager|punkter) (til|på|for) (lukket|lukkede) (møde|dagsorden|døre)',
+  ],
+  itemWords: ['punkt*', 'pkt.', 'pkt', 'sag', 'sagerne', 'dagsordenspunkt*'],
+  rangeWords: ['til'],
+  idLabels: [
+    'cpr*',
+    'c.p.r',
+    'personnummer*',
+    'personnumre*',
+    'personnr',
+    'person-nr',
+    'pasnummer',
+    'pasnr',
+    'kørekortnummer',
+  ],
+};

@@ -1,0 +1,57 @@
+// Spanish phrases for closed business and identity numbers.
+import type { AccessWords } from '../access-words.ts';
+
+export const access: AccessWords = {
+  ambiguous: ['reservado', 'reservada', 'secreto'],
+  itemMarkers: ['(punto|asunto) (reservado|confidencial|secreto)'],
+  markers: ['estrictamente confidencial', 'no pública'],
+  closedParts: [
+    '(sesión|parte|acta) (secreta|reservada|no pública|privada|confidencial|cerrada|a puerta cerrada)',
+    '(asuntos|puntos) (reservados|confidenciales)',
+  ],
+  openParts: ['(sesión|parte) pública'],
+  mentions: [
+    'puerta cerrada',
+    'puertas cerradas',
+    'sesión (secreta|reservada|no pública|privada|cerrada)',
+    'carácter (reservado|confidencial|secreto)',
+    'sin [la] [presencia de|presencia del] público',
+    '(es|son) confidencial*',
+    'declara* secreto',
+  ],
+  wholeDocument: ['(esta|la presente) acta es (confidencial|reservada|secreta)'],
+  closing: [
+    '(continúa|continuó|continuar|pasa|pasó|pasar|prosigue|constituye) … (puerta cerrada|sesión secreta|sesión reservada)',
+    'declara* secreta la sesión',
+    'desaloj* (la sala|al público|el salón)',
+    'público (abandona|abandonó)',
+  ],
+  reopening: [
+    '(reanuda|reanudó|reabre|reanudación de|vuelve a) [la] sesión pública',
+    'sesión vuelve a ser pública',
+    'readmite al público',
+  ],
+  hypothetical: ['no se', 'cuando', 'antes'],
+  following: [
+    '(siguiente*|restantes|demás) (punto*|asunto*)',
+    '(punto*|asunto*) (siguiente*|restantes)',
+    'resto de[l]',
+  ],
+  thisItem: ['este (punto|asunto)'],
+  exceptions: ['no hubo sesión (secreta|reservada)'],
+  itemWords: ['punto', 'puntos'],
+  rangeWords: ['a', 'al'],
+  idLabels: [
+    'dni',
+    'd.n.i',
+    'n.i.e',
+    'nie',
+    'nif',
+    'n.i.f',
+    'documento [nacional] de identidad',
+    'cédula',
+    'curp',
+    'pasaporte',
+    'número de [la] seguridad social',
+  ],
+};

@@ -1,0 +1,38 @@
+// Finnish phrases for closed business and identity numbers.
+import type { AccessWords } from '../access-words.ts';
+
+export const access: AccessWords = {
+  ambiguous: ['suljettu'],
+  itemMarkers: ['(salainen|salassa pidettävä|luottamuksellinen) (asia|pykälä)'],
+  markers: ['ei julkaista'],
+  closedParts: [
+    '(suljettu|salainen|luottamuksellinen|ei-julkinen|ei julkinen|salassa pidettävä) (osa|osuus|kokous|istunto|pöytäkirja)',
+    '(salaiset|salassa pidettävät|ei-julkiset|luottamukselliset) asiat',
+  ],
+  openParts: ['(julkinen|avoin) (osa|osuus|kokous|istunto)', 'julkiset asiat'],
+  mentions: [
+    'suljetuin ovin',
+    'suljettujen ovien',
+    '(suljetussa|suljetun) (kokouks*|istunno*)',
+    'salassa pidettäv*',
+    'salassapidettäv*',
+    'pidetään salassa',
+    '(julkl|julkisuusla*) [§] 24',
+    '(asia|pykälä|päätös) (on salainen|on luottamuksellinen|ei ole julkinen)',
+  ],
+  wholeDocument: ['pöytäkirja on (salainen|luottamuksellinen|salassa pidettävä)'],
+  closing: [
+    '(jatkui|jatkettiin|jatkaa) … (suljettuna|suljetuin ovin)',
+    'ovet suljettiin',
+    'kokous suljettiin yleisöltä',
+    'yleisö poistui',
+  ],
+  reopening: ['(jatkui|jatkettiin) … (julkisena|avoimin ovin)', 'ovet avattiin', 'kokous avattiin … yleisölle'],
+  hypothetical: ['ei', 'jos', 'ennen'],
+  following: ['(seuraav*|loput) … (asia*|asio*|pykäl*)', 'loppuosa*', 'loppukokou*'],
+  thisItem: ['(tämä|tämän) (asia*|pykälä*)'],
+  exceptions: ['ei salassa pidettäviä'],
+  itemWords: ['pykälä*', 'asia', 'asiat', 'kohta', 'kohdat'],
+  rangeWords: [],
+  idLabels: ['henkilötunnu*', 'hetu', 'sotu', 'sosiaaliturvatunnu*', 'passin numero'],
+};

@@ -1,0 +1,54 @@
+// Portuguese phrases for closed business and identity numbers.
+import type { AccessWords } from '../access-words.ts';
+
+export const access: AccessWords = {
+  ambiguous: ['reservado', 'reservada'],
+  itemMarkers: ['(ponto|assunto) (reservado|confidencial|sigiloso)'],
+  markers: ['sigiloso', 'sigilosa', 'não público'],
+  closedParts: [
+    '(sessão|reunião|parte|ata|acta) (secreta|reservada|não pública|privada|confidencial|fechada|à porta fechada)',
+    '(assuntos|pontos) (reservados|confidenciais|sigilosos)',
+  ],
+  openParts: ['(sessão|reunião|parte) pública'],
+  mentions: [
+    'porta fechada',
+    'portas fechadas',
+    '(sessão|reunião) (secreta|reservada|não pública|privada|fechada)',
+    '(caráter|carácter) (reservado|confidencial|sigiloso)',
+    'sem a presença (de|do) público',
+    'sob sigilo',
+    '(é|são) (confidencia*|sigilos*)',
+  ],
+  wholeDocument: ['(esta|a presente) (ata|acta) é (confidencial|reservada|sigilosa)'],
+  closing: [
+    '(continuou|continua|prosseguiu|prossegue|prosseguir|passou) … (porta fechada|portas fechadas|sessão secreta|sessão reservada)',
+    'público (abandonou|deixou|saiu da) [a] sala',
+  ],
+  reopening: [
+    '(retomada|reaberta|retomou-se) a (sessão|reunião) pública',
+    '(sessão|reunião) pública foi (retomada|reaberta)',
+    '(sessão|reunião) (voltou a ser pública|foi reaberta ao público)',
+    'público foi readmitido',
+  ],
+  hypothetical: ['não', 'será', 'quando'],
+  following: [
+    '(seguinte*|restantes|demais) (ponto*|assunto*)',
+    '(ponto*|assunto*) (seguinte*|restantes)',
+    '(resto|restante) da',
+  ],
+  thisItem: ['(este|deste|neste) (ponto|assunto)'],
+  exceptions: ['não houve sessão (secreta|reservada)'],
+  itemWords: ['ponto', 'pontos'],
+  rangeWords: ['a', 'ao'],
+  idLabels: [
+    'cpf',
+    'c.p.f',
+    'nif',
+    'rg',
+    'contribuinte',
+    'cartão (de|do) cidadão',
+    'bilhete de identidade',
+    'identificação (fiscal|civil)',
+    'passaporte',
+  ],
+};

@@ -1,0 +1,64 @@
+// Masks identity numbers, and the names of withheld items and attachments, in the texts of a record.
+import { signalOf } from '../../extractors/access/signals.ts';
+import { labelledNumbersIn } from '../../extractors/validation/labelled-numbers.ts';
+import { personalNumbersIn } from '../../extractors/validation/personal-number-forms.ts';
+import type { Item, MinutesRecord } from '../../schemas/record.ts';
+
+/** Shorter names are ordinary words that other sentences need. */
+const minNameLength = 8;
+/** Keeps the pattern of a runaway title small. */
+const maxNameLength = 300;
+
+const blackOut = (text: string): string => '█'.repeat(text.length);
+
+export function maskerFor(record: MinutesRecord, withheld: readonly Item[]): (text: string) => string {
+  const patterns = [...namePatterns(record, withheld), ...numberPatterns(record)];
+  return (text) => {
+    const numbers = /\d/u.test(text) ? [...personalNumbersIn(text, record.language), ...labelledNumbersIn(text)] : [];
+    const names = patterns.flatMap((pattern) =>
+      Array.from(text.matchAll(pattern), (match) => ({ start: match.index, end: match.index + match[0].length })),
+    );
+    return [...numbers, ...names].reduce(
+      (masked, { start, end }) => masked.slice(0, start) + blackOut(text.slice(start, end)) + masked.slice(end),
+      text,
+    );
+  };
+}
+
+/** An open item may repeat a closed title, for example when it approves the agenda. */
+function namePatterns({ items, attachments, language, meeting }: MinutesRecord, withheld: readonly Item[]): RegExp[] {
+  const openNames = [
+    meeting.title,
+    meeting.body,
+    meeting.organization,
+    ...items.filter((item) => !withheld.includes(item)).map(({ title }) => title),
+  ];
+  const titles = withheld
+    .flatMap(({ title }) => [title, ...title.split(/[:()]| [-–] /u).map((part) => part.trim())])
+    .filter((title) => title.includes(' ') && !signalOf(title, language, 'title')?.bare)
+    .filter((title) => !openNames.some((name) => name?.toLowerCase().includes(title.toLowerCase())));
+  const files = [...attachments, ...items.flatMap((item) => item.attachments)]
+    .filter((attachment) => attachment.public === false)
+    .flatMap(({ name, fileName, reference }) => [name, fileName ?? '', reference ?? '']);
+  return [...new Set([...titles, ...files])]
+    .filter((name) => name.length >= minNameLength)
+    .map(
+      (name) => new RegExp(name.slice(0, maxNameLength).split(/\s+/u).map(RegExp.escape).join(String.raw`\s+`), 'giu'),
+    );
+}
+
+/** A number that is labelled once is masked everywhere, because a field may quote it without its label. */
+function numberPatterns({ items, attendance }: MinutesRecord): RegExp[] {
+  const texts = [
+    ...attendance.map(({ verbatim }) => verbatim),
+    ...items.map(({ title, sections }) =>
+      [title, ...sections.flatMap(({ heading, text }) => [heading, text])].join('\n'),
+    ),
+  ];
+  const numbers = texts.flatMap((text) =>
+    labelledNumbersIn(text).map(({ start, end }) => text.slice(start, end).replaceAll(/[^\p{L}\d]/gu, '')),
+  );
+  if (numbers.length === 0) return [];
+  const spellings = [...new Set(numbers)].map((number) => [...number].join(String.raw`[\s\p{Pd}./+]{0,3}`));
+  return [new RegExp(String.raw`(?<!\d)(?:${spellings.join('|')})(?!\d)`, 'gu')];
+}

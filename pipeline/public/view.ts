@@ -1,0 +1,137 @@
+// The public view of a record, shared by exports, search and the HTTP API. See docs/public.md.
+// After a change, raise `publicRules` in catalogue/version.ts so that public catalogues are rebuilt.
+import { closuresOf } from '../../extractors/access/closures.ts';
+import type { Issue } from '../../schemas/codes.ts';
+import type { Evidence } from '../../schemas/evidence.ts';
+import type { Attachment, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
+import { readText } from '../records/repository.ts';
+import { orCorruption } from '../store/faults.ts';
+import type { Store } from '../store/store.ts';
+import { allowedFields } from './fields.ts';
+import { maskerFor } from './masking.ts';
+import { closedTextTest, type Withheld, withheldItems } from './withheld.ts';
+
+export interface PublicView {
+  /** A valid record whose items keep their ids. Null if the whole document is closed. */
+  readonly record: MinutesRecord | null;
+  readonly withheld: readonly Withheld[];
+}
+
+type IsClosed = (evidence: Evidence) => boolean;
+
+/** Loads the canonical text if the record is too old to list its closures. */
+export async function readPublicView(store: Store, record: MinutesRecord, version: string): Promise<PublicView> {
+  const text = record.closures ? null : await orCorruption(readText(store, record, version));
+  return publicView(record, text instanceof Uint8Array ? Buffer.from(text).toString() : null);
+}
+
+export function publicView(record: MinutesRecord, text: string | null = null): PublicView {
+  const document = record.id;
+  const closures = closuresOf(record, text);
+  if (closures.some(({ scope }) => scope === 'document'))
+    return {
+      record: null,
+      withheld: [{ document, type: 'document', id: document, page: null, reason: 'closed-document' }],
+    };
+  const reasons = withheldItems(record, closures);
+  const open = openParts(record, new Set(reasons.keys()), closedTextTest(record, closures, reasons));
+  const withheldIds = idsIn(record).difference(idsIn(open));
+  const mask = maskerFor(
+    record,
+    record.items.filter(({ id }) => reasons.has(id)),
+  );
+  const attachments = (list: readonly Attachment[]): Withheld[] =>
+    list
+      .filter(({ id }) => withheldIds.has(id))
+      .map(({ id, evidence }) => ({
+        document,
+        type: 'attachment',
+        id,
+        page: evidence[0]?.page ?? null,
+        reason: 'closed-attachment',
+      }));
+  const items = record.items.flatMap((item): Withheld[] => {
+    const reason = reasons.get(item.id);
+    return reason
+      ? [{ document, type: 'item', id: item.id, page: item.pageStart, reason }]
+      : attachments(item.attachments);
+  });
+  return {
+    record: allowedFields(open, 'record', { mask, withheldIds }),
+    withheld: [...items, ...attachments(record.attachments)],
+  };
+}
+
+function idsIn({ items, attendance, attachments }: MinutesRecord): Set<string> {
+  const parts = items.flatMap((item) => [item, ...item.votes, ...item.attachments]);
+  return new Set([...parts, ...attendance, ...attachments].map(({ id }) => id));
+}
+
+function openParts(record: MinutesRecord, closedItems: ReadonlySet<string>, isClosed: IsClosed): MinutesRecord {
+  // The first evidence is the entry that `verbatim` quotes.
+  const attendance = record.attendance.filter(({ evidence }) => !evidence.slice(0, 1).some(isClosed));
+  const closedPeople = new Set(record.attendance.filter((person) => !attendance.includes(person)).map(({ id }) => id));
+  const open = {
+    ...record,
+    // The hash of the full text would let a reader confirm guesses at a masked number.
+    extraction: { ...record.extraction, textSha256: '0'.repeat(64) },
+    meeting: openMeeting(record.meeting, isClosed),
+    attendance,
+    attendanceChanges: openFacts(record.attendanceChanges, isClosed).filter(({ item }) => !closedItems.has(item ?? '')),
+    items: record.items.filter(({ id }) => !closedItems.has(id)).map((item) => openItem(item, closedPeople, isClosed)),
+    attachments: openAttachments(record.attachments, isClosed),
+  };
+  return { ...open, issues: openFacts(record.issues, isClosed).flatMap((issue) => openIssue(issue, record, open)) };
+}
+
+function openFacts<Fact extends { evidence: Evidence[] }>(facts: readonly Fact[], isClosed: IsClosed): Fact[] {
+  return facts.filter(({ evidence }) => !evidence.some(isClosed));
+}
+
+function openMeeting(meeting: Meeting, isClosed: IsClosed): Meeting {
+  const open = { ...meeting };
+  for (const field of ['organization', 'body', 'number', 'location', 'title'] as const)
+    if (meeting.evidence[field]?.some(isClosed)) open[field] = null;
+  return open;
+}
+
+/** An open item can hold facts that were read from a closed one, such as a vote that covers both. */
+function openItem(item: Item, closedPeople: ReadonlySet<string>, isClosed: IsClosed): Item {
+  const closedAttachments = item.attachments.filter((attachment) => attachment.public === false);
+  return {
+    ...item,
+    sections: openFacts(item.sections, isClosed).filter(
+      ({ role }) => role !== 'attachments' || closedAttachments.length === 0,
+    ),
+    decisions: openFacts(item.decisions, isClosed),
+    votes: openFacts(item.votes, isClosed).map((vote) => ({
+      ...vote,
+      ballots: vote.ballots.filter(({ basis, person }) => basis === 'explicit' || !closedPeople.has(person ?? '')),
+    })),
+    attachments: openAttachments(item.attachments, isClosed),
+    history: openFacts(item.history, isClosed),
+    referrals: openFacts(item.referrals, isClosed),
+    actions: openFacts(item.actions, isClosed),
+  };
+}
+
+function openAttachments(attachments: readonly Attachment[], isClosed: IsClosed): Attachment[] {
+  return attachments
+    .filter((attachment) => attachment.public !== false && !attachment.evidence.slice(0, 1).some(isClosed))
+    .map((attachment) => ({ ...attachment, url: /^https?:\/\//iu.test(attachment.url ?? '') ? attachment.url : null }));
+}
+
+const entryPath = /^\/(items|attendance)\/(\d{1,6})(\/.{0,500})?$/u;
+const headerPath = /^\/(?:extraction|meeting|attendance|file)(?:\/|$)/u;
+
+/** Drops the issues that may quote closed text, and points the others to the new position of their entry. */
+function openIssue(issue: Issue, record: MinutesRecord, open: MinutesRecord): Issue[] {
+  if (issue.path.includes('/attachments') || issue.code === 'ATTACHMENTS_EMBEDDED') return [];
+  const [, list, index, below = ''] = entryPath.exec(issue.path) ?? [];
+  if (list !== 'items' && list !== 'attendance') {
+    if (!headerPath.test(issue.path)) return [];
+    return open.items.length === record.items.length ? [issue] : [{ ...issue, message: 'Details are withheld.' }];
+  }
+  const moved = open[list].findIndex(({ id }) => id === record[list][Number(index)]?.id);
+  return moved < 0 ? [] : [{ ...issue, path: `/${list}/${moved}${below}` }];
+}

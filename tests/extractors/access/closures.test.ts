@@ -1,0 +1,230 @@
+import { describe, expect, it } from 'vitest';
+import { publicView } from '../../../pipeline/public/view.ts';
+import { extractPages } from '../../../pipeline/run/extract-pages.ts';
+import { minutesRecord } from '../../../schemas/record.ts';
+import { documentOf } from '../typeset.ts';
+
+/** Ordinary text, a closed item, closing, reopening, a closed part, an open part, and the title of closed minutes. */
+const wording = {
+  da: [
+    'Der er ikke noget nyt om den plan, som blev sendt til os af dem.',
+    'Sagen behandledes bag lukkede døre.',
+    'Dørene blev lukket kl. 19.10.',
+    'Dørene blev åbnet igen.',
+    'LUKKET DAGSORDEN',
+    'Åben dagsorden',
+    'Fortroligt referat',
+  ],
+  en: [
+    'There is no news of the plan that was sent to us by the county.',
+    'This item was considered in private.',
+    'The board entered executive session at 8:05 pm.',
+    'The board returned to open session.',
+    'Part 2',
+    'OPEN SESSION',
+    'Minutes of the Closed Session',
+  ],
+  no: [
+    'Det er ikke noe nytt om planen som ble sendt til oss av dem etter jul.',
+    'Unntatt offentlighet, jf. offl. § 13.',
+    'Møtet ble lukket.',
+    'Møtet ble åpnet igjen.',
+    'Lukket del',
+    'Åpen del',
+    'Protokoll fra lukket møte',
+  ],
+  sv: [
+    'Det finns inte något nytt om planen och den är för dyr att ta till.',
+    'Ärendet behandlades inom stängda dörrar.',
+    'Dörrarna stängdes.',
+    'Dörrarna öppnades igen.',
+    'Sekretessärenden',
+    'Öppna ärenden',
+    'Sekretessbelagt protokoll',
+  ],
+  de: [
+    'Es gibt zu dem Plan und der Frage nichts, was für die Stadt neu ist.',
+    'Es wurde unter Ausschluss der Öffentlichkeit beraten.',
+    'Die Öffentlichkeit wird ausgeschlossen.',
+    'Die Öffentlichkeit wird wiederhergestellt.',
+    'Nichtöffentlicher Teil',
+    'Öffentlicher Teil',
+    'Niederschrift über die nichtöffentliche Sitzung',
+  ],
+  nl: [
+    'Er is geen nieuws over het plan dat door de stad aan een van ons is gestuurd.',
+    'Dit punt is achter gesloten deuren behandeld.',
+    'De deuren worden gesloten.',
+    'De deuren worden weer geopend.',
+    'BESLOTEN ZITTING',
+    'Openbare zitting',
+    'Notulen van de besloten vergadering',
+  ],
+  fr: [
+    'Le plan de la ville est dans les mains du service pour une semaine.',
+    'Ce point est examiné à huis clos.',
+    'Le président prononce le huis clos.',
+    'Le huis clos est levé.',
+    'SÉANCE À HUIS CLOS',
+    'Séance publique',
+    'Procès-verbal de la séance à huis clos',
+  ],
+  es: [
+    'El plan de la ciudad y los datos del barrio se envían por correo con las notas.',
+    'Este punto se trató a puerta cerrada.',
+    'La sesión continúa a puerta cerrada.',
+    'Se reanuda la sesión pública.',
+    'PARTE RESERVADA',
+    'Parte pública',
+    'Acta de la sesión secreta',
+  ],
+  pt: [
+    'O plano da cidade e os dados do bairro não foram enviados com uma nota ao dono.',
+    'Este ponto foi discutido à porta fechada.',
+    'A reunião prosseguiu à porta fechada.',
+    'Foi retomada a sessão pública.',
+    'Assuntos confidenciais',
+    'Parte pública',
+    'Ata da reunião privada',
+  ],
+  fi: [
+    'Suunnitelma on valmis ja se ei ole kallis, mutta myös työ sekä aika ovat auki.',
+    'Asia käsiteltiin suljetuin ovin.',
+    'Kokous jatkui suljettuna.',
+    'Kokous jatkui julkisena.',
+    'Salassa pidettävät asiat',
+    'Julkiset asiat',
+    'Salainen pöytäkirja',
+  ],
+} as const;
+type Language = keyof typeof wording;
+
+/** `|` separates paragraphs, `~` is ordinary text, and a bare number is a whole ordinary item. */
+function page(language: Language, script: string) {
+  const titles = ['', 'Alfa', 'Bravo', 'Delta', 'Hotel', 'Lima'];
+  return script
+    .split('|')
+    .flatMap((line) => (/^\d$/u.test(line) ? [`!${line}. ${titles[Number(line)]}`, '~'] : [line]))
+    .flatMap((line) => [line.replace('~', wording[language][0]), '']);
+}
+
+/** The numbers of the published items, or null for a closed document. A record without `closures` must give the same. */
+async function published(language: Language, script: string) {
+  const { record, text } = await extractPages(documentOf(page(language, script)));
+  const { closures: _closures, ...old } = record;
+  const views = [
+    publicView(record),
+    publicView({ ...old, items: old.items.map((item) => ({ ...item, public: null })) }, text),
+  ];
+  expect(JSON.stringify(views)).not.toMatch(/secret1/iu);
+  const [now, before] = views.map(
+    (view) =>
+      view.record &&
+      minutesRecord
+        .parse(view.record)
+        .items.map(({ number }) => number)
+        .join(''),
+  );
+  expect(before).toBe(now);
+  return now;
+}
+
+describe.each(Object.keys(wording) as Language[])('closure in %s', (language) => {
+  const [, item, closing, reopening, closedPart, openPart, title] = wording[language];
+  it.each([
+    ['nothing', '1|2|3', '123'],
+    ['one item', `1|2|${item}|~|3`, '13'],
+    ['one item, stated at its end', `1|2|${item}|3`, '13'],
+    ['the rest of the meeting', `1|2|${closing}|3|4`, '12'],
+    ['a session until it reopens', `1|${closing}|2|3|${reopening}|4`, '14'],
+    ['a session within an item', `1|2|${closing}|~|${reopening}|3`, '13'],
+    ['a part', `1|${closedPart}|2|3|${openPart}|4`, '14'],
+    ['a part under a bold heading', `!${openPart}|1|2|!${closedPart}|3|4`, '12'],
+    ['a part without item headings', `1|2|3|${closedPart}|~ Secret1.`, '12'],
+    ['the document', `!${title}|1|2|3`, null],
+  ])('covers %s', async (_scope, script, open) => {
+    expect((await published(language, script))?.replace(/\D/gu, '') ?? null).toBe(open);
+  });
+});
+
+describe('closure', () => {
+  it.each<[Language, string, string | null]>([
+    ['da', '1|!2. Secret1|Sagsnr.: 22/77 Fortrolig|~|3', '13'],
+    ['da', '1|!2. Secret1|Status: Lukket|~|3', '13'],
+    ['da', '1|!2. Secret1 [lukket]|~|3', '13'],
+    ['da', '1|!2. LUKKET Secret1|~|3', '13'],
+    ['da', '1|!2. Lukket personalesag om Secret1|~|3', '13'],
+    ['da', '1|!2. Secret1|L U K K E T|~|3', '13'],
+    ['da', 'Punkt 2-3 og 5 blev behandlet for lukkede døre.|1|2|3|4|5', '14'],
+    ['da', '1|Punkt 3 behandles for lukkede døre.|2|3|4', '124'],
+    ['da', '1|2|De følgende punkter blev behandlet for lukkede døre.|3|4', '12'],
+    ['da', '1|Salg til Secret1 blev flyttet frem.|2|!3. Lukket: Salg til Secret1|~', '12'],
+    ['da', 'Dagsorden|Åbne punkter|1. Alfa|2. Bravo|Lukkede punkter|3. Delta|~|1|2|3', '12'],
+    ['da', 'FORTROLIGT|1|2|3', null],
+    ['da', '1|2|3|Dette referat er fortroligt.', null],
+    ['da', '1|2|!Bilag|1. Kort over byen|2. Aftale med Secret1 (lukket)|3', '123'],
+    ['da', '1|!2. Lukket vej ved skolen|Vejen er lukket i maj.|Ingen lukkede sager.|3', '123'],
+    ['en', '1|!2. Exclusion of press and public|Resolved that the public be excluded.|Carried.|3|4', '12'],
+    ['en', '1|!2. Exclusion of press and public|Secret1 was dismissed.|3', '1'],
+    ['en', '1|2|The press and public were excluded for this item.|3', '13'],
+    ['en', '1|2|The board went into closed session and dismissed Secret1 at once.|3', '1'],
+    ['en', '1|!2. Executive Session|~|3|!4. Return to open session|~|5', '145'],
+    ['en', '1|!2. Executive Session|The board will return to open session later.|3', '1'],
+    ['en', '1|!2. Exclusion of the public|None.|3|4', '1234'],
+    ['en', '1|2|The public were readmitted.|3', '13'],
+    ['en', '1|!2. Closed churchyard|The public hearing was closed.|3|Meeting closed at 9.15 pm', '123'],
+    ['en', '1|!2. Local Plan Part 2|There was no executive session.|3', '123'],
+    ['de', '1|!2. Bekanntgabe der Beschlüsse aus nichtöffentlicher Sitzung|~|3', '123'],
+    [
+      'de',
+      'Niederschrift über die öffentliche und nichtöffentliche Sitzung|!Öffentlicher Teil|1|2|Nichtöffentlicher Teil|3',
+      '12',
+    ],
+    ['no', 'Saksnr        Innhold        Lukket|1             Alfa|2             Bravo|~|1|2|3', '123'],
+    ['nl', '1|2|Besloten: het plan gaat door.|3', '123'],
+  ])('in %s of %s leaves %s', async (language, script, open) => {
+    expect(await published(language, script)).toBe(open);
+  });
+
+  it('follows a running header', async () => {
+    const pages = ['1', '2', '3'].map((item) => ['Holmby Council - Confidential', '', '', ...page('en', item)]);
+    expect(publicView((await extractPages(documentOf(...pages))).record).record).toBeNull();
+  });
+
+  it('is recorded with its scope and evidence', async () => {
+    const { record, text } = await extractPages(documentOf(page('en', 'UNRESTRICTED ITEMS|1|2|EXEMPT ITEMS|3')));
+    expect(record.items.map((item) => item.public)).toEqual([true, true, false]);
+    expect(record.closures).toMatchObject([
+      { scope: 'part', items: ['i3'], evidence: [{ start: text.indexOf('EXEMPT') }] },
+    ]);
+  });
+});
+
+describe('a labelled identity number', () => {
+  it.each<[Language, string]>([
+    ['da', 'CPR: 77 77 77 77 77'],
+    ['da', 'cpr7777777777'],
+    ['da', 'Hans personnummer er ifølge skemaet 77/77/77—7777.'],
+    ['da', 'Det gælder 7777777777 (CPR-nr.).'],
+    ['da', 'Cpr-numre:|Ib 777777 7777|~|Bo 777777 7778'],
+    ['da', 'Cpr-nr. 777777-|7777 er oplyst.'],
+    ['en', 'SSN 777 77 7777'],
+    ['en', 'Her National Insurance number is QQ 77 77 77 C.'],
+    ['en', 'His Danish CPR no. 777777.7777 was given.'],
+    ['no', 'Fødselsnr. 777777 77777'],
+    ['sv', 'Personnr 19777777–7777'],
+    ['de', 'Sozialversicherungsnummer 77 777777 M 777'],
+    ['nl', 'Burgerservicenummer 7777.77.777'],
+    ['fr', 'N° de sécurité sociale : 7 77 77 2A 777 777 77'],
+    ['es', 'Con D.N.I. nº 77.777.777-X'],
+    ['pt', 'CPF 777777777/77'],
+    ['fi', 'Henkilötunnus 777777A777X'],
+  ])('is masked in %s: %s', async (language, line) => {
+    const { record } = await extractPages(documentOf(page(language, `1|2|${line}|~ 12.10.2022, 250.000 kr.|3`)));
+    const texts = JSON.stringify(publicView(record).record?.items, (_key, value) =>
+      typeof value === 'number' ? 0 : value,
+    );
+    expect(texts).not.toContain('77');
+    expect(texts).toContain('12.10.2022, 250.000');
+  });
+});
