@@ -8,10 +8,10 @@ import { packageRoot, programs } from '../pipeline/config/installation.ts';
 const dist = path.join(packageRoot, 'dist');
 
 /**
- * Dependencies that are compiled in. Every process loads zod's hundred modules at start-up, and its Fastify adapter must
- * use the same copy. All others are loaded from node_modules.
+ * Dependencies that are compiled in. Every run loads their many small modules at start-up, and zod's Fastify adapter must
+ * use the same copy of zod. All others are loaded from node_modules.
  */
-const inlined: readonly string[] = ['zod', 'fastify-type-provider-zod'];
+const inlined: readonly string[] = ['zod', 'fastify-type-provider-zod', 'commander', 'cli-progress', 'p-queue', 'p-retry', 'tarn', 'wrap-ansi'];
 
 const packageFolder = /^.{0,500}node_modules\/(?:@[^/]{1,100}\/)?[^/]{1,100}/;
 
@@ -25,6 +25,8 @@ const shared: BuildOptions = {
   define: { 'import.meta.main': 'false' },
   // Inlined CommonJS modules call require() for Node's own modules, and an ES module has none.
   banner: { js: "import { createRequire as _require } from 'node:module'; const require = _require(import.meta.url);" },
+  // Otherwise esbuild rewrites /\p{L}/u as `new RegExp()`, which is slower on every call.
+  supported: { 'regexp-unicode-property-escapes': true },
   logLevel: 'warning',
 };
 

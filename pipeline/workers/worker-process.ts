@@ -49,7 +49,8 @@ const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
 export function startWorker({ settings, program, limits }: WorkerOptions): WorkerProcess {
   const child = fork(program, {
-    execArgv: [`--max-old-space-size=${limits.heapMegabytes}`],
+    // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
+    execArgv: [`--max-old-space-size=${limits.heapMegabytes}`, '--no-regexp-tier-up'],
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
