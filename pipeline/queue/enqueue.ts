@@ -1,4 +1,5 @@
-// Files, folders and buckets into a batch of the queue, a few at a time and none held longer than it takes.
+// Adds the PDFs in files, folders and buckets to a batch, a few at a time.
+import PQueue from 'p-queue';
 import { errorTable, MinutebookError } from '../errors.ts';
 import { type Fault, faultOf } from '../run/result.ts';
 import { eachSource } from '../run/sources.ts';
@@ -9,7 +10,7 @@ import type { QueueIntake } from './intake.ts';
 import type { Priority } from './jobs.ts';
 import { queueLimits } from './limits.ts';
 
-/** What became of one file at the door. */
+/** The result of one file's intake. */
 export type Admission = { readonly receipt: Receipt } | { readonly name: string; readonly fault: Fault };
 
 export interface Enqueuing {
@@ -18,7 +19,7 @@ export interface Enqueuing {
   readonly batch: string;
   readonly paths: readonly string[];
   readonly priority: Priority;
-  /** `store.place`: what lies in the store itself is passed over. */
+  /** `store.place`: files inside the store are skipped. */
   readonly place: string;
   readonly signal: AbortSignal;
   onAdmission(admission: Admission): void;
@@ -27,25 +28,23 @@ export interface Enqueuing {
 type Arrival = (options: { priority: Priority; batch: string }) => Promise<Receipt>;
 
 /**
- * Hands everything to the intake. What is wrong with a file is told and does not stop the others; rejects with a fault
- * of the world, and then the same command goes on where it stopped. Resolves early when the signal is aborted.
+ * Passes every file to the intake. A bad file is reported and does not stop the others. Rejects on a transient error;
+ * the same command then resumes. Resolves early when the signal is aborted.
  */
 export async function enqueue(order: Enqueuing): Promise<void> {
-  const underWay = new Set<Promise<void>>();
-  let stop: unknown = null;
-  for (const path of order.paths)
-    for await (const { name, arrive } of arrivals(path, order)) {
-      if (stop !== null || order.signal.aborted) break;
-      const work: Promise<void> = admit(name, arrive, order)
-        .catch((error: unknown) => {
-          stop ??= error;
-        })
-        .finally(() => underWay.delete(work));
-      underWay.add(work);
-      if (underWay.size >= queueLimits.intakeAtOnce) await Promise.race(underWay);
-    }
-  await Promise.all(underWay);
-  if (stop !== null) throw stop;
+  const inFlight = new PQueue({ concurrency: queueLimits.intakeAtOnce });
+  const errors: unknown[] = [];
+  try {
+    for (const path of order.paths)
+      for await (const { name, arrive } of arrivals(path, order)) {
+        if (errors.length > 0 || order.signal.aborted) break;
+        void inFlight.add(() => admit(name, arrive, order).catch((error: unknown) => errors.push(error)));
+        await inFlight.onEmpty();
+      }
+  } finally {
+    await inFlight.onIdle();
+  }
+  if (errors.length > 0) throw errors[0];
 }
 
 async function* arrivals(

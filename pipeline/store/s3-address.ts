@@ -1,4 +1,4 @@
-// `s3://bucket/prefix` into bucket and prefix.
+// Parses `s3://bucket/prefix`.
 import { MinutebookError } from '../errors.ts';
 
 export interface S3Address {

@@ -1,4 +1,4 @@
-// Lines of a run log into numbered objects and back: S3 cannot add to an object.
+// Stores a run log as numbered objects, because S3 cannot append.
 //
 //   runs/20250101T000000Z-abcdef.ndjson/00001     full: never touched again
 //   runs/20250101T000000Z-abcdef.ndjson/00002     written anew with every line until it is full

@@ -1,4 +1,4 @@
-// Keys into objects of a bucket: put if absent, read with their checksum, listed in order.
+// Conditional writes, checksummed reads and ordered listings of a bucket.
 import type { IncomingMessage } from 'node:http';
 import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';

@@ -1,8 +1,8 @@
-// Requests to an S3 server into responses: bounded in time, tried again where that may help, faults as codes of the table.
+// Sends S3 requests with a timeout and retries, and maps their errors to minutebook's codes.
 import http from 'node:http';
 import https from 'node:https';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { Client, S3Error } from 'minio';
+import pRetry, { type Options as RetryOptions } from 'p-retry';
 import type { S3Service } from '../config/services.ts';
 import { MinutebookError } from '../errors.ts';
 import { errnoOf, storeFault } from './faults.ts';
@@ -10,11 +10,11 @@ import { s3Limits } from './s3-limits.ts';
 
 export interface S3Requests {
   readonly client: Client;
-  /** Tries a request as often as its patience allows. Rejects with a MinutebookError; `what` begins its message. */
+  /** Runs a request with retries. Rejects with a MinutebookError; `what` begins its message. */
   attempt<Result>(what: string, request: () => Promise<Result>): Promise<Result>;
 }
 
-/** Codes of S3 that no waiting cures, with what a person should look at. */
+/** Permanent S3 errors, with their explanations. */
 const advice: Readonly<Record<string, string>> = {
   NoSuchBucket: 'there is no such bucket',
   AccessDenied: 'the server does not allow it with this key',
@@ -27,20 +27,20 @@ const advice: Readonly<Record<string, string>> = {
   NotImplemented: 'the server does not support this request',
 };
 
-/** How servers say that they are full. */
+/** Error codes for a full server. */
 const full = new Set(['XMinioStorageFull', 'InsufficientStorage', 'QuotaExceeded', 'XMinioAdminBucketQuotaExceeded']);
 
-/** How S3 says that an object is not there; a request for its head alone has no better word for it. */
+/** Error codes for a missing object; HEAD requests give the second. */
 const missing = new Set(['NoSuchKey', 'NotFound']);
 
-/** How long a server may take; in `s3Limits`. */
-export interface Patience {
-  readonly silence: number;
-  readonly waits: readonly number[];
+/** The defaults are in `s3Limits`. */
+export interface RequestPolicy {
+  readonly idleTimeout: number;
+  readonly retry: RetryOptions;
 }
 
 /** Opens a client; no request is sent yet. */
-export function openRequests(service: S3Service, patience: Patience = s3Limits): S3Requests {
+export function openRequests(service: S3Service, policy: RequestPolicy = s3Limits): S3Requests {
   const { endpoint, accessKey, secretKey, region } = service;
   const secure = endpoint.protocol === 'https:';
   const client = new Client({
@@ -50,12 +50,12 @@ export function openRequests(service: S3Service, patience: Patience = s3Limits):
     accessKey,
     secretKey,
     region,
-    transport: impatient(secure ? https : http, patience.silence),
+    transport: withIdleTimeout(secure ? https : http, policy.idleTimeout),
     transportAgent: new (secure ? https : http).Agent({ keepAlive: true, maxSockets: s3Limits.connections }),
     // The client's own retries would send a stream a second time that is read to its end, and write to the console.
     retryOptions: { disableRetry: true },
   });
-  return { client, attempt: (what, request) => attempt(what, request, patience.waits) };
+  return { client, attempt: (what, request) => attempt(what, request, policy) };
 }
 
 /** The result of a request, or null where the object it asks for is not there. */
@@ -68,20 +68,8 @@ export async function unlessMissing<Result>(request: Promise<Result>): Promise<R
   }
 }
 
-async function attempt<Result>(
-  what: string,
-  request: () => Promise<Result>,
-  waits: readonly number[],
-): Promise<Result> {
-  for (const wait of waits) {
-    try {
-      return await request();
-    } catch (error) {
-      if (isFinal(error)) throw faultOf(error, what);
-    }
-    await sleep(wait + Math.random() * wait);
-  }
-  return request().catch((error: unknown) => {
+function attempt<Result>(what: string, request: () => Promise<Result>, { retry }: RequestPolicy): Promise<Result> {
+  return pRetry(() => request(), { ...retry, shouldRetry: ({ error }) => !isFinal(error) }).catch((error: unknown) => {
     throw faultOf(error, what);
   });
 }
@@ -104,8 +92,8 @@ function faultOf(error: unknown, what: string): MinutebookError {
 type Transport = Pick<typeof http, 'request'>;
 type Answered = (response: http.IncomingMessage) => void;
 
-/** A transport that gives up when nothing moves, so that no request hangs for ever. */
-function impatient({ request: patient }: Transport, milliseconds: number): Transport {
+/** A transport that aborts an idle request, so that no request hangs for ever. */
+function withIdleTimeout({ request: send }: Transport, milliseconds: number): Transport {
   function request(options: http.RequestOptions | string | URL, answered?: Answered): http.ClientRequest;
   function request(url: string | URL, options: http.RequestOptions, answered?: Answered): http.ClientRequest;
   function request(
@@ -116,14 +104,14 @@ function impatient({ request: patient }: Transport, milliseconds: number): Trans
     const url = typeof to === 'string' || to instanceof URL ? to : null;
     const sent =
       url === null || second === undefined || typeof second === 'function'
-        ? patient(to, typeof second === 'function' ? second : answered)
-        : patient(url, second, answered);
-    sent.setTimeout(milliseconds, () => sent.destroy(silence()));
+        ? send(to, typeof second === 'function' ? second : answered)
+        : send(url, second, answered);
+    sent.setTimeout(milliseconds, () => sent.destroy(timeoutError()));
     return sent;
   }
   return { request };
 }
 
-function silence(): Error {
+function timeoutError(): Error {
   return Object.assign(new Error('The request timed out.'), { code: 'ETIMEDOUT' });
 }

@@ -1,4 +1,4 @@
-// Objects into a bucket of an S3 server: MinIO, AWS, Ceph, Garage, Versity and whatever else speaks it.
+// The store on any S3-compatible server.
 
 import type { S3Service } from '../config/services.ts';
 import { MinutebookError } from '../errors.ts';

@@ -115,7 +115,7 @@ describe('a server that takes a request and never answers', () => {
     const port = typeof address === 'object' && address !== null ? address.port : 0;
     const endpoint = new URL(`http://127.0.0.1:${port}`);
     const service = { endpoint, accessKey: 'key', secretKey: 'secret', region: 'us-east-1' };
-    const { client, attempt } = openRequests(service, { silence: 200, waits: [10, 10] });
+    const { client, attempt } = openRequests(service, { idleTimeout: 200, retry: { retries: 2, minTimeout: 10 } });
     const asking = attempt('Asking', () => client.bucketExists('minutes'));
     await expect(asking).rejects.toMatchObject({ code: 'store_unavailable' });
     silent.closeAllConnections();
