@@ -67,6 +67,7 @@ function startHost(environment: object): Host {
     ...environment,
     execPath: runtimePath(),
     execArgv: [],
+    windowsHide: true,
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
   const listeners: Host['listeners'] = new Map();

@@ -39,6 +39,7 @@ export async function* ask({
   const child = spawn(process.execPath, [`--max-old-space-size=${heapMebibytes}`, program, file], {
     stdio: ['pipe', 'pipe', 'ignore'],
     env: { PATH: process.env.PATH },
+    windowsHide: true,
   });
   let stopped = false;
   const stop = (): void => {

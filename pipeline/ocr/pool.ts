@@ -54,6 +54,7 @@ export async function openOcrPool({
   const pool = await openSandboxPool({
     size,
     label: 'OCR process',
+    limitPrefix: 'ocr.',
     program: program ?? programPath('ocr'),
     folderPrefix: 'minutebook-ocr-',
     limits: { ...ocr, totalSeconds: ocr.pageSeconds * ocr.pagesPerProcess },

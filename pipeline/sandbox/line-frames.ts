@@ -1,4 +1,4 @@
-// A stream of bytes into lines, none longer and not more in all than allowed.
+// Splits a byte stream into lines, with limits on line length and total size.
 
 export interface LineFrames {
   /** Takes the next bytes and returns the lines that are now complete; null once a limit is exceeded. */

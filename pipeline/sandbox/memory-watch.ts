@@ -1,10 +1,10 @@
-// A process id into the memory it holds, asked for again and again while it works.
+// Polls the resident memory of a process.
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 
 export interface MemoryWatch {
-  /** Most bytes held at any time we looked. */
+  /** The highest sample, in bytes. */
   peak(): number;
   stop(): void;
 }
@@ -12,16 +12,17 @@ export interface MemoryWatch {
 /** Milliseconds; a bomb fills a gigabyte in about a second. */
 const interval = { linux: 100, elsewhere: 1_000 };
 
-/** Looks at once and then regularly, and says so when more than `most` bytes are held. */
-export function watchMemory(pid: number, most: number, exceeded: () => void): MemoryWatch {
+/** Calls `exceeded` whenever the process holds more than `maxBytes`. */
+export function watchMemory(pid: number, maxBytes: number, exceeded: () => void): MemoryWatch {
   const linux = process.platform === 'linux';
+  const residentElsewhere = process.platform === 'win32' ? residentWindows : residentUnix;
   let peak = 0;
-  const look = async (): Promise<void> => {
+  const sample = async (): Promise<void> => {
     const held = await (linux ? residentLinux(pid) : residentElsewhere(pid));
     peak = Math.max(peak, held);
-    if (held > most) exceeded();
+    if (held > maxBytes) exceeded();
   };
-  const timer = setInterval(look, linux ? interval.linux : interval.elsewhere);
+  const timer = setInterval(sample, linux ? interval.linux : interval.elsewhere);
   return { peak: () => peak, stop: () => clearInterval(timer) };
 }
 
@@ -36,9 +37,20 @@ async function residentLinux(pid: number): Promise<number> {
 }
 
 /** Includes child processes. `ps` counts in kibibytes. */
-async function residentElsewhere(pid: number): Promise<number> {
+async function residentUnix(pid: number): Promise<number> {
   const asked = promisify(execFile)('ps', ['-A', '-o', 'pid=', '-o', 'ppid=', '-o', 'rss=']);
   const { stdout } = await asked.catch(() => ({ stdout: '' }));
   const rows = stdout.split('\n').map((row) => (row.match(/\d{1,16}/g) ?? []).map(Number));
   return rows.reduce((sum, [id, parent, size = 0]) => (id === pid || parent === pid ? sum + size * 1024 : sum), 0);
+}
+
+/** Excludes child processes, because `tasklist` does not list parents. */
+async function residentWindows(pid: number): Promise<number> {
+  const asked = promisify(execFile)('tasklist', ['/fi', `PID eq ${pid}`, '/fo', 'csv', '/nh'], { windowsHide: true });
+  return tasklistBytes((await asked.catch(() => ({ stdout: '' }))).stdout);
+}
+
+/** `"node.exe","812","Console","1","45,120 K"`: kibibytes, in the user's locale. An exited process has no row. */
+export function tasklistBytes(output: string): number {
+  return Number(output.split('","')[4]?.replace(/\D/g, '') ?? 0) * 1024;
 }

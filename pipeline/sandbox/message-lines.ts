@@ -1,4 +1,4 @@
-// Messages of a child process to its parent, one line each, on standard output.
+// Sends a child process's messages to its parent as JSON lines on standard output.
 import fs from 'node:fs';
 
 /** Straight to the pipe: what is sent has left, even if the next page kills this process. */

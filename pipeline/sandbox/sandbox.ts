@@ -1,10 +1,10 @@
-// The protections this machine offers into the command that starts a reader behind them.
+// Detects the protections that this machine offers, and builds the command line of a sandboxed process.
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import type { ReadLimits } from '../limits.ts';
 
-/** Which protections a reader runs behind here; for `minutebook doctor`. */
+/** The protections available on this machine; for `minutebook doctor`. */
 export interface Sandbox {
   /** No network at all: an empty network namespace (`unshare`). */
   readonly withoutNetwork: boolean;
@@ -18,15 +18,15 @@ export interface Sandbox {
   readonly watched: true;
 }
 
-/** What a process behind the sandbox is started from. */
+/** How to start a sandboxed process. */
 export interface ProgramSource {
-  /** Its own program, a TypeScript file. */
+  /** Path of the module to run. */
   readonly program: string;
   /** Its working folder. */
   readonly folder: string;
   readonly limits: Pick<ReadLimits, 'memoryBytes' | 'heapMebibytes' | 'totalSeconds'>;
   readonly sandbox: Sandbox;
-  /** Bytes it may set aside beyond its memory, and hardly touch: room for a file of which it reads some parts. */
+  /** Bytes it may reserve beyond its memory, and hardly touch: room for a file of which it reads some parts. */
   readonly reservedBytes?: number;
   /** What it may do besides reading files: options of Node's permission model. */
   readonly permissions?: readonly string[];
@@ -58,12 +58,12 @@ async function probe(): Promise<Sandbox> {
 }
 
 /** In milliseconds; each tool answers within ten. */
-const patience = 5_000;
+const probeTimeout = 5_000;
 
 /** A tool that is missing or forbidden is an answer, not an error. */
 async function works(tool: string, options: readonly string[]): Promise<boolean> {
   if (process.platform !== 'linux') return false;
-  const run = promisify(execFile)(tool, [...options, process.execPath, '--version'], { timeout: patience });
+  const run = promisify(execFile)(tool, [...options, process.execPath, '--version'], { timeout: probeTimeout });
   return run.then(
     () => true,
     () => false,
@@ -73,11 +73,11 @@ async function works(tool: string, options: readonly string[]): Promise<boolean>
 /** Processor seconds a process may use before the kernel ends it, per second a document may take. */
 export const processorFactor = 4;
 
-/** Bytes of data Node sets aside before it does anything; nearly all of it is never touched. */
-const setAside = 640 * 2 ** 20;
+/** Bytes of data Node reserves before it does anything; nearly all of it is never touched. */
+const nodeReservedBytes = 640 * 2 ** 20;
 
 /**
- * The command line of a reader: each protection hands over to the next, so that the process stays the same one. The
+ * The command line of a reader: each protection execs the next, so the process id stays the same. The
  * bound on processor time is over its whole life; it is replaced by a fresh one long before.
  */
 export function sandboxCommand({
@@ -94,7 +94,7 @@ export function sandboxCommand({
     ...(sandbox.boundedByKernel
       ? [
           'prlimit',
-          `--data=${setAside + limits.memoryBytes + reservedBytes}`,
+          `--data=${nodeReservedBytes + limits.memoryBytes + reservedBytes}`,
           `--cpu=${Math.ceil(limits.totalSeconds * processorFactor)}`,
           '--core=0',
         ]

@@ -1,4 +1,4 @@
-// A program behind the sandbox into a process that is spoken to in lines, and killed with all it started.
+// Starts and kills a sandboxed process, and parses its messages.
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import type { Readable, Writable } from 'node:stream';
 import type * as z from 'zod';
@@ -6,7 +6,7 @@ import { type ProgramSource, sandboxCommand } from './sandbox.ts';
 
 export type SandboxedChild = ChildProcessByStdio<Writable, Readable, null>;
 
-/** Starts it with nothing of our environment but paths and language. Its end is told by `exit` or `error`. */
+/** The process inherits only PATH and LANG. It emits `exit` or `error` when it ends. */
 export function startSandboxed(source: ProgramSource): SandboxedChild {
   const [command = process.execPath, ...args] = sandboxCommand(source);
   const child = spawn(command, args, {
@@ -14,8 +14,9 @@ export function startSandboxed(source: ProgramSource): SandboxedChild {
     env: { PATH: process.env.PATH, LANG: process.env.LANG, ...source.environment },
     stdio: ['pipe', 'pipe', 'ignore'],
     detached: groups,
+    windowsHide: true,
   });
-  // One that dies while it is being written to has its end told by `exit`.
+  // If it dies during a write, `exit` reports that.
   child.stdin.on('error', () => {});
   return child;
 }
@@ -34,7 +35,7 @@ export function killSandboxed(child: SandboxedChild): void {
   }
 }
 
-/** What a line says, checked as what a stranger sends; null if it is not of the schema. */
+/** Parses an untrusted line; null if it does not match the schema. */
 export function messageIn<Message>(schema: z.ZodType<Message>, line: Buffer): Message | null {
   try {
     return schema.parse(JSON.parse(line.toString()));

@@ -10,6 +10,8 @@ import { killSandboxed, type SandboxedChild, startSandboxed } from './sandboxed-
 export interface SupervisedProgram extends ProgramSource {
   /** How error messages name it, such as "PDF reader". */
   readonly label: string;
+  /** Prefix of its limits' names in `--limit`, such as "ocr.". */
+  readonly limitPrefix?: string;
   /** Requests after which the process is replaced, because leaks add up. */
   readonly maxRequests: number;
   /** A process that dies holding this share of its memory limit counts as out of memory. */
@@ -66,6 +68,7 @@ export function startSupervised(program: SupervisedProgram): SupervisedProcess {
     exited: false,
   };
   const frames = lineFrames(program.output);
+  const outputLimits = program.limitPrefix ? `${program.limitPrefix}lineBytes` : 'outputBytes or lineBytes';
   const exit = Promise.withResolvers<void>();
   const onExit = (): void => {
     state.exited = true;
@@ -76,7 +79,7 @@ export function startSupervised(program: SupervisedProgram): SupervisedProcess {
   child.once('exit', onExit).once('error', onExit);
   child.stdout.on('data', (chunk: Buffer) => {
     const lines = frames.take(chunk);
-    if (lines === null) kill(state, crash(program, 'printed more than the limit outputBytes or lineBytes'));
+    if (lines === null) kill(state, crash(program, `printed more than the limit ${outputLimits}`));
     for (const line of lines ?? []) if (state.killReason === null) state.pending?.onLine(line);
   });
   return {
@@ -140,8 +143,11 @@ function timedOut({ label }: SupervisedProgram, { name, seconds }: Timeout): Min
   return new MinutebookError('reader_timeout', `The ${label} exceeded the limit ${name} = ${seconds}.`);
 }
 
-function outOfMemory({ label, limits }: SupervisedProgram): MinutebookError {
-  return new MinutebookError('reader_memory', `The ${label} exceeded the limit memoryBytes = ${limits.memoryBytes}.`);
+function outOfMemory({ label, limits, limitPrefix = '' }: SupervisedProgram): MinutebookError {
+  return new MinutebookError(
+    'reader_memory',
+    `The ${label} exceeded the limit ${limitPrefix}memoryBytes = ${limits.memoryBytes}.`,
+  );
 }
 
 function crash({ label }: SupervisedProgram, what: string): MinutebookError {

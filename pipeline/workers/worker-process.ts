@@ -51,6 +51,7 @@ export function startWorker({ settings, program, limits }: WorkerOptions): Worke
   const child = fork(program, {
     // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
     execArgv: [`--max-old-space-size=${limits.heapMegabytes}`, '--no-regexp-tier-up'],
+    windowsHide: true,
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
