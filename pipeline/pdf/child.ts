@@ -1,4 +1,4 @@
-// Entry of a reader process: one line per document on standard input into one line per page on standard output.
+// Entry point of a reader process: takes one request per line on stdin, and writes one line per page to stdout.
 import fs from 'node:fs';
 import { createInterface } from 'node:readline';
 import { sendLine } from '../sandbox/message-lines.ts';

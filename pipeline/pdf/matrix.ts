@@ -1,4 +1,4 @@
-// Affine matrices and boxes: points of one coordinate system into points of another.
+// Affine matrices, and the transformation of points and boxes.
 import type { Box } from '../../schemas/pages.ts';
 
 /** `[a, b, c, d, e, f]`: x' = a·x + c·y + e, y' = b·x + d·y + f (ISO 32000-1, 8.3.3). */

@@ -4,7 +4,7 @@ import { documentInfo } from '../../schemas/pages.ts';
 import type { ReadLimits } from '../limits.ts';
 import { packedPage } from './packed-page.ts';
 
-/** What a reader may call a fault of the document; all else is the parent's to judge. */
+/** The error codes that a reader may report; the parent assigns all others. */
 export const documentFault = z.enum(['not_pdf', 'encrypted', 'malformed', 'unsupported', 'limit']);
 export type DocumentFaultCode = z.infer<typeof documentFault>;
 

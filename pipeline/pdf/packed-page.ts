@@ -1,17 +1,20 @@
-// A page model into few long lists and back: a third of the bytes on the wire, and quickly checked.
+// Validates and unpacks the compact form of a page model, which takes a third of the bytes.
 import * as z from 'zod';
 import { hiddenReason, type PageModel, pageModel, type Rule, type Word } from '../../schemas/pages.ts';
 import { numbersPerRule, numbersPerWord, type PackedPage, turns } from './packing.ts';
 
-const numbers = z.array(z.int32());
+/** 32-bit integers. A page has thousands, and `z.array(z.int32())` runs a whole schema on each. */
+const numbers = z.custom<number[]>(
+  (list) => Array.isArray(list) && list.every((value) => typeof value === 'number' && value === (value | 0)),
+);
 
-/** As a reader process sends it. Words hold no space, so that their texts can stand in one line. */
+/** As a reader process sends it. Words contain no spaces, so their texts are joined into one string. */
 export const packedPage = pageModel
   .omit({ words: true, rules: true })
   .extend({ texts: z.string(), wordNumbers: numbers, ruleNumbers: numbers })
   .refine(({ texts, wordNumbers }) => countOf(texts) * numbersPerWord === wordNumbers.length)
   .refine(({ ruleNumbers }) => ruleNumbers.length % numbersPerRule === 0)
-  .refine(({ styles, wordNumbers }) => styleNumbers(wordNumbers).every((style) => style < styles.length));
+  .refine(({ styles, wordNumbers }) => styleNumbers(wordNumbers).every((style) => style >= 0 && style < styles.length));
 
 function countOf(texts: string): number {
   return texts === '' ? 0 : texts.split(' ').length;
@@ -23,7 +26,6 @@ function styleNumbers(all: readonly number[]): readonly number[] {
 
 const hiddenReasons = hiddenReason.options;
 
-/** The page model again. */
 export function unpacked({ texts, wordNumbers, ruleNumbers, ...page }: PackedPage): PageModel {
   const words = texts === '' ? [] : texts.split(' ').map((text, index) => wordOf(text, wordNumbers, index));
   const rules = Array.from({ length: ruleNumbers.length / numbersPerRule }, (_, index) => ruleOf(ruleNumbers, index));
@@ -32,9 +34,9 @@ export function unpacked({ texts, wordNumbers, ruleNumbers, ...page }: PackedPag
 
 function wordOf(text: string, all: readonly number[], index: number): Word {
   const at = index * numbersPerWord;
-  const [x = 0, y = 0, width = 0, height = 0, baseline = 0, style = 0, look = 0] = all.slice(at, at + numbersPerWord);
-  const turned = turns[look % turns.length];
-  const hidden = hiddenReasons[Math.floor(look / turns.length) - 1];
+  const [x = 0, y = 0, width = 0, height = 0, baseline = 0, style = 0, flags = 0] = all.slice(at, at + numbersPerWord);
+  const turned = turns[flags % turns.length];
+  const hidden = hiddenReasons[Math.floor(flags / turns.length) - 1];
   return {
     text,
     box: [x / 100, y / 100, width / 100, height / 100],

@@ -58,7 +58,7 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
 const headerBytes = 1_024;
 const header = '%PDF';
 
-/** What can be told without a parser. */
+/** Checks that need no parser. */
 async function checkFile(file: string, { fileBytes }: ReadLimits): Promise<void> {
   const { size, start } = await beginningOf(file);
   if (size > fileBytes) {

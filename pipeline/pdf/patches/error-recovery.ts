@@ -1,4 +1,4 @@
-// A page's instructions with faults in them into the instructions before and after the faults.
+// Makes pdf.js skip syntax errors in a content stream.
 //
 // Every viewer goes on after a stray bracket; the parser by itself would drop the rest of the page without a word.
 import { core } from './pdfjs.ts';

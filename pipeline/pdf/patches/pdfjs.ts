@@ -1,4 +1,4 @@
-// The pdf.js package on disk into its bare parser, with the classes inside it.
+// Loads the pdf.js parser alone and exposes its internal classes.
 //
 // pdf.js comes in two halves that talk over a message channel: a worker that parses, and a display that draws on a
 // canvas. We only need the parser, and we need it to leave images alone: decoding them takes as long as everything

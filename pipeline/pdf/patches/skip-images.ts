@@ -1,4 +1,4 @@
-// Images into their size alone: the parser is kept from decoding and drawing what only a screen needs.
+// Stops pdf.js from decoding images and glyph outlines: reading needs only their sizes.
 import type { Pixels } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import { core } from './pdfjs.ts';
 

@@ -1,4 +1,4 @@
-// Compressed streams into bytes, of which there may only be so many.
+// Limits the decompressed size of streams.
 import { inflateSync } from 'node:zlib';
 import { core } from './pdfjs.ts';
 
