@@ -1,4 +1,4 @@
-// The tables of limits for reading and recognising: how much a PDF may ask for before it is stopped.
+// Resource limits for reading PDFs and for OCR.
 
 /** What one document may cost. Every value may be changed by the caller; the unit is part of the name. */
 export interface ReadLimits {
@@ -16,7 +16,7 @@ export interface ReadLimits {
   readonly streamBytes: number;
   /** Seconds a reader may be silent. */
   readonly stallSeconds: number;
-  /** Seconds after which a reader stops between pages and hands over what it has. */
+  /** Seconds after which a reader stops between pages and returns what it has. */
   readonly budgetSeconds: number;
   /** Seconds a document may take in all. */
   readonly totalSeconds: number;
@@ -49,7 +49,7 @@ export const readLimits: ReadLimits = {
   streamBytes: 256 * mebibyte,
   // The slowest page of the corpus takes 1.5 s.
   stallSeconds: 20,
-  // Leaves time to hand over before `totalSeconds`.
+  // Leaves time to send the pages before `totalSeconds`.
   budgetSeconds: 100,
   totalSeconds: 120,
   // Twice what the largest document of the corpus takes; scans of 0.8 GB still fit.
@@ -61,31 +61,31 @@ export const readLimits: ReadLimits = {
   lineBytes: 8 * mebibyte,
 };
 
-/** What recognising one page may cost. Every value may be changed by the caller; the unit is part of the name. */
+/** What OCR of one page may cost. Every value may be changed by the caller; the unit is part of the name. */
 export interface OcrLimits {
   /** Pixels of one image of a page, in millions; a page with a larger one is failed with `limit`. */
   readonly imageMegapixels: number;
-  /** Pixels of the picture that is recognised, in millions; what has more is made smaller first. */
+  /** Pixels of the image given to OCR, in millions; a larger one is scaled down. */
   readonly pictureMegapixels: number;
   /** Images, masks included, that are painted on one page; a page with more is failed with `limit`. */
   readonly pageImages: number;
-  /** Seconds a recogniser may take for one page. */
+  /** Seconds an OCR process may take for one page. */
   readonly pageSeconds: number;
-  /** Memory a recogniser may hold in all, in bytes; the file itself is in it. */
+  /** Memory an OCR process may hold in all, in bytes; the file itself is in it. */
   readonly memoryBytes: number;
   /** JavaScript objects alone, in mebibytes (`--max-old-space-size`). */
   readonly heapMebibytes: number;
-  /** Pages after which a recogniser is replaced by a fresh one. */
+  /** Pages after which an OCR process is replaced by a fresh one. */
   readonly pagesPerProcess: number;
-  /** Bytes a recogniser may print for one page. */
+  /** Bytes an OCR process may print for one page. */
   readonly lineBytes: number;
 }
 
 /** The defaults, each with its reason. */
 export const ocrLimits: OcrLimits = {
-  // A sheet of A3 at 600 dots per inch, in black and white, has 70; at 300 in colour 17. Larger ones are plans.
+  // A sheet of A3 at 600 dpi, in black and white, has 70; at 300 in colour 17. Larger ones are plans.
   imageMegapixels: 40,
-  // A sheet of A4 at 400 dots per inch has 15; the recogniser scales every line to 36 dots anyway.
+  // A sheet of A4 at 400 dpi has 15; Tesseract scales every line to 36 pixels anyway.
   pictureMegapixels: 16,
   // Scanners that part a page into strips and letters paint up to 3,000; each costs a canvas of its own.
   pageImages: 5_000,

@@ -1,4 +1,4 @@
-// The options by which a user says which pages are recognised, and in which languages, into the configuration.
+// The OCR options, and the configuration that they give.
 import { InvalidArgumentError, Option } from 'commander';
 import { type Configuration, type OcrEngine, ocrEngines } from '../../pipeline/config/configuration.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
@@ -15,7 +15,7 @@ export interface OcrOptions {
 export const ocrOption = (): Option =>
   new Option(
     '--ocr <when>',
-    'recognise pages: auto where the text layer is missing or wrong, never, or force for every page',
+    'when to run OCR: auto (pages with a missing or bad text layer), never, or force (every page)',
   )
     .choices(['auto', 'never', 'force'])
     .default('auto');
@@ -28,18 +28,18 @@ export const ocrEngineOption = (): Option =>
 export const ocrLanguagesOption = (): Option =>
   new Option(
     '--ocr-languages <list>',
-    `languages to recognise pages in, the likeliest first: ${ocrLanguage.options.join(', ')} (default: each document's own)`,
+    `OCR languages, most likely first: ${ocrLanguage.options.join(', ')} (default: detected per document)`,
   ).argParser(languagesFrom);
 
-/** More languages at once only make recognition slow and uncertain. */
-const mostLanguages = 4;
+/** More languages at once only make OCR slower and less accurate. */
+const maxLanguages = 4;
 
 function languagesFrom(list: string): readonly OcrLanguage[] {
   const languages = list.split(',').map((name) => ocrLanguage.safeParse(name.trim()).data);
   const known = languages.filter((language) => language !== undefined);
-  if (known.length === languages.length && known.length <= mostLanguages) return [...new Set(known)];
+  if (known.length === languages.length && known.length <= maxLanguages) return [...new Set(known)];
   throw new InvalidArgumentError(
-    `It must be up to ${mostLanguages} of ${ocrLanguage.options.join(', ')}, with commas between.`,
+    `It must be up to ${maxLanguages} of ${ocrLanguage.options.join(', ')}, separated by commas.`,
   );
 }
 

@@ -1,4 +1,4 @@
-// What became of a document in the pipeline, as plain data: good and bad results have the same keys.
+// Tasks and their results as plain data. Successes and failures have the same keys.
 import type { ErrorCode, Failure } from '../../schemas/failure.ts';
 import { errorTable, MinutebookError } from '../errors.ts';
 import type { Summary } from '../records/summary.ts';
@@ -6,18 +6,18 @@ import type { Original } from '../stages/stage.ts';
 
 export interface Task {
   readonly original: Original;
-  /** How often earlier runs tried in vain: a failure counts on from there. */
+  /** Failed attempts in earlier runs. */
   readonly attemptsBefore: number;
   /** Hand the record and the text back, for callers that keep no store. */
   readonly deliver: boolean;
-  /** The part of the way to go; the whole of it when left out. */
+  /** The part of the pipeline to run; by default all of it. */
   readonly part?: Part;
 }
 
-/** A part of the way of a document that one machine goes alone; what comes of it is kept in the store for the next. */
+/** The stages that one cluster job runs. Their output is stored for the next job. */
 export type Part =
   | { readonly kind: 'read' | 'extract' | 'emit' }
-  /** Recognises some pages, by their numbers. */
+  /** Runs OCR on these page numbers. */
   | { readonly kind: 'ocr'; readonly pages: readonly number[] };
 
 /** What went wrong, without the stack: safe to send between threads and to show. */
@@ -32,20 +32,20 @@ export interface Passage {
   readonly milliseconds: number;
 }
 
-/** `read` without a summary: a part of the way went well. `stopped`: the world gave way (no space, no store) or the user interrupted; nothing is said about the document. */
+/** `read` without a summary: a part succeeded. `stopped`: a transient error or an interruption, not a failure. */
 export interface Result {
   readonly status: 'read' | 'partly-read' | 'failed' | 'stopped';
   readonly summary: Summary | null;
   /** Null for `read` and `partly-read`, and for `stopped` by the user. */
   readonly fault: Fault | null;
   readonly delivered: { readonly json: string; readonly text: string } | null;
-  /** The verdict as it stands in the store, for `failed`. */
+  /** The stored failure, for `failed`. */
   readonly failure: Failure | null;
   readonly passages: readonly Passage[];
   readonly notes: readonly string[];
   /** Id of the process that did it. */
   readonly worker: number;
-  /** What reading has found that must be recognised before the document can go on; only for the part `read`. */
+  /** Pages that need OCR; only for the part `read`. */
   readonly ocrPages?: readonly number[];
 }
 
@@ -59,16 +59,16 @@ export const blankResult = {
   worker: process.pid,
 };
 
-/** The result of a document whose worker could not say anything about it; its verdict is not in the store yet. */
+/** The result of a document whose worker died; its failure is not stored yet. */
 export const failedWith = (fault: Fault): Result => ({ ...blankResult, status: 'failed', fault });
 
-/** A part of the way that went well; what came of it is in the store. */
+/** A part that succeeded; its output is in the store. */
 export const partDone = { status: 'read', summary: null } as const;
 
-/** The result of a document that was given up because nobody wants it any more; nothing is said about it. */
+/** The result of a document that was cancelled. */
 export const cancelled: Result = { ...blankResult, status: 'stopped' };
 
-/** The result of a document that was not looked at, because the world gave way. */
+/** The result of a document that a transient error stopped. */
 export const stoppedBy = (fault: Fault): Result => ({ ...blankResult, status: 'stopped', fault });
 
 /** True for codes that say nothing about a document: the store, the queue or the disk is at fault. */
@@ -79,5 +79,5 @@ export function isTransient(code: ErrorCode): boolean {
 /** An error as plain data. One without a code is our own mistake: `internal`. */
 export function faultOf(error: unknown, stage: string): Fault {
   if (error instanceof MinutebookError) return { code: error.code, message: error.message, stage };
-  return { code: 'internal', message: `Something unforeseen in the stage “${stage}”: ${String(error)}`, stage };
+  return { code: 'internal', message: `Unexpected error in the stage “${stage}”: ${String(error)}`, stage };
 }

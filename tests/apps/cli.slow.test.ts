@@ -259,6 +259,12 @@ describe('minutebook show', () => {
   });
 });
 
+it('shows a PDF within the given limits', async () => {
+  const pdf = path.join(import.meta.dirname, '../../fixtures/golden/da-association/source.pdf');
+  const { stdout } = await minutebook(['show', pdf, '--limit', 'pageCharacters=5', '--ocr', 'never', '--json']);
+  expect(JSON.parse(stdout)).toMatchObject({ code: 'limit' });
+});
+
 describe('minutebook demo and doctor', () => {
   it('shows one of the samples', async () => {
     const { code, stdout } = await minutebook(['demo', '--quiet', '--json']);

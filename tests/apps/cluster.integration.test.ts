@@ -76,7 +76,7 @@ describe('the commands of a cluster', () => {
     const swept = JSON.parse((await run('sweep', '--json')).stdout);
     expect(swept).toEqual({ originals: documents + 1, unfinished: 0, queued: 0 });
     expect((await run('verify')).code).toBe(0);
-    expect((await run('doctor')).stdout).toMatch(/good +store +s3:\/\/archive\/council answers/);
+    expect((await run('doctor')).stdout).toMatch(/good +store +s3:\/\/archive\/council is reachable/);
     const failures = JSON.parse((await run('failures', '--json')).stdout);
     expect(failures).toMatchObject([{ code: 'not_pdf', file: { name: 'notes.pdf' } }]);
     expect((await run('retry', '--json', '--quiet')).code).toBe(2);

@@ -81,13 +81,23 @@ async function ofSandbox(): Promise<Finding[]> {
   const finding = (subject: string, present: boolean, good: string, poor: string): Finding =>
     present ? { subject, verdict: 'good', says: good } : { subject, verdict: 'poor', says: poor };
   return [
-    finding('network', withoutNetwork, 'readers have none', 'readers could reach it: unshare is missing or forbidden'),
-    finding('limits', boundedByKernel, 'set by the kernel (prlimit)', 'only watched from outside: prlimit is missing'),
+    finding(
+      'network',
+      withoutNetwork,
+      'blocked for PDF readers (unshare)',
+      'not blocked for PDF readers: unshare is missing or forbidden',
+    ),
+    finding(
+      'limits',
+      boundedByKernel,
+      'enforced by the kernel (prlimit)',
+      'enforced by polling only: prlimit is missing',
+    ),
     finding(
       'orphans',
       endsWithParent,
-      'ended by the kernel (setpriv)',
-      'readers end by themselves: setpriv is missing',
+      'killed by the kernel (setpriv)',
+      'PDF readers exit when their input closes: setpriv is missing',
     ),
   ];
 }
@@ -99,7 +109,7 @@ async function ofQueue(): Promise<Finding[]> {
   return [
     await findingOf('queue', async () => {
       await demandFitRedis(redis);
-      return `${redis.host} answers and throws no jobs away`;
+      return `${redis.host} is reachable and does not evict jobs`;
     }),
   ];
 }
@@ -142,13 +152,13 @@ function ofNativeOcr(required: boolean): Finding {
 
 async function ofStore(folder: string): Promise<Finding[]> {
   if (isS3Address(folder))
-    return [await findingOf('store', async () => `${(await openStore(folder, { create: false })).place} answers`)];
+    return [await findingOf('store', async () => `${(await openStore(folder, { create: false })).place} is reachable`)];
   const place = await nearestFolder(folder);
   try {
     const free = await freeSpace(place);
     if (place === path.resolve(folder)) await openStore(folder, { create: false });
     await probeStore(place);
-    const store = place === path.resolve(folder) ? place : `${folder} does not exist yet, but can be made`;
+    const store = place === path.resolve(folder) ? place : `${folder} does not exist yet, but can be created`;
     return [
       { subject: 'store', verdict: 'good', says: store },
       { subject: 'disk', verdict: free < littleSpace ? 'poor' : 'good', says: `${gigabytes(free)} free` },
@@ -172,7 +182,9 @@ async function nearestFolder(folder: string): Promise<string> {
 const marks = { good: pc.green('good'), poor: pc.yellow('poor'), bad: pc.red('bad ') } as const;
 
 function lineOf({ subject, verdict, says }: Finding): string {
-  return `${marks[verdict]}  ${subject.padEnd(11)}${printable(says)}`;
+  // JSON output keeps the released name.
+  const label = subject === 'recogniser' ? 'OCR' : subject;
+  return `${marks[verdict]}  ${label.padEnd(11)}${printable(says)}`;
 }
 
 function gigabytes(bytes: number): string {

@@ -2,7 +2,7 @@
 
 import { open, readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { ProfileOffer } from '../../../pipeline/profiles/offer.ts';
 import { parseResult } from '../../../pipeline/records/migrations.ts';
@@ -18,6 +18,8 @@ import type { MinutesRecord } from '../../../schemas/record.ts';
 import { addExamples } from '../examples.ts';
 import { exitCodeOf } from '../exit.ts';
 import { listenForInterruption } from '../interruption.ts';
+import { limitOption } from '../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { failureText, recordText } from '../record-view.ts';
@@ -33,15 +35,20 @@ export function addShow(program: Command): void {
     .command('show')
     .summary('show one document as text')
     .description(
-      'Shows a document as text. Give a PDF, a JSON file with a record or failure, or the id of a stored document.',
+      'Shows a document as text. Give a PDF, a JSON file with a record or failure, or the id of a stored document. ' +
+        'The OCR options and --limit apply only to a PDF.',
     )
     .argument('<id|file>', 'the first digits of an id, a PDF, or a JSON file written by extract')
     .addOption(storeOption())
+    .addOption(ocrOption())
+    .addOption(ocrEngineOption())
+    .addOption(ocrLanguagesOption())
+    .addOption(limitOption())
     .addOption(profileOption())
     .addOption(forceProfileOption())
-    .action(async (subject: string, options: ProfileOptions & { store: string }, self: Command) => {
+    .action(async (subject: string, options: OcrOptions & ProfileOptions & { store: string }, self: Command) => {
       const offer = await readOffer(options);
-      const found = await find(subject, options.store, offer);
+      const found = await find(subject, options.store, configurationOf(options), offer);
       if (offer && found.type === 'minutes' && !found.extraction.profile && !settingsOf(self).quiet)
         notice(unmatchedNotice(1));
       if (settingsOf(self).json) printJson(found);
@@ -56,9 +63,14 @@ export function addShow(program: Command): void {
 
 type Found = MinutesRecord | Failure;
 
-async function find(subject: string, store: string, offer: ProfileOffer | undefined): Promise<Found> {
+async function find(
+  subject: string,
+  store: string,
+  configuration: Configuration,
+  offer: ProfileOffer | undefined,
+): Promise<Found> {
   const content = await beginningOf(subject);
-  if (content !== null && !content.trimStart().startsWith('{')) return fromPdf(subject, offer);
+  if (content !== null && !content.trimStart().startsWith('{')) return fromPdf(subject, configuration, offer);
   if (offer)
     throw new MinutebookError(
       'bad_args',
@@ -88,14 +100,14 @@ async function fromJson(file: string): Promise<Found> {
   }
 }
 
-async function fromPdf(file: string, offer: ProfileOffer | undefined): Promise<Found> {
+async function fromPdf(file: string, configuration: Configuration, offer: ProfileOffer | undefined): Promise<Found> {
   const results: Result[] = [];
   const interruption = listenForInterruption();
   const { sources } = await listSources([file], null);
   const { outcomes, stop } = await runDocuments({
     command: 'show',
     store: null,
-    configuration: defaultConfiguration,
+    configuration,
     offer,
     jobs: 1,
     signal: interruption.signal,
