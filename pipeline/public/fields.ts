@@ -44,7 +44,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   items: {
     copied: 'id order level classification public offAgenda pageStart pageEnd confidence evidence',
     text: 'number title caseNumber references recusals',
-    references: 'parent presentIds',
+    references: 'parent presentIds participantIds',
     nested: 'sections decisions votes attachments history referrals actions',
     cleared: 'closedReason',
   },
@@ -53,8 +53,9 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
     copied: 'id outcome confidence evidence',
     text: 'number text outcomeVerbatim',
     references: 'votes',
-    nested: 'dissent amounts',
+    nested: 'dissent amounts parts',
   },
+  parts: { copied: 'evidence', text: 'text' },
   dissent: { text: 'person group text' },
   amounts: { copied: 'value currency', text: 'verbatim' },
   votes: {
