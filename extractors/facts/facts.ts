@@ -29,6 +29,7 @@ import { voteColumnsIn } from './votes/vote-columns.ts';
 
 export interface MinutesFacts {
   readonly segmented: Segmented;
+  readonly context: FactContext;
   readonly kind: DocumentKind;
   readonly approvalStatus: ApprovalStatus;
   readonly meeting: Meeting;
@@ -68,6 +69,7 @@ export function extractFacts(printed: Segmented): MinutesFacts {
   const withRole = (role: Attendance['role']) => attendance.find((person) => person.role === role)?.id ?? null;
   return {
     segmented,
+    context,
     kind: segmented.kind,
     approvalStatus: approvalStatusOf(segmented),
     meeting: { ...meeting, chair: withRole('chair'), secretary: withRole('secretary'), quorum: quorumOf(segmented) },
@@ -117,9 +119,9 @@ function itemOf(
 }
 
 /** Of the heading; where that is a number alone, also of its title, which stands in the agenda above. */
-function headingEvidence({ layout }: Segmented, { heading, title }: ItemSegment): Item['evidence'] {
+function headingEvidence({ layout }: Segmented, { heading, title, rule }: ItemSegment): Item['evidence'] {
   const inside = title.start >= heading.start && title.end <= heading.end;
-  return [heading, ...(inside ? [] : [title])].flatMap((span) => evidenceOf(layout, span, 'item-chain'));
+  return [heading, ...(inside ? [] : [title])].flatMap((span) => evidenceOf(layout, span, rule ?? 'item-chain'));
 }
 
 function sectionOf(segmented: Segmented, section: SectionSegment): Item['sections'][number] {

@@ -27,6 +27,8 @@ export interface ItemSegment {
   readonly body: Span;
   readonly sections: SectionSegment[];
   readonly confidence: number;
+  /** The rule that its evidence names, if the heading comes from an annotation. */
+  readonly rule?: string;
 }
 
 export interface Segmented {

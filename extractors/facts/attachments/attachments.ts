@@ -101,7 +101,7 @@ function withSpan(segmented: Segmented, span: Span): Listed[] {
   return entry ? [{ entry, span }] : [];
 }
 
-function attachmentOf(
+export function attachmentOf(
   segmented: Segmented,
   entry: AttachmentEntry,
   span: Span,

@@ -1,0 +1,43 @@
+// Aligns a gold record with its document: finds the span of each labelled fact.
+import { type Annotation, rejectOthers } from '../../extractors/annotations/annotation.ts';
+import { withHeadings } from '../../extractors/annotations/headings.ts';
+import { extractFacts, type MinutesFacts } from '../../extractors/facts/facts.ts';
+import type { Segmented } from '../../extractors/segment/model.ts';
+import type { GoldRecord } from '../../schemas/gold.ts';
+import { alignAttendees, alignFields } from './header.ts';
+import { alignHeadings } from './headings.ts';
+import { alignAttachments, alignDecisions } from './item-facts.ts';
+import { alignVotes } from './votes.ts';
+
+export interface Alignment {
+  /** A fact that is not found on the page has none. Each labelled group rejects all other facts of its role. */
+  readonly annotations: readonly Annotation[];
+  /** What the rules find under the labelled headings. */
+  readonly facts: MinutesFacts;
+}
+
+export function alignGold(gold: GoldRecord, segmented: Segmented): Alignment {
+  const items = alignHeadings(gold.items ?? [], segmented);
+  const headings = gold.items ? [rejectOthers('heading', 'correction'), ...items.map(({ heading }) => heading)] : [];
+  const facts = extractFacts(withHeadings(segmented, headings));
+  const labelled = {
+    attendee: gold.attendance,
+    decision: gold.items?.some((item) => item.decisions),
+    vote: gold.items?.some((item) => item.votes),
+    attachment: gold.attachments ?? gold.items?.some((item) => item.attachments),
+  };
+  const roles = (['attendee', 'decision', 'vote', 'attachment'] as const).filter((role) => labelled[role]);
+  const annotations = [
+    ...headings,
+    ...roles.map((role) => rejectOthers(role, 'correction')),
+    ...alignFields(gold.meeting ?? {}, facts),
+    ...alignAttendees(gold.attendance ?? [], facts),
+    ...items.flatMap((item) => {
+      const decisions = alignDecisions(item, facts);
+      const attachments = alignAttachments(item.gold.attachments ?? [], item, facts);
+      return [...decisions, ...alignVotes(item, decisions, facts), ...attachments];
+    }),
+    ...alignAttachments(gold.attachments ?? [], null, facts),
+  ];
+  return { annotations, facts };
+}

@@ -1,0 +1,63 @@
+// Compares spans, and gives the span of each kind of fact.
+import type { ItemSegment } from '../segment/model.ts';
+import type { Span } from '../text/span.ts';
+
+export function overlap(a: Span, b: Span): number {
+  return Math.max(0, Math.min(a.end, b.end) - Math.max(a.start, b.start));
+}
+
+/** The Dice coefficient: 1 for equal spans, 0 for disjoint ones. */
+export function spanSimilarity(a: Span, b: Span): number {
+  return (2 * overlap(a, b)) / Math.max(1, a.end - a.start + b.end - b.start);
+}
+
+export function sameSpan(a: Span, b: Span): boolean {
+  return a.start === b.start && a.end === b.end;
+}
+
+export function byStart(a: Span, b: Span): number {
+  return a.start - b.start;
+}
+
+/** The smallest span that covers all; empty if there are none. */
+export function hull(spans: readonly Span[]): Span {
+  const end = spans.reduce((max, span) => Math.max(max, span.end), 0);
+  return { start: spans.reduce((min, span) => Math.min(min, span.start), end), end };
+}
+
+export function factSpan({ evidence }: { readonly evidence: readonly Span[] }): Span {
+  return hull(evidence);
+}
+
+/** The title, or the heading if the title is printed elsewhere, such as in the agenda. */
+export function headingSpan({ title, heading }: Pick<ItemSegment, 'title' | 'heading'>): Span {
+  return overlap(title, heading) > 0 ? title : heading;
+}
+
+export function itemSpan({ heading, body }: ItemSegment): Span {
+  return hull([heading, body]);
+}
+
+/** Index of the first of the sorted, disjoint spans that ends after the offset; their number if there is none. */
+export function indexAfter(spans: readonly Span[], offset: number): number {
+  let [low, high] = [0, spans.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((spans[middle]?.end ?? 0) <= offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Those of the sorted, disjoint spans that overlap a range. */
+export function spansIn<T extends Span>(spans: readonly T[], range: Span): T[] {
+  const near = spans.slice(indexAfter(spans, range.start), indexAfter(spans, range.end) + 1);
+  return near.filter((span) => overlap(span, range) > 0);
+}
+
+/** Given spans in order of preference, drops each that overlaps a preferred one. */
+export function disjoint<T extends Span>(spans: readonly T[]): T[] {
+  const kept: T[] = [];
+  for (const span of spans) if (!kept.some((other) => overlap(other, span) > 0)) kept.push(span);
+  return kept;
+}
