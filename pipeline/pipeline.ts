@@ -17,8 +17,11 @@ export const reading = startWith(read).to(judge);
 /** From a stored PDF to its pages, with OCR where they need it. */
 export const pageReading = reading.to(recognise);
 
+/** From a stored PDF to the facts that the rules find. */
+export const ruleExtraction = pageReading.to(layout).to(segment).to(extract);
+
 /** From a stored PDF to its record and canonical text. */
-export const extraction = pageReading.to(layout).to(segment).to(extract).to(annotate).to(validate);
+export const extraction = ruleExtraction.to(annotate).to(validate);
 
 /** From a file to its stored record. */
 export const pipeline = startWith(intake).join(extraction).to(emit);

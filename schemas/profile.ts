@@ -5,7 +5,7 @@ import { template } from './template.ts';
 
 export const profileVersion = '1.0.0';
 
-export const profileLimits = { phraseLength: 200, phrases: 200, roster: 2000 } as const;
+export const profileLimits = { nameLength: 100, phraseLength: 200, phrases: 200, roster: 2000 } as const;
 
 const phrase = z
   .string()
@@ -43,7 +43,7 @@ const learned = z.strictObject({
 export const profile = z.strictObject({
   $schema: z.string().optional().describe('for editors; not used'),
   formatVersion: z.literal(profileVersion),
-  name: z.string().trim().min(1).max(100).describe('identifies the profile in stores and records'),
+  name: z.string().trim().min(1).max(profileLimits.nameLength).describe('identifies the profile in stores and records'),
   organizations: phrases.optional().describe('names of the organisation, as printed'),
   bodies: phrases.optional().describe('names of the bodies that meet, as printed'),
   locations: phrases.optional().describe('usual meeting places, as printed'),

@@ -9,7 +9,7 @@ import { statUnlinked } from '../../pipeline/store/links.ts';
  * Writes `content` to `relative` below `folder`, in the place of what an earlier run wrote there.
  * Rejects with `store_unavailable` where a link stands in the way, `disk_full`, or what else `storeFault` says.
  */
-export async function writeBelow(folder: string, relative: string, content: string): Promise<void> {
+export async function writeBelow(folder: string, relative: string, content: string | Uint8Array): Promise<void> {
   const parts = relative.split('/');
   const file = path.join(folder, ...parts);
   try {
@@ -23,7 +23,7 @@ export async function writeBelow(folder: string, relative: string, content: stri
 }
 
 /** Nobody ever sees half a file: the content is complete before it gets its name. */
-async function replace(file: string, content: string): Promise<void> {
+async function replace(file: string, content: string | Uint8Array): Promise<void> {
   const temporary = `${file}.${randomBytes(4).toString('hex')}.part`;
   try {
     await writeFile(temporary, content, { flag: 'wx' });

@@ -1,16 +1,20 @@
 // `minutebook evaluate`: records against gold, as tables or JSON.
 
-import { type Command, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { extractGold } from '../../../evaluation/extraction.ts';
 import { type GoldDocument, type RecordFinder, readGold, recordsIn } from '../../../evaluation/gold-set.ts';
+import { learningLines } from '../../../evaluation/learning/report-text.ts';
+import { evaluateLearning, type Series, seriesOf } from '../../../evaluation/learning/series.ts';
 import { type LeaveOutReport, leaveOut } from '../../../evaluation/leave-out.ts';
 import { type DocumentReport, type EvaluationReport, evaluate } from '../../../evaluation/report.ts';
 import { leaveOutLines, missLines, reportLines } from '../../../evaluation/report-text.ts';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Outcome } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome } from '../../../pipeline/run/report.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
+import { withLabelledPages } from '../labelled-pages.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { startProgress } from '../progress.ts';
 import { unmatchedNotice } from '../report-view.ts';
@@ -23,6 +27,7 @@ interface EvaluateOptions extends ProfileOptions {
   readonly only?: string;
   readonly verbose?: true;
   readonly leaveOut?: true;
+  readonly learn?: number;
   readonly ocr: Configuration['ocr'];
 }
 
@@ -47,22 +52,52 @@ export function addEvaluate(program: Command): void {
     )
     .addOption(profileOption().conflicts('out'))
     .addOption(forceProfileOption().conflicts('out'))
+    .addOption(
+      new Option(
+        '--learn <count>',
+        'per folder, learn from this many of the oldest minutes and score the rest with and without the profile',
+      )
+        .argParser(countFrom)
+        .conflicts(['out', 'profile', 'forceProfile', 'leaveOut', 'verbose']),
+    )
     .action(async (options: EvaluateOptions, self: Command) => evaluateGold(options, settingsOf(self)));
   addExamples(command, [
     ['evaluate --gold labelled/', 'extracts the PDFs next to the gold files and scores the records'],
     ['evaluate --gold labelled/ --out records/ --verbose', 'scores existing records and lists every error'],
     ['evaluate --gold labelled/ --only /da/ --json', 'prints the scores of one folder as JSON'],
+    ['evaluate --gold labelled/ --learn 2', 'shows what a profile gains from two examples per folder'],
   ]);
+}
+
+function countFrom(text: string): number {
+  if (/^[1-9]\d?$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('It must be a whole number from 1 to 99.');
 }
 
 async function evaluateGold(options: EvaluateOptions, settings: Settings): Promise<void> {
   const golds = await readGold(options.gold, options.only);
+  if (options.learn !== undefined) return evaluateSeries(seriesOf(golds, options.learn), options, settings);
   if (options.out !== undefined) return show(await evaluate(golds, await recordsIn(options.out)), options, settings);
   const interruption = listenForInterruption();
   const find = await extract(golds, options, settings, interruption);
   const interrupted = interruption.exitCode();
   if (interrupted === null) show(await evaluate(golds, find), options, settings);
   else process.exitCode = interrupted;
+}
+
+async function evaluateSeries(
+  all: readonly Series[],
+  { ocr, learn }: EvaluateOptions,
+  settings: Settings,
+): Promise<void> {
+  const series = all.filter(({ later }) => later.length > 0);
+  const need = `--learn ${learn} needs more than ${learn} gold records in each organisation's folder.`;
+  if (series.length === 0) throw new MinutebookError('bad_args', `There is nothing to score: ${need}`);
+  for (const { folder, later } of all) if (later.length === 0) notice(`Skipped ${printable(folder)}: ${need}`);
+  const report = await withLabelledPages({ ocr, limits: {} }, settings, (pagesOf) => evaluateLearning(series, pagesOf));
+  if (report === null) return;
+  if (settings.json) printJson(report);
+  else for (const line of learningLines(report)) print(printable(line));
 }
 
 async function extract(

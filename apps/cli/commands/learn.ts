@@ -1,0 +1,121 @@
+// `minutebook learn`: learns a profile from labelled minutes.
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import type { Command } from 'commander';
+import { type GoldDocument, readGold } from '../../../evaluation/gold-set.ts';
+import { alignedCounts, type Example, exampleOf } from '../../../evaluation/learning/example.ts';
+import { learnProfile } from '../../../evaluation/learning/learn.ts';
+import { leaveOneOutLines } from '../../../evaluation/learning/report-text.ts';
+import type { PagesOf } from '../../../evaluation/learning/series.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { checkProfile, readProfile } from '../../../pipeline/profiles/file.ts';
+import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
+import { type Profile, profileLimits, profileVersion } from '../../../schemas/profile.ts';
+import { addExamples } from '../examples.ts';
+import { reportSkipped, withLabelledPages } from '../labelled-pages.ts';
+import { limitOption } from '../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
+import { writeBelow } from '../out-folder.ts';
+import { type Settings, settingsOf } from '../settings.ts';
+import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
+
+interface LearnOptions extends OcrOptions {
+  readonly gold: string;
+  readonly out: string;
+  readonly only?: string;
+  readonly name?: string;
+  readonly from?: string;
+}
+
+/** All examples are held in memory. */
+const maxExamples = 30;
+
+/** With a smaller share of its labels found, a gold record is taken to describe another document. */
+const minAlignedShare = 0.5;
+
+export function addLearn(program: Command): void {
+  const command = program
+    .command('learn')
+    .summary('learn a template from labelled minutes')
+    .description(
+      'Learns a profile from one to a few labelled minutes of one template, and reports its leave-one-out score. ' +
+        'Groups of facts that it makes worse are left to the rules. docs/profiles.md shows how to label minutes.',
+    )
+    .requiredOption('--gold <dir>', 'folder with NAME.pdf beside NAME.gold.json (searched recursively)')
+    .requiredOption('--out <file>', 'the profile to write; a file that it replaces is kept as FILE.bak')
+    .option('--only <text>', 'only gold files whose path contains this text')
+    .option('--name <name>', 'name of the profile (default: the labelled organisation and body)')
+    .option('--from <file>', 'keep the name and the edited lists of this profile')
+    .addOption(ocrOption())
+    .addOption(ocrLanguagesOption())
+    .addOption(ocrEngineOption())
+    .addOption(limitOption())
+    .action((options: LearnOptions, self: Command) => learn(options, settingsOf(self)));
+  addExamples(command, [
+    ['learn --gold labelled/ --out council.json', 'writes a profile for `import --profile council.json`'],
+    ['learn --gold labelled/ --from council.json --out council.json', 'learns again and keeps your edits'],
+  ]);
+}
+
+async function learn(options: LearnOptions, settings: Settings): Promise<void> {
+  const golds = await readGold(options.gold, options.only);
+  if (golds.length > maxExamples)
+    throw new MinutebookError(
+      'bad_args',
+      `${options.gold} has ${golds.length} gold records, and the limit is ${maxExamples}. Choose those of one template with --only.`,
+    );
+  const previous = options.from === undefined ? undefined : await readProfile(options.from);
+  const name = options.name ?? previous?.name ?? defaultName(golds, options.gold);
+  const start = checkProfile({ formatVersion: profileVersion, ...previous, name }, 'The result');
+  const examples = await withLabelledPages(configurationOf(options), settings, (pagesOf) =>
+    readExamples(golds, pagesOf, settings),
+  );
+  if (examples === null) return;
+  if (examples.length === 0)
+    throw new MinutebookError('bad_args', `No example in ${options.gold} is usable, so no profile was written.`);
+  const learned = learnProfile(examples, start);
+  await save(learned.profile, options.out);
+  const { profile, leaveOneOut } = learned;
+  if (settings.json)
+    printJson({ file: options.out, name, examples: examples.length, leaveOneOut, useRules: profile.useRules });
+  else {
+    print(`Learned "${oneLine(name)}" from ${counted(examples.length, 'example')}.\n`);
+    for (const line of leaveOneOutLines(learned)) print(line);
+    print(`\nUse it with: minutebook import FOLDER --profile ${options.out}`);
+  }
+}
+
+function defaultName([first]: readonly GoldDocument[], folder: string): string {
+  const { organization, body } = first?.gold.meeting ?? {};
+  const name = [organization, body].filter(Boolean).join(', ') || path.basename(path.resolve(folder));
+  return name.slice(0, profileLimits.nameLength).trim();
+}
+
+async function readExamples(golds: readonly GoldDocument[], pagesOf: PagesOf, settings: Settings): Promise<Example[]> {
+  const examples: Example[] = [];
+  for (const document of golds) {
+    const pages = await pagesOf(document);
+    if (pages === null) continue;
+    const example = exampleOf(document.gold, await extractRuleFacts(pages));
+    const { labelled, found } = alignedCounts(example);
+    const missing = `${labelled - found} of its ${counted(labelled, 'labelled fact')} could not be found.`;
+    if (found < minAlignedShare * labelled) {
+      const advice = 'Check that the gold record belongs to this PDF, and that OCR is on if it is a scan.';
+      reportSkipped(document.pdf, new MinutebookError('bad_args', `${missing} ${advice}`), settings);
+      continue;
+    }
+    if (found < labelled && !settings.quiet) notice(`${oneLine(document.pdf)}: ${missing} Copy labels as printed.`);
+    examples.push(example);
+  }
+  return examples;
+}
+
+/** The editable part comes first and is indented. The generated parts take one line each. */
+async function save({ template, learned, ...editable }: Profile, file: string): Promise<void> {
+  const generated = Object.entries({ template, learned }).map(([key, part]) => `  "${key}": ${JSON.stringify(part)}`);
+  const text = `${[JSON.stringify(editable, null, 2).slice(0, -2), ...generated].join(',\n')}\n}\n`;
+  const { dir, base } = path.parse(path.resolve(file));
+  const replaced = await readFile(file).catch(() => null);
+  if (replaced !== null && replaced.toString() !== text) await writeBelow(dir, `${base}.bak`, replaced);
+  await writeBelow(dir, base, text);
+}

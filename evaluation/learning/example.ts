@@ -1,0 +1,26 @@
+// An example to learn from: a gold record aligned with its document.
+import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import type { GoldRecord } from '../../schemas/gold.ts';
+import { type Alignment, alignGold } from '../alignment/align.ts';
+
+export interface Example {
+  readonly gold: GoldRecord;
+  /** What the rules find. */
+  readonly rules: MinutesFacts;
+  readonly alignment: Alignment;
+}
+
+export function exampleOf(gold: GoldRecord, rules: MinutesFacts): Example {
+  return { gold, rules, alignment: alignGold(gold, rules.segmented) };
+}
+
+/** How many people, items, decisions and attachments are labelled, and how many of them were found in the document. */
+export function alignedCounts({ gold, alignment }: Example): { labelled: number; found: number } {
+  const { attendance = [], items = [], attachments = [] } = gold;
+  const lists = [attendance, items, attachments, ...items.flatMap((item) => [item.decisions, item.attachments])];
+  const roles = new Set(['attendee', 'heading', 'decision', 'attachment']);
+  return {
+    labelled: lists.reduce((total, list) => total + (list?.length ?? 0), 0),
+    found: alignment.annotations.filter(({ role }) => roles.has(role)).length,
+  };
+}

@@ -1,0 +1,39 @@
+// Formats the results of learning as tables.
+import { f1, overallGroups } from '../tally.ts';
+import type { Learned } from './learn.ts';
+import type { LearningReport, SeriesScores } from './series.ts';
+
+const percent = (share: number | null): string => (share === null ? '-' : (100 * share).toFixed(1));
+const row = (head: string, ...cells: (string | number)[]): string =>
+  head.padEnd(22) + cells.map((cell) => String(cell).padStart(9)).join('');
+
+export function leaveOneOutLines({ leaveOneOut, profile }: Learned): string[] {
+  const fallback: readonly string[] = profile.useRules ?? [];
+  if (leaveOneOut === null)
+    return [
+      'A leave-one-out score needs at least two examples. Label another one to see what the profile gains.',
+      ...(fallback.length > 0 ? [`The rules are used for: ${fallback.join(', ')}.`] : []),
+    ];
+  return [
+    row('leave-one-out F1', 'rules', 'profile'),
+    ...Object.entries(leaveOneOut).map(
+      ([group, scores]) =>
+        row(group, percent(scores.rules), percent(scores.profile)) +
+        (fallback.includes(group) ? '  worse, so the rules are used' : ''),
+    ),
+  ];
+}
+
+export function learningLines(report: LearningReport): string[] {
+  const columns = ['rules', 'profile', 'ceiling'] as const;
+  const line = (name: string, scores: SeriesScores): string =>
+    row(name, ...columns.map((column) => percent(scores[column].overall)), scores.documents, scores.matched);
+  return [
+    row('F1 by group', ...columns),
+    ...overallGroups.map((group) => row(group, ...columns.map((column) => percent(f1(report[column].tallies[group]))))),
+    '',
+    row('F1 by organisation', ...columns, 'scored', 'matched'),
+    ...report.organizations.map((scores) => line(scores.folder, scores)),
+    line('overall', report),
+  ];
+}
