@@ -14,7 +14,8 @@ interface InkedWord {
 }
 
 /** Given blocks, returns them with the long ones parted before each heading inside; few such headings are words that stand out. */
-export function partedAtHeads(pages: readonly PageModel[], blocks: readonly Block[]): Block[] {
+export function partedAtHeads(pages: readonly PageModel[], printed: readonly Block[]): Block[] {
+  const blocks = rejoined(printed);
   const heads = new Map(
     blocks.flatMap((block) => {
       const starts = isLong(block) ? headsIn(pages, block) : [];
@@ -22,8 +23,35 @@ export function partedAtHeads(pages: readonly PageModel[], blocks: readonly Bloc
     }),
   );
   const count = [...heads.values()].reduce((sum, { size }) => sum + size, 0);
-  if (count < t.heads) return [...blocks];
+  const numbered = [...heads.values()].flatMap((words) => [...words].filter(isNumber)).length;
+  if (count < t.heads && numbered < t.numberedHeads) return [...printed];
   return blocks.flatMap((block) => partsOf(pages, block, heads.get(block)));
+}
+
+/** A bold heading that wraps inside a paragraph looks like the start of a new one: joins the two blocks again. */
+function rejoined(blocks: readonly Block[]): Block[] {
+  const joined: Block[] = [];
+  for (const block of blocks) {
+    const above = joined.at(-1);
+    const [last, first] = [above?.lines.at(-1), block.lines[0]];
+    const isOpen =
+      last?.turns && last.endsBold && /[.:;]\s\d{1,2}\.(?:\d{1,2}\.?)?(?:\s[^.:]{1,80})?$/u.test(last.text);
+    if (above && isOpen && first?.bold && !block.cell)
+      joined[joined.length - 1] = { ...above, lines: [...above.lines, ...block.lines] };
+    else joined.push(block);
+  }
+  return joined;
+}
+
+function isNumber({ text }: Word): boolean {
+  return /^\d{1,2}(?:\.\d{1,2}\.?|[.)])(?:$|\p{Lu})/u.test(text);
+}
+
+/** `**2. Projects: 2.1 The bridge:**`: each number after punctuation starts another heading. */
+function innerNumbers(run: readonly Word[]): Word[] {
+  return run[0] && isNumber(run[0])
+    ? run.filter((word, i) => isNumber(word) && /[,;:]$/u.test(run[i - 1]?.text ?? ''))
+    : [];
 }
 
 /** Text of several lines, of which some are bold in part. */
@@ -43,7 +71,11 @@ function headsIn(pages: readonly PageModel[], block: Block): Word[] {
     while (words[i]?.bold) i++;
     const run = words.slice(from, i).map(({ word }) => word);
     if (!isHead(run, words[from - 1]?.word, words[i]?.word)) continue;
-    starts.push(...[run[0], titleBehindPart(run)].flatMap((word) => (word && word !== words[0]?.word ? [word] : [])));
+    starts.push(
+      ...[run[0], titleBehindPart(run), ...innerNumbers(run)].flatMap((word) =>
+        word && word !== words[0]?.word ? [word] : [],
+      ),
+    );
   }
   return starts;
 }
@@ -55,8 +87,15 @@ function isBold(pages: readonly PageModel[], { page, bold, turns }: Line, { styl
 /** It begins in a capital behind a sentence, ends in a sign, and text begins behind it. */
 function isHead(run: readonly Word[], before: Word | undefined, behind: Word | undefined): boolean {
   const [first, last] = [run[0]?.text ?? '', run.at(-1)?.text ?? ''];
-  if (run.length > t.words || !/^["“(]?[\p{Lu}\d]/u.test(first) || !/[.:–—-]$/u.test(last)) return false;
-  return (!before || /[.!?:;][)"”’»]?$/u.test(before.text)) && (!behind || /^[\p{Lu}\d"“«(]/u.test(behind.text));
+  if (
+    run.length > t.words * (1 + innerNumbers(run).length) ||
+    !/^["“(]?[\p{Lu}\d]/u.test(first) ||
+    !/[.:–—-]$/u.test(last)
+  )
+    return false;
+  return (
+    (!before || /[.!?:;][)"”’»]?$/u.test(before.text)) && (!behind || /^(?:[\p{Lu}\d"“«(]|a\))/u.test(behind.text))
+  );
 }
 
 /** `**REPORTS. Letter 12/20:**`: behind the name of a part, in capitals and with a full stop, another heading begins. */

@@ -181,6 +181,8 @@ export const innerHeadThresholds = {
   lines: 3,
   /** So many in a document: one or two are words that stand out. */
   heads: 4,
+  /** Fewer suffice if they are numbered. */
+  numberedHeads: 2,
   /** Words of the longest: longer ones are text in bold. */
   words: 25,
 } as const;

@@ -52,3 +52,6 @@ export interface Segmented {
   /** Behind the last item: closing sentence, signatures, certificates. */
   readonly tail: Span;
 }
+
+/** What the segmentation rules read. */
+export type SourceText = Pick<Segmented, 'layout' | 'folded' | 'lexicon'>;

@@ -20,6 +20,7 @@ import { candidatesOf } from './headings/candidates.ts';
 import { headsPeople, isHeadLabel, leadsSentence, withoutRowHeads } from './headings/header-labels.ts';
 import type { Candidate, Heading } from './headings/heading.ts';
 import { initialsOfPeople } from './headings/initials.ts';
+import { restatedHeadings, sessionDividers } from './headings/item-references.ts';
 import { numberedPeople } from './headings/numbered-people.ts';
 import { listedAttachments, repeatedHeadings } from './headings/repeated-headings.ts';
 import { rosterDetector } from './headings/rosters.ts';
@@ -32,7 +33,7 @@ import { withStreetNumbers } from './numbering/street-numbers.ts';
 import { leadStarts } from './outline/lead-lines.ts';
 import { outlineOf } from './outline/outline.ts';
 import { unheadedItems } from './outline/unheaded-items.ts';
-import { sectionLabel } from './sections/labels.ts';
+import { labelRole, sectionLabel } from './sections/labels.ts';
 import { columnRoles } from './tables/column-roles.ts';
 import { withDocketNumbers } from './tables/docket-rows.ts';
 import { segmentThresholds as t } from './thresholds.ts';
@@ -139,7 +140,21 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
   const listed = listedAttachments(layout, folded, lexicon, all);
   const told = inTextColumns(layout, columns, all);
   const people = numberedPeople(layout, folded, lexicon, all).union(initialsOfPeople(layout.text, folded, all));
-  const dropped = [announced, labels, titles, heads, named, votes, listed, told, people, repeatedHeadings(folded, all)];
+  const restated = restatedHeadings(folded, all, decisiveBlocks(layout, folded, lexicon));
+  const dropped = [
+    restated,
+    sessionDividers({ layout, folded, lexicon }, all),
+    announced,
+    labels,
+    titles,
+    heads,
+    named,
+    votes,
+    listed,
+    told,
+    people,
+    repeatedHeadings(folded, all),
+  ];
   const open = all.filter((candidate) => !dropped.some((set) => set.has(candidate)));
   const plain = all.filter((candidate) => !candidate.mark && !titles.has(candidate));
   const labelled = labels.size >= 3 && labels.size > plain.length * 0.3;
@@ -171,7 +186,10 @@ function decisiveBlocks(layout: Layout, folded: string, lexicon: Lexicon): numbe
 function isLabel(layout: Layout, folded: string, lexicon: Lexicon, candidate: Candidate): boolean {
   const block = layout.blocks[candidate.at];
   if (candidate.mark || !block) return false;
-  return sectionLabel(layout, folded, lexicon, block) !== null;
+  const qualified = /^([^()]{3,30})\s\([^()]{1,40}\):$/u.exec(folded.slice(block.start, block.end))?.[1];
+  return (
+    (qualified ? labelRole(qualified, lexicon) : null) !== null || sectionLabel(layout, folded, lexicon, block) !== null
+  );
 }
 
 /** `Date: 4 May`, `Clerk: A. Holm`: a label of the head with a short value, unless it is also a ritual title. */

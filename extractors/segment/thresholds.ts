@@ -278,6 +278,8 @@ export const unlikePoints = {
   underlined: 0.5,
   size: 0.7,
   indent: 0.8,
+  /** Share of the points for weight and size that counts in OCR text. */
+  measuredShare: 0.6,
 } as const;
 
 /** What the certainty of a heading is made of (a logistic sum); only the order of the results counts, they are calibrated. */

@@ -8,6 +8,7 @@ export const items = {
     'pkt',
     'dagsordenspunkt',
     'sag nr.',
+    'sagnr.',
     'sag',
     'ad.',
     'ad',

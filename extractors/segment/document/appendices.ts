@@ -9,7 +9,9 @@ import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import { hasPhrase, phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
+import type { SourceText } from '../model.ts';
 import { similarity } from '../numbering/chain.ts';
+import { sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 interface Headings {
@@ -26,11 +28,33 @@ const endings = perLexicon(({ language }: Lexicon) => phraseBook([[true, languag
 
 /** The block index of the first appendix; Infinity if there is none. */
 export function appendedFrom(layout: Layout, folded: string, lexicon: Lexicon, headings: Headings): number {
-  const at = layout.blocks.findIndex((block, i) => opensPage(layout, i) && isAppendixLabel(folded, lexicon, block));
-  const label = layout.blocks[at];
-  if (!label) return afterMeetingEnd(layout, folded, lexicon, headings);
-  if ((headings.decisive.at(-1) ?? 0) > at) return Infinity;
-  return hasPhrase(endings(lexicon), folded.slice(label.end, layout.bodyEnd)) ? Infinity : at;
+  const { open, decisive } = headings;
+  const at = layout.blocks.findIndex((block, i) => {
+    if (i < (decisive.at(-1) ?? 0) || !opensAppendix({ layout, folded, lexicon }, i)) return false;
+    if (!isAppendixLabel(folded, lexicon, block) && numberingContinues(open, i)) return false;
+    return !hasPhrase(endings(lexicon), folded.slice(block.end, layout.bodyEnd));
+  });
+  return at < 0 ? afterMeetingEnd(layout, folded, lexicon, headings) : at;
+}
+
+/** `Annex I` or `Annex I: Lease` at the top of a page, but not an entry of an attachment list that runs over. */
+export function opensAppendix({ layout, folded, lexicon }: SourceText, at: number): boolean {
+  const [above, block, below] = [at - 1, at, at + 1].map((i) => layout.blocks[i]);
+  if (!above || !block || !opensPage(layout, at)) return false;
+  if (isAppendixLabel(folded, lexicon, block)) return true;
+  if (!below || !isAppendixTitle(folded, lexicon, block) || isAppendixTitle(folded, lexicon, below)) return false;
+  const [line, last] = [firstLine(block), firstLine(above)];
+  if (sectionLabel(layout, folded, lexicon, above)?.bodyStart === above.end) return false;
+  return !isAppendixTitle(folded, lexicon, above) || line.bold !== last.bold || line.size > last.size;
+}
+
+/** The first number after a block is the next item, not the first clause of an appendix. */
+function numberingContinues(open: readonly Candidate[], at: number): boolean {
+  const next = open.find((one) => one.at > at && one.mark);
+  return (
+    next !== undefined &&
+    open.some((one) => one.at < at && numberOf(one) === (numberOf(next) ?? 0) - 1 && similarity(one, next) === 0)
+  );
 }
 
 /**
@@ -83,7 +107,7 @@ export function isAppendixLabel(folded: string, lexicon: Lexicon, { start, end, 
 export function isAppendixTitle(folded: string, lexicon: Lexicon, { start, end }: Span): boolean {
   const text = folded.slice(start, end);
   const noun = startsWithPhrase(nouns(lexicon), text);
-  return noun?.start === 0 && /^\s(?:\d{1,2}|[a-z]|[ivx]{1,5})\s?[:–-]\s\S/u.test(text.slice(noun.end));
+  return noun?.start === 0 && /^\s(?:\d{1,2}|[a-z]|[ivx]{1,5})(?:\s?[:–-]|\.)\s\S/u.test(text.slice(noun.end));
 }
 
 /** Characters of the longest such label. */

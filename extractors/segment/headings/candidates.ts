@@ -16,14 +16,16 @@ import type { Span } from '../../text/span.ts';
 import { leadWords } from '../numbering/learned-keywords.ts';
 import { learnedMarks } from '../numbering/learned-marks.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
+import { misreadRoman } from '../numbering/ocr-alternatives.ts';
 import { rowThresholds as rows } from '../outline/row-thresholds.ts';
-import { isAloneInRow, sameRow } from '../tables/lone-cells.ts';
+import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { besideLabels, labelledTitles } from '../titles/labelled-titles.ts';
 import { isSentenceTitle } from '../titles/sentence-titles.ts';
+import { titleBlock } from '../titles/title-block.ts';
 import { titleSpan } from '../titles/titles.ts';
 import { bodyStyles } from './body-style.ts';
-import { type BodyStyle, type Candidate, type HeadingStyle, isWorded } from './heading.ts';
+import type { BodyStyle, Candidate, HeadingStyle } from './heading.ts';
 import { headingScore, isNumberedProse, isStyled } from './heading-score.ts';
 
 const standardTitleMatcher = perLexicon(({ language }: Lexicon) => phraseBook(language.items.ritual));
@@ -89,12 +91,13 @@ function candidateAt(
   const block = layout.blocks[at];
   if (!block) return null;
   const printed = layout.text.slice(block.start, block.end);
-  const read = learned.mark ?? numberMark(folded.slice(block.start, block.end), lexicon, printed);
+  const read =
+    learned.mark ?? misreadRoman(block) ?? numberMark(folded.slice(block.start, block.end), lexicon, printed);
   const mark = read && !namesDocument(read, printed) ? read : null;
-  const titledAt = mark ? titleBlock(layout, folded, lexicon, at, block.start + mark.end, mark) : at;
+  const titledAt = mark ? titleBlock(layout, folded, lexicon, at, mark) : at;
   const titled = titledAt === null ? undefined : layout.blocks[titledAt];
   if (titledAt === null || !titled) return null;
-  const own = mark ? block.start + mark.end : afterBullet(folded, block);
+  const own = mark ? afterMark(layout, block, mark) : afterBullet(folded, block);
   const start = titledAt === at ? own : afterLabel(folded, titled);
   const title = titleSpan(layout, folded, lexicon, titled, start, mark !== null);
   if (!title) return null;
@@ -142,6 +145,13 @@ function rowStart({ blocks }: Layout, folded: string, at: number): number {
   return start;
 }
 
+/** `Item 3 — Title`, `3. PC 22-061 Title`: the title starts after a dash or a file number. */
+function afterMark({ text }: Layout, block: Block, mark: NumberMark): number {
+  const start = block.start + mark.end;
+  const rest = text.slice(start, Math.min(block.end, start + 30));
+  return start + (/^\s{1,3}(?:[–—|]|(?:\p{Lu}{2,4} )?\d{2}-\d{3,5})\s(?=\p{Lu})/u.exec(rest)?.[0].length ?? 0);
+}
+
 /** `Decision 12` above `Subject: The lease`: where the title begins, after a one-word label. */
 function afterLabel(folded: string, block: Block): number {
   const label = /^\p{L}{2,12}\s?:\s{1,3}(?=\S)/u.exec(folded.slice(block.start, Math.min(block.end, block.start + 30)));
@@ -153,62 +163,6 @@ function afterBullet(folded: string, block: Block): number {
   const beginning = folded.slice(block.start, Math.min(block.end, block.start + 8));
   const bullet = firstLine(block).bold ? /^[●■►➤❖◆]\s{1,4}(?=\S)/u.exec(beginning) : null;
   return block.start + (bullet?.[0].length ?? 0);
-}
-
-/**
- * The block with the title of a numbered heading: its own, or one below or beside a lone number, skipping a
- * case number. Beside `Item 3:` the title may itself start with a number (`1. supplement`). Null if no title
- * follows.
- */
-function titleBlock(
-  layout: Layout,
-  folded: string,
-  lexicon: Lexicon,
-  at: number,
-  after: number,
-  { close, word }: NumberMark,
-): number | null {
-  const closed = close !== '' || word !== '';
-  const block = layout.blocks[at];
-  const rest = folded.slice(after, block?.end ?? after).trim();
-  const below = layout.blocks[at + 1];
-  if (isWorded(rest) || (rest !== '' && below?.cell) || (/\p{L}{2}/u.test(rest) && standsOut(block, below))) return at;
-  for (let next = at + 1; next <= at + t.titleDistance; next++) {
-    const candidate = layout.blocks[next];
-    if (!block || !candidate || candidate.contents) return null;
-    if (block.cell && sameRow(block, candidate) && isCaseNumber(layout, folded, lexicon, candidate)) continue;
-    const leaves = isAloneInRow(layout, next) && block.cell?.column === 0 && closed;
-    if (block.cell && !sameRow(block, candidate) && !leaves) return null;
-    const text = folded.slice(candidate.start, candidate.end);
-    if (word !== '' && isFileNumber(text)) continue;
-    const own = numberMark(text, lexicon);
-    const isTitle = own?.word === '' && (own.close === '' || word !== '') && sameRow(block, candidate);
-    if (own && !isTitle) return null;
-    if (isWorded(text) || (!block.cell && !candidate.cell)) return next;
-    if (leaves) return null;
-  }
-  return null;
-}
-
-/** `632.6` in the margin between `§ 46` and its title: a number of the filing plan. */
-function isFileNumber(text: string): boolean {
-  return /^\s?\d{2,4}[./]\d{1,3}(?:[./:-]\d{1,4}){0,3}\s{0,2}$/u.test(text);
-}
-
-/** `§ 46        Dnr BMN 2024-000118` above the title: the case number shares the row of the item number. */
-function isCaseNumber({ text }: Layout, folded: string, lexicon: Lexicon, { start, end }: Block): boolean {
-  const label = startsWithPhrase(caseLabels(lexicon), folded.slice(start, end));
-  if (!label || end - start > t.caseNumberChars) return false;
-  return /^[\s.:]{0,3}(?:\p{Lu}{1,6}[\s-])?[\p{L}\d]{1,12}(?:[./_-][\p{L}\d]{1,16}){1,6}\s{0,2}$/u.test(
-    text.slice(start + label.end, end),
-  );
-}
-
-const caseLabels = perLexicon(({ language: { items } }: Lexicon) => phraseBook([[null, items.caseLabels]]));
-
-/** A bold line above plain text: its few letters are a title ("9.1 DJ-Set", "13.2 Max [0/3]"). */
-function standsOut(block: Block | undefined, below: Block | undefined): boolean {
-  return block !== undefined && below !== undefined && firstLine(block).bold && !firstLine(below).bold;
 }
 
 function styleOf(block: Block, layout: Layout, title: Span, body: BodyStyle, above: Block | undefined): HeadingStyle {
@@ -224,6 +178,7 @@ function styleOf(block: Block, layout: Layout, title: Span, body: BodyStyle, abo
     bold: block.caption === true || (allBold && !body.bold),
     caps: (letters >= t.capitalLetters && capitals > t.capitalShare * letters) || opensInCapitals(block, titleWords),
     underlined: line.underlined || (line.underlinedLead > 0 && line.underlinedLead >= titleWords.length),
+    measured: line.source === 'ocr',
     size: Math.round(sizeBeside(line, body) * 2) / 2,
     indent: inner ? body.left : line.box[0] - (block.print?.shift ?? 0),
     centred: inner

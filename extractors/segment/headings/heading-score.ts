@@ -1,7 +1,6 @@
 // Scores how likely a candidate is to be an item heading.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout, lastLine } from '../../layout/model.ts';
-import { findDates } from '../../text/dates.ts';
 import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import { blankParts, partCount } from '../../text/signs.ts';
 import { labelRole } from '../sections/labels.ts';
@@ -10,7 +9,9 @@ import { headingPoints as points, segmentThresholds as t } from '../thresholds.t
 import { resultMatcher } from '../titles/results.ts';
 import { opensClause } from '../titles/sentence-titles.ts';
 import { isDoublyStyled } from '../titles/titles.ts';
+import { isDate } from './date-lines.ts';
 import { type BodyStyle, type HeadingStyle, isWorded, type UnscoredHeading } from './heading.ts';
+import { namesAgendaItem } from './item-references.ts';
 
 const nonItemMatcher = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.never]]));
 
@@ -93,7 +94,7 @@ function numberedScore(candidate: UnscoredHeading, context: HeadingContext): num
   if (styled < 1 && isClause(candidate, context)) return null;
   const words = partCount(title);
   const features: [boolean, number][] = [
-    [isItemMark(candidate), points.itemWord],
+    [isItemMark(candidate) || namesAgendaItem(title, context.lexicon), points.itemWord],
     [candidate.standardTitle, points.standardTitle],
     [isNever(title, context.lexicon), points.never],
     [candidate.blocks > 1, points.loneNumber],
@@ -177,25 +178,6 @@ function isNever(title: string, lexicon: Lexicon): boolean {
   return found.phrase.endsWith('…') || found.end >= title.replace(/[\s:.]{1,9}$/u, '').length - 1;
 }
 
-/** `No. 12 of 3 May`: the number and date of an act, not an item. */
-function isDay(title: string, { calendar }: Lexicon): boolean {
-  const after = title.replace(/^\p{Ll}{1,4}\s{1,2}(?=\d)/u, '');
-  const [, day = '', month = ''] =
-    /^(\d{1,2})\S{0,3}\s{1,2}(?:\p{L}{2}\s)?(\p{L}{3,12})[\s.:]{0,3}$/u.exec(after) ?? [];
-  return day !== '' && calendar.months.has(month);
-}
-
-/** `27. november 2015 kl. 16`: a date, not an item number. */
-function isDate(candidate: UnscoredHeading, context: HeadingContext): boolean {
-  const { mark, number } = candidate;
-  const { folded, lexicon } = context;
-  if (!number || !mark) return false;
-  if (mark.word !== '' && mark.close === '' && isDay(titleOf(candidate, context), lexicon)) return true;
-  if (mark.numeral !== 'arabic' || mark.word !== '' || (mark.value[0] ?? 0) > 31) return false;
-  const beginning = folded.slice(number.start, number.start + 40);
-  return findDates(beginning, lexicon.calendar).some(({ start, end }) => start === 0 && end > mark.text.length + 2);
-}
-
 /** `A. None`: an empty list entry. */
 function saysNone(title: string, { language }: Lexicon): boolean {
   const said = title.replace(/[\s.]{1,9}$/u, '');
@@ -223,9 +205,11 @@ function isCount({ mark, title, style }: UnscoredHeading, { layout }: HeadingCon
   return bare && !outlined && /^\p{Ll}/u.test(layout.text.slice(title.start, title.end));
 }
 
-/** `(Item 3)`: an item word within brackets points to another numbering. */
-function isReference(candidate: UnscoredHeading, { folded }: HeadingContext): boolean {
-  return candidate.mark?.word !== '' && folded[candidate.heading.start] === '(';
+/** `(Item 3)`, `Item 4 was taken first.`: text that refers to an item. */
+function isReference({ mark, heading, title, style }: UnscoredHeading, { layout, block }: HeadingContext): boolean {
+  if (!mark || mark.word === '') return false;
+  const isSubject = mark.close === '' && !style.bold && /^\p{Ll}/u.test(layout.text[title.start] ?? '');
+  return layout.text[heading.start] === '(' || (isSubject && layout.text[block.end - 1] === '.');
 }
 
 /** A heading that is neither numbered nor run-in must be styled, so plain text can be rejected early. */

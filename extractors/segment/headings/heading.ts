@@ -8,6 +8,8 @@ export interface HeadingStyle {
   readonly bold: boolean;
   readonly caps: boolean;
   readonly underlined: boolean;
+  /** Estimated from an image, so weight and size are unreliable. */
+  readonly measured: boolean;
   /** Points, rounded to half a point. */
   readonly size: number;
   /** Left edge in points. */

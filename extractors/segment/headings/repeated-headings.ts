@@ -5,6 +5,7 @@
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import { isAppendixTitle } from '../document/appendices.ts';
+import { similarity } from '../numbering/chain.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
 import type { Candidate } from './heading.ts';
@@ -40,18 +41,46 @@ export function listedAttachments(
   candidates: readonly Candidate[],
 ): Set<Candidate> {
   const listed = new Set<Candidate>();
-  let end = -1;
+  let last: Candidate | undefined;
+  let heading: Candidate | undefined;
   for (const candidate of candidates) {
     const isNamed = !candidate.mark && isAppendixTitle(folded, lexicon, candidate.title);
     if (isNamed || isLink(layout, folded, lexicon, candidate)) listed.add(candidate);
-    if (!candidate.mark || candidate.style.bold || candidate.style.underlined) continue;
+    if (!candidate.mark) continue;
     const above = layout.blocks[candidate.at - 1];
-    const label = above && candidate.at !== end ? sectionLabel(layout, folded, lexicon, above) : null;
-    if (candidate.at !== end && (label?.role !== 'attachments' || label.bodyStart < (above?.end ?? 0))) continue;
-    listed.add(candidate);
-    end = candidate.at + candidate.blocks;
+    const label = above ? sectionLabel(layout, folded, lexicon, above) : null;
+    const opensList = label?.role === 'attachments' && label.bodyStart >= (above?.end ?? 0);
+    const isEntry = opensList
+      ? !follows(heading, candidate) && (candidate.mark.value[0] === 1 || isPlain(candidate))
+      : continuesList(last, heading, candidate);
+    if (isEntry || (isPlain(candidate) && namesFile(folded, candidate))) {
+      listed.add(candidate);
+      last = candidate;
+    } else if (!heading || similarity(heading, candidate) === 0 || candidate.score > heading.score) heading = candidate;
   }
   return listed;
+}
+
+function isPlain({ style }: Candidate): boolean {
+  return !style.bold && !style.underlined;
+}
+
+/** The next number, in the same style. */
+function follows(before: Candidate | undefined, candidate: Candidate): boolean {
+  const next = (before?.mark?.value.at(-1) ?? Number.NaN) + 1;
+  return before !== undefined && candidate.mark?.value.at(-1) === next && similarity(before, candidate) === 0;
+}
+
+/** Directly below an entry, unless it is the next item heading. */
+function continuesList(last: Candidate | undefined, heading: Candidate | undefined, candidate: Candidate): boolean {
+  if (!last || candidate.at !== last.at + last.blocks) return false;
+  if (follows(last, candidate)) return true;
+  return isPlain(candidate) && candidate.style.size <= last.style.size && !follows(heading, candidate);
+}
+
+/** `5 - Closed Report.pdf (132264/22)`. */
+function namesFile(folded: string, { title }: Candidate): boolean {
+  return /\.(?:pdf|docx?|pptx?|xlsx?|od[tsp])(?:\s?\([^()]{0,20}\)){0,3}$/u.test(folded.slice(title.start, title.end));
 }
 
 /** `Attachments:`, below it one underlined line after the other. */

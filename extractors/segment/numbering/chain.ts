@@ -32,10 +32,12 @@ export function bestChain(candidates: readonly Candidate[], mayRestart: Restart,
     let score = candidate.score + firstScore(candidate);
     let before = -1;
     let from = candidate.at;
+    const entryAbove = listEntryAbove(candidates[i - 1], candidate);
     for (let k = i - 1; k >= 0 && k >= i - t.chainWindow; k--) {
       const earlier = candidates[k];
       const sofar = best[k];
       if (!earlier || !sofar) continue;
+      if (entryAbove && similarity(earlier, candidate) < listSimilarity) continue;
       const through = sofar.score + candidate.score + stepScore(earlier, candidate, mayRestart);
       if (through > score) [score, before, from] = [through, k, sofar.from];
     }
@@ -45,6 +47,19 @@ export function bestChain(candidates: readonly Candidate[], mayRestart: Restart,
   const last = best.reduce((at, _, i) => (weightAt(i) > weightAt(at) ? i : at), 0);
   return { members: walkBack(candidates, best, last), score: best[last]?.score ?? 0 };
 }
+
+/** An entry in the middle of a list continues that list, not headings of another style that it happens to fit. */
+function listEntryAbove(above: Candidate | undefined, entry: Candidate): boolean {
+  if (!above || above.at + above.blocks !== entry.at || similarity(above, entry) < 0) return false;
+  return (
+    entry.mark?.value.length === 1 &&
+    above.mark?.value.length === 1 &&
+    above.mark.value[0] === (entry.mark.value[0] ?? 0) - 1
+  );
+}
+
+/** More than one difference of style separates a list from the headings. */
+const listSimilarity = -1;
 
 /** The score, weighted by the share of the document between the first and last member. */
 function reach(step: Step | undefined, last: Candidate | undefined, blockCount: number): number {
@@ -152,9 +167,10 @@ export function similarity(a: Candidate, b: Candidate): number {
   if (a.mark?.word !== b.mark?.word) score -= unlike.word;
   if (a.mark?.numeral !== b.mark?.numeral) score -= unlike.numeral;
   if (a.mark?.close !== b.mark?.close) score -= unlike.close;
-  if (a.style.bold !== b.style.bold) score -= unlike.bold;
+  const trust = a.style.measured || b.style.measured ? unlike.measuredShare : 1;
+  if (a.style.bold !== b.style.bold) score -= trust * unlike.bold;
   if (a.style.underlined !== b.style.underlined) score -= unlike.underlined;
-  if (Math.abs(a.style.size - b.style.size) > 0.6) score -= unlike.size;
+  if (Math.abs(a.style.size - b.style.size) > 0.6) score -= trust * unlike.size;
   if (Math.abs(a.style.indent - b.style.indent) > t.sameIndentPt && !a.style.centred) score -= unlike.indent;
   return score;
 }

@@ -85,7 +85,10 @@ const patterns = perLexicon(({ language }: Lexicon): MarkPatterns => {
     .sort((a, b) => b.length - a.length)
     .map(beforeNumber)
     .concat(signs);
-  const afterInitials = language.items.words.filter((word) => word === '§' || word.length > 2).map(phrasePattern);
+  const afterInitials = language.items.words
+    .filter((word) => word === '§' || word.length > 2)
+    .map(phrasePattern)
+    .concat(signs.length > 0 ? ['[$&£]'] : []);
   const lead = String.raw`^[\s*•(]{0,4}`;
   const close = String.raw`[ºª°]?(\)[.:]|\.\)|\s?\.-|\/(?=\s)|\s?[.:)]|\s?-(?=\s)|\s?§|,(?=$)|)`;
   const any = numbers.map(([, source]) => `(?:${source})`).join('|');
@@ -184,7 +187,7 @@ function matchAfterInitials(pattern: RegExp, head: string, printed: string): Reg
 
 /** Two or more capitals before a space; one before a hyphen or right before the word. */
 const initials =
-  /^\s{0,3}(?:\p{Lu}{2,6}[\s-]|\p{Lu}\p{L}{0,5}-|\p{Lu}{1,4}(?=\p{Lu}\p{Ll}{2})|\p{Lu}(?=\p{L}{3,8}\s))/u;
+  /^\s{0,3}(?:\p{Lu}{2,6}[\s-]|\p{Lu}\p{Ll}{1,3}\s(?=[§$]\s?\d{1,4}$)|\p{Lu}\p{L}{0,5}-|\p{Lu}{1,4}(?=\p{Lu}\p{Ll}{2})|\p{Lu}(?=\p{L}{3,8}\s))/u;
 
 /** `CAB.41 Title`: the uppercase abbreviation of a body. */
 const filedBy = /^\s{0,3}\p{Lu}{2,5}\.\d{1,4}\s{1,6}\p{Lu}/u;
@@ -209,7 +212,7 @@ function markOf(match: RegExpExecArray, numeral: Numeral, head: string): NumberM
   const text = match[2] ?? '';
   const numberStart = head.indexOf(text, match[0].indexOf(word) + word.length);
   return {
-    word: /^(?:[$&£\d]+|i)$/u.test(word) ? '§' : word.replaceAll(/[\s.]/gu, ''),
+    word: /^(?:[$&£\d]+|i|\p{L}{2,5} §)$/u.test(word) ? '§' : word.replaceAll(/[\s.]/gu, ''),
     numeral,
     value: markValue(text, numeral),
     text,

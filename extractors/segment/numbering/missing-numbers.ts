@@ -21,7 +21,13 @@ const maxMissing = 3;
 
 function between(before: Candidate, after: Candidate, plain: readonly Candidate[]): readonly Candidate[] {
   const [from, to] = [before.mark, after.mark];
-  if (from?.numeral !== 'arabic' || to?.numeral !== 'arabic' || from.value.length !== 1 || to.value.length !== 1)
+  if (
+    !from ||
+    from.numeral === 'letter' ||
+    to?.numeral !== from.numeral ||
+    from.value.length !== 1 ||
+    to.value.length !== 1
+  )
     return [];
   const missing = (to.value[0] ?? 0) - (from.value[0] ?? 0) - 1;
   if (missing < 1 || missing > maxMissing || !isStyled(before)) return [];

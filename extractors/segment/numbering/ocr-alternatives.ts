@@ -6,7 +6,7 @@
 //   398 Minutes             ← "39 §", on OCR pages, where 408, 418 … follow
 //   i. Election of a chair  ← "1."
 //   2. Accounts
-import { firstLine, type Layout } from '../../layout/model.ts';
+import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
 import type { NumberMark } from './marks.ts';
@@ -31,6 +31,16 @@ export function withOcrAlternatives(layout: Layout, candidates: readonly Candida
   });
 }
 
+/** `ll.`, `Il.`, `|.`, `HI.` on an OCR page: the strokes of a roman numeral. */
+export function misreadRoman(block: Block): NumberMark | null {
+  const { source, text } = firstLine(block);
+  const printed = source === 'ocr' ? /^(?:[Il|]{1,3}|H[Il])(?=\.\s\p{Lu})/u.exec(text)?.[0] : undefined;
+  if (!printed || /^I{1,3}$/u.test(printed)) return null;
+  const value = printed.replace('H', 'II').length;
+  const place = { numberStart: 0, numberEnd: printed.length, end: printed.length + 1 };
+  return { word: '', numeral: 'roman', value: [value], text: 'I'.repeat(value), close: '.', ...place, misread: true };
+}
+
 /** `i. Colour`, `ii. Price` at the same indent, even with text between: `ii` is not a misread 11. */
 function isNextRoman({ at, mark, style }: Candidate, candidates: readonly Candidate[]): boolean {
   if (mark?.numeral !== 'roman' || mark.value[0] === 1) return false;
@@ -44,13 +54,16 @@ const isAtEdge = (a: number, b: number): boolean => Math.abs(a - b) <= t.sameInd
 
 function ocrAlternative(
   layout: Layout,
-  { mark, number }: Candidate,
+  { mark, number, style }: Candidate,
   paragraphs: boolean,
   arabic: boolean,
 ): NumberMark | null {
-  if (!mark || !number || mark.word !== '') return null;
+  if (!mark || !number) return null;
   const printed = layout.text.slice(number.start, number.end);
-  if (paragraphs && mark.close === '' && signAsDigit.test(printed)) return reading(mark, '§', printed.slice(1));
+  const mayLackSign = mark.word === '' || (style.measured && mark.word !== '§');
+  if (paragraphs && mayLackSign && mark.close === '' && signAsDigit.test(printed))
+    return reading(mark, '§', printed.slice(1));
+  if (mark.word !== '') return null;
   const digits = lettersAsDigits(printed);
   if (!arabic || digits === null || mark.close === '') return null;
   return reading(mark, '', digits);
@@ -97,6 +110,7 @@ const confusables = new Map([
   ['i', '1'],
   ['I', '1'],
   ['l', '1'],
+  ['|', '1'],
   ['S', '5'],
   ['s', '5'],
   ['o', '0'],

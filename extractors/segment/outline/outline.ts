@@ -3,6 +3,7 @@
 import { type Family, familiesOf } from '../headings/families.ts';
 import type { Candidate, Heading, OutlineInput } from '../headings/heading.ts';
 import { type Chain, isStyled } from '../numbering/chain.ts';
+import { withDisplaced } from '../numbering/displaced.ts';
 import { withMissingNumbers } from '../numbering/missing-numbers.ts';
 import { headsOfRestarts, type Numbering, numbering, weight, withPeers } from '../numbering/numbering.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
@@ -22,7 +23,11 @@ export function outlineOf(input: OutlineInput): Heading[] {
   const under = runsUnderHeads(chain, family);
   const chosen = under
     ? [...membersBefore(chain, family.members[0]), ...family.members]
-    : withSiblings(withMissingNumbers(topLevel({ chain, restarts }, family, plain, input), plain), plain, input);
+    : withSiblings(
+        withMissingNumbers(withDisplaced(topLevel({ chain, restarts }, family, plain, input), numbered), plain),
+        plain,
+        input,
+      );
   const { top, paragraphs } = withoutParagraphs(chosen, numbered, input);
   const parts = under ? [] : partHeads(top, plain);
   const first = parts[0]?.at ?? Infinity;

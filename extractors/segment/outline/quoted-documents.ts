@@ -10,7 +10,7 @@ import { segmentThresholds as t } from '../thresholds.ts';
 export function withoutChapters(top: readonly Candidate[], inside: readonly Candidate[]): readonly Candidate[] {
   const chapters = inside.filter(
     (one) =>
-      one.mark?.numeral === 'roman' && one.mark.word === '' && one.mark.value.length === 1 && !isInLetter(one, inside),
+      one.mark?.numeral === 'roman' && one.mark.word === '' && one.mark.close !== ')' && !isInLetter(one, inside),
   );
   if (chapters.length < 2) return inside;
   const parentOf = ({ at }: Candidate) => top.findLast((head) => head.at < at);

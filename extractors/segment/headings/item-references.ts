@@ -1,0 +1,52 @@
+// Detects lines that refer to an item or to a part of the agenda.
+//
+//   Como segundo punto del orden del día, se aprueba …     ← opens the second item
+//   Decision
+//   Agenda item 3: The harbour                             ← repeats the heading above
+//   Part 2 – closed session                                ← a divider
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { findPhrases, hasPhrase, phraseBook } from '../../text/phrase.ts';
+import { recurs } from '../document/agenda-entries.ts';
+import type { SourceText } from '../model.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
+import type { Candidate } from './heading.ts';
+
+const matchers = perLexicon(({ language: { items } }: Lexicon) => ({
+  ordinals: phraseBook([[true, items.ordinals.map((row) => `(${row.join('|')}) ${items.words[0]}`)]]),
+  access: phraseBook([[true, [...items.open, ...items.closed].filter((phrase) => phrase.includes(' '))]]),
+}));
+
+/** Characters at the start of a paragraph in which it names its item. */
+const openingChars = 40;
+
+/** The folded text opens with an ordinal and the word for an item. */
+export function namesAgendaItem(folded: string, lexicon: Lexicon): boolean {
+  return (
+    lexicon.language.items.ordinals.length > 0 && hasPhrase(matchers(lexicon).ordinals, folded.slice(0, openingChars))
+  );
+}
+
+/** Headings directly below a decision label (`labels` are block indices) that repeat an earlier number and title. */
+export function restatedHeadings(
+  folded: string,
+  candidates: readonly Candidate[],
+  labels: readonly number[],
+): Set<Candidate> {
+  const repeats = (own: Candidate) =>
+    candidates.some((other) => other.at < own.at && other.mark?.word !== own.mark?.word && recurs(folded, other, own));
+  return new Set(
+    candidates.filter((own) => own.mark?.word && !own.style.bold && labels.includes(own.at - 1) && repeats(own)),
+  );
+}
+
+/** Open and closed session dividers directly above a numbered item. Above letters they may be items. */
+export function sessionDividers({ folded, lexicon }: SourceText, candidates: readonly Candidate[]): Set<Candidate> {
+  const isDivider = ({ mark, at, blocks, title, standardTitle }: Candidate, i: number) => {
+    const next = candidates[i + 1];
+    if (mark || !next?.mark || next.at !== at + blocks || title.end - title.start > t.partNameChars) return false;
+    if (standardTitle && next.mark.numeral === 'letter') return false;
+    const text = folded.slice(title.start, title.end);
+    return findPhrases(matchers(lexicon).access, text).some(({ end }) => end === text.length);
+  };
+  return new Set(candidates.filter(isDivider));
+}
