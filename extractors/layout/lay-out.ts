@@ -12,6 +12,7 @@ import { withoutFillers } from './line-fillers.ts';
 import { lineNumbers } from './line-numbers.ts';
 import { lineOf } from './lines.ts';
 import { captionParts } from './margin-captions.ts';
+import { numbersItems, withMarginNotes } from './margin-notes.ts';
 import type { Block, CellPlace, Furniture, FurnitureKind, Layout, Line, PrintColumn } from './model.ts';
 import { goesOnOverBreak, paragraphsOf, rightEdgeOf } from './paragraphs.ts';
 import { type PrintPart, printColumns } from './print-columns.ts';
@@ -83,13 +84,15 @@ function findBlocks(
       const body = part.rows
         .map((row) => ({ ...row, lines: row.lines.filter((line) => !kinds.has(line)) }))
         .filter((row) => row.lines.length > 0);
-      const regions = [...(k === 0 ? sideRegion(sides.get(page.number)) : []), ...regionsOf(page, body)];
+      const side = k === 0 ? sides.get(page.number) : undefined;
+      const notes = side && !side.running && numbersItems(side.lines) ? side.lines : null;
+      const regions = [...(notes ? [] : sideRegion(side)), ...regionsOf(page, body)];
       const edge = rightEdgeOf(body.flatMap((row) => row.lines));
       const partBlocks = part.heading
         ? oneBlock(body)
         : regions.flatMap((region) => blocksOf(region, edge, part.column, () => tables++));
       if (k === 0 || part.column) joinOverBreak(filled, partBlocks, edge);
-      filled.push(...partBlocks);
+      filled.push(...(notes ? withMarginNotes(partBlocks, notes) : partBlocks));
     }
   });
   return { blocks: filled, furniture };

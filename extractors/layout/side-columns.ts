@@ -116,15 +116,8 @@ function candidateAt(
   const apart = lines.filter(
     (line) => !text.some((baseline) => Math.abs(baseline - line.baseline) < t.alignedEm * line.size),
   );
-  if (apart.length < t.apartShare * lines.length || numbersItems(lines, apart)) return null;
+  if (apart.length < t.apartShare * lines.length) return null;
   return { lines, ruled: isRuled(rules, sides), lattice: isLattice(page, sides, x) };
-}
-
-/** `TOP 3`, `§ 12` in bold, level with a line of the text: the column is part of the minutes. */
-function numbersItems(lines: readonly Line[], apart: readonly Line[]): boolean {
-  return lines.some(
-    (line) => line.bold && !apart.includes(line) && /^[\p{L}§]{1,5}\.? \d{1,3}(?:\.\d{1,2})?$/u.test(line.text),
-  );
 }
 
 /** Words left and right of a place, in a stretch of the page that no word crosses; null where neither is narrow. */

@@ -54,7 +54,10 @@ export function segment(
   const { open, announced, titles, days, furtherHeads, labelled } = openCandidates(layout, folded, lexicon, columns);
   const decisive = decisiveBlocks(layout, folded, lexicon);
   const appended = appendedFrom(layout, folded, lexicon, { open, furtherHeads, decisive });
-  const outline = outlineOf({
+  const source = { layout, folded, lexicon };
+  const { headings: outline, margin } = outlineOf({
+    source,
+    end: Math.min(appended, layout.blocks.length),
     candidates: withOcrAlternatives(
       layout,
       open.filter(({ at }) => at < appended),
@@ -91,6 +94,7 @@ export function segment(
     head,
     announced: [...layout.blocks.filter((block) => block.contents), ...announcedBlocks(layout, announced)],
     items,
+    outlineMargin: margin,
     furtherHeads,
     tail: { start: tail, end: layout.bodyEnd },
   };

@@ -1,6 +1,7 @@
 // Defines heading candidates: number marker, title, font style and score.
 import { inkCount, letterCount } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
+import type { SourceText } from '../model.ts';
 import type { NumberMark } from '../numbering/marks.ts';
 
 /** The font style of a heading, shared by headings of one level. */
@@ -60,6 +61,9 @@ export interface Heading {
 }
 
 export interface OutlineInput {
+  readonly source: SourceText;
+  /** Index of the first block of the appendices, or the number of blocks. */
+  readonly end: number;
   /** In reading order, section labels and title lines left out. */
   readonly candidates: readonly Candidate[];
   /** Number of body blocks, to weigh how much of the document a chain spans. */

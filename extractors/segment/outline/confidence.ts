@@ -15,7 +15,7 @@ interface Placed {
 
 /**
  * Returns 0..1 per heading: the margin of the outline over the best one without that heading. `rival` is the
- * weight of the chosen heading kind relative to the other kind, or null if there is none.
+ * value of the chosen outline relative to the runner-up, or null if there is none.
  */
 export function confidencesOf(
   headings: readonly Placed[],

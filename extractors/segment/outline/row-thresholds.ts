@@ -25,7 +25,25 @@ export const rowThresholds = {
   subsFurtherDown: 3,
   /** With this many styled numbered titles, unstyled numbers of the same depth are paragraphs. */
   styledTitles: 4,
-  /** Nested notes: the minimum share of bulleted blocks, and of outermost bullets that have children. */
-  bulletShare: 0.6,
+  /** Share of the outermost bullets that must be titles with text below them. */
   bulletParents: 0.7,
+} as const;
+
+export const selectionThresholds = {
+  /** Decisions are compared only if a second outline has this share of the best one's value. */
+  contested: 0.3,
+  /** An outline with this share of its headings in the chosen one is a variant of it, not a rival. */
+  sameOutline: 0.7,
+  /** Characters between two headings that count as text: "None." does. */
+  textChars: 5,
+  /** The value of a heading without text, relative to one with text. Closed items have none either. */
+  emptyItem: 0.4,
+  /** Added to the explained and the total cues, so that one stray phrase cannot decide. */
+  cuePrior: 1,
+  /** Factor on an outline that is a fallback or a runner-up by typography. */
+  alternative: 0.8,
+  /** Factor on headings that are less prominent than the numbered ones around them. */
+  subordinate: 0.1,
+  /** Above so many points, a styled or numbered outline is beyond the reach of unstyled lines. */
+  certain: 40,
 } as const;

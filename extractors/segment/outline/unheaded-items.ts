@@ -4,19 +4,21 @@
 //   Åben sag                        Public comments were heard.
 //   Sagsfremstilling
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout } from '../../layout/model.ts';
+import { type Block, firstLine, type Layout, lastLine } from '../../layout/model.ts';
 import { findDates } from '../../text/dates.ts';
-import { phraseBook, wholeIn } from '../../text/phrase.ts';
+import { hasPhrase, phraseBook } from '../../text/phrase.ts';
 import { phrasePattern } from '../../text/phrase-pattern.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { partCount } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
 import { headsPeople } from '../headings/header-labels.ts';
-import type { ItemSegment } from '../model.ts';
-import { labelRole, sectionLabel } from '../sections/labels.ts';
+import type { ItemSegment, SourceText } from '../model.ts';
+import { sectionLabel } from '../sections/labels.ts';
 import { sectionsOf } from '../sections/sections.ts';
+import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { outerBullets } from './nested-bullets.ts';
+import { hasDecisionCue } from './decision-cues.ts';
+import { colonHeading } from './unstyled-headings.ts';
 
 /** Given a document without a chain of headings, returns its items. */
 export function unheadedItems(layout: Layout, folded: string, lexicon: Lexicon, tail: number): ItemSegment[] {
@@ -64,19 +66,60 @@ function isHandling(text: string, lexicon: Lexicon): boolean {
   );
 }
 
+/** One item per paragraph; a standard title such as `New business:` also takes the paragraphs after it. */
 function paragraphItems(layout: Layout, folded: string, lexicon: Lexicon, tail: number): ItemSegment[] {
-  const bullets = outerBullets(layout, tail);
-  const heads = bullets.size > 0 ? bullets : colonHeads(layout, folded, lexicon, tail);
-  const first = layout.blocks.find((block) => heads.has(block))?.start ?? tail;
-  const isItem = (block: Block) => heads.has(block) || (block.start < first && isBusiness(layout, block));
-  const blocks = layout.blocks.filter((block) => block.end <= tail && isItem(block));
-  return blocks.map((block, i) => {
-    const end = blocks[i + 1]?.start ?? tail;
-    const head = heads.get(block);
-    if (head) return itemBelow(layout, folded, lexicon, itemFrom(layout, folded, lexicon, block, i, end, 0.4, head));
-    const title = sentencesIn(layout.text, block, lexicon)[0] ?? block;
-    return itemFrom(layout, folded, lexicon, block, i, end, 0.4, title);
+  const source = { layout, folded, lexicon };
+  const starts: { block: Block; title: Span; headed: boolean }[] = [];
+  for (const { at, block, end } of paragraphsOf(source, tail)) {
+    const heading = colonHeading(source, at);
+    if (heading) starts.push({ block, title: heading.title, headed: true });
+    else if (!starts.at(-1)?.headed && isBusiness(source, block, end))
+      starts.push({ block, title: firstSentence(source, { start: block.start, end }), headed: false });
+  }
+  return starts.map(({ block, title, headed }, i) => {
+    const item = itemFrom(layout, folded, lexicon, block, i, starts[i + 1]?.block.start ?? tail, 0.4, title);
+    return headed ? itemBelow(layout, folded, lexicon, item) : item;
   });
+}
+
+interface Paragraph {
+  /** Its first block, and the index of that. */
+  readonly block: Block;
+  readonly at: number;
+  end: number;
+}
+
+/** Joins the blocks into which ragged or typewritten lines split a sentence, and a vote to the motion above it. */
+function paragraphsOf(source: SourceText, tail: number): Paragraph[] {
+  const { blocks } = source.layout;
+  const paragraphs: Paragraph[] = [];
+  blocks.forEach((block, at) => {
+    const [above, open] = [blocks[at - 1], paragraphs.at(-1)];
+    if (block.end > tail) return;
+    if (above && open && continues(source, above, block) && !colonHeading(source, at)) open.end = block.end;
+    else paragraphs.push({ block, at, end: block.end });
+  });
+  return paragraphs;
+}
+
+const results = perLexicon(({ language }: Lexicon) => phraseBook(language.votes.results));
+
+function continues({ folded, lexicon }: SourceText, above: Block, block: Block): boolean {
+  const [last, line] = [lastLine(above), firstLine(block)];
+  if (/^[\p{Ll},]/u.test(line.text) || sameRow(above, block)) return true;
+  if (line.words.length <= t.stoppedLead && hasPhrase(results(lexicon), folded.slice(block.start, block.end)))
+    return true;
+  const isClose = line.page === last.page && line.baseline - last.baseline < t.noGapEm * line.size;
+  return (
+    isClose && last.words.length > t.stoppedLead && /\s\p{Ll}{3}/u.test(last.text) && !/[.!?]["”)]?$/u.test(last.text)
+  );
+}
+
+function firstSentence({ layout, lexicon }: SourceText, span: Span): Span {
+  const closed = sentencesIn(layout.text, span, lexicon).find(({ end }) =>
+    /[.!?:"”)]/u.test(layout.text[end - 1] ?? ''),
+  );
+  return { start: span.start, end: closed?.end ?? span.end };
 }
 
 /** The text of an item begins after its title and the colon. */
@@ -85,31 +128,6 @@ function itemBelow(layout: Layout, folded: string, lexicon: Lexicon, item: ItemS
   const inside = layout.blocks.filter((block) => block.end > body.start && block.start < body.end);
   return { ...item, body, sections: sectionsOf(layout, folded, lexicon, body, inside) };
 }
-
-/**
- * Unstyled `Public comments: None`, `New business:`: these are headings if there are several and one is a
- * standard agenda title.
- */
-function colonHeads(layout: Layout, folded: string, lexicon: Lexicon, tail: number): ReadonlyMap<Block, Span> {
-  const found = layout.blocks.flatMap((block) => {
-    const printed = layout.text.slice(block.start, Math.min(block.end, block.start + 100));
-    const words =
-      block.end > tail || block.cell ? undefined : /^\p{Lu}[^.:;!?\n]{2,80}(?=:(?:\s|$))/u.exec(printed)?.[0];
-    if (!words) return [];
-    const title = { start: block.start, end: block.start + words.length };
-    const said = folded.slice(title.start, title.end);
-    const after = folded.slice(title.end + 1, block.end).replaceAll(/^\s{1,9}|[\s.]{1,9}$/gu, '');
-    const isStandardTitle = wholeIn(standardTitles(lexicon), said) !== null && partCount(said) < t.colonTitleWords;
-    const isEmpty = after === '' || lexicon.language.general.none.includes(after);
-    const isHead = (isStandardTitle || isEmpty) && !headsPeople(said, lexicon) && labelRole(said, lexicon) === null;
-    return isHead ? [{ block, title, said, isStandardTitle }] : [];
-  });
-  const isRow = found.length >= t.minParts && found.some(({ isStandardTitle }) => isStandardTitle);
-  const isRepeated = new Set(found.map(({ said }) => said)).size < found.length;
-  return new Map(isRow && !isRepeated ? found.map(({ block, title }) => [block, title]) : []);
-}
-
-const standardTitles = perLexicon(({ language }: Lexicon) => phraseBook(language.items.ritual));
 
 /** An item headed by a block; with a `title` inside the block, the block is also the item's text. */
 function itemFrom(
@@ -141,9 +159,10 @@ function itemFrom(
   };
 }
 
-/** A paragraph that is a sentence, set as text. */
-function isBusiness(layout: Layout, block: Block): boolean {
-  if (block.contents || block.cell) return false;
-  const text = layout.text.slice(block.start, block.end);
-  return partCount(text) >= t.businessWords && /[.!?]["”)]?$/u.test(text) && !firstLine(block).bold;
+/** A paragraph of body text that is not an attendance list, or one in any style that decides. */
+function isBusiness(source: SourceText, block: Block, end: number): boolean {
+  const text = source.folded.slice(block.start, end);
+  if (block.contents || block.cell || partCount(text) < t.businessWords) return false;
+  if (headsPeople(text.split(':', 1)[0] ?? '', source.lexicon)) return false;
+  return (/[.!?]["”)]?$/u.test(text) && !firstLine(block).bold) || hasDecisionCue(source, block);
 }
