@@ -24,6 +24,7 @@ import { itemMetaOf } from './handling/item-meta.ts';
 import { approvalStatusOf, meetingOf } from './meeting/meeting.ts';
 import { withParentFacts } from './parent-facts.ts';
 import { withParticipants, withPresence } from './presence.ts';
+import { withUnheadedDecisions } from './unheaded-decisions.ts';
 import { withConsentVotes } from './votes/consent.ts';
 import { voteColumnsIn } from './votes/vote-columns.ts';
 
@@ -52,9 +53,9 @@ export interface MinutesFacts {
 
 /** Reads all facts. Pure. */
 export function extractFacts(printed: Segmented): MinutesFacts {
-  const segmented = withEnclosureLines(printed);
+  const { meeting, dateAmbiguous } = meetingOf(printed);
+  const segmented = withEnclosureLines(withUnheadedDecisions(printed, meeting));
   const { attendance, changes, statements, participants } = attendanceOf(segmented);
-  const { meeting, dateAmbiguous } = meetingOf(segmented);
   const context: FactContext = {
     personId: personFinder(attendance),
     attendanceStatements: statements,

@@ -14,7 +14,7 @@ import { documentKindOf } from './document/kind.ts';
 import { detectLanguage } from './document/language.ts';
 import { isMinutesTitle, meetingHeads } from './document/meeting-headers.ts';
 import { fixOcrErrors } from './document/ocr-correction.ts';
-import { tailStart } from './document/tail.ts';
+import { tailStart, withoutAfterword } from './document/tail.ts';
 import { bodyDays } from './headings/body-dates.ts';
 import { candidatesOf } from './headings/candidates.ts';
 import { headsPeople, isHeadLabel, leadsSentence, withoutRowHeads } from './headings/header-labels.ts';
@@ -55,7 +55,7 @@ export function segment(
   const decisive = decisiveBlocks(layout, folded, lexicon);
   const appended = appendedFrom(layout, folded, lexicon, { open, furtherHeads, decisive });
   const source = { layout, folded, lexicon };
-  const { headings: outline, margin } = outlineOf({
+  const { headings: chosen, margin } = outlineOf({
     source,
     end: Math.min(appended, layout.blocks.length),
     candidates: withOcrAlternatives(
@@ -70,8 +70,9 @@ export function segment(
     decisive,
     motions: numberedMotions(folded, lexicon, open),
   });
+  const outline = withoutAfterword(source, chosen);
   const tail = Math.min(
-    tailStart(layout, folded, lexicon, outline.at(-1)?.candidate.at ?? 0),
+    tailStart(layout, folded, lexicon, outline.at(-1)?.candidate.at ?? 0, appended),
     layout.blocks[appended]?.start ?? layout.bodyEnd,
   );
   const headings = withWholeTitles(

@@ -75,14 +75,20 @@ export function entryRuns(folded: string, candidates: readonly Candidate[]): Can
 
 function isAlike({ mark: a, style: x }: Candidate, { mark: b, style: y }: Candidate): boolean {
   if (!a && !b) return x.bold === y.bold && x.caps === y.caps && x.size === y.size && Math.abs(x.indent - y.indent) < 1;
-  return a?.numeral === b?.numeral && a?.close === b?.close && a?.word === b?.word;
+  return (
+    a?.numeral === b?.numeral && (a?.close === b?.close || a?.value.length !== b?.value.length) && a?.word === b?.word
+  );
 }
 
 /** Nothing between two entries but the end of a title. */
 function isNext(before: Candidate, entry: Candidate): boolean {
   const between = entry.at - before.at - before.blocks;
-  return between <= (entry.mark ? 1 : 0) && entry.heading.start - before.heading.end < longestTail;
+  const allowed = entry.blocks > 1 ? furtherCells : 1;
+  return between <= (entry.mark ? allowed : 0) && entry.heading.start - before.heading.end < longestTail;
 }
+
+/** Cells after the title in a tabular agenda: case number, presenter, time. */
+const furtherCells = 3;
 
 /** A title's second line at most (characters). */
 const longestTail = 60;

@@ -1,18 +1,38 @@
 // Finds where the meeting ends in the text: signatures, certificates and appendices.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Block, Layout } from '../../layout/model.ts';
+import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import { hasPhrase, phraseBook, startsWithPhrase } from '../../text/phrase.ts';
+import type { Heading } from '../headings/heading.ts';
+import type { SourceText } from '../model.ts';
+import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { isAppendixTitle } from './appendices.ts';
 
 const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.closings]]));
 
-/** Given the block index of the last heading, returns the offset at which the tail begins. */
-export function tailStart(layout: Layout, folded: string, lexicon: Lexicon, lastHeading: number): number {
+/** Given the block indices of the last heading and the first appendix, returns the offset at which the tail begins. */
+export function tailStart(
+  layout: Layout,
+  folded: string,
+  lexicon: Lexicon,
+  lastHeading: number,
+  appended: number,
+): number {
   const from = Math.max(lastHeading + 1, 0);
   let over = false;
+  // "Chairman Ek moved to …" and a ruled line look like signatures, but the last item goes on.
+  const decidesFrom = (first: Block) =>
+    layout.blocks
+      .slice(from, appended)
+      .some(
+        (block) =>
+          block.start >= first.start &&
+          firstLine(block).page === firstLine(first).page &&
+          hasDecisionCue({ layout, folded, lexicon }, block),
+      );
   for (const block of layout.blocks.slice(from)) {
-    if (isSignatureLine(layout, block) || closes(folded, lexicon, block)) return block.start;
+    const signs = isSignatureLine(layout, block) || closes(folded, lexicon, block);
+    if (signs && (over || !decidesFrom(block))) return block.start;
     if (over && sectionLabel(layout, folded, lexicon, block)?.role === 'attachments') return block.start;
     if (isAppendixTitle(folded, lexicon, block) && hasPhrase(endings(lexicon), folded.slice(0, block.start)))
       return block.start;
@@ -23,6 +43,21 @@ export function tailStart(layout: Layout, folded: string, lexicon: Lexicon, last
 
 /** "The meeting closed at 9 pm.": an attachment list after it belongs to the whole document. */
 const endings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
+
+/** Drops sub-headings below the sentence that closes the last item: signatures, action lists and the like. */
+export function withoutAfterword(
+  { layout, folded, lexicon }: SourceText,
+  headings: readonly Heading[],
+): readonly Heading[] {
+  const last = headings.findLast(({ level }) => level === 1);
+  if (!last || last === headings.at(-1)) return headings;
+  const end = layout.blocks.findLastIndex(
+    (block, at) => at >= last.candidate.at && hasPhrase(endings(lexicon), folded.slice(block.start, block.end)),
+  );
+  return end < 0
+    ? headings
+    : headings.filter(({ candidate: { at, mark } }) => at <= end || (mark?.value.length ?? 0) > 1);
+}
 
 /** `______________` or `…………` for a signature. */
 function isSignatureLine(layout: Layout, block: Block): boolean {

@@ -7,9 +7,11 @@ import { confidencesOf } from './confidence.ts';
 import { paragraphsAmong } from './paragraphs.ts';
 import { partHeads } from './part-headings.ts';
 import { proposalsOf } from './proposals.ts';
-import { selectOutline } from './selection.ts';
+import { selectionThresholds } from './row-thresholds.ts';
+import { type Selection, selectOutline } from './selection.ts';
 import { withSiblings } from './sibling-headings.ts';
 import { subHeadings } from './sub-items.ts';
+import { colonHeading } from './unstyled-headings.ts';
 
 export interface Outline {
   /** In reading order; empty if the document has no series of headings. */
@@ -22,7 +24,7 @@ export function outlineOf(input: OutlineInput): Outline {
   const numbered = input.candidates.filter((candidate) => candidate.mark);
   const plain = input.candidates.filter((candidate) => !candidate.mark);
   const selection = selectOutline(proposalsOf(numbered, plain, input), input);
-  if (!selection) return { headings: [], margin: 0 };
+  if (!selection || isProse(selection, input)) return { headings: [], margin: 0 };
   const { proposal, margin } = selection;
   const chosen = proposal.nested
     ? proposal.members
@@ -37,6 +39,16 @@ export function outlineOf(input: OutlineInput): Outline {
   ].sort((a, b) => a.candidate.at - b.candidate.at || a.level - b.level);
   const confidences = confidencesOf(levels, numbered, margin < 1 ? 1 / (1 - margin) : null);
   return { headings: levels.map((heading, i) => ({ ...heading, confidence: confidences[i] ?? 0 })), margin };
+}
+
+/** A few leads such as `New business:` are not an outline: the paragraphs above them are items too. */
+function isProse({ proposal, value }: Selection, { source }: OutlineInput): boolean {
+  const { members } = proposal;
+  return (
+    value < selectionThresholds.prose &&
+    members.some(({ standardTitle }) => standardTitle) &&
+    members.every(({ at }) => colonHeading(source, at))
+  );
 }
 
 function without(input: OutlineInput, taken: readonly Candidate[]): OutlineInput {

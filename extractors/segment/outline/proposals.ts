@@ -32,7 +32,10 @@ function scaled({ members, score }: Chain, factor: number): Proposal {
 }
 
 function favoured(chain: Chain): Proposal {
-  return scaled(chain, chain.score < t.chainFloor ? 0 : t.numberedFavour);
+  const isStrayNumber =
+    chain.members.length === 1 &&
+    chain.members.every(({ mark, style }) => style.measured && mark?.close === '' && mark.word === '');
+  return scaled(chain, isStrayNumber || chain.score < t.chainFloor ? 0 : t.numberedFavour);
 }
 
 /** The best numbering apart from the first, and the first without its least prominent members. */
@@ -41,13 +44,15 @@ function otherChains({ members }: Chain, numbered: readonly Candidate[], { block
   const [first, last] = [members[0]?.at ?? 0, members.at(-1)?.at ?? 0];
   const taken = new Set(members.map(({ at }) => at));
   const second = chainOf(numbered.filter(({ at }) => !taken.has(at)));
-  const isInside = second.members.every(({ at }) => at > first && at < last);
+  const isInside = second.members.filter(({ at }) => at > first && at < last).length > second.members.length / 2;
   const top = members.filter(({ mark }) => mark?.value.length === 1);
   const isWeak = (own: Candidate) =>
     own.mark?.value.length === 1 && top.some((other) => isWeaker(own, other) && own.score < other.score);
   return [
     ...(isInside ? [] : [scaled(second, selection.alternative)]),
-    ...(top.some(isWeak) ? [chainOf(numbered.filter((own) => !isWeak(own)))] : []),
+    ...(top.some(isWeak)
+      ? [chainOf(numbered.filter((own) => own.mark?.numeral === top[0]?.mark?.numeral && !isWeak(own)))]
+      : []),
   ].filter((chain) => chain.members.length >= 2);
 }
 

@@ -40,10 +40,12 @@ export const selectionThresholds = {
   emptyItem: 0.4,
   /** Added to the explained and the total cues, so that one stray phrase cannot decide. */
   cuePrior: 1,
-  /** Factor on an outline that is a fallback or a runner-up by typography. */
+  /** Factor on an outline that is the runner-up by typography. */
   alternative: 0.8,
   /** Factor on headings that are less prominent than the numbered ones around them. */
   subordinate: 0.1,
   /** Above so many points, a styled or numbered outline is beyond the reach of unstyled lines. */
   certain: 40,
+  /** Below this value, run-in titles are too few to structure the minutes. */
+  prose: 6,
 } as const;

@@ -19,6 +19,8 @@ export interface Proposal {
 
 export interface Selection {
   readonly proposal: Proposal;
+  /** Its score, discounted for what it leaves unexplained. */
+  readonly value: number;
   /** 0..1: the lead over the best outline that differs substantially; 1 if there is none. */
   readonly margin: number;
 }
@@ -36,38 +38,13 @@ export function selectOutline(proposals: readonly Proposal[], input: OutlineInpu
   const [best, ...others] = rated
     .map((one) => ({ ...one, value: one.value * decisionFit(one.headings, cues) }))
     .sort((a, b) => b.value - a.value);
-  if (process.env.DBG)
-    for (const r of [best, ...others])
-      if (r)
-        console.log(
-          '   ',
-          r.value.toFixed(1),
-          's',
-          r.proposal.score.toFixed(1),
-          'txt',
-          textFit(r.headings).toFixed(2),
-          'dec',
-          decisionFit(r.headings, cues).toFixed(2),
-          'n',
-          r.proposal.members.length,
-          r.proposal.nested?.length ?? '',
-          r.proposal.members
-            .slice(0, 5)
-            .map(
-              (m) =>
-                m.at +
-                ':' +
-                input.source.layout.text.slice(m.heading.start, m.heading.end).slice(0, 14).replace(/\s/g, ' '),
-            )
-            .join('; '),
-        );
   if (!best) return null;
   const places = new Set(best.headings.map(({ at }) => at));
   const rival = others.find(({ headings }) => {
     const shared = headings.filter(({ at }) => places.has(at)).length;
     return shared < t.sameOutline * headings.length;
   });
-  return { proposal: best.proposal, margin: 1 - (rival?.value ?? 0) / best.value };
+  return { proposal: best.proposal, value: best.value, margin: 1 - (rival?.value ?? 0) / best.value };
 }
 
 function cueIndices({ source }: OutlineInput): number[] {

@@ -7,14 +7,13 @@
 //   3. COMMITTEE REPORTS
 //      Dam Committee – …               ← a distinct style, used at least twice
 
-import { type Family, familiesOf } from '../headings/families.ts';
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { bestChain, isStyled, type Restart } from '../numbering/chain.ts';
 import { withFileNumbers } from '../numbering/numbering.ts';
-import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
 import { pointsOf } from './points.ts';
 import { withoutChapters } from './quoted-documents.ts';
-import { rowThresholds as rows } from './row-thresholds.ts';
+import { bulletSubs, plainSubs } from './unnumbered-sub-items.ts';
 
 /** Given the top headings, returns the sub-item headings between them. */
 export function subHeadings(top: readonly Candidate[], input: OutlineInput): Candidate[] {
@@ -36,7 +35,7 @@ export function subHeadings(top: readonly Candidate[], input: OutlineInput): Can
     inside.filter((candidate) => !candidate.mark && !busy.has(candidate.at)),
     input,
   );
-  return [...numbered, ...plain];
+  return [...numbered, ...plain, ...bulletSubs(top, [...numbered, ...plain], input)];
 }
 
 function parentOf(top: readonly Candidate[], candidate: Candidate): Candidate | undefined {
@@ -185,63 +184,4 @@ function isHeadingLike(top: readonly Candidate[], candidate: Candidate, withText
   return (
     mark?.numeral === 'letter' && withText.has(candidate) && candidate.title.end - candidate.title.start < t.letterTitle
   );
-}
-
-/**
- * Plain headings below the top ones: at least two that look alike, unless the document's plain headings are labels. Where
- * the top ones are numbered and styled, leads without any style ("Amendment A1: …") are text.
- */
-function plainSubs(
-  top: readonly Candidate[],
-  above: readonly Candidate[],
-  inside: readonly Candidate[],
-  input: OutlineInput,
-): Candidate[] {
-  if (input.labelled) return [];
-  const heads = new Set(above.map((candidate) => candidate.at + candidate.blocks));
-  const styled = top.every(({ mark, style }) => mark !== null && (style.bold || style.underlined || style.caps));
-  const all = familiesOf(inside);
-  const families = all.filter(
-    ({ members }) =>
-      members.length >= 2 &&
-      !(styled && members.every(({ score }) => score <= headingPoints.lead)) &&
-      weaker(members, top) &&
-      !mostlyUnder(members, heads) &&
-      !mostlyOver(members, input.opensRoster),
-  );
-  const [best] = families;
-  if (!best) return [];
-  return all
-    .flatMap((family) => (family === best || hasSameStyle(family, best) ? family.members : []))
-    .sort((a, b) => a.at - b.at);
-}
-
-/**
- * `AFSV` among `Roof works`, both underlined at one indent: capitals or run-in text do not make a different
- * kind of heading.
- */
-function hasSameStyle({ members: [a] }: Family, { members: [b] }: Family): boolean {
-  if (!a?.style.underlined || !b?.style.underlined) return false;
-  const sameEdge = Math.abs(a.style.indent - b.style.indent) < t.sameIndentPt;
-  return sameEdge && Math.abs(a.style.size - b.style.size) < 0.6;
-}
-
-/**
- * Lines that mostly follow a heading directly belong to it (second line, address, name). Real sub-headings
- * also occur later.
- */
-function mostlyUnder(members: readonly Candidate[], heads: ReadonlySet<number>): boolean {
-  const under = members.filter(({ at, runIn }) => !runIn && heads.has(at)).length;
-  return under > members.length / 2 && members.length - under < rows.subsFurtherDown;
-}
-
-/** Lines that mostly precede names ("Members", "Substitutes") are list labels. */
-function mostlyOver(members: readonly Candidate[], opensRoster: OutlineInput['opensRoster']): boolean {
-  return members.filter(({ at, blocks, runIn }) => !runIn && opensRoster(at + blocks)).length > members.length / 2;
-}
-
-/** Sub-headings are set no larger than the headings above them. */
-function weaker(members: readonly Candidate[], top: readonly Candidate[]): boolean {
-  const size = Math.max(...top.map((candidate) => candidate.style.size));
-  return members.every((member) => member.style.size <= size + 0.6);
 }

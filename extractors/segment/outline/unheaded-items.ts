@@ -70,9 +70,11 @@ function isHandling(text: string, lexicon: Lexicon): boolean {
 function paragraphItems(layout: Layout, folded: string, lexicon: Lexicon, tail: number): ItemSegment[] {
   const source = { layout, folded, lexicon };
   const starts: { block: Block; title: Span; headed: boolean }[] = [];
-  for (const { at, block, end } of paragraphsOf(source, tail)) {
-    const heading = colonHeading(source, at);
-    if (heading) starts.push({ block, title: heading.title, headed: true });
+  const paragraphs = paragraphsOf(source, tail).map((own) => ({ ...own, heading: colonHeading(source, own.at) }));
+  const headings = paragraphs.flatMap(({ heading }) => heading ?? []);
+  const hasTitles = headings.length > 1 && headings.some(({ standardTitle }) => standardTitle);
+  for (const { block, end, heading } of paragraphs) {
+    if (heading && hasTitles) starts.push({ block, title: heading.title, headed: true });
     else if (!starts.at(-1)?.headed && isBusiness(source, block, end))
       starts.push({ block, title: firstSentence(source, { start: block.start, end }), headed: false });
   }

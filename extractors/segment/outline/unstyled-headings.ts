@@ -116,11 +116,14 @@ export function colonHeading(source: SourceText, at: number): Candidate | undefi
   const said = folded.slice(title.start, title.end);
   const after = folded.slice(title.end + 1, block.end).replaceAll(/^\s{1,9}|[\s.]{1,9}$/gu, '');
   const isStandard = partCount(said) < t.colonTitleWords && wholeIn(standardTitles(lexicon), said) !== null;
-  return isStandard || lexicon.language.general.none.includes(after) ? headingAt(source, at, title)[0] : undefined;
+  const isAlone = after === '' && !block.cell && partCount(said) <= t.colonTitleWords;
+  return isStandard || isAlone || lexicon.language.general.none.includes(after)
+    ? headingAt(source, at, title)[0]
+    : undefined;
 }
 
 /** A line that recurs is a label or a speaker. */
-function distinct({ folded }: SourceText, found: readonly Candidate[]): Candidate[] {
+export function distinct({ folded }: SourceText, found: readonly Candidate[]): Candidate[] {
   const groups = Map.groupBy(found, ({ title }) => folded.slice(title.start, title.end));
   return [...groups.values()].filter(({ length }) => length === 1).flat();
 }
