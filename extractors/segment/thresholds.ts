@@ -126,8 +126,6 @@ export const segmentThresholds = {
   restartHead: 1.5,
   /** A heading stands at most so many blocks above the numbering that it begins anew. */
   headDistance: 6,
-  /** Points for each number that stands right above its letters. */
-  numberAbove: 1.5,
   /** A numbered chain counts for this much more than plain headings: numbers are made to be items. */
   numberedFavour: 1.3,
   /** A chain that never begins anew is taken for this share of the weight of one that does. */
@@ -147,8 +145,6 @@ export const segmentThresholds = {
   numbersEach: 1.5,
   /** At most this share of the numbers stands above the first of those headings. */
   beforeHeads: 0.2,
-  /** Two items handled the other way round stand at most so many blocks apart. */
-  swapDistance: 60,
   /** Points for beginning anew below a plain heading: less than going on. */
   restartCost: -0.8,
   /** A numbering that begins anew is set as before (see `likeness`): a list inside an item is not. */
@@ -250,8 +246,7 @@ export const stepPoints = {
   hugeGap: -4.5,
   /** The same number again under styled headings: lists that begin anew in every item. */
   repeated: -0.9,
-  /** Two items handled the other way round: strong headings (their points) set exactly alike. */
-  swapped: -1,
+  /** Points from which an unstyled heading may be out of order. */
   strong: 2.8,
   /** From a numbering with a word to one without, at its 1 (the word itself costs as well). */
   otherWord: 0.5,

@@ -130,18 +130,12 @@ function succession(a: Candidate, b: Candidate, mayRestart: Restart): number {
   if (step > 1) return gapScore(step, b);
   if (y.at(-1) === 1 && isOtherWord(a, b)) return points.otherWord;
   if (restart !== null) return restart;
-  if (step === -1 && (y[at] ?? 0) > 1 && b.at - a.at < t.swapDistance && isTwin(a, b)) return points.swapped;
   return step >= points.backwardLimit && (x[at] ?? 0) > points.highNumber ? points.backwardStep : forbidden;
 }
 
 /** `U 2` → `1`: the items with their own keyword have ended. */
 function isOtherWord({ mark: a }: Candidate, { mark: b }: Candidate): boolean {
   return a?.word !== '' && b?.word === '';
-}
-
-/** Two high-scoring headings of identical style. */
-function isTwin(a: Candidate, b: Candidate): boolean {
-  return similarity(a, b) === 0 && Math.min(a.score, b.score) >= points.strong;
 }
 
 /** An accidental restart at 1 by a word processor: both headings are styled identically. */
