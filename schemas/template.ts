@@ -24,7 +24,7 @@ function hashes(count: number): z.ZodString {
 
 const example = z.strictObject({
   wording: hashes(templateLimits.wording).describe('hashes of four-token sequences, six hex digits each'),
-  names: hashes(templateLimits.names).describe('hashes of capitalised word pairs'),
+  names: hashes(templateLimits.names).describe('hashes of capitalised word pairs and list entries'),
 });
 
 export const template = z.strictObject({

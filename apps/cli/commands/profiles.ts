@@ -36,7 +36,7 @@ export function addProfilesCommand(program: Command): void {
     )
     .addOption(storeOption())
     .option('--all', 'with list: include replaced and removed profiles that no current record uses');
-  command.command('list', { isDefault: true }).description('list profiles and count their records').action(list);
+  command.command('list').description('list profiles and count their records').action(list);
   command.command('add <file...>').description('add profiles, replacing those of the same name').action(add);
   command.command('show <name|hash>').description('print a profile as JSON').action(show);
   command.command('remove <name|hash>').description('stop using a profile').action(remove);

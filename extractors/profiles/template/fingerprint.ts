@@ -34,7 +34,7 @@ export function fingerprintOf({ text }: Pick<Layout, 'text'>): Fingerprint {
   const plain = sample.normalize('NFD').replace(/[\u0300-\u036f]/g, '');
   return {
     wording: firstHashes(shingles(plain), templateLimits.wording),
-    names: firstHashes(capitalisedPairs(plain), templateLimits.names),
+    names: firstHashes(namesIn(plain), templateLimits.names),
   };
 }
 
@@ -48,9 +48,11 @@ function* shingles(text: string): Iterable<string> {
   }
 }
 
-function* capitalisedPairs(text: string): Iterable<string> {
-  for (const [first, second] of text.matchAll(/(?<!\p{L})\p{Lu}\p{L}{1,60} (?=(\p{Lu}\p{L}{1,60}))/gu))
-    yield `${first}${second}`.toLowerCase();
+/** Two capitalised words, or one that is a list entry: informal minutes have only first names ("Present: Ida, Tom"). */
+const name = /(?<!\p{L})\p{Lu}\p{L}{1,60} (?=(\p{Lu}\p{L}{1,60}))|(?<=[,:;/&] )\p{Lu}\p{L}{1,60}(?=[,;]| \(|\.?\n)/gu;
+
+function* namesIn(text: string): Iterable<string> {
+  for (const [first, second = ''] of text.matchAll(name)) yield `${first}${second}`.toLowerCase();
 }
 
 function firstHashes(features: Iterable<string>, count: number): Int32Array {

@@ -31,6 +31,12 @@ describe('a fingerprint', () => {
     expect(of(`${words(0, 20_000, 'w')}\n\f\nElm Park`).names).toEqual(of('Elm Park').names);
   });
 
+  it('counts first names in a list, in any order', () => {
+    const { names } = of('Present: Ida, Tom (chair), Una.\nThe meeting opened.');
+    expect(names).toHaveLength(3);
+    expect(of('Til stede: Una; Ida; Tom\n').names).toEqual(names);
+  });
+
   it('separates organisations that share their wording but no names', () => {
     const boilerplate = words(0, 400, 'w');
     expect(similarity(of(`${words(0, 30)} ${boilerplate}`), of(`${words(100, 30)} ${boilerplate}`))).toBe(0);
