@@ -14,8 +14,8 @@ export interface Miss {
 /** A fact of the record whose truth the gold record tells. */
 export interface JudgedFact {
   group: FactGroup;
-  /** The fact itself, by identity; null for a field of the meeting. */
-  fact: object | null;
+  /** The fact itself, by identity; the name for a field of the meeting. */
+  fact: object | string;
   /** 0..1, as the record says. */
   confidence: number;
   right: boolean;

@@ -1,5 +1,4 @@
 // Formats an evaluation report as text.
-import { type CalibrationCheck, methods } from './calibration.ts';
 import type { Miss } from './findings.ts';
 import type { LeaveOutReport, PartReport } from './leave-out.ts';
 import type { Reliability } from './reliability.ts';
@@ -113,17 +112,5 @@ function partLines(head: string, parts: readonly PartReport[], macro: number | n
       row(part.padEnd(longest), documents, percent(alone), percent(without)),
     ),
     `mean over ${parts.length} ${head.toLowerCase()}, each counted once: ${percent(macro)}`,
-  ];
-}
-
-/** The calibration error of each method on held-out templates. */
-export function calibrationLines(checks: readonly CalibrationCheck[]): string[] {
-  return [
-    'Expected calibration error in points (log loss in brackets), on held-out templates.',
-    heading('group', 'facts', ...methods),
-    ...checks.map(({ group, facts, errors, losses, chosen }) => {
-      const cells = methods.map((method) => `${percent(errors[method])} (${losses[method]?.toFixed(3) ?? '–'})`);
-      return `${row(group.padEnd(width.group), facts, ...cells)}  ${chosen}`;
-    }),
   ];
 }

@@ -1,30 +1,31 @@
-// A raw score of an extractor, and what stands around the fact, to a calibrated confidence: of facts with 0.9, nine in ten are right.
+// Turns the raw scores of the extractors into calibrated confidences: of facts with 0.9, nine in ten are right.
 import * as z from 'zod';
 import type { MinutesRecord } from '../schemas/record.ts';
 import committed from './confidence/calibration.json' with { type: 'json' };
-import { type Feature, type Features, featuresIn } from './confidence/features.ts';
+import { type Features, featuresIn } from './confidence/features.ts';
 
 /** The groups of facts whose confidence is calibrated apart. */
 export const factGroups = ['meeting', 'attendance', 'items', 'decisions', 'votes', 'attachments'] as const;
 export type FactGroup = (typeof factGroups)[number];
 
 /** Log-odds are a sum: `intercept`, and each feature of the fact times its weight. */
-const weighing = z.strictObject({ intercept: z.number(), weights: z.record(z.string(), z.number()) });
-export type Weighing = z.infer<typeof weighing>;
+const logisticModel = z.strictObject({ intercept: z.number(), weights: z.record(z.string(), z.number()) });
+export type LogisticModel = z.infer<typeof logisticModel>;
 
-/** One weighing per group of facts; written by `npm run calibrate`. */
+/** One model per group of facts, and one for the record's F1; written by `npm run fit`. */
 export const calibrationTable = z.strictObject({
-  meeting: weighing,
-  attendance: weighing,
-  items: weighing,
-  decisions: weighing,
-  votes: weighing,
-  attachments: weighing,
+  meeting: logisticModel,
+  attendance: logisticModel,
+  items: logisticModel,
+  decisions: logisticModel,
+  votes: logisticModel,
+  attachments: logisticModel,
+  quality: logisticModel,
 });
 export type CalibrationTable = z.infer<typeof calibrationTable>;
 
 /** The log-odds of the raw score as they are. */
-const unchanged: Weighing = { intercept: 0, weights: { raw: 1 } };
+const unchanged: LogisticModel = { intercept: 0, weights: { raw: 1 } };
 
 /** The table that changes nothing: with it, records carry the raw scores that calibration is fitted to. */
 export const identityTable: CalibrationTable = {
@@ -34,6 +35,7 @@ export const identityTable: CalibrationTable = {
   decisions: unchanged,
   votes: unchanged,
   attachments: unchanged,
+  quality: unchanged,
 };
 
 /** The table in use: `extractors/confidence/calibration.json`. */
@@ -43,37 +45,38 @@ export const committedTable: CalibrationTable = calibrationTable.parse(committed
 const decimals = 3;
 
 /** The probability that a fact with these features is right, 0..1, rounded to three decimals. */
-export function calibrated(group: FactGroup, features: Features, table: CalibrationTable = committedTable): number {
+export function calibrated(
+  group: keyof CalibrationTable,
+  features: Features,
+  table: CalibrationTable = committedTable,
+): number {
   return Number(probability(table[group], features).toFixed(decimals));
 }
 
 /** The same, not rounded. A feature that the fact does not have counts as 0. */
-export function probability({ intercept, weights }: Weighing, features: Features): number {
-  const known: Partial<Record<string, number>> = features;
+export function probability({ intercept, weights }: LogisticModel, features: Features): number {
   const odds = Object.entries(weights).reduce(
-    (sum, [feature, weight]) => sum + weight * (known[feature] ?? 0),
+    (sum, [feature, weight]) => sum + weight * (features[feature] ?? 0),
     intercept,
   );
   return 1 / (1 + Math.exp(-odds));
 }
 
-export type { Feature, Features };
-
 /**
  * Given a record with raw scores, the same record with calibrated confidences: the last step of extraction. Extractors
- * never see the table, so that `npm run calibrate` can always get the raw scores back by running with `identityTable`.
+ * never see the table, so that `npm run fit` can always get the raw scores back by running with `identityTable`.
  */
 export function withConfidence(record: MinutesRecord, table: CalibrationTable = committedTable): MinutesRecord {
   const features = featuresIn(record);
   const of = <Fact extends { confidence: number }>(group: FactGroup, facts: readonly Fact[]): Fact[] =>
     facts.map((fact) => ({ ...fact, confidence: calibrated(group, features.of(fact), table) }));
-  const fields = Object.entries(record.meeting.confidence);
+  const fields = Object.keys(record.meeting.confidence);
   return {
     ...record,
     meeting: {
       ...record.meeting,
       confidence: Object.fromEntries(
-        fields.map(([field, raw]) => [field, calibrated('meeting', features.ofField(raw), table)]),
+        fields.map((field) => [field, calibrated('meeting', features.ofField(field), table)]),
       ),
     },
     attendance: of('attendance', record.attendance),

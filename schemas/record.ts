@@ -63,6 +63,15 @@ export const appliedProfile = z.strictObject({
 });
 export type AppliedProfile = z.infer<typeof appliedProfile>;
 
+export const qualitySignals = z.strictObject({
+  unexplainedDecisions: z.int().nonnegative().describe('sentences with deciding words that no fact explains'),
+  unexplainedVotes: z.int().nonnegative().describe('sentences with voting words that no fact explains'),
+  outlineMargin: z.number().optional().describe('lead of the chosen outline over the second best, 0..1'),
+  profileDisagreement: z.number().optional().describe('share of facts on which the profile and the rules disagree'),
+  profileScore: z.number().optional().describe('leave-one-out F1 of the profile, 0..1'),
+});
+export type QualitySignals = z.infer<typeof qualitySignals>;
+
 export const extraction = z.strictObject({
   pipelineVersion: z.string().describe('version of the stages that made the record'),
   configHash: z.string().describe('hash of the settings that can change the record'),
@@ -80,8 +89,9 @@ export const extraction = z.strictObject({
     }),
   ),
   textSha256: z.string().describe('of the canonical text, hex'),
+  signals: qualitySignals.optional().describe('inputs of the quality estimate that are not elsewhere in the record'),
   quality: z.number().min(0).max(1).optional().describe('estimated F1 score of the record, 0..1'),
-  grade: grade.describe('overall extraction quality'),
+  grade: grade.describe('derived from quality'),
 });
 export type Extraction = z.infer<typeof extraction>;
 

@@ -1,94 +1,152 @@
-// A record with raw scores → what stands around each of its facts, as numbers that speak of no language.
-import type { MinutesRecord } from '../../schemas/record.ts';
+// Computes the language-independent features from which the confidence of each fact is estimated.
+// Every feature is oriented so that a higher value speaks for the fact. The fit allows no negative weights.
+import type { Evidence } from '../../schemas/evidence.ts';
+import type { Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
 
-type Item = MinutesRecord['items'][number];
-type Decision = Item['decisions'][number];
-type Vote = Item['votes'][number];
-type Attachment = Item['attachments'][number];
-
-/** By name, so that a table can be read: see `featuresIn` for what each is. */
-export type Feature =
-  | 'raw'
-  | 'doubts'
-  | 'below'
-  | 'unnumbered'
-  | 'continues'
-  | 'beside'
-  | 'labelled'
-  | 'figures'
-  | 'untold'
-  | 'decided'
-  | 'listed'
-  | 'counted';
-export type Features = Readonly<Partial<Record<Feature, number>>>;
+export type Features = Readonly<Record<string, number>>;
 
 export interface RecordFeatures {
-  /** Of a fact of the record, by identity. A fact of another record has none. */
+  /** Looks a fact up by identity. A fact of another record has no features. */
   of(fact: object): Features;
-  /** Of a field of the meeting with this raw score. */
-  ofField(raw: number): Features;
+  /** For a field of the meeting, such as `date`. */
+  ofField(field: string): Features;
 }
 
-/** A raw score is never taken for certain: log-odds end here. */
-const certain = 0.995;
+interface Fact {
+  readonly confidence: number;
+  readonly evidence: readonly Evidence[];
+}
 
-const logOdds = (share: number): number => {
-  const held = Math.min(certain, Math.max(1 - certain, share));
-  return Math.log(held / (1 - held));
-};
+/** Keeps log-odds finite. */
+const maxProbability = 0.995;
+/** A typical leave-one-out F1. Records without a profile count as having this score. */
+const typicalProfileScore = 0.75;
 
-const flag = (value: boolean): number => (value ? 1 : 0);
+/** Fewer items than this suggest that headings were missed, unless the text is short or the decisions are labelled. */
+const usualOutline = { items: 6, charactersPerItem: 300 } as const;
 
-/** The features of every fact that has a confidence. */
+export function logOdds(probability: number): number {
+  const bounded = Math.min(maxProbability, Math.max(1 - maxProbability, probability));
+  return Math.log(bounded / (1 - bounded));
+}
+
+/** 0 for an empty list. */
+export function meanOf(values: readonly (number | boolean)[]): number {
+  return values.reduce<number>((sum, value) => sum + Number(value), 0) / Math.max(1, values.length);
+}
+
+export const hasDecisionLabel = ({ sections }: Item): boolean =>
+  sections.some(({ role, heading }) => role === 'decision' && heading !== null);
+
+/** The share of a group that was found, if every unexplained sentence is a missed fact. */
+const explainedShare = (found: number, unexplained = 0): number => (found + 1) / (found + 1 + unexplained);
+
+/** Facts of one document tend to be right or wrong together. */
+export function documentFeatures({
+  extraction: { signals, coverage },
+  meeting,
+  items,
+  issues,
+}: MinutesRecord): Features {
+  const decisions = items.flatMap((item) => item.decisions).length;
+  const labelledItems = meanOf(items.map(hasDecisionLabel));
+  const expectedItems = Math.min(usualOutline.items, coverage.characters / usualOutline.charactersPerItem);
+  return {
+    fewWarnings: -Math.log1p(issues.filter(({ severity }) => severity !== 'info').length),
+    textLayer: 1 - coverage.ocrPages / Math.max(1, coverage.pages),
+    outlineMargin: signals?.outlineMargin ?? 1,
+    numberedItems: meanOf(items.map(({ number }) => number !== null)),
+    headingScores: meanOf(items.map(({ confidence }) => confidence)),
+    enoughItems: (1 - labelledItems) * Math.min(0, Math.log((1 + items.length) / (1 + expectedItems))),
+    headerFields: meanOf(
+      [meeting.date, meeting.organization, meeting.body, meeting.startTime, meeting.location].map(Boolean),
+    ),
+    decidedItems: meanOf(items.map((item) => item.decisions.length > 0)),
+    labelledItems,
+    decisionsExplained: explainedShare(decisions, signals?.unexplainedDecisions),
+    votesExplained: explainedShare(items.flatMap(({ votes }) => votes).length, signals?.unexplainedVotes),
+    hasProfile: Number(signals?.profileDisagreement !== undefined),
+    profileAgreement: 1 - (signals?.profileDisagreement ?? 0),
+    profileScore: signals?.profileScore ?? typicalProfileScore,
+  };
+}
+
+/** The record must hold raw scores. */
 export function featuresIn(record: MinutesRecord): RecordFeatures {
+  const { meeting, attendance, items } = record;
+  const shared = documentFeatures(record);
+  const { textLayer = 1, hasProfile = 0, headerFields = 0, labelledItems = 0 } = shared;
   const features = new Map<object, Features>();
-  const doubts = Math.log(1 + record.issues.filter(({ severity }) => severity !== 'info').length);
-  for (const person of record.attendance) features.set(person, { raw: logOdds(person.confidence) });
-  for (const item of record.items) {
-    features.set(item, itemFeatures(item, doubts));
-    for (const decision of item.decisions) features.set(decision, decisionFeatures(decision, item));
-    for (const vote of item.votes) features.set(vote, voteFeatures(vote, item));
-    addAttachments(features, item.attachments);
+  const add = (fact: Fact, more: Features): void => void features.set(fact, { ...sourceFeatures(fact), ...more });
+  for (const person of attendance)
+    add(person, {
+      textLayer,
+      hasProfile,
+      fullName: Number(person.name.includes(' ')),
+      present: Number(person.status === 'present'),
+      listLength: Math.log(attendance.length),
+    });
+  for (const item of items) {
+    add(item, { ...shared, ...itemFeatures(item) });
+    // A fact under a wrong heading is wrong.
+    const context = { ...shared, itemScore: logOdds(item.confidence), numbered: Number(item.number !== null) };
+    for (const decision of item.decisions) add(decision, { ...context, ...decisionFeatures(decision, item) });
+    for (const vote of item.votes) add(vote, { ...context, ...voteFeatures(vote, item) });
   }
-  addAttachments(features, record.attachments);
-  return { of: (fact) => features.get(fact) ?? {}, ofField: (raw) => ({ raw: logOdds(raw) }) };
+  for (const list of [record.attachments, ...items.map(({ attachments }) => attachments)])
+    for (const attachment of list)
+      add(attachment, {
+        textLayer,
+        listLength: Math.log(list.length),
+        underItem: Number(list !== record.attachments),
+        numbered: Number((attachment.number ?? attachment.reference) !== null),
+      });
+  return {
+    of: (fact) => features.get(fact) ?? {},
+    ofField: (field) => ({
+      ...sourceFeatures({ confidence: meeting.confidence[field] ?? 0, evidence: meeting.evidence[field] ?? [] }),
+      textLayer,
+      hasProfile,
+      headerFields,
+      labelledItems,
+      dateOrTime: Number(['date', 'startTime', 'endTime'].includes(field)),
+    }),
+  };
 }
 
-/**
- * `doubts`: how much validation found to say about the document, the logarithm of 1 and the number of warnings.
- * `below`: a sub-item. `unnumbered`. `continues`: the title begins with a small letter, as the rest of a sentence does.
- */
-const itemFeatures = ({ confidence, level, number, title }: Item, doubts: number): Features => ({
-  raw: logOdds(confidence),
-  doubts,
-  below: flag(level === 2),
-  unnumbered: flag(number === null),
-  continues: flag(/^\p{Ll}/u.test(title)),
-});
+/** Raw scores of profiles and of rules are on different scales, so either source may earn a bonus. */
+function sourceFeatures({ confidence, evidence }: Fact): Features {
+  const fromProfile = Number(evidence.some(({ rule }) => rule.startsWith('profile')));
+  return { raw: logOdds(confidence), fromProfile, fromRules: 1 - fromProfile };
+}
 
-/**
- * `beside`: the logarithm of how many decisions the item has: most items have one. `labelled`: a section with a heading
- * holds it. `figures`: the share of digits. `untold`: nothing says how it went.
- */
-const decisionFeatures = ({ confidence, text, outcome }: Decision, { decisions, sections }: Item): Features => ({
-  raw: logOdds(confidence),
-  beside: Math.log(decisions.length),
-  labelled: flag(sections.some(({ role, heading }) => role === 'decision' && heading !== null)),
-  figures: (text.match(/\d/gu)?.length ?? 0) / Math.max(1, text.length),
-  untold: flag(outcome === 'unknown'),
-});
+function itemFeatures({ level, number, title, decisions, sections }: Item): Features {
+  return {
+    topLevel: Number(level === 1),
+    numbered: Number(number !== null),
+    capitalised: Number(!/^\p{Ll}/u.test(title)),
+    short: -Math.log1p(title.length),
+    decided: Number(decisions.length > 0),
+    hasText: Number(sections.length > 0),
+  };
+}
 
-/** `decided`: the logarithm of 1 and the number of the item's decisions. `counted`: its numbers are printed. */
-const voteFeatures = ({ confidence, result, counts }: Vote, { decisions, votes }: Item): Features => ({
-  raw: logOdds(confidence),
-  decided: Math.log(1 + decisions.length),
-  beside: Math.log(votes.length),
-  untold: flag(result === null),
-  counted: flag(counts.yes !== null || counts.no !== null),
-});
+function decisionFeatures({ text, outcome, votes }: Decision, item: Item): Features {
+  return {
+    alone: -Math.log(item.decisions.length),
+    labelled: Number(hasDecisionLabel(item)),
+    hasOutcome: Number(outcome !== 'unknown'),
+    voted: Number(votes.length > 0),
+    shareOfItem: Math.min(1, text.length / item.sections.reduce((sum, section) => sum + section.text.length, 1)),
+  };
+}
 
-/** `listed`: the logarithm of 1 and how many attachments stand in the same list. */
-function addAttachments(features: Map<object, Features>, attachments: readonly Attachment[]): void {
-  const listed = Math.log(1 + attachments.length);
-  for (const attachment of attachments) features.set(attachment, { raw: logOdds(attachment.confidence), listed });
+function voteFeatures({ result, counts, mover, reconciliation }: Vote, { votes }: Item): Features {
+  return {
+    alone: -Math.log(votes.length),
+    hasResult: Number(result !== null),
+    counted: Number(counts.yes !== null || counts.no !== null),
+    hasMover: Number(mover !== null),
+    consistent: Number(reconciliation.status !== 'mismatch'),
+  };
 }

@@ -1,29 +1,41 @@
-// Coverage, confidence and issues → one grade for the record.
-import type { Issue } from '../../schemas/codes.ts';
-import type { Coverage, Grade } from '../../schemas/record.ts';
-import type { MinutesFacts } from '../facts/facts.ts';
-import { validationThresholds as t } from './thresholds.ts';
+// Estimates the quality of a record and derives its grade. See docs/confidence.md.
+import type { IssueCode } from '../../schemas/codes.ts';
+import type { Grade, MinutesRecord } from '../../schemas/record.ts';
+import { qualityFeatures } from '../confidence/quality.ts';
+import { type CalibrationTable, calibrated, withConfidence } from '../confidence.ts';
 
-/** excellent: nothing to look at; good: read and consistent; fair: read in part; poor: hardly anything to rely on. */
-export function gradeOf(facts: MinutesFacts, coverage: Coverage, issues: readonly Issue[]): Grade {
-  const errors = issues.filter((issue) => issue.severity === 'error').length;
-  const warnings = issues.filter((issue) => issue.severity === 'warning').length;
-  const assigned = coverage.characters === 0 ? 0 : coverage.charactersAssigned / coverage.characters;
-  const confidence = meanConfidence(facts);
-  if (coverage.characters === 0 || facts.items.length === 0 || errors > coverage.pages / 2) return 'poor';
-  if (errors > 0) return 'fair';
-  const reaches = (bar: { assigned: number; confidence: number }) =>
-    assigned >= bar.assigned && confidence >= bar.confidence;
-  if (warnings === 0 && reaches(t.excellent)) return 'excellent';
-  return reaches(t.good) && warnings <= 3 + facts.items.length / 4 ? 'good' : 'fair';
+/** The lowest quality of each grade. */
+const minQuality = { excellent: 0.85, good: 0.7, fair: 0.5 } as const;
+
+/** Warnings about the document itself, not about how well it was read. */
+const contentWarnings: ReadonlySet<IssueCode> = new Set([
+  'PERSONAL_NUMBER',
+  'HIDDEN_TEXT',
+  'ACTIVE_CONTENT',
+  'ATTACHMENTS_EMBEDDED',
+]);
+
+export function gradeOf(quality: number): Grade {
+  return (['excellent', 'good', 'fair'] as const).find((grade) => quality >= minQuality[grade]) ?? 'poor';
 }
 
-function meanConfidence(facts: MinutesFacts): number {
-  const all = [
-    ...Object.values(facts.meeting.confidence),
-    ...facts.attendance.map((person) => person.confidence),
-    ...facts.items.map((item) => item.confidence),
-    ...facts.items.flatMap((item) => item.decisions.map((decision) => decision.confidence)),
-  ];
-  return all.length ? all.reduce((sum, value) => sum + value, 0) / all.length : 0;
+/** Replaces the raw scores of a record with confidences, and sets its quality and grade. */
+export function withEstimates(raw: MinutesRecord, table: CalibrationTable): MinutesRecord {
+  const record = withConfidence(raw, table);
+  const quality = Number(
+    Math.min(calibrated('quality', qualityFeatures(record), table), qualityCeiling(record)).toFixed(3),
+  );
+  return { ...record, extraction: { ...record.extraction, quality, grade: gradeOf(quality) } };
+}
+
+/** Known faults limit the estimate, because the labelled documents have too few of them to fit. */
+function qualityCeiling({ extraction: { coverage }, items, issues }: MinutesRecord): number {
+  const below = (grade: keyof typeof minQuality): number => minQuality[grade] - 0.01;
+  const errors = issues.filter(({ severity }) => severity === 'error').length;
+  if (coverage.characters === 0) return 0;
+  if (items.length === 0 || errors > coverage.pages / 2) return below('fair');
+  if (errors > 0) return below('good');
+  return issues.some(({ severity, code }) => severity === 'warning' && !contentWarnings.has(code))
+    ? below('excellent')
+    : 1;
 }

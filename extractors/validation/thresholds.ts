@@ -11,7 +11,6 @@ export const validationThresholds = {
   contentsLikeness: 0.6,
   /** Less assigned text than this share is pointed out: something was read but understood as nothing. */
   assignedShare: 0.6,
-  /** Grades: least share of text assigned and least mean confidence of the facts. */
-  excellent: { assigned: 0.9, confidence: 0.8 },
-  good: { assigned: 0.75, confidence: 0.6 },
+  /** Characters around a vote within which voting words announce or repeat it. */
+  voteReach: 150,
 } as const;

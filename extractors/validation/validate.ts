@@ -1,20 +1,21 @@
 // Facts → the record, checked: issues, coverage, grade. It reports, it does not repair.
 import { createHash } from 'node:crypto';
 import type { Issue } from '../../schemas/codes.ts';
-import { type Coverage, type MinutesRecord, schemaVersion } from '../../schemas/record.ts';
+import { type Coverage, type MinutesRecord, type QualitySignals, schemaVersion } from '../../schemas/record.ts';
 import { withClosures } from '../access/closures.ts';
-import { type CalibrationTable, committedTable, withConfidence } from '../confidence.ts';
+import { type CalibrationTable, committedTable } from '../confidence.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import type { Build, Minutes, Original } from '../making.ts';
 import { coverageOf } from './coverage.ts';
 import { evidenceIssues } from './evidence-checks.ts';
-import { gradeOf } from './grade.ts';
+import { withEstimates } from './grade.ts';
 import { issueOf } from './issues.ts';
 import { pageIssues } from './page-checks.ts';
 import { peopleIssues } from './people-checks.ts';
 import { personalNumberIssues } from './personal-numbers.ts';
 import { senseIssues } from './sense-checks.ts';
 import { validationThresholds as t } from './thresholds.ts';
+import { type Unexplained, unexplainedIssues, unexplainedWording } from './unexplained.ts';
 import { wordIssues } from './word-checks.ts';
 
 /** Puts the record together and says what a person should look at. Pure: same input, same record. */
@@ -26,6 +27,7 @@ export function validate(
 ): Minutes {
   const { layout, language } = facts.segmented;
   const coverage = coverageOf(facts);
+  const unexplained = unexplainedWording(facts);
   const issues = [
     ...pageIssues(layout, layout.info),
     ...wordIssues(layout),
@@ -33,6 +35,7 @@ export function validate(
     ...senseIssues(facts, coverage.characters > 0),
     ...peopleIssues(facts.items, facts.attendance),
     ...personalNumberIssues(facts.segmented),
+    ...unexplainedIssues(facts, unexplained),
     ...coverageIssues(facts, coverage),
   ];
   const record: MinutesRecord = {
@@ -43,7 +46,7 @@ export function validate(
     documentKind: facts.kind,
     approvalStatus: facts.approvalStatus,
     file: fileFacts(facts, original),
-    extraction: extractionFacts(facts, build, coverage, issues),
+    extraction: extractionFacts(facts, build, coverage, unexplained),
     meeting: facts.meeting,
     attendance: facts.attendance,
     attendanceChanges: facts.changes,
@@ -51,7 +54,7 @@ export function validate(
     attachments: facts.attachments,
     issues,
   };
-  return { record: withConfidence(withClosures(record, layout), table), text: layout.text };
+  return { record: withEstimates(withClosures(record, layout), table), text: layout.text };
 }
 
 function fileFacts(facts: MinutesFacts, original: Original): MinutesRecord['file'] {
@@ -76,7 +79,7 @@ function extractionFacts(
   facts: MinutesFacts,
   build: Build,
   coverage: Coverage,
-  issues: readonly Issue[],
+  unexplained: readonly Unexplained[],
 ): MinutesRecord['extraction'] {
   const { layout } = facts.segmented;
   return {
@@ -94,7 +97,25 @@ function extractionFacts(
       ocrConfidence,
     })),
     textSha256: createHash('sha256').update(layout.text).digest('hex'),
-    grade: gradeOf(facts, coverage, issues),
+    signals: signalsOf(facts, unexplained),
+    // `withEstimates` sets these two from the finished record.
+    quality: 0,
+    grade: 'poor',
+  };
+}
+
+function signalsOf(
+  { segmented: { outlineMargin }, profile }: MinutesFacts,
+  unexplained: readonly Unexplained[],
+): QualitySignals {
+  const rounded = (share: number): number => Number(share.toFixed(3));
+  const votes = unexplained.filter(({ kind }) => kind === 'vote').length;
+  return {
+    unexplainedDecisions: unexplained.length - votes,
+    unexplainedVotes: votes,
+    ...(outlineMargin !== undefined && { outlineMargin: rounded(outlineMargin) }),
+    ...(profile && { profileDisagreement: rounded(profile.disagreement) }),
+    ...(typeof profile?.score === 'number' && { profileScore: rounded(profile.score) }),
   };
 }
 

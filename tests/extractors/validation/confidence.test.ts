@@ -36,6 +36,7 @@ describe('calibrated confidence', () => {
       decisions: always(0.4),
       votes: always(0.5),
       attachments: always(0.6),
+      quality: always(0.7),
     });
     expect(record.meeting.confidence.date).toBe(0.1);
     expect(record.attendance[0]?.confidence).toBe(0.2);
@@ -64,9 +65,9 @@ describe('the features of a fact', () => {
   };
 
   it('say that a title begins like the rest of a sentence, and has no number', () => {
-    expect(first && featuresIn(record).of(first)).toMatchObject({ continues: 0, unnumbered: 0 });
+    expect(first && featuresIn(record).of(first)).toMatchObject({ capitalised: 1, numbered: 1 });
     const [item] = changed.items;
-    expect(item && featuresIn(changed).of(item)).toMatchObject({ continues: 1, unnumbered: 1 });
+    expect(item && featuresIn(changed).of(item)).toMatchObject({ capitalised: 0, numbered: 0 });
   });
 
   it('are none for a fact of another record', () => {

@@ -1,9 +1,10 @@
-// Facts with features, right or wrong → the weights of their log-odds: logistic regression, the same on every run.
+// Deterministic L2-regularised logistic regression.
 
 export interface Example {
   /** In the same order for every example. */
   readonly values: readonly number[];
-  readonly right: boolean;
+  /** A number is a share, 0..1. */
+  readonly right: boolean | number;
   /** How many facts it stands for. */
   readonly weight: number;
 }
@@ -13,8 +14,8 @@ export interface Fit {
   readonly weights: readonly number[];
 }
 
-/** Newton's method has settled long before. */
-const steps = 25;
+/** Newton's method converges within this many steps on standardised features. */
+const steps = 8;
 
 /**
  * `ridge` holds weights small, in facts: a feature must be spoken for by more than so many. Features are brought to one
@@ -40,7 +41,7 @@ function scaleOf(examples: readonly Example[], at: number): { mean: number; spre
   const total = examples.reduce((sum, { weight }) => sum + weight, 0) || 1;
   const mean = examples.reduce((sum, { values, weight }) => sum + weight * (values[at] ?? 0), 0) / total;
   const square = examples.reduce((sum, { values, weight }) => sum + weight * ((values[at] ?? 0) - mean) ** 2, 0);
-  return { mean, spread: Math.sqrt(square / total) || 1 };
+  return { mean, spread: square / total > Number.EPSILON ? Math.sqrt(square / total) : 1 };
 }
 
 function newtonStep(rows: readonly Example[], weights: readonly number[], ridge: number): number[] {

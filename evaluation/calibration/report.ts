@@ -1,0 +1,57 @@
+// Formats the accuracy of confidences, quality estimates and grades as Markdown tables. It names no document.
+import { factGroups } from '../../extractors/confidence.ts';
+import { grade } from '../../schemas/record.ts';
+import { compareRecord } from '../comparison.ts';
+import type { JudgedFact } from '../findings.ts';
+import { reliability } from '../reliability.ts';
+import { mean, overall } from '../tally.ts';
+import type { Sample } from './fit.ts';
+
+interface Result extends Sample {
+  readonly judged: readonly JudgedFact[];
+  readonly score: number;
+}
+
+/** An excellent record with a lower F1 was graded wrongly. */
+const acceptableScore = 0.7;
+
+const points = (share: number | null): string => (share === null ? '–' : (100 * share).toFixed(1));
+
+export function calibrationReport(samples: readonly Sample[]): string {
+  const results = samples.map((sample) => {
+    const { judged, tallies } = compareRecord(sample.gold, sample.record);
+    return { ...sample, judged, score: overall(tallies) ?? 0 };
+  });
+  const sets = [...Map.groupBy(results, ({ set }) => set)];
+  const table = (columns: readonly string[], cells: (own: readonly Result[]) => string[]): string =>
+    [['set', ...columns], ['---', ...columns.map(() => '---')], ...sets.map(([set, own]) => [set, ...cells(own)])]
+      .map((row) => `| ${row.join(' | ')} |`)
+      .join('\n');
+  return [
+    'Quality and true F1 in points. Under each grade: the number of records and their mean F1.',
+    table(
+      ['mean F1', 'mean quality', 'mean absolute error', ...grade.options, 'excellent with F1 under 70'],
+      qualityCells,
+    ),
+    'Expected calibration error of confidence in points, with the number of facts.',
+    table(factGroups, (own) =>
+      reliability(own.flatMap(({ judged }) => judged)).map(({ error, facts }) => `${points(error)} (${facts})`),
+    ),
+  ].join('\n\n');
+}
+
+function qualityCells(results: readonly Result[]): string[] {
+  const qualityOf = ({ record }: Result): number => record.extraction.quality ?? 0;
+  const scoresOf = (wanted: string): number[] =>
+    results.filter(({ record }) => record.extraction.grade === wanted).map(({ score }) => score);
+  const excellent = scoresOf('excellent');
+  return [
+    points(mean(results.map(({ score }) => score))),
+    points(mean(results.map(qualityOf))),
+    points(mean(results.map((result) => Math.abs(qualityOf(result) - result.score)))),
+    ...grade.options
+      .map(scoresOf)
+      .map((scores) => (scores.length === 0 ? '0' : `${scores.length} (${points(mean(scores))})`)),
+    `${excellent.filter((score) => score < acceptableScore).length} of ${excellent.length}`,
+  ];
+}
