@@ -40,6 +40,10 @@ export const attachment = z.strictObject({
   pages: z.int().positive().nullable().describe('number of pages, as printed'),
   url: z.string().nullable().describe('target of a link on the name'),
   embeddedFile: z.string().nullable().describe('name of the matching file embedded in the PDF'),
+  appended: z
+    .strictObject({ pageStart: z.int().positive(), pageEnd: z.int().positive() })
+    .optional()
+    .describe('the pages of this PDF that hold the attachment'),
   confidence,
   evidence: evidenceList,
 });

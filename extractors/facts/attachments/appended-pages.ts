@@ -1,23 +1,61 @@
-// Pages behind the minutes that open with the word for an attachment and its number → the papers appended there.
+// Finds the documents appended to the minutes, and links each to the attachment that names it.
 //
-//   Annex I                   ← label, and the name where an item speaks of the paper by it
+//   Annex I                   ← label, and the name if an item cites the document by it
 //   BUDGET FOR 2005           ← name
-import { isAppendixLabel, opensPage } from '../../segment/document/appendices.ts';
+import type { Attachment } from '../../../schemas/record.ts';
+import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
+import { type Block, firstLine } from '../../layout/model.ts';
+import { similarity } from '../../segment/document/agenda-entries.ts';
+import { isAppendixLabel, opensAppendix } from '../../segment/document/appendices.ts';
 import type { Segmented } from '../../segment/model.ts';
+import { fold } from '../../text/folding.ts';
+import type { Span } from '../../text/span.ts';
 import { attachmentEntry } from './attachment-entry.ts';
-import type { AttachmentList } from './attachment-lists.ts';
 import { ownerOf } from './numbered-papers.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
 
-/** Given the document, returns the papers appended to it, one list each; a label without a title below it is the name. */
-export function appendedPapers(segmented: Segmented): AttachmentList[] {
+export interface Appendix {
+  readonly number: string | null;
+  /** The label with the title; only the label if an item cites that. */
+  readonly entry: Span;
+  /** The label with the title, folded. */
+  readonly title: string;
+  readonly pages: NonNullable<Attachment['appended']>;
+}
+
+/** Each appendix runs to the next one or to the end. A label repeated on the following pages continues it. */
+export function appendicesOf(segmented: Segmented): Appendix[] {
   const { layout, folded, lexicon, tail } = segmented;
-  return layout.blocks.flatMap((block, at) => {
-    if (block.start < tail.start || !opensPage(layout, at) || !isAppendixLabel(folded, lexicon, block)) return [];
-    const title = layout.blocks[at + 1];
-    const isCalled = ownerOf(segmented, attachmentEntry(segmented, block)?.number ?? null) !== undefined;
-    const end = !isCalled && title && title.end - title.start <= t.entryChars ? title.end : block.end;
-    const nothing = { start: block.start, end: block.start };
-    return [{ label: nothing, entries: [{ start: block.start, end }] }];
+  const textOf = (block?: Block) => block && folded.slice(block.start, block.end);
+  const labels = layout.blocks
+    .filter((block, at) => block.start >= tail.start && opensAppendix(segmented, at))
+    .filter((block, i, all) => textOf(block) !== textOf(all[i - 1]));
+  return labels.map((block, i) => {
+    const [below, next] = [layout.blocks[layout.blocks.indexOf(block) + 1], labels[i + 1]];
+    const number = attachmentEntry(segmented, block)?.number ?? null;
+    const hasTitleBelow =
+      below && below !== next && below.end - below.start <= t.entryChars && isAppendixLabel(folded, lexicon, block);
+    const end = hasTitleBelow ? below.end : block.end;
+    const pageStart = firstLine(block).page;
+    const pageEnd = next ? firstLine(next).page - 1 : layout.pages.length;
+    return {
+      number,
+      entry: { start: block.start, end: ownerOf(segmented, number) ? block.end : end },
+      title: folded.slice(block.start, end),
+      pages: { pageStart: pdfPageOf(layout, pageStart), pageEnd: pdfPageOf(layout, pageEnd) },
+    };
   });
+}
+
+/** The listed attachment that an appendix prints: the one with its title, or the only one with its number. */
+export function attachmentFor({ number, title }: Appendix, attachments: readonly Attachment[]): Attachment | undefined {
+  const named = attachments.filter(
+    ({ name }) => similarity(fold(name).replace(/\.\w{3,4}$/u, ''), title) >= t.sameName,
+  );
+  const numbered = attachments.filter((attachment) => number !== null && attachment.number === number);
+  return (
+    named.find((one) => numbered.includes(one)) ??
+    named.find((one) => one.number === null) ??
+    (numbered.length === 1 ? numbered[0] : undefined)
+  );
 }

@@ -122,7 +122,10 @@ function leadingReference(segmented: Segmented, start: number, end: number, numb
 
 function accessWord({ folded, layout, lexicon }: Segmented, from: number, end: number): Found<boolean> | null {
   const start = skipBlanks(layout.text, from, end);
-  const text = folded.slice(start, Math.min(end, start + 24));
+  // Some templates print no space after the word: `ÅbenForslag`.
+  const joint = layout.text.slice(start, start + 12).search(/(?<=^\p{L}{3,9}\p{Ll})\p{Lu}\p{Ll}/u);
+  const isJoined = joint > 0 && /\d\s?$/u.test(layout.text.slice(Math.max(0, start - 2), start));
+  const text = folded.slice(start, Math.min(end, start + (isJoined ? joint : 24)));
   const match = findPhrases(attachmentBooks(lexicon).access, text)
     .filter((found) => found.start === 0)
     .sort((a, b) => b.end - a.end)[0];

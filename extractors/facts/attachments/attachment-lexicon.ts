@@ -46,7 +46,7 @@ export const attachmentBooks = perLexicon(({ language }): AttachmentBooks => {
       ['pointer', words.pointers],
       ['behind', words.attachedBefore],
       ['before', words.attached],
-      ['mention', words.mentions],
+      ['mention', words.mentions.map((phrase) => phrase.replace(/ #$/u, ' (#|a|b|c|d|e|f)'))],
     ]),
     bracketed: book('before', words.bracketed),
     negations: book('not', words.negations),

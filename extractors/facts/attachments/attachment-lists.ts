@@ -9,9 +9,10 @@
 import type { Block, Layout, Line } from '../../layout/model.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../segment/model.ts';
 import { startsWithPhrase } from '../../text/phrase.ts';
-import { linesIn, type Span, trimmed } from '../../text/span.ts';
+import { linesIn, type Span } from '../../text/span.ts';
 import { attachmentEntry, fileNameOf, isSizedFile } from './attachment-entry.ts';
 import { attachmentBooks } from './attachment-lexicon.ts';
+import { partsOf } from './inline-entries.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
 
 export interface AttachmentList {
@@ -92,6 +93,13 @@ function listOf(segmented: Segmented, label: Span, region: Span): AttachmentList
   for (const row of rows) {
     if (entries.length >= t.entries || isText(segmented, row) || standsOut(segmented, lead, row)) break;
     const before = entries.at(-1);
+    if (
+      before &&
+      lineAt(segmented, row)?.bold &&
+      !lineAt(segmented, before)?.bold &&
+      !attachmentEntry(segmented, row)?.marked
+    )
+      break;
     const wraps = before && (goesOn(segmented, before, row) || isRestOfEnclosure(segmented, label, row));
     if (before && wraps) entries[entries.length - 1] = { start: before.start, end: row.end };
     else if (before && isBelowLabel(segmented, label, rows[0], row)) break;
@@ -104,68 +112,6 @@ function listOf(segmented: Segmented, label: Span, region: Span): AttachmentList
 function isRestOfEnclosure({ folded, layout, lexicon }: Segmented, label: Span, row: Span): boolean {
   if (label.start < label.end || isSizedFile(layout.text.slice(row.start, row.end))) return false;
   return startsWithPhrase(attachmentBooks(lexicon).nouns, folded.slice(row.start, row.end)) === null;
-}
-
-/**
- * `Bilag: Notat; Kort`, also with a blank cell between: several entries on the label's own line, parted by semicolons.
- * `Motion om en bro; A. Ek` is one: the second part tells who wrote it.
- */
-function partsOf(segmented: Segmented, label: Span, entry: Span): Span[] {
-  const { text } = segmented.layout;
-  const inLine = !text.slice(label.end, entry.start).includes('\n');
-  if (!inLine) return [entry];
-  const parts: Span[] = [];
-  let { start } = entry;
-  for (const sign of text
-    .slice(entry.start, entry.end)
-    .matchAll(/;\s(?!(?:\p{Lu}\.\s?){1,3}\p{Lu}\p{Ll}{1,30}(?:$|;))/gu)) {
-    parts.push(trimmed(text, { start, end: entry.start + sign.index }));
-    start = entry.start + sign.index + 1;
-  }
-  const printed = [...parts, trimmed(text, { start, end: entry.end })].flatMap((part) => enumerated(text, part));
-  const fewest = isPlural(segmented, label) ? 2 : t.fewestByCommas;
-  return printed.length === 1 ? printed.flatMap((part) => partedByCommas(text, part, fewest)) : printed;
-}
-
-/** `Beilagen`, `Attachments`: longer than a word for one of the same stem; `Bilag` stands for one and for several. */
-function isPlural({ folded, lexicon }: Segmented, label: Span): boolean {
-  const word = folded.slice(label.start, label.end);
-  return lexicon.language.attachments.nouns.some(
-    (noun) => noun.length > t.stemChars && noun.length < word.length && word.startsWith(noun.slice(0, t.stemChars)),
-  );
-}
-
-/** `Application of 11 March, Survey, Photos`: commas part entries where each begins with a capital and none is a sentence. */
-function partedByCommas(text: string, whole: Span, fewest: number): Span[] {
-  const printed = text.slice(whole.start, whole.end);
-  const starts = [
-    0,
-    ...Array.from(printed.matchAll(/,\s{1,3}(?![^()]{0,80}\))/gu), ({ index, 0: sign }) => index + sign.length),
-  ];
-  const parts = starts.map((start, i) => {
-    const next = starts[i + 1];
-    const end = next === undefined ? printed.length : printed.lastIndexOf(',', next - 1);
-    return trimmed(text, { start: whole.start + start, end: whole.start + end });
-  });
-  const isEach = parts.every(({ start, end }) =>
-    /^["”«]?\p{Lu}(?:[^.]|(?<=\d)\.){2,80}$/u.test(text.slice(start, end)),
-  );
-  return parts.length >= fewest && isEach ? parts : [whole];
-}
-
-/** `1. Voters 2. Accounts 3. Report`, and `Accounts, Budget and Report` where each part begins with a capital. */
-function enumerated(text: string, part: Span): Span[] {
-  const printed = text.slice(part.start, part.end);
-  const numbers = Array.from(printed.matchAll(/(?:^|(?<=\s))(\d{1,2})[.)]\s(?=[\p{Lu}\d"”])/gu));
-  const counts =
-    numbers.length > 1 && numbers[0]?.index === 0 && numbers.every((match, i) => Number(match[1]) === i + 1);
-  if (!counts) return [part];
-  return numbers.map((match, i) =>
-    trimmed(text, {
-      start: part.start + match.index,
-      end: part.start + (numbers[i + 1]?.index ?? printed.length),
-    }),
-  );
 }
 
 /** Blocks, or whole rows of a table. */

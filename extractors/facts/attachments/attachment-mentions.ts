@@ -20,7 +20,7 @@ export interface Mention {
 }
 
 /** Given an item without a list, returns the papers its own text calls attached, in printed order. */
-export function mentionsIn(segmented: Segmented, item: ItemSegment): Mention[] {
+export function mentionsIn(segmented: Segmented, item: Pick<ItemSegment, 'title' | 'body'>): Mention[] {
   const { layout, folded, lexicon } = segmented;
   const books = attachmentBooks(lexicon);
   const region = regionOf(item);
@@ -40,7 +40,7 @@ export function mentionsIn(segmented: Segmented, item: ItemSegment): Mention[] {
 }
 
 /** Title and text; a title read from the agenda at the head of the minutes has other items between. */
-function regionOf({ title, body }: ItemSegment): Span {
+function regionOf({ title, body }: Pick<ItemSegment, 'title' | 'body'>): Span {
   const isApart = body.start - title.end > t.entryChars;
   return { start: isApart ? body.start : title.start, end: Math.max(title.end, body.end) };
 }

@@ -3,7 +3,7 @@ import type { Attachment } from '../../../schemas/record.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { startsWithPhrase } from '../../text/phrase.ts';
 import { evidenceOf, linesIn, type Span, sliceOf } from '../../text/span.ts';
-import { appendedPapers } from './appended-pages.ts';
+import { appendicesOf, attachmentFor } from './appended-pages.ts';
 import { type AttachmentEntry, attachmentEntry, fileNameOf } from './attachment-entry.ts';
 import { attachmentBooks } from './attachment-lexicon.ts';
 import { type AttachmentList, listsOfItem, listsWithin } from './attachment-lists.ts';
@@ -24,14 +24,34 @@ export function attachmentsOf(segmented: Segmented, embedded: readonly string[] 
   const own = new Map(facts.filter(({ found }) => found.length > 0).map(({ item, found }) => [item.id, found]));
   const overview = listed(segmented, listsWithin(segmented, segmented.head).map(unlabelled), 'a', embedded);
   const items = givenByNumber(segmented, own, overview);
-  const appended = appendedPapers(segmented);
-  const from = appended[0]?.label.start ?? segmented.tail.end;
-  const labelled = listsWithin(segmented, segmented.tail).filter(({ label }) => label.start < from);
-  const others = appended.length > 0 ? appended : enclosuresOfTail(segmented);
-  const tail = labelled.length > 0 ? labelled : others;
-  const known = new Set([...titlesOf(segmented), ...[...items.values()].flat().map(({ name }) => name.toLowerCase())]);
-  const listedLast = withoutKnown(listed(segmented, tail, 'a', embedded), known);
-  return givenToItems(segmented, items, listedLast);
+  const appendices = appendicesOf(segmented);
+  const minutesTail = { start: segmented.tail.start, end: appendices[0]?.entry.start ?? segmented.tail.end };
+  const labelled = listsWithin(segmented, minutesTail);
+  const tail = labelled.length > 0 ? labelled : enclosuresOfTail({ ...segmented, tail: minutesTail });
+  const ofItems = [...items.values()].flat();
+  const known = new Set([...titlesOf(segmented), ...ofItems.map(({ name }) => name.toLowerCase())]);
+  const document = withoutKnown(listed(segmented, tail, 'a', embedded), known);
+  const unlinked = [...ofItems, ...document].filter(({ evidence }) => evidence[0]?.rule !== 'attachment-pointer');
+  for (const appendix of appendices) {
+    const owner = attachmentFor(
+      appendix,
+      unlinked.filter(({ appended }) => !appended),
+    );
+    const list = unlabelled({ label: appendix.entry, entries: [appendix.entry] });
+    if (owner) owner.appended = appendix.pages;
+    else
+      document.push(...listed(segmented, [list], 'a', embedded).map((own) => ({ ...own, appended: appendix.pages })));
+  }
+  const cited =
+    document.length + overview.length > 0 ? [] : mentioned(segmented, citedInHead(segmented), 'a', embedded);
+  return givenToItems(segmented, items, withoutKnown([...document, ...withoutKnown(cited, known)], new Set()));
+}
+
+/** `Present: see appendix A`: cited by number above the items, outside the agenda. */
+function citedInHead(segmented: Segmented): Mention[] {
+  const { head, announced } = segmented;
+  const body = { start: head.start, end: Math.min(head.end, ...announced.map(({ start }) => start)) };
+  return mentionsIn(segmented, { title: body, body }).filter(({ vague }) => vague);
 }
 
 /** An overview names each paper with its number: the word and number are no part of the name. */
@@ -64,7 +84,10 @@ function listed(
   embedded: readonly string[],
 ): Attachment[] {
   const entries = lists.flatMap(({ label, entries: printed }) => {
-    const found = printed.flatMap((entry) => withSpan(segmented, entry));
+    const found = withLeadingReferences(
+      segmented,
+      printed.flatMap((entry) => withSpan(segmented, entry)),
+    );
     return label.start === label.end ? found.map((each) => unnumbered(segmented, each)) : found;
   });
   const printed = ({ entry: { name, number, reference } }: Listed) =>
@@ -94,6 +117,23 @@ function unnumbered({ layout, folded, lexicon }: Segmented, listed: Listed): Lis
   if (!noun || !number) return listed;
   const start = name.start + noun.end + number.length;
   return { ...listed, entry: { ...listed.entry, name: { start, end: name.end } } };
+}
+
+/** `612-3 Map`, `1108-17 Replies`: if every entry opens with a different number of this form, it is the document's. */
+function withLeadingReferences({ layout }: Segmented, entries: readonly Listed[]): readonly Listed[] {
+  const numbers = entries.map(({ entry }) =>
+    entry.reference
+      ? undefined
+      : /^(?!(?:19|20)\d\d\D)\d{2,8}[/-]\d{1,6}(?= \p{Lu})/u.exec(sliceOf(layout.text, entry.name))?.[0],
+  );
+  if (numbers.includes(undefined) || new Set(numbers).size < 2) return entries;
+  return entries.map(({ entry, span }, i) => {
+    const reference = { start: entry.name.start, end: entry.name.start + (numbers[i]?.length ?? 0) };
+    return {
+      span,
+      entry: { ...entry, reference, name: { start: reference.end + 1, end: entry.name.end }, marked: true },
+    };
+  });
 }
 
 function withSpan(segmented: Segmented, span: Span): Listed[] {

@@ -15,6 +15,8 @@ export const attachmentThresholds = {
   fewestByCommas: 3,
   /** Letters that a word for attachments shares with the word for one: "annexes" and "annex", "bilagor" and "bilaga". */
   stemChars: 4,
+  /** Share of the words of the shorter name that an appendix and its list entry have in common. */
+  sameName: 0.75,
   /** Entries of one list at most. */
   entries: 400,
   /** Words from which on a line that ends in a full stop is a sentence and no entry. */

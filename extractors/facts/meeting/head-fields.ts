@@ -96,7 +96,8 @@ function fieldOf(segmented: Segmented, label: FoundLabel, next: FoundLabel | und
   const blockEnd = Math.min(label.block.end, next?.span.start ?? Infinity, label.span.end + t.valueChars);
   const own = trimmed(text, { start: label.span.end, end: Math.max(label.span.end, blockEnd) });
   const value = own.start < own.end ? own : (belowInCell(segmented, label) ?? nextCell(segmented, label, next));
-  return { label: label.label, labelSpan: label.span, value };
+  const colon = /^:\s{0,3}/u.exec(text.slice(value.start, value.end))?.[0].length ?? 0;
+  return { label: label.label, labelSpan: label.span, value: { start: value.start + colon, end: value.end } };
 }
 
 /** `Møtedato:` with `Tirsdag 7. mars` on the next line of the same cell. */

@@ -5,6 +5,7 @@ import { type Span, sliceOf } from '../../text/span.ts';
 import { type Claim, together, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { type HeadZone, type ZoneLine, zoneLinesOf } from './head-zone.ts';
+import { letterheadNames } from './letterhead.ts';
 import { meetingBooks } from './meeting-lexicon.ts';
 import { latestMeetingLine } from './meeting-lines.ts';
 import { type NameReading, namesInChunk } from './name-readings.ts';
@@ -45,7 +46,13 @@ export function meetingNamesOf(
     ...labelClaims(segmented, labelled, 'organization'),
     ...narrowest(segmented.lexicon, claimsOf(segmented, readings, 'organization')),
   ];
-  const names = settled(body, organization);
+  const places = fields.filter(({ label }) => label === 'place').map(({ value }) => value);
+  const isVenue = ({ spans: [name] }: Claim<string>) =>
+    places.some(({ start, end }) => name && name.start >= start && name.end <= end);
+  const ranked = organization.map((claim) =>
+    isVenue(claim) ? { ...claim, strength: claim.strength * t.venue } : claim,
+  );
+  const names = settled(body, ranked.length > 0 ? ranked : letterheadNames(segmented, zone));
   return {
     body: inNominative(names.body, segmented),
     organization: withOwnName(inNominative(names.organization, segmented), segmented),

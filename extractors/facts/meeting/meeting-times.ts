@@ -9,6 +9,7 @@ import { findPhrases, hasPhrase } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import { spelledTimes } from '../../text/spelled-times.ts';
 import { findTimes, parseTime } from '../../text/times.ts';
+import { voteBooks } from '../votes/books.ts';
 import { type Claim, together, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { HeadZone } from './head-zone.ts';
@@ -181,7 +182,7 @@ function titleTimes(segmented: Segmented, zone: HeadZone): Claim<string>[] {
   });
 }
 
-/** `… held on Monday at 7.30 pm in the hall`: the first time behind the verb. */
+/** `… held on Monday at 7.30 pm in the hall`: the first time after the verb, else before it. */
 function heldTimes(segmented: Segmented, passages: readonly Passage[]): Claim<string>[] {
   const books = meetingBooks(segmented.lexicon);
   return passages.flatMap(({ lead, span }) => {
@@ -193,7 +194,9 @@ function heldTimes(segmented: Segmented, passages: readonly Passage[]): Claim<st
       [books.next, books.previous, books.pauses, books.closed].some((book) => hasPhrase(book, text.slice(held.start)))
     )
       return [];
-    const times = clockTimesIn(segmented, { start: span.start + held.end, end: span.start + text.length });
+    const after = clockTimesIn(segmented, { start: span.start + held.end, end: span.start + text.length });
+    const times =
+      after.length > 0 ? after : clockTimesIn(segmented, { start: span.start, end: span.start + held.start });
     return times.slice(0, 1).map((time) => claimOf(time, t.strength.sentence * t.below, 'time-held'));
   });
 }
@@ -207,6 +210,7 @@ function openings(segmented: Segmented, passages: readonly Passage[]): Claim<str
     const { keys } = passage;
     const [phrase] = findPhrases(books.opened, keys.folded, keys);
     if (!phrase || [books.pauses, books.next].some((book) => hasPhrase(book, keys.folded, keys))) return [];
+    if (findPhrases(books.closed, keys.folded, keys).some(({ start }) => start < phrase.start)) return [];
     const time = timeNear(segmented, passage, passage.span.start + phrase.start, 'first');
     const announces = headDatesIn(segmented, passage.span, false).length > 0;
     return time ? [{ ...claimOf(time, t.strength.label + 0.05, 'time-opened'), announces }] : [];
@@ -233,7 +237,8 @@ function closings(segmented: Segmented, passages: readonly Passage[]): Claim<str
     const text = keys.folded;
     const phrase = findPhrases(books.closed, text, keys).at(-1);
     if (!phrase || hasPhrase(books.pauses, text, keys)) return [];
-    const time = timeNear(segmented, passage, passage.span.start + phrase.end, 'last');
+    const time =
+      timeNear(segmented, passage, passage.span.start + phrase.end, 'last') ?? timeOfVote(segmented, passage);
     // `adjourned at 9:10 p.m. The next meeting is …`: only words before the time claim it for another meeting.
     const before = time ? text.slice(phrase.end, Math.max(phrase.end, time.span.start - passage.span.start)) : '';
     const isOther = hasPhrase(books.next, before || text.slice(phrase.end));
@@ -258,6 +263,13 @@ function timeNear(
   if (!after || span.end - span.start > 45) return null;
   const next = clockTimesIn(segmented, { start: after.start, end: Math.min(after.end, after.start + 60) })[0];
   return next && next.span.start - after.start <= 12 ? next : null;
+}
+
+/** `… moved to adjourn. The motion carried at 7:48 PM.` */
+function timeOfVote(segmented: Segmented, { after }: Passage): ClockTime | null {
+  const [time] = after ? clockTimesIn(segmented, after) : [];
+  const result = after && time && segmented.folded.slice(after.start, time.span.start);
+  return result && hasPhrase(voteBooks(segmented.lexicon).results, result) ? time : null;
 }
 
 function claimOf(time: ClockTime, strength: number, rule: string): Claim<string> {

@@ -57,19 +57,39 @@ function byRole(nouns: readonly NameNoun[]): NameNoun[] {
 
 function readNoun(books: MeetingBooks, chunk: NameChunk, noun: NameNoun, taken: readonly Range[]): Name[] {
   if (noun.role === 'opens') return opened(books, chunk, noun, taken);
-  if (noun.role === 'closes') return closedName(books, chunk, noun, taken);
+  // `Sejlklub Nordhavn`: a noun that usually ends a name may also open it.
+  const first = chunk.tokens[noun.from];
+  const leads = noun.from === 0 && chunk.nouns.length === 1 && noun.compound && first?.capital;
+  if (noun.role === 'closes') return (leads ? opened : closedName)(books, chunk, noun, taken);
   if (noun.role === 'both') return selfStanding(books, chunk, noun, taken);
   return bodyName(books, chunk, noun, taken);
 }
 
 /** `Beboerforeningen X`, `City of X`: the words behind, up to the next noun's own words. */
 function opened(books: MeetingBooks, chunk: NameChunk, noun: NameNoun, taken: readonly Range[]): Name[] {
-  const next = chunk.nouns.find((other) => other.from > noun.to && other.role !== 'closes');
+  const next = chunk.nouns.find(
+    (other) => other.from > noun.to + Number(other.role === 'opens') && other.role !== 'closes',
+  );
   const limit = next ? topicStart(books, chunk, next, noun.to + 1) - 1 : chunk.tokens.length - 1;
   const to = forwards(chunk, noun.to, limit, taken);
   if (to > noun.to)
-    return [{ what: 'organization', range: { from: noun.from, to: withForm(books, chunk, to) }, certainty: 1 }];
+    return [
+      {
+        what: 'organization',
+        range: { from: noun.from, to: withForm(books, chunk, withPlace(chunk, to, limit, taken)) },
+        certainty: 1,
+      },
+    ];
   return closedName(books, chunk, noun, taken);
+}
+
+/** `Universidad Autónoma de Madrid`: in the Romance languages a name continues with `de` and a place. */
+function withPlace(chunk: NameChunk, to: number, limit: number, taken: readonly Range[]): number {
+  const [link, place] = [chunk.tokens[to + 1], chunk.tokens[to + 2]];
+  if (link?.folded !== 'de' || !/^\p{Lu}/u.test(place?.text ?? '')) return to;
+  const number = chunk.tokens.findIndex(({ text }, i) => i > to && /^\d/u.test(text));
+  const end = forwards(chunk, to + 1, number < 0 ? limit : Math.min(limit, number - 1), taken);
+  return end > to + 1 ? end : to;
 }
 
 /** `X Kommune`, `X Association, Inc.`: the words before, back to the next link or name. */

@@ -19,7 +19,7 @@ export interface NameToken {
   readonly text: string;
   readonly folded: string;
   readonly kind: TokenKind;
-  /** Begins with a capital or a figure. */
+  /** Begins with a capital or a digit, or like `eSport`. */
   readonly capital: boolean;
   /** A full stop behind it ended a sentence. */
   readonly closes: boolean;
@@ -97,7 +97,7 @@ function tokensOf({ layout, lexicon }: Segmented, line: ZoneLine): NameToken[] {
       text: word,
       folded,
       kind,
-      capital: /^[\p{Lu}\p{N}]/u.test(word),
+      capital: /^(?:\p{N}|(?:\p{Ll}{1,3}-?)?\p{Lu})/u.test(word),
       closes: word.length < match[0].length,
       line,
     };

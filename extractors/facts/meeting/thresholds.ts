@@ -67,6 +67,11 @@ export const meetingThresholds = {
     leftover: 0.45,
     inferredYear: 0.35,
   },
+  /** Factor on an organisation named in the place field: it may only be the host. */
+  venue: 0.4,
+  /** A letterhead is among the first lines, and has at most so many words. */
+  letterheadLines: 3,
+  letterheadWords: 5,
   /** Factor on a sentence that stands below the head: it may tell of other meetings. */
   below: 0.6,
   /** Factor on a date that a word such as "approved" claims for itself. */

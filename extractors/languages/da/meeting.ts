@@ -57,7 +57,7 @@ export const meeting = {
   ],
   labels: [
     ['date', ['dato', 'mødedato', 'dato for møde[t]', 'dato og tid[spunkt]', 'dato/tid', 'mødedag']],
-    ['time', ['mødetidspunkt', 'mødetid', 'tidspunkt', 'tid', 'klokkeslæt']],
+    ['time', ['start (/|og) slut', 'start/slut', 'mødetidspunkt', 'mødetid', 'tidspunkt', 'tid', 'klokkeslæt']],
     [
       'start',
       [
@@ -317,6 +317,7 @@ export const meeting = {
     'begyndelsestidspunkt',
   ],
   closed: [
+    'og (sluttede|afsluttedes|blev hævet) kl.',
     '(hævedes|sluttede|afsluttedes) (*mødet|*forsamlingen)',
     '(mødet|*forsamlingen) blev (herefter|derefter|dermed) (hævet|afsluttet)',
     'takkede for god ro og orden',

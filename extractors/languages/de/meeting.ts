@@ -109,7 +109,20 @@ export const meeting = {
         'tag und zeit',
       ],
     ],
-    ['time', ['zeit', 'uhrzeit', 'sitzungszeit', 'dauer', 'sitzungsdauer', 'uhr', 'zeitraum']],
+    [
+      'time',
+      [
+        'beginn (/|und) ende',
+        'beginn/ende',
+        'zeit',
+        'uhrzeit',
+        'sitzungszeit',
+        'dauer',
+        'sitzungsdauer',
+        'uhr',
+        'zeitraum',
+      ],
+    ],
     [
       'start',
       [

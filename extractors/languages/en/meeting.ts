@@ -119,7 +119,7 @@ export const meeting = {
         'date held',
       ],
     ],
-    ['time', ['time', 'meeting time', 'time of meeting', 'times']],
+    ['time', ['start (/|and) end', 'start/end', 'time', 'meeting time', 'time of meeting', 'times']],
     [
       'start',
       [
@@ -395,6 +395,7 @@ export const meeting = {
     '(council|board|committee|commission) (convened|assembled)',
   ],
   closed: [
+    'meeting was terminated',
     'to (close|end) the meeting at',
     'adjourn*',
     'meeting (closed|ended|concluded|finished|terminated|closes|ends|was closed|was concluded|was ended|was declared closed)',
@@ -638,6 +639,7 @@ export const meeting = {
     [
       'opens',
       [
+        '(strata|condominium|units) plan',
         '(city|town|township|county|village|borough|state|province|municipality|district|university|diocese|parish|commune|port|regional municipality) of',
         'friends of',
         'association of',
@@ -652,6 +654,7 @@ export const meeting = {
     [
       'closes',
       [
+        '(community|residents|neighborhood|neighbourhood|user|users) group',
         'township',
         'county',
         'association',

@@ -66,7 +66,19 @@ export const meeting = {
         'celebrada el',
       ],
     ],
-    ['time', ['hora', 'horario', 'hora de la reunión', 'hora de celebración', 'horario de la sesión', 'duración']],
+    [
+      'time',
+      [
+        'inicio (/|y) fin',
+        'inicio/fin',
+        'hora',
+        'horario',
+        'hora de la reunión',
+        'hora de celebración',
+        'horario de la sesión',
+        'duración',
+      ],
+    ],
     [
       'start',
       [

@@ -53,7 +53,20 @@ export const meeting = {
   ],
   labels: [
     ['date', ['päivämäärä', 'pvm', 'kokouspäivä', 'kokouspäivämäärä', 'kokouksen päivämäärä', 'aika ja päivämäärä']],
-    ['time', ['aika', 'kokousaika', 'kokouksen aika', 'ajankohta', 'kellonaika', 'klo', 'kello']],
+    [
+      'time',
+      [
+        'alkoi (/|ja) päättyi',
+        'alkoi/päättyi',
+        'aika',
+        'kokousaika',
+        'kokouksen aika',
+        'ajankohta',
+        'kellonaika',
+        'klo',
+        'kello',
+      ],
+    ],
     ['start', ['alkamisaika', 'kokous alkoi', 'kokous alkaa', 'alkoi', 'aloitus', 'alkaa', 'kokous avattiin']],
     [
       'end',

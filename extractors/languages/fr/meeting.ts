@@ -105,7 +105,7 @@ export const meeting = {
         'le',
       ],
     ],
-    ['time', ['heure', 'heures', 'horaire', 'horaires', 'heure de la séance', 'à']],
+    ['time', ['début (/|et) fin', 'début/fin', 'heure', 'heures', 'horaire', 'horaires', 'heure de la séance', 'à']],
     [
       'start',
       [

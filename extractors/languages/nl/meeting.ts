@@ -94,6 +94,7 @@ export const meeting = {
     [
       'date',
       [
+        'vergaderdatum en (tijd|-tijd)',
         'datum',
         'vergaderdatum',
         'datum vergadering',
@@ -106,7 +107,7 @@ export const meeting = {
         'd.d.',
       ],
     ],
-    ['time', ['tijd', 'tijdstip', 'tijden', 'vergadertijd', 'tijdsduur']],
+    ['time', ['aanvang (/|en) einde', 'aanvang/einde', 'tijd', 'tijdstip', 'tijden', 'vergadertijd', 'tijdsduur']],
     [
       'start',
       [
@@ -543,6 +544,7 @@ export const meeting = {
     [
       'body',
       [
+        '(technisch|bestuurlijk|ambtelijk|strategisch|regionaal) overleg',
         '*commissie',
         'commissie',
         '*comité',

@@ -105,7 +105,20 @@ export const meeting = {
         'når',
       ],
     ],
-    ['time', ['tid', 'tidspunkt', 'tidsrom', 'møtetid', 'klokkeslett', 'klokkeslett for møtet', 'møtetidspunkt']],
+    [
+      'time',
+      [
+        'start (/|og) slutt',
+        'start/slutt',
+        'tid',
+        'tidspunkt',
+        'tidsrom',
+        'møtetid',
+        'klokkeslett',
+        'klokkeslett for møtet',
+        'møtetidspunkt',
+      ],
+    ],
     [
       'start',
       [
@@ -463,6 +476,7 @@ export const meeting = {
     'møtet (tok til|begynte|byrja|vart opna|blei opna)',
   ],
   closed: [
+    'og (sluttet|ble hevet|ble avsluttet) kl.',
     '(ble|blei|vart) (møtet|*møtet|*forsamlingen) (hevet|heva|avsluttet|avslutta)',
     'takket for god ro og orden',
     '(møtet|*møtet|*forsamlingen|møte|genfors) (ble|blei|vart|er|var|blir) (hevet|heva|avsluttet|avslutta|slutt|sluttet|lukket)',

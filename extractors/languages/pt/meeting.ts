@@ -66,7 +66,7 @@ export const meeting = {
       'date',
       ['data', 'data da (reunião|sessão)', 'data e hora', 'dia', 'data/hora', 'reunião de', 'data de realização'],
     ],
-    ['time', ['hora', 'horário', 'horas', 'hora da reunião']],
+    ['time', ['início (/|e) fim', 'início/fim', 'hora', 'horário', 'horas', 'hora da reunião']],
     [
       'start',
       [

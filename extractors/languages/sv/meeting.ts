@@ -94,7 +94,18 @@ export const meeting = {
     ],
     [
       'time',
-      ['tid', 'tidpunkt', 'sammanträdestid', 'mötestid', 'sammanträdestd', 'klockslag', 'klockan', 'tid för *mötet'],
+      [
+        'start (/|och) slut',
+        'start/slut',
+        'tid',
+        'tidpunkt',
+        'sammanträdestid',
+        'mötestid',
+        'sammanträdestd',
+        'klockslag',
+        'klockan',
+        'tid för *mötet',
+      ],
     ],
     [
       'start',
@@ -441,6 +452,7 @@ export const meeting = {
     '(mötet|*mötet|sammanträdet) (öppnades|inleddes|startade|startar)',
   ],
   closed: [
+    'och avslutades kl.',
     '(avslutades|upplöstes) (mötet|*mötet|sammanträdet|*stämman)',
     '(förklarades|förklaras) (mötet|*mötet|sammanträdet|*stämman) [för] avsluta*',
     '(mötet|*mötet|sammanträdet|stämman|*stämman) (avslutades|avslutas|avslutad|avslutat|slutade|slutar|förklaras avsluta*|förklarades avsluta*|avslutats)',

@@ -6,6 +6,7 @@ import type { Heading } from '../headings/heading.ts';
 import type { SourceText } from '../model.ts';
 import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';
+import { segmentThresholds as t } from '../thresholds.ts';
 import { isAppendixTitle } from './appendices.ts';
 
 const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.closings]]));
@@ -16,10 +17,12 @@ export function tailStart(
   folded: string,
   lexicon: Lexicon,
   lastHeading: number,
-  appended: number,
+  appended: number = Infinity,
 ): number {
   const from = Math.max(lastHeading + 1, 0);
   let over = false;
+  const itemSize = Math.max(...layout.blocks.slice(lastHeading, lastHeading + 2).map((block) => firstLine(block).size));
+  const outranksItems = (block: Block) => lastHeading > 0 && firstLine(block).size > (1 + t.scannedSize) * itemSize;
   // "Chairman Ek moved to …" and a ruled line look like signatures, but the last item goes on.
   const decidesFrom = (first: Block) =>
     layout.blocks
@@ -33,7 +36,8 @@ export function tailStart(
   for (const block of layout.blocks.slice(from)) {
     const signs = isSignatureLine(layout, block) || closes(folded, lexicon, block);
     if (signs && (over || !decidesFrom(block))) return block.start;
-    if (over && sectionLabel(layout, folded, lexicon, block)?.role === 'attachments') return block.start;
+    if ((over || outranksItems(block)) && sectionLabel(layout, folded, lexicon, block)?.role === 'attachments')
+      return block.start;
     if (isAppendixTitle(folded, lexicon, block) && hasPhrase(endings(lexicon), folded.slice(0, block.start)))
       return block.start;
     over ||= hasPhrase(endings(lexicon), folded.slice(block.start, block.end));

@@ -16,7 +16,7 @@ import type { Span } from '../../text/span.ts';
 import { leadWords } from '../numbering/learned-keywords.ts';
 import { learnedMarks } from '../numbering/learned-marks.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
-import { misreadRoman } from '../numbering/ocr-alternatives.ts';
+import { misreadRoman, withMarkRepaired } from '../numbering/ocr-alternatives.ts';
 import { rowThresholds as rows } from '../outline/row-thresholds.ts';
 import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
@@ -92,7 +92,9 @@ function candidateAt(
   if (!block) return null;
   const printed = layout.text.slice(block.start, block.end);
   const read =
-    learned.mark ?? misreadRoman(block) ?? numberMark(folded.slice(block.start, block.end), lexicon, printed);
+    learned.mark ??
+    misreadRoman(block) ??
+    numberMark(withMarkRepaired(block, folded.slice(block.start, block.end)), lexicon, printed);
   const mark = read && !namesDocument(read, printed) ? read : null;
   const titledAt = mark ? titleBlock(layout, folded, lexicon, at, mark) : at;
   const titled = titledAt === null ? undefined : layout.blocks[titledAt];

@@ -43,10 +43,17 @@ export function restatedHeadings(
 export function sessionDividers({ folded, lexicon }: SourceText, candidates: readonly Candidate[]): Set<Candidate> {
   const isDivider = ({ mark, at, blocks, title, standardTitle }: Candidate, i: number) => {
     const next = candidates[i + 1];
-    if (mark || !next?.mark || next.at !== at + blocks || title.end - title.start > t.partNameChars) return false;
+    if (mark || !next?.mark || next.at !== at + blocks) return false;
     if (standardTitle && next.mark.numeral === 'letter') return false;
-    const text = folded.slice(title.start, title.end);
-    return findPhrases(matchers(lexicon).access, text).some(({ end }) => end === text.length);
+    return namesSession(folded.slice(title.start, title.end), lexicon);
   };
   return new Set(candidates.filter(isDivider));
+}
+
+/** `Closed agenda`, `Part 2 - closed session`. A single word is not enough: it may describe the item above. */
+export function namesSession(folded: string, lexicon: Lexicon): boolean {
+  if (folded.length > t.partNameChars) return false;
+  return findPhrases(matchers(lexicon).access, folded).some(
+    ({ start, end }) => end === folded.length && /^$|\s-\s$/u.test(folded.slice(0, start)),
+  );
 }

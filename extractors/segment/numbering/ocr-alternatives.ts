@@ -31,6 +31,14 @@ export function withOcrAlternatives(layout: Layout, candidates: readonly Candida
   });
 }
 
+/** On an OCR page, reads `5, Title` as `5. Title` and `Ks 3 18` as `Ks § 18`. Offsets are kept. */
+export function withMarkRepaired(block: Block, folded: string): string {
+  const { source, text } = firstLine(block);
+  if (source !== 'ocr') return folded;
+  if (/^\d{1,3}, \p{Lu}/u.test(text)) return folded.replace(',', '.');
+  return folded.replace(/^(\p{L}{2,4} )[358](?= \d{1,3}$)/u, '$1§');
+}
+
 /** `ll.`, `Il.`, `|.`, `HI.` on an OCR page: the strokes of a roman numeral. */
 export function misreadRoman(block: Block): NumberMark | null {
   const { source, text } = firstLine(block);

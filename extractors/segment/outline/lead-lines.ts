@@ -7,8 +7,9 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
 import { findDates } from '../../text/dates.ts';
-import { findPhrases, phraseBook, wholeIn } from '../../text/phrase.ts';
+import { findPhrases, phraseBook } from '../../text/phrase.ts';
 import type { Heading } from '../headings/heading.ts';
+import { namesSession } from '../headings/item-references.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 /** A token of digits, separators and single letters that is not a date: `00.01.00-P35-1-19`, `1-22-74-11-24`. */
@@ -32,7 +33,7 @@ export function leadStarts(
     for (const block of layout.blocks.slice(Math.max(0, candidate.at - t.leadBlocks), candidate.at).toReversed()) {
       const leads =
         (numbersAreAbove && isNumber(layout, block)) ||
-        namesPart(folded, lexicon, block) ||
+        namesSession(folded.slice(block.start, block.end), lexicon) ||
         isHeadOfExcerpt(folded, lexicon, block, layout.blocks);
       if (!leads) break;
       start = Math.min(start, block.start);
@@ -82,11 +83,3 @@ export function bodyNameAt(text: string, lexicon: Lexicon): boolean {
 const bodies = perLexicon(({ language: { meeting } }: Lexicon) =>
   phraseBook(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
 );
-
-/** "Closed agenda": needs several words, because a single word may describe the previous item. */
-function namesPart(folded: string, lexicon: Lexicon, { start, end }: Block): boolean {
-  const printed = folded.slice(start, end).trim();
-  return printed.includes(' ') && printed.length < t.partNameChars && wholeIn(parts(lexicon), printed) !== null;
-}
-
-const parts = perLexicon(({ language: { items } }: Lexicon) => phraseBook([[true, [...items.closed, ...items.open]]]));

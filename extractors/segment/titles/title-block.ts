@@ -37,12 +37,18 @@ function maybeTitle(block: Block, below: Block): boolean {
 function titleAfter(layout: Layout, folded: string, lexicon: Lexicon, at: number, mark: NumberMark): number | null {
   const block = layout.blocks[at];
   const closed = mark.close !== '' || mark.word !== '';
-  for (let next = at + 1; next <= at + t.titleDistance; next++) {
+  let last = at + t.titleDistance;
+  for (let next = at + 1; next <= last; next++) {
     const candidate = layout.blocks[next];
     if (!block || !candidate || candidate.contents) return null;
     const beside = sameRow(block, candidate);
+    if (beside && isSpeck(candidate)) {
+      last++;
+      continue;
+    }
     if ((beside || mark.word !== '') && isFileNumber(layout, folded, lexicon, candidate)) continue;
-    const leaves = isAloneInRow(layout, next) && block.cell?.column === 0 && closed;
+    const leaves =
+      (isAloneInRow(layout, next) || isSpeck(layout.blocks[next + 1])) && block.cell?.column === 0 && closed;
     if (block.cell && !beside && !leaves) return null;
     const text = folded.slice(candidate.start, candidate.end);
     if (mark.word !== '' && filingPlanNumber.test(text)) continue;
@@ -54,6 +60,11 @@ function titleAfter(layout: Layout, folded: string, lexicon: Lexicon, at: number
     if (leaves) return null;
   }
   return null;
+}
+
+/** A stamp or a table rule that OCR read as a character or two. */
+function isSpeck(block: Block | undefined): boolean {
+  return block !== undefined && block.end - block.start <= 2 && firstLine(block).source === 'ocr';
 }
 
 /** `632.6` in the margin between `§ 46` and its title. */
