@@ -25,8 +25,6 @@ const shared: BuildOptions = {
   define: { 'import.meta.main': 'false' },
   // Inlined CommonJS modules call require() for Node's own modules, and an ES module has none.
   banner: { js: "import { createRequire as _require } from 'node:module'; const require = _require(import.meta.url);" },
-  // Otherwise esbuild rewrites /\p{L}/u as `new RegExp()`, which is slower on every call.
-  supported: { 'regexp-unicode-property-escapes': true },
   logLevel: 'warning',
 };
 
