@@ -1,8 +1,14 @@
-// Three test projects, selected by file name; see docs/testing.md.
+// Four test projects, selected by file name; see docs/testing.md.
 import { defineConfig } from 'vitest/config';
 
 const slow = 'tests/**/*.slow.test.ts';
 const integration = 'tests/**/*.integration.test.ts';
+
+/** Integration tests that start no server and depend on no timing. None may run dist/, which `npm pack` rebuilds. */
+const parallel = [
+  'tests/{architecture,evaluation,extractors,package}/**/*.integration.test.ts',
+  'tests/**/{corpus,stress}.integration.test.ts',
+];
 
 /** Milliseconds. These only end a test that hangs, so they allow for a busy machine. */
 const shortTimeouts = { testTimeout: 60_000, hookTimeout: 60_000 };
@@ -30,9 +36,19 @@ export default defineConfig({
         test: {
           name: 'integration',
           include: [integration],
+          exclude: parallel,
           // Each file starts its own servers and workers, and some depend on leases and timeouts.
           maxWorkers: 1,
           sequence: { groupOrder: 1 },
+          ...longTimeouts,
+        },
+      },
+      {
+        test: {
+          name: 'integration-parallel',
+          include: parallel,
+          maxWorkers: 2,
+          sequence: { groupOrder: 2 },
           ...longTimeouts,
         },
       },

@@ -105,6 +105,12 @@ describe.each([
     expect(JSON.parse(await minutebook('demo', '--json')).type).toBe('minutes');
   });
 
+  it('loads every compiled chunk with the installed dependencies', async () => {
+    const root = path.resolve(fs.realpathSync(path.join(bin, 'minutebook')), '../..');
+    const script = "for (const name of fs.readdirSync('.')) await import('./' + name); console.log('loaded');";
+    expect(await run(path.join(root, 'dist/chunks'), process.execPath, '--eval', script)).toBe('loaded\n');
+  });
+
   if (scope === 'global') return;
   const example = (language: string) => read('docs/library.md').split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
 

@@ -21,13 +21,16 @@ import { cliFor, copyFrozen, edit, frozen, ids, newFolder, oldVersions, pdfOf, s
 
 const main = path.join(import.meta.dirname, '..', '..', 'apps', 'cli', 'main.ts');
 
+/** Saves stripping the types again for each of the many commands. */
+const compileCache = path.join(import.meta.dirname, '..', '..', 'node_modules', '.cache', 'minutebook');
+
 /** Runs the sources, so that a preloaded module shares its imports with the program. */
 const launcher =
   (...[file = '', ...before]: string[]): typeof start =>
   (args, cwd, more) =>
     spawn(file, [...before, main, ...args], {
       cwd,
-      env: { PATH: process.env.PATH, NO_COLOR: '1', ...more },
+      env: { PATH: process.env.PATH, NO_COLOR: '1', NODE_COMPILE_CACHE: compileCache, ...more },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
 const preloading = (store: string, module: URL) =>

@@ -58,6 +58,7 @@ describe('the end of a server', () => {
       said += piece;
     });
     await until(() => said.includes('listening') || running.exitCode !== null);
+    expect(running.exitCode, said).toBeNull();
     return { running, port, said: () => said };
   };
 
