@@ -18,7 +18,7 @@ interface SparseRow {
   readonly values: readonly number[];
 }
 
-export function fit(samples: readonly Sample[], { outputs, weights: expected, deviation }: Prior): LinearModel {
+export function fitModel(samples: readonly Sample[], { outputs, weights: expected, deviation }: Prior): LinearModel {
   const width = outputs.length;
   const offsets = new Map(Object.keys(expected).map((name, i) => [name, i * width]));
   const encoded = samples.map(({ rows, loss }) => ({ loss, rows: rows.map((row) => encode(row, offsets, width)) }));

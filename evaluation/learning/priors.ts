@@ -42,9 +42,9 @@ const withinItems: typeof followRules = {
   introduces: { last: -1 },
 };
 
-const edge = scoring(0.8, { 'unit edge': 5, 'rule edge': 6, 'marker edge': 0.5 });
-const votePart = scoring(1.5, { 'rule value': 5, 'no value': 3 });
-const field = scoring(0.8, {
+const edge = scoring(1.4, { 'unit edge': 5, 'rule edge': 6, 'marker edge': 0.5 });
+const votePart = scoring(3, { 'rule value': 5, 'no value': 3 });
+const field = scoring(1.4, {
   'rule value': 3,
   'no value': 2,
   'known name': 1.8,
@@ -56,7 +56,9 @@ const field = scoring(0.8, {
 export const priors: Readonly<Record<string, Prior>> = {
   heading: prior(chainOutputs, 1.2, {
     ...followRules,
-    'rule first': { first: 5, join: -3 },
+    'rule first': { first: 3.5, join: -3 },
+    'alike=2': { first: 1 },
+    'alike=3': { first: 1.5 },
     'boundary=block': { join: -2 },
     'rule join': { join: 4 },
     'boundary=sentence': { first: -1 },
@@ -69,7 +71,7 @@ export const priors: Readonly<Record<string, Prior>> = {
   'decision.start': edge,
   'decision.end': edge,
   // Examples rarely show a rejection, and must not teach that everything is adopted.
-  'decision.outcome': labelling(outcome.options, 0.7, 6, {
+  'decision.outcome': labelling(outcome.options, 1.5, 6, {
     'rule=adopted': { adopted: 4 },
     'rule=rejected': { rejected: 12 },
     'overruled=unknown': { unknown: 7 },
@@ -79,13 +81,13 @@ export const priors: Readonly<Record<string, Prior>> = {
   }),
   vote: prior(chainOutputs, 1.2, { ...withinItems, 'known=results': { inside: 2 }, 'known=majorities': { inside: 2 } }),
   ...Object.fromEntries(voteParts.map((part) => [`vote.${part}`, votePart])),
-  'vote.result': labelling(voteResults, 0.7, 8, {
+  'vote.result': labelling(voteResults, 1.2, 8, {
     'rule=pass': { pass: 4 },
     'decision=adopted': { pass: 1 },
     'decision=rejected': { fail: 3 },
   }),
-  attendee: scoring(1.3, { bias: -4, 'rule fact': 7, roster: 2.5, repeated: -1, 'partial run': -1 }),
-  'attendee.status': labelling(attendanceStatus.options, 0.5, 6, { 'rule=undefined': { present: 3 } }),
+  attendee: scoring(1.3, { bias: -4, 'rule fact': 6, roster: 2.5, repeated: -1, 'partial run': -1 }),
+  'attendee.status': labelling(attendanceStatus.options, 0.5, 6, { 'rule=undefined': { present: 5, absent: 2, excused: 2 } }),
   'attendee.role': labelling(attendanceRole.options, 0.5, 5),
   attachment: scoring(1.6, {
     bias: -4.5,

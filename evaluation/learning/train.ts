@@ -3,7 +3,7 @@ import { withVocabulary } from '../../extractors/profiles/vocabulary.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import { alignGold } from '../alignment/align.ts';
 import type { Example } from './example.ts';
-import { fit } from './fit.ts';
+import { fitModel } from './fit.ts';
 import { namesOf, phrasesOf } from './phrases.ts';
 import { priors } from './priors.ts';
 import { samplesOf } from './samples.ts';
@@ -21,7 +21,7 @@ export function train(examples: readonly Example[], base: Profile): Profile {
   });
   const models = Object.entries(priors).flatMap(([name, prior]) => {
     const lists = samples.map((each) => each[name]).filter((list) => list !== undefined);
-    return lists.length > 0 ? [[name, fit(lists.flat(), prior)] as const] : [];
+    return lists.length > 0 ? [[name, fitModel(lists.flat(), prior)] as const] : [];
   });
   return { ...profile, learned: { examples: examples.length, score: null, models: Object.fromEntries(models) } };
 }

@@ -7,6 +7,6 @@ export const profileThresholds = {
   contextNorm: 1.5,
   /** Value of the appearance features for decisions and votes, where wording matters more than for headings. */
   factAppearance: 0.5,
-  /** Probability from which a fact is reported. F1 is highest below one half. */
-  report: 0.3,
-};
+  /** Probability from which a fact is reported. It is low because the models underrate wording that their few examples lack. */
+  report: 0.2,
+} as const;

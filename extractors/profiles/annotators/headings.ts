@@ -46,6 +46,7 @@ export function headingSequence(segmented: Segmented): Sequence {
       `alike=${shares.get(lookOf(unit))}`,
       `zone=${zoneOf(segmented, unit.textStart)}`,
       announced.has(unit.block) && 'announced',
+      `title=${textOf(unit)}`,
       labels.has(i) && 'section label',
       same.length > 1 && `repeated=${Math.min(3, same.length)} ${same[0] === unit}`,
     );

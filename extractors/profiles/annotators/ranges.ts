@@ -38,11 +38,15 @@ export function rangeFeatures(name: string, units: readonly Unit[], spans: reado
   };
   for (const { first, last } of spans.map((span) => rangeOf(units, span))) {
     for (let i = first; i <= last; i++) add(i, 'in');
-    for (let i = first + 1; i <= last; i++) add(i, 'join');
+    for (let i = first + 1; i <= last; i++) for (const part of ['join', `join=${units[i]?.boundary}`]) add(i, part);
     add(first - 1, 'before');
     add(first, 'first');
     add(last, 'last');
     add(last + 1, 'after');
+    add(last + 1, `after=${units[last + 1]?.boundary}`);
+    add(first - 1, `before=${units[first]?.boundary}`);
+    for (let i = last + 1; units[i] && units[i]?.block === units[last]?.block; i++) add(i, 'rest of block');
+    for (let i = first - 1; units[i] && units[i]?.block === units[first]?.block; i--) add(i, 'start of block');
   }
   return found;
 }

@@ -61,10 +61,10 @@ function piecesOf(
     if (i === 0 && right(before.word.box) + placed.word.box[2] + lineSlack < edge) return 'line';
     if (before.word.text.endsWith(':')) return 'colon';
     if (sentences.has(placed.start)) return 'sentence';
-    if (pieces.length > 2 || piece.words.length > maxLeadWords) return null;
-    if (/^[–—-]$/u.test(placed.word.text)) return 'dash';
+    if (piece.words.length > maxLeadWords) return null;
     const endsBold = line.source !== 'ocr' && !bold(line, placed) && piece.words.every((word) => bold(line, word));
-    return endsBold || (i > 0 && i === line.underlinedLead) ? 'style' : null;
+    if (endsBold || (i > 0 && i === line.underlinedLead)) return 'style';
+    return pieces.length <= 2 && /^[–—-]$/u.test(placed.word.text) ? 'dash' : null;
   };
   for (const line of block.lines)
     for (const [i, placed] of line.words.entries()) {
