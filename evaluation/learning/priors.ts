@@ -87,7 +87,9 @@ export const priors: Readonly<Record<string, Prior>> = {
     'decision=rejected': { fail: 3 },
   }),
   attendee: scoring(1.3, { bias: -4, 'rule fact': 6, roster: 2.5, repeated: -1, 'partial run': -1 }),
-  'attendee.status': labelling(attendanceStatus.options, 0.5, 6, { 'rule=undefined': { present: 5, absent: 2, excused: 2 } }),
+  'attendee.status': labelling(attendanceStatus.options, 0.5, 6, {
+    'rule=undefined': { present: 5, absent: 2, excused: 2 },
+  }),
   'attendee.role': labelling(attendanceRole.options, 0.5, 5),
   attachment: scoring(1.6, {
     bias: -4.5,

@@ -13,7 +13,7 @@ import { annotateDecisions, withLostVotes } from './annotators/decisions.ts';
 import { annotateFields } from './annotators/fields.ts';
 import { annotateHeadings } from './annotators/headings.ts';
 import { annotateVotes } from './annotators/votes.ts';
-import { listedFields, withLabelled, withListedHeadings, withListedOutcomes } from './edits.ts';
+import { listedAttendees, listedFields, withLabelled, withListedHeadings, withListedOutcomes } from './edits.ts';
 import type { Models } from './models/linear.ts';
 import { withVocabulary } from './vocabulary.ts';
 
@@ -57,6 +57,7 @@ function factAnnotations(facts: MinutesFacts, profile: Profile): Annotation[] {
     ...(['attendee', 'decision', 'vote', 'attachment'] as const).map((role) => rejectOthers(role, 'profile')),
     ...annotateFields(facts, profile, modelsFor('meeting', profile)),
     ...listedFields(segmented, profile),
+    ...listedAttendees(facts, profile),
     ...withLabelled(attendees, ruled.attendees, listLabels, segmented),
     ...withLostVotes(decisions, votes, segmented),
     ...votes,

@@ -3,8 +3,9 @@ import type { Profile } from '../../schemas/profile.ts';
 import { outcome } from '../../schemas/record.ts';
 import type { Annotation, DecisionAnnotation, FactAnnotation, HeadingAnnotation } from '../annotations/annotation.ts';
 import { textKey } from '../annotations/quotes.ts';
-import { byStart, indexAfter, overlap } from '../annotations/spans.ts';
+import { byStart, disjoint, factSpan, indexAfter, overlap } from '../annotations/spans.ts';
 import { outcomeIn } from '../facts/decisions/fields/outcome.ts';
+import type { MinutesFacts } from '../facts/facts.ts';
 import type { Segmented } from '../segment/model.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import { isNegated } from './annotators/decisions.ts';
@@ -84,4 +85,26 @@ export function listedFields(segmented: Segmented, profile: Profile): Annotation
     );
     return name ? [{ start: name.start, end: name.end, role, source: 'profile', confidence }] : [];
   });
+}
+
+/** Without an attendance model: people of the roster whom the header names outside any list that the rules know. */
+export function listedAttendees({ segmented, attendance, context }: MinutesFacts, profile: Profile): Annotation[] {
+  if (profile.learned?.models.attendee) return [];
+  const { layout, head } = segmented;
+  const unlisted = occurrences(layout, profile.roster).filter(
+    (span) =>
+      span.end <= head.end &&
+      context.personId(sliceOf(layout.text, span)) === null &&
+      !attendance.some((person) => overlap(factSpan(person), span) > 0),
+  );
+  return [...Map.groupBy(disjoint(unlisted), (span) => textKey(sliceOf(layout.text, span))).values()]
+    .flatMap((mentions) => mentions.slice(0, 1))
+    .map((span) => ({
+      ...span,
+      role: 'attendee',
+      status: 'unknown',
+      office: 'unknown',
+      source: 'profile',
+      confidence,
+    }));
 }

@@ -64,7 +64,7 @@ export function personCandidates(facts: MinutesFacts, roster: readonly string[])
     ruled: person,
   }));
   const listed = disjoint(occurrences(layout, roster).filter(({ start }) => /\p{Lu}/u.test(layout.text.charAt(start))));
-  const capitalised = nameCandidates(layout.text, { start: 0, end: layout.bodyEnd }).filter(
+  const capitalised = nameCandidates(segmented, { start: 0, end: layout.bodyEnd }).filter(
     (name) => (name.words > 1 || isListEntry(layout.text, name)) && !listed.some((span) => overlap(span, name) > 0),
   );
   const others = [...listed.map((span) => ({ ...span, whole: true })), ...capitalised].flatMap((span) => {

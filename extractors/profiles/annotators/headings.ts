@@ -11,6 +11,9 @@ import { type FoundSpan, findSpans, rangeFeatures, type Sequence } from './range
 
 export const levels = ['1', '2'] as const;
 
+/** Characters that the keyword and number before a title may take. */
+const maxPrefixLength = 30;
+
 export function annotateHeadings(segmented: Segmented, models: Models): HeadingAnnotation[] | null {
   if (!models.heading) return null;
   const spans = findSpans(headingSequence(segmented), models.heading, models, 'heading');
@@ -68,7 +71,8 @@ export function levelRow(segmented: Segmented, title: Span): Row {
 export function headingAt(title: FoundSpan, segmented: Segmented, models: Models): HeadingAnnotation {
   const units = describedUnits(segmented);
   const index = indexAfter(units, title.start);
-  const prefix = { start: units[index]?.start ?? title.start, end: title.start };
+  const start = units[index]?.start ?? title.start;
+  const prefix = { start: title.start - start <= maxPrefixLength ? start : title.start, end: title.start };
   const previous = units[index - 1];
   const own = numberIn(prefix, segmented);
   const above = !own && previous && isNumberLine(previous, segmented) ? previous : null;

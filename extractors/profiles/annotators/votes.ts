@@ -98,7 +98,7 @@ function nameOptions(vote: Span, { segmented }: MinutesFacts): PartOption[] {
   const { layout } = segmented;
   const body = itemAt(segmented, vote.start)?.body ?? vote;
   const range = { start: Math.max(body.start, vote.start - reach), end: Math.min(body.end, vote.end + reach) };
-  return nameCandidates(layout.text, range).map((span) => ({
+  return nameCandidates(segmented, range).map((span) => ({
     span,
     value: sliceOf(layout.text, span),
     row: [

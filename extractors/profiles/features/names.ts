@@ -1,6 +1,10 @@
 // Finds runs of capitalised words that may be personal names.
+
+import { spansIn } from '../../annotations/spans.ts';
 import { nameParticles } from '../../languages/attendance-words.ts';
+import type { Segmented } from '../../segment/model.ts';
 import type { Span } from '../../text/span.ts';
+import { describedUnits } from './unit-features.ts';
 
 const maxNameWords = 5;
 
@@ -10,8 +14,12 @@ export interface NameCandidate extends Span {
   readonly whole: boolean;
 }
 
+export function nameCandidates(segmented: Segmented, range: Span): NameCandidate[] {
+  return spansIn(describedUnits(segmented), range).flatMap((unit) => runsIn(segmented.layout.text, unit));
+}
+
 /** `Treasurer Anna van Holm` gives itself, `Anna van Holm` and `Holm`. */
-export function nameCandidates(text: string, range: Span): NameCandidate[] {
+function runsIn(text: string, range: Span): NameCandidate[] {
   const runs: Span[][] = [];
   let reach = -2;
   for (const { 0: word, index } of text.slice(range.start, range.end).matchAll(/\p{Lu}\.|\p{L}[\p{L}'’-]{0,40}/gu)) {

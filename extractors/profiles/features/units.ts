@@ -29,6 +29,9 @@ const minWrappedLength = 45;
 /** Points of free space, besides the next word's width, that show a line was ended on purpose. */
 const lineSlack = 25;
 
+/** A line that starts with a bullet or a label is no continuation, even below a full line. */
+const opensEntry = /^(?:[^\p{L}\p{N}\s("“„«&–—-]{1,3} \p{Lu}|\p{Lu}\p{L}{1,20}(?: \p{L}{1,20}){0,2} ?:)/u;
+
 export function unitsOf(segmented: Segmented): Unit[] {
   const { layout } = segmented;
   const styles = new Map(layout.pages.map((page) => [page.number, page.styles]));
@@ -59,6 +62,7 @@ function piecesOf(
     if (!piece || !before) return layout.text[block.start - 1] === '\t' ? 'cell' : 'block';
     if (before.end >= placed.start) return null;
     if (i === 0 && right(before.word.box) + placed.word.box[2] + lineSlack < edge) return 'line';
+    if (i === 0 && opensEntry.test(line.text)) return 'line';
     if (before.word.text.endsWith(':')) return 'colon';
     if (sentences.has(placed.start)) return 'sentence';
     if (piece.words.length > maxLeadWords) return null;

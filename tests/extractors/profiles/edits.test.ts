@@ -1,0 +1,69 @@
+// The editable lists of a profile work without any learned part.
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { applyProfile } from '../../../extractors/profiles/apply.ts';
+import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
+import { type Profile, profile } from '../../../schemas/profile.ts';
+import { documentOf } from '../typeset.ts';
+
+const lines = [
+  'Saltmere Quayfolk',
+  '!Minutes of the Board',
+  'Date: 4 Haymonth 2021',
+  'On deck: Alma Quill, Bruno Marlow',
+  'With us was also Cora Tennant, who has the keys of the hall.',
+  '!1. Budget',
+  'Upshot (final): The budget of the club gets a green light.',
+  '!2. Staff (closed session)',
+  'The wages of the warden are too low.',
+  '!3. Roof',
+  'Upshot (final): The roof does not get a green light.',
+  'Odds and ends',
+  'There is a boat for sale in the harbour.',
+];
+const rules = await extractRuleFacts(documentOf(lines.flatMap((line) => [line, ''])));
+const applied = (lists: Partial<Profile>) =>
+  applyProfile(rules, profile.parse({ formatVersion: '1.0.0', name: 'a', ...lists }));
+
+it('an empty profile changes no fact', () => {
+  const { meeting, attendance, items, attachments } = rules;
+  expect(applied({})).toMatchObject({ meeting, attendance, items, attachments, profile: { disagreement: 0 } });
+});
+
+it('labels and outcome phrases are read, and a negated phrase adopts nothing', () => {
+  const { items, attendance } = applied({
+    labels: { decision: ['UPSHOT (final):'], present: ['On deck'] },
+    outcomes: { 'adopted-amended': ['green light'] },
+  });
+  expect(attendance.slice(0, 2)).toMatchObject([{ name: 'Alma Quill', status: 'present' }, { name: 'Bruno Marlow' }]);
+  expect(items[0]?.decisions).toMatchObject([{ outcome: 'adopted-amended' }]);
+  expect(items[2]?.decisions[0]?.outcome).not.toMatch(/adopted/);
+});
+
+it('a person of the roster who is named in the header is listed, without a guessed status', () => {
+  const { attendance } = applied({ roster: ['cora tennant', 'Zeno Nobody'] });
+  expect(attendance).toMatchObject([{ name: 'Cora Tennant', status: 'unknown' }]);
+});
+
+it('month names belong to their own profile', () => {
+  const dates = [7, 8].map((month) => applied({ months: { Haymonth: month } }).meeting.date);
+  expect(dates).toEqual(['2021-07-04', '2021-08-04']);
+});
+
+it('a listed name is used as it is printed', () => {
+  expect(applied({ organizations: ['Elsewhere', 'saltmere quayfolk'] }).meeting.organization).toBe('Saltmere Quayfolk');
+});
+
+it('headings are added and removed, and closed text stays closed', () => {
+  const { items } = applied({ headings: ['Odds and ends'], notHeadings: [rules.items[1]?.title ?? ''] });
+  expect(items.map(({ title }) => title)).toEqual(['Budget', 'Roof', 'Odds and ends']);
+  expect(rules.items[0]?.public).not.toBe(false);
+  expect(items[0]?.public).toBe(false);
+});
+
+it('no label acts as a pattern', () => {
+  const label = fc.string({ unit: fc.constantFrom(...'a1 .*+?|\\()[]{}#…^$'), maxLength: 12 });
+  const labels = fc.sample(fc.tuple(label, label), { seed: 1, numRuns: 200 }).map((parts) => parts.join('q'));
+  const { items } = applied({ labels: { decision: labels, present: labels, attachments: labels } });
+  expect(items).toEqual(rules.items);
+});
