@@ -14,6 +14,8 @@ export class Findings {
   /** The closure that applies at the current position. */
   active: Finding | null = null;
   inOpenPart = false;
+  /** Ids of the items since the last reopening. */
+  private entered: string[] = [];
 
   add(scope: Closure['scope'], span: Span | null, items: string[] = [], suspectedItems: string[] = []): Finding {
     const finding = { scope, items, suspectedItems, span };
@@ -32,10 +34,18 @@ export class Findings {
     if (this.active?.scope === 'document') this.active.scope = 'part';
     this.active = null;
     this.inOpenPart = true;
+    this.entered = this.entered.slice(-1);
+  }
+
+  /** The items from the last one with closed business up to the current one, or else only the current one. */
+  sinceLastHint(): string[] {
+    const hinted = new Set(this.all.flatMap(({ items, suspectedItems }) => [...items, ...suspectedItems]));
+    return this.entered.slice(this.entered.findLastIndex((id) => hinted.has(id)));
   }
 
   /** Applies the current state to an item. */
   enter(id: string): void {
+    this.entered.push(id);
     this.active?.items.push(id);
     if (this.inOpenPart) this.open.add(id);
   }

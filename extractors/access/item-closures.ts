@@ -112,7 +112,7 @@ function applyOpening(scan: Scan, sentence: Sentence, { kind }: Signal): void {
   const { findings, entry, source } = scan;
   if (kind === 'reopening') {
     // The meeting was closed in words that were not understood.
-    if (findings.active === null) findings.add('session', sentence.span, [], [entry.item.id]);
+    if (findings.active === null) findings.add('session', sentence.span, [], findings.sinceLastHint());
     findings.reopen();
     return;
   }

@@ -92,18 +92,29 @@ function markerIn(sentence: Sentence, position: Position): Signal | null {
   const signal = (kind: Signal['kind'], { start }: Span): Signal => ({ kind, bare: isBare(sentence), at: start });
   const setOff = (kind: PhraseKind): Match | undefined =>
     matchesOf(sentence, kind).find((match) => isSetOff(sentence, match));
-  const part =
-    setOff('closedParts') ??
-    (isBare(sentence) && !setOff('openMarkers') && !setOff('openParts') ? setOff('numberedParts') : undefined);
-  if (part && (part.start === 0 || sentence.folded.length <= headingLength)) return signal('closed-part', part);
+  const part = partHeadingIn(sentence);
+  if (part) return signal('closed-part', part);
   const item = setOff('itemMarkers');
   if (item) return signal('item-marker', item);
   const marker =
     setOff('markers') ?? matchesOf(sentence, 'ambiguous').find((match) => isUsedAsMarker(sentence, match, position));
   if (marker) return signal('marker', marker);
-  const [mention] =
-    position === 'title' ? matchesOf(sentence, 'mentions', 'markers', 'itemMarkers') : matchesOf(sentence, 'mentions');
+  const [mention] = matchesOf(sentence, 'mentions', 'markers', 'itemMarkers', 'closedParts');
   return mention ? signal('mention', mention) : null;
+}
+
+function partHeadingIn(sentence: Sentence): Match | undefined {
+  const isShort = sentence.folded.length <= headingLength;
+  const named = matchesOf(sentence, 'closedParts').find(
+    (match) => isPlainHeading(sentence, match) || ((isShort || match.start === 0) && isSetOff(sentence, match)),
+  );
+  if (named || !isBare(sentence) || matchesOf(sentence, 'openMarkers', 'openParts').length > 0) return named;
+  return matchesOf(sentence, 'numberedParts')[0];
+}
+
+/** The phrase and at most three more words, without punctuation: "Nichtöffentlicher Teil der Ratssitzung". */
+function isPlainHeading({ folded }: Sentence, { start, end }: Span): boolean {
+  return start === 0 && /^(?: \p{L}{1,30}){1,3}$/u.test(folded.slice(end));
 }
 
 function openHeadingIn(sentence: Sentence): Signal | null {

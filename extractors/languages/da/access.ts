@@ -2,7 +2,7 @@
 import type { AccessWords } from '../access-words.ts';
 
 export const access: AccessWords = {
-  ambiguous: ['lukket', 'lukkede', 'closed'],
+  ambiguous: ['hemmelig[t]', 'tavshedspligt', 'lukket', 'lukkede', 'closed'],
   itemMarkers: ['(lukket|fortroligt) *punkt', '(lukket|fortrolig) *sag'],
   markers: ['ikke offentlig[t]', 'ikke-offentlig[t]', 'strengt fortrolig[t]', 'hemmelig[t]', 'tavshedspligt'],
   closedParts: [
@@ -13,6 +13,10 @@ export const access: AccessWords = {
   ],
   openParts: ['(åben|åbent|åbne|offentlig|offentligt) (del|møde|dagsorden|referat|*punkter|*sager)'],
   mentions: [
+    'dørene … (lukket|lukkede)',
+    'mødet (var|er|holdtes) lukket',
+    '(punktet|punkt) … (blev|var|er) lukket',
+    'offentligheden … udelukket',
     'lukkede (døre|dore)',
     '(lukket|lukkede) (*møde|dagsorden|del|behandling|punkt|sag|*referat|*protokol)',
     '(punktet|sagen|beslutningen|drøftelsen|behandlingen|punkterne|sagerne|punkter|sager) (er|var) (lukket|lukkede|fortrolig*|ikke offentlig*)',
@@ -30,6 +34,7 @@ export const access: AccessWords = {
     'hele mødet … lukkede døre',
   ],
   closing: [
+    'mødet blev [herefter|derefter] lukket',
     'dørene [blev] [herefter|derefter] (lukket|lukkedes|lukkes)',
     '(lukkede|lukke|lukkedes|lukning af) [herefter] dørene',
     'dørlukning',
@@ -52,6 +57,7 @@ export const access: AccessWords = {
   ],
   thisItem: ['dette punkt', 'denne sag', 'punktet[s]', 'sagen[s]'],
   exceptions: [
+    'fortrolig* med',
     'ingen (lukkede|fortrolige) (punkter|sager)',
     'ikke [behandlet] for lukkede døre',
     'ingen (sager|punkter) (til|på|for) (lukket|lukkede) (møde|dagsorden|døre)',

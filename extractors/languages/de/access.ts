@@ -10,6 +10,7 @@ export const access: AccessWords = {
   ],
   openParts: ['öffentliche* (teil|sitzungsteil|sitzung) [der sitzung]'],
   mentions: [
+    'ohne öffentlichkeit',
     '(nichtöffentlich*|nicht-öffentlich*|nichtoeffentlich*)',
     'nicht öffentliche* (*sitzung|*teil|beratung)',
     '(nicht öffentlich|vertraulich) [zu] (behandel*|beraten|verhandel*)',
@@ -21,6 +22,7 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['(dieses protokoll|diese niederschrift) ist (vertraulich|nicht öffentlich|nichtöffentlich)'],
   closing: [
+    '(zuhörer|öffentlichkeit) … (verlassen|verlässt|verließen)',
     'öffentlichkeit … (ausgeschlossen|auszuschließen)',
     '(schließt|schloss) die öffentlichkeit … aus',
     '(ausschluss|ausschluß) der öffentlichkeit',

@@ -2,7 +2,7 @@
 import type { AccessWords } from '../access-words.ts';
 
 export const access: AccessWords = {
-  ambiguous: ['closed', 'exempt', 'restricted', 'private'],
+  ambiguous: ['in private', 'nonpublic', 'closed', 'exempt', 'restricted', 'private'],
   itemMarkers: ['(confidential|exempt|closed|restricted|private) (item|matter|minute)'],
   markers: [
     'strictly confidential',
@@ -14,6 +14,7 @@ export const access: AccessWords = {
     'in private',
   ],
   closedParts: [
+    '(items|business|matters) not for publication',
     '(closed|executive|private|confidential|exempt|non-public|nonpublic|in camera|in-camera) (session|portion|part|section) [minutes|items|agenda]',
     '(closed|private|confidential|exempt|restricted|reserved|non-public|in camera|in-camera|public excluded) (items|business|matters|minutes|agenda|reports|meeting)',
     'part (ii|2|two|b) [-|:] (exempt|confidential|private|closed)',
@@ -26,6 +27,11 @@ export const access: AccessWords = {
     'part (i|1|one|a) [-|:] (public|open) [items|business]',
   ],
   mentions: [
+    '\\(part (ii|2|two)\\)',
+    'exempt (under|by virtue of) (paragraph*|schedule|section 100*)',
+    'exempt information',
+    'not open to the (public|press)',
+    '(meeting|session) (was|is) (private|not public)',
     '(closed|executive|private|confidential|exempt|non-public|nonpublic) session',
     '(closed|private|confidential) (meeting|part of the meeting)',
     'closed doors',
@@ -44,6 +50,8 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['(these minutes are|this document is) [strictly] (confidential|not for publication|private)'],
   closing: [
+    '(public|press) … (asked|required|requested|instructed) to (leave|withdraw)',
+    'met in (closed|executive) session at',
     '(public|press) … (be|were|was|are|is|being) [now|then|temporarily] excluded',
     '(public|press) excluded',
     '(exclude|excluded|excluding|exclusion of) [the] [members of] [the] (press|public)',

@@ -11,6 +11,7 @@ export const access: AccessWords = {
   ],
   openParts: ['(sesión|parte) pública'],
   mentions: [
+    '(sesión|reunión|debate) … cerrad* al público',
     'puerta cerrada',
     'puertas cerradas',
     'sesión (secreta|reservada|no pública|privada|cerrada)',

@@ -11,6 +11,8 @@ export const access: AccessWords = {
   ],
   openParts: ['(julkinen|avoin) (osa|osuus|kokous|istunto)', 'julkiset asiat'],
   mentions: [
+    'kokous (oli|on) suljettu',
+    'ilman yleisöä',
     'suljetuin ovin',
     'suljettujen ovien',
     '(suljetussa|suljetun) (kokouks*|istunno*)',
@@ -31,7 +33,7 @@ export const access: AccessWords = {
   hypothetical: ['ei', 'jos', 'ennen'],
   following: ['(seuraav*|loput) … (asia*|asio*|pykäl*)', 'loppuosa*', 'loppukokou*'],
   thisItem: ['(tämä|tämän) (asia*|pykälä*)'],
-  exceptions: ['ei salassa pidettäviä'],
+  exceptions: ['salainen (*äänestys|*vaali)', 'ei salassa pidettäviä'],
   itemWords: ['pykälä*', 'asia', 'asiat', 'kohta', 'kohdat'],
   rangeWords: [],
   idLabels: ['henkilötunnu*', 'hetu', 'sotu', 'sosiaaliturvatunnu*', 'passin numero'],

@@ -14,6 +14,9 @@ export const access: AccessWords = {
   ],
   openParts: ['(séance|partie|session) publique'],
   mentions: [
+    '(absence|exclusion) du public',
+    'portes (closes|fermées)',
+    'fermée au public',
     'huis clos',
     'huis-clos',
     'comité secret',

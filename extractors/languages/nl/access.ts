@@ -10,6 +10,8 @@ export const access: AccessWords = {
   ],
   openParts: ['(openbaar|openbare) (deel|gedeelte|zitting|vergadering)'],
   mentions: [
+    '(vergadering|zitting|behandeling) (was|is) besloten.',
+    'zonder publiek',
     'gesloten deuren',
     'in beslotenheid',
     '(besloten|geheime|niet-openbare|niet openbare) (zitting|*vergadering|deel|gedeelte)',

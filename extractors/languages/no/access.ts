@@ -13,6 +13,7 @@ export const access: AccessWords = {
   ],
   openParts: ['(åpen|åpent|åpne|open|ope|opne|offentlig|offentlige) (del|møte|saker)'],
   mentions: [
+    '(møtet|dørene) var (lukket|lukka|stengt)',
     '(lukkede|lukka|stengte|stengde) dører',
     '(lukket|lukka) (møte|del)',
     '(unntatt|untatt|unnateke|unnateken|unntas|unnatatt) [fra|frå] (offentl*|innsyn)',

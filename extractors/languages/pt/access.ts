@@ -11,6 +11,7 @@ export const access: AccessWords = {
   ],
   openParts: ['(sessão|reunião|parte) pública'],
   mentions: [
+    '(sessão|reunião|discussão) … (fechada|vedada) ao público',
     'porta fechada',
     'portas fechadas',
     '(sessão|reunião) (secreta|reservada|não pública|privada|fechada)',

@@ -2,7 +2,7 @@
 import type { AccessWords } from '../access-words.ts';
 
 export const access: AccessWords = {
-  ambiguous: ['stängt', 'slutet'],
+  ambiguous: ['hemlig[t]', 'stängt', 'slutet'],
   itemMarkers: ['sekretessärende', '(sekretessbelagt|slutet|stängt) ärende'],
   markers: ['konfidentiell', 'hemlig[t]', 'ej offentligt'],
   closedParts: [
@@ -13,6 +13,8 @@ export const access: AccessWords = {
   ],
   openParts: ['(öppen|öppet|öppna|offentlig|offentligt|offentliga) (del|sammanträde|möte|ärenden)'],
   mentions: [
+    'dörrarna … stängda',
+    '(mötet|sammanträdet) (var|är) (slutet|stängt)',
     '(stängda|lyckta|slutna) dörrar',
     '(slutet|stängt) (sammanträde|möte)',
     'sekretessbel*',
