@@ -3,6 +3,8 @@ import fs from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
 import { MinutebookError } from '../pipeline/errors.ts';
+import { parseEditedJson } from '../pipeline/profiles/edited-json.ts';
+import { decodeJson } from '../pipeline/profiles/file.ts';
 import { type GoldRecord, goldRecord } from '../schemas/gold.ts';
 import { type MinutesRecord, minutesRecord } from '../schemas/record.ts';
 
@@ -66,19 +68,12 @@ async function filesBelow(directory: string, ending: string): Promise<string[]> 
   });
   if (!stats.isDirectory()) throw new MinutebookError('bad_args', `${directory} is not a folder.`);
   const files = await fs.readdir(directory, { recursive: true });
-  return files.filter((file) => file.endsWith(ending)).sort();
+  return files.filter((file) => file.endsWith(ending) && !path.basename(file).startsWith('._')).sort();
 }
 
+/** Gold records are typed by hand, so any common encoding, comments and trailing commas are accepted. */
 async function readJson<Schema extends z.ZodType>(file: string, schema: Schema): Promise<z.infer<Schema>> {
-  const parsed = schema.safeParse(parseJson(file, await fs.readFile(file, 'utf8')));
+  const parsed = schema.safeParse(parseEditedJson(decodeJson(await fs.readFile(file)), file).value);
   if (parsed.success) return parsed.data;
   throw new MinutebookError('bad_args', `${file} does not match its schema: ${z.prettifyError(parsed.error)}`);
-}
-
-function parseJson(file: string, text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (cause) {
-    throw new MinutebookError('bad_args', `${file} is not JSON.`, { cause });
-  }
 }

@@ -21,7 +21,7 @@ const createAdvice = '`minutebook learn` creates a profile, and docs/profiles.md
 
 /** Throws `bad_args` for an unreadable or invalid file, and `upgrade_required` for a newer format. */
 export async function readProfile(file: string): Promise<Profile> {
-  const text = decode(await readBounded(file));
+  const text = decodeJson(await readBounded(file));
   if (text.trim() === '') throw new MinutebookError('bad_args', `The profile ${file} is empty. ${createAdvice}`);
   if (text.startsWith('%PDF') || text.includes('\0')) throw notAProfile(file);
   const { value, lineOf } = parseEditedJson(text, file);
@@ -86,7 +86,7 @@ async function readBounded(file: string): Promise<Buffer> {
 }
 
 /** Drops a byte order mark, and composes accents as the PDF reader does. */
-function decode(bytes: Buffer): string {
+export function decodeJson(bytes: Buffer): string {
   return new TextDecoder(encodingOf(bytes)).decode(bytes).normalize('NFC');
 }
 
