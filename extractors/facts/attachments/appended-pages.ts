@@ -6,7 +6,7 @@ import type { Attachment } from '../../../schemas/record.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import { type Block, firstLine } from '../../layout/model.ts';
 import { similarity } from '../../segment/document/agenda-entries.ts';
-import { isAppendixLabel, opensAppendix } from '../../segment/document/appendices.ts';
+import { isAppendixHeading, isAppendixLabel, opensAppendix } from '../../segment/document/appendices.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { fold } from '../../text/folding.ts';
 import type { Span } from '../../text/span.ts';
@@ -28,7 +28,9 @@ export function appendicesOf(segmented: Segmented): Appendix[] {
   const { layout, folded, lexicon, tail } = segmented;
   const textOf = (block?: Block) => block && folded.slice(block.start, block.end);
   const labels = layout.blocks
-    .filter((block, at) => block.start >= tail.start && opensAppendix(segmented, at))
+    .filter(
+      (block, at) => block.start >= tail.start && (opensAppendix(segmented, at) || isAppendixHeading(segmented, at)),
+    )
     .filter((block, i, all) => textOf(block) !== textOf(all[i - 1]));
   return labels.map((block, i) => {
     const [below, next] = [layout.blocks[layout.blocks.indexOf(block) + 1], labels[i + 1]];
@@ -37,7 +39,7 @@ export function appendicesOf(segmented: Segmented): Appendix[] {
       below && below !== next && below.end - below.start <= t.entryChars && isAppendixLabel(folded, lexicon, block);
     const end = hasTitleBelow ? below.end : block.end;
     const pageStart = firstLine(block).page;
-    const pageEnd = next ? firstLine(next).page - 1 : layout.pages.length;
+    const pageEnd = next ? Math.max(pageStart, firstLine(next).page - 1) : layout.pages.length;
     return {
       number,
       entry: { start: block.start, end: ownerOf(segmented, number) ? block.end : end },

@@ -250,6 +250,6 @@ function named({ layout, folded, lexicon }: Segmented, name: Span, vague: boolea
   if (books.pronouns.has(words[0] ?? '') && !startsWithPhrase(books.articles, text)) return [];
   const last = words.at(-1) ?? '';
   const isSmall = last.length <= t.smallWord && lexicon.language.general.functionWords.some((word) => word === last);
-  if (words.length > 1 && isSmall) return [];
+  if (words.length > 1 && isSmall && !/\p{Ll}\s\p{Lu}$/u.test(printed)) return [];
   return [{ name, vague }];
 }

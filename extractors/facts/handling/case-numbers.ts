@@ -80,6 +80,9 @@ function filedNumber({ numberSpan, title }: ItemSegment, segmented: Segmented): 
   const parts = between.split(/[\t\n]/u).map((part) => part.replaceAll(/^[\s.:]{1,4}|[\s–—:-]{1,4}$/gu, ''));
   const filed = parts.filter((part) => isCaseNumber(part.replace(/^((?:19|20)\d{2})\s(?=\p{Lu}{2,5}-)/u, '$1-')));
   if (filed.length > 0) return filed;
+  // In this position a short number is no range: `PC 22-061`, `File No. 21-0101`.
+  const short = parts.flatMap((part) => /(?:^|\s)((?:\p{Lu}{2,5} )?\d{2}-\d{2,6})$/u.exec(part)?.[1] ?? []);
+  if (short.length > 0) return short;
   const labelled = labelledNumbers(segmented, { start: numberSpan.end, end: title.start }, false);
   return labelled.filter(({ kind }) => kind === 'case').map(({ text }) => text);
 }

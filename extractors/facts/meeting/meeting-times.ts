@@ -160,7 +160,9 @@ function fieldTimes(segmented: Segmented, fields: readonly HeadField[]): Claim<s
 /** `17:30 - 20:05`, `kl. 17.30 til kl. 20.05`, `desde las 20:05 hasta las 21:50`: at most three small words between. */
 function isRange({ folded }: Segmented, first: ClockTime, second: ClockTime): boolean {
   const between = folded.slice(first.span.end, second.span.start);
-  return second.value > first.value && /^\s?[-–—]?\s?(?:\p{L}{1,6}\.?\s{0,2}){0,3}$/u.test(between);
+  return (
+    second.value > first.value && /^\s?(?:(?:\p{L}{1,3}\s)?[-–—/])?\s?(?:\p{L}{1,6}\.?\s{0,2}){0,3}$/u.test(between)
+  );
 }
 
 /** A time printed on a line of the title block that holds a date, or alone on a line below it. */

@@ -11,6 +11,8 @@ import type { Span } from '../../text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import type { SourceText } from '../model.ts';
 import { similarity } from '../numbering/chain.ts';
+import { withPeers } from '../numbering/numbering.ts';
+import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
@@ -34,7 +36,59 @@ export function appendedFrom(layout: Layout, folded: string, lexicon: Lexicon, h
     if (!isAppendixLabel(folded, lexicon, block) && numberingContinues(open, i)) return false;
     return !hasPhrase(endings(lexicon), folded.slice(block.end, layout.bodyEnd));
   });
-  return at < 0 ? afterMeetingEnd(layout, folded, lexicon, headings) : at;
+  const restart = clausesFrom({ layout, folded, lexicon }, headings);
+  return Math.min(restart, at < 0 ? afterMeetingEnd(layout, folded, lexicon, headings) : at);
+}
+
+/** The title above a numbering that starts again at 1 after the last item, and below which nothing is decided. */
+function clausesFrom(source: SourceText, { open, furtherHeads }: Headings): number {
+  const { layout, folded, lexicon } = source;
+  const numbered = open.filter(({ mark }) => mark?.value.length === 1);
+  const decides = (blocks: readonly Block[]) => blocks.some((block) => hasDecisionCue(source, block));
+  for (const [i, clause] of numbered.entries()) {
+    const last = numbered[i - 1];
+    if (!last || (numberOf(clause) ?? 0) > Math.min(2, numberOf(last) ?? 0)) continue;
+    const from = Math.max(last.at + last.blocks, clause.at - t.headDistance);
+    const above = layout.blocks.slice(from, clause.at).map((_, k) => from + k);
+    const at = above.find(
+      (k) =>
+        isAppendixHeading(source, k) || (isDocumentTitle(layout, open, k, last) && decides(layout.blocks.slice(0, k))),
+    );
+    if (at === undefined) continue;
+    const rest = layout.blocks.slice(at);
+    const resumes = numbered
+      .slice(i + 1)
+      .some(
+        (one, k) =>
+          numberOf(one) !== (numberOf(numbered[i + k]) ?? 0) + 1 &&
+          numberingContinues([...numbered.slice(0, i), one], at),
+      );
+    const isMinutes = resumes || furtherHeads.some((block) => rest.includes(block)) || decides(rest);
+    if (!isMinutes && !hasPhrase(endings(lexicon), folded.slice(rest[0]?.start, layout.bodyEnd))) return at;
+  }
+  return Infinity;
+}
+
+/** Opens a page in type that outranks the last item's heading, and that heads no earlier part of the agenda. */
+function isDocumentTitle(layout: Layout, open: readonly Candidate[], at: number, { style: item }: Candidate): boolean {
+  const title = open.find((one) => one.at === at);
+  if (!title || title.mark || title.runIn || title.standardTitle || !opensPage(layout, at)) return false;
+  const isPart = withPeers([title], open).some((one) => one.at < at && !one.mark);
+  return !isPart && (title.style.size > item.size + t.partSizePt || (title.style.caps && !item.caps));
+}
+
+/** `APPENDIX`, `Attachment 1 Lease`: a bold line that opens with the word and has prose below it, not a list. */
+export function isAppendixHeading({ layout, folded, lexicon }: SourceText, at: number): boolean {
+  const block = layout.blocks[at];
+  if (!block || block.cell || !firstLine(block).bold) return false;
+  const noun = startsWithPhrase(nouns(lexicon), folded.slice(block.start, block.end));
+  const after = layout.text.slice(block.start + (noun?.end ?? 0), block.end);
+  if (
+    !noun ||
+    !(after === '' ? opensPage(layout, at) : /^(?:\s?[:–-]\s|\s(?:\d{1,2}|[A-Z]|[IVX]{2,4})(?![\p{L}\d]))/u.test(after))
+  )
+    return false;
+  return layout.blocks.slice(at + 1, at + 1 + t.minParts).some(({ end }) => layout.text[end - 1] === '.');
 }
 
 /** `Annex I` or `Annex I: Lease` at the top of a page, but not an entry of an attachment list that runs over. */

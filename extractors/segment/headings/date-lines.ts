@@ -43,6 +43,6 @@ function continuesNumbering({ at, mark, title }: UnscoredHeading, { layout, fold
   const before = layout.blocks.slice(0, at).some((block) => isNumbered(block, -1));
   const after = layout.blocks.slice(at + 1).some((block) => isNumbered(block, 1));
   const rest = folded.slice(title.start, title.end).replace(/^\p{L}{1,12}/u, '');
-  const isWordy = /\p{L}{4}/u.test(rest) && findTimes(rest).length === 0;
+  const isWordy = /\p{L}{3}/u.test(rest) && findTimes(rest).length === 0;
   return (before && after) || (isWordy && (before || (after && mark.value[0] === 1)));
 }

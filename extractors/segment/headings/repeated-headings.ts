@@ -52,7 +52,7 @@ export function listedAttachments(
     const opensList = label?.role === 'attachments' && label.bodyStart >= (above?.end ?? 0);
     const isEntry = opensList
       ? !follows(heading, candidate) && (candidate.mark.value[0] === 1 || isPlain(candidate))
-      : continuesList(last, heading, candidate);
+      : continuesList(last, heading, candidate, candidates);
     if (isEntry || (isPlain(candidate) && namesFile(folded, candidate))) {
       listed.add(candidate);
       last = candidate;
@@ -72,9 +72,15 @@ function follows(before: Candidate | undefined, candidate: Candidate): boolean {
 }
 
 /** Directly below an entry, unless it is the next item heading. */
-function continuesList(last: Candidate | undefined, heading: Candidate | undefined, candidate: Candidate): boolean {
+function continuesList(
+  last: Candidate | undefined,
+  heading: Candidate | undefined,
+  candidate: Candidate,
+  all: readonly Candidate[],
+): boolean {
   if (!last || candidate.at !== last.at + last.blocks) return false;
-  if (follows(last, candidate)) return true;
+  if (follows(last, candidate))
+    return !follows(heading, candidate) || all.some((other) => other.at > candidate.at && follows(heading, other));
   return isPlain(candidate) && candidate.style.size <= last.style.size && !follows(heading, candidate);
 }
 

@@ -1,8 +1,10 @@
 // Proposes the competing top-level outlines of a document: numberings, heading styles, bullets and table rows.
 import { type Family, familiesOf } from '../headings/families.ts';
+import { headsPeople } from '../headings/header-labels.ts';
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { bestChain, type Chain, isStyled } from '../numbering/chain.ts';
 import { headsOfRestarts, type Numbering, numbering, weight, withPeers } from '../numbering/numbering.ts';
+import { labelRole } from '../sections/labels.ts';
 import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
 import { rowThresholds as rows, selectionThresholds as selection } from './row-thresholds.ts';
 import type { Proposal } from './selection.ts';
@@ -14,12 +16,12 @@ export function proposalsOf(
   plain: readonly Candidate[],
   input: OutlineInput,
 ): Proposal[] {
-  const family = belowRoll(bestFamily(plain), input);
+  const family = withFirstHeading(belowRoll(bestFamily(plain), input), input);
   const found = numbering(numbered, plain, input);
   const { chain } = found;
   const nested = nestedChain(found, family, plain, input);
   const styled = [
-    nested ?? favoured(chain),
+    nested ?? scaled(favoured(chain), isEnclosed(chain, family) ? selection.enclosed : 1),
     ...otherChains(chain, numbered, input).map(favoured),
     ...(family.members.length < 2 ? [] : [scaled(family, outranks(chain, family) ? selection.subordinate : 1)]),
   ];
@@ -68,7 +70,8 @@ function nestedChain(
     nested: chain.members.filter((member) => !members.includes(member)),
     score: chain.score * t.numberedFavour + scoreOf(members),
   });
-  if (runsUnderHeads(chain, family)) return above([...membersBefore(chain, family.members[0]), ...family.members]);
+  if (runsUnderHeads(chain, family) || lacksParents(chain, family))
+    return above([...membersBefore(chain, family.members[0]), ...family.members]);
   if (chain.score < t.chainFloor) return null;
   const heads = restarts.length > 0 ? headsOfRestarts(chain, restarts, [...input.titles, ...plain]) : [];
   const early = membersBefore(chain, heads[0]).length > t.beforeHeads * chain.members.length;
@@ -87,6 +90,51 @@ function unstyled({ source, end, candidates }: OutlineInput): Proposal[] {
       (members) => members.filter(({ at }) => !styled.has(at)).length >= Math.max(t.minHeadings, members.length / 2),
     )
     .map((members) => ({ members, score: scoreOf(members) }));
+}
+
+/** `3-A`, `3-B`, `4-A` without a 3 or a 4, below standard titles: those are their parents. */
+function lacksParents(chain: Chain, { members }: Family): boolean {
+  const standard = members.filter(({ standardTitle }) => standardTitle).length;
+  if (standard < Math.max(t.minHeadings, members.length / 2) || membersBefore(chain, members[0]).length > 0)
+    return false;
+  return chain.members.length > 0 && chain.members.every(({ mark }) => (mark?.value.length ?? 0) > 1);
+}
+
+/** Unstyled numbers that no member of a longer series of styled headings interrupts. */
+function isEnclosed({ members }: Chain, family: Family): boolean {
+  const [first, last] = [members[0]?.at ?? 0, members.at(-1)?.at ?? 0];
+  const heads = family.members.filter(({ score }) => score > headingPoints.lead);
+  const hasText = last - first >= 2 * (members.length - 1) && members.some(({ standardTitle }) => standardTitle);
+  return (
+    heads.length >= t.minHeadings &&
+    !hasText &&
+    !members.some(isStyled) &&
+    !heads.some(({ at }) => at > first && at < last)
+  );
+}
+
+/** With no long paragraph above it, the first heading is taken for a line of the title. Its style and text show it is not. */
+function withFirstHeading(family: Family, { titles, source }: OutlineInput): Family {
+  const [first] = family.members;
+  if (!first) return family;
+  const { layout, folded, lexicon } = source;
+  const lost = withPeers([first], titles).filter(({ at, blocks, style, title }) => {
+    const [said, below] = [folded.slice(title.start, title.end), layout.blocks[at + blocks]];
+    if (
+      at < t.minParts ||
+      at + blocks >= first.at ||
+      Math.abs(style.indent - first.style.indent) > 1 ||
+      /\d/u.test(said)
+    )
+      return false;
+    return (
+      below !== undefined &&
+      layout.text[below.end - 1] === '.' &&
+      !headsPeople(said, lexicon) &&
+      labelRole(said, lexicon) === null
+    );
+  });
+  return { members: [...lost, ...family.members], score: family.score + scoreOf(lost) };
 }
 
 function scoreOf(members: readonly Candidate[]): number {

@@ -36,16 +36,24 @@ export const selectionThresholds = {
   sameOutline: 0.7,
   /** Characters between two headings that count as text: "None." does. */
   textChars: 5,
+  /** A title of more characters is a paragraph, and its own text. */
+  paragraphChars: 150,
+  /** Up to about this many headings, each adds its full evidence. */
+  countPrior: 6,
+  /** Characters after a heading that are examined for a row of figures. */
+  rowChars: 80,
   /** The value of a heading without text, relative to one with text. Closed items have none either. */
   emptyItem: 0.4,
   /** Added to the explained and the total cues, so that one stray phrase cannot decide. */
-  cuePrior: 1,
+  cuePrior: 2,
   /** Factor on an outline that is the runner-up by typography. */
   alternative: 0.8,
   /** Factor on headings that are less prominent than the numbered ones around them. */
   subordinate: 0.1,
+  /** Factor on unstyled numbers that all lie below one styled heading. */
+  enclosed: 0.5,
   /** Above so many points, a styled or numbered outline is beyond the reach of unstyled lines. */
   certain: 40,
   /** Below this value, run-in titles are too few to structure the minutes. */
-  prose: 6,
+  prose: 2,
 } as const;

@@ -29,7 +29,9 @@ export interface Selection {
 export function selectOutline(proposals: readonly Proposal[], input: OutlineInput): Selection | null {
   const rated = proposals.map((proposal) => {
     const headings = [...proposal.members, ...(proposal.nested ?? [])].toSorted((a, b) => a.at - b.at);
-    return { proposal, headings, value: weight(headings, proposal.score, input) * textFit(headings) };
+    // Evidence grows more slowly than the count, or any long list would beat a few good headings.
+    const evidence = proposal.score / Math.sqrt(headings.length + t.countPrior);
+    return { proposal, headings, value: weight(headings, evidence, input) * textFit(headings, input) };
   });
   const highest = Math.max(...rated.map(({ value }) => value));
   // Searching for decisions is slow, and cannot overturn a clear lead.
@@ -52,11 +54,15 @@ function cueIndices({ source }: OutlineInput): number[] {
 }
 
 /** Items have text or sub-items; the entries of an agenda or list and the rows of a table of figures have neither. */
-function textFit(headings: readonly Candidate[]): number {
+function textFit(headings: readonly Candidate[], { source }: OutlineInput): number {
   const withText = headings.filter(({ title, heading, mark, runIn, at, blocks }, i) => {
     const next = headings[i + 1];
-    if (!next || runIn || next.mark?.value.length !== mark?.value.length) return true;
-    return next.at > at + blocks && next.heading.start - Math.max(title.end, heading.end) > t.textChars;
+    if (!next || runIn || title.end - title.start > t.paragraphChars || next.mark?.value.length !== mark?.value.length)
+      return true;
+    const start = Math.max(title.end, heading.end);
+    const text = source.layout.text.slice(start, Math.min(next.heading.start, start + t.rowChars));
+    const isDataRow = /^\t[^\n]{0,80}\d[^\n]{0,80}\n$/u.test(text) && !text.endsWith('.\n');
+    return next.at > at + blocks && text.length > t.textChars && !isDataRow;
   });
   return t.emptyItem + ((1 - t.emptyItem) * withText.length) / headings.length;
 }

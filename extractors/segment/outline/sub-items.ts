@@ -56,7 +56,12 @@ function numberedSubs(top: readonly Candidate[], inside: readonly Candidate[], b
   const restarts = (a: Candidate, b: Candidate) => (parentOf(top, a) === parentOf(top, b) ? null : 0);
   const withText = groupsWithText(top, inside, blockCount);
   const spread = spreadTitles(top, inside, blockCount);
-  const eligible = inside.filter((candidate) => spread.has(candidate) || isHeadingLike(top, candidate, withText));
+  const places = new Set(inside.map(({ at }) => at));
+  const sections = new Set<Candidate | undefined>(top.filter(({ at, blocks }) => places.has(at + blocks)));
+  const eligible = inside.filter(
+    (candidate) =>
+      spread.has(candidate) || isHeadingLike(top, candidate, withText, sections.has(parentOf(top, candidate))),
+  );
   const chain = bestChain(eligible, restarts, blockCount);
   if (chain.score < t.chainFloor * 0.5) return [];
   const [only, ...more] = chain.members;
@@ -171,16 +176,22 @@ function spreadTitles(top: readonly Candidate[], inside: readonly Candidate[], b
 
 /**
  * A title rather than an entry of a list ("RS 14/23 Letter of the ministry"): it has a style or an item
- * keyword, or is in a series of short titles with text of their own.
+ * keyword, or is in a series of short titles with text of their own, or in one that opens an unnumbered section.
  */
-function isHeadingLike(top: readonly Candidate[], candidate: Candidate, withText: ReadonlySet<Candidate>): boolean {
+function isHeadingLike(
+  top: readonly Candidate[],
+  candidate: Candidate,
+  withText: ReadonlySet<Candidate>,
+  opensWithNumber: boolean,
+): boolean {
   const { style, mark } = candidate;
   const numbered = top.filter((head) => head.mark !== null).length > t.numberedTop * top.length;
   const topIsPlain = parentOf(top, candidate)?.mark === null && !numbered;
   if (mark?.close === '' && mark.word === '' && !style.bold && !style.underlined) return false;
   if (style.bold || style.caps || style.underlined) return true;
   if (mark?.word) return mark.numeral !== 'compound' || withText.has(candidate);
-  if (topIsPlain) return !candidate.prose || withText.has(candidate);
+  if (topIsPlain)
+    return withText.has(candidate) || (!candidate.prose && (opensWithNumber || mark?.numeral === 'letter'));
   return (
     mark?.numeral === 'letter' && withText.has(candidate) && candidate.title.end - candidate.title.start < t.letterTitle
   );

@@ -25,7 +25,12 @@ export function unheadedItems(layout: Layout, folded: string, lexicon: Lexicon, 
   const labels = layout.blocks.filter(
     (block) => (block.cell?.column ?? 0) === 0 && sectionLabel(layout, folded, lexicon, block) !== null,
   );
-  const labelled = labels.length >= t.loneItemLabels ? headingAbove(layout, folded, lexicon, labels[0]) : null;
+  const areResolutions = labels.every((block) => {
+    const label = sectionLabel(layout, folded, lexicon, block);
+    return label?.role === 'decision' && block.end - block.start > t.partNameChars;
+  });
+  const labelled =
+    labels.length >= t.loneItemLabels && !areResolutions ? headingAbove(layout, folded, lexicon, labels[0]) : null;
   return labelled
     ? [itemFrom(layout, folded, lexicon, labelled, 0, tail, 0.6)]
     : paragraphItems(layout, folded, lexicon, tail);

@@ -81,7 +81,7 @@ export function bulletSubs(
     )
       return [];
     const bullets = bulletHeadings(source, from, to);
-    const titles = bullets.filter(({ standardTitle, style }) => standardTitle || style.bold);
+    const titles = bullets.filter(({ standardTitle, style, runIn }) => !runIn && (standardTitle || style.bold));
     return titles.length >= Math.max(2, bullets.length / 2) ? bullets : [];
   });
   return distinct(source, bulleted).length === bulleted.length ? bulleted : [];

@@ -15,6 +15,7 @@ import type { SourceText } from '../model.ts';
 import { labelRole } from '../sections/labels.ts';
 import { sameRow } from '../tables/lone-cells.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
+import { plainLead } from '../titles/titles.ts';
 import { hasDecisionCue } from './decision-cues.ts';
 import { rowThresholds as rows } from './row-thresholds.ts';
 
@@ -39,15 +40,22 @@ export function bulletHeadings(source: SourceText, from: number, to: number): Ca
     .flatMap((block, i) => (bulletLength(block) > 0 ? [{ block, at: from + i }] : []));
   const edge = entries.reduce((left, { block }) => Math.min(left, indentOf(block)), Infinity);
   const outer = entries.filter(({ block }) => indentOf(block) < edge + t.sameIndentPt);
-  const hasText = outer.map(({ at }, i) => (outer[i + 1]?.at ?? to) > at + 1);
+  const hasText = outer.map(
+    ({ at, block }, i) => (outer[i + 1]?.at ?? to) > at + 1 || bulletTitle(source, block).end < block.end,
+  );
   // A plain list above the first item, such as the attendance, is not part of the outline.
   const first = hasText.findIndex((own, i) => own && hasText[i - 1] !== false);
   const row = first < 0 ? [] : outer.slice(first);
   if (hasText.slice(first).filter(Boolean).length < rows.bulletParents * row.length) return [];
-  const titled = row.flatMap(({ block, at }) =>
-    headingAt(source, at, { start: block.start + bulletLength(block), end: block.end }),
-  );
+  const titled = row.flatMap(({ block, at }) => headingAt(source, at, bulletTitle(source, block)));
   return titled.filter(({ stopped }) => !stopped).length < rows.bulletParents * row.length ? [] : titled;
+}
+
+/** The whole entry, or its lead before a colon or dash. */
+function bulletTitle({ layout }: SourceText, block: Block): Span {
+  const whole = { start: block.start + bulletLength(block), end: block.end };
+  const lead = plainLead(layout.text, whole);
+  return lead === null ? whole : { start: whole.start, end: whole.start + lead };
 }
 
 /** Short cells at the left of table rows that have prose beside them. */
@@ -66,7 +74,7 @@ export function rowHeadings(source: SourceText, to: number): Candidate[] {
   );
 }
 
-/** Short lines that open a passage, and standard titles before a colon, from the first standard title on. */
+/** Short lines that open a passage, and standard titles before a colon, from the first that is standard or decides. */
 export function lineHeadings(source: SourceText, to: number): Candidate[] {
   const { blocks } = source.layout;
   const found = distinct(
@@ -81,9 +89,11 @@ export function lineHeadings(source: SourceText, to: number): Candidate[] {
   );
   const first = found.find(({ standardTitle, at }) => standardTitle && at > 0);
   if (!first) return [];
-  return found.filter(
-    ({ at, style }) => at >= first.at && Math.abs(style.indent - first.style.indent) < t.deepIndentPt,
+  const opening = found.find(
+    ({ at }) => at > 1 && blocks.slice(at + 1, at + 2).some((below) => hasDecisionCue(source, below)),
   );
+  const from = Math.min(first.at, opening?.at ?? Infinity);
+  return found.filter(({ at, style }) => at >= from && Math.abs(style.indent - first.style.indent) < t.deepIndentPt);
 }
 
 function isTitleLine(source: SourceText, { standardTitle }: Candidate, block: Block): boolean {

@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import { danish, english, factsOf, page } from '../segment/structure-cases.ts';
+
+const listed = (...lines: string[]) =>
+  factsOf(page(...danish, '!1. Molen', 'Planen blev godkendt.', ...lines, '!2. Skolen', 'Sagen blev udsat.')).items[0]
+    ?.attachments;
+
+describe('attachment lists of municipal templates', () => {
+  it('separate an access word from a name without a space', () => {
+    expect(listed('!Bilag:', '2041/09 LukketTilbud på sten')).toMatchObject([
+      { reference: '2041/09', public: false, name: 'Tilbud på sten' },
+    ]);
+  });
+
+  it('take leading document numbers, but not years, out of the names', () => {
+    expect(listed('!Bilag:', '71-2 Kort', '904-11 Notat')).toMatchObject([
+      { reference: '71-2', name: 'Kort' },
+      { reference: '904-11', name: 'Notat' },
+    ]);
+    expect(listed('!Bilag:', '2020-21 Regnskab', '2021-22 Budget')).toMatchObject([
+      { reference: null },
+      { reference: null },
+    ]);
+  });
+
+  it('may have several entries on a line', () => {
+    expect(listed('Bilag 1.1: Kort. Bilag 1.2: Notat (lukket)')).toMatchObject([
+      { number: '1.1' },
+      { number: '1.2', public: false },
+    ]);
+  });
+
+  it('end at a bold line', () => {
+    expect(listed('!Bilag:', '1. Kort', '!Udtalelse i sagen')).toMatchObject([{ name: 'Kort' }]);
+  });
+
+  it('include an appendix cited above the items', () => {
+    const lines = page(...english, 'Present: see Appendix A', '!1. Roads', 'No news.', '!2. Lights', 'No news.');
+    expect(factsOf(lines).attachments).toMatchObject([{ id: 'a1', name: 'Appendix A' }]);
+  });
+});

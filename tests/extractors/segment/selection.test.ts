@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest';
+import { extractFacts } from '../../../extractors/facts/facts.ts';
+import { segmentedText } from '../segmented-text.ts';
+import { danish, english, factsOf, outline, page } from './structure-cases.ts';
+
+const carried = 'Ek moved to approve the plan, seconded by Holm. Motion carried 5-0.';
+const failed = 'Holm moved to approve the fee, seconded by Ek. Motion failed 1-4.';
+const talk = 'The clerk gave a short account of the work that has been done so far.';
+const things = ['Paint', 'Ropes', 'Buoys', 'Ladders', 'Lamps', 'Signs', 'Chains', 'Planks'];
+const expected = ['Harbour: adopted', 'School', 'Mooring fees: rejected'];
+
+describe('the outline that explains the decisions', () => {
+  it.each([
+    ['a list', things.map((thing, i) => `${i + 1}. ${thing}`)],
+    ['table rows', things.map((thing, i) => `${i + 1}      ${thing.padEnd(20)}${i + 1}20.00      Quay Stores`)],
+    [
+      'numbered paragraphs',
+      things.flatMap((thing, i) => [`${i + 1}. ${thing} will be needed before the start of the season.`, '']),
+    ],
+  ])('wins over %s inside an item', (_, lines) => {
+    expect(
+      outline(page(...english, '!Harbour', carried, '!School', talk, lines.join('\n'), '!Mooring fees', failed)),
+    ).toEqual(expected);
+  });
+
+  it('does not follow an indented list that continues its numbers', () => {
+    const list = things.map((thing, i) => `      ${i + 1}. ${thing}`).join('\n');
+    expect(
+      outline(page(...english, '!1. Harbour', list, carried, '!2. School', talk, '!3. Mooring fees', failed)),
+    ).toEqual(expected.map((item, i) => `${i + 1} ${item}`));
+  });
+
+  it('wins over a longer agenda in other words', () => {
+    const agenda = things.map((thing, i) => `${i + 1}. ${thing}`).join('\n');
+    expect(outline(page(...english, agenda, '!Harbour', carried, '!School', talk, '!Mooring fees', failed))).toEqual(
+      expected,
+    );
+  });
+
+  it.each([
+    ['nested bullets', (title: string, text: string) => `• ${title}\n    ◦ ${text}`],
+    ['bullets above text', (title: string, text: string) => `- ${title}\n\n${text}`],
+    ['bold bullets', (title: string, text: string) => `!• ${title}\n  ${text}`],
+    ['bullets with run-in titles', (title: string, text: string) => `• ${title}: ${text}`],
+    ['table rows', (title: string, text: string) => `${title.padEnd(20)}${text}`],
+    ['unstyled lines', (title: string, text: string) => `${title}\n${text}`],
+  ])('may consist of %s', (_, item) => {
+    expect(
+      outline(
+        page(
+          ...english,
+          item('Harbour', carried),
+          item('School', talk),
+          item('Mooring fees', failed),
+          item('Other business', talk),
+        ),
+      ),
+    ).toEqual([...expected, 'Other business']);
+  });
+
+  it('includes a first heading directly below the header fields', () => {
+    const head = ['!Minutes of the Board', 'Date: 3 May 2021', 'Present: Ann Holm, Bo Ek'];
+    expect(
+      outline(
+        page(...head, '!Harbour', carried, '!School', `${talk}\n${talk}`, '!Mooring fees', failed, '!Ferry', talk),
+      ),
+    ).toEqual([...expected, 'Ferry']);
+  });
+
+  it('has a smaller margin where another outline is plausible', () => {
+    const clear = page(...english, '!1. Harbour', carried, '!2. School', talk, '!3. Mooring fees', failed);
+    const mixed = page(
+      ...english,
+      '!1. Harbour',
+      carried,
+      '!2. School',
+      talk,
+      '!ROADS',
+      failed,
+      '!PARKS',
+      talk,
+      '!FERRY',
+      talk,
+    );
+    expect(segmentedText(clear).outlineMargin).toBe(1);
+    expect(segmentedText(mixed).outlineMargin).toBeLessThan(0.5);
+  });
+});
+
+describe('minutes without headings', () => {
+  it('keep a vote with the motion above it', () => {
+    const { items } = factsOf(
+      page(...english, talk, 'Holm moved to approve the fee, seconded by Ek.', 'The motion failed by 1 to 4.'),
+    );
+    expect(items.at(-1)).toMatchObject({
+      title: expect.stringContaining('Holm moved'),
+      decisions: [{ outcome: 'rejected' }],
+    });
+  });
+
+  it('have an item for each resolution', () => {
+    const resolutions = [
+      'RESOLVED, that the lease of the boathouse is approved.',
+      'RESOLVED, that the treasurer may open an account.',
+    ];
+    expect(outline(page(...english, ...resolutions.map((text) => `!${text}`))).slice(-2)).toEqual(
+      resolutions.map((text) => `${text}: adopted`),
+    );
+  });
+});
+
+describe('a decision outside every item', () => {
+  const items = ['!1. Harbour', carried, '!2. School', talk];
+
+  it('is reported above the first heading', () => {
+    expect(
+      outline(
+        page(
+          ...danish,
+          'Dagsordenen blev enstemmigt godkendt.',
+          '!1. Molen',
+          'Sagen blev udsat.',
+          '!2. Skolen',
+          'Intet nyt.',
+        ),
+      ),
+    ).toEqual(['Dagsordenen blev enstemmigt godkendt.: adopted', '1 Molen: postponed', '2 Skolen']);
+  });
+
+  it('keeps its vote, and is added only once', () => {
+    const facts = factsOf(page(...english, failed, ...items));
+    expect(facts.items[0]).toMatchObject({
+      id: 'i1',
+      decisions: [{ outcome: 'rejected' }],
+      votes: [{ counts: { yes: 1, no: 4 } }],
+    });
+    expect(extractFacts(facts.segmented).items).toEqual(facts.items);
+  });
+
+  it('is reported below the signatures', () => {
+    const lines = page(
+      ...english,
+      ...items,
+      'The meeting closed at 9 pm.',
+      'Respectfully submitted,',
+      'RESOLVED that the gate be locked.',
+    );
+    expect(outline(lines).at(-1)).toBe('RESOLVED that the gate be locked.: adopted');
+  });
+
+  it('stays in the last item below a ruled line', () => {
+    expect(outline(page(...english, ...items, '____________', failed)).at(-1)).toBe('2 School: rejected');
+  });
+
+  it.each(['APPROVED', 'These minutes were approved on 7 June 2021.'])('is not the note "%s"', (note) => {
+    expect(outline(page(...english, note, ...items))).toEqual(['1 Harbour: adopted', '2 School']);
+  });
+});
