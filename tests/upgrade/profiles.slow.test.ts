@@ -1,0 +1,30 @@
+// The frozen store of 0.2.0 (see fixtures/stores/README.md). These expectations must hold for every later release.
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { hashesBelow } from '../apps/command.ts';
+import { cliFor, ids, newFolder } from './frozen-store.ts';
+
+const release = path.join(import.meta.dirname, '..', '..', 'fixtures', 'stores', '0.2.0');
+const frozen = path.join(release, 'store');
+
+it('serves a store of 0.2.0, and still selects and forces its learned profile', async () => {
+  const { store, json } = cliFor(newFolder());
+  fs.cpSync(frozen, store, { recursive: true });
+  const profiles = await json('profiles', 'list', '--all');
+  expect(profiles).toMatchObject([
+    { name: 'parish', active: false, documents: 0 },
+    { name: 'parish', active: true, documents: 2 },
+  ]);
+  const cursor = fs.readFileSync(path.join(release, 'cursor.txt'), 'utf8').trim();
+  const { changes } = await json('changes', '--since', cursor);
+  expect(changes).toHaveLength(2);
+  expect(changes).toContainEqual(expect.objectContaining({ op: 'upsert', document: ids.scan }));
+
+  // Another limit gives a new version, so everything is extracted again even by the release that wrote the store.
+  const again = await json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999');
+  expect(again).toMatchObject({ documents: 3, failed: 0 });
+  expect(await json('profiles', 'list', '--all')).toEqual(profiles);
+  expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
+  expect(hashesBelow(store)).toMatchObject(hashesBelow(frozen, (file) => !file.startsWith('catalogue')));
+});
