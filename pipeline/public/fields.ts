@@ -70,8 +70,10 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   attachments: {
     copied: 'id public pages confidence evidence',
     text: 'number name reference caseNumber fileName url',
+    nested: 'appended',
     cleared: 'embeddedFile',
   },
+  appended: { copied: 'pageStart pageEnd' },
   history: { copied: 'date evidence', text: 'body itemNumber text' },
   referrals: { copied: 'date evidence', text: 'body text' },
   actions: { copied: 'deadline evidence', text: 'text responsible' },
