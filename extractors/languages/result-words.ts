@@ -18,6 +18,10 @@ export interface ResultWords {
   readonly negations: readonly string[];
   /** Words that report a disagreement, so that the sentence is not a resolution. */
   readonly disagreement: readonly string[];
+  /** A recommendation addressed to another body, which outranks the outcome words after it. */
+  readonly addressed: readonly string[];
+  /** Past tense forms, which report an adoption instead of wording a motion. */
+  readonly past: readonly string[];
   /** Verb forms of an operative resolution, which orders something instead of reporting it: "shall", "købes". */
   readonly operative: readonly string[];
   /** The same at the start of the text: "to buy …", "att …". */

@@ -99,6 +99,7 @@ interface Cut {
 
 function cutAt(text: string, folded: string, at: number, span: Span, words: NameWords): Cut | null {
   const sign = text[at] ?? '';
+  if (sign === '→' || text.startsWith('->', at)) return { next: at + (sign === '-' ? 2 : 1), separator: 'colon' };
   if (sign === ',') return isBeforeSuffix(text, at, span.end) ? null : { next: at + 1, separator: 'comma' };
   if (sign === ';' || sign === '\n' || sign === '\t' || bullets.includes(sign))
     return { next: at + 1, separator: 'strong' };

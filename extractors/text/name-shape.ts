@@ -26,8 +26,10 @@ export function nameLength(text: string, tokens: readonly Span[], words: NameWor
   for (let i = 0; i < tokens.length && counted <= mostNameWords; i++) {
     const word = wordAt(text, tokens, i).replace(/,$/u, '');
     const next = wordAt(text, tokens, i + 1).replace(/,$/u, '');
+    // A function word may be a surname ("Li An") if it is capitalised and nothing follows.
+    const isSurname = i > 0 && next === '' && /^\p{Lu}\p{Ll}{1,3}$/u.test(word);
     if (nameParticles.has(i > 0 ? word.toLowerCase() : word) && isParticleFollowed(next, words)) continue;
-    if (!isNameWord(word, words) && !(i > 0 && nameSuffixes.has(word.toLowerCase()))) break;
+    if (!isNameWord(word, words) && !(i > 0 && nameSuffixes.has(word.toLowerCase())) && !isSurname) break;
     length = i + 1;
     counted++;
   }

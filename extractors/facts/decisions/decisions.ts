@@ -73,6 +73,9 @@ function outcomeOf(matter: Matter, segmented: Segmented): FoundOutcome | null {
   if (besides) return besides;
   const last = earlier.length > 0 ? outcomeIn(segmented, vote.spans) : null;
   if (last) return last;
+  const isFollowedUp = kind === 'motion' && !matter.apart && texts.length > 1 && vote.result === null;
+  const followUp = isFollowedUp ? outcomeIn(segmented, texts.slice(-1)) : null;
+  if (followUp && followUp.outcome !== 'adopted') return followUp;
   const refersBack = kind === 'bare' || kind === 'formal' || kind === 'soft';
   return refersBack && deciding && texts.length > 1
     ? outcomeWithAntecedent(segmented, deciding, texts)

@@ -60,7 +60,8 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
       const { ahead, option: printedOption = '', opening: names } = match.groups ?? {};
       const [, before = '', , , line, bracket, behindColon, plain, opening] = match;
       const opens = opening !== undefined || names !== undefined;
-      if (opens && !opensNames(text, span.start + match.index + match[0].length)) return null;
+      const isBulleted = opening !== undefined && /[•●○◦▪■□‣*·–-]/u.test(before);
+      if (opens && !isBulleted && !opensNames(text, span.start + match.index + match[0].length)) return null;
       if (names !== undefined && (ahead === undefined || !/^\s{0,9}$|\n/u.test(before))) return null;
       if (ahead !== undefined && !opens && !/:\s{0,2}$/u.test(match[0])) return null;
       const number = ahead ?? line ?? bracket ?? behindColon ?? plain ?? opening;

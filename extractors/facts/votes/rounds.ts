@@ -27,5 +27,9 @@ function isTallyOf({ counts, ballots }: VoteFacts, next: VoteFacts): boolean {
 }
 
 function isRepeat(a: VoteFacts, b: VoteFacts): boolean {
-  return a.result === b.result && a.counts.yes === b.counts.yes && a.counts.no === b.counts.no;
+  return (
+    (a.result === b.result || a.result === null || b.result === null) &&
+    a.counts.yes === b.counts.yes &&
+    a.counts.no === b.counts.no
+  );
 }

@@ -115,6 +115,7 @@ export const attendance = {
       'present',
       'people',
       [
+        'fremmødet [var]',
         'til stede*',
         'tilstede*',
         'mødedeltager*',
@@ -991,7 +992,10 @@ export const attendance = {
         '1',
       ],
     ],
-    ['absent', ['nej', 'fraværende', '-', '–', '☐', 'f', '0', 'ej mødt', 'ikke mødt', 'ikke til stede', 'udeblevet']],
+    [
+      'absent',
+      ['udeblev', 'nej', 'fraværende', '-', '–', '☐', 'f', '0', 'ej mødt', 'ikke mødt', 'ikke til stede', 'udeblevet'],
+    ],
     ['excused', ['afbud', 'a', 'meldt afbud', 'forfald', 'orlov', 'syg', 'ferie', 'med afbud']],
     ['remote', ['online', 'teams', 'virtuelt', 'telefon', 'digitalt', 'o', 'via teams']],
   ],

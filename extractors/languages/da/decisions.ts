@@ -45,6 +45,7 @@ export const decisions = {
     [
       'rejected',
       [
+        '(godkendes|vedtages|tiltrædes) ikke',
         'skrinlagt',
         'skrinlægges',
         'droppet',
@@ -422,6 +423,8 @@ export const decisions = {
     ],
   ],
   formal: [
+    '(betragtes|anses) [herefter|hermed|derfor] (som|for) (godkendt|vedtaget)',
+    '(besluttede|vedtog) (generalforsamlingen|bestyrelsen|*udvalget|*rådet|forsamlingen) [,] at',
     '(bevilges|bevilgedes|bevilliges) [op til|i alt|yderligere] (kr|kr.|#)',
     '(bemyndiges|bemyndigedes) til at',
     '(opgaven|ordren|kontrakten|entreprisen) (tildeles|gives til|overdrages til)',

@@ -43,6 +43,7 @@ export const results: ResultWords = {
     [
       'casting-for',
       [
+        'formandens stemme … … (vedtaget|godkendt)',
         '(afgørende|udslagsgivende) stemme for',
         '(formandens|borgmesterens) stemme for',
         '(afgørende|udslagsgivende) … stemte for',
@@ -72,4 +73,8 @@ export const results: ResultWords = {
   except: ['undtagen', 'undtaget', 'med undtagelse af', 'bortset fra', 'på nær', 'dog ikke'],
   pulled: ['særskilt', 'taget ud', 'udgik'],
   disagreement: ['delte meninger', 'meningerne', 'uenig*'],
+  addressed: [
+    '(*udvalget|udvalg|*rådet|direktionen|bestyrelsen) (indstiller|indstillede|anbefaler|anbefalede) (til|over for|overfor) (*rådet|*bestyrelsen|*udvalget|borgerrepræsentationen|generalforsamlingen)',
+  ],
+  past: ['blev', 'godkendte', 'vedtog*', 'tiltrådte', 'godkendt', 'vedtaget', 'tiltrådt'],
 };

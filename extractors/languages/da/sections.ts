@@ -148,6 +148,7 @@ export const sections = {
     [
       'decision',
       [
+        '*- og * beslutning (i|på|den) …',
         'beslutning',
         'beslutninger',
         'beslutning …',

@@ -113,6 +113,7 @@ export const votes = {
     ['voice', ['akklamation']],
   ],
   counts: [
+    'enstemmigt [vedtaget] \\({yes} stemmer',
     '(vedtaget|godkendt|forkastet|nedstemt|afstemning) [med|:] [\\(]{tally}',
     'for [*] [*] stemte[:] {yes}',
     'for [*] [*] stemte … \\({yes}\\)',

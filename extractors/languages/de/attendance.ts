@@ -46,6 +46,7 @@ export const attendance = {
       'absent',
       'members',
       [
+        'namen der abwesenden [mitglieder]',
         'abwesend*',
         'unentschuldigt*',
         'abwesend - unentschuldigt',
@@ -132,6 +133,7 @@ export const attendance = {
       'present',
       'members',
       [
+        'namen der anwesenden [mitglieder]',
         '[anwesende|anw.] stimmberechtigte [mitglieder|anwesende|ausschussmitglieder|teilnehmer]',
         'stimmberechtigt*',
         '(anwesende|anw.|teilnehmende) [rats|vorstands|gemeinderats|ausschuss|vereins] (mitglieder|vorstandsmitglieder|gemeinderäte|gemeindevertreter|ratsmitglieder|ausschussmitglieder|vereinsmitglieder)',
@@ -497,6 +499,8 @@ export const attendance = {
     [
       'member',
       [
+        '*räte',
+        '*rätinnen',
         'mitglied',
         'mitglieder',
         '*mitglied',

@@ -50,6 +50,7 @@ export const decisions = {
     [
       'adopted-amended',
       [
+        'unter (absetzung|ergänzung|streichung|aufnahme)',
         'geändert (beschlossen|zugestimmt|angenommen|empfohlen)',
         'geänderte empfehlung',
         'in (geänderter|abgeänderter|ergänzter|der geänderten|der ergänzten) (form|fassung)',
@@ -158,6 +159,10 @@ export const decisions = {
     [
       'elected',
       [
+        '(bestimmt|bestimmte|benennt|ernennt) … (als|zum|zur) (*führer*|*leiter*|*prüfer*|protokollant*)',
+        'wählten',
+        'vorgeschlagen, (der|die) … (annimmt|annahm)',
+        'vorgeschlagen und … … bestätigt',
         'bleibt (kassier*|kassenwart*|schatzmeister*|präsident*|obmann|obfrau|schriftführer*|vorsitzende*)',
         '(als *|im amt|in globo|in ihren ämtern|in ihrem amt) bestätigt',
 
@@ -309,6 +314,11 @@ export const decisions = {
     ],
   ],
   formal: [
+    '(bestimmt|bestimmte|benennt|ernennt) … (als|zum|zur) (*führer*|*leiter*|*prüfer*|protokollant*)',
+    '(wählten|wählen) (einstimmig|mehrheitlich)',
+    '(beschließen|beschlossen) die (mitglieder|vertreter|anwesenden)',
+    'vorgeschlagen, (der|die) … (annimmt|annahm)',
+    'antrag … (wird|wurde) … zurückgenommen',
     '(gesuch|ansuchen|einsprache|beschwerde) … (wird|wurde) … (abgewiesen|gutgeheissen|stattgegeben|bewilligt)',
     '(zuschuss|beitrag|förderung|subvention) … (gewährt|zugesprochen|zuerkannt)',
     '(wird|werden) [hiermit] (ermächtigt|bevollmächtigt),',
@@ -427,6 +437,7 @@ export const decisions = {
     'jedes mitglied (besorgt|erhält|zahlt)',
   ],
   bare: [
+    '# x (zustimmung|ablehnung)',
     '(wie|laut|gemäß|gemäss|entsprechend|lt.) [dem|der] (vorlage|beschlussvorlage|beschlussvorschlag|beschlussentwurf|verwaltungsvorschlag|antrag)',
     'beschlossen',
     'genehmigt',
@@ -577,7 +588,8 @@ export const decisions = {
     '(dem|diesem) (wird|wurde) … (gefolgt|stattgegeben|entsprochen)',
     '(dies|das|dieses|dieser|diese|dem|dieser punkt|der vorschlag|dieser vorschlag|dieser antrag) (wurde|wird|ist|wurden) … (beschlossen|angenommen|abgelehnt|genehmigt|zugestimmt|bestätigt)',
     '(beide|alle|alle drei|alle vier|die drei|die beiden|die gewählten|die genannten) … (wurden|werden|nahmen|nehmen|erklärten) … (gewählt|wiedergewählt|bestätigt|entlastet|die wahl|auf)',
-    '(er|sie|beide) (wurde|wird|wurden|nahm|nahmen|nimmt) … (gewählt|bestätigt|die wahl an)',
+    '(er|sie|beide) (wurde|wird|wurden) … (gewählt|bestätigt|angenommen|genehmigt)',
+    'diesem (vorschlag|antrag) (wird|wurde)',
     'einstimmig gewählt',
     'das ergebnis der abstimmung',
     'die gewählten',

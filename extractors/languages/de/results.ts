@@ -34,7 +34,7 @@ export const results: ResultWords = {
       ],
     ],
     ['withdrawn', [`${motion} (wurde|wird) [daraufhin] zurückgezogen`]],
-    ['casting-for', ['(stichentscheid|ausschlag) … (dafür|für den)']],
+    ['casting-for', ['stichentscheid* … (angenommen|genehmigt)', '(stichentscheid|ausschlag) … (dafür|für den)']],
   ],
   thresholds: [
     [2 / 3, ['(zweidrittel|zwei-drittel|2/3) [-] mehrheit', 'zweidrittelmehrheit']],
@@ -60,4 +60,9 @@ export const results: ResultWords = {
   except: ['außer', 'ausser', 'mit ausnahme', 'ausgenommen'],
   pulled: ['gesondert', 'getrennt', 'abgesetzt', 'herausgenommen'],
   disagreement: ['uneinig*', 'keine einigung'],
+  addressed: [
+    '(dem|der) (*rat|*ausschuss|*vertretung|*versammlung|kreistag) wird empfohlen',
+    '*ausschuss empfiehlt (dem|der)',
+  ],
+  past: ['wurde', 'wurden'],
 };

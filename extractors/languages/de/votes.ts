@@ -219,6 +219,11 @@ export const votes = {
     ['consent', ['stillschweigend']],
   ],
   counts: [
+    '{no} nein[-stimm*]',
+    '{yes} \\(von #\\) ja-stimmen',
+    '{yes} x (ja|zustimmung|dafür)',
+    '{no} x (nein|ablehnung|dagegen)',
+    '{abstain} x enthaltung*',
     '(angenommen|beschlossen|abgelehnt|abstimmung*) [mit|:] [\\(]{tally}',
     'mit {tally} stimmen',
     'stimmen {yes} [mitglieder|personen|anwesende] dafür[,|und] {no} dagegen [[,|und] {abstain} (enthalten|enthielten) sich]',

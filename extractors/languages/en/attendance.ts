@@ -7,7 +7,11 @@ export const attendance = {
     ['present', 'people', ['(i|sa) (láthair|lathair)', 'i (bhfreastal|bhfreastail)']],
     ['excused', 'members', ['sent [their] (regrets|apologies)', '(leithscéal|leithsceal|leithscéalta|leithsceala)']],
     ['absent', 'members', ['expected[,] [but] not present', 'as (láthair|lathair)']],
-    ['present', 'members', ['other members', 'i láthair', 'baill i láthair', 'comhairleoirí i láthair']],
+    [
+      'present',
+      'members',
+      ['[arrived] late', 'late arrival*', 'other members', 'i láthair', 'baill i láthair', 'comhairleoirí i láthair'],
+    ],
     ['excused', 'members', ['leithscéal*', 'leithscéalta']],
     ['absent', 'members', ['as láthair']],
     [
@@ -301,6 +305,7 @@ export const attendance = {
     ['absent', 'members', ['{names} absent']],
   ],
   exceptions: [
+    'no (apology|apologies) (was|were|had been) received from {names}',
     'all … present (except|with the exception of|excluding|other than|save|but|apart from) [for] {names}',
     'present (except|with the exception of|excluding|other than) [for] {names}',
     'full attendance (except|with the exception of) {names}',

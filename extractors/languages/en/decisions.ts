@@ -44,6 +44,7 @@ export const decisions = {
     [
       'adopted-amended',
       [
+        'with (condition|paragraph|clause|section) # (amended|deleted|modified)',
         'as (amended|modified|revised|corrected|edited)',
         '(as|was|were|be|been) amended and (approved|adopted|accepted)',
         'amended (minutes|agenda|resolution|motion|ordinance|budget) … (were|was|is|are) … (approved|adopted|accepted)',
@@ -300,6 +301,10 @@ export const decisions = {
     ],
   ],
   formal: [
+    '(committee|council|board|members) refused (the|to|permission)',
+    '(council|board|committee|members) (has|have) voted to',
+    'minutes (approved|adopted) (by|as|with|without)',
+    'voted on and (granted|approved|denied)',
     '(letter*|correspondence|circular*|resolution*|report*) … re. … … (was|were) [then|also|both|duly] noted',
     '(discharge|release) (was|is) (granted|given) to',
     '(item|matter) (was|were) [then] (taken off|removed from|withdrawn from|deleted from) the agenda',
@@ -461,6 +466,7 @@ export const decisions = {
   ],
   clauses: [],
   void: [
+    '(officers|officer|staff) recommended that … be *ed',
     'it is [also|further|therefore|hereby] recommended (that|to)',
     `(if|when|once|after|until|unless|before|should|whether|where|had|having|has|have|could|can|may|might|must|would|will|needs|need|since|previously|recently|already|not yet|never) [it|they|this|the …] [was|were|is|are|been|have|had|be|has] [been|be] [previously|recently|already|finally|formally] ${participle}`,
     `to [be|have] [been] [finally|formally|previously] ${participle}`,
@@ -492,7 +498,7 @@ export const decisions = {
     `${participle} … (in|since) 20##`,
   ],
   reported: [
-    '(he|she|i|staff|planner|engineer|manager|director|attorney|consultant|officer|clerk) [also|then|therefore] (recommended|recommends)',
+    '(he|she|i|staff|planner|engineer|manager|director|attorney|consultant|officer|officers|clerk) [also|then|therefore] (recommended|recommends)',
     '(stated|states|inquired|asked|asks|suggested|suggests|responded|noted|notes|explained|commented|requested|requests|reported|said|mentioned|clarified|expressed|felt|questioned|urged|replied|believes|thinks|wondered|informed|advised|reiterated|queried|added|remarked|recalled|told)',
   ],
   proposing: ['(proposed|suggested|proposes|suggests) (an|a|the|that|to|moving|changing|using|having)'],

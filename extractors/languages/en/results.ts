@@ -9,6 +9,7 @@ export const results: ResultWords = {
     [
       'unseconded',
       [
+        'for a (second|seconder) … none',
         '(not|failed to) (receive|get|find|attract|obtain|gain|secure) a (second|seconder)',
         '(not|never|nobody|no one|no-one|no member) seconded',
         'unseconded',
@@ -40,6 +41,10 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        '(motion|proposal|proposition|this|put) [,] was not (supported|agreed|approved|adopted|passed)',
+        'voted (it|the motion|the proposal) down',
+        'vote went against',
+        'majority voted against',
         `${motion} ${thus} (fell|falls|failed|fails|died|dies|lapsed)`,
         `${motion} ${thus} [was|is] ${thus} [declared|deemed] (lost|defeated|negatived|unsuccessful|voted down|not carried)`,
         `(${motion}|it|this) ${thus} (did|does) not (carry|pass|prevail|succeed)`,
@@ -80,7 +85,7 @@ export const results: ResultWords = {
     'shall',
     'must',
     'hereby',
-    'be',
+    'be (*ed|made|sent|bought|paid|held|given|put|set|taken|sold|sought|kept)',
     '(is|are) *ed',
     '(is|are) to',
     '(clerk|staff|officers|chair|secretary|treasurer|manager) to',
@@ -99,7 +104,13 @@ export const results: ResultWords = {
   wordings: [
     '(failed|fails) to (address|take|consider|recogni*|provide|explain|mention|include|comply|reflect|deal|show|account)',
     '(fell|falls) (within|outside|under|into)',
-    'be [not|now|hereby] [* and] (approved|adopted|accepted|agreed|passed|ratified|rejected)',
+    'be [not|now|hereby] [* and] (approved|adopted|accepted|agreed|passed|ratified|rejected|granted|refused|denied|allowed|awarded|confirmed|endorsed|authori*)',
   ],
   disagreement: ['(split|divided)', 'no (agreement|consensus)'],
+  addressed: [
+    '(forward|make|send) a [*] recommendation … … to [the] [*] (council|board|cabinet)',
+    'recommend to [the] [*] (council|board|cabinet)',
+    '(council|cabinet) be recommended to',
+  ],
+  past: ['was', 'were'],
 };

@@ -508,7 +508,7 @@ export const votes = {
         'cast the dissenting vote',
       ],
     ],
-    ['recused', ['recused (himself|herself|themselves)', 'recusing', 'was recused']],
+    ['recused', ['recused', 'recused (himself|herself|themselves)', 'recusing', 'was recused']],
   ],
   titles: [
     'ald',

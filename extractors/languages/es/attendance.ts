@@ -266,6 +266,7 @@ export const attendance = {
       'present',
       'people',
       [
+        '(está|es|encuentra) integrad* por [las siguientes personas:|los sres.] {names}',
         'con (la asistencia|asistencia|la presencia) de [los|las] [señores|concejales|siguientes] … {names}',
         '(asisten|asistieron|asiste|asistió|concurren|concurrieron) [a la sesión|los|las] [concejales|señores|siguientes|miembros] … {names}',
         '(estando|están|estuvieron|se encuentran|se encontraban) presentes {names}',
@@ -899,7 +900,7 @@ export const attendance = {
       ],
     ],
   ],
-  honorifics: [
+  honorifics: ["mtro.", "mtra.", 
     'd',
     'd.',
     'd.ª',

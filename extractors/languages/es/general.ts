@@ -64,7 +64,7 @@ export const general = {
     'eso',
     'nos',
   ],
-  abbreviations: [
+  abbreviations: ["mtro", "mtra", 
     'admón',
     'adm',
     'arq',

@@ -33,4 +33,6 @@ export const results: ResultWords = {
   except: ['excepto', 'salvo', '(a|con) excepción'],
   pulled: ['por separado', 'retirad*'],
   disagreement: ['división', 'desacuerdo'],
+  addressed: ['comisión (propone|recomienda) al pleno'],
+  past: ['fue', 'quedó', 'aprobó'],
 };

@@ -555,6 +555,7 @@ export const attendance = {
     'ote',
   ],
   elections: [
+    '{office} kutsuttiin {name}',
     '{office} [ja *|sekä *] (valittiin|valitaan|valitsi|toimi|toimii|nimettiin) [yksimielisesti] {name}',
     '{name} (valittiin|valitaan|nimettiin) [kokouksen|yksimielisesti] [* ja|* sekä] {office}',
     '{name} (toimi|toimii) [kokouksen] {office}',
@@ -563,6 +564,7 @@ export const attendance = {
     '{office} (on|oli) {name}',
   ],
   electing: [
+    '* (jäsenten|jäsenen) (valinta|valitseminen)',
     '(hallituksen|tilintarkastaj*|toiminnantarkastaj*|edustaj*|jäsenten|varajäsen*) … (valinta|valitseminen)',
     'henkilövalinnat',
     'valinnat',

@@ -50,6 +50,7 @@ export const decisions = {
     [
       'adopted-amended',
       [
+        '(muuten|muutoin|muilta osin) (esityksen|ehdotuksen) muka*',
         '(hyväksyttiin|hyväksyi) … (muutettuna|muutoksin|lisäyksin|lisäyksellä|muutoksella|korjauksin|tarkennuksin|täydennettynä|korjattuna)',
         '(hyväksyttiin|hyväksyi|hyväksytään|vahvistettiin) … (siten|niin) [,] että',
         'sillä (muutoksella|lisäyksellä|korjauksella|tarkennuksella|täydennyksellä)',
@@ -142,7 +143,7 @@ export const decisions = {
         'selvitettäväksi',
       ],
     ],
-    ['noted', ['tiedoksi', 'tietoon saatetuksi', 'merkitään saadu*']],
+    ['noted', ['merkittiin.', 'tiedoksi', 'tietoon saatetuksi', 'merkitään saadu*']],
     [
       'elected',
       [
@@ -243,6 +244,7 @@ export const decisions = {
     ],
   ],
   formal: [
+    '(sihteeriksi|puheenjohtajaksi) kutsuttiin',
     '(urakka|hankinta) (annettiin|annetaan)',
     `${body} tukee (hakemusta|ehdotusta|aloitetta)`,
     'ei saanut (enemmistöä|kannatusta)',

@@ -30,4 +30,6 @@ export const results: ResultWords = {
   except: ['paitsi', 'lukuun ottamatta'],
   pulled: ['erikseen', 'poistettiin'],
   disagreement: ['erimieli*'],
+  addressed: ['(*hallitus|*lautakunta) (esittää|ehdottaa) (*valtuustolle|*hallitukselle)'],
+  past: ['*ttiin', 'hyväksyi'],
 };

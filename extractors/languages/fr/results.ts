@@ -50,4 +50,6 @@ export const results: ResultWords = {
   except: ['sauf', "à l'exception", 'hormis', 'excepté'],
   pulled: ['séparé*', 'retiré*'],
   disagreement: ['partagés', 'aucun accord'],
+  addressed: ["(commission|comité) recommande (au conseil|à l'assemblée)"],
+  past: ['été'],
 };

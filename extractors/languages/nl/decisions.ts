@@ -40,6 +40,8 @@ export const decisions = {
     [
       'adopted-amended',
       [
+        'met dien verstande',
+        'met inachtneming van [het] amendement*',
         '(gewijzigd|geamendeerd) (vastgesteld|aangenomen|goedgekeurd|besluit|voorstel|raadsvoorstel|aanvaard)',
         '(met|na) (inachtneming|verwerking|toevoeging|doorvoering) van',
         '(besloten|akkoord|ingestemd|vastgesteld|aangenomen|vast) [,] met dien verstande',
@@ -114,7 +116,7 @@ export const decisions = {
         'blijft (penningmeester|voorzitter|secretaris|bestuurslid)',
         '(treedt|treden|trad|traden) toe tot (het|de) (bestuur|commissie|raad|kascommissie|werkgroep)',
         '(benoemd|herbenoemd|gekozen|herkozen|verkozen|aangesteld|herverkozen)',
-        '(benoemt|herbenoemt|kiest|verkiest|stelt … aan|wijst … aan)',
+        '(benoemt|herbenoemt|kiest|verkiest|stelt … aan (als|tot)|wijst … aan)',
         'te (benoemen|herbenoemen|kiezen|verkiezen)',
         'aan te (duiden|wijzen|stellen|benoemen)',
         '(aangeduid|aangewezen) (als|tot)',
@@ -208,6 +210,8 @@ export const decisions = {
     ],
   ],
   formal: [
+    'stelt (de|het) (agenda|notulen|verslag|besluitenlijst) … vast',
+    '(hierbij|bij deze|bij dezen) [formeel] (vastgesteld|goedgekeurd)',
     '(aanvraag|verzoek) … (wordt|werd|is) (geweigerd|toegekend|ingewilligd|gehonoreerd)',
     '(subsidie|bijdrage) van … (toegekend|verleend)',
     '(wordt|worden) gemachtigd',

@@ -56,4 +56,6 @@ export const results: ResultWords = {
   except: ['behalve', 'met uitzondering van', 'uitgezonderd'],
   pulled: ['afzonderlijk', 'bespreekstuk', 'afgevoerd'],
   disagreement: ['verdeeld', 'geen overeenstemming'],
+  addressed: ['commissie adviseert (de|het) (*raad|college)'],
+  past: ['werd', 'werden'],
 };

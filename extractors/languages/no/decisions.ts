@@ -42,6 +42,7 @@ export const decisions = {
     [
       'rejected',
       [
+        '(godkjennes|vedtas) ikke',
         'skrinlagt',
         'skrinlegges',
         'droppes',

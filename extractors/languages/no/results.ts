@@ -24,7 +24,7 @@ export const results: ResultWords = {
       ],
     ],
     ['withdrawn', [`${motion} [ble] ${thus} trukket`, `trakk ${thus} (${motion}|sitt forslag)`]],
-    ['casting-for', ['(dobbeltstemme*|dobbeltrøyst*) for']],
+    ['casting-for', ['dobbeltstemme* … (vedtatt|godkjent)', '(dobbeltstemme*|dobbeltrøyst*) for']],
   ],
   thresholds: [
     [2 / 3, ['(to tredjedel*|2/3) [-] (flertall|fleirtal)']],
@@ -53,4 +53,8 @@ export const results: ResultWords = {
   except: ['unntatt', 'med unntak av', 'bortsett fra'],
   pulled: ['særskilt', 'tatt ut', 'trukket'],
   disagreement: ['delte meninger', 'meningene', 'uenig*'],
+  addressed: [
+    '(formannskapet|*utvalget|*rådet|styret) (innstiller|tilrår|anbefaler) [overfor|til] (*styret|*tinget|årsmøtet)',
+  ],
+  past: ['ble', 'vart', 'vedtok', 'vedtatt', 'godkjent'],
 };

@@ -220,6 +220,8 @@ export const sections = {
     [
       'decision',
       [
+        'saksprotokoll i * for …',
+        'saksprotokoll i *- og …',
         'vedtak',
         'vedtak …',
         '* vedtak',

@@ -232,6 +232,7 @@ export const votes = {
     ['voice', ['akklamasjon']],
   ],
   counts: [
+    'enstemmig [vedtatt] \\({yes} stemmer',
     '(vedtatt|godkjent|forkastet|falt|votering) [med|:] [stemmene] [\\(]{tally}',
     '{won} (mot|imot|i mot) {lost} (stemme|stemmer|røyst|røyster)',
     'for [*] [*] (stemte|røysta) {yes}',

@@ -256,6 +256,7 @@ export const attendance = {
       'present',
       'people',
       [
+        'estarem presentes [:] {names}',
         '(estando|estavam|estiveram|estão|encontravam-se|encontrando-se) presentes [na (reunião|sessão)|nesta (reunião|sessão)|à (reunião|sessão)] [os|as] [senhores|seguintes|membros|vereadores|excelentíssimos] … {names}',
         '(compareceram|comparecendo|participaram) [os|as] [senhores|seguintes|vereadores|excelentíssimos] … {names}',
         '{names} (estiveram|estavam|encontravam-se) presentes',
@@ -269,6 +270,7 @@ export const attendance = {
     ],
   ],
   exceptions: [
+    'não (estavam|estiveram|estava|esteve) presente* [… *:|:] {names}',
     'todos os (membros|vereadores|elementos) … (exceto|excepto|à exceção de|à exceção do|com exceção de|salvo|menos) {names}',
     '(à|com) (exceção|excepção) (de|do|da|dos) {names}',
     'presentes todos … (exceto|excepto|menos|à exceção de) {names}',

@@ -40,4 +40,6 @@ export const results: ResultWords = {
   except: ['exceto', 'excepto', 'salvo', '(com|à) exceção'],
   pulled: ['em separado', 'retirad*', 'destaque'],
   disagreement: ['dividid*', 'desacordo'],
+  addressed: ['(propor|recomenda) à assembleia'],
+  past: ['foi', 'foram', 'aprovou'],
 };

@@ -778,7 +778,7 @@ export const attendance = {
     'val',
     'val av',
     'utseende av',
-    'anmälan av',
+    'anmälan av (protokollförare|sekreterare|*ordförandens|styrelsens val|val)',
     'utse',
     'välja',
     'justering',

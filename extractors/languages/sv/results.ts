@@ -28,7 +28,7 @@ export const results: ResultWords = {
       ],
     ],
     ['withdrawn', [`${motion} (drogs ${thus} tillbaka|återtogs)`]],
-    ['casting-for', ['utslagsröst* för']],
+    ['casting-for', ['utslagsröst* … (bifölls|antogs|godkändes)', 'utslagsröst* för']],
   ],
   thresholds: [
     [2 / 3, ['(två tredjedel*|2/3) [-] (majoritet)']],
@@ -52,4 +52,6 @@ export const results: ResultWords = {
   except: ['utom', 'förutom', 'med undantag (av|för)'],
   pulled: ['separat', 'lyftes ut', 'utgick'],
   disagreement: ['oenig*', 'delade meningar'],
+  addressed: ['(*styrelsen|*nämnden|*utskottet) föreslår [att] (*fullmäktige|*styrelsen)'],
+  past: ['*des', 'antogs', 'bifölls', 'beslutade'],
 };

@@ -1,9 +1,11 @@
 // Parses a list value as either one wrapped list or one person per line.
+
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Line } from '../../../layout/model.ts';
 import { type ListPart, listParts } from '../../../text/names.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
+import { sliceOf } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 
 /** Given a span inside a paragraph, returns the parts of the list it holds. */
@@ -14,7 +16,33 @@ export function entriesIn(text: string, zone: ZoneBlock, value: Span, lexicon: L
   const failed = entries.filter((parts) => !isOnePerson(parts));
   const isColumn = entries.length > 3 * failed.length && failed.every((parts) => parts.length === 1);
   const apart = entries.length > 1 && isColumn;
-  return apart ? entries.flat() : sentenceParts(text, value, lexicon);
+  if (apart) return entries.flat();
+  const whole = sentenceParts(text, value, lexicon);
+  const lines = linesOf(zone.block.lines, value);
+  if (lines.length < 2) return whole;
+  const byLine = lines.flatMap((line) => listParts(text, line, lexicon));
+  const isWrapped = lines
+    .slice(0, -1)
+    .some((line) => lexicon.language.general.functionWords.includes(sliceOf(text, line).split(' ').at(-1) ?? ''));
+  return !isWrapped && findsMore(byLine, whole) ? byLine : whole;
+}
+
+/** Whether line breaks separate entries: reading line by line keeps every name and finds further full names. */
+function findsMore(byLine: readonly ListPart[], whole: readonly ListPart[]): boolean {
+  const names = (parts: readonly ListPart[]): string[] => {
+    const end = parts.findIndex(({ kind }) => kind === 'other');
+    return parts
+      .slice(0, end < 0 ? undefined : end)
+      .flatMap((part) => (part.kind === 'person' ? part.person.name : []));
+  };
+  const [found, known] = [names(byLine), names(whole)];
+  const added = found.filter((name) => !known.includes(name));
+  return (
+    known.length > 0 &&
+    added.length > 0 &&
+    added.every((name) => name.includes(' ')) &&
+    known.every((name) => found.includes(name))
+  );
 }
 
 /** Joins continuation lines to their entry: `Ann Holm, Ek &` / `Partners`. */

@@ -3,6 +3,7 @@
 //   Board Members Present:        Guests:
 //   Ann Holm                      Bo Ek          ← each entry belongs to the list above it
 //   Carla Dam
+
 import type { RemarkMeaning } from '../../../languages/attendance-words.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
@@ -15,6 +16,7 @@ import type { Statements } from '../mentions.ts';
 import { officesIn } from '../offices/roles.ts';
 import { officesBefore } from '../tables/titled-rows.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
+import { isAffiliation } from './affiliation-cells.ts';
 import { affiliatedChunks, isParty } from './affiliations.ts';
 import { endsEntry } from './entries.ts';
 import { groupsHeaded } from './group-headings.ts';
@@ -201,7 +203,7 @@ function fill(parser: ParserState, list: OpenList, chunk: Chunk, own: boolean): 
   const parts = whole ?? partsOf(parser, chunk);
   const end = parts.findIndex((part) => part.kind === 'other');
   const people = peopleOf(end < 0 ? parts : parts.slice(0, end));
-  const isAbout = list.headed || isParty(people) || isPartyWithRemark(parser, chunk);
+  const isAbout = list.headed || isParty(people) || isAffiliation(parser, list, chunk, people);
   if (!own && isBesideEntry(list, chunk) && isAbout) return decorate(list, chunk, parts);
   const onlyText = parts.length > 0 && parts.every((part) => part.kind === 'other');
   if (!own && onlyText && isColumnHead(list, chunk)) {
@@ -216,13 +218,6 @@ function fill(parser: ParserState, list: OpenList, chunk: Chunk, own: boolean): 
   if (list.office && list.entries.length + people.length > 2) return false;
   add(parser, list, chunk, people, own);
   return true;
-}
-
-/** "SPD Vertretung für Frau Ek": the party, and a remark right after it. */
-function isPartyWithRemark({ text, lexicon }: ParserState, { value }: Chunk): boolean {
-  const party = /^\s{0,3}\p{Lu}{2,5}\s(?=\p{L})/u.exec(text.slice(value.start, Math.min(value.end, value.start + 12)));
-  if (!party) return false;
-  return remarksIn(text, { start: value.start + party[0].length, end: value.end }, lexicon).length > 0;
 }
 
 /** "from 7.25 pm, item 4" in another cell of the row of a person named in the first. */

@@ -10,7 +10,8 @@ import type { DecisionCandidate } from '../matters/candidate.ts';
 import type { Matter } from '../matters/matters.ts';
 import { decisionMatchers, matchesExcept } from '../phrase-matchers.ts';
 import { resultMatchers } from '../statements/rulings.ts';
-import { type FoundOutcome, isOperative } from './outcome.ts';
+import { lacksSubject } from '../statements/subjectless.ts';
+import { type FoundOutcome, isOperative, outcomeIn } from './outcome.ts';
 
 interface FinalOutcome {
   readonly outcome: Outcome;
@@ -52,17 +53,26 @@ function isDecidedAfterVote({ vote: { spans }, texts }: Matter, stated: FoundOut
   return !isAbove && spans.every(({ end }) => end <= stated.span.start);
 }
 
-/** A motion with no result. Under a label, that is a text whose sentences only move or second. */
-export function isOnlyMoved({ matter, labelled }: DecisionCandidate, { folded, lexicon }: Segmented): boolean {
-  const { moving, seconderAfter, seconderBefore, wordings } = voteBooks(lexicon);
-  const { formal } = decisionMatchers(lexicon);
+/** Whether the text only moves, proposes or seconds something, with no sentence that decides it. */
+export function isOnlyMoved({ matter, labelled }: DecisionCandidate, segmented: Segmented): boolean {
+  const { folded, lexicon } = segmented;
+  const { motions, moving, seconderAfter, seconderBefore, wordings } = voteBooks(lexicon);
+  const { formal, proposing } = decisionMatchers(lexicon);
   const texts = matter.texts.map(({ start, end }) => folded.slice(start, end));
-  if (matter.said || texts.some((text) => matchesExcept(formal, wordings, text, wordKeys(text)).length > 0))
-    return false;
-  if (!labelled) return matter.open && matter.kind === 'motion';
+  const decides = (span: Span, i: number): boolean => {
+    const text = texts[i] ?? '';
+    const reports = matchesExcept(formal, wordings, text, wordKeys(text)).length > 0 || lacksSubject(text, lexicon);
+    return reports && outcomeIn(segmented, [span]) !== null;
+  };
   const moves = (text: string): boolean =>
     [moving, seconderAfter, seconderBefore].some((matcher) => hasPhrase(matcher, text));
-  return matter.vote.mover !== null && texts.every(moves);
+  const isProposed = texts.every((text) => hasPhrase(proposing, text) && hasPhrase(wordings, text));
+  const isUnconfirmed =
+    matter.open || (texts.length > 1 && !matter.apart && outcomeIn(segmented, matter.texts.slice(-1)) === null);
+  const isMoved = labelled
+    ? (matter.vote.mover !== null && texts.every(moves)) || hasPhrase(motions, labelAbove(matter, segmented))
+    : matter.kind === 'motion' && isUnconfirmed;
+  return (isMoved || isProposed) && !matter.said && matter.vote.method !== 'consent' && !matter.texts.some(decides);
 }
 
 /** For text with no outcome: any outcome word in it was negated. */
@@ -74,13 +84,17 @@ function hasNegatedApproval({ folded, lexicon }: Segmented, texts: readonly Span
 }
 
 /** "RESOLVED:", "The board decided:": unlike "Decision:", such a label states that its text was adopted. */
-function followsDecidingVerb({ texts: [first] }: Matter, { layout, folded, lexicon }: Segmented): boolean {
+function followsDecidingVerb(matter: Matter, segmented: Segmented): boolean {
+  const label = labelAbove(matter, segmented);
+  const { outcomes, resolutions } = decisionMatchers(segmented.lexicon);
+  return hasPhrase(resolutions, label) || firstPhrase(outcomes, label)?.meaning === 'adopted';
+}
+
+/** The folded line before the text. */
+function labelAbove({ texts: [first] }: Matter, { layout, folded }: Segmented): string {
   const end = first?.start ?? 0;
   const above = layout.text.slice(Math.max(0, end - labelReach), end);
-  const label = /[^\n.]{4,80}[\s\d.•)-]{0,8}$/u.exec(above)?.[0] ?? '';
-  const printed = folded.slice(end - label.length, end);
-  const { outcomes, resolutions } = decisionMatchers(lexicon);
-  return hasPhrase(resolutions, printed) || firstPhrase(outcomes, printed)?.meaning === 'adopted';
+  return folded.slice(end - (/[^\n.]{4,80}[\s\d.•)-]{0,8}$/u.exec(above)?.[0].length ?? 0), end);
 }
 
 /** Characters before a decision that are searched for its label. */

@@ -6,7 +6,7 @@
 import type { Outcome } from '../../../languages/decision-words.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases, hasPhrase, openingOf, type PhraseMatch } from '../../../text/phrase.ts';
+import { findPhrases, firstPhrase, hasPhrase, openingOf, type PhraseMatch } from '../../../text/phrase.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
 import { wordKeys } from '../../../text/word-keys.ts';
@@ -23,6 +23,8 @@ export interface FoundOutcome {
 export function outcomeIn(segmented: Segmented, spans: readonly Span[]): FoundOutcome | null {
   const { layout, folded, lexicon } = segmented;
   const printed = spans.flatMap((span) => sentencesIn(layout.text, span, lexicon));
+  const addressed = printed[0] && recommendationIn(folded, printed[0], lexicon);
+  if (addressed) return addressed;
   const isLead = (span: Span) => endsOpen(layout.text, span) || isProposal(folded, span, lexicon);
   const sentences = [...printed.filter((span) => !isLead(span)), ...printed.filter(isLead)];
   const found = sentences.map((sentence) => outcomeOfSentence(folded, sentence, lexicon));
@@ -32,6 +34,12 @@ export function outcomeIn(segmented: Segmented, spans: readonly Span[]): FoundOu
     null;
   const outranks = outranked.get(first?.outcome);
   return found.find((outcome) => outcome !== null && outranks?.has(outcome.outcome)) ?? first;
+}
+
+/** "The committee recommends to the council that …": what follows is the other body's to decide. */
+function recommendationIn(folded: string, sentence: Span, lexicon: Lexicon): FoundOutcome | null {
+  const match = firstPhrase(resultMatchers(lexicon).addressed, folded.slice(sentence.start, sentence.end));
+  return match && match.start < t.outcomeReach ? { outcome: 'recommended', span: spanOf(match, sentence) } : null;
 }
 
 function endsOpen(text: string, { end }: Span): boolean {
@@ -66,6 +74,7 @@ const outranked: ReadonlyMap<Outcome | undefined, ReadonlySet<Outcome>> = new Ma
     'noted',
     new Set<Outcome>(['adopted', 'adopted-amended', 'rejected', 'postponed', 'referred', 'returned', 'recommended']),
   ],
+  ['adopted', new Set<Outcome>(['adopted-amended'])],
   ['rejected', new Set<Outcome>(['adopted', 'adopted-amended'])],
   ['withdrawn', new Set<Outcome>(['adopted', 'adopted-amended'])],
 ]);
@@ -100,7 +109,7 @@ function saysWho(match: Span, dissent: Span): boolean {
 /** Outcomes that also count at the end of a long motion: "… as amended". */
 const trailingOutcomes: ReadonlySet<Outcome> = new Set(['adopted-amended', 'rejected', 'postponed']);
 
-function spanOf(match: PhraseMatch<Outcome>, sentence: Span): Span {
+function spanOf(match: Span, sentence: Span): Span {
   return { start: sentence.start + match.start, end: sentence.start + match.end };
 }
 

@@ -1,4 +1,5 @@
 // Collects the decision candidates of an item from labelled and unlabelled text.
+
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import { hasPhrase } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
@@ -11,10 +12,11 @@ import { decisionThresholds as t } from '../thresholds.ts';
 import { isForAnother } from '../zones/own-recommendations.ts';
 import { type Zones, zonesOf } from '../zones/zones.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
+import { cellsJoined } from './decision-cells.ts';
 import { isElection, namedElection } from './elections.ts';
 import { loneVotes, withLoneVote } from './lone-votes.ts';
 import { isDecision, type Matter } from './matters.ts';
-import { restatedJoined } from './restated.ts';
+import { announcementsJoined, movedResolutionsJoined, restatedJoined } from './restated.ts';
 import { underLabel, withoutLabel } from './section-matters.ts';
 import { isVerdict, verdictsJoined } from './verdict-labels.ts';
 import { proposalsVotedOn } from './voted-proposals.ts';
@@ -24,7 +26,10 @@ export function candidatesOf(item: ItemSegment, segmented: Segmented, context: F
   const zones = zonesOf(item, segmented, context);
   const sections = zones.labelled.map((section) => ({ section, matters: underLabel(section, segmented, context) }));
   const labelled = verdictsJoined(
-    sections.flatMap(({ section, matters }) => matters.map((matter) => ({ label: section.heading, matter }))),
+    cellsJoined(
+      sections.flatMap(({ section, matters }) => matters.map((matter) => ({ label: section.heading, matter }))),
+      segmented,
+    ),
     segmented,
   );
   const here = (matter: Matter) => matter.vote.held || !announces(item, segmented);
@@ -48,7 +53,11 @@ export function candidatesOf(item: ItemSegment, segmented: Segmented, context: F
     moversJoined(inOrder, segmented).filter(({ matter }) => isDecision(matter)),
     segmented,
   );
-  const stated = proposalsVotedOn(joined, zones.voting, segmented);
+  const stated = proposalsVotedOn(
+    announcementsJoined(movedResolutionsJoined(joined, segmented), segmented),
+    zones.voting,
+    segmented,
+  );
   const bare = sections.flatMap(({ section, matters }) => (matters.length === 0 ? [section.body] : []));
   return loneVotes(zones, bare, labelled.length > 0, segmented, context)
     .reduce(withLoneVote, stated)

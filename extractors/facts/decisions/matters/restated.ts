@@ -2,11 +2,17 @@
 //
 //   Mr Ek moved that “the council is asked to endorse the pay policy”. The motion was carried.        ← restated below
 //   RESOLVED that the council endorses the pay policy.
+
+import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
+import { hasPhrase, phraseBook } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
 import type { VoteFacts } from '../../votes/vote-facts.ts';
+import { joinedFacts } from '../../votes/vote-facts.ts';
+import { outcomeIn } from '../fields/outcome.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { DecisionCandidate } from './candidate.ts';
+import { startOf } from './candidate.ts';
 import type { Matter } from './matters.ts';
 
 /** Removes restated motions and transfers their votes to the resolution. */
@@ -53,4 +59,48 @@ function says({ texts }: Matter, resolved: ReadonlySet<string>, segmented: Segme
 
 function wordsOf(texts: readonly Span[], { folded }: Segmented): ReadonlySet<string> {
   return new Set(texts.flatMap(({ start, end }) => folded.slice(start, end).match(/\p{L}{4,}/gu) ?? []));
+}
+
+const resolutionWords = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.decisions.numberLabels]]));
+
+/** "BE IT RESOLVED that …" / "Ek moved to approve the resolution. The motion failed.": the motion is the vote on it. */
+export function movedResolutionsJoined(
+  candidates: readonly DecisionCandidate[],
+  segmented: Segmented,
+): DecisionCandidate[] {
+  const out: DecisionCandidate[] = [];
+  const refers = ({ start, end }: Span): boolean =>
+    hasPhrase(resolutionWords(segmented.lexicon), segmented.folded.slice(start, end));
+  for (const candidate of candidates) {
+    const last = out.at(-1);
+    const { kind, texts, vote } = candidate.matter;
+    const isVote =
+      kind === 'motion' &&
+      vote.held &&
+      texts.some(refers) &&
+      outcomeIn(segmented, texts.slice(0, 1))?.outcome === 'adopted';
+    if (last?.matter.kind === 'resolution' && !last.matter.vote.held && isVote)
+      out[out.length - 1] = { ...last, matter: { ...last.matter, vote } };
+    else out.push(candidate);
+  }
+  return out;
+}
+
+/** "Approval of the chair. / For 15, against 0 / Ek is elected unanimously.": the last sentence announces the counted vote. */
+export function announcementsJoined(
+  candidates: readonly DecisionCandidate[],
+  { folded }: Segmented,
+): DecisionCandidate[] {
+  const out: DecisionCandidate[] = [];
+  for (const candidate of candidates) {
+    const last = out.at(-1)?.matter;
+    const { kind, vote } = candidate.matter;
+    const end = Math.max(0, ...(last?.vote.spans ?? []).map((span) => span.end));
+    const isCounted = last?.kind === 'bare' && last.vote.result === null && last.vote.counts.yes !== null;
+    const announces = kind === 'formal' && vote.result !== null && vote.counts.yes === null;
+    if (isCounted && announces && !/\p{L}/u.test(folded.slice(end, startOf(candidate))))
+      out[out.length - 1] = { ...candidate, matter: { ...candidate.matter, vote: joinedFacts(last.vote, vote) } };
+    else out.push(candidate);
+  }
+  return out;
 }

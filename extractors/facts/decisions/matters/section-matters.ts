@@ -1,4 +1,5 @@
 // Extracts the matters of one section, with or without a decision label.
+
 import type { SectionSegment, Segmented } from '../../../segment/model.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
@@ -11,7 +12,7 @@ import type { Statement } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { ownRecommendation } from '../zones/own-recommendations.ts';
-import { separatorRule, withoutClosing } from '../zones/text-end.ts';
+import { separatorRule, withoutClosing, withoutRepeatedHeadings } from '../zones/text-end.ts';
 import { labelledMatter } from './labelled.ts';
 import type { Matter } from './matters.ts';
 import { mattersOf } from './steps.ts';
@@ -24,7 +25,7 @@ export function underLabel(section: SectionSegment, segmented: Segmented, contex
 
 function mattersUnder(section: SectionSegment, segmented: Segmented, context: FactContext): Matter[] {
   const { heading } = section;
-  const body = withoutClosing(section.body, segmented, context.bodies);
+  const body = withoutClosing(withoutRepeatedHeadings(section.body, segmented), segmented, context.bodies);
   const opens = heading !== null && /,\s{0,2}$/u.test(segmented.layout.text.slice(heading.start, heading.end));
   const statements = statementsIn(opens ? { start: heading.start, end: body.end } : body, segmented, context).map(
     (statement) => withMajority(statement, segmented),

@@ -12,6 +12,7 @@ import { voteBooks } from '../../votes/books.ts';
 import { joinedFacts, type VoteFacts } from '../../votes/vote-facts.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { isDefeat, resultMatchers, rulingIn } from '../statements/rulings.ts';
+import { lacksSubject } from '../statements/subjectless.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import type { Matter } from './matters.ts';
@@ -80,10 +81,14 @@ function rulingOn(candidate: DecisionCandidate, span: Span, segmented: Segmented
   const others = [...printed.slice(0, at), printed[at]?.slice(match.end) ?? '', ...printed.slice(at + 1)];
   if (hasRival(printed.slice(0, at + 1), lexicon)) return null;
   if (match.meaning !== 'casting-for' && others.some((other, i) => isCarried(other, i >= at, lexicon))) return null;
+  const short = match.meaning === 'lost' ? missedThreshold(vote, sentences, segmented) : null;
   const reason = matches.find((other) => other !== null && other.meaning !== 'lost');
   const ruling =
     match.meaning === 'lost' && reason && reason.meaning !== 'casting-for' ? reason.meaning : match.meaning;
-  return { ruling, span: { start: sentence.start + match.start, end: sentence.start + match.end } };
+  return {
+    ruling: short?.ruling ?? ruling,
+    span: { start: sentence.start + match.start, end: sentence.start + match.end },
+  };
 }
 
 /** Whether an amendment or another proposal follows the first sentence, so that the ruling may be on that. */
@@ -101,24 +106,27 @@ function hasRival([first = '', ...later]: readonly string[], lexicon: Lexicon): 
   return later.some((sentence) => rivals.some((matcher) => hasPhrase(matcher, sentence)) || restarts(sentence));
 }
 
-/** Whether a sentence reports an adoption. Before the ruling it must also report a vote, or it may be the wording. */
+/** Whether a sentence reports an adoption. Before the ruling it must also report a vote or be in the past tense, or it may be the wording. */
 function isCarried(sentence: string, isAfter: boolean, lexicon: Lexicon): boolean {
   const { results, beside, motions, moving } = voteBooks(lexicon);
-  const { bare, formal, outcomes } = decisionMatchers(lexicon);
+  const { bare, formal, outcomes, proposing } = decisionMatchers(lexicon);
   if (rulingIn(sentence, lexicon) || hasPhrase(motions, sentence) || hasPhrase(moving, sentence)) return false;
   if (firstPhrase(results, sentence)?.meaning === 'pass') return true;
   const outcome = firstPhrase(outcomes, sentence)?.meaning;
   if (!outcome || outcome === 'rejected' || !(hasPhrase(bare, sentence) || hasPhrase(formal, sentence))) return false;
-  return isAfter || firstPhrase(beside, sentence)?.meaning === 'pass';
+  const isReport =
+    lacksSubject(sentence, lexicon) ||
+    (hasPhrase(resultMatchers(lexicon).past, sentence) && !hasPhrase(proposing, sentence));
+  return isAfter || isReport || firstPhrase(beside, sentence)?.meaning === 'pass';
 }
 
-/** "A two-thirds majority was required. For 4, against 3.", with no result printed. */
+/** "A two-thirds majority was required. For 4, against 3.", unless it is declared carried. */
 function missedThreshold(
   { counts: { yes, no }, result }: VoteFacts,
   sentences: readonly Span[],
   { folded, lexicon }: Segmented,
 ): FoundRuling | null {
-  if (result !== null || yes === null || no === null) return null;
+  if (result === 'pass' || yes === null || no === null) return null;
   for (const { start, end } of sentences.slice(1)) {
     const match = firstPhrase(resultMatchers(lexicon).thresholds, folded.slice(start, end));
     if (match && yes / (yes + no) < match.meaning) return { ruling: 'short', span: { start, end } };

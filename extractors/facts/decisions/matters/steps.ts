@@ -122,7 +122,7 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
   },
   elected: (entry) => {
     const before = entry.matters.at(-1);
-    const next = before?.kind === 'elected' && before.at === entry.at - 1;
+    const next = before?.kind === 'elected' && entry.at - before.at <= t.tallyReach;
     if (next) add(entry, before, { texts: withUnit(before, entry) });
     else open(entry, { texts: [entry.statement.unit], vote: entry.statement.vote });
   },

@@ -244,6 +244,10 @@ function isBare(unit: Unit, source: Source): boolean {
   const { bare, fragments, void: exclusions } = decisionMatchers(source.lexicon);
   const line = unit.words <= t.bareWords && !(unit.lowercase && !unit.first);
   if (line && matchesExcept(bare, exclusions, unit.folded, unit.keys).some((match) => match.start === 0)) return true;
+  // "Members: Agreed", "Advice of the panel: Approved"
+  const label = line && unit.first && !/\d/u.test(unit.folded) && !has(voteBooks(source.lexicon).headings, unit) ? /^[\p{L} -]{2,30}: /u.exec(unit.folded)?.[0].length : undefined;
+  if (label && matchesExcept(bare, exclusions, unit.folded, unit.keys).some(({ start }) => start === label))
+    return true;
   if (unit.words > t.fragmentWords) return false;
   const found = matchesExcept(fragments, exclusions, unit.folded, unit.keys);
   return found.some((match) => match.end === endOf(unit) && isAboutThisMeeting(unit, match, source));

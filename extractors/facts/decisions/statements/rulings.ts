@@ -16,6 +16,8 @@ export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) =>
   conditions: phraseBook([[true, results.conditions]]),
   negations: phraseBook([[true, results.negations]]),
   disagreement: phraseBook([[true, results.disagreement]]),
+  addressed: phraseBook([[true, results.addressed]]),
+  past: phraseBook([[true, results.past]]),
   operative: phraseBook([[true, results.operative]]),
   operativeOpenings: phraseBook([[true, results.operativeOpenings]]),
   except: phraseBook([[true, results.except]]),

@@ -1,4 +1,5 @@
 // Parses a span of item text into statements with their tallies.
+
 import type { Segmented } from '../../../segment/model.ts';
 import { type Span, spanKey } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
@@ -8,6 +9,7 @@ import { rollCallsIn } from '../../votes/roll-calls.ts';
 import { voteTablesIn } from '../../votes/vote-tables.ts';
 import { withOpenClauses } from '../passages/capital-clauses.ts';
 import { overlaps } from '../phrase-matchers.ts';
+import { withCountedSentences } from './counted-sentences.ts';
 import { statementOf } from './parse-statement.ts';
 import { insideTally, type Statement, withoutDiscussion } from './statements.ts';
 import { type Unit, unitsIn } from './units.ts';
@@ -37,7 +39,9 @@ function readIn(span: Span, segmented: Segmented, context: FactContext): readonl
   const source = { text: layout.text, folded, lexicon, meetingDate, bodies };
   const beginning = (unit: Span) => tallies.filter(({ span: { start } }) => start >= unit.start && start < unit.end);
   const statements = units.map((unit) => statementOf(source, unit, beginning(unit)));
-  return withoutDiscussion(votedParagraphs(withOpenClauses(layout.text, statements), segmented));
+  return withoutDiscussion(
+    votedParagraphs(withOpenClauses(layout.text, withCountedSentences(statements, lexicon)), segmented),
+  );
 }
 
 /** `Imod: 41` without a full stop and on the next line "Stemmelighed, forslaget falder.": the line below the tally is a unit. */

@@ -5,10 +5,13 @@
 //   _______                             Nesbyen, 22. mai 2019
 //   Lautakunta § 65 24.9.2013           Hanna Moe        Laila Lie
 
+import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Layout, Line } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
+import { labelRole } from '../../../segment/sections/labels.ts';
 import { findDates } from '../../../text/dates.ts';
-import { linesIn, type Span } from '../../../text/span.ts';
+import { phraseBook, wholeIn } from '../../../text/phrase.ts';
+import { linesIn, type Span, trimmed } from '../../../text/span.ts';
 import { isMeetingLine } from '../../meeting/meeting-lines.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
@@ -21,7 +24,12 @@ export function withoutClosing(body: Span, segmented: Segmented, bodies: readonl
     const end = next < 0 ? body.end : Math.min(next, body.end);
     if (end === body.end && isCaseNumber(text.slice(start, end))) return { start: body.start, end: start };
     const line = { start, end };
-    if (isDrawn(text.slice(start, end)) || isSigning(line, segmented) || isMeetingLine(line, segmented, bodies))
+    if (
+      isDrawn(text.slice(start, end)) ||
+      isSessionHeading(line, segmented) ||
+      isSigning(line, segmented) ||
+      isMeetingLine(line, segmented, bodies)
+    )
       return { start: body.start, end: start };
     start = next + 1;
   }
@@ -84,3 +92,29 @@ function isSigning({ start, end }: Span, { layout, folded, lexicon }: Segmented)
 
 /** Characters of the longest line of place and date. */
 const longestSigning = 60;
+
+const sessions = perLexicon(({ language: { items } }: Lexicon) =>
+  phraseBook([[true, [...items.open, ...items.closed]]]),
+);
+
+/** "Closed session" alone on a line heads the items below. */
+function isSessionHeading({ start, end }: Span, { folded, lexicon }: Segmented): boolean {
+  return end - start <= longestSigning && wholeIn(sessions(lexicon), folded.slice(start, end)) !== null;
+}
+
+/** Skips the item's title and a dated label, if they are repeated between a decision label and its text. */
+export function withoutRepeatedHeadings(body: Span, { layout, folded, lexicon, items }: Segmented): Span {
+  const title = items.findLast((item) => item.body.start <= body.start)?.title;
+  const printed = title ? folded.slice(title.start, title.end) : '';
+  const lead = /^\p{L}{3,20} \d{1,3}[:.] /u.exec(folded.slice(body.start, body.start + longestSigning))?.[0] ?? '';
+  const repeats = lead !== '' && printed !== '' && folded.startsWith(printed, body.start + lead.length);
+  const rest = trimmed(layout.text, {
+    start: body.start + (repeats ? lead.length + printed.length : 0),
+    end: body.end,
+  });
+  const end = Math.min(rest.end, linesIn(layout, rest)[0]?.words.at(-1)?.end ?? rest.start);
+  const line = folded.slice(rest.start, end);
+  const isLabel = /\d{4}:?$/u.test(line) && end < rest.end && labelRole(line, lexicon) === 'decision';
+  if (isLabel) return trimmed(layout.text, { start: end, end: rest.end });
+  return repeats ? rest : body;
+}

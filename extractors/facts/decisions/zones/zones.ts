@@ -49,7 +49,7 @@ export function zonesOf({ sections: all, ...item }: ItemSegment, segmented: Segm
   const sections = heldHere(belowAbsentees(all, context), segmented, context);
   const decisive = sections.filter((section) => section.role === 'decision');
   const ours = ofThisMeeting(decisive, segmented, context).filter(
-    ({ body }) => !isEarlier({ start: item.body.start, end: body.start }, segmented, context),
+    (section) => !isHistory(section, all, item.body.start, segmented, context),
   );
   const recommended = recommendedHere(sections, ours, segmented, context);
   const runsOn = (section: SectionSegment) =>
@@ -203,9 +203,37 @@ function ofThisMeeting(
 ): SectionSegment[] {
   const marks = sections.map((section) => markOf(section, segmented, context));
   const named = marks.includes('ours');
+  // "Decision of the management team" above "Decision of the Board, 24 March"
+  const isOtherBody = ({ heading }: SectionSegment, i: number): boolean =>
+    heading !== null &&
+    marks.includes('ours', i) &&
+    /^\p{L}{4,20} \p{L}{1,3} \p{L}{4}/u.test(segmented.folded.slice(heading.start, heading.end));
   return sections.filter(
-    (_, i) => marks[i] === 'ours' || marks[i] === 'unmarked' || (marks[i] === 'unknown' && !named),
+    (section, i) =>
+      marks[i] === 'ours' ||
+      (marks[i] === 'unmarked' && !isOtherBody(section, i)) ||
+      (marks[i] === 'unknown' && !named),
   );
+}
+
+/** Whether a decision belongs to the case history. A history section ends where the case background begins. */
+function isHistory(
+  section: SectionSegment,
+  all: readonly SectionSegment[],
+  from: number,
+  segmented: Segmented,
+  context: FactContext,
+): boolean {
+  const above = all.filter(({ body }) => body.start < section.body.start);
+  const history = above.findLastIndex(({ role }) => role === 'history');
+  const isDecided = above.some(({ role, body }) => role === 'decision' && body.end > body.start);
+  if (history >= 0 && history === above.length - 1 && isDecided && markOf(section, segmented, context) !== 'ours') {
+    const { start, end } = above[history]?.body ?? section.body;
+    const day = findDates(segmented.folded.slice(start, end), segmented.lexicon.calendar).at(-1)?.iso;
+    if (day && context.meetingDate && day < context.meetingDate) return true;
+  }
+  const resumed = history < 0 ? undefined : above.slice(history).find(({ role }) => role === 'background');
+  return isEarlier({ start: resumed?.body.start ?? from, end: section.body.start }, segmented, context);
 }
 
 /** Text below a line that names a meeting on another date was decided at that meeting. */
@@ -216,9 +244,14 @@ function isEarlier(above: Span, segmented: Segmented, { meetingDate, bodies }: F
 
 type Mark = 'ours' | 'other' | 'unknown' | 'unmarked';
 
-function markOf(section: SectionSegment, { folded, lexicon }: Segmented, context: FactContext): Mark {
-  if (!section.heading) return 'unmarked';
-  const heading = folded.slice(section.heading.start, section.heading.end);
+function markOf(section: SectionSegment, segmented: Segmented, context: FactContext): Mark {
+  const { folded, lexicon, items } = segmented;
+  if (!section.heading || isResolution(section, segmented)) return 'unmarked';
+  // A label may repeat the item's title, whose dates say nothing about the meeting.
+  const title = items.find(({ sections }) => sections.includes(section))?.title ?? { start: 0, end: 0 };
+  const heading = folded
+    .slice(section.heading.start, section.heading.end)
+    .replace(folded.slice(title.start, title.end), '');
   const days = findDates(heading, lexicon.calendar).flatMap((date) => date.iso ?? []);
   if (days.length && context.meetingDate) return days.includes(context.meetingDate) ? 'ours' : 'other';
   if (context.bodies.some((body) => heading.includes(fold(body)))) return 'ours';

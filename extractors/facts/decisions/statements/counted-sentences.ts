@@ -1,0 +1,33 @@
+// Treats a sentence that names a matter together with its vote counts as a decision, whatever its verb.
+//
+//   The request to discharge the board is met (15 yes, 0 no, 7 abstentions).
+
+import type { Lexicon } from '../../../languages/lexicon.ts';
+import { hasPhrase } from '../../../text/phrase.ts';
+import { wordCount } from '../../../text/signs.ts';
+import { voteBooks } from '../../votes/books.ts';
+import { countsIn } from '../../votes/counts.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
+import { decisionThresholds as t } from '../thresholds.ts';
+import type { Statement } from './statements.ts';
+
+/** Reclassifies such sentences, unless a motion or decision nearby is what they count. */
+export function withCountedSentences(statements: readonly Statement[], lexicon: Lexicon): readonly Statement[] {
+  return statements.map((statement, at) => {
+    if (!namesMatter(statement, lexicon)) return statement;
+    const near = statements.slice(Math.max(0, at - t.reach), at + t.reach + 1);
+    const isAlone = near.every((other) => (other.kind === 'other' && !other.vote.held) || namesMatter(other, lexicon));
+    const isMoved = statements.slice(0, at).some(({ kind }) => kind === 'motion');
+    return isAlone && !isMoved ? { ...statement, kind: 'formal' } : statement;
+  });
+}
+
+function namesMatter({ kind, unit, vote: { counts, ballots } }: Statement, lexicon: Lexicon): boolean {
+  if ((kind !== 'tally' && kind !== 'other') || counts.yes === null || (counts.no ?? counts.abstain) === null)
+    return false;
+  const { otherTimes, reported } = decisionMatchers(lexicon);
+  const exclusions = [otherTimes, reported, voteBooks(lexicon).tallyLeads, voteBooks(lexicon).held];
+  if (ballots.length > 0 || exclusions.some((matcher) => hasPhrase(matcher, unit.folded, unit.keys))) return false;
+  const lead = unit.folded.slice(0, countsIn(unit.folded, 0, lexicon, unit.keys)?.spans[0]?.start ?? 0);
+  return wordCount(lead) > (lead.endsWith('(') ? 1 : t.countingLabel);
+}
