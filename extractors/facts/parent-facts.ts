@@ -27,7 +27,7 @@ export function withParentFacts(items: readonly Item[]): Item[] {
   const kept = items.map((item) => {
     const parent = items.find(({ id }) => id === item.parent);
     const isLast = items.findLast((other) => other.parent === item.parent) === item;
-    const taken = parent ? factsOfParent(item, parent, isLast) : null;
+    const taken = parent ? factsOfParent(item, parent, isLast, items) : null;
     if (!parent || !taken) return item;
     const before = moved.get(parent.id);
     moved.set(parent.id, before ? joined(before, taken) : taken);
@@ -44,9 +44,18 @@ export function withParentFacts(items: readonly Item[]): Item[] {
   });
 }
 
-function factsOfParent(item: Item, parent: Item, isLast: boolean): Facts | null {
+function factsOfParent(item: Item, parent: Item, isLast: boolean, items: readonly Item[]): Facts | null {
+  // If several sub-items have such text, or it starts on the heading's line, it is the heading that is indented.
+  const outdented = items.filter(
+    (other) => other.parent === parent.id && other.decisions.some(({ evidence }) => isSetOut(evidence, other)),
+  );
+  const isOutdented = outdented.length === 1 && !isRunIn(item);
+  const repeatsTitle = item.sections.some(
+    ({ role, text }) => role === 'decision' && wordsOf(text).includes(wordsOf(`${parent.number} ${parent.title}`)),
+  );
   const decisions = item.decisions.filter(
-    (decision) => (isLast && names(decision, parent)) || isSetOut(decision.evidence, item),
+    (decision) =>
+      (isLast && (repeatsTitle || names(decision, parent, item))) || (isOutdented && isSetOut(decision.evidence, item)),
   );
   const votes = item.votes.filter(({ id }) => decisions.some((decision) => decision.votes.includes(id)));
   const attachments = item.attachments.filter(({ evidence }) => isSetOut(evidence, item));
@@ -58,10 +67,17 @@ function isSetOut(evidence: readonly Evidence[], item: Item): boolean {
   return fact !== undefined && heading !== undefined && fact.box[0] < heading.box[0] - outdent;
 }
 
-/** True where the decision's words hold the parent's whole title, of two words at least. */
-function names(decision: Decision, parent: Item): boolean {
+function isRunIn({ evidence, sections }: Item): boolean {
+  const [heading, text] = [evidence.at(-1), sections[0]?.evidence[0]];
+  return heading !== undefined && text?.page === heading.page && text.box[1] < heading.box[1] + heading.box[3] / 2;
+}
+
+/** Whether the decision contains the parent's title of two or more words, or two long opening words that only it has. */
+function names(decision: Decision, parent: Item, item: Item): boolean {
   const title = wordsOf(parent.title).trim();
-  return title.includes(' ') && wordsOf(decision.text).includes(` ${title} `);
+  const opening = /^\p{L}{5,30} \p{L}{5,30}/u.exec(title)?.[0];
+  const name = opening && !wordsOf(item.title).includes(opening) ? opening : title;
+  return name.includes(' ') && wordsOf(decision.text).includes(` ${name} `);
 }
 
 function wordsOf(text: string): string {

@@ -25,7 +25,7 @@ export interface AttendanceFacts {
 /** Pure. Status and role follow the labelling conventions of the gold records. */
 export function attendanceOf(segmented: Segmented): AttendanceFacts {
   const { mentions: listed, passages, signers, spans } = gather(segmented);
-  const { mentions, participants } = participationOf(segmented, listed, 11e9);
+  const { mentions, participants, inItems } = participationOf(segmented, listed, 11e9);
   const movements = [...remarkedMovements(mentions, segmented), ...movementsOf(segmented, passages)];
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
   takeSignatures(people, signers);
@@ -35,7 +35,7 @@ export function attendanceOf(segmented: Segmented): AttendanceFacts {
   return {
     attendance: people.map((person) => recordOf(person, ids, segmented)),
     changes: moves.map(({ movement, person }) => changeOf(movement, ids.get(person) ?? null, segmented)),
-    statements: [...spans],
+    statements: spans.filter((span) => !inItems.some(({ end }) => span.start < end && end <= span.end)),
     participants,
   };
 }

@@ -7,6 +7,7 @@ import type { FactContext } from '../context.ts';
 import { classificationOf } from '../handling/item-meta.ts';
 import { withProposer } from '../votes/proposers.ts';
 import { voteOf } from '../votes/votes.ts';
+import { withAmendment } from './fields/amended.ts';
 import { amountsIn } from './fields/amounts.ts';
 import { dissentIn } from './fields/dissent.ts';
 import { finalOutcome, isOnlyMoved } from './fields/final-outcome.ts';
@@ -30,7 +31,8 @@ export function decisionsOf(item: ItemSegment, segmented: Segmented, context: Fa
   const decisions: Decision[] = [];
   const votes: Vote[] = [];
   for (const candidate of withRulings(candidatesOf(item, segmented, context), item, segmented)) {
-    const outcome = ofElection(ownOutcome(candidate, segmented, context), candidate.matter, item, segmented);
+    const own = ofElection(ownOutcome(candidate, segmented, context), candidate.matter, item, segmented);
+    const outcome = withAmendment(own, candidate, item, segmented);
     const id = () => `${item.id}.v${votes.length + 1}`;
     for (const facts of candidate.matter.earlier) {
       const frame = { id: id(), motion: [], stated: null, appliesTo: [], confidence: confidenceOf(candidate) };
@@ -72,7 +74,7 @@ function outcomeOf(matter: Matter, segmented: Segmented): FoundOutcome | null {
   const besides = said ? outcomeIn(segmented, said) : null;
   if (besides) return besides;
   const last = earlier.length > 0 ? outcomeIn(segmented, vote.spans) : null;
-  if (last) return last;
+  if (last && outcomeIn(segmented, texts)?.outcome !== 'recommended') return last;
   const isFollowedUp = kind === 'motion' && !matter.apart && texts.length > 1 && vote.result === null;
   const followUp = isFollowedUp ? outcomeIn(segmented, texts.slice(-1)) : null;
   if (followUp && followUp.outcome !== 'adopted') return followUp;

@@ -117,6 +117,9 @@ export const decisionThresholds = {
   outcomeReach: 160,
   /** Words of a line without a full stop that continues in the next block: shorter ones are headings. */
   brokenLineWords: 8,
+  /** Minimum words in a full line of text, and its minimum width relative to the next line. */
+  fullLineWords: 10,
+  fullLineShare: 0.85,
   /** Words of a decision label that may report the vote: shorter ones are names of a section. */
   voteLabelWords: 3,
   /** Characters before a decision label in which the sentence that runs into it is looked for. */

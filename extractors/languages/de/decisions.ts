@@ -160,7 +160,6 @@ export const decisions = {
       'elected',
       [
         '(bestimmt|bestimmte|benennt|ernennt) … (als|zum|zur) (*führer*|*leiter*|*prüfer*|protokollant*)',
-        'wählten',
         'vorgeschlagen, (der|die) … (annimmt|annahm)',
         'vorgeschlagen und … … bestätigt',
         'bleibt (kassier*|kassenwart*|schatzmeister*|präsident*|obmann|obfrau|schriftführer*|vorsitzende*)',

@@ -9,7 +9,7 @@ export const votes = {
   motions: [
     'motion to … (was made|made) by',
     '(made|makes|making|make|put forth|put forward|offered|proposed) (a|the|another|following|his|her) [following|substitute|subsidiary|main] motion',
-    'motion (was|is|were) [then|duly] (made|offered|proposed|put forward)',
+    'motion (was|is|were) [then|duly|also] (made|offered|proposed|put forward)',
     '(a|the|another) motion [was|is] [duly] made',
     'motion made by',
     'motion [was made|made] by',

@@ -400,6 +400,7 @@ export const decisions = {
     ],
   ],
   formal: [
+    '(ble|vart) enstemmig tilrådd',
     '(søknaden|søknadene) … (ble|blir|er) (avslått|innvilget|avvist)',
     '(bevilges|løyves|innvilges) [inntil|opptil|totalt] (kr|kr.|#)',
     '(oppdraget|kontrakten) (tildeles|gis til)',

@@ -185,6 +185,7 @@ export const attendance = {
     ],
   ],
   notAttendance: [
+    'förvaringsplats [för protokollet]',
     'kopia',
     'kopia till',
     'kallade',

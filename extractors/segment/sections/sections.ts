@@ -13,9 +13,10 @@ export function sectionsOf(
   lexicon: Lexicon,
   body: Span,
   blocks: readonly Block[],
-  columns: ReadonlyMap<Block, SectionRole | null> = noColumns,
+  columnRoles: ReadonlyMap<Block, SectionRole | null> = noColumns,
   days: ReadonlySet<Block> = noDays,
 ): SectionSegment[] {
+  const columns = withListEntries(layout, blocks, columnRoles);
   const labels = blocks.flatMap((block) => {
     if (block.contents || block.end <= body.start) return [];
     if (block.start < body.start) return lineLabels(layout, folded, lexicon, block, body.start);
@@ -38,6 +39,20 @@ export function sectionsOf(
 
 const noColumns: ReadonlyMap<Block, SectionRole | null> = new Map();
 const noDays: ReadonlySet<Block> = new Set();
+
+/** The text of a list entry is indented from its column, so it takes the role of its number or bullet. */
+function withListEntries(
+  { text }: Layout,
+  blocks: readonly Block[],
+  columns: ReadonlyMap<Block, SectionRole | null>,
+): ReadonlyMap<Block, SectionRole | null> {
+  const entries = blocks.flatMap((block, i) => {
+    const [role, next] = [columns.get(block), blocks[i + 1]];
+    const isMarker = role && /^(?:\(?(?:\d{1,2}|[a-z])[.)]|[•-])$/u.test(text.slice(block.start, block.end));
+    return isMarker && next && !columns.has(next) ? [[next, role] as const] : [];
+  });
+  return entries.length > 0 ? new Map([...columns, ...entries]) : columns;
+}
 
 function dayLabel({ start, end }: Block): SectionLabel {
   return { role: 'decision', heading: { start, end }, bodyStart: end };

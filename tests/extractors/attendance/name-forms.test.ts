@@ -54,3 +54,17 @@ describe('initials after a surname stay with it', () => {
     expect(attendance.map(({ name }) => name)).toEqual(['P. Lund', 'E. Lund', 'A. Holm']);
   });
 });
+
+it('reads the cell beside a person as an affiliation', async () => {
+  const { attendance } = await recordOf(
+    'de',
+    '\nHerr Otto Falk        SPD, ab TOP 2\nFrau Ida Berg         Heimatverein\nHerr Karl Dahl        CDU',
+    '',
+  );
+  expect(attendance.map(({ name }) => name)).toEqual(['Otto Falk', 'Ida Berg', 'Karl Dahl']);
+});
+
+it('does not mark the holder of a proxy as absent', async () => {
+  const { attendance } = await recordOf('fr', 'Anna Holm, Ida Berg\nPouvoirs : Karl Dahl -> Ida Berg', '');
+  expect(attendance.map(({ status }) => status)).toEqual(['present', 'present', 'excused']);
+});

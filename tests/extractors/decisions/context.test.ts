@@ -79,3 +79,37 @@ describe('counts on lines of their own', () => {
     expect(items[1]?.votes.map((vote) => Object.values(vote.counts).join())).toEqual([counts]);
   });
 });
+
+describe('an adoption that differs from the recommendation is amended', () => {
+  it.each<[Code, string, string]>([
+    ['da', 'Indstilling\nAt der bevilges 4.000 kr.\nBeslutning\nBevilget 6.000 kr.', 'adopted-amended'],
+    ['da', 'Indstilling\nAt der bevilges 4.000 kr.\nBeslutning\nBevilget 4.000 kr.', 'adopted'],
+    [
+      'no',
+      'Votering\nTilleggsforslaget ble vedtatt med 6 mot 3 stemmer.\nVedtak\nPlanen godkjennes.',
+      'adopted-amended',
+    ],
+  ])('%s: %s', async (code, text, outcomes) => {
+    const { items } = await recordOf(code, 'Anna Holm, Peter Lund', text, '');
+    expect(items[1]?.decisions.map(({ outcome }) => outcome).join()).toBe(outcomes);
+  });
+});
+
+describe('the extent of a decision', () => {
+  it.each<[Code, string, string]>([
+    [
+      'da',
+      'Beslutning\nSagen blev drøftet. Eva Falk deltog under punktet. Broen males.',
+      'Sagen blev drøftet. Eva Falk deltog under punktet. Broen males.',
+    ],
+    ['da', 'Beslutning\nGodkendt.\nLukket møde', 'Godkendt.'],
+    [
+      'en',
+      'After a long talk about the state of the shed by the lake the board approved\nselling it at the summer fair.',
+      'After a long talk about the state of the shed by the lake the board approved selling it at the summer fair.',
+    ],
+  ])('%s: %s', async (code, text, expected) => {
+    const { items } = await recordOf(code, 'Anna Holm', text, '');
+    expect(items[1]?.decisions.map((decision) => decision.text)).toEqual([expected]);
+  });
+});

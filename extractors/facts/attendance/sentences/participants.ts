@@ -27,6 +27,8 @@ interface Participation {
   /** The given mentions without people who were only announced, and with the participants. */
   readonly mentions: readonly Mention[];
   readonly participants: readonly Participant[];
+  /** Names of participants within items. Their sentences remain part of the item's text. */
+  readonly inItems: readonly Span[];
 }
 
 const matcherOf = perLexicon(({ language: { attendance } }: Lexicon) =>
@@ -77,6 +79,7 @@ export function participationOf(segmented: Segmented, known: readonly Mention[],
       ...others,
       ...stated.filter(({ person }) => !isListed(person)).map(({ person }) => mentionOf(person, segmented, firstList)),
     ],
+    inItems: found.map(({ person }) => person.nameSpan).filter(({ start }) => start >= segmented.head.end),
     participants: [...remarked, ...stated].flatMap(({ person, items }) =>
       items.map(({ id }) => ({ name: person.name, item: id })),
     ),

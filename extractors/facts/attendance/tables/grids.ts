@@ -282,7 +282,7 @@ function mentionOf(
     listed: status,
     of,
     roleInfo: roleInfoOf(titles, of, lexicon),
-    substituteFor: null,
+    substituteFor: remarks.find(({ meaning }) => meaning === 'substitute')?.named ?? null,
     remarks,
     list: list + person.span.start,
     rule: 'attendance-grid',

@@ -7,7 +7,7 @@ import { joinedFacts } from '../../votes/vote-facts.ts';
 import { outcomeIn } from '../fields/outcome.ts';
 import type { LabelledMatter } from './verdict-labels.ts';
 
-/** Merges matters of a decision column that continue mid-sentence, and drops cells that only open or close the meeting. */
+/** Merges matters of a decision column that continue mid-sentence, and drops any that only open or close the meeting. */
 export function cellsJoined(cells: readonly LabelledMatter[], segmented: Segmented): LabelledMatter[] {
   const out: LabelledMatter[] = [];
   for (const cell of cells) {
@@ -16,7 +16,7 @@ export function cellsJoined(cells: readonly LabelledMatter[], segmented: Segment
       const texts = [...last.matter.texts, ...cell.matter.texts];
       const vote = joinedFacts(last.matter.vote, cell.matter.vote);
       out[out.length - 1] = { label: null, matter: { ...last.matter, texts, vote } };
-    } else if (cell.label !== null || !isProcedure(cell, segmented)) out.push(cell);
+    } else if (!isProcedure(cell, segmented)) out.push(cell);
   }
   return out;
 }

@@ -5,11 +5,11 @@
 
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase, phraseBook } from '../../../text/phrase.ts';
+import { findPhrases, hasPhrase, phraseBook } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
 import type { VoteFacts } from '../../votes/vote-facts.ts';
 import { joinedFacts } from '../../votes/vote-facts.ts';
-import { outcomeIn } from '../fields/outcome.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { DecisionCandidate } from './candidate.ts';
 import { startOf } from './candidate.ts';
@@ -78,7 +78,10 @@ export function movedResolutionsJoined(
       kind === 'motion' &&
       vote.held &&
       texts.some(refers) &&
-      outcomeIn(segmented, texts.slice(0, 1))?.outcome === 'adopted';
+      findPhrases(
+        decisionMatchers(segmented.lexicon).outcomes,
+        segmented.folded.slice(texts[0]?.start, texts[0]?.end),
+      ).some(({ meaning }) => meaning === 'adopted');
     if (last?.matter.kind === 'resolution' && !last.matter.vote.held && isVote)
       out[out.length - 1] = { ...last, matter: { ...last.matter, vote } };
     else out.push(candidate);

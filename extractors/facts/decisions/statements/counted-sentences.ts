@@ -26,8 +26,9 @@ function namesMatter({ kind, unit, vote: { counts, ballots } }: Statement, lexic
   if ((kind !== 'tally' && kind !== 'other') || counts.yes === null || (counts.no ?? counts.abstain) === null)
     return false;
   const { otherTimes, reported } = decisionMatchers(lexicon);
-  const exclusions = [otherTimes, reported, voteBooks(lexicon).tallyLeads, voteBooks(lexicon).held];
-  if (ballots.length > 0 || exclusions.some((matcher) => hasPhrase(matcher, unit.folded, unit.keys))) return false;
+  const { tallyLeads, held } = voteBooks(lexicon);
   const lead = unit.folded.slice(0, countsIn(unit.folded, 0, lexicon, unit.keys)?.spans[0]?.start ?? 0);
+  if (ballots.length > 0 || [otherTimes, reported, tallyLeads, held].some((matcher) => hasPhrase(matcher, lead)))
+    return false;
   return wordCount(lead) > (lead.endsWith('(') ? 1 : t.countingLabel);
 }

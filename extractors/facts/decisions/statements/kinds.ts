@@ -27,7 +27,7 @@ import type { Unit } from './units.ts';
 /** Given a unit and the tallies that begin in it, returns its kind. */
 export function kindOf(source: Source, unit: Unit, tallies: readonly Tally[]): StatementKind {
   if (tallies.some((tally) => tally.span.start <= unit.start + t.tallyOpening)) return 'tally';
-  if (isCountingLine(unit, source)) return 'tally';
+  if (isCountingLine(unit, source) || isVoteHeading(unit, source)) return 'tally';
   const applicable = placesOnce(phraseIndex(source.lexicon), unit.keys).length > 0 ? tests : structuralTests;
   const kind = applicable.find(([, passes]) => passes(unit, source))?.[0];
   return kind ?? (tallies.length > 0 ? 'tally' : 'other');
@@ -95,6 +95,10 @@ const tests: readonly (readonly [StatementKind, Test])[] = [
 
 function rulingOf({ folded, keys }: Unit, { lexicon }: Source): Ruling | undefined {
   return rulingIn(folded, lexicon, keys)?.meaning;
+}
+
+function isVoteHeading({ folded, words }: Unit, { lexicon }: Source): boolean {
+  return words === 1 && wholeIn(voteBooks(lexicon).headings, folded.replace(/\s?:$/u, '')) !== null;
 }
 
 function has(matcher: PhraseBook<unknown>, unit: Unit): boolean {
@@ -245,7 +249,10 @@ function isBare(unit: Unit, source: Source): boolean {
   const line = unit.words <= t.bareWords && !(unit.lowercase && !unit.first);
   if (line && matchesExcept(bare, exclusions, unit.folded, unit.keys).some((match) => match.start === 0)) return true;
   // "Members: Agreed", "Advice of the panel: Approved"
-  const label = line && unit.first && !/\d/u.test(unit.folded) && !has(voteBooks(source.lexicon).headings, unit) ? /^[\p{L} -]{2,30}: /u.exec(unit.folded)?.[0].length : undefined;
+  const label =
+    line && unit.first && !/\d/u.test(unit.folded) && !has(voteBooks(source.lexicon).headings, unit)
+      ? /^[\p{L} -]{2,30}: /u.exec(unit.folded)?.[0].length
+      : undefined;
   if (label && matchesExcept(bare, exclusions, unit.folded, unit.keys).some(({ start }) => start === label))
     return true;
   if (unit.words > t.fragmentWords) return false;

@@ -3,12 +3,14 @@
 //
 //   Bo Ek, A31 ⇥ genvalgt          … the minutes of the ⏎ March 15 meeting        … the quote RESOLVED: That …
 //   one sentence                   one sentence                                   two
+
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
+import type { Layout } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { findPhrases } from '../../../text/phrase.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { hasCapitals, wordCount } from '../../../text/signs.ts';
-import { type Span, trimmed } from '../../../text/span.ts';
+import { linesIn, type Span, trimmed } from '../../../text/span.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
@@ -27,6 +29,7 @@ function joined({ layout, lexicon }: Segmented, sentences: readonly Span[]): Spa
       before &&
       (isRow(layout.text, before, sentence) ||
         isNumbered(layout.text, before, sentence) ||
+        isWrapped(layout, before, sentence) ||
         isBroken(layout.text, before, sentence, lexicon));
     if (whole) out[out.length - 1] = { start: before.start, end: sentence.end };
     else out.push(sentence);
@@ -89,4 +92,12 @@ function splitAtResolution({ layout, folded, lexicon }: Segmented, sentence: Spa
 function isCapitals(text: string, sentence: Span, start: number, end: number): boolean {
   const printed = text.slice(sentence.start + start, sentence.start + end);
   return printed.toUpperCase() === printed;
+}
+
+/** Widely spaced typescript has a block for each line: a full line that continues in lowercase is one sentence. */
+function isWrapped(layout: Layout, before: Span, sentence: Span): boolean {
+  if (!/^[\p{L}\d,]\n\p{Ll}{2}$/u.test(layout.text.slice(before.end - 1, sentence.start + 2))) return false;
+  const [above, below] = linesIn(layout, { start: before.end - 1, end: sentence.start + 1 });
+  if (!above || !below || above.words.length < t.fullLineWords) return false;
+  return below.box[0] < above.box[0] + below.size && above.box[2] > t.fullLineShare * below.box[2];
 }

@@ -10,9 +10,11 @@ import type { Layout, Line } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { labelRole } from '../../../segment/sections/labels.ts';
 import { findDates } from '../../../text/dates.ts';
-import { phraseBook, wholeIn } from '../../../text/phrase.ts';
+import { hasPhrase, phraseBook, wholeIn } from '../../../text/phrase.ts';
 import { linesIn, type Span, trimmed } from '../../../text/span.ts';
 import { isMeetingLine } from '../../meeting/meeting-lines.ts';
+import { voteBooks } from '../../votes/books.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
 /** Truncates a section body at such a line, other than its first. */
@@ -24,6 +26,7 @@ export function withoutClosing(body: Span, segmented: Segmented, bodies: readonl
     const end = next < 0 ? body.end : Math.min(next, body.end);
     if (end === body.end && isCaseNumber(text.slice(start, end))) return { start: body.start, end: start };
     const line = { start, end };
+    if (end === body.end && isTrailingHeading(line, body, segmented)) return { start: body.start, end: start };
     if (
       isDrawn(text.slice(start, end)) ||
       isSessionHeading(line, segmented) ||
@@ -104,17 +107,24 @@ function isSessionHeading({ start, end }: Span, { folded, lexicon }: Segmented):
 
 /** Skips the item's title and a dated label, if they are repeated between a decision label and its text. */
 export function withoutRepeatedHeadings(body: Span, { layout, folded, lexicon, items }: Segmented): Span {
-  const title = items.findLast((item) => item.body.start <= body.start)?.title;
-  const printed = title ? folded.slice(title.start, title.end) : '';
-  const lead = /^\p{L}{3,20} \d{1,3}[:.] /u.exec(folded.slice(body.start, body.start + longestSigning))?.[0] ?? '';
-  const repeats = lead !== '' && printed !== '' && folded.startsWith(printed, body.start + lead.length);
-  const rest = trimmed(layout.text, {
-    start: body.start + (repeats ? lead.length + printed.length : 0),
-    end: body.end,
-  });
+  const first = layout.text.slice(body.start, body.end).split('\n', 1)[0] ?? '';
+  const [lead = '', number] = /^\p{L}{3,20} (\d{1,3})[:.] /u.exec(first) ?? [];
+  const printed = folded.slice(body.start + lead.length, body.start + first.length);
+  const repeats = items.some((item) => item.number === number && folded.startsWith(printed, item.title.start));
+  const rest = trimmed(layout.text, { start: body.start + (repeats ? first.length : 0), end: body.end });
   const end = Math.min(rest.end, linesIn(layout, rest)[0]?.words.at(-1)?.end ?? rest.start);
   const line = folded.slice(rest.start, end);
   const isLabel = /\d{4}:?$/u.test(line) && end < rest.end && labelRole(line, lexicon) === 'decision';
   if (isLabel) return trimmed(layout.text, { start: end, end: rest.end });
   return repeats ? rest : body;
+}
+
+/** A last line in bold, with no punctuation at its end, after a complete sentence in plain type heads the next items. */
+function isTrailingHeading(line: Span, body: Span, { layout, folded, lexicon }: Segmented): boolean {
+  if (!/[.!]\n\p{Lu}[^.:\d]{10,60}$/u.test(layout.text.slice(line.start - 2, line.end))) return false;
+  const lines = linesIn(layout, body);
+  const { results, verdicts, beside } = voteBooks(lexicon);
+  const matchers = [results, verdicts, beside, decisionMatchers(lexicon).bare];
+  const decides = matchers.some((matcher) => hasPhrase<unknown>(matcher, folded.slice(line.start, line.end)));
+  return !decides && lines.at(-1)?.bold === true && lines.at(-2)?.bold === false;
 }

@@ -1,0 +1,60 @@
+// Detects that an adoption changed what was recommended, where the decision itself does not say so.
+//
+//   Recommendation: Grant £100.  /  Decision: £150 granted.        Vote: The amendment was carried.  /  Decision: …
+
+import type { ItemSegment, Segmented } from '../../../segment/model.ts';
+import { firstPhrase } from '../../../text/phrase.ts';
+import { sentencesIn } from '../../../text/sentences.ts';
+import { wordCount } from '../../../text/signs.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { voteBooks } from '../../votes/books.ts';
+import type { DecisionCandidate } from '../matters/candidate.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
+import { resultMatchers } from '../statements/rulings.ts';
+import { amountsIn } from './amounts.ts';
+import type { FoundOutcome } from './outcome.ts';
+
+export function withAmendment(
+  stated: FoundOutcome | null,
+  { labelled, matter }: DecisionCandidate,
+  item: ItemSegment,
+  segmented: Segmented,
+): FoundOutcome | null {
+  if (!labelled || stated?.outcome !== 'adopted') return stated;
+  const bodies = (role: string): Span[] =>
+    item.sections
+      .filter((section) => section.role === role && section.body.end > section.body.start)
+      .map(({ body }) => body);
+  if (bodies('decision').length !== 1) return stated;
+  const isAmended =
+    changesAmount(bodies('recommendation'), matter.texts, segmented) ||
+    carriesAmendment(bodies('discussion'), segmented);
+  return isAmended ? { ...stated, outcome: 'adopted-amended' } : stated;
+}
+
+/** Each names one amount, and they differ. */
+function changesAmount(
+  recommended: readonly Span[],
+  decided: readonly Span[],
+  { layout, lexicon }: Segmented,
+): boolean {
+  const [before, after] = [recommended, decided].map((spans) =>
+    spans.flatMap((span) => amountsIn(sliceOf(layout.text, span), lexicon)),
+  );
+  return before?.length === 1 && after?.length === 1 && before[0]?.value !== after[0]?.value;
+}
+
+function carriesAmendment(spans: readonly Span[], { layout, folded, lexicon }: Segmented): boolean {
+  const { results, beside } = voteBooks(lexicon);
+  return spans
+    .flatMap((span) => sentencesIn(layout.text, span, lexicon))
+    .some(({ start, end }) => {
+      const sentence = folded.slice(start, end);
+      const subject = firstPhrase(resultMatchers(lexicon).amendments, sentence);
+      if (!subject || wordCount(sentence.slice(0, subject.start)) > 1) return false;
+      return (
+        (firstPhrase(results, sentence) ?? firstPhrase(beside, sentence))?.meaning === 'pass' &&
+        firstPhrase(decisionMatchers(lexicon).outcomes, sentence)?.meaning.startsWith('adopted')
+      );
+    });
+}
