@@ -78,9 +78,9 @@ function closingBracket(text: string, at: number, end: number): number {
   return -1;
 }
 
-const listMarker = /(?:\(?(?:[a-z]|[ivx]{2,4})\)|(\(?(?:\d{1,2}|[A-Z])\)|\d{1,2} -))\s{1,3}(?=\p{Lu})/uy;
+const listMarker = /(?:\(?(?:[a-z]|[ivx]{2,4})\)|(\(?(?:\d{1,2}|[A-Z])\)))\s{1,3}(?=\p{Lu})/uy;
 
-/** The end of "(a) " or "ii) ". "3 -", "(3)" and "(A)" count only at the start of a piece: after a name they are a total or a party. */
+/** The end of "(a) " or "ii) ". "(3)" and "(A)" count only at the start of a piece: after a name they are a total or a party. */
 function markerEnd(text: string, at: number, pieceStart: number): number {
   listMarker.lastIndex = at;
   const match = at === 0 || isBlankAt(text, at - 1) ? listMarker.exec(text) : null;

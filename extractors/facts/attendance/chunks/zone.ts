@@ -1,4 +1,5 @@
 // Selects the attendance zone: the header, the first items, attendance items and elections of officers.
+
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Block } from '../../../layout/model.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
@@ -6,6 +7,7 @@ import { openingOf, phraseBook } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
 import { officesElected } from '../offices/meeting-offices.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
+import { labelOf } from './labels.ts';
 
 /** A paragraph of the zone. An item heading excludes its number. */
 export interface ZoneBlock extends Span {
@@ -37,8 +39,16 @@ export function attendanceZone(segmented: Segmented): ZoneBlock[] {
     end: Math.min(segmented.head.end, segmented.head.start + t.headCharacters),
   };
   return segmented.layout.blocks
-    .filter((block) => !announced.has(block) && !block.contents)
+    .filter(
+      (block, i, all) => (!announced.has(block) || isBesideLabel(block, all[i - 1], segmented)) && !block.contents,
+    )
     .flatMap((block) => placed(block, head, items, about));
+}
+
+/** `Excused:  1 - Bo Ek` looks like an agenda entry, but the number counts people. */
+function isBesideLabel({ start }: Block, before: Block | undefined, { layout, folded, lexicon }: Segmented): boolean {
+  if (!before || layout.text[start - 1] !== '\t') return false;
+  return labelOf(folded.slice(before.start, before.end), lexicon, false)?.kind === 'list';
 }
 
 function placed(block: Block, head: Span, items: readonly ItemSegment[], about: ReadonlySet<ItemSegment>): ZoneBlock[] {
