@@ -4,6 +4,8 @@ import { type Candidate, type Row, softmax } from '../../extractors/profiles/mod
 
 export interface Sample {
   readonly rows: readonly Row[];
+  /** The parsers get it right. A model that has only such samples is not needed. */
+  readonly redundant?: boolean;
   /** Scores and gradient have one entry per row and output. */
   loss(scores: readonly number[][], outputs: readonly string[]): { value: number; gradient: number[][] };
 }

@@ -7,7 +7,7 @@ import {
 } from '../../extractors/annotations/annotation.ts';
 import { withFields } from '../../extractors/annotations/fields.ts';
 import { textKey, tokensOf } from '../../extractors/annotations/quotes.ts';
-import { hull, indexAfter, spanSimilarity, spansIn } from '../../extractors/annotations/spans.ts';
+import { byStart, hull, indexAfter, spanSimilarity, spansIn } from '../../extractors/annotations/spans.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import { attachmentCandidates } from '../../extractors/profiles/annotators/attachments.ts';
 import { personCandidates, personRow } from '../../extractors/profiles/annotators/attendees.ts';
@@ -31,10 +31,13 @@ type Of<Role extends FactAnnotation['role']> = readonly (FactAnnotation & { role
 /** Span similarity from which a candidate stands for an annotation. */
 const minSimilarity = 0.6;
 
+/** The same for a count or a mover, where a surname alone would be another value. */
+const samePart = 0.9;
+
 /** Only roles whose annotations are complete give samples. `segmented` has the rules' outline. */
 export function samplesOf(segmented: Segmented, { annotations, facts }: Alignment, known: Partial<Profile>): Samples {
   const isComplete = (role: FactAnnotation['role']): boolean => rejects(annotations, role);
-  const decisions = withRole(annotations, 'decision');
+  const decisions = withRole(annotations, 'decision').toSorted(byStart);
   return {
     ...(isComplete('heading') && headingSamples(withRole(annotations, 'heading'), segmented)),
     ...(isComplete('decision') && decisionSamples(decisions, facts)),
@@ -99,15 +102,15 @@ function voteSamples(votes: Of<'vote'>, decisions: Of<'decision'>, facts: Minute
     ),
   };
   const readings = votes.map((vote) => {
-    const span = sequence.ruled.find((ruled) => spanSimilarity(ruled, vote) > 0) ?? hull(spansIn(sequence.units, vote));
+    const span = sequence.ruled(vote)[0] ?? hull(spansIn(sequence.units, vote));
     return { vote, parsed: parseVote({ ...vote, ...span, parts: {} }, facts), labelled: parseVote(vote, facts) };
   });
   for (const part of voteParts)
     samples[`vote.${part}`] = readings.flatMap(({ vote, parsed, labelled }) => {
       const pointed = vote.parts?.[part];
       return choiceSamples(partOptions(part, vote, parsed, facts), ({ span, value }) =>
-        span && pointed ? spanSimilarity(span, pointed) > 0.9 : value === partOf(labelled, part),
-      );
+        span && pointed ? spanSimilarity(span, pointed) > samePart : value === partOf(labelled, part),
+      ).map((sample) => ({ ...sample, redundant: partOf(parsed, part) === partOf(labelled, part) }));
     });
   return samples;
 }

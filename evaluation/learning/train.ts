@@ -21,7 +21,9 @@ export function train(examples: readonly Example[], base: Profile): Profile {
   });
   const models = Object.entries(priors).flatMap(([name, prior]) => {
     const lists = samples.map((each) => each[name]).filter((list) => list !== undefined);
-    return lists.length > 0 ? [[name, fitModel(lists.flat(), prior)] as const] : [];
+    const own = lists.flat();
+    const needed = own.length > 0 ? own.some(({ redundant }) => !redundant) : lists.length > 0;
+    return needed ? [[name, fitModel(own, prior)] as const] : [];
   });
   return { ...profile, learned: { examples: examples.length, score: null, models: Object.fromEntries(models) } };
 }

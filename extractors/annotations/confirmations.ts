@@ -10,7 +10,7 @@ import type {
   SourcedSpan,
   VoteAnnotation,
 } from './annotation.ts';
-import { factSpan, headingSpan, spanSimilarity } from './spans.ts';
+import { factSpan, headingSpan, overlapIndex, spanSimilarity } from './spans.ts';
 
 type Source = SourcedSpan['source'];
 
@@ -56,8 +56,9 @@ export function disagreement(one: MinutesFacts, other: MinutesFacts): number {
     confirmedHeadings(facts.segmented, 'profile'),
     ...Object.values(confirmedFacts(facts, 'profile')),
   ]);
+  const near = right.map((spans) => overlapIndex(spans));
   const shared = left.flatMap((spans, i) =>
-    spans.filter((a) => right[i]?.some((b) => spanSimilarity(a, b) >= sameFact)),
+    spans.filter((a) => near[i]?.(a).some((b) => spanSimilarity(a, b) >= sameFact)),
   );
   const total = left.flat().length + right.flat().length;
   return total === 0 ? 0 : Math.max(0, 1 - (2 * shared.length) / total);

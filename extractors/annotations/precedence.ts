@@ -1,7 +1,7 @@
 // Merges the annotations of one role with the facts that the rules found: corrections, model, profile, rules.
-import type { Span } from '../text/span.ts';
+import { type Span, spanKey } from '../text/span.ts';
 import { type Annotation, annotationSources, type FactAnnotation, type SourcedSpan } from './annotation.ts';
-import { byStart, overlap, sameSpan } from './spans.ts';
+import { byStart, overlap } from './spans.ts';
 
 export interface Merge<Role extends FactAnnotation['role'], Fact> {
   readonly role: Role;
@@ -18,17 +18,20 @@ export function mergeFacts<Role extends FactAnnotation['role'], Fact>(
 ): Fact[] {
   const claims = annotations.filter((each) => (each.role === 'not-fact' ? each.rejects : each.role) === role);
   if (claims.length === 0) return [...ruleFacts];
+  const outranking = annotationSources.map((_, rank) => claims.filter((claim) => rankOf(claim) < rank));
   const survives = (span: Span, rank: number): boolean =>
-    !claims.some((claim) => rankOf(claim) < rank && overlap(claim, span) > 0);
-  const unclaimed = ruleFacts.map((fact) => ({ ...spanOf(fact), fact }));
+    !(outranking[rank] ?? claims).some((claim) => overlap(claim, span) > 0);
+  const unclaimed = Map.groupBy(
+    ruleFacts.map((fact) => ({ ...spanOf(fact), fact })),
+    spanKey,
+  );
   const built = claims
     .filter((claim): claim is FactAnnotation & { role: Role } => claim.role === role && survives(claim, rankOf(claim)))
     .flatMap((annotation) => {
-      const at = unclaimed.findIndex((span) => sameSpan(span, annotation));
-      const fact = build(annotation, at < 0 ? undefined : unclaimed.splice(at, 1)[0]?.fact);
+      const fact = build(annotation, unclaimed.get(spanKey(annotation))?.shift()?.fact);
       return fact === null ? [] : [{ start: annotation.start, end: annotation.end, fact }];
     });
-  const kept = unclaimed.filter((span) => survives(span, annotationSources.length));
+  const kept = [...unclaimed.values()].flat().filter((span) => survives(span, annotationSources.length));
   return [...built, ...kept].sort(byStart).map(({ fact }) => fact);
 }
 

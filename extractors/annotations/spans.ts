@@ -55,6 +55,20 @@ export function spansIn<T extends Span>(spans: readonly T[], range: Span): T[] {
   return near.filter((span) => overlap(span, range) > 0);
 }
 
+/** Characters per bucket of an overlap index. */
+const bucketSize = 1024;
+
+/** Returns a function that finds the entries overlapping a span, without scanning all of a long document. */
+export function overlapIndex<T extends Span>(entries: readonly T[]): (span: Span) => T[] {
+  const bucketsOf = ({ start, end }: Span): number[] => {
+    const first = Math.floor(start / bucketSize);
+    return Array.from({ length: Math.floor(end / bucketSize) - first + 1 }, (_, i) => first + i);
+  };
+  const buckets: T[][] = [];
+  for (const entry of entries) for (const i of bucketsOf(entry)) buckets[i] = [...(buckets[i] ?? []), entry];
+  return (span) => [...new Set(bucketsOf(span).flatMap((i) => buckets[i] ?? []))].filter((e) => overlap(e, span) > 0);
+}
+
 /** Given spans in order of preference, drops each that overlaps a preferred one. */
 export function disjoint<T extends Span>(spans: readonly T[]): T[] {
   const kept: T[] = [];

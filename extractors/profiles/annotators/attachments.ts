@@ -1,7 +1,7 @@
 // Finds attachments with a profile's models, among the rules' attachments, known names, file names and short lines.
 import type { AttachmentAnnotation } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { disjoint, factSpan, spanSimilarity } from '../../annotations/spans.ts';
+import { disjoint, factSpan, overlapIndex, spanSimilarity } from '../../annotations/spans.ts';
 import { attachmentBooks } from '../../facts/attachments/attachment-lexicon.ts';
 import type { MinutesFacts } from '../../facts/facts.ts';
 import type { Segmented } from '../../segment/model.ts';
@@ -13,6 +13,9 @@ import { type Candidate, classify, features, type Models, probabilityOf } from '
 import { profileThresholds as t } from '../thresholds.ts';
 
 export const attachmentScopes = ['item', 'document'] as const;
+
+/** `origins` are the features that say why it is a candidate. */
+type Place = Span & { origins: string[] };
 
 const maxNameWords = 25;
 /** Spans this similar are one candidate. */
@@ -46,7 +49,7 @@ export function attachmentCandidates(
 ): (Candidate & Span & { ruled: boolean })[] {
   const { segmented } = facts;
   const { layout } = segmented;
-  const from = (origin: string, spans: readonly Span[]): (Span & { origins: string[] })[] =>
+  const from = (origin: string, spans: readonly Span[]): Place[] =>
     spans.map(({ start, end }) => ({ start, end, origins: [origin] }));
   const ruled = [facts, ...facts.items].flatMap(({ attachments }) => attachments);
   const files = layout.lines.flatMap(({ words }) => words.filter(({ word }) => /\w{2}\.[a-z]{2,4}$/u.test(word.text)));
@@ -54,25 +57,31 @@ export function attachmentCandidates(
     ...factSpan(each),
     origins: ['rule fact', `rule kind=${each.evidence[0]?.rule}`],
   }));
-  const isNew = (candidate: (typeof found)[number]): boolean => {
-    const same = found.find((other) => spanSimilarity(other, candidate) >= sameCandidate);
-    same?.origins.push(...candidate.origins);
-    return same === undefined;
-  };
   const lines = describedUnits(segmented)
     .filter(({ stems }) => stems.length > 0 && stems.length <= maxNameWords)
     .map(({ textStart, end }) => ({ start: textStart, end }));
-  for (const candidate of [
-    ...from('known name', occurrences(layout, names)),
-    ...from('file name', files),
-    ...from('numbered mention', numberedMentions(segmented)),
-  ])
-    if (isNew(candidate)) found.push(candidate);
-  return [...found, ...from('whole unit', lines).filter(isNew)].map(({ origins, ...span }) => {
+  const others = [
+    from('known name', occurrences(layout, names)),
+    from('file name', files),
+    from('numbered mention', numberedMentions(segmented)),
+    from('whole unit', lines),
+  ];
+  return others.reduce(withCandidates, found).map(({ origins, ...span }) => {
     const stems = stemsIn(layout, span);
     const own = features('bias', ...origins, `first=${stems[0]}`, `last=${stems.at(-1)}`);
     return { ...span, ruled: origins.includes('rule fact'), row: [own, ...contextOf(segmented, span)] };
   });
+}
+
+/** A place that is already known only gains the new origin. */
+function withCandidates(known: Place[], added: readonly Place[]): Place[] {
+  const near = overlapIndex(known);
+  const fresh = added.filter((place) => {
+    const same = near(place).find((other) => spanSimilarity(other, place) >= sameCandidate);
+    same?.origins.push(...place.origins);
+    return same === undefined;
+  });
+  return [...known, ...fresh];
 }
 
 /** `Appendix B`, `bilag 2`. */

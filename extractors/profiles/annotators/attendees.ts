@@ -2,7 +2,7 @@
 import { type Attendance, attendanceRole, attendanceStatus } from '../../../schemas/meeting.ts';
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { disjoint, factSpan, overlap } from '../../annotations/spans.ts';
+import { disjoint, factSpan, overlap, spansIn } from '../../annotations/spans.ts';
 import type { MinutesFacts } from '../../facts/facts.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { contextOf, occurrences } from '../features/context.ts';
@@ -65,7 +65,7 @@ export function personCandidates(facts: MinutesFacts, roster: readonly string[])
   }));
   const listed = disjoint(occurrences(layout, roster).filter(({ start }) => /\p{Lu}/u.test(layout.text.charAt(start))));
   const capitalised = nameCandidates(segmented, { start: 0, end: layout.bodyEnd }).filter(
-    (name) => (name.words > 1 || isListEntry(layout.text, name)) && !listed.some((span) => overlap(span, name) > 0),
+    (name) => (name.words > 1 || isListEntry(layout.text, name)) && spansIn(listed, name).length === 0,
   );
   const others = [...listed.map((span) => ({ ...span, whole: true })), ...capitalised].flatMap((span) => {
     const key = textKey(sliceOf(layout.text, span));

@@ -2,7 +2,7 @@
 import { outcome } from '../../../schemas/decision.ts';
 import type { DecisionAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
 import { maxLinkDistance, voteDistance } from '../../annotations/item-facts.ts';
-import { factSpan, overlap, spanSimilarity } from '../../annotations/spans.ts';
+import { factSpan, overlapIndex, spanSimilarity } from '../../annotations/spans.ts';
 import { attachmentBooks } from '../../facts/attachments/attachment-lexicon.ts';
 import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
 import type { MinutesFacts } from '../../facts/facts.ts';
@@ -11,6 +11,7 @@ import { hasPhrase } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import { itemAt, titleWords } from '../features/context.ts';
 import { itemRows } from '../features/item-features.ts';
+import { decisionsAt } from '../features/rule-facts.ts';
 import { describedUnits, stemsIn, vocabularyOf } from '../features/unit-features.ts';
 import { classify, features, type Models, type Row } from '../models/linear.ts';
 import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
@@ -54,23 +55,21 @@ export function decisionSequence(facts: MinutesFacts): Sequence {
   );
   const rows = itemRows(facts).map((row, i) => {
     const unit = units[i];
-    const opened =
-      unit && verdicts[i]?.includes('rule first') && decisions[ruled.findIndex((s) => overlap(s, unit) > 0)];
+    const opened = unit && verdicts[i]?.includes('rule first') && decisionsAt(facts, unit)[0]?.fact;
     const kind = opened && `rule kind=${opened.evidence[0]?.rule}`;
     return [features(...(verdicts[i] ?? []), ...(votes[i] ?? []), kind), ...row];
   });
-  return { layout: facts.segmented.layout, units, rows, ruled };
+  return { layout: facts.segmented.layout, units, rows, ruled: overlapIndex(ruled) };
 }
 
 export function isNegated({ folded, lexicon }: Segmented, { start, end }: Span): boolean {
   return hasPhrase(attachmentBooks(lexicon).negations, folded.slice(start, end));
 }
 
-export function outcomeRow({ segmented, items }: MinutesFacts, span: Span): Row {
+export function outcomeRow(facts: MinutesFacts, span: Span): Row {
+  const { segmented } = facts;
   const { layout } = segmented;
-  const [ruled] = items
-    .flatMap((item) => item.decisions.filter((decision) => overlap(factSpan(decision), span) > 0))
-    .sort((a, b) => spanSimilarity(factSpan(b), span) - spanSimilarity(factSpan(a), span));
+  const ruled = decisionsAt(facts, span).sort((a, b) => spanSimilarity(b, span) - spanSimilarity(a, span))[0]?.fact;
   const stated = outcomeIn(segmented, [span]);
   const verdict = features(
     'bias',

@@ -1,10 +1,11 @@
 // Finds item headings and their levels with a profile's models.
 import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import { headingSpan, indexAfter, overlap } from '../../annotations/spans.ts';
+import { headingSpan, indexAfter, overlapIndex } from '../../annotations/spans.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { numberMark } from '../../segment/numbering/marks.ts';
 import type { Span } from '../../text/span.ts';
 import { zoneOf } from '../features/context.ts';
+import { headingsAt } from '../features/rule-facts.ts';
 import { type DescribedUnit, describedUnits } from '../features/unit-features.ts';
 import { classify, features, type Models, type Row } from '../models/linear.ts';
 import { type FoundSpan, findSpans, rangeFeatures, type Sequence } from './ranges.ts';
@@ -55,13 +56,13 @@ export function headingSequence(segmented: Segmented): Sequence {
     );
     return [structure, unit.appearance, unit.wording, { ...unit.vocabulary, value: unit.vocabulary.value / 2 }];
   });
-  return { layout, units, rows, ruled };
+  return { layout, units, rows, ruled: overlapIndex(ruled) };
 }
 
 export function levelRow(segmented: Segmented, title: Span): Row {
   const units = describedUnits(segmented);
   const unit = units[indexAfter(units, title.start)];
-  const level = segmented.items.find((item) => overlap(headingSpan(item), title) > 0)?.level;
+  const level = headingsAt(segmented, title)[0]?.fact.level;
   return [
     features('bias', `rule=${level && Math.min(2, level)}`, `first=${unit?.stems[0]}`),
     unit?.appearance ?? features(),

@@ -1,6 +1,6 @@
 // Finds spans in two steps: the chain model picks the units, then two edge models pick the first and last word.
 import type { LinearModel } from '../../../schemas/profile.ts';
-import { indexAfter, overlap } from '../../annotations/spans.ts';
+import { indexAfter } from '../../annotations/spans.ts';
 import type { Layout } from '../../layout/model.ts';
 import type { Span } from '../../text/span.ts';
 import { neighbours } from '../features/context.ts';
@@ -14,8 +14,8 @@ export interface Sequence {
   readonly units: readonly Unit[];
   /** One per unit. */
   readonly rows: readonly Row[];
-  /** Where the rules found facts of this role. */
-  readonly ruled: readonly Span[];
+  /** The rules' facts of this role that overlap a span. */
+  readonly ruled: (span: Span) => readonly Span[];
 }
 
 export interface FoundSpan extends Span {
@@ -57,8 +57,8 @@ export function edgeOptions(sequence: Sequence, index: number, side: keyof Span)
   const unit = units[index];
   if (!unit) return [];
   const own = side === 'start' ? unit.textStart : trimmedEnd(layout.text, unit.end);
-  const rule = ruled
-    .filter((span) => overlap(span, unit) > 0 && span[side] >= unit.start && span[side] <= unit.end)
+  const rule = ruled(unit)
+    .filter((span) => span[side] >= unit.start && span[side] <= unit.end)
     .at(side === 'start' ? 0 : -1)?.[side];
   const inner =
     side === 'start'

@@ -9,12 +9,13 @@ import {
 import { voteDistance } from '../../annotations/item-facts.ts';
 import { countAt, voteAt } from '../../annotations/parsed-facts.ts';
 import { tokensOf } from '../../annotations/quotes.ts';
-import { factSpan, hull, overlap, sameSpan, spansIn } from '../../annotations/spans.ts';
+import { factSpan, hull, overlap, overlapIndex, sameSpan, spansIn } from '../../annotations/spans.ts';
 import type { MinutesFacts } from '../../facts/facts.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { itemAt, neighbours } from '../features/context.ts';
 import { itemRows } from '../features/item-features.ts';
 import { nameCandidates } from '../features/names.ts';
+import { votesAt } from '../features/rule-facts.ts';
 import { describedUnits, magnitude, stemsIn, vocabularyOf } from '../features/unit-features.ts';
 import { type Candidate, choose, classify, features, type Models, type Row } from '../models/linear.ts';
 import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
@@ -40,13 +41,11 @@ export function annotateVotes(
   const spans = findSpans(sequence, models.vote, models, 'vote');
   return spans.map((span) => {
     // The rules' vote has its ballots and motion, so it is kept if it is the same vote.
-    const ruled = sequence.ruled.find(
-      (vote) => overlap(vote, span) > 0 && spans.every((other) => other === span || overlap(vote, other) === 0),
-    );
+    const ruled = sequence.ruled(span).find((vote) => spansIn(spans, vote).length === 1);
     const plain: VoteAnnotation = { ...span, ...ruled, role: 'vote', source: 'profile' };
     const parsed = parseVote(plain, facts);
     const parts: Partial<Record<VotePart, Span>> = {};
-    for (const part of voteParts) {
+    for (const part of voteParts.filter((name) => models[`vote.${name}`])) {
       const taken = Object.values(parts);
       const options = partOptions(part, hull([span, plain]), parsed, facts);
       const free = options.filter((option) => !taken.some((used) => option.span && overlap(used, option.span) > 0));
@@ -64,11 +63,11 @@ export function voteSequence(facts: MinutesFacts, decisions: readonly Span[]): S
   const verdicts = rangeFeatures('rule', units, ruled);
   const decided = rangeFeatures('decision', units, decisions);
   const rows = itemRows(facts).map((row, i) => [features(...(verdicts[i] ?? []), ...(decided[i] ?? [])), ...row]);
-  return { layout: facts.segmented.layout, units, rows, ruled };
+  return { layout: facts.segmented.layout, units, rows, ruled: overlapIndex(ruled) };
 }
 
 export function parseVote(annotation: VoteAnnotation, facts: MinutesFacts): Vote {
-  const confirmed = facts.items.flatMap(({ votes }) => votes).find((vote) => sameSpan(factSpan(vote), annotation));
+  const confirmed = votesAt(facts, annotation).find((vote) => sameSpan(vote, annotation))?.fact;
   return voteAt(annotation, confirmed, facts);
 }
 
@@ -109,9 +108,8 @@ function nameOptions(vote: Span, { segmented }: MinutesFacts): PartOption[] {
 }
 
 export function resultRow(vote: VoteAnnotation, decisions: readonly DecisionAnnotation[], facts: MinutesFacts): Row {
-  const [decision] = decisions
-    .filter((each) => voteDistance(each, vote) < reach)
-    .sort((a, b) => voteDistance(a, vote) - voteDistance(b, vote));
+  const near = spansIn(decisions, { start: vote.start - reach, end: vote.end + reach / 2 });
+  const [decision] = near.sort((a, b) => voteDistance(a, vote) - voteDistance(b, vote));
   const { result } = parseVote({ ...vote, result: null }, facts);
   const words = vocabularyOf(stemsIn(facts.segmented.layout, vote));
   return [features('bias', `rule=${result}`, `decision=${decision?.outcome}`), words];

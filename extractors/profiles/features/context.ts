@@ -58,8 +58,15 @@ export function zoneOf({ head, tail, layout }: Segmented, offset: number): 'head
   return offset < tail.start ? 'items' : 'tail';
 }
 
-export function itemAt({ items, tail }: Segmented, offset: number): ItemSegment | undefined {
-  return offset < tail.start ? items.findLast(({ heading }) => heading.start <= offset) : undefined;
+const extents = new WeakMap<Segmented, readonly Span[]>();
+
+export function itemAt(segmented: Segmented, offset: number): ItemSegment | undefined {
+  const { items, tail } = segmented;
+  const spans =
+    extents.get(segmented) ??
+    items.map(({ heading }, i) => ({ start: heading.start, end: items[i + 1]?.heading.start ?? tail.start }));
+  extents.set(segmented, spans);
+  return offset < (spans[0]?.start ?? 0) ? undefined : items[indexAfter(spans, offset)];
 }
 
 const titles = new WeakMap<ItemSegment, FeatureSet>();
