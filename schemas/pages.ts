@@ -19,6 +19,7 @@ export const textStyle = z.strictObject({
   opacity: z.number().optional().describe('0..1; omitted when opaque'),
   descent: z.number().optional().describe('points from the baseline to the foot of the box; only for turned text'),
   diagonal: z.literal(true).optional().describe('the baseline is parallel to no edge of the page'),
+  watermark: z.literal(true).optional().describe('read by OCR from grey shapes behind the text'),
   struck: z.literal(true).optional().describe('a line is drawn through the text'),
   footnoteMark: z.literal(true).optional().describe('a superscript that refers to a note'),
 });
@@ -94,6 +95,7 @@ export const pageModel = z.strictObject({
   textTrust: z.number().min(0).max(1).describe('reliability of the text layer, 0..1'),
   layerFinding: layerFinding.optional().describe('omitted before the text layer is assessed, and for ordinary text'),
   ocrConfidence: z.number().min(0).max(1).nullable(),
+  fraktur: z.literal(true).optional().describe('read with the Fraktur OCR model'),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),

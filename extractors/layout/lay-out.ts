@@ -6,6 +6,7 @@ import { markContents } from './contents.ts';
 import { findFurniture, type PageRows } from './furniture.ts';
 import { logicalPages } from './geometry/logical-pages.ts';
 import { overlaysOf, withoutStruck, wordsIn } from './geometry/overlays.ts';
+import { withScannedStyles } from './geometry/scanned-styles.ts';
 import { partedAtHeads } from './inner-heads.ts';
 import { levelled } from './level.ts';
 import { withoutFillers } from './line-fillers.ts';
@@ -23,7 +24,7 @@ import { type SideColumn, sideColumns } from './side-columns.ts';
 /** Lays out a read document. Pure: the same pages give the same layout. */
 export function layOut({ info, pages: pdfPages }: ReadDocument): Layout {
   const logical = logicalPages(pdfPages);
-  const pages = logical.pages.map(levelled);
+  const pages = logical.pages.map(withScannedStyles).map(levelled);
   const visibleOn = perPage(readWords);
   const overlays = overlaysOf(pages, visibleOn);
   const found = findBlocks(

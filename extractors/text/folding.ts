@@ -20,6 +20,9 @@ const plain = new Map([
   ['\t', ' '],
 ]);
 
+/** Fills up a word that was shortened in folded text. It is white space that `fold` never leaves. */
+export const padding = '\u00A0';
+
 /** Given text, returns lower case of equal length: offsets into one are offsets into the other. */
 export function fold(text: string): string {
   const lower = text.toLowerCase();

@@ -1,9 +1,10 @@
 // Modernises the spelling of folded text for phrase matching. Offsets are preserved, and values stay as printed.
 //
-//   blev afslaaet   →   "blev  afslået"        Gemeinderath   →   " gemeinderat"        l964   →   1964
+//   blev afslaaet   →   "blev afslået "        Gemeinderath   →   "gemeinderat "        l964   →   1964
 import type { HistoricalWords } from '../languages/historical-words.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { type Vocabulary, vocabularyOf } from '../languages/vocabulary.ts';
+import { padding } from './folding.ts';
 
 /** Characters at the start of a document that show its age. */
 const sample = 3000;
@@ -28,7 +29,7 @@ export function withModernSpelling(printed: string, lexicon: Lexicon): string {
   return folded.replace(/\p{L}{2,40}/gu, (word) => {
     const modern = known.get(word) ?? modernForm(word, historical, vocabulary);
     known.set(word, modern);
-    return modern.padStart(word.length);
+    return modern.padEnd(word.length, padding);
   });
 }
 

@@ -1,5 +1,6 @@
 // A phrase of the language files → where it stands in a text; its search is made when first asked for.
 import { type Needs, needsOf } from './anchors.ts';
+import { padding } from './folding.ts';
 import { PatternSearch } from './pattern-search.ts';
 import type { PhrasePlace, PhraseSearch } from './phrase-search.ts';
 import { plainPhrase } from './plain-phrase.ts';
@@ -26,7 +27,7 @@ export class Phrase<T> {
     if (!place) return noPlaces;
     const places: PhrasePlace[] = [];
     while (place) {
-      places.push(place);
+      places.push(folded[place.end] === padding ? { ...place, end: afterPadding(folded, place.end) } : place);
       place = search.next(folded, Math.max(place.end, place.start + 1), keys);
     }
     return places;
@@ -39,18 +40,24 @@ export class Phrase<T> {
 
   /** See `PhraseSearch`. */
   endAt(folded: string, at: number): number {
-    return this.#made().endAt(folded, at);
+    const end = this.#made().endAt(folded, at);
+    return end < 0 ? end : afterPadding(folded, end);
   }
 
   /** See `PhraseSearch`. */
   isWhole(folded: string, keys?: WordKeys): boolean {
-    return this.#made().isWhole(folded, keys);
+    return this.#made().isWhole(folded.endsWith(padding) ? folded.trimEnd() : folded, keys);
   }
 
   #made(): PhraseSearch {
     this.#search ??= plainPhrase(this.phrase) ?? new PatternSearch(this.phrase);
     return this.#search;
   }
+}
+
+/** A match covers the whole printed word, even if its modern spelling is shorter. */
+function afterPadding(folded: string, end: number): number {
+  return folded[end] === padding ? afterPadding(folded, end + 1) : end;
 }
 
 const noPlaces: readonly PhrasePlace[] = [];

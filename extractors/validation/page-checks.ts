@@ -15,8 +15,8 @@ export function pageIssues(layout: Layout, info: DocumentInfo): Issue[] {
 function issuesOfPage(page: PageModel, path: string): Issue[] {
   const found = pageFinding(page);
   const issues = found ? [issueOf(found.code, found.severity, path, found.message)] : [];
-  if (page.ocrConfidence === null || page.ocrConfidence >= t.lowOcr) return issues;
-  const message = `Page ${page.number} was recognised with low confidence (${page.ocrConfidence.toFixed(2)}).`;
+  if (page.ocrConfidence === null || page.ocrConfidence >= (page.fraktur ? t.lowFrakturOcr : t.lowOcr)) return issues;
+  const message = `Page ${page.number}${page.fraktur ? ', in Fraktur,' : ''} was recognised with low confidence (${page.ocrConfidence.toFixed(2)}).`;
   return [...issues, issueOf('OCR_LOW_CONFIDENCE', 'warning', path, message)];
 }
 

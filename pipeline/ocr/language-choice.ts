@@ -4,8 +4,11 @@ import { lexicons } from '../../extractors/languages/languages.ts';
 import { detectLanguage } from '../../extractors/segment/document/language.ts';
 import { fold } from '../../extractors/text/folding.ts';
 import type { Context } from '../stages/stage.ts';
+import { frakturLanguages, isFraktur, mayBeFraktur } from './fraktur.ts';
 import { detectionLanguages, fallbackLanguages, type OcrLanguage, ocrLanguageOf } from './languages.ts';
 import type { OcrPage } from './ocr-page.ts';
+
+type PageReader = (page: number, languages: readonly OcrLanguage[]) => Promise<OcrPage>;
 
 /** A title page may be an image and a date; three pages of minutes always hold sentences. */
 const maxDetectionPages = 3;
@@ -17,21 +20,37 @@ const minWords = 40;
  * pages that need OCR, not only those requested now, so that every machine makes the same choice.
  */
 export async function languagesOf(
-  { language }: JudgedDocument,
+  { language, document }: JudgedDocument,
   pages: readonly number[],
   { configuration }: Pick<Context, 'configuration'>,
-  readPage: (page: number, languages: readonly OcrLanguage[]) => Promise<OcrPage>,
+  readPage: PageReader,
 ): Promise<readonly OcrLanguage[]> {
   if (configuration.ocrLanguages !== undefined && configuration.ocrLanguages.length > 0)
     return configuration.ocrLanguages;
   const known = language === null ? null : ocrLanguageOf(language);
-  return known === null ? detectLanguages(pages.slice(0, maxDetectionPages), readPage) : [known];
+  const sample = pages.slice(0, maxDetectionPages);
+  const languages = known === null ? await detectLanguages(sample, readPage) : [known];
+  // A document with a usable text layer is not from the age of Fraktur, unless the layer came from a scanner.
+  const isScan = known === null || pages.length > document.pages.length / 2;
+  return isScan && (await detectFraktur(sample, languages, readPage)) ? [...languages, 'frk'] : languages;
 }
 
-async function detectLanguages(
+/** Decides on the first page with enough text. */
+async function detectFraktur(
   pages: readonly number[],
-  readPage: (page: number, languages: readonly OcrLanguage[]) => Promise<OcrPage>,
-): Promise<readonly OcrLanguage[]> {
+  languages: readonly OcrLanguage[],
+  readPage: PageReader,
+): Promise<boolean> {
+  if (!languages.some((language) => frakturLanguages.has(language))) return false;
+  for (const page of pages) {
+    const roman = await readPage(page, languages);
+    if (mayBeFraktur(roman) && isFraktur(roman, await readPage(page, ['frk']))) return true;
+    if (roman.words.length >= minWords) break;
+  }
+  return false;
+}
+
+async function detectLanguages(pages: readonly number[], readPage: PageReader): Promise<readonly OcrLanguage[]> {
   const words: string[] = [];
   for (const page of pages) {
     words.push(...(await readPage(page, detectionLanguages)).words.map(({ text }) => text));

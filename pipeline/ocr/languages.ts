@@ -1,8 +1,8 @@
 // The OCR languages, and the document languages they serve.
 import * as z from 'zod';
 
-/** As Tesseract names them (ISO 639-2); each is an npm package `@tesseract.js-data/<name>`. */
-export const ocrLanguage = z.enum(['dan', 'deu', 'eng', 'fin', 'fra', 'nld', 'nor', 'por', 'spa', 'swe']);
+/** As Tesseract names them (ISO 639-2, and `frk` for Fraktur); each is an npm package `@tesseract.js-data/<name>`. */
+export const ocrLanguage = z.enum(['dan', 'deu', 'eng', 'fin', 'fra', 'frk', 'nld', 'nor', 'por', 'spa', 'swe']);
 export type OcrLanguage = z.infer<typeof ocrLanguage>;
 
 /** By the two letters of BCP 47. */

@@ -6,6 +6,8 @@ import type { OcrLanguage } from './languages.ts';
 import { withBullets } from './postprocess/bullets.ts';
 import { faintLines } from './postprocess/faint-text.ts';
 import { withMissedText } from './postprocess/missed-text.ts';
+import { withoutFootnoteMarks } from './postprocess/superscripts.ts';
+import { readWatermark } from './postprocess/watermark.ts';
 import { tightenBounds } from './postprocess/word-bounds.ts';
 import { normaliseBackground } from './preprocess/background.ts';
 import { type Blob, blobsOf } from './preprocess/blobs.ts';
@@ -14,6 +16,8 @@ import { type Ink, inkOf } from './preprocess/ink.ts';
 import { hasInvertedText } from './preprocess/inverted-text.ts';
 import { type Leader, leadersOf, withoutLeaders } from './preprocess/leaders.ts';
 import { detectRotation, isSideways, mayBeUpsideDown, type Reading, slopesOf } from './preprocess/orientation.ts';
+import { removeShading } from './preprocess/shading.ts';
+import { deskewedSpread } from './preprocess/spread-skew.ts';
 import { type PlacedImage, resolutionOf, scaledInPlace, turnedWithPage } from './render/placed-image.ts';
 import { leaders as leaderThresholds, rendering } from './thresholds.ts';
 
@@ -28,6 +32,7 @@ export interface PageReading {
   readonly ink: Ink;
   readonly lines: readonly HocrLine[];
   readonly leaders: readonly ReadLeader[];
+  readonly watermark: readonly HocrWord[];
   readonly turn: QuarterTurn;
   /** Degrees. */
   readonly skew: number;
@@ -61,7 +66,9 @@ async function readUpright(
   { engine, languages }: Reading,
 ): Promise<PageReading> {
   const resolution = resolutionOf(upright);
-  const straight = skew === 0 ? upright.image : deskewed(upright.image, skew);
+  const level =
+    deskewedSpread(upright.image, resolution) ?? (skew === 0 ? upright.image : deskewed(upright.image, skew));
+  const { image: straight, watermark } = removeShading(level, resolution);
   const ink = inkOf(straight);
   const blobs = blobsOf(ink);
   const leaders = leadersOf(blobs, resolution);
@@ -77,12 +84,14 @@ async function readUpright(
     tightenBounds(await readAlone(straight, part, reading), ink),
   );
   const faintText = await faintLines(straight, ink, read, resolution, (image, part) => readAlone(image, part, reading));
-  const lines = [...withBullets(read, blobs, resolution), ...faintText];
+  const unmarked = await withoutFootnoteMarks(read, blobs, (part) => readAlone(straight, part, reading));
+  const lines = [...withBullets(unmarked, blobs, resolution), ...faintText];
   return {
     placed,
     ink,
     lines,
     leaders: leaders.map((leader, index) => ({ ...leader, number: targets[index] ?? [] })),
+    watermark: watermark ? await readWatermark(watermark, straight.width / watermark.width, reading) : [],
     turn,
     skew,
   };

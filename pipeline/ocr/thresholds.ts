@@ -228,3 +228,62 @@ export const invertedText = {
   /** Letters on all backgrounds of a page: fewer are specks in the dark edge of a copy. */
   minLetters: 3,
 } as const;
+
+/** Grey areas behind text. Greys are 0..255, lengths in inches. */
+export const shading = {
+  /** dpi and pixels: the filter spans 3 to 6 points, more than a stroke of text and less than one of a watermark. */
+  resolution: 120,
+  radius: 2,
+  /** Lighter areas are paper, and darker ones carry white text. */
+  lightest: 235,
+  darkest: 100,
+  /** Lighter shading does not survive binarisation anyway. */
+  harmless: 205,
+  /** A highlighter stroke is as high as a line. Smaller areas are dense letters. */
+  smallest: 0.12,
+  /** At least `flatShare` of an area is within `grain` of its median, unlike blurred bold text or a photograph. */
+  grain: 25,
+  flatShare: 0.4,
+  /** An area has text on it if `textShare` of it is darker than `textGrey` times its median. */
+  textShare: 0.02,
+  textGrey: 0.7,
+  /** A watermark has this many letters of this height, which fill less of their bounds than table cells do. */
+  letters: 3,
+  letterHeight: 0.4,
+  letterFill: 0.85,
+  /** Share of the page's height that holds logos and titles. */
+  titleZone: 0.2,
+  /** Shapes read with less confidence are a drawing. */
+  confidence: 0.5,
+  /** A page with more is a map or a photograph. */
+  maxShapes: 200,
+} as const;
+
+/** Footnote marks, in shares of their word's height above the baseline. */
+export const superscripts = {
+  /** Quotation marks are shorter. */
+  height: 0.45,
+  /** Of the mark's lower edge. */
+  rise: 0.25,
+  /** Words of one page that are read again. */
+  maxWords: 20,
+} as const;
+
+export const spreadSkew = {
+  /** Degrees. Tesseract follows lines that differ by less. */
+  difference: 0.6,
+  /** Share of the width by which the binding may miss the centre. */
+  offCentre: 0.06,
+} as const;
+
+/** OCR confidences, 0..1. */
+export const fraktur = {
+  /** The roman models read clean roman type at 0.95, and clean Fraktur at 0.85 to 0.9. */
+  doubtful: 0.92,
+  /** Fewer words are a cover or a stamp. */
+  minWords: 15,
+  /** The Fraktur model also reads roman type, but no better than the roman models. */
+  gain: 0.02,
+  /** By how much a roman model must be more confident of a word: it is often sure of `f` for `k`. */
+  preference: 0.1,
+} as const;

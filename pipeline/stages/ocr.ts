@@ -3,6 +3,7 @@ import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/j
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { ocrLimits as defaultLimits } from '../limits.ts';
+import { withFraktur } from '../ocr/fraktur.ts';
 import { languagesOf } from '../ocr/language-choice.ts';
 import type { OcrLanguage } from '../ocr/languages.ts';
 import { failedPage, type OcrPage, ocrPage } from '../ocr/ocr-page.ts';
@@ -65,7 +66,13 @@ async function ocrPages(
     return result;
   };
   const languages = await languagesOf(judged, pagesNeedingOcr(judged, context.configuration), context, readPage);
-  return Promise.all(numbers.map((page) => readPage(page, languages)));
+  const readAll = (models: readonly OcrLanguage[]): Promise<OcrPage[]> =>
+    Promise.all(numbers.map((page) => readPage(page, models)));
+  const roman = languages.filter((language) => language !== 'frk');
+  if (roman.length === 0 || roman.length === languages.length) return readAll(languages);
+  // One model after the other, since an engine is slow to switch.
+  const [first, second] = [await readAll(roman), await readAll(['frk'])];
+  return first.map((page, i) => withFraktur(page, second[i] ?? page));
 }
 
 /** Pages with an image whose declared size exceeds the pixel limit. */

@@ -21,7 +21,7 @@ export function watermarksOf(pages: readonly PageModel[], wordsOn: (page: PageMo
     const all = wordsOn(page);
     const body = bodySize(page, all);
     const unusual = page.styles.map(
-      (style) => style.diagonal || isPale(style) || style.size >= t.overlappingSize * body,
+      (style) => style.watermark || style.diagonal || isPale(style) || style.size >= t.overlappingSize * body,
     );
     const groups = Map.groupBy(
       all.filter(({ style }) => unusual[style]),
@@ -44,6 +44,7 @@ function isWatermark(
   scale: number,
   all: readonly Word[],
 ): boolean {
+  if (style.watermark) return true;
   if (new Set(words.map(({ text }) => text)).size > t.maxWords) return false;
   const text = textOf(words);
   if (text.replaceAll(/\P{L}/gu, '').length < 3) return false;

@@ -5,6 +5,7 @@ import deu from '@tesseract.js-data/deu/package.json' with { type: 'json' };
 import eng from '@tesseract.js-data/eng/package.json' with { type: 'json' };
 import fin from '@tesseract.js-data/fin/package.json' with { type: 'json' };
 import fra from '@tesseract.js-data/fra/package.json' with { type: 'json' };
+import frk from '@tesseract.js-data/frk/package.json' with { type: 'json' };
 import nld from '@tesseract.js-data/nld/package.json' with { type: 'json' };
 import nor from '@tesseract.js-data/nor/package.json' with { type: 'json' };
 import por from '@tesseract.js-data/por/package.json' with { type: 'json' };
@@ -13,7 +14,10 @@ import swe from '@tesseract.js-data/swe/package.json' with { type: 'json' };
 import pdfjs from 'pdfjs-dist/package.json' with { type: 'json' };
 import tesseractJs from 'tesseract.js/package.json' with { type: 'json' };
 
-const data = [dan, deu, eng, fin, fra, nld, nor, por, spa, swe].map(
+/** No page cached by minutebook 0.1.0 used the Fraktur data, so its first version keeps their label. */
+const fraktur = frk.version === '1.0.0' ? [] : [frk];
+
+const data = [dan, deu, eng, fin, fra, nld, nor, por, spa, swe, ...fraktur].map(
   ({ name, version }) => `${name.split('/').at(-1)} ${version}`,
 );
 

@@ -1,7 +1,7 @@
 // Finds text that is too faint for the page's global threshold, darkens it and reads it line by line.
 
 import type { HocrLine, PixelBounds } from '../engine/hocr.ts';
-import { type Blob, blobsOf } from '../preprocess/blobs.ts';
+import { type Blob, blobsOf, boundsAround } from '../preprocess/blobs.ts';
 import { type GreyImage, white } from '../preprocess/grey-image.ts';
 import { type Ink, upTo } from '../preprocess/ink.ts';
 import { halved } from '../preprocess/resize.ts';
@@ -29,7 +29,16 @@ export async function faintLines(
   const darker = darkened(image);
   const found: HocrLine[] = [];
   for (const group of groups.slice(0, t.maxLines)) found.push(...(await read(darker, boundsAround(group))));
-  return found.filter(isConfident);
+  const legible = found.filter(isConfident);
+  return legible.some((line) => lines.some((other) => collides(line, other))) ? [] : legible;
+}
+
+/** Faint text that runs into a line of the page is the next sheet, seen through thin typing paper. */
+function collides({ bounds: [left, top, right, bottom] }: HocrLine, { words }: HocrLine): boolean {
+  const touched = words.filter(
+    ({ bounds }) => bounds[0] < right && bounds[2] > left && bounds[1] < bottom + (bottom - top) / 4 && bounds[3] > top,
+  );
+  return touched.length > 1;
 }
 
 /**
@@ -61,13 +70,4 @@ function darkened({ width, height, pixels }: GreyImage): GreyImage {
     Math.max(0, white - ((white - grey) * white) / (white - t.black)),
   );
   return { width, height, pixels: pixels.map((grey) => greys[grey] ?? white) };
-}
-
-function boundsAround(blobs: readonly Blob[]): PixelBounds {
-  return [
-    Math.min(...blobs.map(({ left }) => left)),
-    Math.min(...blobs.map(({ top }) => top)),
-    Math.max(...blobs.map(({ right }) => right)),
-    Math.max(...blobs.map(({ bottom }) => bottom)),
-  ];
 }

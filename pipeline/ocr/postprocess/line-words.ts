@@ -15,7 +15,7 @@ export interface PageWords {
   readonly styles: TextStyle[];
 }
 
-export function wordsInPoints({ lines, leaders, placed }: PageReading): PageWords {
+export function wordsInPoints({ lines, leaders, placed, watermark }: PageReading): PageWords {
   const sure = confidentWords(lines);
   const print = lines.map((line) => withoutSpecks(line, sure)).filter(({ words }) => words.length > 0);
   const whole = withLeaders(print.map(fixConfusables), leaders);
@@ -30,9 +30,28 @@ export function wordsInPoints({ lines, leaders, placed }: PageReading): PageWord
         { font: '', size, bold: bold[index]?.[at] ?? false, italic: false, colour: '#000000' },
         styles,
       );
-      return { text, box: boxOfPixels(placed, ...bounds), baseline: rounded(level), style, confidence };
+      return {
+        text: text.replaceAll('ſ', 's'),
+        box: boxOfPixels(placed, ...bounds),
+        baseline: rounded(level),
+        style,
+        confidence,
+      };
     });
   });
+  const style = styles.length;
+  for (const { text, bounds, confidence } of watermark) {
+    const box = boxOfPixels(placed, ...bounds);
+    styles[style] = {
+      font: '',
+      size: Math.round(box[3]),
+      bold: false,
+      italic: false,
+      colour: '#000000',
+      watermark: true,
+    };
+    words.push({ text, box, baseline: rounded(box[1] + box[3]), style, confidence });
+  }
   return { words, styles };
 }
 

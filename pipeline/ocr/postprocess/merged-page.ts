@@ -31,6 +31,7 @@ export function mergedPage(
     failed: found.failed,
     textSource: sourceOf(visible.length > 0, added.length > 0),
     ocrConfidence: confidenceOf(added),
+    ...(found.languages.includes('frk') ? { fraktur: true } : {}),
     styles: [...layer.styles, ...found.styles],
     words,
     rules: [...layer.rules, ...found.rules.filter((rule) => !layer.rules.some((drawn) => isSameRule(drawn, rule)))],

@@ -105,3 +105,13 @@ function grow(piece: Blob | undefined, start: number, end: number, y: number): v
   piece.bottom = y + 1;
   piece.ink += end - start;
 }
+
+/** `[left, top, right, bottom]` of one or more blobs. */
+export function boundsAround(blobs: readonly Blob[]): [number, number, number, number] {
+  return [
+    Math.min(...blobs.map(({ left }) => left)),
+    Math.min(...blobs.map(({ top }) => top)),
+    Math.max(...blobs.map(({ right }) => right)),
+    Math.max(...blobs.map(({ bottom }) => bottom)),
+  ];
+}
