@@ -15,6 +15,9 @@ import { fold } from '../text/folding.ts';
 /** Text that begins this much further left (points) than a sub-item's heading is not the sub-item's. */
 const outdent = 40;
 
+/** The x on the logical page. The box of evidence will not do: its page may be turned or half of a spread. */
+type LeftEdge = (evidence: Evidence) => number;
+
 interface Facts {
   readonly decisions: readonly Decision[];
   readonly votes: readonly Vote[];
@@ -22,12 +25,12 @@ interface Facts {
 }
 
 /** Moves such decisions with their votes, and attachments, to the parent; a moved vote applies to all its sub-items. */
-export function withParentFacts(items: readonly Item[]): Item[] {
+export function withParentFacts(items: readonly Item[], leftOf: LeftEdge): Item[] {
   const moved = new Map<string, Facts>();
   const kept = items.map((item) => {
     const parent = items.find(({ id }) => id === item.parent);
     const isLast = items.findLast((other) => other.parent === item.parent) === item;
-    const taken = parent ? factsOfParent(item, parent, isLast, items) : null;
+    const taken = parent ? factsOfParent(item, parent, isLast, items, leftOf) : null;
     if (!parent || !taken) return item;
     const before = moved.get(parent.id);
     moved.set(parent.id, before ? joined(before, taken) : taken);
@@ -44,10 +47,16 @@ export function withParentFacts(items: readonly Item[]): Item[] {
   });
 }
 
-function factsOfParent(item: Item, parent: Item, isLast: boolean, items: readonly Item[]): Facts | null {
+function factsOfParent(
+  item: Item,
+  parent: Item,
+  isLast: boolean,
+  items: readonly Item[],
+  leftOf: LeftEdge,
+): Facts | null {
   // If several sub-items have such text, or it starts on the heading's line, it is the heading that is indented.
   const outdented = items.filter(
-    (other) => other.parent === parent.id && other.decisions.some(({ evidence }) => isSetOut(evidence, other)),
+    (other) => other.parent === parent.id && other.decisions.some(({ evidence }) => isSetOut(evidence, other, leftOf)),
   );
   const isOutdented = outdented.length === 1 && !isRunIn(item);
   const repeatsTitle = item.sections.some(
@@ -55,16 +64,17 @@ function factsOfParent(item: Item, parent: Item, isLast: boolean, items: readonl
   );
   const decisions = item.decisions.filter(
     (decision) =>
-      (isLast && (repeatsTitle || names(decision, parent, item))) || (isOutdented && isSetOut(decision.evidence, item)),
+      (isLast && (repeatsTitle || names(decision, parent, item))) ||
+      (isOutdented && isSetOut(decision.evidence, item, leftOf)),
   );
   const votes = item.votes.filter(({ id }) => decisions.some((decision) => decision.votes.includes(id)));
-  const attachments = item.attachments.filter(({ evidence }) => isSetOut(evidence, item));
+  const attachments = item.attachments.filter(({ evidence }) => isSetOut(evidence, item, leftOf));
   return decisions.length + attachments.length > 0 ? { decisions, votes, attachments } : null;
 }
 
-function isSetOut(evidence: readonly Evidence[], item: Item): boolean {
+function isSetOut(evidence: readonly Evidence[], item: Item, leftOf: LeftEdge): boolean {
   const [fact, heading] = [evidence[0], item.evidence[0]];
-  return fact !== undefined && heading !== undefined && fact.box[0] < heading.box[0] - outdent;
+  return fact !== undefined && heading !== undefined && leftOf(fact) < leftOf(heading) - outdent;
 }
 
 function isRunIn({ evidence, sections }: Item): boolean {

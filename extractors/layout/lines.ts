@@ -1,6 +1,6 @@
 // Words of one baseline → a line with its look: size, bold, italic, underlined, and a lead that is set apart.
 import type { PageModel, Word } from '../../schemas/pages.ts';
-import { enclosing, type Line, right } from './model.ts';
+import { enclosing, type Line, right, typewriterFont } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 
 /** Font size of a word in points. */
@@ -32,6 +32,7 @@ export function lineOf(page: PageModel, words: readonly Word[]): Line {
             words.findIndex((word) => !page.styles[word.style]?.bold),
           ),
     underlinedLead: underlinedLead(page, words, underlines),
+    typewritten: page.styles[words[0]?.style ?? -1]?.font === typewriterFont,
     source: words.some((word) => word.confidence !== undefined) ? 'ocr' : 'text-layer',
   };
 }

@@ -1,6 +1,9 @@
 // The laid-out document: blocks of lines in reading order over one canonical text with offsets.
 import type { Box, DocumentInfo, PageModel, Word } from '../../schemas/pages.ts';
 
+/** The font name that layout gives to typewritten text in a scan. */
+export const typewriterFont = 'Typewriter';
+
 /** A column of print; edges in points. */
 export interface PrintColumn {
   readonly from: number;
@@ -37,6 +40,7 @@ export interface Line {
   readonly boldLead: number;
   /** The same for underlined words. */
   readonly underlinedLead: number;
+  readonly typewritten: boolean;
   readonly source: 'text-layer' | 'ocr';
 }
 

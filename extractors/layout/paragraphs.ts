@@ -81,6 +81,8 @@ function continues(
  * last of the first: `**Letter 12/20, of the mayor:** Sends` / `the accounts of May.`
  */
 function isOneWeight(above: Line, line: Line): boolean {
+  // A harder keystroke looks bold, so a typed sentence continues whatever its weight.
+  if (above.typewritten && /[\p{Ll},]$/u.test(above.text) && above.box[2] > t.justifiedEm * above.size) return true;
   if (above.bold === line.bold || (above.bold && line.boldLead > 0)) return true;
   return above.bold ? above.turns && !above.endsBold : above.endsBold && line.turns;
 }
@@ -117,7 +119,7 @@ function isJustified(paragraph: readonly Line[], line: Line): boolean {
 function isFull(line: Line, next: Line, rightEdge: number): boolean {
   const word = next.words[0]?.word;
   if (!word) return false;
-  const blank = line.size * t.blankEm;
+  const blank = line.size * (line.typewritten ? t.typedSlackEm : t.blankEm);
   return right(line.box) + blank + word.box[2] > rightEdge - t.edgePt;
 }
 

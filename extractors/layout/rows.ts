@@ -4,7 +4,7 @@
 //   ────────────────────────
 import type { PageModel, Word } from '../../schemas/pages.ts';
 import { baselineOf, lineOf, mostCommon, sizeOf } from './lines.ts';
-import { type Line, right } from './model.ts';
+import { type Line, right, typewriterFont } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 import { joinWideGaps } from './wide-gaps.ts';
 
@@ -161,7 +161,8 @@ const hangingMark = /^[*(]{0,2}(?:\d{1,3}(?:\.\d{1,3}){0,3}(?:\.[a-z])?|[a-z]|[i
 function parted(page: PageModel, before: Word, after: Word): boolean {
   const gap = after.box[0] - right(before.box);
   const em = Math.min(sizeOf(page, before), sizeOf(page, after));
-  if (gap > t.cellGapEm * em) return true;
+  const isTyped = page.styles[before.style]?.font === typewriterFont && /[.!?:]$/u.test(before.text);
+  if (gap > (isTyped ? t.typedGapEm : t.cellGapEm) * em) return true;
   if (gap < t.touchingEm * em) return false;
   const middle = after.baseline - em * t.middleEm;
   return page.rules.some(

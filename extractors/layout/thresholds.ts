@@ -14,6 +14,10 @@ export const layoutThresholds = {
   hangingGapEm: 7,
   /** A gap wider than this parts two cells; justified text stretches a blank to at most about one em. */
   cellGapEm: 1.6,
+  /** Typists put two or three spaces after a sentence. */
+  typedGapEm: 2.5,
+  /** Typists end a line at the bell, up to ten characters before the margin. */
+  typedSlackEm: 6,
   /** So many lines tell the edges of justified text, and so many gaps that a line is stretched. */
   justifiedSample: 3,
   /** The narrowest gap of a stretched line is at least this share of its widest. */

@@ -66,6 +66,11 @@ export function pageEvidenceOf(layout: Layout, span: Span, rule: string): Eviden
   }));
 }
 
+/** The x at which a span begins on its logical page. */
+export function leftEdgeOf(layout: Layout, span: Span): number {
+  return linesIn(layout, span)[0]?.words.find(({ end }) => end > span.start)?.word.box[0] ?? 0;
+}
+
 /** The lines that a span touches, found by bisection. */
 export function linesIn(layout: Layout, span: Span): Line[] {
   const { lines } = layout;

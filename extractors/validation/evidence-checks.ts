@@ -58,6 +58,7 @@ function itemFacts(path: string, item: Item): CitedFact[] {
       text,
       ...amounts.map(({ verbatim }) => verbatim),
     ]),
+    ...item.decisions.flatMap(({ parts = [] }, i) => cited(`${path}/decisions/${i}/parts`, parts, textQuotes)),
     ...cited(`${path}/votes`, item.votes, ({ resultVerbatim }) => [resultVerbatim]),
     ...item.votes.flatMap(({ ballots }, i) =>
       cited(`${path}/votes/${i}/ballots`, ballots, ({ name, basis }) => (basis === 'explicit' ? [name] : [])),

@@ -13,7 +13,8 @@ export const frakturLanguages: ReadonlySet<string> = new Set(['dan', 'deu', 'fin
 
 /** Whether a page reads badly enough to try the Fraktur model. */
 export function mayBeFraktur(page: OcrPage): boolean {
-  return page.words.length >= t.minWords && meanConfidence(page.words) < t.doubtful;
+  const unsure = page.words.filter(({ confidence }) => confidence < t.unsure);
+  return unsure.length >= t.minWords && meanConfidence(page.words) < t.doubtful;
 }
 
 /** Whether the Fraktur model is the more confident one, on the words that it can spell. */

@@ -280,8 +280,9 @@ export const spreadSkew = {
 export const fraktur = {
   /** The roman models read clean roman type at 0.95, and clean Fraktur at 0.85 to 0.9. */
   doubtful: 0.92,
-  /** Fewer words are a cover or a stamp. */
-  minWords: 15,
+  /** At least `minWords` words are below `unsure`. Fewer are a signature or a stamp. */
+  unsure: 0.85,
+  minWords: 4,
   /** The Fraktur model also reads roman type, but no better than the roman models. */
   gain: 0.02,
   /** By how much a roman model must be more confident of a word: it is often sure of `f` for `k`. */

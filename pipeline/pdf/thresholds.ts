@@ -34,6 +34,8 @@ export const gaps = {
 export const strikes = {
   /** Height above the baseline. Word processors use 0.2 to 0.35, annotations up to 0.5; underlines are below 0. */
   height: [0.14, 0.55],
+  /** Points. Larger text is a watermark, which the rules of the page cross by chance. */
+  largestPt: 28,
   /** A thicker line is a highlight. */
   thickest: 0.25,
   /** A strike may include a space or tab at its ends. A table border behind overflowing text reaches further. */

@@ -118,6 +118,7 @@ export const attendance = {
         'fremmødet [var]',
         'til stede*',
         'tilstede*',
+        'nærværende var',
         'mødedeltager*',
         'mødets deltagere',
         '*deltagere',

@@ -248,7 +248,7 @@ export const meeting = {
     'aflyste møde',
     'skulle have været (afholdt|holdt)',
   ],
-  rescheduledTo: ['[blev] (flyttet|udsat|udskudt|rykket|ændret) til', '[blev] afholdt'],
+  rescheduledTo: ['\\((aflyst|udsat) [… *]\\)', '[blev] (flyttet|udsat|udskudt|rykket|ændret) til', '[blev] afholdt'],
   otherDates: [
     'næste',
     'kommende',

@@ -401,7 +401,7 @@ export const meeting = {
     '(anstatt|anstelle|ersatztermin für)',
     '\\(statt',
   ],
-  rescheduledTo: ['(verschoben|verlegt) auf', 'abgehalten'],
+  rescheduledTo: ['\\((abgesagt|ausgefallen) [… *]\\)', '(verschoben|verlegt) auf', 'abgehalten'],
   otherDates: [
     'nächste*',
     'nächsten',

@@ -316,6 +316,7 @@ export const meeting = {
     '(cancelled|canceled) meeting',
   ],
   rescheduledTo: [
+    '\\((cancelled|canceled|postponed) [… *]\\)',
     '[meeting] (rescheduled|re-scheduled|postponed|moved|rearranged|changed) (to|for|until)',
     '[postponed and|rescheduled and|actually] held',
   ],

@@ -237,7 +237,7 @@ export const meeting = {
     'en lugar del',
     'fecha original',
   ],
-  rescheduledTo: ['(aplazad*|trasladad*|pospuest*) (al|para|hasta)'],
+  rescheduledTo: ['\\((cancelada|desconvocada) [… *]\\)', '(aplazad*|trasladad*|pospuest*) (al|para|hasta)'],
   otherDates: [
     'fecha firma',
     'firmado',

@@ -199,7 +199,7 @@ export const meeting = {
     '(alun perin|alunperin)',
     'alkuperäinen (aika|ajankohta|kokouspäivä)',
   ],
-  rescheduledTo: ['siirretty [pidettäväksi|päivälle]', 'sijaan'],
+  rescheduledTo: ['\\(peruttu [… *]\\)', 'siirretty [pidettäväksi|päivälle]', 'sijaan'],
   otherDates: [
     'seuraava*',
     'tarkastettu',

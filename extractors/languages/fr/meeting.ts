@@ -293,7 +293,7 @@ export const meeting = {
     'date initiale',
     '(au lieu|en remplacement de la séance) du',
   ],
-  rescheduledTo: ['(reporté*|déplacé*) au'],
+  rescheduledTo: ['\\(annulé* [… *]\\)', '(reporté*|déplacé*) au'],
   otherDates: [
     'convocation*',
     'convoqué* (le|en date)',

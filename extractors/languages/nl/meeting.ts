@@ -283,7 +283,11 @@ export const meeting = {
     'oorspronkelijk* [gepland|voorzien|datum] [voor]',
     'in plaats van',
   ],
-  rescheduledTo: ['(verplaatst|verzet|uitgesteld|verschoven) (naar|tot)', 'gehouden'],
+  rescheduledTo: [
+    '\\((afgelast|vervallen) [… *]\\)',
+    '(verplaatst|verzet|uitgesteld|verschoven) (naar|tot)',
+    'gehouden',
+  ],
   otherDates: [
     'vastgesteld',
     'goedgekeurd',

@@ -395,7 +395,7 @@ export const meeting = {
     '(opprinnelig|opphavleg) [planlagt|innkalt|berammet|fastsatt|dato|møtedato]',
     '(i stedet for|erstatter) [møtet]',
   ],
-  rescheduledTo: ['(flyttet|flytta|utsatt|utsett|endret) til', 'avholdt'],
+  rescheduledTo: ['\\((avlyst|utsatt) [… *]\\)', '(flyttet|flytta|utsatt|utsett|endret) til', 'avholdt'],
   otherDates: [
     'neste',
     'kommende',

@@ -188,7 +188,7 @@ export const meeting = {
     'em vez de',
     'data original',
   ],
-  rescheduledTo: ['(adiad*|transferid*|remarcad*|reagendad*) para'],
+  rescheduledTo: ['\\(cancelada [… *]\\)', '(adiad*|transferid*|remarcad*|reagendad*) para'],
   otherDates: [
     'publicad*',
     'aprovad* em',

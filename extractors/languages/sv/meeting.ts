@@ -375,7 +375,11 @@ export const meeting = {
     '(ursprungligen|ursprungligt) [planerat|utsatt|kallat|datum] [till]',
     '(i stället för|istället för|ersätter) [mötet|sammanträdet]',
   ],
-  rescheduledTo: ['(flyttat|flyttad|framflyttat|uppskjutet|ändrat) till', 'hållet'],
+  rescheduledTo: [
+    '\\((inställt|uppskjutet) [… *]\\)',
+    '(flyttat|flyttad|framflyttat|uppskjutet|ändrat) till',
+    'hållet',
+  ],
   otherDates: [
     'nästa',
     'kommande',

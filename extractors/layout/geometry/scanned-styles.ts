@@ -1,6 +1,6 @@
 // Corrects the font styles of scanned words, which OCR only estimates.
 import type { PageModel, Rule, TextStyle, Word } from '../../../schemas/pages.ts';
-import { right } from '../model.ts';
+import { right, typewriterFont } from '../model.ts';
 import { scanThresholds as t } from './thresholds.ts';
 import { bodySize } from './watermarks.ts';
 
@@ -21,7 +21,7 @@ export function withScannedStyles(page: PageModel): PageModel {
 
 /** Uneven strokes make lines measure a point more or less, which would split their paragraph. */
 function typed(style: TextStyle, size: number): TextStyle {
-  return Math.abs(style.size - size) <= t.sizeError * size ? { ...style, size } : style;
+  return Math.abs(style.size - size) <= t.sizeError * size ? { ...style, size, font: typewriterFont } : style;
 }
 
 /** Whether all letters have the same width. */

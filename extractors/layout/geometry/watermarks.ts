@@ -53,7 +53,8 @@ function isWatermark(
   // The font sizes and boxes of a scan are estimates.
   if (words.some(({ confidence, hidden }) => confidence !== undefined || hidden)) return false;
   const belowTitle = words.some(({ baseline }) => baseline > t.titleZone * page.height);
-  if (isPale(style) && scale >= t.paleSize && belowTitle) return true;
+  const isLarge = scale >= t.paleSize || (scale >= t.overlappingSize && watermarkStatus(text) !== null);
+  if (isPale(style) && isLarge && belowTitle) return true;
   return (
     all.filter((other) => words.slice(0, t.maxWords).some((word) => liesAcross(word, style.size, other))).length > 1
   );

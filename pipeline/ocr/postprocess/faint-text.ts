@@ -29,8 +29,9 @@ export async function faintLines(
   const darker = darkened(image);
   const found: HocrLine[] = [];
   for (const group of groups.slice(0, t.maxLines)) found.push(...(await read(darker, boundsAround(group))));
-  const legible = found.filter(isConfident);
-  return legible.some((line) => lines.some((other) => collides(line, other))) ? [] : legible;
+  return found.filter(({ words }) => words.length > 1).some((line) => lines.some((other) => collides(line, other)))
+    ? []
+    : found.filter(isConfident);
 }
 
 /** Faint text that runs into a line of the page is the next sheet, seen through thin typing paper. */

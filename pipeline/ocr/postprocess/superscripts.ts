@@ -29,26 +29,31 @@ function splitAtMark(
   blobs: readonly Blob[],
 ): { word: HocrWord; base: PixelBounds; punctuation: string } | null {
   const [left, top, right, bottom] = word.bounds;
-  const own = blobs
-    .filter((blob) => blob.left < right && blob.right > left && blob.top < bottom && blob.bottom > top)
-    .sort((a, b) => a.left - b.left);
+  const own = characters(
+    blobs.filter((blob) => blob.left < right && blob.right > left && blob.top < bottom && blob.bottom > top),
+  );
   const baseline = own.map((blob) => blob.bottom).sort((a, b) => a - b)[own.length >> 1] ?? bottom;
   const height = baseline - top;
   const tall = own.filter((blob) => blob.bottom - blob.top >= t.height * height);
   const last = tall.findLastIndex((blob) => baseline - blob.bottom < t.rise * height);
   const mark = tall[last + 1];
   // Two raised digits after one or two digits are minutes: `19³⁰`.
-  if (
-    !mark ||
-    last < 0 ||
-    mark.left < (tall[last]?.right ?? 0) ||
-    (tall.length > last + 2 && /^[\d.]{3,6}$/u.test(word.text))
-  )
-    return null;
+  if (!mark || last < 0 || (tall.length > last + 2 && /^[\d.]{3,6}$/u.test(word.text))) return null;
   const base = boundsAround(own.filter((blob) => blob.left < mark.left));
   const stop = own.at(-1);
   const printed = /[.,;:]$/u.exec(word.text)?.[0] ?? '';
   // The mark also makes a full stop read as a comma, which would reach below the baseline.
   const isFullStop = printed === ',' && stop !== undefined && stop.bottom - baseline <= 1;
   return { word, base, punctuation: isFullStop ? '.' : printed };
+}
+
+/** Joins blobs that are above each other, since small digits break into pieces. From left to right. */
+function characters(blobs: readonly Blob[]): Blob[] {
+  const joined: Blob[] = [];
+  for (const blob of blobs.toSorted((a, b) => a.left - b.left)) {
+    const last = joined.at(-1);
+    if (last && blob.left < last.right) [last.left, last.top, last.right, last.bottom] = boundsAround([last, blob]);
+    else joined.push({ ...blob });
+  }
+  return joined;
 }

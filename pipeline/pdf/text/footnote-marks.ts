@@ -73,10 +73,10 @@ function textOf(glyphs: readonly PrintedGlyph[]): string {
 
 function isMark(mark: string, before: string, after: string): boolean {
   // Raised letters after a plain number or a short word are ordinals and abbreviations.
-  if (letterOrRoman.test(mark)) return /(?:\p{L}{5}[.,]?|\d[-–]\d{1,3}\.?|\d[.,]\d{3}|\p{Sc}\d{1,9})$/u.test(before);
+  if (letterOrRoman.test(mark)) return /(?:\p{L}{4}[.,]?|\d[-–]\d{1,3}\.?|\d[.,]\d{3}|\p{Sc}\d{1,9})$/u.test(before);
   if (!numberOrSymbol.test(mark) || after === '/' || after === '⁄') return false;
   const isExponent = /^[23][.,]?$/u.test(mark) && /(?<![\p{L}.])(?:[kcdmN]?m|M|ft|yd|C[Oo])$/u.test(before);
-  const isMinutes = /^[1-5][05]$/u.test(mark) && /(?:^|\s|\p{L}\.|\d[05][-–])(?:[01]?\d|2[0-3])[.:]?$/u.test(before);
+  const isMinutes = /^[1-5][05]$/u.test(mark) && /(?:^|\s|\p{L}\.|\d\d[05][-–])(?:[01]?\d|2[0-3])[.:]?$/u.test(before);
   return !isExponent && !isMinutes;
 }
 

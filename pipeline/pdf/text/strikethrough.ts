@@ -14,7 +14,7 @@ export function tagStruck(rows: readonly (readonly PrintedGlyph[])[], rules: rea
 }
 
 function isAtMidHeight({ x1, y1, y2, width }: Rule, { along, across, em, invisible }: Run): boolean {
-  if (invisible || along[y1 === y2 ? 1 : 0] !== 0 || width > t.thickest * em) return false;
+  if (invisible || em > t.largestPt || along[y1 === y2 ? 1 : 0] !== 0 || width > t.thickest * em) return false;
   const height = (across - (y1 * along[0] - x1 * along[1])) / em;
   return height >= t.height[0] && height <= t.height[1];
 }

@@ -18,14 +18,16 @@ const wingdings = tableOf({
   '☐': '¨opqr',
 });
 const symbol = tableOf({ '•': '·¨§àÞ®♦♣◊', '-': '-¾' });
+const dingbats = tableOf({ '•': 'lmnstuvwFHÔÙâãä', '✓': '34', '✗': '5678', '☐': 'opqr' });
 /** The codes of Word's default bullets, which are recognisable when the font has lost its name. */
 const unnamed = tableOf({ '•': '·§Øv', '✓': 'ü' });
-/** Bullets that have their own code point, as those of Zapf Dingbats do. */
+/** Bullets that have their own code point. */
 const ornaments = new Set('➢➣➤❖◆◇►▶▸➔✦⚫⬧⮚∙⦁⁃');
 
 /** The table for a font name; null for a text font. */
 export function symbolTable(font: string): SymbolTable | null {
   if (/^wingdings(?![ -]?[23])/iu.test(font)) return wingdings;
+  if (/zapf ?dingbats/iu.test(font)) return dingbats;
   return /^symbol(?:mt)?(?![a-z])/iu.test(font) ? symbol : null;
 }
 

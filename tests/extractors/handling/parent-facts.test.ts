@@ -24,16 +24,18 @@ const block = (text: string): Item[] => [
   },
 ];
 
+const reassigned = (items: Item[]) => withParentFacts(items, ({ box }) => box[0]);
+
 describe('facts of the item above', () => {
   it('take the decision that names them, and its vote applies to every entry', () => {
-    const [head, , last] = withParentFacts(block('Lewis moved to approve the Consent Calendar.'));
+    const [head, , last] = reassigned(block('Lewis moved to approve the Consent Calendar.'));
     expect(head?.decisions.map(({ id, votes }) => [id, votes])).toEqual([['i1.d1', ['i1.v1']]]);
     expect(head?.votes.map(({ id, appliesTo }) => [id, appliesTo])).toEqual([['i1.v1', ['i2', 'i3']]]);
     expect([last?.decisions, last?.votes]).toEqual([[], []]);
   });
 
   it('leave every other decision where it stands', () => {
-    const [head, , last] = withParentFacts(block('Lewis moved to approve the bills.'));
+    const [head, , last] = reassigned(block('Lewis moved to approve the bills.'));
     expect(head?.decisions).toEqual([]);
     expect(last?.decisions.map(({ id }) => id)).toEqual(['i3.d1']);
   });
@@ -42,7 +44,7 @@ describe('facts of the item above', () => {
     const [head, first, last] = block('Adopted.');
     if (!head || !first || !last) throw new Error('no block');
     const named = { ...first, decisions: [decision('i2.d1', 'To leave it on the consent calendar.', [])] };
-    expect(withParentFacts([head, named, last]).map(({ decisions }) => decisions.length)).toEqual([0, 1, 1]);
+    expect(reassigned([head, named, last]).map(({ decisions }) => decisions.length)).toEqual([0, 1, 1]);
   });
 
   it('are also those set further left than the sub-item', () => {
@@ -59,7 +61,7 @@ describe('facts of the item above', () => {
     const [report, sub] = block('Adopted.');
     if (!report || !sub) throw new Error('no block');
     const set = (x: number) =>
-      withParentFacts([
+      reassigned([
         report,
         { ...sub, evidence: at(196), decisions: [{ ...decision('i2.d1', 'Adopted.', []), evidence: at(x) }] },
       ]);
