@@ -119,8 +119,9 @@ function isJustified(paragraph: readonly Line[], line: Line): boolean {
 function isFull(line: Line, next: Line, rightEdge: number): boolean {
   const word = next.words[0]?.word;
   if (!word) return false;
-  const blank = line.size * (line.typewritten ? t.typedSlackEm : t.blankEm);
-  return right(line.box) + blank + word.box[2] > rightEdge - t.edgePt;
+  const isTypedProse = line.typewritten && !endsSentence(line.text) && line.box[2] > t.justifiedEm * line.size;
+  const blank = line.size * (isTypedProse ? t.typedSlackEm : t.blankEm);
+  return right(line.box) + blank + word.box[2] > rightEdge - t.edgeEm * line.size;
 }
 
 /** A line of a list or of a contents list, or a label: the next line is not its second half, however narrow the column. */

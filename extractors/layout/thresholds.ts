@@ -81,9 +81,9 @@ export const layoutThresholds = {
   mostPitchEm: 2.5,
   usualPitchEm: 1.25,
   pitchRank: 0.4,
-  /** Width of a blank (em), and how far (points) a word may stand over the edge. */
+  /** Width of a blank (em), and how far (em) a word may stand over the edge. */
   blankEm: 0.25,
-  edgePt: 0.5,
+  edgeEm: 0.06,
   /** A paragraph's lines may hang over a page's end by so many points, and its first line be set in by so many. */
   hangPt: 40,
   firstIndentPt: 60,

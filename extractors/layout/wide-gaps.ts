@@ -49,5 +49,5 @@ function leadsOn(row: Row, below: Row | undefined, edge: number): boolean {
 function isWrapped(above: Line, next: Line | undefined, edge: number): boolean {
   const word = next?.words[0]?.word;
   if (!word || next.baseline - above.baseline > t.linePitchEm * above.size) return false;
-  return right(above.box) + t.blankEm * above.size + word.box[2] > edge - t.edgePt;
+  return right(above.box) + t.blankEm * above.size + word.box[2] > edge - t.edgeEm * above.size;
 }

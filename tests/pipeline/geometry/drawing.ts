@@ -1,18 +1,28 @@
-// Draws small PDFs, and reads them in this process.
+// Draws small PDFs and extracts them.
 import PDFDocument from 'pdfkit';
+import { beforeAll } from 'vitest';
 import { collect } from '../../../fixtures/typeset/document.ts';
 import { registerFonts } from '../../../fixtures/typeset/fonts.ts';
-import { readLimits } from '../../../pipeline/limits.ts';
-import { readPdf } from '../../../pipeline/pdf/document/document-reading.ts';
 import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import type { PageModel } from '../../../schemas/pages.ts';
+import { openReadings, type Readings } from '../../fixtures/reading.ts';
 
 export type Pdf = PDFKit.PDFDocument;
 
+let readings: Readings;
+
+/** Keeps a reader process for the tests of the calling file. */
+export function useReader() {
+  beforeAll(async () => {
+    readings = await openReadings();
+    return () => readings.close();
+  });
+}
+
 export async function read(bytes: Uint8Array) {
-  const pages: PageModel[] = [];
-  const info = await readPdf(bytes, readLimits, (page) => pages.push(page));
-  return { info, pages };
+  const document = await readings.read(bytes);
+  if (typeof document === 'string') throw new Error(document);
+  return document;
 }
 
 export async function extractDrawn(draw: (pdf: Pdf) => void) {

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
 import { symbolTable, symbolText } from '../../../pipeline/pdf/text/symbol-fonts.ts';
 import { type Printed, run, wordsPrinted } from '../pdf/printed.ts';
-import { extractDrawn, type Pdf, put, read, rotate, write } from './drawing.ts';
+import { extractDrawn, type Pdf, put, read, rotate, useReader, write } from './drawing.ts';
+
+useReader();
 
 const drawn = (lines: string[], more?: (pdf: Pdf) => void) =>
   extractDrawn((pdf) => {

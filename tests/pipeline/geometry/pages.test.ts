@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { extractDrawn, type Pdf, put, rotate, watermark, write } from './drawing.ts';
+import { extractDrawn, type Pdf, put, rotate, useReader, watermark, write } from './drawing.ts';
+
+useReader();
 
 const first = [
   '!Elm Ford Town Council',

@@ -4,7 +4,9 @@ import { generateMinutes } from '../../../fixtures/generate.ts';
 import { styleNames } from '../../../fixtures/styles/catalogue.ts';
 import type { PageModel } from '../../../schemas/pages.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
-import { extractDrawn, type Pdf, put, read, redraw, rotate, watermark } from './drawing.ts';
+import { extractDrawn, type Pdf, put, read, redraw, rotate, useReader, watermark } from './drawing.ts';
+
+useReader();
 
 const positional = new Set(['evidence', 'confidence', 'pageStart', 'pageEnd']);
 const factsOf = ({ meeting, attendance, attendanceChanges, items, attachments }: MinutesRecord) =>

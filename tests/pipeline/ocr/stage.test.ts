@@ -166,7 +166,7 @@ describe('the language of recognition', () => {
 
   it('is found by a first look at the first page to be recognised, whichever pages are asked for', async () => {
     await ocrAndCache(original, judgedDocument(3, [2, 3], null), [3], contextWith());
-    expect(asked()).toEqual(['2 eng', '3 dan']);
+    expect(asked()).toEqual(['2 eng', '2 dan', '3 dan']);
   });
 
   it('costs an English scan no second pass, even without a cache', async () => {
