@@ -14,6 +14,7 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { compareRecord } from '../comparison.ts';
 import { overall } from '../tally.ts';
 import { fitLogistic } from './logistic.ts';
+import { tuningDiscount } from './tuning-discount.ts';
 
 export interface Sample {
   /** The row of the report that it belongs to. */
@@ -77,6 +78,25 @@ function scored(sample: Sample): Scored {
   return { ...sample, score: overall(tallies) ?? 0, facts: new Map(groups) };
 }
 
+/** Lowers the targets of the series, with and without profiles. Reported scores are not affected. */
+function discounted(samples: readonly Scored[]): Scored[] {
+  const series = samples.filter(({ set }) => set === 'series');
+  const scoreFactor = tuningDiscount(
+    'quality',
+    series.map(({ score }) => score),
+  );
+  const lower = (group: string, observations: readonly Observation[]): Observation[] => {
+    const results = series.flatMap(({ facts }) => facts.get(group) ?? []).map(({ target }) => target);
+    const factor = tuningDiscount(group, results);
+    return observations.map((observation) => ({ ...observation, target: factor * observation.target }));
+  };
+  return samples.map((sample) => {
+    if (!sample.set.startsWith('series')) return sample;
+    const facts = new Map([...sample.facts].map(([group, observations]) => [group, lower(group, observations)]));
+    return { ...sample, score: scoreFactor * sample.score, facts };
+  });
+}
+
 function fitTable(samples: readonly Scored[]): CalibrationTable {
   const table = { ...identityTable };
   for (const group of factGroups) {
@@ -101,7 +121,7 @@ export interface Calibration {
 const foldCount = 11;
 
 export function calibrate(samples: readonly Sample[]): Calibration {
-  const training = samples.filter(({ weight }) => weight > 0).map(scored);
+  const training = discounted(samples.filter(({ weight }) => weight > 0).map(scored));
   const organisations = [...new Set(training.map(({ organisation }) => organisation))];
   const foldOf = ({ organisation }: Sample): number => organisations.indexOf(organisation) % foldCount;
   const table = fitTable(training);

@@ -4,8 +4,8 @@ import type { Grade, MinutesRecord } from '../../schemas/record.ts';
 import { qualityFeatures } from '../confidence/quality.ts';
 import { type CalibrationTable, calibrated, withConfidence } from '../confidence.ts';
 
-/** The lowest quality of each grade. `excellent` lies well over one typical estimation error (0.14) above `good`. */
-const minQuality = { excellent: 0.9, good: 0.7, fair: 0.5 } as const;
+/** The lowest quality of each grade. `excellent` lies one typical estimation error above `good`. */
+const minQuality = { excellent: 0.85, good: 0.7, fair: 0.5 } as const;
 
 /** Warnings about the document itself, not about how well it was read. */
 const contentWarnings: ReadonlySet<IssueCode> = new Set([

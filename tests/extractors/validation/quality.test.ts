@@ -28,8 +28,8 @@ const municipal = factsOf([
 
 describe('quality', () => {
   it.each([
-    [0.9, 'excellent'],
-    [0.899, 'good'],
+    [0.85, 'excellent'],
+    [0.849, 'good'],
     [0.7, 'good'],
     [0.5, 'fair'],
     [0.499, 'poor'],
