@@ -36,6 +36,9 @@ const patterns = {
   lastNumber: /\s(?!(?:19|20)\d{2}\/)(\d{3,8}\/\d{2}(?:\d{2})?(?:-\d{1,9})?)$/u,
   /** `(647708)` behind a name: a document's number; four digits may be a year. */
   bracketedNumber: /^\d{5,12}$/u,
+  /** `(1234567 - EMN-2019-01234)`, `(dok.nr.1234/19)`: a labelled document number, or one before a case number. */
+  documentAndCase:
+    /\((?:do[kc][\p{L}. ]{1,12}:?\s?|(?=\d{5,12} - ))(\d[\d/-]{3,16})(?: - (\p{L}{2,5}-[\d-]{6,16}))?\)$/iu,
   mark: /^(?:\p{Lu}{1,2}|)$/u,
   size: /[\s,(–-]{0,3}(?:(?<![.\p{L}])(?:pdf|docx?|xlsx?|pptx?)\s?[,-]?\s?)?\(?(?:\d{1,3}(?:,\d{3}){1,2}|\d{1,4})(?:[.,]\d{1,2})?\s?(?:kb|mb|kib|mib)\)?\s{0,2}$/iu,
   fileName:
@@ -117,7 +120,8 @@ function leadingReference(segmented: Segmented, start: number, end: number, numb
   const cell = text.slice(stop, after).includes('\t');
   const access = accessWord(segmented, after, end) !== null;
   const long = /^\d{6,12}$/u.test(match[1]);
-  return cell || access || (numbered && long) ? { start, end: after > stop ? stop : stop } : null;
+  const isRegistered = /^\d{2,4}-\d{4}-\d{3,9}$/u.test(match[1]) && after < end;
+  return cell || access || isRegistered || (numbered && long) ? { start, end: stop } : null;
 }
 
 function accessWord({ folded, layout, lexicon }: Segmented, from: number, end: number): Found<boolean> | null {
@@ -150,6 +154,12 @@ function strippedTail(segmented: Segmented, span: Span): Tail {
   const { layout, folded, lexicon } = segmented;
   const books = attachmentBooks(lexicon);
   const whole = trimmed(layout.text, span);
+  const registered = patterns.documentAndCase.exec(layout.text.slice(whole.start, whole.end));
+  if (registered?.[1] && registered.index > 0) {
+    const start = whole.start + registered.index + registered[0].indexOf(registered[1]);
+    const rest = strippedTail(segmented, { start: whole.start, end: whole.start + registered.index });
+    return { ...rest, reference: { start, end: start + registered[1].length }, caseNumber: registered[2] ?? null };
+  }
   const noted = accessBehind(segmented, whole);
   let name = noted ? trimmed(layout.text, { start: whole.start, end: noted.start }) : whole;
   let tail: Tail = { name, caseNumber: null, reference: null, public: noted?.value ?? null, pages: null };

@@ -169,8 +169,9 @@ function entryLines(layout: Layout, block: Block, span: Span): Span[] {
 
 /** An entry wraps only at a line about as wide as the page's text, or goes on in lower case. */
 function runsOn(layout: Layout, { cell }: Block, above: Line, line: Line): boolean {
-  if (/^[\p{Ll}(]/u.test(line.text)) return true;
+  if (line.text.startsWith('(')) return true;
   if (isSizedFile(above.text) || fileNameOf(above.text) !== null || compoundNumber.test(line.text)) return false;
+  if (/^\p{Ll}/u.test(line.text)) return true;
   const beside = cell ? linesOfColumn(layout, cell) : layout.lines.filter((other) => other.page === above.page);
   const widest = beside.reduce((right, other) => Math.max(right, other.box[0] + other.box[2]), 0);
   return above.box[0] + above.box[2] >= t.fullLine * widest;
@@ -208,6 +209,8 @@ function isBelowLabel(segmented: Segmented, label: Span, first: Span | undefined
 function isText({ layout }: Segmented, row: Span): boolean {
   const text = layout.text.slice(row.start, row.end).trim();
   if (text.length > t.entryChars) return true;
+  // A bullet marks an entry, and the full stop of an abbreviation such as `m.v.` ends no sentence.
+  if (/^[•●▪]|\s\p{Ll}\.\p{Ll}{1,2}\.$/u.test(text)) return false;
   const words = text.split(/\s+/u).length;
   return (
     /[.!?:]$/u.test(text) &&
@@ -218,10 +221,18 @@ function isText({ layout }: Segmented, row: Span): boolean {
   );
 }
 
+/** The parts of `1 - 3366958 Åben Plan.pdf (132893/22) (H)`, which narrow cells put on separate lines. */
+const onlyNumbers = /^\d{1,3}\s?[-–](?:\s\d{5,12})?$/u;
+const registered = /^\d{1,3}\s?[-–]\s\d{5,12}\s/u;
+const onlyBrackets = /^(?:\([^()]{0,20}\)\s?){1,3}$/u;
+
 /** A wrapped line: goes on in lower case or with brackets, where the line before had not come to its file name. */
 function goesOn({ layout }: Segmented, before: Span, row: Span): boolean {
   const text = layout.text.slice(row.start, row.end).trim();
   const above = layout.text.slice(before.start, before.end).trim();
+  if (onlyNumbers.test(above) || onlyBrackets.test(text)) return true;
+  const lacksFileName = registered.test(above) && !/\.\p{L}{3,4}(?:\s|$)|\)$/u.test(above);
+  if (lacksFileName && /^\D.{0,200}\)$/u.test(text)) return true;
   if (!/^(?:\p{Ll}|\()/u.test(text) || fileNameOf(above) !== null) return false;
   const block = layout.blocks.find((candidate) => candidate.start <= row.start && candidate.end > row.start);
   return block !== undefined && block.cell === null;

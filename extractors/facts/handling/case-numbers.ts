@@ -70,7 +70,9 @@ function findMetaLines(item: ItemSegment, { layout }: Segmented): Span[] {
 
 function bareNumber({ layout }: Segmented, line: Span): string[] {
   const text = sliceOf(layout.text, line).replace(/^[([]|[)\]]$/gu, '');
-  return isCaseNumber(text) ? [text] : [];
+  // `00.01.00A00 - 2008/145792`, `DIGIEJ / 06/17018`: a subject code or initials come first.
+  const number = text.replace(/^[\p{Lu}\d.]{2,12} [/-] /u, '');
+  return isCaseNumber(number) ? [number] : [];
 }
 
 /** `3 2024_GR_00023 – Title`, `41/13  Arkivsaksnr.: 13/198` above the title: between the number of the item and its title. */
@@ -81,7 +83,7 @@ function filedNumber({ numberSpan, title }: ItemSegment, segmented: Segmented): 
   const filed = parts.filter((part) => isCaseNumber(part.replace(/^((?:19|20)\d{2})\s(?=\p{Lu}{2,5}-)/u, '$1-')));
   if (filed.length > 0) return filed;
   // In this position a short number is no range: `PC 22-061`, `File No. 21-0101`.
-  const short = parts.flatMap((part) => /(?:^|\s)((?:\p{Lu}{2,5} )?\d{2}-\d{2,6})$/u.exec(part)?.[1] ?? []);
+  const short = parts.flatMap((part) => /(?:^|\s)((?:\p{Lu}{2,5} )?\d{2,3}[-/]\d{2,6})\.?$/u.exec(part)?.[1] ?? []);
   if (short.length > 0) return short;
   const labelled = labelledNumbers(segmented, { start: numberSpan.end, end: title.start }, false);
   return labelled.filter(({ kind }) => kind === 'case').map(({ text }) => text);

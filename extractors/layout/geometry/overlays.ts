@@ -10,6 +10,7 @@ export function overlaysOf(pages: readonly PageModel[], wordsOn: (page: PageMode
   const watermarks = watermarksOf(pages, wordsOn);
   return pages.map((page, i) => {
     const stamps = (watermarks[i] ?? []).map((words): Furniture => ({ kind: 'watermark', line: lineOf(page, words) }));
+    stamps.push(...tableRules(page, wordsOn(page)));
     if (!page.styles.some(({ footnoteMark }) => footnoteMark)) return stamps;
     const stamped = wordsIn(stamps);
     const { marks = [], text = [] } = Object.groupBy(
@@ -19,6 +20,15 @@ export function overlaysOf(pages: readonly PageModel[], wordsOn: (page: PageMode
     const lines = [...marks.map((mark) => lineOf(page, [mark])), ...footnoteLines(page, text, marks)];
     return [...stamps, ...lines.map((line): Furniture => ({ kind: 'footnote', line }))];
   });
+}
+
+/** Fewer bars on a page may be misread letters. */
+const minBars = 5;
+
+/** The vertical lines of a table that OCR read as `|`: left in, they join the cells on either side. */
+function tableRules(page: PageModel, words: readonly Word[]): Furniture[] {
+  const bars = page.textSource === 'text-layer' ? [] : words.filter(({ text }) => text === '|');
+  return bars.length < minBars ? [] : [{ kind: 'margin', line: lineOf(page, bars) }];
 }
 
 export function wordsIn(furniture: readonly Furniture[]): Set<Word> {

@@ -16,13 +16,14 @@ import type { Span } from '../../text/span.ts';
 import { leadWords } from '../numbering/learned-keywords.ts';
 import { learnedMarks } from '../numbering/learned-marks.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
+import { withLoneNumber } from '../numbering/numbers-below.ts';
 import { misreadRoman, withMarkRepaired } from '../numbering/ocr-alternatives.ts';
 import { rowThresholds as rows } from '../outline/row-thresholds.ts';
 import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { besideLabels, labelledTitles } from '../titles/labelled-titles.ts';
 import { isSentenceTitle } from '../titles/sentence-titles.ts';
-import { titleBlock } from '../titles/title-block.ts';
+import { isSubjectCode, titleBlock } from '../titles/title-block.ts';
 import { titleSpan } from '../titles/titles.ts';
 import { bodyStyles } from './body-style.ts';
 import type { BodyStyle, Candidate, HeadingStyle } from './heading.ts';
@@ -41,8 +42,9 @@ export function candidatesOf(layout: Layout, folded: string, lexicon: Lexicon): 
     if (block.contents || at <= taken || isIllegible(layout, block)) return;
     const learned = { mark: marks.get(block), led: led.has(block) };
     const candidate = candidateAt(layout, folded, lexicon, bodies(firstLine(block).page), at, learned);
-    if (!candidate) return;
     const above = found.at(-1);
+    if (above && !candidate) found[found.length - 1] = withLoneNumber({ layout, folded, lexicon }, above, at);
+    if (!candidate) return;
     if (above && isSecondLine(layout, above, candidate)) found[found.length - 1] = joined(above, candidate);
     else found.push(candidate);
     taken = at + candidate.blocks - 1;
@@ -89,7 +91,7 @@ function candidateAt(
   learned: { readonly mark: NumberMark | undefined; readonly led: boolean },
 ): Candidate | null {
   const block = layout.blocks[at];
-  if (!block) return null;
+  if (!block || isSubjectCode(firstLine(block).text)) return null;
   const printed = layout.text.slice(block.start, block.end);
   const read =
     learned.mark ??
@@ -147,11 +149,16 @@ function rowStart({ blocks }: Layout, folded: string, at: number): number {
   return start;
 }
 
-/** `Item 3 — Title`, `3. PC 22-061 Title`: the title starts after a dash or a file number. */
+/** `Item 3 — Title`, `3. PC 22-061 Title`: the title starts after a dash, a file number or the number repeated. */
 function afterMark({ text }: Layout, block: Block, mark: NumberMark): number {
   const start = block.start + mark.end;
   const rest = text.slice(start, Math.min(block.end, start + 30));
-  return start + (/^\s{1,3}(?:[–—|]|(?:\p{Lu}{2,4} )?\d{2}-\d{3,5})\s(?=\p{Lu})/u.exec(rest)?.[0].length ?? 0);
+  const again = ` ${mark.text}. `;
+  if (rest.startsWith(again) && /\p{Lu}/u.test(rest[again.length] ?? '')) return start + again.length;
+  return (
+    start +
+    (/^\s{1,3}(?:[–—|]|(?:\p{Lu}{2,4} )?(?:\d{2}[-/]\d{3,6}|\d{3}\/\d{2}\.))\s(?=\p{Lu})/u.exec(rest)?.[0].length ?? 0)
+  );
 }
 
 /** `Decision 12` above `Subject: The lease`: where the title begins, after a one-word label. */

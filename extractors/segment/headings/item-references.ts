@@ -26,17 +26,21 @@ export function namesAgendaItem(folded: string, lexicon: Lexicon): boolean {
   );
 }
 
-/** Headings directly below a decision label (`labels` are block indices) that repeat an earlier number and title. */
+/** Keyword headings that repeat an earlier one: below a decision label (`labels` are block indices), or as the very next heading. */
 export function restatedHeadings(
   folded: string,
   candidates: readonly Candidate[],
   labels: readonly number[],
 ): Set<Candidate> {
-  const repeats = (own: Candidate) =>
-    candidates.some((other) => other.at < own.at && other.mark?.word !== own.mark?.word && recurs(folded, other, own));
-  return new Set(
-    candidates.filter((own) => own.mark?.word && !own.style.bold && labels.includes(own.at - 1) && repeats(own)),
-  );
+  const titleOf = ({ title }: Candidate) => folded.slice(title.start, title.end);
+  const isRestated = (own: Candidate, i: number) => {
+    const above = candidates[i - 1];
+    if (!own.mark?.word || !above) return false;
+    if (above.style.bold && above.mark?.text === own.mark.text && titleOf(above) === titleOf(own)) return true;
+    if (own.style.bold || !labels.includes(own.at - 1)) return false;
+    return candidates.slice(0, i).some((other) => other.mark?.word !== own.mark?.word && recurs(folded, other, own));
+  };
+  return new Set(candidates.filter(isRestated));
 }
 
 /** Open and closed session dividers directly above a numbered item. Above letters they may be items. */

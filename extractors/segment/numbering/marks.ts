@@ -117,6 +117,9 @@ export function numberMark(folded: string, lexicon: Lexicon, printed = ''): Numb
   const withWord = worded.exec(head) ?? matchAfterInitials(initialled, head, printed);
   if (withWord && !isFunctionWord(withWord, printed)) return markOf(withWord, numeralOf(withWord[2] ?? ''), head);
   if (!mayNumber.test(head)) return null;
+  // `114Title`: web exports drop the space.
+  const joined = /^()(\d{1,3})()(?=\p{Lu}\p{Ll})/u.exec(printed);
+  if (joined) return markOf(joined, 'arabic', head);
   for (const [numeral, pattern] of bare) {
     const match = pattern.exec(head);
     if (match && closes(match, numeral, head, printed.slice(0, 60))) return markOf(match, numeral, head);

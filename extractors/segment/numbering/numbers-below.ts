@@ -8,7 +8,10 @@
 //   Attachments                             ← a label; the number below it is an entry of its list
 //   1. Map
 import type { Candidate } from '../headings/heading.ts';
-import { segmentThresholds as t } from '../thresholds.ts';
+import type { SourceText } from '../model.ts';
+import { sectionLabel } from '../sections/labels.ts';
+import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
+import { numberMark } from './marks.ts';
 
 /**
  * Given all candidates, joins plain headings and the numbers right below them, where nearly all numbers of a
@@ -33,6 +36,18 @@ export function withNumbersBelow(
     const number = numberOf.get(candidate);
     return numbers.has(candidate) ? [] : [number ? joined(candidate, number) : candidate];
   });
+}
+
+/** Gives a heading the number in the block `at` directly below it, if that holds only `Case no. 130`. */
+export function withLoneNumber({ layout, folded, lexicon }: SourceText, head: Candidate, at: number): Candidate {
+  const [own, block] = [layout.blocks[head.at], layout.blocks[at]];
+  if (!own || !block || head.mark || head.runIn || head.at + head.blocks !== at) return head;
+  const mark = numberMark(folded.slice(block.start, block.end), lexicon);
+  if (!mark?.word || block.start + mark.end < block.end || sectionLabel(layout, folded, lexicon, own)) return head;
+  const below = layout.blocks[at + 1];
+  if (!below || !sectionLabel(layout, folded, lexicon, below)) return head;
+  const number = { start: block.start + mark.numberStart, end: block.start + mark.numberEnd };
+  return { ...joined(head, { ...head, mark, number }), score: head.score + headingPoints.itemWord };
 }
 
 /** A styled heading with a number and body text directly below. */

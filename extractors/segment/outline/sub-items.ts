@@ -86,7 +86,10 @@ function subsElsewhere(
 ): Candidate[] {
   const busy = new Set(found.map((member) => parentOf(top, member)));
   const open = eligible.filter(
-    (candidate) => isStyled(candidate) && !candidate.stopped && !busy.has(parentOf(top, candidate)),
+    (candidate) =>
+      (isStyled(candidate) || candidate.mark?.close === ')') &&
+      !candidate.stopped &&
+      !busy.has(parentOf(top, candidate)),
   );
   const { members, score } = bestChain(open, restarts, blockCount);
   if (members.length < t.rowBelow || score < t.chainFloor) return [];
@@ -193,6 +196,8 @@ function isHeadingLike(
   if (topIsPlain)
     return withText.has(candidate) || (!candidate.prose && (opensWithNumber || mark?.numeral === 'letter'));
   return (
-    mark?.numeral === 'letter' && withText.has(candidate) && candidate.title.end - candidate.title.start < t.letterTitle
+    (mark?.numeral === 'letter' || (mark?.numeral === 'roman' && mark.close === ')' && !candidate.stopped)) &&
+    withText.has(candidate) &&
+    candidate.title.end - candidate.title.start < t.letterTitle
   );
 }

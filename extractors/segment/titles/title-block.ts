@@ -8,8 +8,10 @@ import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import { isWorded } from '../headings/heading.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
+import { sectionLabel } from '../sections/labels.ts';
 import { isAloneInRow, sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
+import { isAccessPrefix } from './titles.ts';
 
 /** The index of the heading's own block, or of one beside or below a lone number; null if no title follows. */
 export function titleBlock(
@@ -22,7 +24,9 @@ export function titleBlock(
   const [block, below] = [layout.blocks[at], layout.blocks[at + 1]];
   if (!block) return null;
   const after = { start: block.start + mark.end, end: block.end };
-  if (isFileNumber(layout, folded, lexicon, after) && below && maybeTitle(block, below))
+  const isAccess =
+    below && sameRow(block, below) && isAccessPrefix(folded.slice(after.start, after.end).trim(), lexicon);
+  if ((isAccess || isFileNumber(layout, folded, lexicon, after)) && below && maybeTitle(block, below))
     return titleAfter(layout, folded, lexicon, at, mark) ?? at;
   const rest = folded.slice(after.start, after.end).trim();
   if (isWorded(rest) || (rest !== '' && below?.cell) || (/\p{L}{2}/u.test(rest) && standsOut(block, below))) return at;
@@ -46,12 +50,13 @@ function titleAfter(layout: Layout, folded: string, lexicon: Lexicon, at: number
       last++;
       continue;
     }
-    if ((beside || mark.word !== '') && isFileNumber(layout, folded, lexicon, candidate)) continue;
+    if ((beside || closed) && isFileNumber(layout, folded, lexicon, candidate)) continue;
     const leaves =
       (isAloneInRow(layout, next) || isSpeck(layout.blocks[next + 1])) && block.cell?.column === 0 && closed;
     if (block.cell && !beside && !leaves) return null;
     const text = folded.slice(candidate.start, candidate.end);
     if (mark.word !== '' && filingPlanNumber.test(text)) continue;
+    if (!beside && isRecurringLabel(layout, folded, lexicon, candidate)) return null;
     const own = numberMark(text, lexicon);
     // Beside `Item 3:` the title may itself start with a number: `1. supplement`, `Proposal A for the square`.
     if (own && !(beside && (mark.word !== '' ? own.word !== mark.word : own.word === '' && own.close === '')))
@@ -60,6 +65,17 @@ function titleAfter(layout: Layout, folded: string, lexicon: Lexicon, at: number
     if (leaves) return null;
   }
   return null;
+}
+
+/** `Background` below a lone number is not its title if other items have that section too. */
+function isRecurringLabel(layout: Layout, folded: string, lexicon: Lexicon, block: Block): boolean {
+  if (sectionLabel(layout, folded, lexicon, block)?.bodyStart !== block.end) return false;
+  return layout.blocks.filter((other) => firstLine(other).text === firstLine(block).text).length >= t.repeatedTitles;
+}
+
+/** `00.01.00-P35-1-19`: a case number that opens with a subject code of the Danish KLE filing plan. */
+export function isSubjectCode(text: string): boolean {
+  return /^\s?\d{2}\.\d{2}\.\d{2}[-.]?\p{Lu}\d{2}[\d/-]{0,16}$/u.test(text);
 }
 
 /** A stamp or a table rule that OCR read as a character or two. */
@@ -77,7 +93,7 @@ function isFileNumber({ text }: Layout, folded: string, lexicon: Lexicon, { star
   if (end - start > t.caseNumberChars || !/\d{2}/u.test(text.slice(start, end))) return false;
   const label = startsWithPhrase(caseLabels(lexicon), folded.slice(start, end));
   const number = text.slice(start + (label?.end ?? 0), end);
-  return label ? labelledNumber.test(number) : prefixedNumber.test(number);
+  return label ? labelledNumber.test(number) : prefixedNumber.test(number) || isSubjectCode(number);
 }
 
 const labelledNumber = /^[\s.:#]{0,4}(?:\p{Lu}{1,6}[\s-])?[\p{L}\d]{1,12}(?:[./_-][\p{L}\d]{1,16}){1,6}[\s.-]{0,2}$/u;

@@ -164,7 +164,7 @@ const accessPrefix = perLexicon(({ language }: Lexicon) => {
   return { openings: openingIndexOf(phrases), pattern };
 });
 
-function isAccessPrefix(folded: string, lexicon: Lexicon): boolean {
+export function isAccessPrefix(folded: string, lexicon: Lexicon): boolean {
   const { openings, pattern } = accessPrefix(lexicon);
   return mayBegin(openings, folded) && pattern.test(folded);
 }

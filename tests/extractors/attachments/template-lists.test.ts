@@ -30,6 +30,18 @@ describe('attachment lists of municipal templates', () => {
     ]);
   });
 
+  it.each([
+    ['1 -\n\n4410021\n\nÅben Kort over\n\nmolen.pdf\n\n(5120/22) (H)', '5120/22'],
+    ['1. Kort over molen.pdf (4410021 - EMN-2019-01234)', 'EMN-2019-01234'],
+    ['Kort over molen.pdf (dok.nr. 4410021)', null],
+  ])('have a document number in %j', (entry, caseNumber) => {
+    expect(listed('Bilag:', entry)).toMatchObject([{ name: 'Kort over molen.pdf', reference: '4410021', caseNumber }]);
+  });
+
+  it('may have names that end in a full stop', () => {
+    expect(listed('!Bilag', 'Udtalelse om nye takster m.m.', '• Kort over den nye mole.')).toHaveLength(2);
+  });
+
   it('end at a bold line', () => {
     expect(listed('!Bilag:', '1. Kort', '!Udtalelse i sagen')).toMatchObject([{ name: 'Kort' }]);
   });

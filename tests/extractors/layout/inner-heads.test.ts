@@ -50,3 +50,20 @@ describe('headings in bold inside a paragraph', () => {
     expect(blocksOf(lines)).toHaveLength(1);
   });
 });
+
+describe('numbered headings inside a paragraph', () => {
+  it('begin a block each, also directly after their parent', () => {
+    expect(
+      blocksOf([
+        'The chair opened the meeting and thanked all who had come to',
+        'the hall. *1. *News: There was none to report from the harbour',
+        'or from the school. *2. *Works: *2.1. *Bridge: The plan for the',
+        'bridge was approved.',
+      ]).slice(1),
+    ).toEqual([
+      '1. News: There was none to report from the harbour or from the school.',
+      '2. Works:',
+      '2.1. Bridge: The plan for the bridge was approved.',
+    ]);
+  });
+});

@@ -78,3 +78,10 @@ describe('a column at the side', () => {
     expect(body.split('Present at the').length).toBe(3);
   });
 });
+
+describe('a margin of item numbers and tallies', () => {
+  it('is read together with the text beside it', () => {
+    const body = bodyOf(layOut(formDocument([['!TOP 1', 'Vote:', '9 : 2', '!TOP 2', 'Vote:', '4 : 7']], [upright])));
+    expect(body).toMatch(/^TOP 1\nThe council.*\nVote: 9 : 2\n.*\nTOP 2\nThe council.*\nVote: 4 : 7\n/su);
+  });
+});

@@ -131,6 +131,28 @@ describe('municipal headings', () => {
     },
   );
 
+  it.each([
+    ['!Punkt # @\n\n00.01.00-P35-#-19', '00.01.00-P35-41-19'],
+    ['!#.\n\n00.01.00-P35-#-19\n\n!@', '00.01.00-P35-41-19'],
+    ['!#. @\n00.01.00A00 - 2008/1457#', '2008/145741'],
+    ['!#. 11/158# @', '11/15841'],
+    ['!Nr. #  BR 3#/07. @', 'BR 341/07'],
+    ['!Pkt. # @\nnotat.pdf\n\n!Pkt. #\n\n!@', null],
+    ['!@\n\nSag nr. #', null],
+    ['!# Åben        @', null],
+    ['!#.  #. @', null],
+    ['!#@', null],
+  ])('are read in the Danish form %j', (form, caseNumber) => {
+    const titles = ['Ny mole', 'Udbud af rengøring', 'Salg af areal'];
+    const text = ['!Sagsfremstilling', 'Der er ikke afsat midler til det i budgettet.', '!Beslutning', 'Godkendt.'];
+    const lines = page(
+      ...danish,
+      ...titles.flatMap((title, i) => [form.replaceAll('#', `4${i + 1}`).replaceAll('@', title), ...text]),
+    );
+    expect(outline(lines)).toEqual(titles.map((title, i) => `4${i + 1} ${title}: adopted`));
+    expect(factsOf(lines).items[0]?.caseNumber).toBe(caseNumber);
+  });
+
   it('may be out of order', () => {
     const order = ['1', '2', '6', '3', '4', '5', '7'];
     expect(
