@@ -4,7 +4,7 @@
 //   Bilag 2: Samlede høringssvar        Appendix A – Terms of Reference
 //   3. Budget 2024.pdf  PDF 217 KB
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, wholeIn } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase, wholeIn } from '../../text/phrase.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { attachmentBooks } from './attachment-lexicon.ts';
 
@@ -36,9 +36,8 @@ const patterns = {
   lastNumber: /\s(?!(?:19|20)\d{2}\/)(\d{3,8}\/\d{2}(?:\d{2})?(?:-\d{1,9})?)$/u,
   /** `(647708)` behind a name: a document's number; four digits may be a year. */
   bracketedNumber: /^\d{5,12}$/u,
-  /** `(1234567 - EMN-2019-01234)`, `(dok.nr.1234/19)`: a labelled document number, or one before a case number. */
-  documentAndCase:
-    /\((?:do[kc][\p{L}. ]{1,12}:?\s?|(?=\d{5,12} - ))(\d[\d/-]{3,16})(?: - (\p{L}{2,5}-[\d-]{6,16}))?\)$/iu,
+  /** `(1234567 - EMN-2019-01234)`: a document number and a case number. */
+  documentAndCase: /\((?:\p{L}{2,12}:\s?)?(\d{5,12}) - (\p{L}{2,5}-[\d-]{6,16})\)$/u,
   mark: /^(?:\p{Lu}{1,2}|)$/u,
   size: /[\s,(–-]{0,3}(?:(?<![.\p{L}])(?:pdf|docx?|xlsx?|pptx?)\s?[,-]?\s?)?\(?(?:\d{1,3}(?:,\d{3}){1,2}|\d{1,4})(?:[.,]\d{1,2})?\s?(?:kb|mb|kib|mib)\)?\s{0,2}$/iu,
   fileName:
@@ -172,7 +171,7 @@ function strippedTail(segmented: Segmented, span: Span): Tail {
     const pages = brackets ? findPhrases(books.pages, innerFolded)[0]?.slots.number : undefined;
     const access = brackets ? findPhrases(books.access, innerFolded)[0] : undefined;
     if (size && size.index > 0) tail = { ...tail };
-    else if (!brackets || brackets.index === 0) break;
+    else if (!brackets || brackets.index === 0 || hasPhrase(books.references, innerFolded)) break;
     else if (patterns.caseNumber.test(inner) && !patterns.day.test(inner))
       tail = { ...tail, caseNumber: tail.caseNumber ?? inner };
     else if (patterns.bracketedNumber.test(inner)) {

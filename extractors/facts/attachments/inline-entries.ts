@@ -1,3 +1,4 @@
+// Splits a line that lists several attachments into its entries.
 import type { Segmented } from '../../segment/model.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 import { attachmentThresholds as t } from './thresholds.ts';

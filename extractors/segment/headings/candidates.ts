@@ -98,10 +98,10 @@ function candidateAt(
     misreadRoman(block) ??
     numberMark(withMarkRepaired(block, folded.slice(block.start, block.end)), lexicon, printed);
   const mark = read && !namesDocument(read, printed) ? read : null;
-  const titledAt = mark ? titleBlock(layout, folded, lexicon, at, mark) : at;
+  const own = mark ? afterMark(layout, block, mark) : afterBullet(folded, block);
+  const titledAt = mark ? titleBlock(layout, folded, lexicon, at, { ...mark, end: own - block.start }) : at;
   const titled = titledAt === null ? undefined : layout.blocks[titledAt];
   if (titledAt === null || !titled) return null;
-  const own = mark ? afterMark(layout, block, mark) : afterBullet(folded, block);
   const start = titledAt === at ? own : afterLabel(folded, titled);
   const title = titleSpan(layout, folded, lexicon, titled, start, mark !== null);
   if (!title) return null;
