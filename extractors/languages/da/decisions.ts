@@ -702,6 +702,7 @@ export const decisions = {
     '(oplyste|oplyser|mente|mener|spurgte|spørger|nævnte|fortalte|fortæller|svarede|udtrykte|orienterede|redegjorde|forklarede|anførte|bemærkede|gjorde opmærksom|efterspurgte|ønskede|kommenterede|sagde|påpegede)',
   ],
   proposing: [
+    'blev foreslået',
     '(foreslog|foreslår|foreslås|foreslåes)',
     '(stillede|stiller|stillet|fremsatte|fremsætter|fremsat) … (forslag|ændringsforslag)',
     '(nyt|følgende|et) forslag om',

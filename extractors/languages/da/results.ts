@@ -51,8 +51,20 @@ export const results: ResultWords = {
     ],
   ],
   thresholds: [
-    [2 / 3, ['(to tredjedele*|2/3) [-] (flertal|majoritet|af stemmerne)']],
-    [3 / 4, ['(tre fjerdedele*|3/4) [-] (flertal|majoritet|af stemmerne)']],
+    [
+      2 / 3,
+      [
+        '(krævede|nødvendige|fornødne|kræver) (to tredjedele|2/3)',
+        '(to tredjedele*|2/3) [-] (flertal|majoritet|af stemmerne)',
+      ],
+    ],
+    [
+      3 / 4,
+      [
+        '(krævede|nødvendige|fornødne|kræver) (tre fjerdedele|3/4)',
+        '(tre fjerdedele*|3/4) [-] (flertal|majoritet|af stemmerne)',
+      ],
+    ],
   ],
   amendments: ['*ændringsforslag*', 'ændringsforslag*', 'modforslag*'],
   conditions: ['hvis', 'såfremt', 'medmindre'],

@@ -37,8 +37,22 @@ export const results: ResultWords = {
     ['casting-for', ['stichentscheid* … (angenommen|genehmigt)', '(stichentscheid|ausschlag) … (dafür|für den)']],
   ],
   thresholds: [
-    [2 / 3, ['(zweidrittel|zwei-drittel|2/3) [-] mehrheit', 'zweidrittelmehrheit']],
-    [3 / 4, ['(dreiviertel|drei-viertel|3/4) [-] mehrheit', 'dreiviertelmehrheit']],
+    [
+      2 / 3,
+      [
+        '(erforderlichen|nötigen) (zwei drittel|2/3)',
+        '(zweidrittel|zwei-drittel|2/3) [-] mehrheit',
+        'zweidrittelmehrheit',
+      ],
+    ],
+    [
+      3 / 4,
+      [
+        '(erforderlichen|nötigen) (drei viertel|3/4)',
+        '(dreiviertel|drei-viertel|3/4) [-] mehrheit',
+        'dreiviertelmehrheit',
+      ],
+    ],
   ],
   amendments: ['änderungsantrag*', 'gegenantrag*', 'ergänzungsantrag*', 'geschäftsordnungsantrag*'],
   conditions: ['wenn', 'falls', 'sofern'],

@@ -232,7 +232,7 @@ export const decisions = {
         'authoris*',
         '(delegate|delegates|delegated|delegating)',
         'enact*',
-        'no objection',
+        'no objection*',
         'consent to',
         'content with',
         'correct record',

@@ -24,6 +24,7 @@ export const results: ResultWords = {
     [
       'short',
       [
+        'majority was (lacking|missed)',
         '(not|failed to|failing to|fails to|not having) (obtain*|achiev*|reach*|receiv*|secur*|gain*|get|meet|met|attain*|attract*) … (majority|supermajority|two-thirds|three-quarters|four-fifths|(required|necessary|requisite) [*] [*] vote*)',
         '(majority|supermajority|two-thirds|three-quarters) … (was not|not having been|not being|had not been) (obtained|achieved|reached|met|attained|secured)',
         '(short of|lack of|want of|lacked|lacking) … (majority|supermajority|two-thirds|three-quarters|four-fifths)',
@@ -41,6 +42,7 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        'motion … and [therefore|so|thus] (did not (pass|carry)|failed|fell|was lost)',
         '(motion|proposal|proposition|this|put) [,] was not (supported|agreed|approved|adopted|passed)',
         'voted (it|the motion|the proposal) down',
         'vote went against',
@@ -64,8 +66,20 @@ export const results: ResultWords = {
     ],
   ],
   thresholds: [
-    [2 / 3, ['(two-thirds|two thirds|2/3) [-] (majority|vote)']],
-    [3 / 4, ['(three-quarters|three quarters|three-fourths|3/4) [-] (majority|vote)']],
+    [
+      2 / 3,
+      [
+        '(required|necessary|requisite|requires|needed) (two-thirds|two thirds|2/3)',
+        '(two-thirds|two thirds|2/3) [-] (majority|vote)',
+      ],
+    ],
+    [
+      3 / 4,
+      [
+        '(required|necessary|requisite|requires|needed) (three-quarters|three-fourths|3/4)',
+        '(three-quarters|three quarters|three-fourths|3/4) [-] (majority|vote)',
+      ],
+    ],
   ],
   amendments: ['amendment*', 'substitute motion', 'counter-proposal'],
   conditions: ['if', 'unless', 'should', 'would'],

@@ -371,6 +371,7 @@ export const votes = {
     ['consent', ['unanimous consent', 'by consent', 'consent vote']],
   ],
   counts: [
+    'vote was {yes} to {no}',
     '(carried|carries|passed|passes|failed|fails|lost|defeated|vote) [unanimously] \\({tally}',
     '{yes} (yea|yeas|aye|ayes) [,|;|and|to] {no} (nay|nays|no|noes) [[,|;|and] {abstain} abst*]',
     '(motion|resolution|amendment|vote|bylaw|ordinance) (carried|passed|failed|was defeated|lost|defeated) {yes} (to|-) {no}',

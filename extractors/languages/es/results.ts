@@ -20,8 +20,8 @@ export const results: ResultWords = {
     ['casting-for', ['voto de calidad … a favor']],
   ],
   thresholds: [
-    [2 / 3, ['mayoría de (dos tercios|2/3)']],
-    [3 / 4, ['mayoría de (tres cuartos|3/4)']],
+    [2 / 3, ['(requiere|requieren) (dos tercios|2/3)', 'mayoría de (dos tercios|2/3)']],
+    [3 / 4, ['(requiere|requieren) (tres cuartos|3/4)', 'mayoría de (tres cuartos|3/4)']],
   ],
   amendments: ['enmienda*', 'contrapropuesta'],
   conditions: ['en caso de', 'salvo que'],

@@ -17,8 +17,8 @@ export const results: ResultWords = {
     ['casting-for', ['puheenjohtajan ääni ratkaisi … (puolesta|hyväksi)']],
   ],
   thresholds: [
-    [2 / 3, ['(kahden kolmasosan|2/3) [-] (enemmistö*)']],
-    [3 / 4, ['(kolmen neljäsosan|3/4) [-] (enemmistö*)']],
+    [2 / 3, ['(vaadittiin|vaaditaan) (kaksi kolmasosaa|2/3)', '(kahden kolmasosan|2/3) [-] (enemmistö*)']],
+    [3 / 4, ['(vaadittiin|vaaditaan) (kolme neljäsosaa|3/4)', '(kolmen neljäsosan|3/4) [-] (enemmistö*)']],
   ],
   amendments: ['muutosehdotu*', 'vastaehdotu*', 'muutosesity*', 'vastaesity*'],
   conditions: ['jos', 'mikäli'],

@@ -28,8 +28,8 @@ export const results: ResultWords = {
     ['casting-for', ['prépondérant* … (en faveur|pour (la|le|.))']],
   ],
   thresholds: [
-    [2 / 3, ['majorité des (deux tiers|2/3)']],
-    [3 / 4, ['majorité des (trois quarts|3/4)']],
+    [2 / 3, ['(requiert les|exige les) (deux tiers|2/3)', 'majorité des (deux tiers|2/3)']],
+    [3 / 4, ['(requiert les|exige les) (trois quarts|3/4)', 'majorité des (trois quarts|3/4)']],
   ],
   amendments: ['amendement*', 'contre-proposition'],
   conditions: ['si', 'à moins'],

@@ -34,8 +34,8 @@ export const results: ResultWords = {
     ['casting-for', ['(doorslaggevende|beslissende) stem voor']],
   ],
   thresholds: [
-    [2 / 3, ['(tweederde|twee derde|2/3) [-] (meerderheid)']],
-    [3 / 4, ['(drievierde|drie vierde|3/4) [-] (meerderheid)']],
+    [2 / 3, ['(vereiste|benodigde) (twee derde|2/3)', '(tweederde|twee derde|2/3) [-] (meerderheid)']],
+    [3 / 4, ['(vereiste|benodigde) (drie vierde|3/4)', '(drievierde|drie vierde|3/4) [-] (meerderheid)']],
   ],
   amendments: ['amendement*', 'tegenvoorstel*'],
   conditions: ['indien', 'tenzij'],

@@ -656,6 +656,7 @@ export const decisions = {
     '(opplyste|opplyser|mente|mener|meiner|spurte|spør|nevnte|nemnde|fortalte|forteller|svarte|svarer|uttrykte|orienterte|redegjorde|redegjør|forklarte|forklarer|anførte|bemerket|bemerkes|påpekte|påpeker|påpekes|etterlyste|kommenterte|kommenterer|kommenteres|sa|sier|understreket|lurte|lurer|poengterte|informerte|informerer|diskuteres)',
   ],
   proposing: [
+    'ble foreslått',
     '(foreslo|foreslår|foreslås|føreslo|føreslår)',
     '(fremmet|fremma|fremmer|fremsatte|stilte|stiller|stilt) … forslag',
     '(nytt|følgende|et) forslag om',

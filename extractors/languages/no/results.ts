@@ -27,8 +27,8 @@ export const results: ResultWords = {
     ['casting-for', ['dobbeltstemme* … (vedtatt|godkjent)', '(dobbeltstemme*|dobbeltrøyst*) for']],
   ],
   thresholds: [
-    [2 / 3, ['(to tredjedel*|2/3) [-] (flertall|fleirtal)']],
-    [3 / 4, ['(tre fjerdedel*|3/4) [-] (flertall|fleirtal)']],
+    [2 / 3, ['(nødvendige|påkrevde|krever) (to tredjedeler|2/3)', '(to tredjedel*|2/3) [-] (flertall|fleirtal)']],
+    [3 / 4, ['(nødvendige|påkrevde|krever) (tre fjerdedeler|3/4)', '(tre fjerdedel*|3/4) [-] (flertall|fleirtal)']],
   ],
   amendments: ['endringsforslag*', 'tilleggsforslag*', 'motforslag*', 'alternativt forslag'],
   conditions: ['hvis', 'dersom'],

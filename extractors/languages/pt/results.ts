@@ -27,8 +27,8 @@ export const results: ResultWords = {
     ['casting-for', ['voto de (qualidade|minerva|desempate) … a favor']],
   ],
   thresholds: [
-    [2 / 3, ['maioria de (dois terços|2/3)']],
-    [3 / 4, ['maioria de (três quartos|3/4)']],
+    [2 / 3, ['(exige|necessários) (dois terços|2/3)', 'maioria de (dois terços|2/3)']],
+    [3 / 4, ['(exige|necessários) (três quartos|3/4)', 'maioria de (três quartos|3/4)']],
   ],
   amendments: ['emenda*', 'contraproposta', 'proposta de alteração'],
   conditions: ['caso', 'a menos que'],

@@ -31,8 +31,8 @@ export const results: ResultWords = {
     ['casting-for', ['utslagsröst* … (bifölls|antogs|godkändes)', 'utslagsröst* för']],
   ],
   thresholds: [
-    [2 / 3, ['(två tredjedel*|2/3) [-] (majoritet)']],
-    [3 / 4, ['(tre fjärdedel*|3/4) [-] (majoritet)']],
+    [2 / 3, ['(erforderliga|kräver|krävs) (två tredjedelar|2/3)', '(två tredjedel*|2/3) [-] (majoritet)']],
+    [3 / 4, ['(erforderliga|kräver|krävs) (tre fjärdedelar|3/4)', '(tre fjärdedel*|3/4) [-] (majoritet)']],
   ],
   amendments: ['ändringsförslag*', 'ändringsyrkande*', 'tilläggsyrkande*', 'motförslag*'],
   conditions: ['ifall', 'såvida'],

@@ -13,6 +13,34 @@ describe('the sentences after a motion decide it', () => {
     ['en', 'Cllr Holm moved, seconded by Cllr Lund, that the permit be granted. Nobody spoke.', 'unknown'],
     ['en', 'Cllr Holm proposed that the application be approved.', 'unknown'],
     ['en', 'MOTION: To approve the permit.', 'unknown'],
+    ['en', 'Motion by Holm, seconded by Lund, to adopt the levy. All agreed.', 'adopted'],
+    ['en', 'Motion by Holm, seconded by Lund, to adopt the levy. There were no objections.', 'adopted'],
+    ['en', 'It was proposed that the accounts be approved. Agreed.', 'adopted'],
+    [
+      'en',
+      'Motion by Holm, seconded by Lund, to adopt the levy. Vote 4-2. This was less than the required three-fourths.',
+      'rejected',
+    ],
+    [
+      'en',
+      'Motion by Holm, seconded by Lund, to adopt the levy. For 4, against 2. As five votes were needed, the levy was not approved.',
+      'rejected',
+    ],
+    [
+      'en',
+      'Motion by Holm, seconded by Lund, to adopt the levy. The vote was 4 to 3. The motion required a two-thirds vote and therefore did not pass.',
+      'rejected',
+    ],
+    [
+      'da',
+      'Beslutning: Forslaget om nye vedtægter fik 4 stemmer for og 3 imod, hvilket ikke er de krævede to tredjedele.',
+      'rejected',
+    ],
+    [
+      'da',
+      'Det blev foreslået, at taksten godkendes. 3 stemte for, 3 stemte imod. Formandens stemme var afgørende, og forslaget blev forkastet.',
+      'rejected',
+    ],
     ['en', 'MOTION: To approve the permit.\nApproved.', 'adopted'],
     ['en', 'MOTION: To approve the permit.\nCarried.', 'adopted'],
     [

@@ -3,6 +3,8 @@
 import type { Outcome, Vote } from '../../../../schemas/record.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { firstPhrase, hasPhrase } from '../../../text/phrase.ts';
+import { sentencesIn } from '../../../text/sentences.ts';
+import { wordCount } from '../../../text/signs.ts';
 import type { Span } from '../../../text/span.ts';
 import { wordKeys } from '../../../text/word-keys.ts';
 import { voteBooks } from '../../votes/books.ts';
@@ -11,6 +13,7 @@ import type { Matter } from '../matters/matters.ts';
 import { decisionMatchers, matchesExcept } from '../phrase-matchers.ts';
 import { resultMatchers } from '../statements/rulings.ts';
 import { lacksSubject } from '../statements/subjectless.ts';
+import { decisionThresholds as t } from '../thresholds.ts';
 import { type FoundOutcome, isOperative, outcomeIn } from './outcome.ts';
 
 interface FinalOutcome {
@@ -72,7 +75,26 @@ export function isOnlyMoved({ matter, labelled }: DecisionCandidate, segmented: 
   const isMoved = labelled
     ? (matter.vote.mover !== null && texts.every(moves)) || hasPhrase(motions, labelAbove(matter, segmented))
     : matter.kind === 'motion' && isUnconfirmed;
-  return (isMoved || isProposed) && !matter.said && matter.vote.method !== 'consent' && !matter.texts.some(decides);
+  return (
+    (isMoved || isProposed) &&
+    !matter.said &&
+    matter.vote.method !== 'consent' &&
+    !matter.texts.some(decides) &&
+    !isAgreed(matter, segmented)
+  );
+}
+
+/** "All agreed.", "There were no objections.": a short approval directly after the motion. */
+function isAgreed({ texts, vote }: Matter, segmented: Segmented): boolean {
+  const { layout, folded, lexicon, items } = segmented;
+  const start = Math.max(...[...texts, ...vote.spans].map(({ end }) => end));
+  const end = items.find(({ body }) => start <= body.end)?.body.end ?? start;
+  const [next] = sentencesIn(layout.text, { start, end }, lexicon);
+  if (!next || wordCount(folded.slice(next.start, next.end)) > t.mereWords) return false;
+  return (
+    hasPhrase(decisionMatchers(lexicon).bare, folded.slice(next.start, next.end)) &&
+    outcomeIn(segmented, [next])?.outcome === 'adopted'
+  );
 }
 
 /** For text with no outcome: any outcome word in it was negated. */

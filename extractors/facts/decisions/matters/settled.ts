@@ -10,6 +10,7 @@ import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
 import { voteBooks } from '../../votes/books.ts';
 import { joinedFacts, type VoteFacts } from '../../votes/vote-facts.ts';
+import { outcomeIn } from '../fields/outcome.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { isDefeat, resultMatchers, rulingIn } from '../statements/rulings.ts';
 import { lacksSubject } from '../statements/subjectless.ts';
@@ -77,7 +78,8 @@ function rulingOn(candidate: DecisionCandidate, span: Span, segmented: Segmented
   const matches = printed.map((sentence) => rulingIn(sentence, lexicon));
   const at = matches.findLastIndex((match) => match !== null);
   const [match, sentence] = [matches[at], sentences[at]];
-  if (!match || !sentence) return missedThreshold(vote, sentences, segmented);
+  if (!match || !sentence)
+    return missedThreshold(vote, sentences, segmented) ?? deniedAfterTally(vote, sentences, segmented);
   const others = [...printed.slice(0, at), printed[at]?.slice(match.end) ?? '', ...printed.slice(at + 1)];
   if (hasRival(printed.slice(0, at + 1), lexicon)) return null;
   if (match.meaning !== 'casting-for' && others.some((other, i) => isCarried(other, i >= at, lexicon))) return null;
@@ -122,16 +124,42 @@ function isCarried(sentence: string, isAfter: boolean, lexicon: Lexicon): boolea
 
 /** "A two-thirds majority was required. For 4, against 3.", unless it is declared carried. */
 function missedThreshold(
-  { counts: { yes, no }, result }: VoteFacts,
+  { counts: { yes, no }, result, tellingSpans }: VoteFacts,
   sentences: readonly Span[],
   { folded, lexicon }: Segmented,
 ): FoundRuling | null {
   if (result === 'pass' || yes === null || no === null) return null;
-  for (const { start, end } of sentences.slice(1)) {
+  for (const { start, end } of sentences.filter(
+    ({ end }, i) => i > 0 || (result === null && tellingSpans.some((span) => span.start < end)),
+  )) {
     const match = firstPhrase(resultMatchers(lexicon).thresholds, folded.slice(start, end));
     if (match && yes / (yes + no) < match.meaning) return { ruling: 'short', span: { start, end } };
   }
   return null;
+}
+
+/** "For 4, against 2. As five votes were needed, the levy was not approved.": the sentence after bare counts. */
+function deniedAfterTally(
+  { counts, result, spans }: VoteFacts,
+  sentences: readonly Span[],
+  segmented: Segmented,
+): FoundRuling | null {
+  const { folded, lexicon } = segmented;
+  const next = sentences.find(({ start }) => spans.every(({ end }) => end <= start));
+  if (result !== null || counts.yes === null || !counts.no || !next) return null;
+  const printed = folded.slice(next.start, next.end);
+  const found = outcomeIn(segmented, [next]);
+  if (
+    found?.outcome !== 'rejected' ||
+    hasRival(['', printed], lexicon) ||
+    hasPhrase(decisionMatchers(lexicon).reported, printed)
+  )
+    return null;
+  // After a motion to refuse, the sentence only repeats what was carried.
+  if (outcomeIn(segmented, sentences.slice(0, 1))?.outcome === 'rejected') return null;
+  return hasPhrase(resultMatchers(lexicon).negations, folded.slice(found.span.start, found.span.end))
+    ? { ruling: 'lost', span: found.span }
+    : null;
 }
 
 const majorities: Partial<Record<Ruling, VoteFacts['majority']>> = {
