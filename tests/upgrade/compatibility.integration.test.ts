@@ -99,6 +99,7 @@ describe('data from a newer release', () => {
       query: ['SELECT 1'],
       case: ['1'],
       person: ['A'],
+      profiles: ['list'],
       export: ['--to', 'csv', '--out', path.join(newFolder(), 'export')],
       serve: ['--keys', accessKey().file, '--port', String(await freePort())],
     };
