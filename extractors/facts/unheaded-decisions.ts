@@ -27,7 +27,11 @@ export function withUnheadedDecisions(segmented: Segmented, meeting: MeetingHead
     bodies: [meeting.body, meeting.organization].filter((name) => name !== null),
   };
   const above = headPassages(segmented).flatMap((blocks) => itemsIn(segmented, blocks, context, isStated));
-  const below = itemsIn(segmented, lastPage(segmented), context, isFormal);
+  // A postscript may continue a closed item, so it goes under the last item and is withheld with it.
+  const last = segmented.items.at(-1);
+  const below = itemsIn(segmented, lastPage(segmented), context, isFormal).map((item) =>
+    last ? { ...item, level: 2, parent: last.parent ?? last.id } : item,
+  );
   if (above.length + below.length === 0) return segmented;
   const items = [...above, ...segmented.items, ...below];
   const ids = new Map(items.map(({ id }, i) => [id, `i${i + 1}`]));

@@ -168,7 +168,8 @@ function membersBefore(chain: Chain, head: Candidate | undefined): Candidate[] {
 /** `In the chair`, `Present`, `Apologies`, styled like the items after them, are attendance labels. */
 function belowRoll(family: Family, { rolls }: OutlineInput): Family {
   const first = family.members.findIndex((member) => !rolls.has(member));
-  if (first < rows.rollHeads) return family;
+  const areFields = family.members.slice(0, first).every(({ runIn, standardTitle }) => runIn && !standardTitle);
+  if (first < (areFields ? 1 : rows.rollHeads)) return family;
   const members = family.members.slice(first);
   return { members, score: (family.score * members.length) / family.members.length };
 }

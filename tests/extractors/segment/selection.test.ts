@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { extractFacts } from '../../../extractors/facts/facts.ts';
+import { withheldItems } from '../../../pipeline/public/withheld.ts';
+import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import { segmentedText } from '../segmented-text.ts';
+import { documentOf } from '../typeset.ts';
 import { danish, english, factsOf, outline, page } from './structure-cases.ts';
 
 const carried = 'Ek moved to approve the plan, seconded by Holm. Motion carried 5-0.';
@@ -145,7 +148,19 @@ describe('a decision outside every item', () => {
       'Respectfully submitted,',
       'RESOLVED that the gate be locked.',
     );
-    expect(outline(lines).at(-1)).toBe('RESOLVED that the gate be locked.: adopted');
+    expect(outline(lines).at(-1)).toBe('  RESOLVED that the gate be locked.: adopted');
+  });
+
+  it('is withheld if it follows a closed item', async () => {
+    const closed = [
+      '!3. Staff pay (confidential)',
+      'The meeting closed at 9 pm.',
+      'Signed',
+      'RESOLVED that the clerk be paid.',
+    ];
+    const { record } = await extractPages(documentOf(page(...english, ...items, ...closed)));
+    expect(record.items.at(-1)).toMatchObject({ title: 'RESOLVED that the clerk be paid.', id: 'i4' });
+    expect([...withheldItems(record, record.closures ?? []).keys()]).toEqual(['i3', 'i4']);
   });
 
   it('stays in the last item below a ruled line', () => {
