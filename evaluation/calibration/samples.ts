@@ -4,6 +4,7 @@ import { identityTable } from '../../extractors/confidence.ts';
 import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { type GoldDocument, readGold } from '../gold-set.ts';
+import { isHeldOut } from '../held-out.ts';
 import { learnSeries, seriesOf } from '../learning/series.ts';
 import { templateOf } from '../leave-out.ts';
 import type { PageReader } from '../read-pages.ts';
@@ -17,9 +18,6 @@ const sets = [
   { name: 'dev', folder: 'corpus/dev', weight: 0.25 },
 ] as const;
 
-/** These organisations are only measured. */
-const validation = new Set(['lithekod', 'milburn', 'pepdortmund', 'rytterparken', 'zestedesavoir']);
-
 /** Minutes from which each organisation's profile is learned. */
 const exampleCount = 2;
 
@@ -32,7 +30,7 @@ export async function collectSamples(data: string, reader: PageReader, cache?: s
     const isSeries = name === 'series';
     const golds = await readGold(path.join(data, folder));
     for (const [organisation, documents] of Map.groupBy(golds, (each) => (isSeries ? each.folder : templateOf(each)))) {
-      const group = validation.has(organisation)
+      const group = isHeldOut(organisation)
         ? { organisation, set: 'validation', weight: 0 }
         : { organisation, set: name, weight };
       const pages = await readAll(documents, reader, cache && path.join(cache, name));

@@ -15,12 +15,9 @@ const untuned: Readonly<Record<string, number>> = {
   quality: 0.511,
 };
 
-/** The share of the gain since then that is assumed to carry over to new minutes. */
-const transfer = 0.5;
-
-/** The factor, at most 1, for the fitting targets of a group, given the rules' current results on the series. */
+/** The factor, at most 1, that brings the rules' current results on the series back to that level. */
 export function tuningDiscount(group: string, results: readonly number[]): number {
   const current = mean(results) ?? 0;
-  const gain = current - (untuned[group] ?? current);
-  return gain > 0 ? 1 - ((1 - transfer) * gain) / current : 1;
+  const level = untuned[group] ?? current;
+  return current > level ? level / current : 1;
 }
