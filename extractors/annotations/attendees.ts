@@ -2,7 +2,7 @@
 import type { Attendance, Item } from '../../schemas/record.ts';
 import { personFinder } from '../facts/attendance/people/person-finder.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
-import { withPresence } from '../facts/presence.ts';
+import { withParticipants, withPresence } from '../facts/presence.ts';
 import type { Segmented } from '../segment/model.ts';
 import { namesIn } from '../text/names.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';
@@ -24,6 +24,8 @@ export function withAttendees(facts: MinutesFacts, annotations: readonly Annotat
   });
   if (people.length === facts.attendance.length && people.every((person, i) => person === facts.attendance[i]))
     return facts;
+  // The rules order people by their first mention. Keeping that order where nobody is added keeps their ids.
+  if (people.every(({ id }) => id !== '')) people.sort((a, b) => Number(a.id.slice(1)) - Number(b.id.slice(1)));
   const ids = new Map<string | null, string>(people.map(({ id }, i) => [id, `p${i + 1}`]));
   const newId = (id: string | null): string | null => ids.get(id) ?? null;
   const attendance = people.map((person, i) => ({
@@ -33,7 +35,7 @@ export function withAttendees(facts: MinutesFacts, annotations: readonly Annotat
   }));
   const changes = facts.changes.map((change) => ({ ...change, person: newId(change.person) }));
   const find = personFinder(attendance);
-  const items = facts.items.map((item) => relinked(item, (id, name) => newId(id) ?? (name ? find(name) : null)));
+  const items = facts.items.map((item) => relinked(item, (id, name) => newId(id) ?? find(name)));
   const holder = (role: Attendance['role']): string | null => attendance.find((each) => each.role === role)?.id ?? null;
   return {
     ...facts,
@@ -41,7 +43,7 @@ export function withAttendees(facts: MinutesFacts, annotations: readonly Annotat
     changes,
     context: { ...facts.context, personId: find },
     meeting: { ...facts.meeting, chair: holder('chair'), secretary: holder('secretary') },
-    items: withPresence(items, attendance, changes),
+    items: withParticipants(withPresence(items, attendance, changes), attendance, facts.participants),
   };
 }
 
@@ -64,11 +66,13 @@ function personAt(
   };
 }
 
-function relinked(item: Item, idOf: (id: string | null, name: string) => string | null): Item {
+function relinked(
+  { participantIds: _stale, ...item }: Item,
+  idOf: (id: string | null, name: string) => string | null,
+): Item {
   const votes = item.votes.map((vote) => ({
     ...vote,
     ballots: vote.ballots.map((ballot) => ({ ...ballot, person: idOf(ballot.person, ballot.name) })),
   }));
-  const participantIds = item.participantIds?.flatMap((id) => idOf(id, '') ?? []);
-  return { ...item, votes, ...(participantIds && { participantIds }) };
+  return { ...item, votes };
 }

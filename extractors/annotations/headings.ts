@@ -14,7 +14,7 @@ import { headingSpan, indexAfter, overlap } from './spans.ts';
 export function withHeadings(segmented: Segmented, annotations: readonly Annotation[]): Segmented {
   const { layout, folded, lexicon } = segmented;
   const found = segmented.items.map(headingOf);
-  const headings = mergeFacts(annotations, {
+  const merged = mergeFacts(annotations, {
     role: 'heading',
     ruleFacts: found,
     spanOf: headingSpan,
@@ -25,7 +25,11 @@ export function withHeadings(segmented: Segmented, annotations: readonly Annotat
   });
   const isSame = ({ title, level }: ItemHeading, i: number): boolean =>
     title === found[i]?.title && level === found[i].level;
-  if (headings.length === found.length && headings.every(isSame)) return segmented;
+  if (merged.length === found.length && merged.every(isSame)) return segmented;
+  // The rules' items in the header or the closing wrap a stray decision, and extraction adds them again.
+  const headings = merged.filter(
+    ({ rule, heading }) => rule || (heading.start >= segmented.head.end && heading.start < segmented.tail.start),
+  );
 
   const lastEnd = headings.at(-1)?.heading.end ?? 0;
   const tail =
@@ -47,8 +51,9 @@ export function withHeadings(segmented: Segmented, annotations: readonly Annotat
 }
 
 function headingOf(item: ItemSegment, i: number, items: readonly ItemSegment[]): ItemHeading {
-  const { id: _id, parent: _parent, body: _body, sections: _sections, ...heading } = item;
-  return { ...heading, start: Math.min(item.heading.start, items[i - 1]?.body.end ?? Infinity) };
+  const { id: _id, parent: _parent, body, sections: _sections, ...heading } = item;
+  const inText = body.start < item.heading.end && { textStart: body.start };
+  return { ...heading, ...inText, start: Math.min(item.heading.start, items[i - 1]?.body.end ?? Infinity) };
 }
 
 function annotatedHeading(annotation: HeadingAnnotation, text: string): ItemHeading {

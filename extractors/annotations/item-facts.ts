@@ -1,6 +1,7 @@
 // Places annotated decisions, votes and attachments under their items, numbers them and links votes to decisions.
 import type { Decision, Item, Vote } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
+import { withConsentVotes } from '../facts/votes/consent.ts';
 import type { Span } from '../text/span.ts';
 import type { Annotation, FactAnnotation, ItemSpan } from './annotation.ts';
 import { attachmentAt, decisionAt, voteAt } from './parsed-facts.ts';
@@ -48,7 +49,7 @@ export function withItemFacts(facts: MinutesFacts, annotations: readonly Annotat
   return {
     ...facts,
     kind: decides ? 'minutes' : facts.kind,
-    items,
+    items: withConsentVotes(items, facts.segmented.lexicon),
     attachments: numbered(attachments(wholeDocument), 'a'),
   };
 }

@@ -14,7 +14,7 @@ import { pageAt } from '../segment/segment.ts';
 import { evidenceOf, leftEdgeOf, pageEvidenceOf, type Span, sliceOf } from '../text/span.ts';
 import { type AttachmentFacts, attachmentsOf } from './attachments/attachments.ts';
 import { withEnclosureLines } from './attachments/enclosure-lines.ts';
-import { attendanceOf } from './attendance/attendance.ts';
+import { type AttendanceFacts, attendanceOf } from './attendance/attendance.ts';
 import { personFinder } from './attendance/people/person-finder.ts';
 import { quorumOf } from './attendance/sentences/quorum.ts';
 import type { FactContext } from './context.ts';
@@ -36,6 +36,7 @@ export interface MinutesFacts {
   readonly meeting: Meeting;
   readonly attendance: Attendance[];
   readonly changes: AttendanceChange[];
+  readonly participants: AttendanceFacts['participants'];
   readonly items: Item[];
   readonly attachments: Attachment[];
   /** Two printed dates speak for two days, or a date can be read two ways. */
@@ -44,6 +45,8 @@ export interface MinutesFacts {
   readonly statements: readonly Span[];
   /** Set if a profile was applied. */
   readonly profile?: {
+    /** The facts without it. */
+    readonly rules: MinutesFacts;
     /** Share of the facts, 0..1, on which the profile and the rules disagree. */
     readonly disagreement: number;
     /** The profile's leave-one-out F1, 0..1, if it has one. */
@@ -77,6 +80,7 @@ export function extractFacts(printed: Segmented): MinutesFacts {
     meeting: { ...meeting, chair: withRole('chair'), secretary: withRole('secretary'), quorum: quorumOf(segmented) },
     attendance,
     changes,
+    participants,
     items: withParticipants(
       withPresence(withConsentVotes(items, segmented.lexicon), attendance, changes),
       attendance,

@@ -4,7 +4,7 @@ import { type Annotation, rejectOthers } from '../annotations/annotation.ts';
 import { assembleFacts } from '../annotations/assemble.ts';
 import { confirmedFacts, confirmedHeadings, disagreement } from '../annotations/confirmations.ts';
 import { withHeadings } from '../annotations/headings.ts';
-import { itemSpan } from '../annotations/spans.ts';
+import { disjoint, itemSpan } from '../annotations/spans.ts';
 import { extractFacts, type MinutesFacts } from '../facts/facts.ts';
 import type { Segmented } from '../segment/model.ts';
 import { annotateAttachments } from './annotators/attachments.ts';
@@ -22,7 +22,10 @@ export function applyProfile(rules: MinutesFacts, profile: Profile): MinutesFact
   const segmented = outlineWith(withVocabulary(rules.segmented, profile), profile);
   const ruled = segmented === rules.segmented ? rules : extractFacts(segmented);
   const facts = assembleFacts(ruled, [...factAnnotations(ruled, profile), ...closedSpans(rules)]);
-  return { ...facts, profile: { disagreement: disagreement(rules, facts), score: profile.learned?.score ?? null } };
+  return {
+    ...facts,
+    profile: { rules, disagreement: disagreement(rules, facts), score: profile.learned?.score ?? null },
+  };
 }
 
 function modelsFor(group: ProfileGroup, { useRules, learned }: Profile): Models {
@@ -52,6 +55,9 @@ function factAnnotations(facts: MinutesFacts, profile: Profile): Annotation[] {
     profile,
   );
   const votes = annotateVotes(facts, decisions, modelsFor('votes', profile)) ?? ruled.votes;
+  // The public view needs a closed attachment in order to withhold its name.
+  const listed = [...facts.items, facts].flatMap((each) => each.attachments);
+  const closed = ruled.attachments.filter((_, i) => listed[i]?.public === false);
   const listLabels = [labels.present, labels.absent, labels.excused].flatMap((list) => list ?? []);
   return [
     ...(['attendee', 'decision', 'vote', 'attachment'] as const).map((role) => rejectOthers(role, 'profile')),
@@ -61,7 +67,7 @@ function factAnnotations(facts: MinutesFacts, profile: Profile): Annotation[] {
     ...withLabelled(attendees, ruled.attendees, listLabels, segmented),
     ...withLostVotes(decisions, votes, segmented),
     ...votes,
-    ...withLabelled(attachments, ruled.attachments, labels.attachments, segmented),
+    ...disjoint([...closed, ...withLabelled(attachments, ruled.attachments, labels.attachments, segmented)]),
   ];
 }
 

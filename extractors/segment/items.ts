@@ -9,6 +9,8 @@ import type { columnRoles } from './tables/column-roles.ts';
 export interface ItemHeading extends Omit<ItemSegment, 'id' | 'parent' | 'body' | 'sections'> {
   /** Where the previous item ends: at the heading, or at lines above it that belong to it. */
   readonly start: number;
+  /** Where its text starts, if the title is a sentence of that text. */
+  readonly textStart?: number;
 }
 
 export interface ItemContext {
@@ -24,10 +26,10 @@ export interface ItemContext {
 export function itemsUnder(headings: readonly ItemHeading[], tail: number, context: ItemContext): ItemSegment[] {
   const { layout, folded, lexicon, days, columns } = context;
   let parent: string | null = null;
-  return headings.map(({ start: _start, ...heading }, i) => {
+  return headings.map(({ start: _start, textStart, ...heading }, i) => {
     const id = `i${i + 1}`;
     if (heading.level === 1) parent = id;
-    const body = textAfter(layout, heading.heading.end, headings[i + 1]?.start ?? tail);
+    const body = textAfter(layout, textStart ?? heading.heading.end, headings[i + 1]?.start ?? tail);
     const blocks = layout.blocks.filter((block) => block.end > body.start && block.start < body.end);
     const sections = sectionsOf(layout, folded, lexicon, body, blocks, columns, days);
     return { ...heading, id, parent: heading.level > 1 ? parent : null, body, sections };

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Issue } from '../../schemas/codes.ts';
 import { type Coverage, type MinutesRecord, type QualitySignals, schemaVersion } from '../../schemas/record.ts';
 import { withClosures } from '../access/closures.ts';
+import { withInheritedClosures } from '../access/inherited.ts';
 import { type CalibrationTable, committedTable } from '../confidence.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import type { Build, Minutes, Original } from '../making.ts';
@@ -54,7 +55,10 @@ export function validate(
     attachments: facts.attachments,
     issues,
   };
-  return { record: withEstimates(withClosures(record, layout), table), text: layout.text };
+  return {
+    record: withEstimates(withInheritedClosures(withClosures(record, layout), facts), table),
+    text: layout.text,
+  };
 }
 
 function fileFacts(facts: MinutesFacts, original: Original): MinutesRecord['file'] {

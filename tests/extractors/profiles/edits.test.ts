@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyProfile } from '../../../extractors/profiles/apply.ts';
-import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
+import { extractPages, extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import { type Profile, profile } from '../../../schemas/profile.ts';
 import { documentOf } from '../typeset.ts';
 
@@ -59,6 +59,22 @@ it('headings are added and removed, and closed text stays closed', () => {
   expect(items.map(({ title }) => title)).toEqual(['Budget', 'Roof', 'Odds and ends']);
   expect(rules.items[0]?.public).not.toBe(false);
   expect(items[0]?.public).toBe(false);
+});
+
+it('a new heading inside a closed item starts another closed item', async () => {
+  const marked = lines.flatMap((line) =>
+    line === '!3. Roof' ? [line, '', 'This item was taken in private.', ''] : [line, ''],
+  );
+  const offer = { profiles: [profile.parse({ formatVersion: '1.0.0', name: 'a', headings: ['Odds and ends'] })] };
+  const { record } = await extractPages(documentOf(marked), undefined, undefined, offer);
+  expect(record.items.at(-1)).toMatchObject({ title: 'Odds and ends', public: false });
+});
+
+it('a decision outside the items survives a change of the outline', async () => {
+  const stray = lines.toSpliced(5, 0, 'The agenda was approved unanimously.').flatMap((line) => [line, '']);
+  const lists = profile.parse({ formatVersion: '1.0.0', name: 'a', headings: ['Odds and ends'] });
+  const { items } = applyProfile(await extractRuleFacts(documentOf(stray)), lists);
+  expect(items[0]?.decisions).toMatchObject([{ text: 'The agenda was approved unanimously.' }]);
 });
 
 it('no label acts as a pattern', () => {

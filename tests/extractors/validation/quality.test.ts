@@ -56,7 +56,7 @@ describe('quality', () => {
     const facts = {
       ...municipal,
       segmented: { ...municipal.segmented, outlineMargin: 0.25 },
-      profile: { disagreement: 0.5, score: 0.6 },
+      profile: { rules: municipal, disagreement: 0.5, score: 0.6 },
     };
     expect(recordOf(facts).extraction.signals).toMatchObject({
       outlineMargin: 0.25,
