@@ -11,7 +11,16 @@ const dist = path.join(packageRoot, 'dist');
  * Dependencies that are compiled in. Every run loads their many small modules at start-up, and zod's Fastify adapter must
  * use the same copy of zod. All others are loaded from node_modules.
  */
-const inlined: readonly string[] = ['zod', 'fastify-type-provider-zod', 'commander', 'cli-progress', 'p-queue', 'p-retry', 'tarn', 'wrap-ansi'];
+const inlined: readonly string[] = [
+  'zod',
+  'fastify-type-provider-zod',
+  'commander',
+  'cli-progress',
+  'p-queue',
+  'p-retry',
+  'tarn',
+  'wrap-ansi',
+];
 
 const packageFolder = /^.{0,500}node_modules\/(?:@[^/]{1,100}\/)?[^/]{1,100}/;
 

@@ -900,7 +900,9 @@ export const attendance = {
       ],
     ],
   ],
-  honorifics: ["mtro.", "mtra.", 
+  honorifics: [
+    'mtro.',
+    'mtra.',
     'd',
     'd.',
     'd.ª',

@@ -64,7 +64,9 @@ export const general = {
     'eso',
     'nos',
   ],
-  abbreviations: ["mtro", "mtra", 
+  abbreviations: [
+    'mtro',
+    'mtra',
     'admón',
     'adm',
     'arq',

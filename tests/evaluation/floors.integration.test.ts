@@ -1,0 +1,79 @@
+// F1 floors on the labelled sets, OCR included. Each is two points under its figure in docs/evaluation.md.
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { alignGold } from '../../evaluation/alignment/align.ts';
+import { compareRecord } from '../../evaluation/comparison.ts';
+import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
+import { isHeldOut } from '../../evaluation/held-out.ts';
+import { evaluateLearning, learnSeries, seriesOf, totalOf } from '../../evaluation/learning/series.ts';
+import { openPageReader, type PageReader } from '../../evaluation/read-pages.ts';
+import { evaluate } from '../../evaluation/report.ts';
+import { overall, sum, type Tallies } from '../../evaluation/tally.ts';
+import { assemble } from '../../extractors/annotations/assemble.ts';
+import { layOut } from '../../extractors/layout/lay-out.ts';
+import { selectProfile } from '../../extractors/profiles/template/selection.ts';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { extractPages, extractRuleFacts } from '../../pipeline/run/extract-pages.ts';
+import type { ReadDocument } from '../../schemas/pages.ts';
+import { shared, whereShared } from '../shared.ts';
+
+describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipped where ../shared is absent)', () => {
+  let reader: PageReader;
+  let series: GoldDocument[];
+  const cache = new Map<string, ReadDocument>();
+
+  async function pagesOf({ pdf }: GoldDocument) {
+    const pages = cache.get(pdf) ?? (await reader.read(pdf));
+    cache.set(pdf, pages);
+    return pages;
+  }
+
+  const score = async (golds: readonly GoldDocument[]) =>
+    (await evaluate(golds, async (document) => (await extractPages(await pagesOf(document))).record)).overall;
+
+  beforeAll(async () => {
+    reader = await openPageReader(defaultConfiguration, 2);
+    series = await readGold(path.join(shared, 'series'));
+  });
+  afterAll(() => reader.close());
+
+  it('the rules on the series', async () => {
+    expect(await score(series)).toBeGreaterThan(0.743);
+    expect(await score(series.filter(({ folder }) => isHeldOut(folder)))).toBeGreaterThan(0.566);
+  });
+
+  it.each([
+    ['corpus/dev', 0.908],
+    ['municipal', 0.887],
+  ])('the rules on %s', async (set, floor) => {
+    expect(await score(await readGold(path.join(shared, set)))).toBeGreaterThan(floor);
+  });
+
+  it('later minutes after two examples', async () => {
+    const { profile, organizations } = await evaluateLearning(seriesOf(series, 2), pagesOf);
+    expect(profile.overall).toBeGreaterThan(0.76);
+    expect(totalOf(organizations.filter(({ folder }) => isHeldOut(folder))).profile.overall).toBeGreaterThan(0.653);
+  });
+
+  it('gold annotations through the assembler, on text layers', async () => {
+    const tallies: Tallies[] = [];
+    for (const document of series) {
+      const pages = await pagesOf(document);
+      if (pages.pages.some(({ textSource }) => textSource === 'ocr')) continue;
+      const { segmented } = await extractRuleFacts(pages);
+      const facts = assemble(segmented, alignGold(document.gold, segmented).annotations);
+      tallies.push(compareRecord(document.gold, facts).tallies);
+    }
+    expect(overall(sum(tallies))).toBeGreaterThan(0.968);
+  });
+
+  it("no profile is selected for another organisation's minutes", async () => {
+    const layouts = [];
+    for (const document of series) layouts.push({ ...document, layout: layOut(await pagesOf(document)) });
+    for (const own of seriesOf(series, 2)) {
+      const profile = await learnSeries(own, pagesOf);
+      const matched = layouts.filter(({ layout }) => profile && selectProfile(layout, [profile]));
+      expect(new Set(matched.map(({ folder }) => folder))).toEqual(new Set([own.folder]));
+    }
+  });
+});
