@@ -11,7 +11,7 @@ import type {
 } from '../../schemas/record.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../segment/model.ts';
 import { pageAt } from '../segment/segment.ts';
-import { evidenceOf, leftEdgeOf, pageEvidenceOf, type Span, sliceOf } from '../text/span.ts';
+import { evidenceOf, pageEvidenceOf, type Span, sliceOf, startOf } from '../text/span.ts';
 import { type AttachmentFacts, attachmentsOf } from './attachments/attachments.ts';
 import { withEnclosureLines } from './attachments/enclosure-lines.ts';
 import { type AttendanceFacts, attendanceOf } from './attendance/attendance.ts';
@@ -69,7 +69,7 @@ export function extractFacts(printed: Segmented): MinutesFacts {
   const attachments = attachmentsOf(segmented, segmented.layout.info.attachmentsEmbedded);
   const items = withParentFacts(
     segmented.items.map((item, index) => itemOf(segmented, item, index, attachments, context)),
-    (span) => leftEdgeOf(segmented.layout, span),
+    (span) => startOf(segmented.layout, span),
   );
   const withRole = (role: Attendance['role']) => attendance.find((person) => person.role === role)?.id ?? null;
   return {

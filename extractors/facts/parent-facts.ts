@@ -15,8 +15,8 @@ import { fold } from '../text/folding.ts';
 /** Text that begins this much further left (points) than a sub-item's heading is not the sub-item's. */
 const outdent = 40;
 
-/** The x on the logical page. The box of evidence will not do: its page may be turned or half of a spread. */
-type LeftEdge = (evidence: Evidence) => number;
+/** Where evidence begins on its logical page. Its own box will not do: the PDF page may be turned or half of a spread. */
+type Locate = (evidence: Evidence) => Pick<Evidence, 'page' | 'box'>;
 
 interface Facts {
   readonly decisions: readonly Decision[];
@@ -25,12 +25,12 @@ interface Facts {
 }
 
 /** Moves such decisions with their votes, and attachments, to the parent; a moved vote applies to all its sub-items. */
-export function withParentFacts(items: readonly Item[], leftOf: LeftEdge): Item[] {
+export function withParentFacts(items: readonly Item[], locate: Locate): Item[] {
   const moved = new Map<string, Facts>();
   const kept = items.map((item) => {
     const parent = items.find(({ id }) => id === item.parent);
     const isLast = items.findLast((other) => other.parent === item.parent) === item;
-    const taken = parent ? factsOfParent(item, parent, isLast, items, leftOf) : null;
+    const taken = parent ? factsOfParent(item, parent, isLast, items, locate) : null;
     if (!parent || !taken) return item;
     const before = moved.get(parent.id);
     moved.set(parent.id, before ? joined(before, taken) : taken);
@@ -52,33 +52,33 @@ function factsOfParent(
   parent: Item,
   isLast: boolean,
   items: readonly Item[],
-  leftOf: LeftEdge,
+  locate: Locate,
 ): Facts | null {
   // If several sub-items have such text, or it starts on the heading's line, it is the heading that is indented.
   const outdented = items.filter(
-    (other) => other.parent === parent.id && other.decisions.some(({ evidence }) => isSetOut(evidence, other, leftOf)),
+    (other) => other.parent === parent.id && other.decisions.some(({ evidence }) => isSetOut(evidence, other, locate)),
   );
-  const isOutdented = outdented.length === 1 && !isRunIn(item);
+  const isOutdented = outdented.length === 1 && !isRunIn(item, locate);
   const repeatsTitle = item.sections.some(
     ({ role, text }) => role === 'decision' && wordsOf(text).includes(wordsOf(`${parent.number} ${parent.title}`)),
   );
   const decisions = item.decisions.filter(
     (decision) =>
       (isLast && (repeatsTitle || names(decision, parent, item))) ||
-      (isOutdented && isSetOut(decision.evidence, item, leftOf)),
+      (isOutdented && isSetOut(decision.evidence, item, locate)),
   );
   const votes = item.votes.filter(({ id }) => decisions.some((decision) => decision.votes.includes(id)));
-  const attachments = item.attachments.filter(({ evidence }) => isSetOut(evidence, item, leftOf));
+  const attachments = item.attachments.filter(({ evidence }) => isSetOut(evidence, item, locate));
   return decisions.length + attachments.length > 0 ? { decisions, votes, attachments } : null;
 }
 
-function isSetOut(evidence: readonly Evidence[], item: Item, leftOf: LeftEdge): boolean {
+function isSetOut(evidence: readonly Evidence[], item: Item, locate: Locate): boolean {
   const [fact, heading] = [evidence[0], item.evidence[0]];
-  return fact !== undefined && heading !== undefined && leftOf(fact) < leftOf(heading) - outdent;
+  return fact !== undefined && heading !== undefined && locate(fact).box[0] < locate(heading).box[0] - outdent;
 }
 
-function isRunIn({ evidence, sections }: Item): boolean {
-  const [heading, text] = [evidence.at(-1), sections[0]?.evidence[0]];
+function isRunIn({ evidence, sections }: Item, locate: Locate): boolean {
+  const [heading, text] = [evidence.at(-1), sections[0]?.evidence[0]].map((entry) => entry && locate(entry));
   return heading !== undefined && text?.page === heading.page && text.box[1] < heading.box[1] + heading.box[3] / 2;
 }
 

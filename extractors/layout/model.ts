@@ -83,6 +83,8 @@ export interface PageOrigin {
   readonly width: number;
   readonly height: number;
   readonly left: number;
+  /** The factor by which the logical page was then enlarged. */
+  readonly scale: number;
 }
 
 export interface Layout {

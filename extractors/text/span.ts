@@ -66,9 +66,10 @@ export function pageEvidenceOf(layout: Layout, span: Span, rule: string): Eviden
   }));
 }
 
-/** The x at which a span begins on its logical page. */
-export function leftEdgeOf(layout: Layout, span: Span): number {
-  return linesIn(layout, span)[0]?.words.find(({ end }) => end > span.start)?.word.box[0] ?? 0;
+/** The logical page of a span's first word, and its box there. */
+export function startOf(layout: Layout, span: Span): Pick<Line, 'page' | 'box'> {
+  const [line] = linesIn(layout, span);
+  return { page: line?.page ?? 0, box: line?.words.find(({ end }) => end > span.start)?.word.box ?? [0, 0, 0, 0] };
 }
 
 /** The lines that a span touches, found by bisection. */

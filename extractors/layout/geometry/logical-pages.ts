@@ -3,6 +3,7 @@ import type { Box, PageModel } from '../../../schemas/pages.ts';
 import { readWords } from '../../judgement/scan-layer.ts';
 import { type Layout, type PageOrigin, round } from '../model.ts';
 import { isInMargin, quarterTurn, type Turn, turnedBox, turnedPage, uprightTurn } from './rotation.ts';
+import { enlargementOf, scaledBox, scaledPage } from './scaling.ts';
 import { foldsOf, pagePart } from './spreads.ts';
 import { rotationThresholds as t } from './thresholds.ts';
 
@@ -10,13 +11,14 @@ import { rotationThresholds as t } from './thresholds.ts';
 export function logicalPages(pdfPages: readonly PageModel[]): Pick<Layout, 'pages' | 'origins'> {
   const upright = pdfPages.flatMap(uprightPages);
   const folds = foldsOf(upright.map(({ page }) => page));
+  const scale = enlargementOf([...folds.keys()]);
   const parts = upright.flatMap(({ page, turn }) => {
-    const origin: PageOrigin = { page: page.number, turn, left: 0, width: page.width, height: page.height };
+    const origin: PageOrigin = { page: page.number, turn, left: 0, scale: 1, width: page.width, height: page.height };
     const fold = folds.get(page);
     if (fold === undefined) return [{ page, origin }];
     return [
-      { page: pagePart(page, 0, fold), origin },
-      { page: pagePart(page, fold, page.width), origin: { ...origin, left: fold } },
+      { page: scaledPage(pagePart(page, 0, fold), scale), origin: { ...origin, scale } },
+      { page: scaledPage(pagePart(page, fold, page.width), scale), origin: { ...origin, scale, left: fold } },
     ].filter((half) => half.page.words.length > 0);
   });
   return {
@@ -46,6 +48,7 @@ export function pdfPageOf({ origins }: Pick<Layout, 'origins'>, page: number): n
 /** Converts a box on a logical page to the PDF page as displayed. */
 export function displayedBox({ origins }: Pick<Layout, 'origins'>, page: number, box: Box): Box {
   const origin = origins[page - 1];
-  if (!origin || (origin.turn === 0 && origin.left === 0)) return box;
-  return turnedBox(origin, [round(box[0] + origin.left), box[1], box[2], box[3]], quarterTurn(360 - origin.turn));
+  if (!origin || (origin.turn === 0 && origin.left === 0 && origin.scale === 1)) return box;
+  const [x, ...rest] = scaledBox(box, 1 / origin.scale);
+  return turnedBox(origin, [round(x + origin.left), ...rest], quarterTurn(360 - origin.turn));
 }

@@ -24,7 +24,7 @@ const block = (text: string): Item[] => [
   },
 ];
 
-const reassigned = (items: Item[]) => withParentFacts(items, ({ box }) => box[0]);
+const reassigned = (items: Item[]) => withParentFacts(items, (evidence) => evidence);
 
 describe('facts of the item above', () => {
   it('take the decision that names them, and its vote applies to every entry', () => {

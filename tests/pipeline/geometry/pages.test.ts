@@ -92,6 +92,15 @@ describe('spreads', () => {
     );
   });
 
+  it('have evidence on the sheet when they were reduced', async () => {
+    expectBoxesOnTitles(
+      await extractDrawn((pdf) => {
+        write(landscape(pdf).scale(Math.SQRT1_2), first);
+        write(pdf, second, 655);
+      }),
+    );
+  });
+
   it('are split without any numbering', async () => {
     const { body } = await extractDrawn((pdf) => {
       write(
