@@ -19,7 +19,12 @@ export async function withoutFootnoteMarks(
   for (const { word, base, punctuation } of found.slice(0, t.maxWords)) {
     const text = (await read(base)).flatMap(({ words }) => words.map((part) => part.text)).join('');
     const isShortened = word.text.startsWith(text) && text.length >= word.text.length - 3;
-    if (isShortened) corrected.set(word, { ...word, text: text + punctuation });
+    if (isShortened)
+      corrected.set(word, {
+        ...word,
+        text: text + punctuation,
+        bounds: [base[0], base[1], word.bounds[2], word.bounds[3]],
+      });
   }
   return lines.map((line) => ({ ...line, words: line.words.map((word) => corrected.get(word) ?? word) }));
 }
