@@ -2,6 +2,7 @@
 import type { HeadingAnnotation } from '../../extractors/annotations/annotation.ts';
 import { findQuote, tokenize, tokensOf, withPunctuation } from '../../extractors/annotations/quotes.ts';
 import { headingSpan, hull, indexAfter, overlap, spansIn } from '../../extractors/annotations/spans.ts';
+import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import { linesIn, type Span, sliceOf } from '../../extractors/text/span.ts';
@@ -84,7 +85,7 @@ function candidatesOf(gold: GoldItem, { layout, items, announced }: Segmented): 
     .map(({ base, ...span }) => {
       const score =
         base +
-        weights.page * Number(linesIn(layout, span)[0]?.page === gold.page) +
+        weights.page * Number(pdfPageOf(layout, linesIn(layout, span)[0]?.page ?? 1) === gold.page) +
         weights.number *
           Number(numberBefore(span, gold, layout) !== null || found.some((s) => s.start === span.start)) +
         weights.cleanEnd * cleanEnds(layout.text, span) +
