@@ -80,20 +80,17 @@ function scored(sample: Sample): Scored {
 
 /** Lowers the targets of the series, with and without profiles. Reported scores are not affected. */
 function discounted(samples: readonly Scored[]): Scored[] {
-  const series = samples.filter(({ set }) => set === 'series');
-  const scoreFactor = tuningDiscount(
-    'quality',
-    series.map(({ score }) => score),
-  );
-  const lower = (group: string, observations: readonly Observation[]): Observation[] => {
-    const results = series.flatMap(({ facts }) => facts.get(group) ?? []).map(({ target }) => target);
-    const factor = tuningDiscount(group, results);
-    return observations.map((observation) => ({ ...observation, target: factor * observation.target }));
-  };
+  const sets = Map.groupBy(samples, ({ set }) => set);
   return samples.map((sample) => {
-    if (!sample.set.startsWith('series')) return sample;
+    const peers = sets.get(sample.set) ?? [];
+    const lower = (group: string, observations: readonly Observation[]): Observation[] => {
+      const results = peers.flatMap(({ facts }) => facts.get(group) ?? []).map(({ target }) => target);
+      const factor = tuningDiscount(sample.set, group, results);
+      return observations.map((observation) => ({ ...observation, target: factor * observation.target }));
+    };
+    const scores = peers.map(({ score }) => score);
     const facts = new Map([...sample.facts].map(([group, observations]) => [group, lower(group, observations)]));
-    return { ...sample, score: scoreFactor * sample.score, facts };
+    return { ...sample, score: tuningDiscount(sample.set, 'quality', scores) * sample.score, facts };
   });
 }
 

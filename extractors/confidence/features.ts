@@ -41,6 +41,11 @@ export const hasDecisionLabel = ({ sections }: Item): boolean =>
 /** The share of a group that was found, if every unexplained sentence is a missed fact. */
 const explainedShare = (found: number, unexplained = 0): number => (found + 1) / (found + 1 + unexplained);
 
+/** 0..1. Where a profile with a near-perfect leave-one-out score departs from the rules, the rules are what is wrong. */
+function profileDoubt(score: number | null | undefined): number {
+  return Math.min(1, (1 - (score ?? typicalProfileScore)) / (1 - typicalProfileScore));
+}
+
 /** Facts of one document tend to be right or wrong together. */
 export function documentFeatures({
   extraction: { signals, coverage },
@@ -66,7 +71,7 @@ export function documentFeatures({
     decisionsExplained: explainedShare(decisions, signals?.unexplainedDecisions),
     votesExplained: explainedShare(items.flatMap(({ votes }) => votes).length, signals?.unexplainedVotes),
     hasProfile: Number(signals?.profileDisagreement !== undefined),
-    profileAgreement: 1 - (signals?.profileDisagreement ?? 0),
+    profileAgreement: 1 - (signals?.profileDisagreement ?? 0) * profileDoubt(signals?.profileScore),
     profileScore: signals?.profileScore ?? typicalProfileScore,
   };
 }
@@ -76,8 +81,10 @@ export function featuresIn(record: MinutesRecord): RecordFeatures {
   const { meeting, attendance, items } = record;
   const shared = documentFeatures(record);
   const { textLayer = 1, hasProfile = 0, headerFields = 0, labelledItems = 0 } = shared;
+  const doubt = profileDoubt(shared.profileScore);
   const features = new Map<object, Features>();
-  const add = (fact: Fact, more: Features): void => void features.set(fact, { ...sourceFeatures(fact), ...more });
+  const add = (fact: Fact, more: Features): void =>
+    void features.set(fact, { ...sourceFeatures(fact, doubt), ...more });
   for (const person of attendance)
     add(person, {
       textLayer,
@@ -104,7 +111,7 @@ export function featuresIn(record: MinutesRecord): RecordFeatures {
   return {
     of: (fact) => features.get(fact) ?? {},
     ofField: (field) => ({
-      ...sourceFeatures({ confidence: meeting.confidence[field] ?? 0, evidence: meeting.evidence[field] ?? [] }),
+      ...sourceFeatures({ confidence: meeting.confidence[field] ?? 0, evidence: meeting.evidence[field] ?? [] }, doubt),
       textLayer,
       hasProfile,
       headerFields,
@@ -115,9 +122,9 @@ export function featuresIn(record: MinutesRecord): RecordFeatures {
 }
 
 /** Raw scores of profiles and of rules are on different scales, so either source may earn a bonus. */
-function sourceFeatures({ confidence, evidence }: Fact): Features {
+function sourceFeatures({ confidence, evidence }: Fact, doubt: number): Features {
   const fromProfile = Number(evidence.some(({ rule }) => rule.startsWith('profile')));
-  return { raw: logOdds(confidence), fromProfile, fromRules: 1 - fromProfile };
+  return { raw: logOdds(confidence), fromProfile, fromRules: 1 - doubt * fromProfile };
 }
 
 function itemFeatures({ level, number, title, decisions, sections }: Item): Features {

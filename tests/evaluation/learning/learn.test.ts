@@ -73,6 +73,12 @@ describe('a profile from two examples', () => {
     expect(learned.profile.useRules).toEqual([]);
   });
 
+  it('raises the estimated quality, although it overrules most of what the rules found', async () => {
+    const [before, after] = [await extracted(4, start), await extracted(4, learned.profile)];
+    expect(after.extraction.signals?.profileDisagreement).toBeGreaterThan(0.5);
+    expect(after.extraction.quality).toBeGreaterThan(Math.max(0.7, before.extraction.quality ?? 1));
+  });
+
   it('is the same on every run', async () => {
     const again = learnProfile([await example(0), await example(1)], start);
     expect(JSON.stringify(again)).toBe(JSON.stringify(learned));
