@@ -6,14 +6,14 @@ import { engineVersion } from '../ocr/engine/version.ts';
 /** In the order in which a document passes them. Raised whenever the same input may give another output. */
 const versions = {
   intake: '1',
-  read: `4 pdfjs ${pdfjs.version}`,
+  read: `5 pdfjs ${pdfjs.version}`,
   judge: '1',
   recognise: `6 ${engineVersion}`,
-  'lay out': '7',
-  segment: '8',
-  extract: '8',
+  'lay out': '8',
+  segment: '9',
+  extract: '9',
   annotate: '1',
-  validate: '3',
+  validate: '4',
   emit: '1',
 };
 
