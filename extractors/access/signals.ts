@@ -52,7 +52,16 @@ export function signalOf(text: string, language: string, position: Position): Si
   const exceptions = findPhrases(accessPhrases('exceptions'), folded);
   const matches = found.filter((match) => !exceptions.some((exception) => containsEnd(exception, match)));
   const sentence = { printed, folded, matches };
+  if (isAnsweredOpen(sentence)) return null;
   return statementIn(sentence) ?? markerIn(sentence, position) ?? openHeadingIn(sentence);
+}
+
+/** "Åbent/lukket: Åbent": a form field whose label names both options. */
+function isAnsweredOpen(sentence: Sentence): boolean {
+  const label = /^[\p{L} ]{3,20}\/[\p{L} -]{3,25}:\s/u.exec(sentence.folded)?.[0].length;
+  if (label === undefined) return false;
+  const values = sentence.matches.filter(({ start }) => start >= label);
+  return values.length > 0 && values.every(({ meaning, start }) => meaning === 'openMarkers' && start === label);
 }
 
 /** "L U K K E T" */

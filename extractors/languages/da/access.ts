@@ -13,6 +13,9 @@ export const access: AccessWords = {
   ],
   openParts: ['(åben|åbent|åbne|offentlig|offentligt) (del|møde|dagsorden|referat|*punkter|*sager)'],
   mentions: [
+    '(kun til intern[t] brug|ikke til (udsendelse|videreformidling))',
+    '(punktet|sagen|beslutningen) (offentliggøres|publiceres) ikke',
+    '(udeladt|udelades) (af|i|fra) (det|den) offentlige',
     'dørene … (lukket|lukkede)',
     'mødet (var|er|holdtes) lukket',
     '(punktet|punkt) … (blev|var|er) lukket',
@@ -34,6 +37,13 @@ export const access: AccessWords = {
     'hele mødet … lukkede døre',
   ],
   closing: [
+    '(lukkedes|lukkede|lukkes|lukke) [herefter] mødet for (offentlig*|tilhører*|presse*)',
+    'mødet (lukkedes|lukkes) [herefter] for (offentlig*|tilhører*|presse*)',
+    '(tilhørerne|tilhørere|pressen) … (forlade|sendt ud)',
+    'forlod (tilhørerne|pressen)',
+    'blev dørene lukket',
+    '(åbne|offentlige) del … (sluttede|slut|afsluttet)',
+    '(fortsatte|fortsattes|fortsætter) uden (tilhørere|offentlighed*)',
     'mødet blev [herefter|derefter] lukket',
     'dørene [blev] [herefter|derefter] (lukket|lukkedes|lukkes)',
     '(lukkede|lukke|lukkedes|lukning af) [herefter] dørene',

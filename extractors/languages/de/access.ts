@@ -10,6 +10,8 @@ export const access: AccessWords = {
   ],
   openParts: ['öffentliche* (teil|sitzungsteil|sitzung) [der sitzung]'],
   mentions: [
+    'nur (für den|zum) internen gebrauch',
+    '(*punkt|beschluss|top) wird nicht veröffentlicht',
     'ohne öffentlichkeit',
     '(nichtöffentlich*|nicht-öffentlich*|nichtoeffentlich*)',
     'nicht öffentliche* (*sitzung|*teil|beratung)',
@@ -22,6 +24,7 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['(dieses protokoll|diese niederschrift) ist (vertraulich|nicht öffentlich|nichtöffentlich)'],
   closing: [
+    '(presse|zuschauer|publikum) … (verlassen|verlässt|verließen|verließ)',
     '(zuhörer|öffentlichkeit) … (verlassen|verlässt|verließen)',
     'öffentlichkeit … (ausgeschlossen|auszuschließen)',
     '(schließt|schloss) die öffentlichkeit … aus',

@@ -11,6 +11,8 @@ export const access: AccessWords = {
   ],
   openParts: ['(sesión|parte) pública'],
   mentions: [
+    '(solo|sólo) para uso interno',
+    '(punto|acuerdo) no se publica*',
     '(sesión|reunión|debate) … cerrad* al público',
     'puerta cerrada',
     'puertas cerradas',
@@ -22,6 +24,8 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['(esta|la presente) acta es (confidencial|reservada|secreta)'],
   closing: [
+    'público que (abandone|salga)',
+    '(continúa|continuó|prosigue) sin … público',
     '(continúa|continuó|continuar|pasa|pasó|pasar|prosigue|constituye) … (puerta cerrada|sesión secreta|sesión reservada)',
     'declara* secreta la sesión',
     'desaloj* (la sala|al público|el salón)',

@@ -11,6 +11,7 @@ export const access: AccessWords = {
   ],
   openParts: ['(julkinen|avoin) (osa|osuus|kokous|istunto)', 'julkiset asiat'],
   mentions: [
+    'vain sisäiseen käyttöön',
     'kokous (oli|on) suljettu',
     'ilman yleisöä',
     'suljetuin ovin',
@@ -24,6 +25,8 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['pöytäkirja on (salainen|luottamuksellinen|salassa pidettävä)'],
   closing: [
+    'yleisöä pyydettiin poistumaan',
+    '(jatkui|jatkettiin) ilman yleisöä',
     '(jatkui|jatkettiin|jatkaa) … (suljettuna|suljetuin ovin)',
     'ovet suljettiin',
     'kokous suljettiin yleisöltä',

@@ -14,6 +14,8 @@ export const access: AccessWords = {
   ],
   openParts: ['(séance|partie|session) publique'],
   mentions: [
+    'usage interne uniquement',
+    "(point|délibération) (n'est|ne sera) pas publié*",
     '(absence|exclusion) du public',
     'portes (closes|fermées)',
     'fermée au public',
@@ -27,6 +29,8 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['(ce|le présent) (procès-verbal|compte rendu|document) est confidentiel'],
   closing: [
+    'public (se retire|est invité à (sortir|se retirer))',
+    '(poursui*|continue*) … (présence|absence) du public',
     '(prononce*|prononcé|décide*|décidé|passe*|passage|poursui*|continue*|ordonne*) … (huis clos|huis-clos)',
     '(huis clos|huis-clos) est (prononcé|décidé|voté|ordonné|adopté)',
     'public … (quitte*|quitté) la salle',

@@ -10,6 +10,8 @@ export const access: AccessWords = {
   ],
   openParts: ['(openbaar|openbare) (deel|gedeelte|zitting|vergadering)'],
   mentions: [
+    '(alleen|uitsluitend) voor intern gebruik',
+    '(*punt|besluit) wordt niet (gepubliceerd|openbaar gemaakt)',
     '(vergadering|zitting|behandeling) (was|is) besloten.',
     'zonder publiek',
     'gesloten deuren',
@@ -23,6 +25,8 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['(deze notulen zijn|dit verslag is) (vertrouwelijk|geheim|niet openbaar)'],
   closing: [
+    '(publiek|toehoorders|pers) … (verlaten|verlieten)',
+    'publieke tribune (wordt|werd) ontruimd',
     'deuren [worden|werden|zijn] gesloten',
     '(sluit|sloot|sluiten van|sluiting van) de deuren',
     'deuren te sluiten',

@@ -13,6 +13,8 @@ export const access: AccessWords = {
   ],
   openParts: ['(åpen|åpent|åpne|open|ope|opne|offentlig|offentlige) (del|møte|saker)'],
   mentions: [
+    '(kun|bare) (til|for) intern[t] bruk',
+    '(saken|saka|vedtaket) (publiseres|offentliggjøres) ikke',
     '(møtet|dørene) var (lukket|lukka|stengt)',
     '(lukkede|lukka|stengte|stengde) dører',
     '(lukket|lukka) (møte|del)',
@@ -24,6 +26,10 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['(protokollen|møteboka|referatet) er (unntatt|konfidensiel*|fortrolig)'],
   closing: [
+    '(publikum|tilhørerne|tilhøyrarane|pressen) … (forlot|forlate|forlét) (*salen|møte*|*rommet)',
+    '(ble|vart|blei) dørene (lukket|lukka|stengt)',
+    '(åpne|offentlige) del* … avsluttet',
+    '(fortsatte|fortsetter) (uten (publikum|tilhørere)|(for|bak) lukkede dører)',
     '(møtet|dørene) (ble|vart|blei|blir) [deretter|så|vedtatt] (lukket|lukka|stengt|stengde)',
     '(ble|vart|blei) møtet (lukket|lukka)',
     'møtet lukkes',

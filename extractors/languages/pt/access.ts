@@ -11,6 +11,8 @@ export const access: AccessWords = {
   ],
   openParts: ['(sessão|reunião|parte) pública'],
   mentions: [
+    'apenas para uso interno',
+    '(ponto|deliberação) não (é|será) publicad*',
     '(sessão|reunião|discussão) … (fechada|vedada) ao público',
     'porta fechada',
     'portas fechadas',
@@ -22,6 +24,8 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['(esta|a presente) (ata|acta) é (confidencial|reservada|sigilosa)'],
   closing: [
+    'público (retirou-se|foi convidado a (sair|abandonar))',
+    '(continuou|continua|prosseguiu|prossegue) sem … público',
     '(continuou|continua|prosseguiu|prossegue|prosseguir|passou) … (porta fechada|portas fechadas|sessão secreta|sessão reservada)',
     'público (abandonou|deixou|saiu da) [a] sala',
   ],

@@ -13,6 +13,8 @@ export const access: AccessWords = {
   ],
   openParts: ['(öppen|öppet|öppna|offentlig|offentligt|offentliga) (del|sammanträde|möte|ärenden)'],
   mentions: [
+    'endast för internt bruk',
+    '(paragrafen|ärendet|beslutet) (publiceras|offentliggörs) (inte|ej)',
     'dörrarna … stängda',
     '(mötet|sammanträdet) (var|är) (slutet|stängt)',
     '(stängda|lyckta|slutna) dörrar',
@@ -24,6 +26,10 @@ export const access: AccessWords = {
   ],
   wholeDocument: ['protokollet (är sekretessbelagt|är konfidentiellt|omfattas av sekretess)'],
   closing: [
+    '(allmänheten|åhörarna) (ombads|ombeds|uppmanades) [att] lämna',
+    'stängdes dörrarna',
+    '(öppna|offentliga) del* … (avslutades|avslutas)',
+    '(fortsatte|fortsätter) utan (åhörare|allmänhet*)',
     'dörrarna (stängdes|stängs)',
     '(stänga|stängde) dörrarna',
     '(sammanträdet|mötet) (stängdes|stängs) för allmänheten',
