@@ -157,3 +157,16 @@ export const plainLetters: ReadonlyMap<string, string> = new Map([
   ['đ', 'd'],
   ['ł', 'l'],
 ]);
+
+/** Given names that are also function words in a supported language. */
+export const ambiguousGivenNames: ReadonlySet<string> = new Set([
+  'Will',
+  'May',
+  'Can',
+  'Dan',
+  'Ben',
+  'Per',
+  'Hans',
+  'Else',
+  'Una',
+]);

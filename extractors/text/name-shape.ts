@@ -1,5 +1,5 @@
 // Words of a line → how many of them, from the first on, look like a person's name.
-import { nameParticles, nameSuffixes } from '../languages/attendance-words.ts';
+import { ambiguousGivenNames, nameParticles, nameSuffixes } from '../languages/attendance-words.ts';
 import type { NameWords } from './name-words.ts';
 import { hasWord, inkRuns } from './signs.ts';
 import type { Span } from './span.ts';
@@ -29,11 +29,21 @@ export function nameLength(text: string, tokens: readonly Span[], words: NameWor
     // A function word may be a surname ("Li An") if it is capitalised and nothing follows.
     const isSurname = i > 0 && next === '' && /^\p{Lu}\p{Ll}{1,3}$/u.test(word);
     if (nameParticles.has(i > 0 ? word.toLowerCase() : word) && isParticleFollowed(next, words)) continue;
-    if (!isNameWord(word, words) && !(i > 0 && nameSuffixes.has(word.toLowerCase())) && !isSurname) break;
+    if (
+      !isNameWord(word, words) &&
+      !(i > 0 && nameSuffixes.has(word.toLowerCase())) &&
+      !isSurname &&
+      !isGivenName(word, next)
+    )
+      break;
     length = i + 1;
     counted++;
   }
   return counted > mostNameWords ? 0 : length;
+}
+
+function isGivenName(word: string, next: string): boolean {
+  return ambiguousGivenNames.has(word) && /^\p{Lu}\p{Ll}/u.test(next);
 }
 
 function isParticleFollowed(next: string, words: NameWords): boolean {

@@ -8,6 +8,7 @@ import { firstLine } from '../layout/model.ts';
 import { similarity } from '../segment/document/agenda-entries.ts';
 import { fold } from '../text/folding.ts';
 import { evidenceOf } from '../text/span.ts';
+import { unparsedAttendeeIssues } from './attendance-checks.ts';
 import { issueOf } from './issues.ts';
 import { outcomeIssues } from './outcome-checks.ts';
 import { validationThresholds as t } from './thresholds.ts';
@@ -17,6 +18,7 @@ export function senseIssues(facts: MinutesFacts, read: boolean): Issue[] {
   if (!read) return [];
   return [
     ...missingParts(facts),
+    ...unparsedAttendeeIssues(facts),
     ...numberIssues(facts.items),
     ...contentsIssues(facts),
     ...decisionIssues(facts),

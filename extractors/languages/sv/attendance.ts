@@ -753,7 +753,6 @@ export const attendance = {
     'gård',
     'ansvarig',
     'mötesplats',
-    'dag',
     'ovan',
     'valberedningen',
   ],
