@@ -67,13 +67,15 @@ function ownOutcome({ matter }: DecisionCandidate, segmented: Segmented, context
 
 /**
  * The deciding sentence gives the outcome, not its antecedent: "… til neste møte. Godkjent." With several
- * votes, the last counts.
+ * contested votes, the last counts.
  */
 function outcomeOf(matter: Matter, segmented: Segmented): FoundOutcome | null {
   const { kind, deciding, texts, said, vote, earlier } = matter;
   const besides = said ? outcomeIn(segmented, said) : null;
   if (besides) return besides;
-  const last = earlier.length > 0 ? outcomeIn(segmented, vote.spans) : null;
+  const last = earlier.some(({ majority, result }) => majority !== 'unanimous' || result === 'fail')
+    ? outcomeIn(segmented, vote.spans)
+    : null;
   if (last && outcomeIn(segmented, texts)?.outcome !== 'recommended') return last;
   const isFollowedUp = kind === 'motion' && !matter.apart && texts.length > 1 && vote.result === null;
   const followUp = isFollowedUp ? outcomeIn(segmented, texts.slice(-1)) : null;

@@ -88,7 +88,7 @@ function spokenCounts(folded: string, lexicon: Lexicon, keys: WordKeys): CountEn
 }
 
 /** Names in brackets behind a number or its word, or votes by party ("11 (9 Ap, 2 SV) mot 16"), where the sentence goes on. */
-const namesBetween = /\s\((?:(?=\p{L})[^()\d]{2,300}|(?=\d{1,3}\s?\p{L}{1,5}[,)])[^()]{2,300})\)(?=\s\p{L})/gu;
+const namesBetween = /\s\((?:(?=\p{L})[^()\d]{1,300}|(?=\d{1,3}\s?\p{L}{1,5}[,)])[^()]{2,300})\)(?=\s\p{L})/gu;
 
 /** "2 (Ek, Holm) voted against", "got 2 votes (Ek, Holm) and fell": the numbers as if no names stood between. */
 function pastNames(folded: string, lexicon: Lexicon): CountEntry[] {

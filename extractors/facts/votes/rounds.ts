@@ -10,6 +10,8 @@ export function roundsOf(told: readonly VoteFacts[]): readonly [VoteFacts, ...Vo
   for (const facts of told) {
     const last = rounds.at(-1) ?? noVote;
     if (isWhole(last) && isWhole(facts) && !isRepeat(last, facts) && !isTallyOf(last, facts)) rounds.push(facts);
+    else if (last.result === 'fail' && facts.result === 'pass' && facts.counts.no !== null && !isWhole(last))
+      rounds.push(facts);
     else rounds[rounds.length - 1] = joinedFacts(last, facts);
   }
   return rounds;

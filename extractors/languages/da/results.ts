@@ -17,6 +17,7 @@ export const results: ResultWords = {
     [
       'short',
       [
+        `kunne ${thus} ikke (samle|få|finde|opnå) [et] flertal`,
         `(opnåede|opnår|fik|opnåedes|samlede) ${thus} ikke … (flertal|majoritet)`,
         'ikke (opnået|opnåede|opnås|opnå) … (flertal|majoritet)',
         '(flertal|majoritet) … ikke [blev|var] (opnået|nået|til stede)',
@@ -33,13 +34,22 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        '(godkendes|vedtages|tiltrædes)[,] (faldt|bortfaldt|(fik|fandt|vandt|opnåede) ikke)',
         `${motion} ${thus} (faldt|falder|bortfaldt|bortfalder|forkastedes|nedstemtes)`,
         `${motion} [blev|er|var] ${thus} (faldet|bortfaldet|forkastet|nedstemt|ikke vedtaget)`,
         `(faldt|bortfaldt) ${motion}`,
         `(blev|er|var) ${motion} (faldet|forkastet|nedstemt|ikke vedtaget)`,
       ],
     ],
-    ['withdrawn', [`${motion} [blev] ${thus} trukket`, `trak ${thus} (${motion}|sit forslag)`]],
+    [
+      'withdrawn',
+      [
+        '(trak|trækker|frafaldt) … (sit|deres) *forslag',
+        `(trak|frafaldt) forslagsstille* ${motion}`,
+        `${motion} [blev] ${thus} trukket`,
+        `trak ${thus} (${motion}|sit forslag)`,
+      ],
+    ],
     [
       'casting-for',
       [

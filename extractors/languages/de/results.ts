@@ -27,13 +27,21 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        'mehrheit (stimmt|stimmte) (dagegen|gegen den antrag)',
+        `(fand|findet|erhielt|erhält) (der|die) ${motion} ${thus} keine (mehrheit|zustimmung)`,
         `${motion} (ist|war|wurde|wird|gilt) ${thus} [als] (abgelehnt|gescheitert|gefallen|nicht angenommen)`,
         `(ist|war|gilt) (der|die) ${motion} ${thus} [als] (abgelehnt|gescheitert)`,
         `${motion} scheitert*`,
         '(damit|somit|stimmengleichheit) abgelehnt',
       ],
     ],
-    ['withdrawn', [`${motion} (wurde|wird) [daraufhin] zurückgezogen`]],
+    [
+      'withdrawn',
+      [
+        `(zieht|zog) … (seinen|ihren|den) ${motion} [daraufhin] zurück`,
+        `${motion} (wurde|wird) [daraufhin] zurückgezogen`,
+      ],
+    ],
     ['casting-for', ['stichentscheid* … (angenommen|genehmigt)', '(stichentscheid|ausschlag) … (dafür|für den)']],
   ],
   thresholds: [

@@ -42,6 +42,10 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        `${motion} was ${thus} not successful`,
+        '(did not|failed to) (find|gain|win) (favour|favor) with (members|the council|the committee|the board)',
+        'be *ed (did not|failed to) (find|gain|win|receive|attract|carry|pass|succeed)',
+        'be *ed (was|is) not (carried|supported|accepted|agreed)',
         'motion … and [therefore|so|thus] (did not (pass|carry)|failed|fell|was lost)',
         '(motion|proposal|proposition|this|put) [,] was not (supported|agreed|approved|adopted|passed)',
         'voted (it|the motion|the proposal) down',
@@ -55,7 +59,14 @@ export const results: ResultWords = {
         `declared (it|the ${motion}) (lost|defeated)`,
       ],
     ],
-    ['withdrawn', [`${motion} [was] [then|later|subsequently] withdrawn`, `withdrew (his|her|their|the) ${motion}`]],
+    [
+      'withdrawn',
+      [
+        `(retracted|withdraws) (his|her|their|the) ${motion}`,
+        `${motion} [was] [then|later|subsequently] withdrawn`,
+        `withdrew (his|her|their|the) ${motion}`,
+      ],
+    ],
     [
       'casting-for',
       [

@@ -12,6 +12,8 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        'no (prospera|prosperó)[,] (con|por) * votos',
+        'mayoría (vota|votó) en contra',
         `${motion} (queda|quedó|fue|es|resulta) ${thus} (rechazada|desestimada)`,
         `${motion} (decae|decayó|no prospera|no prosperó|no sale adelante|no salió adelante)`,
       ],

@@ -12,7 +12,7 @@ export const results: ResultWords = {
     ],
     ['short', ['ei (saanut|saavuttanut|saavutettu) … *enemmistöä', '*enemmistöä ei (saavutettu|saatu)']],
     ['casting-against', ['puheenjohtajan ääni ratkaisi … (vastaan|hylkäämisen)']],
-    ['lost', [`${motion} ${thus} (kaatui|hävisi|hylättiin|tuli hylätyksi)`]],
+    ['lost', ['enemmistö äänesti [*] vastaan', `${motion} ${thus} (kaatui|hävisi|hylättiin|tuli hylätyksi)`]],
     ['withdrawn', [`${motion} vedettiin (pois|takaisin)`]],
     ['casting-for', ['puheenjohtajan ääni ratkaisi … (puolesta|hyväksi)']],
   ],

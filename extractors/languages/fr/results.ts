@@ -20,6 +20,7 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        'majorité (vote|a voté) contre',
         `${motion} (est|a été) ${thus} (rejeté*|repoussé*|battu*)`,
         `${motion} (n'est|n'a) ${thus} pas [été] (adopté*|retenu*)`,
       ],

@@ -25,6 +25,7 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        'meerderheid (stemt|stemde) tegen',
         `${motion} (is|werd|wordt) ${thus} (verworpen|niet aangenomen)`,
         `(is|werd|wordt) (het|de) ${motion} verworpen`,
         `${motion} (haalt|haalde) het ${thus} niet`,

@@ -400,6 +400,7 @@ export const decisions = {
     ],
   ],
   formal: [
+    '(ble|vart|blei) (enstemmig|samrøystes) (erklært|kjent|kjend|funnet) (inhabil|habil|ugild)',
     '(ble|vart) enstemmig tilrådd',
     '(søknaden|søknadene) … (ble|blir|er) (avslått|innvilget|avvist)',
     '(bevilges|løyves|innvilges) [inntil|opptil|totalt] (kr|kr.|#)',

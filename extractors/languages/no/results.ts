@@ -10,6 +10,7 @@ export const results: ResultWords = {
     [
       'short',
       [
+        `(samlet|samla|vant|kunne) ${thus} (ikke|ikkje) [samle|få] (flertall|fleirtal)`,
         `(oppnådde|fikk|fekk) ${thus} (ikke|ikkje) … (flertall|fleirtal)`,
         '(flertall|fleirtal) … (ikke|ikkje) [ble] oppnådd',
       ],
@@ -18,12 +19,21 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        '(flertall*|fleirtal*) (stemte|røysta) (mot|imot) (at|å)',
+        '(godkjennes|vedtas|innvilges)[,] (falt|(fikk|oppnådde) ikke)',
         `${motion} ${thus} (falt|fall|faller)`,
         `${motion} [ble|er|vart|blei] ${thus} (forkastet|nedstemt|ikke vedtatt|ikkje vedteke)`,
         `(falt|fall) ${motion}`,
       ],
     ],
-    ['withdrawn', [`${motion} [ble] ${thus} trukket`, `trakk ${thus} (${motion}|sitt forslag)`]],
+    [
+      'withdrawn',
+      [
+        '(trakk|trekker|frafalt) … (sitt *forslag|forslaget sitt)',
+        `${motion} [ble] ${thus} trukket`,
+        `trakk ${thus} (${motion}|sitt forslag)`,
+      ],
+    ],
     ['casting-for', ['dobbeltstemme* … (vedtatt|godkjent)', '(dobbeltstemme*|dobbeltrøyst*) for']],
   ],
   thresholds: [

@@ -22,7 +22,14 @@ export const results: ResultWords = {
       ],
     ],
     ['casting-against', ['voto de (qualidade|minerva|desempate) … contra']],
-    ['lost', [`${motion} (foi|é|ficou) ${thus} (rejeitada|reprovada|chumbada)`, `${motion} (caiu|não passou)`]],
+    [
+      'lost',
+      [
+        'maioria (vota|votou) contra',
+        `${motion} (foi|é|ficou) ${thus} (rejeitada|reprovada|chumbada)`,
+        `${motion} (caiu|não passou)`,
+      ],
+    ],
     ['withdrawn', [`${motion} foi retirada`]],
     ['casting-for', ['voto de (qualidade|minerva|desempate) … a favor']],
   ],

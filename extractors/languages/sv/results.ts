@@ -13,6 +13,7 @@ export const results: ResultWords = {
     [
       'short',
       [
+        `(samlade|vann|kunde) ${thus} (inte|ingen) [samla|få] majoritet`,
         `(fick|uppnådde|nådde|erhöll) ${thus} (inte|ej) … majoritet*`,
         'majoritet* … (uppnåddes|nåddes) (inte|ej)',
         'majoritet* (inte|ej) uppnåddes',
@@ -22,12 +23,22 @@ export const results: ResultWords = {
     [
       'lost',
       [
+        'majoritet* (röstade|röstar) (emot|mot|nej till) att',
+        '(vann|vinner|fick|får) (inte|ej|inget) bifall',
+        `${motion} (om|att) … (föll|vann inte|fick inte stöd)`,
         `${motion} ${thus} (föll|faller|röstades ned|röstades ner)`,
         `(föll|faller) ${motion}`,
         `${motion} (har|hade) ${thus} fallit`,
       ],
     ],
-    ['withdrawn', [`${motion} (drogs ${thus} tillbaka|återtogs)`]],
+    [
+      'withdrawn',
+      [
+        '(drog|drar) tillbaka sitt (*förslag|*yrkande)',
+        '(återtog|återtar) sitt (*förslag|*yrkande)',
+        `${motion} (drogs ${thus} tillbaka|återtogs)`,
+      ],
+    ],
     ['casting-for', ['utslagsröst* … (bifölls|antogs|godkändes)', 'utslagsröst* för']],
   ],
   thresholds: [

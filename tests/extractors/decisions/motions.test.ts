@@ -79,13 +79,13 @@ describe('the words of a motion', () => {
     expect(voted(facts)).toEqual(['Ek, Holm 2-1 pass']);
   });
 
-  it('decide nothing where nobody seconds them', () => {
+  it('are rejected without a vote where nobody seconds them', () => {
     const facts = decided(
       'en',
       '“That the shop be open on Saturdays.”',
       'In the absence of a seconder the motion fell.',
     );
-    expect([facts.decisions, facts.votes]).toEqual([[], []]);
+    expect(facts).toMatchObject({ decisions: [{ outcome: 'rejected' }], votes: [] });
   });
 
   it('decide nothing under the heading of the discussion where the decision has its label', () => {

@@ -39,6 +39,7 @@ export function finalOutcome(
   const isWording = !stated || matter.vote.spans.some(({ start }) => start >= stated.span.end);
   if (vote?.result === 'tied' && isWording && stated?.outcome !== 'rejected') return unknown;
   if (!vote?.result && isOnlyMoved(candidate, segmented)) return unknown;
+  if (!vote?.result && !labelled && stated && isProposedWording(matter, stated, segmented)) return unknown;
   if (stated) return stated;
   if (matter.kind === 'elected') return { outcome: 'elected', span: null };
   // Unlabelled text was selected for a deciding phrase; a label says nothing about what follows it.
@@ -47,6 +48,17 @@ export function finalOutcome(
   return decides || (!labelled && !hasNegatedApproval(segmented, matter.texts))
     ? { outcome: 'adopted', span: null }
     : unknown;
+}
+
+/** "Ek foreslog, at planen godkendes.": the only approval is inside the clause that was proposed. */
+function isProposedWording(matter: Matter, { outcome, span }: FoundOutcome, segmented: Segmented): boolean {
+  const { folded, lexicon } = segmented;
+  const [text, more] = matter.texts;
+  if (!text || more || outcome !== 'adopted' || matter.kind !== 'formal' || matter.said) return false;
+  const proposal = firstPhrase(decisionMatchers(lexicon).proposing, folded.slice(text.start, span.start));
+  if (!proposal) return false;
+  const clause = folded.slice(text.start + proposal.end + 1, text.end - 1);
+  return !/[,;.-]/u.test(clause) && !hasPhrase(resultMatchers(lexicon).past, clause) && !isAgreed(matter, segmented);
 }
 
 /** "The amendment fell 5 to 10. The plan was then approved." Counts above the whole text are of the vote on it. */

@@ -11,6 +11,8 @@ import { statementsIn } from '../statements/text-statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { isForAnother } from '../zones/own-recommendations.ts';
 import { type Zones, zonesOf } from '../zones/zones.ts';
+import { abandonedMotions } from './abandoned-motions.ts';
+import { withAlternativeTallies } from './alternatives.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import { cellsJoined } from './decision-cells.ts';
 import { isElection, namedElection } from './elections.ts';
@@ -33,7 +35,9 @@ export function candidatesOf(item: ItemSegment, segmented: Segmented, context: F
     segmented,
   );
   const here = (matter: Matter) => matter.vote.held || !announces(item, segmented);
-  const open = zones.open.flatMap((span) => withoutLabel(span, segmented, context).filter(here));
+  const open = zones.open.flatMap((span) =>
+    withAlternativeTallies(withoutLabel(span, segmented, context).filter(here), span, segmented, context),
+  );
   const closing = zones.closed.flatMap((span) => withoutLabel(span, segmented, context).filter(isVotedOn));
   const formal = labelled.length > 0 || open.some((matter) => matter.kind === 'resolution');
   const runOn =
@@ -43,9 +47,13 @@ export function candidatesOf(item: ItemSegment, segmented: Segmented, context: F
     .filter((matter) => !formal || formalKinds.has(matter.kind))
     .filter((matter) => labelled.length === 0 || !isDiscussed(matter, zones))
     .filter(({ kind, texts }) => kind !== 'formal' || !isForAnother(texts, segmented, context));
+  const abandoned =
+    labelled.length > 0
+      ? []
+      : zones.open.flatMap((span) => abandonedMotions(span, kept.filter(isDecision), segmented, context));
   const candidates = [
     ...labelled.map((matter) => ({ matter, labelled: true })),
-    ...[...kept, ...closing, ...runOn, ...below].map((matter) => ({ matter, labelled: false })),
+    ...[...kept, ...abandoned, ...closing, ...runOn, ...below].map((matter) => ({ matter, labelled: false })),
   ];
   if (candidates.length === 0) return electionOf(item, zones, segmented, context);
   const inOrder = candidates.toSorted((a, b) => startOf(a) - startOf(b));

@@ -2,7 +2,14 @@
 //
 //   Beslutning: Godkendt. (B) stemte imod. ~Fraværende: Ek.~
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { hasPhrase, type PhraseBook, phraseBook, startsWithPhrase, wholeIn } from '../../../text/phrase.ts';
+import {
+  firstPhrase,
+  hasPhrase,
+  type PhraseBook,
+  phraseBook,
+  startsWithPhrase,
+  wholeIn,
+} from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
 import { voteBooks } from '../../votes/books.ts';
 import { roundsOf } from '../../votes/rounds.ts';
@@ -35,12 +42,18 @@ export function labelledMatter(
       !isNumberOnly(statement, lexicon) &&
       !(i > 0 && (isNumbersLine(statement) || isVoteLine(statement, lexicon) || isPointer(statement, lexicon))),
   );
-  const texts = (worded.length > 0 ? worded : own.filter(({ unit }) => statesOutcome(unit, lexicon))).map(
-    ({ unit }) => unit,
-  );
+  // "The proposal to buy a pump was put to the vote.", followed only by the counts.
+  const isPut = (unit: Statement['unit']): boolean =>
+    unit === own[0]?.unit &&
+    unit.words > t.majorityWords &&
+    /^\D{1,400}\.$/u.test(unit.folded) &&
+    own.some(isCountedLine);
+  const texts = (
+    worded.length > 0 ? worded : own.filter(({ unit }) => statesOutcome(unit, lexicon) || isPut(unit))
+  ).map(({ unit }) => unit);
   if (!texts.length) return null;
   const numbered = own.find((statement) => isNumberOnly(statement, lexicon))?.unit;
-  const rounds = roundsOf(statements.map((statement) => statement.vote));
+  const rounds = roundsOf(votesOf(statements, lexicon));
   const stated = rounds.at(-1) ?? noVote;
   const vote = worded.length === 0 && isVerdictOnly(statements, stated) ? noVote : stated;
   return {
@@ -54,6 +67,17 @@ export function labelledMatter(
     ...(numbered && { numbered }),
     at: statements.length,
   };
+}
+
+/** After a defeat, an approval with its own winning tally is a new vote: "The plan was then approved 5-2." */
+function votesOf(statements: readonly Statement[], lexicon: Lexicon): VoteFacts[] {
+  const defeat = statements.findIndex(({ vote }) => vote.result === 'fail');
+  return statements.map(({ vote, unit, kind }, i) => {
+    const { yes, no } = vote.counts;
+    if (defeat < 0 || i <= defeat || kind !== 'formal' || vote.result || no === null || (yes ?? 0) <= no) return vote;
+    const outcome = firstPhrase(decisionMatchers(lexicon).outcomes, unit.folded, unit.keys)?.meaning;
+    return outcome === 'adopted' ? { ...vote, result: 'pass' } : vote;
+  });
 }
 
 /** Drops the meeting's closing sentence from the last item. */

@@ -113,7 +113,9 @@ function withEarlier(
   const stated = candidates.some(
     ({ matter }) => matter.vote.counts.yes === counts.yes && matter.vote.counts.no === counts.no,
   );
-  if (candidate !== first || stated || counts.yes === null || counts.no === null) return candidate;
+  // A unanimous vote cannot be the one that had votes against.
+  const isSeparate = vote.majority === 'unanimous' && candidates.every(({ matter }) => matter.vote.counts.no);
+  if (candidate !== first || stated || !(isCounted(vote) || isSeparate)) return candidate;
   const { matter } = candidate;
   return { ...candidate, matter: { ...matter, earlier: [...earlier, vote, ...matter.earlier] } };
 }

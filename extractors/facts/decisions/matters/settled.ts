@@ -8,7 +8,9 @@ import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import { firstPhrase, hasPhrase } from '../../../text/phrase.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
+import { wordKeys } from '../../../text/word-keys.ts';
 import { voteBooks } from '../../votes/books.ts';
+import { countsIn } from '../../votes/counts.ts';
 import { joinedFacts, type VoteFacts } from '../../votes/vote-facts.ts';
 import { outcomeIn } from '../fields/outcome.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
@@ -35,7 +37,14 @@ export function withRulings(
     const found = rulingOn(candidate, span, segmented);
     const isMerged = merges && found !== null && found.span.start >= startOf(next);
     const vote = isMerged ? joinedFacts(candidate.matter.vote, next.matter.vote) : candidate.matter.vote;
-    out.push(found ? { ...candidate, matter: settled({ ...candidate.matter, vote }, found) } : candidate);
+    out.push(
+      found
+        ? {
+            ...candidate,
+            matter: settled({ ...candidate.matter, vote: withRulingCounts(vote, found, segmented) }, found),
+          }
+        : candidate,
+    );
     if (isMerged) i++;
   }
   return out;
@@ -44,6 +53,21 @@ export function withRulings(
 interface FoundRuling {
   readonly ruling: Ruling;
   readonly span: Span;
+  readonly sentence?: Span;
+}
+
+/** "The proposal fell, with two in favour and four against.": the ruling may be the only report of the vote. */
+function withRulingCounts(
+  vote: VoteFacts,
+  { ruling, sentence }: FoundRuling,
+  { folded, lexicon }: Segmented,
+): VoteFacts {
+  if (vote.held || !sentence || !isDefeat(ruling)) return vote;
+  const printed = folded.slice(sentence.start, sentence.end);
+  const found = countsIn(printed, sentence.start, lexicon, wordKeys(printed));
+  return found
+    ? { ...vote, held: true, counts: found.counts, sided: found.sided, spans: [...vote.spans, sentence] }
+    : vote;
 }
 
 function isOnlyRuling({ matter: { kind, texts } }: DecisionCandidate, { folded, lexicon }: Segmented): boolean {
@@ -80,7 +104,10 @@ function rulingOn(candidate: DecisionCandidate, span: Span, segmented: Segmented
   const [match, sentence] = [matches[at], sentences[at]];
   if (!match || !sentence)
     return missedThreshold(vote, sentences, segmented) ?? deniedAfterTally(vote, sentences, segmented);
-  const others = [...printed.slice(0, at), printed[at]?.slice(match.end) ?? '', ...printed.slice(at + 1)];
+  // After "voted against that", the rest of the sentence is the wording of the motion.
+  const lastWord = printed[at]?.slice(0, match.end).split(' ').at(-1) ?? '';
+  const rest = lexicon.language.results.operativeOpenings.includes(lastWord) ? '' : printed[at]?.slice(match.end);
+  const others = [...printed.slice(0, at), rest ?? '', ...printed.slice(at + 1)];
   if (hasRival(printed.slice(0, at + 1), lexicon)) return null;
   if (match.meaning !== 'casting-for' && others.some((other, i) => isCarried(other, i >= at, lexicon))) return null;
   const short = match.meaning === 'lost' ? missedThreshold(vote, sentences, segmented) : null;
@@ -89,6 +116,7 @@ function rulingOn(candidate: DecisionCandidate, span: Span, segmented: Segmented
     match.meaning === 'lost' && reason && reason.meaning !== 'casting-for' ? reason.meaning : match.meaning;
   return {
     ruling: short?.ruling ?? ruling,
+    sentence,
     span: { start: sentence.start + match.start, end: sentence.start + match.end },
   };
 }

@@ -61,7 +61,8 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
     const { matters, statement, at, text } = entry;
     const alone = pendingMotion(matters) === undefined && recent(matters, at) === undefined;
     const says = statement.unit.words >= t.ownResultWords || statement.vote.counts.yes !== null;
-    const isOwn = alone && says && !statement.spoken && text.confirms(statement);
+    const isCountedDefeat = statement.vote.result === 'fail' && statement.vote.counts.no !== null;
+    const isOwn = alone && says && !statement.spoken && (isCountedDefeat || text.confirms(statement));
     if (isOwn) decided(entry, 'formal');
     else settle(entry);
   },
@@ -257,6 +258,8 @@ function isVoteOn({ kind, vote, texts, deciding }: Matter, { unit, vote: stated 
 function matterVotedOn({ matters, statement, at, text }: Entry): Matter | null {
   const before = recent(matters, at, 1);
   const { unit, vote } = statement;
+  const isDefeat = statement.kind === 'verdict' && vote.result === 'fail' && !unit.listed;
+  if (before?.kind === 'formal' && before.vote.result === null && isDefeat) return before;
   if (before?.kind !== 'formal' || before.vote.held || unit.first || unit.words > t.majorityWords) return null;
   return vote.majority !== null && text.subjectless(statement) ? before : null;
 }

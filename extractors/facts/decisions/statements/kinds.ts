@@ -208,7 +208,7 @@ function without(spans: readonly Span[], folded: string): string {
 
 /** "The plan was, with 12 votes for, 3 against and 2 abstentions, adopted.": the words around the numbers decide. */
 function decidesAround(unit: Unit, source: Source): boolean {
-  if (!/\d/u.test(unit.folded)) return false;
+  if (!/\d/u.test(unit.folded) && !has(voteBooks(source.lexicon).held, unit)) return false;
   const counted = countsIn(unit.folded, 0, source.lexicon, unit.keys)?.spans ?? [];
   if (counted.length === 0) return false;
   const folded = without(counted, unit.folded).replaceAll(/\s{0,3}(?:[,;]\s{1,3}){1,4}/gu, ' ');
