@@ -45,8 +45,8 @@ describe('names in a list', () => {
     ['Ann Holm\nBo Ek\nQuinn', ['Ann Holm', 'Bo Ek', 'Quinn']],
     ['HOLM, Peter (A); LUND, Bo (B)', ['Peter HOLM', 'Bo LUND']],
     [
-      'Price Jr., deHolm, O’Malley, van der Berg, Smith-Jones',
-      ['Price Jr.', 'deHolm', 'O’Malley', 'van der Berg', 'Smith-Jones'],
+      'Pryor Jr., deHolm, O’Malley, van der Berg, Smith-Jones',
+      ['Pryor Jr.', 'deHolm', 'O’Malley', 'van der Berg', 'Smith-Jones'],
     ],
     ['Director of Care and Quality, A. Holm, Ida Ek, Head of Parks and Roads, Bo Dam', ['A. Holm', 'Ida Ek', 'Bo Dam']],
     ['J & Howard Holm', ['J Holm', 'Howard Holm']],

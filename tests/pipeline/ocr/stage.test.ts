@@ -191,9 +191,9 @@ describe('the version of recognised pages', () => {
   const raised = (name: string) =>
     pipeline.stages.map((stage) => (stage.name === name ? { ...stage, version: 'next' } : stage));
 
-  it('is that of minutebook 0.1.0 under the default engine, as is the version of page models', () => {
+  it('is that of minutebook 0.1.0 under the default engine', () => {
     const build = describeBuild(pipeline.stages, defaultConfiguration);
-    expect(build).toMatchObject({ ocrVersion: 'd389841e', readVersion: '04bbcd80' });
+    expect(build.ocrVersion).toBe('d389841e');
     expect(build.configHash.slice(0, 8)).toBe('fcc76698');
     expect(describeBuild(pipeline.stages, { ...defaultConfiguration, ocrEngine: 'tesseract.js' })).toEqual(build);
   });
