@@ -38,20 +38,20 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
   afterAll(() => reader.close());
 
   it('the rules on the series', async () => {
-    expect(await score(series)).toBeGreaterThan(0.743);
+    expect(await score(series)).toBeGreaterThan(0.745);
     expect(await score(series.filter(({ folder }) => isHeldOut(folder)))).toBeGreaterThan(0.566);
   });
 
   it.each([
     ['corpus/dev', 0.908],
-    ['municipal', 0.887],
+    ['municipal', 0.889],
   ])('the rules on %s', async (set, floor) => {
     expect(await score(await readGold(path.join(shared, set)))).toBeGreaterThan(floor);
   });
 
   it('later minutes after two examples', async () => {
     const { profile, organizations } = await evaluateLearning(seriesOf(series, 2), pagesOf);
-    expect(profile.overall).toBeGreaterThan(0.76);
+    expect(profile.overall).toBeGreaterThan(0.762);
     expect(totalOf(organizations.filter(({ folder }) => isHeldOut(folder))).profile.overall).toBeGreaterThan(0.653);
   });
 
@@ -64,7 +64,7 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
       const facts = assemble(segmented, alignGold(document.gold, segmented).annotations);
       tallies.push(compareRecord(document.gold, facts).tallies);
     }
-    expect(overall(sum(tallies))).toBeGreaterThan(0.968);
+    expect(overall(sum(tallies))).toBeGreaterThan(0.97);
   });
 
   it("no profile is selected for another organisation's minutes", async () => {
