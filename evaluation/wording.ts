@@ -1,7 +1,7 @@
-// Two printed texts to the likeness of their words, whatever their case, accents and punctuation.
+// Two printed texts to the similarity of their words, whatever their case, accents and punctuation.
 
 /** Share of like words from which two texts are the same fact; measured on the labelled documents by the scorer's authors. */
-export const likeness = {
+export const minSimilarity = {
   /** Item titles, decision texts, attachment names. */
   same: 0.75,
   /** Organisation, body and place, which are often printed longer or shorter. */
@@ -53,7 +53,7 @@ export function sameWords(one: string | null, other: string | null): boolean {
 }
 
 /** The token F1 where it reaches `least`, else 0: not the same fact. */
-export function likenessFrom(least: number, one: string | null, other: string | null): number {
+export function similarityFrom(least: number, one: string | null, other: string | null): number {
   const f1 = tokenF1(one, other);
   return f1 >= least ? f1 : 0;
 }

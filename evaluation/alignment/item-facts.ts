@@ -5,7 +5,7 @@ import { factSpan, hull, overlap, spansIn } from '../../extractors/annotations/s
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { GoldAttachment } from '../../schemas/gold.ts';
-import { likeness, tokenF1 } from '../wording.ts';
+import { minSimilarity, tokenF1 } from '../wording.ts';
 import { bestOf, cleanEnds, labelledSpan, type Scored, alignmentThresholds as t } from './candidates.ts';
 import type { AlignedItem } from './headings.ts';
 
@@ -48,7 +48,7 @@ export function alignAttachments(
   const found: AttachmentAnnotation[] = [];
   for (const { name } of labels) {
     const confirmed = ruled
-      .filter((attachment) => tokenF1(attachment.name, name) >= likeness.same)
+      .filter((attachment) => tokenF1(attachment.name, name) >= minSimilarity.same)
       .map((attachment) => ({ ...factSpan(attachment), score: weights.rules * tokenF1(attachment.name, name) }));
     const quoted = findQuote(tokensOf(layout), name, t.quote).map((match) => ({ ...match, score: match.similarity }));
     const best = bestOf(ranked([...confirmed, ...quoted], item, layout.text), found);

@@ -4,7 +4,7 @@ import type { Attachment } from '../../schemas/record.ts';
 import type { Comparison } from '../findings.ts';
 import { pairUp } from '../pairing.ts';
 import { count } from '../tally.ts';
-import { likeness, likenessFrom, sameWords } from '../wording.ts';
+import { minSimilarity, sameWords, similarityFrom } from '../wording.ts';
 
 interface Attachments {
   gold: readonly GoldAttachment[];
@@ -15,7 +15,9 @@ const brief = ({ name, reference }: GoldAttachment | Attachment) => ({ name, ref
 const referenced = ({ reference }: GoldAttachment | Attachment): boolean => reference !== null;
 
 export function compareAttachments({ tallies, misses, judged }: Comparison, { gold, got }: Attachments): void {
-  const { pairs, missed, extra } = pairUp(gold, got, (one, other) => likenessFrom(likeness.same, one.name, other.name));
+  const { pairs, missed, extra } = pairUp(gold, got, (one, other) =>
+    similarityFrom(minSimilarity.same, one.name, other.name),
+  );
   count(tallies.attachments, pairs.length, gold.length, got.length);
   const sameReference = pairs.filter(
     (pair) => referenced(pair.gold) && sameWords(pair.gold.reference, pair.got.reference),

@@ -4,7 +4,7 @@ import type { Decision } from '../../schemas/record.ts';
 import type { Comparison } from '../findings.ts';
 import { pairUp } from '../pairing.ts';
 import { count } from '../tally.ts';
-import { likeness, likenessFrom } from '../wording.ts';
+import { minSimilarity, similarityFrom } from '../wording.ts';
 
 interface Decisions {
   gold: readonly GoldDecision[];
@@ -15,8 +15,8 @@ const brief = ({ outcome, text }: GoldDecision | Decision) => ({ outcome, text }
 
 /** A decision is judged right when its text is; the outcome is a group of its own. */
 export function compareDecisions({ tallies, misses, judged }: Comparison, { gold, got }: Decisions): void {
-  const same = pairUp(gold, got, (one, other) => likenessFrom(likeness.same, one.text, other.text));
-  const loose = pairUp(gold, got, (one, other) => likenessFrom(likeness.loose, one.text, other.text));
+  const same = pairUp(gold, got, (one, other) => similarityFrom(minSimilarity.same, one.text, other.text));
+  const loose = pairUp(gold, got, (one, other) => similarityFrom(minSimilarity.loose, one.text, other.text));
   const sameOutcome = loose.pairs.filter((pair) => pair.gold.outcome === pair.got.outcome);
   count(tallies.decisions, same.pairs.length, gold.length, got.length);
   count(tallies['decisions.soft'], loose.pairs.length, gold.length, got.length);

@@ -4,7 +4,7 @@ import type { Item } from '../../schemas/record.ts';
 import type { Compared, Comparison } from '../findings.ts';
 import { type Pairing, pairUp } from '../pairing.ts';
 import { count } from '../tally.ts';
-import { likeness, likenessFrom, sameWords } from '../wording.ts';
+import { minSimilarity, sameWords, similarityFrom } from '../wording.ts';
 import { compareAttachments } from './attachments.ts';
 import { compareDecisions } from './decisions.ts';
 import { compareVotes } from './votes.ts';
@@ -53,9 +53,9 @@ export function compareItems(into: Comparison, gold: GoldRecord & { items: GoldI
 
 function alike(gold: GoldItem, got: Item): number {
   const sameNumber = gold.number !== null && got.number !== null && sameWords(gold.number, got.number);
-  const same = likenessFrom(likeness.same, gold.title, got.title);
+  const same = similarityFrom(minSimilarity.same, gold.title, got.title);
   if (same > 0) return same + (sameNumber ? sameNumberBonus : 0);
-  return sameNumber ? likenessFrom(likeness.loose, gold.title, got.title) : 0;
+  return sameNumber ? similarityFrom(minSimilarity.loose, gold.title, got.title) : 0;
 }
 
 function countItems(

@@ -3,7 +3,7 @@ import type { GoldMeeting } from '../../schemas/gold.ts';
 import type { Meeting } from '../../schemas/record.ts';
 import type { Comparison } from '../findings.ts';
 import { count } from '../tally.ts';
-import { likeness, sameWords, tokenF1 } from '../wording.ts';
+import { minSimilarity, sameWords, tokenF1 } from '../wording.ts';
 
 const exact = ['date', 'startTime', 'endTime', 'number'] as const;
 const alike = ['organization', 'body', 'location'] as const;
@@ -11,7 +11,7 @@ type Field = (typeof exact)[number] | (typeof alike)[number];
 
 const agrees: Record<'exact' | 'alike', (gold: string, got: string) => boolean> = {
   exact: sameWords,
-  alike: (gold, got) => tokenF1(gold, got) >= likeness.place,
+  alike: (gold, got) => tokenF1(gold, got) >= minSimilarity.place,
 };
 
 /** A field that gold leaves out is not counted; one that is null on both sides is no fact. */

@@ -12,6 +12,7 @@ import { sentencesIn } from '../text/sentences.ts';
 import type { Span } from '../text/span.ts';
 import type { FactContext } from './context.ts';
 import { decisionsOf } from './decisions/decisions.ts';
+import { overlaps } from './decisions/phrase-matchers.ts';
 import type { MeetingHead } from './meeting/meeting.ts';
 
 /** Raw confidence of such an item: its extent is a guess. */
@@ -98,21 +99,17 @@ function itemsIn(
   for (const decision of decisions.filter(accepts)) {
     const [text] = decision.evidence;
     if (!text) continue;
-    const label = whole.sections.find(({ role, body }) => role === 'decision' && overlap(body, text))?.heading;
+    const label = whole.sections.find(({ role, body }) => role === 'decision' && overlaps(body, text))?.heading;
     const voting = votes.filter(({ id }) => decision.votes.includes(id)).flatMap(({ evidence }) => evidence);
     const spans = [...decision.evidence, ...voting, ...(label ? [label] : [])];
     const sentences = sentencesIn(layout.text, whole.body, lexicon).filter((own) =>
-      spans.some((span) => overlap(own, span)),
+      spans.some((span) => overlaps(own, span)),
     );
-    const title = sentences.find((own) => overlap(own, text));
+    const title = sentences.find((own) => overlaps(own, text));
     const body = { start: sentences[0]?.start ?? text.start, end: sentences.at(-1)?.end ?? text.end };
     if (title && body.start >= (items.at(-1)?.body.end ?? 0)) items.push(itemOver(segmented, blocks, body, title));
   }
   return items;
-}
-
-function overlap(a: Span, b: Span): boolean {
-  return a.start < b.end && b.start < a.end;
 }
 
 function itemOver(
@@ -126,7 +123,7 @@ function itemOver(
     folded,
     lexicon,
     body,
-    blocks.filter((block) => overlap(block, body)),
+    blocks.filter((block) => overlaps(block, body)),
   );
   return {
     id: '',

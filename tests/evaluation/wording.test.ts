@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { samePerson } from '../../evaluation/person.ts';
-import { likenessFrom, sameWords, tokenF1, tokens } from '../../evaluation/wording.ts';
+import { sameWords, similarityFrom, tokenF1, tokens } from '../../evaluation/wording.ts';
 
 describe('comparing printed text', () => {
   it('folds case, accents, ligature letters, soft hyphens and punctuation', () => {
@@ -30,9 +30,9 @@ describe('comparing printed text', () => {
     expect(sameWords('3.1', '1.3')).toBe(false);
   });
 
-  it('gives nothing for likeness below the least', () => {
-    expect(likenessFrom(0.75, 'the old fence', 'the fence')).toBe(0.8);
-    expect(likenessFrom(0.85, 'the old fence', 'the fence')).toBe(0);
+  it('gives nothing for similarity below the least', () => {
+    expect(similarityFrom(0.75, 'the old fence', 'the fence')).toBe(0.8);
+    expect(similarityFrom(0.85, 'the old fence', 'the fence')).toBe(0);
   });
 });
 
