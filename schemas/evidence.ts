@@ -14,4 +14,4 @@ export type Evidence = z.infer<typeof evidence>;
 
 export const evidenceList = z.array(evidence);
 
-export const confidence = z.number().min(0).max(1).describe('calibrated probability that the fact is correct, 0..1');
+export const confidence = z.number().min(0).max(1).describe('estimated probability that the fact is correct, 0..1');
