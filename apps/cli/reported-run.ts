@@ -7,9 +7,9 @@ import type { Skipped } from '../../pipeline/run/sources.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { listenForInterruption } from './interruption.ts';
 import { startProgress } from './progress.ts';
-import { failuresText, reportText, unmatchedNotice } from './report-view.ts';
 import type { Settings } from './settings.ts';
 import { notice, print, printJson } from './terminal.ts';
+import { failuresText, reportText, unmatchedNotice } from './views/report-view.ts';
 
 export interface ReportedRun
   extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'offer' | 'total' | 'entries'> {

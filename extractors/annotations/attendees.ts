@@ -4,7 +4,7 @@ import { personFinder } from '../facts/attendance/people/person-finder.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { withParticipants, withPresence } from '../facts/presence.ts';
 import type { Segmented } from '../segment/model.ts';
-import { namesIn } from '../text/names.ts';
+import { namesIn } from '../text/names/names.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';
 import type { Annotation, AttendeeAnnotation } from './annotation.ts';
 import { mergeFacts, ruleOf } from './precedence.ts';

@@ -2,7 +2,7 @@
 
 import type { Calendar } from './dates.ts';
 import { fold } from './folding.ts';
-import { isSuffix } from './name-suffixes.ts';
+import { isSuffix } from './names/name-suffixes.ts';
 import { hasWord, isBlankAt, isSmallAt } from './signs.ts';
 import { type Span, spanKey } from './span.ts';
 

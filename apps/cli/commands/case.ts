@@ -2,11 +2,11 @@
 import type { Command } from 'commander';
 import { caseThreads } from '../../../catalogue/case-thread.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { threadText } from '../case-view.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { settingsOf } from '../settings.ts';
 import { print, printJson } from '../terminal.ts';
+import { threadText } from '../views/case-view.ts';
 
 export function addCase(program: Command): void {
   const command = program

@@ -9,10 +9,10 @@ import { exportLimits } from '../../../exports/limits.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
-import { shownDigits } from '../report-view.ts';
 import { settingsOf } from '../settings.ts';
 import { warnOfStaleFeed } from '../stale-feed.ts';
 import { counted, print, printJson } from '../terminal.ts';
+import { shownDigits } from '../views/report-view.ts';
 
 interface ChangesOptions {
   readonly store: string;

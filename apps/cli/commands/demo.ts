@@ -17,10 +17,10 @@ import { addExamples } from '../examples.ts';
 import { exitCodeOf } from '../exit.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { startProgress } from '../progress.ts';
-import { recordText } from '../record-view.ts';
-import { reportText } from '../report-view.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { notice, print, printJson } from '../terminal.ts';
+import { recordText } from '../views/record-view.ts';
+import { reportText } from '../views/report-view.ts';
 
 /** The sample minutes that come with the program: one folder each. */
 const samples = path.join(packageRoot, 'fixtures', 'golden');

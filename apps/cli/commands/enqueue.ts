@@ -10,16 +10,16 @@ import { openIntake, type QueueIntake } from '../../../pipeline/queue/intake.ts'
 import type { Priority } from '../../../pipeline/queue/jobs.ts';
 import type { ProfileUsage } from '../../../pipeline/run/report.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
-import { awaitBatch, batchText } from '../batch-view.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
-import { row, usageText } from '../report-view.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
+import { awaitBatch, batchText } from '../views/batch-view.ts';
+import { row, usageText } from '../views/report-view.ts';
 
 interface EnqueueOptions extends OcrOptions, ProfileOptions {
   readonly store: string;

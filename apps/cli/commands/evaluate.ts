@@ -17,9 +17,9 @@ import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { withLabelledPages } from '../labelled-pages.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { startProgress } from '../progress.ts';
-import { unmatchedNotice } from '../report-view.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { notice, print, printable, printJson } from '../terminal.ts';
+import { unmatchedNotice } from '../views/report-view.ts';
 
 interface EvaluateOptions extends ProfileOptions {
   readonly gold: string;

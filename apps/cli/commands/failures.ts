@@ -7,9 +7,9 @@ import { type CurrentFailure, currentFailures } from '../../../pipeline/records/
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
-import { shownDigits } from '../report-view.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, oneLine, print, printJson } from '../terminal.ts';
+import { shownDigits } from '../views/report-view.ts';
 
 export function addFailures(program: Command): void {
   const command = program

@@ -21,8 +21,8 @@ import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
 import { readOffer } from '../profile-options.ts';
 import { settingsOf } from '../settings.ts';
-import { tableText } from '../table-view.ts';
 import { notice, oneLine, print, printJson } from '../terminal.ts';
+import { tableText } from '../views/table-view.ts';
 
 const nextStep = 'Existing records are unchanged. `minutebook reextract` previews the effect, and --apply stores it.';
 

@@ -12,8 +12,8 @@ import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../ca
 import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { settingsOf } from '../settings.ts';
-import { named, tableText } from '../table-view.ts';
 import { counted, notice, print } from '../terminal.ts';
+import { named, tableText } from '../views/table-view.ts';
 
 interface QueryOptions extends CatalogueOptions {
   readonly format?: Format;

@@ -10,7 +10,6 @@ import { buildWith, type RunResult } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../catalogue-access.ts';
 import { startCounting } from '../counting.ts';
-import { changesText, differencesText } from '../differences-view.ts';
 import { addExamples } from '../examples.ts';
 import { exitCodeOf, tell } from '../exit.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
@@ -18,6 +17,7 @@ import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
+import { changesText, differencesText } from '../views/differences-view.ts';
 
 interface ReextractOptions extends CatalogueOptions, OcrOptions {
   readonly where: string;

@@ -4,9 +4,9 @@ import { search } from '../../../catalogue/search/search.ts';
 import { outcome } from '../../../schemas/record.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
-import { foundText } from '../search-view.ts';
 import { settingsOf } from '../settings.ts';
 import { print, printJson } from '../terminal.ts';
+import { foundText } from '../views/search-view.ts';
 
 interface SearchOptions extends CatalogueOptions {
   readonly body?: string;

@@ -22,10 +22,10 @@ import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
-import { failureText, recordText } from '../record-view.ts';
-import { unmatchedNotice } from '../report-view.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, print, printJson } from '../terminal.ts';
+import { failureText, recordText } from '../views/record-view.ts';
+import { unmatchedNotice } from '../views/report-view.ts';
 
 /** Fewer digits of an id would rarely tell two documents apart. */
 const idPrefix = /^[0-9a-f]{4,64}$/;

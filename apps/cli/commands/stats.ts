@@ -4,8 +4,8 @@ import { statisticsOf } from '../../../catalogue/statistics.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { settingsOf } from '../settings.ts';
-import { statisticsText } from '../stats-view.ts';
 import { print, printJson } from '../terminal.ts';
+import { statisticsText } from '../views/stats-view.ts';
 
 export function addStats(program: Command): void {
   const command = program

@@ -9,14 +9,14 @@ import { type StoreStatus, statusOf } from '../../../pipeline/records/status.ts'
 import { buildWith } from '../../../pipeline/run/run.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
-import { batchText } from '../batch-view.ts';
 import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { storeOption } from '../options.ts';
-import { showPulse } from '../pulse-view.ts';
-import { failuresText, gradesText, lookFirstText, row } from '../report-view.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
+import { batchText } from '../views/batch-view.ts';
+import { showPulse } from '../views/pulse-view.ts';
+import { failuresText, gradesText, lookFirstText, row } from '../views/report-view.ts';
 
 export function addStatus(program: Command): void {
   const command = program

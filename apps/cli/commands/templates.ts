@@ -8,9 +8,9 @@ import { startCounting } from '../counting.ts';
 import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { storeOption } from '../options.ts';
-import { shownDigits } from '../report-view.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, oneLine, print, printJson } from '../terminal.ts';
+import { shownDigits } from '../views/report-view.ts';
 
 const maxShown = 20;
 

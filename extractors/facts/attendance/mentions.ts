@@ -1,7 +1,7 @@
 // Defines a mention: one person in one attendance statement, before mentions are merged into people.
 import type { AttendanceStatus } from '../../../schemas/record.ts';
 import type { ListOf, RemarkMeaning } from '../../languages/attendance-words.ts';
-import type { NameSpan } from '../../text/names.ts';
+import type { NameSpan } from '../../text/names/names.ts';
 import type { Span } from '../../text/span.ts';
 import type { RoleInfo } from './offices/roles.ts';
 

@@ -5,8 +5,8 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import { fold } from '../../text/folding.ts';
-import { mayBeName } from '../../text/name-gaps.ts';
-import { isNameTail } from '../../text/name-suffixes.ts';
+import { mayBeName } from '../../text/names/name-gaps.ts';
+import { isNameTail } from '../../text/names/name-suffixes.ts';
 import { longestAt, phraseBook, wholeIn } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import { trimmed } from '../../text/span.ts';

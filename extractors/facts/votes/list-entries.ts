@@ -1,7 +1,7 @@
 // Splits a list of voters into entries.
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { isSuffix, nameTailEnd } from '../../text/name-suffixes.ts';
+import { isSuffix, nameTailEnd } from '../../text/names/name-suffixes.ts';
 import type { Span } from '../../text/span.ts';
 
 export interface Part extends Span {

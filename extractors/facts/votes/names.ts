@@ -6,7 +6,7 @@
 import { nameParticles, nameSuffixes } from '../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
-import { isNameTail, isSuffix, nameTailEnd } from '../../text/name-suffixes.ts';
+import { isNameTail, isSuffix, nameTailEnd } from '../../text/names/name-suffixes.ts';
 import type { Span } from '../../text/span.ts';
 
 /** A word of a name: a capital, then letters; soft hyphens and zero-width signs of the text layer are let through. */

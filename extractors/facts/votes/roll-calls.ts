@@ -4,7 +4,7 @@
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
-import { nameTailEnd } from '../../text/name-suffixes.ts';
+import { nameTailEnd } from '../../text/names/name-suffixes.ts';
 import { nearWords } from '../../text/near-words.ts';
 import { findPhrases, hasPhrase } from '../../text/phrase.ts';
 import { type Span, trimmed } from '../../text/span.ts';

@@ -5,7 +5,7 @@
 //   2.) Secretary       Bo Ek
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
-import { listParts } from '../../text/names.ts';
+import { listParts } from '../../text/names/names.ts';
 import { sameRow } from '../tables/lone-cells.ts';
 import { headsPeople } from './header-labels.ts';
 import type { Candidate } from './heading.ts';

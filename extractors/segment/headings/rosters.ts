@@ -5,7 +5,7 @@
 //   Bo Ek       Omval 1 år
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { listParts } from '../../text/names.ts';
+import { listParts } from '../../text/names/names.ts';
 import { partCount } from '../../text/signs.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { itemText } from '../../../apps/cli/item-view.ts';
+import { itemText } from '../../../apps/cli/views/item-view.ts';
 import type { Code } from '../decided.ts';
 import { recordOf } from '../recorded.ts';
 

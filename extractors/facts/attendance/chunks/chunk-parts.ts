@@ -3,8 +3,8 @@
 //   Cllrs Holm, Ek and              two people, and more to come
 
 import type { Lexicon } from '../../../languages/lexicon.ts';
-import { withoutUnparsed } from '../../../text/name-gaps.ts';
-import type { ListPart, NameSpan } from '../../../text/names.ts';
+import { withoutUnparsed } from '../../../text/names/name-gaps.ts';
+import type { ListPart, NameSpan } from '../../../text/names/names.ts';
 import { sliceOf } from '../../../text/span.ts';
 import { affiliatedIn } from '../lists/affiliations.ts';
 import { entriesIn } from '../lists/entries.ts';

@@ -4,7 +4,7 @@
 //   Frau Lund    Naturschutzbund, per Video
 
 import { fold } from '../../../text/folding.ts';
-import type { NameSpan } from '../../../text/names.ts';
+import type { NameSpan } from '../../../text/names/names.ts';
 import { sliceOf } from '../../../text/span.ts';
 import type { ListText } from '../chunks/chunk-parts.ts';
 import type { Chunk } from '../chunks/chunks.ts';

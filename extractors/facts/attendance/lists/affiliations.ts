@@ -4,7 +4,7 @@
 //   Bo Ek, Mikado                 Carla Dam
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { type ListPart, listParts, type NameSpan } from '../../../text/names.ts';
+import { type ListPart, listParts, type NameSpan } from '../../../text/names/names.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';

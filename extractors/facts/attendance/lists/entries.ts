@@ -2,7 +2,7 @@
 
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Line } from '../../../layout/model.ts';
-import { type ListPart, listParts } from '../../../text/names.ts';
+import { type ListPart, listParts } from '../../../text/names/names.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
 import { sliceOf } from '../../../text/span.ts';

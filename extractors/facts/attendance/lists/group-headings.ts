@@ -5,7 +5,7 @@
 //     • Ann Holm (anholm)                        Ann Holm
 //     • Bo Ek                                    Bo Ek
 import type { Segmented } from '../../../segment/model.ts';
-import { namesIn } from '../../../text/names.ts';
+import { namesIn } from '../../../text/names/names.ts';
 import { partCount } from '../../../text/signs.ts';
 import { type Span, trimmed } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';

@@ -3,7 +3,7 @@
 //   Present:   Councilmembers   Holm, Ek        label, group, entries in one row
 //              Lund and Dam                     below the group: the list goes on
 import type { Line } from '../../../layout/model.ts';
-import type { NameSpan } from '../../../text/names.ts';
+import type { NameSpan } from '../../../text/names/names.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';

@@ -2,7 +2,7 @@
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import type { ListOf, Office } from '../../../languages/attendance-words.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
-import { type NameSpan, namesIn } from '../../../text/names.ts';
+import { type NameSpan, namesIn } from '../../../text/names/names.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Mention } from '../mentions.ts';
 import { type RoleInfo, roleInfoOf } from '../offices/roles.ts';

@@ -7,7 +7,7 @@
 import type { RemarkMeaning } from '../../../languages/attendance-words.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
-import type { ListPart, NameSpan } from '../../../text/names.ts';
+import type { ListPart, NameSpan } from '../../../text/names/names.ts';
 import { partCount } from '../../../text/signs.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import { areNames, breaksOff, type ListText, partsOf, peopleOf } from '../chunks/chunk-parts.ts';

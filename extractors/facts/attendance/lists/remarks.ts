@@ -3,7 +3,7 @@ import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import type { RemarkMeaning } from '../../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import { fold } from '../../../text/folding.ts';
-import { type NameSpan, namesIn } from '../../../text/names.ts';
+import { type NameSpan, namesIn } from '../../../text/names/names.ts';
 import { phraseBook, possible } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
 

@@ -6,7 +6,7 @@
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
-import { type ListPart, listParts, type NameSpan } from '../../../text/names.ts';
+import { type ListPart, listParts, type NameSpan } from '../../../text/names/names.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';

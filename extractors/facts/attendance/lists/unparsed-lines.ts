@@ -1,8 +1,8 @@
 // Marks a line that does not parse in an evenly spaced column of names, so that it does not end the list.
 
 import type { Segmented } from '../../../segment/model.ts';
-import { mayBeName } from '../../../text/name-gaps.ts';
-import { listParts } from '../../../text/names.ts';
+import { mayBeName } from '../../../text/names/name-gaps.ts';
+import { listParts } from '../../../text/names/names.ts';
 import { sliceOf } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';

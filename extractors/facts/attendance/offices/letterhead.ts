@@ -2,7 +2,7 @@
 //
 //   Sheila Holm - Chairperson, Susan Ek - Vice Chairperson        Honorable Bo Dam, President
 import type { Segmented } from '../../../segment/model.ts';
-import { listParts, type NameSpan } from '../../../text/names.ts';
+import { listParts, type NameSpan } from '../../../text/names/names.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import type { Mention } from '../mentions.ts';

@@ -4,7 +4,7 @@
 import type { AttendanceRole } from '../../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
-import { listParts, type NameSpan } from '../../../text/names.ts';
+import { listParts, type NameSpan } from '../../../text/names/names.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';

@@ -5,7 +5,7 @@
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Block } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { listParts, type NameSpan } from '../../../text/names.ts';
+import { listParts, type NameSpan } from '../../../text/names/names.ts';
 import { phraseBook, wholeIn } from '../../../text/phrase.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { isSameRow } from '../lists/list-geometry.ts';

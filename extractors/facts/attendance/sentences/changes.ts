@@ -6,7 +6,7 @@ import type { ChangeWord } from '../../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
-import type { NameSpan } from '../../../text/names.ts';
+import type { NameSpan } from '../../../text/names/names.ts';
 import { phraseBook, possible } from '../../../text/phrase.ts';
 import { phrasePattern } from '../../../text/phrase-pattern.ts';
 import { sentencesIn } from '../../../text/sentences.ts';

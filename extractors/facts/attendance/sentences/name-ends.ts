@@ -4,8 +4,8 @@
 
 import { nameParticles } from '../../../languages/attendance-words.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
-import { withoutUnparsed } from '../../../text/name-gaps.ts';
-import { type ListPart, listParts, type NameSpan } from '../../../text/names.ts';
+import { withoutUnparsed } from '../../../text/names/name-gaps.ts';
+import { type ListPart, listParts, type NameSpan } from '../../../text/names/names.ts';
 import type { Span } from '../../../text/span.ts';
 
 /** Given a span, returns the person named at its very end, or null. */

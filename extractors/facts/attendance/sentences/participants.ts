@@ -4,7 +4,7 @@
 
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../../segment/model.ts';
-import type { NameSpan } from '../../../text/names.ts';
+import type { NameSpan } from '../../../text/names/names.ts';
 import { hasPhrase, phraseBook } from '../../../text/phrase.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';

@@ -5,7 +5,7 @@ import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import type { ListOf, ListStatus } from '../../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import type { NameSpan } from '../../../text/names.ts';
+import type { NameSpan } from '../../../text/names/names.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { blankParts } from '../../../text/signs.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';

@@ -5,7 +5,7 @@ import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
 import { keyIndex, placesFor } from '../../../text/key-index.ts';
-import { listParts, type NameSpan } from '../../../text/names.ts';
+import { listParts, type NameSpan } from '../../../text/names/names.ts';
 import { Phrase } from '../../../text/one-phrase.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, trimmed } from '../../../text/span.ts';

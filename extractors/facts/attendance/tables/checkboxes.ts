@@ -7,7 +7,7 @@ import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import { type Block, firstLine } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { listParts, type NameSpan } from '../../../text/names.ts';
+import { listParts, type NameSpan } from '../../../text/names/names.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { remarksIn, statusWith } from '../lists/remarks.ts';

@@ -9,7 +9,7 @@ import type { Lexicon } from '../../../languages/lexicon.ts';
 import { type Block, firstLine } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
-import { listParts, type NameSpan } from '../../../text/names.ts';
+import { listParts, type NameSpan } from '../../../text/names/names.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { labelOf } from '../chunks/labels.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';

@@ -6,7 +6,7 @@
 import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import type { Block, Line } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { listParts, type NameSpan } from '../../../text/names.ts';
+import { listParts, type NameSpan } from '../../../text/names/names.ts';
 import type { Span } from '../../../text/span.ts';
 import { labelOf } from '../chunks/labels.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';

@@ -5,7 +5,7 @@
 //   Ann Holm
 //   Bo Ek         left at 4.5
 import type { Segmented } from '../../../segment/model.ts';
-import { listParts } from '../../../text/names.ts';
+import { listParts } from '../../../text/names/names.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { isSameRow } from '../lists/list-geometry.ts';
 

@@ -5,7 +5,7 @@
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
-import { listParts } from '../../../text/names.ts';
+import { listParts } from '../../../text/names/names.ts';
 import { findPhrases, hasPhrase, openingOf, phraseBook, startsWithPhrase } from '../../../text/phrase.ts';
 import { wordCount } from '../../../text/signs.ts';
 import type { Span } from '../../../text/span.ts';

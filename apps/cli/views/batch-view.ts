@@ -1,11 +1,11 @@
 // The standing of a batch into text, and into waiting for its end.
 import { setTimeout as sleep } from 'node:timers/promises';
 import pc from 'picocolors';
-import type { BatchStatus } from '../../pipeline/queue/batch.ts';
-import type { QueueIntake } from '../../pipeline/queue/intake.ts';
+import type { BatchStatus } from '../../../pipeline/queue/batch.ts';
+import type { QueueIntake } from '../../../pipeline/queue/intake.ts';
+import type { Settings } from '../settings.ts';
+import { counted, notice } from '../terminal.ts';
 import { failuresText, row } from './report-view.ts';
-import type { Settings } from './settings.ts';
-import { counted, notice } from './terminal.ts';
 
 /** Milliseconds between two looks into the store; its listings take about a second for 50,000 documents. */
 const lookEvery = { small: 500, large: 5_000 };

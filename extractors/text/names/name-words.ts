@@ -1,11 +1,11 @@
 // A language's words around names → books and sets that tell titles, honours and groups from names.
-import { nameParticles } from '../languages/attendance-words.ts';
-import { perLexicon } from '../languages/lexicon.ts';
-import { mayHoldAny } from './key-index.ts';
-import type { Phrase } from './one-phrase.ts';
-import { findPhrases, type PhraseBook, phraseBook } from './phrase.ts';
-import { holdsAnywhere, type PhraseFilter, phraseFilter } from './phrase-filter.ts';
-import type { WordKeys } from './word-keys.ts';
+import { nameParticles } from '../../languages/attendance-words.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import { mayHoldAny } from '../key-index.ts';
+import type { Phrase } from '../one-phrase.ts';
+import { findPhrases, type PhraseBook, phraseBook } from '../phrase.ts';
+import { holdsAnywhere, type PhraseFilter, phraseFilter } from '../phrase-filter.ts';
+import type { WordKeys } from '../word-keys.ts';
 
 export interface NameWords extends NameBooks {
   readonly postNominals: ReadonlySet<string>;

@@ -3,11 +3,11 @@
 //   Mr B W Holm (Chairman), Mrs E Ek (Chief Executive) and Mr C Dam
 //   └─────────────────────┘ └──────────────────────────┘     └──────────┘
 
+import { longestAt } from '../phrase.ts';
+import { isBlankAt, isWordAt } from '../signs.ts';
+import type { Span } from '../span.ts';
 import { isSuffix, nameTailEnd } from './name-suffixes.ts';
 import type { NameWords } from './name-words.ts';
-import { longestAt } from './phrase.ts';
-import { isBlankAt, isWordAt } from './signs.ts';
-import type { Span } from './span.ts';
 
 /** What stands between a piece and the one before it; a `strong` break parts people, a comma need not. */
 export type Separator = 'strong' | 'comma' | 'and' | 'dash' | 'colon';

@@ -1,8 +1,8 @@
 // Tolerates entries that do not parse in a list of names.
 
-import { nameParticles } from '../languages/attendance-words.ts';
+import { nameParticles } from '../../languages/attendance-words.ts';
+import { sliceOf } from '../span.ts';
 import type { ListPart } from './names.ts';
-import { sliceOf } from './span.ts';
 
 /** Maximum words in an unparsed entry; more is a sentence. */
 const maxEntryWords = 10;

@@ -1,14 +1,14 @@
 // One piece of a list of people → what it is: a name with its decoration, a title, a party, a remark, or nothing of the kind.
 
-import { nameParticles } from '../languages/attendance-words.ts';
+import { nameParticles } from '../../languages/attendance-words.ts';
+import { foundIn, longestAt, openingOf, type PhraseBook } from '../phrase.ts';
+import { partCount } from '../signs.ts';
+import type { Span } from '../span.ts';
+import { noKeys, type WordKeys, wordKeys } from '../word-keys.ts';
 import { behindHouseNumber, type Piece } from './name-pieces.ts';
 import { isInitial, isInitials, isRemainder, isTooBare, nameLength, wordsIn } from './name-shape.ts';
 import { type ListWords, lastStop, type NameWords, wordsHeld } from './name-words.ts';
-import { foundIn, longestAt, openingOf, type PhraseBook } from './phrase.ts';
 import { representingEnd } from './representing.ts';
-import { partCount } from './signs.ts';
-import type { Span } from './span.ts';
-import { noKeys, type WordKeys, wordKeys } from './word-keys.ts';
 
 type BareKind =
   | 'title'

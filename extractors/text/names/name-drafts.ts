@@ -1,12 +1,12 @@
 // Readings of pieces, one after the other → people with their titles, parties and remarks put together.
-import { fold } from './folding.ts';
+import { fold } from '../folding.ts';
+import { blankParts } from '../signs.ts';
+import { type Span, sliceOf } from '../span.ts';
 import { core, type Piece } from './name-pieces.ts';
 import type { Reading, Rest } from './name-readings.ts';
 import { areInitialsOf, isInitials } from './name-shape.ts';
 import type { NameWords } from './name-words.ts';
 import { representingEnd } from './representing.ts';
-import { blankParts } from './signs.ts';
-import { type Span, sliceOf } from './span.ts';
 
 /** A person while the list is read. */
 export interface Draft {

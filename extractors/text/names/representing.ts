@@ -1,8 +1,9 @@
 // A name's surroundings → where the organisation begins that someone speaks for.
+
+import { longestAt } from '../phrase.ts';
+import type { Span } from '../span.ts';
+import type { WordKeys } from '../word-keys.ts';
 import type { NameWords } from './name-words.ts';
-import { longestAt } from './phrase.ts';
-import type { Span } from './span.ts';
-import type { WordKeys } from './word-keys.ts';
 
 /**
  * Behind "representing", "fra", "Firma", where a name in capitals follows; else the start. Short words with a capital are

@@ -1,8 +1,8 @@
 // What is in a catalogue into text for people, with small charts.
 import pc from 'picocolors';
-import type { BodyCount, Count, Statistics } from '../../catalogue/statistics.ts';
+import type { BodyCount, Count, Statistics } from '../../../catalogue/statistics.ts';
+import { counted, oneLine } from '../terminal.ts';
 import { barText, labelText } from './table-view.ts';
-import { counted, oneLine } from './terminal.ts';
 
 const labelWidth = 22;
 const barWidth = 40;

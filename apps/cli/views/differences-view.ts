@@ -1,10 +1,10 @@
 // What changed in the facts of documents into lines for people.
 import pc from 'picocolors';
-import type { Difference } from '../../pipeline/reextract/differences.ts';
-import type { Plain } from '../../pipeline/reextract/facts.ts';
-import type { Reextracted } from '../../pipeline/reextract/reextract.ts';
+import type { Difference } from '../../../pipeline/reextract/differences.ts';
+import type { Plain } from '../../../pipeline/reextract/facts.ts';
+import type { Reextracted } from '../../../pipeline/reextract/reextract.ts';
+import { counted, oneLine } from '../terminal.ts';
 import { shownDigits } from './report-view.ts';
-import { counted, oneLine } from './terminal.ts';
 
 /** Differences of one document that are shown; --json has them all. */
 const mostLines = 12;

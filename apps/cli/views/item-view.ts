@@ -10,9 +10,9 @@ import type {
   Outcome,
   Referral,
   Vote,
-} from '../../schemas/record.ts';
-import { oneLine, printable } from './terminal.ts';
-import { wrapped } from './wrapping.ts';
+} from '../../../schemas/record.ts';
+import { oneLine, printable } from '../terminal.ts';
+import { wrapped } from '../wrapping.ts';
 
 /** Longest text that is shown whole; the record has all of it. */
 const longestText = 1_500;

@@ -1,11 +1,11 @@
 // What a search found into text for people, with the matches marked.
 import pc from 'picocolors';
-import { searchLimits } from '../../catalogue/search/limits.ts';
-import type { Found, Hit } from '../../catalogue/search/search.ts';
-import type { Marked } from '../../catalogue/search/snippet.ts';
+import { searchLimits } from '../../../catalogue/search/limits.ts';
+import type { Found, Hit } from '../../../catalogue/search/search.ts';
+import type { Marked } from '../../../catalogue/search/snippet.ts';
+import { counted, oneLine, printable } from '../terminal.ts';
+import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';
-import { counted, oneLine, printable } from './terminal.ts';
-import { wrapped } from './wrapping.ts';
 
 /** All hits, and how many there are besides. */
 export function foundText({ hits, total }: Found): string {

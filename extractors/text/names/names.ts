@@ -2,16 +2,16 @@
 //
 //   Mr B C Holm, OBE (Chairman); HANSEN, Peter (A); Lori Dam – representing Acme, alternate for Bo Ek
 
-import { nameSuffixes } from '../languages/attendance-words.ts';
-import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
-import { fold } from './folding.ts';
+import { nameSuffixes } from '../../languages/attendance-words.ts';
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { fold } from '../folding.ts';
+import { type Span, spanKey } from '../span.ts';
 import { type Draft, draftsOf } from './name-drafts.ts';
 import { withWholeNames } from './name-joins.ts';
 import { piecesIn } from './name-pieces.ts';
 import { type Reading, readingOf } from './name-readings.ts';
 import { isDottedInitials } from './name-suffixes.ts';
 import { nameWordsOf } from './name-words.ts';
-import { type Span, spanKey } from './span.ts';
 
 /** One person as printed. */
 export interface NameSpan {

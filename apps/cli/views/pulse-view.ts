@@ -1,11 +1,11 @@
 // The pulse of a cluster on a terminal, redrawn every other second, or as lines elsewhere; until the user stops it.
 import { setTimeout as sleep } from 'node:timers/promises';
 import pc from 'picocolors';
-import { queueNames } from '../../pipeline/queue/jobs.ts';
-import type { ClusterProgress, ProgressWatch } from '../../pipeline/queue/progress.ts';
-import type { Interruption } from './interruption.ts';
-import { spanOf } from './progress.ts';
-import { counted, print } from './terminal.ts';
+import { queueNames } from '../../../pipeline/queue/jobs.ts';
+import type { ClusterProgress, ProgressWatch } from '../../../pipeline/queue/progress.ts';
+import type { Interruption } from '../interruption.ts';
+import { spanOf } from '../progress.ts';
+import { counted, print } from '../terminal.ts';
 
 /** Milliseconds between two looks: on a terminal it should live; a log should stay short. */
 const every = { terminal: 2_000, lines: 10_000 };

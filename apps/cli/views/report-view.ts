@@ -1,9 +1,9 @@
 // Reports on runs and stores into text for people.
 import pc from 'picocolors';
-import type { FailureGroup, NamedSummary, ProfileUsage, Quality, Report } from '../../pipeline/run/report.ts';
-import type { Skipped } from '../../pipeline/run/sources.ts';
-import { spanOf } from './progress.ts';
-import { counted, oneLine, printable } from './terminal.ts';
+import type { FailureGroup, NamedSummary, ProfileUsage, Quality, Report } from '../../../pipeline/run/report.ts';
+import type { Skipped } from '../../../pipeline/run/sources.ts';
+import { spanOf } from '../progress.ts';
+import { counted, oneLine, printable } from '../terminal.ts';
 
 /** Names of each failure code, and skipped files, that a report shows. */
 const mostExamples = 3;

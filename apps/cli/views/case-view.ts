@@ -1,9 +1,9 @@
 // The thread of a case into text for people.
 import pc from 'picocolors';
-import type { CaseThread, Step, Way } from '../../catalogue/case-thread.ts';
+import type { CaseThread, Step, Way } from '../../../catalogue/case-thread.ts';
+import { counted, oneLine, printable } from '../terminal.ts';
+import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';
-import { counted, oneLine, printable } from './terminal.ts';
-import { wrapped } from './wrapping.ts';
 
 /** Characters of a decision that are shown; `minutebook show` has all of it. */
 const longestDecision = 600;

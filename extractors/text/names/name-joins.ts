@@ -1,10 +1,10 @@
 // Rejoins names that contain a list separator.
 
-import { nameParticles } from '../languages/attendance-words.ts';
+import { nameParticles } from '../../languages/attendance-words.ts';
+import { type Span, sliceOf, trimmed } from '../span.ts';
 import { core } from './name-pieces.ts';
 import type { Reading } from './name-readings.ts';
 import { isDottedInitials } from './name-suffixes.ts';
-import { type Span, sliceOf, trimmed } from './span.ts';
 
 /** Joins "Holm, P." and "Rui de Sousa e Silva", which the comma or conjunction split. */
 export function withWholeNames(text: string, readings: readonly Reading[]): readonly Reading[] {

@@ -1,13 +1,13 @@
 // A record into a page of readable text, as one would tell a colleague what the paper says.
 import pc from 'picocolors';
-import type { Issue } from '../../schemas/codes.ts';
-import type { Failure } from '../../schemas/failure.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Issue } from '../../../schemas/codes.ts';
+import type { Failure } from '../../../schemas/failure.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import { counted, oneLine } from '../terminal.ts';
+import { wrapped } from '../wrapping.ts';
 import { attachmentLine, itemText } from './item-view.ts';
 import { attendanceText, meetingText } from './meeting-view.ts';
 import { shownDigits } from './report-view.ts';
-import { counted, oneLine } from './terminal.ts';
-import { wrapped } from './wrapping.ts';
 
 /** The whole record; text of the PDF is made safe for a terminal on the way. */
 export function recordText(record: MinutesRecord): string {
