@@ -1,0 +1,41 @@
+// The append-only sequence of a file's inputs: metadata, corrections, meeting boundaries and model answers.
+import { type DocumentInput, documentInput, type NewInput } from '../../schemas/input.ts';
+import { parseStored } from '../store/json.ts';
+import { keys } from '../store/keys.ts';
+import type { Store } from '../store/store.ts';
+
+const inputKey = (fileId: string, number: number): string =>
+  keys.history(fileId, `input.${String(number).padStart(6, '0')}.json`);
+
+/** The number of the input that a history key names, or 0. */
+export const inputNumber = (key: string): number => Number(/\/input\.(\d{6})\.json$/.exec(key)?.[1] ?? 0);
+
+/** Oldest first. Throws `store_corrupt` if one is damaged. */
+export async function readInputs(store: Store, fileId: string): Promise<DocumentInput[]> {
+  const inputs: DocumentInput[] = [];
+  for await (const { key } of store.list(keys.history(fileId, 'input.'))) {
+    const number = inputNumber(key);
+    const bytes = number > 0 ? await store.get(key) : null;
+    if (bytes !== null) inputs.push({ number, ...parseStored(documentInput, bytes, key) });
+  }
+  return inputs;
+}
+
+/**
+ * Appends what `decide` returns, which makes the file pending. If another writer is first, `decide` is asked again with
+ * the longer sequence. It may return null to append nothing, or throw to report a conflict.
+ */
+export async function appendInput(
+  store: Store,
+  fileId: string,
+  decide: (inputs: readonly DocumentInput[]) => NewInput | null,
+): Promise<DocumentInput | null> {
+  for (;;) {
+    const inputs = await readInputs(store, fileId);
+    const input = decide(inputs);
+    if (input === null) return null;
+    const number = (inputs.at(-1)?.number ?? 0) + 1;
+    const bytes = Buffer.from(`${JSON.stringify(documentInput.parse(input))}\n`);
+    if ((await store.putIfAbsent(inputKey(fileId, number), bytes)) === 'written') return { number, ...input };
+  }
+}
