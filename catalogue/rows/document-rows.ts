@@ -31,6 +31,8 @@ const unknown = {
   version: null,
   record_sha256: null,
   text_sha256: null,
+  first_page: null,
+  last_page: null,
 } as const;
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
@@ -65,13 +67,16 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     version,
     record_sha256: sha256,
     text_sha256: extraction.textSha256,
+    file_id: file.sha256,
+    first_page: 1,
+    last_page: file.pageCount,
   };
 }
 
 /** The row of a document that has only a failure, or nothing at all. */
 export function unreadRow(id: string, size: number, failed: Pick<Failure, 'file'> | null): DocumentRow {
   const status = failed === null ? 'unread' : 'failed';
-  return { ...unknown, id, name: failed?.file.name ?? `${id}.pdf`, status, size };
+  return { ...unknown, id, file_id: id, name: failed?.file.name ?? `${id}.pdf`, status, size };
 }
 
 export function failureRow(failure: Omit<Failure, 'schemaVersion' | 'type' | 'file'>, version: string): FailureRow {

@@ -36,6 +36,10 @@ export function itemRow(item: Item, { id }: MinutesRecord, ids: Ids, closed: Rea
     page_end: item.pageEnd,
     confidence: item.confidence,
     ...placeOf(item.evidence),
+    keywords: '[]',
+    mentioned_people: '[]',
+    mentioned_organizations: '[]',
+    mentioned_places: '[]',
   };
 }
 

@@ -30,6 +30,10 @@ export function meetingRow({ id, meeting }: MinutesRecord, ids: Ids): MeetingRow
     body_confidence: meeting.confidence.body ?? null,
     date_page: placeOf(meeting.evidence.date ?? []).page,
     body_page: placeOf(meeting.evidence.body ?? []).page,
+    preferred: 1,
+    superseded_by: null,
+    meeting_key: id,
+    version_reason: null,
   };
 }
 

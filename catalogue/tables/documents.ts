@@ -3,9 +3,12 @@ import { column, optional, optionalOwner, owner, place, type Row, table } from '
 
 export const documents = table({
   name: 'documents',
-  note: 'One PDF of the store, whether it could be read or not.',
+  note: 'One PDF of the store, whether it could be read or not, or one meeting of a PDF that holds several.',
   columns: {
-    id: column('text', 'SHA-256 of the PDF, in hex; `minutebook show` accepts a prefix'),
+    id: column(
+      'text',
+      'SHA-256 of the PDF, or derived from it for the later meetings of a volume; `minutebook show` accepts a prefix',
+    ),
     name: column('text', 'file name at import; not an identifier'),
     status: column('text', '`read`, `partly-read` (pages are missing), `failed`, or `unread` (no result yet)'),
     language: optional('text', 'BCP 47 code, `und` if undetermined'),
@@ -16,7 +19,7 @@ export const documents = table({
     ),
     grade: optional('text', 'extraction quality: `excellent`, `good`, `fair`, `poor`'),
     size: column('integer', 'bytes of the PDF'),
-    pages: optional('integer', 'pages of the PDF'),
+    pages: optional('integer', 'pages of this document'),
     text_pages: optional('integer', 'pages read from their text layer'),
     ocr_pages: optional('integer', 'pages read by OCR'),
     mixed_pages: optional('integer', 'pages read from both'),
@@ -35,8 +38,11 @@ export const documents = table({
     version: optional('text', 'version of the catalogued record, as in store keys'),
     record_sha256: optional('text', 'SHA-256 of that record'),
     text_sha256: optional('text', 'SHA-256 of its canonical text'),
+    file_id: column('text', 'SHA-256 of the PDF; shared by the meetings of a volume'),
+    first_page: optional('integer', 'first PDF page of this document'),
+    last_page: optional('integer', 'last PDF page of this document'),
   },
-  indices: ['status', 'language', 'grade'],
+  indices: ['status', 'language', 'grade', 'file_id'],
 });
 export type DocumentRow = Row<typeof documents>;
 

@@ -30,6 +30,10 @@ export const items = table({
     page_end: column('integer', 'page on which it ends'),
     confidence,
     ...place,
+    keywords: column('json', 'its most characteristic words, in lowercase, the best first'),
+    mentioned_people: column('json', 'people named in an English item'),
+    mentioned_organizations: column('json', 'organizations named in an English item'),
+    mentioned_places: column('json', 'places named in an English item'),
   },
   indices: ['case_number'],
 });

@@ -43,8 +43,12 @@ export const meetings = table({
     body_confidence: optional('real', 'confidence of the body, 0 to 1'),
     date_page: optional('integer', 'page on which the date is printed'),
     body_page: optional('integer', 'page on which the body is printed'),
+    preferred: column('flag', '0 if another version of this document is counted instead'),
+    superseded_by: link('meetings', 'the preferred version'),
+    meeting_key: column('text', 'id of the main document of the meeting; shared by its versions and extracts'),
+    version_reason: optional('text', 'why it is linked to another document of the meeting'),
   },
-  indices: ['scope', 'date', 'body', 'organization'],
+  indices: ['scope', 'date', 'body', 'organization', 'meeting_key'],
 });
 export type MeetingRow = Row<typeof meetings>;
 

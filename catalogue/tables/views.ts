@@ -11,6 +11,13 @@ const meetingColumns = 'm.organization, m.body, m.date, d.language';
 const itemColumns = 'i.id AS item, i.number AS item_number, i.title, i.case_number, i.closed, i.meeting';
 const throughItem = `JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id`;
 
+const facetColumns = {
+  keyword: 'keywords',
+  person: 'mentioned_people',
+  organization: 'mentioned_organizations',
+  place: 'mentioned_places',
+};
+
 export const views: readonly View[] = [
   {
     name: 'decisions_with_meeting',
@@ -83,6 +90,16 @@ export const views: readonly View[] = [
       sum((SELECT count(*) FROM items i WHERE i.meeting = m.id)) AS items,
       sum((SELECT count(*) FROM items i JOIN decisions x ON x.item = i.id WHERE i.meeting = m.id)) AS decisions
       FROM meetings m JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id GROUP BY b.id, year`,
+  },
+  {
+    name: 'item_facets',
+    note: 'The facets of every item, one row each: `kind` is `keyword`, `person`, `organization` or `place`.',
+    sql: Object.entries(facetColumns)
+      .map(
+        ([kind, column]) => `SELECT i.id AS item, i.meeting, '${kind}' AS kind, x.value
+          FROM items i JOIN meetings m ON m.id = i.meeting AND m.preferred JOIN json_each(i.${column}) x`,
+      )
+      .join(' UNION ALL '),
   },
   {
     name: 'documents_to_check',
