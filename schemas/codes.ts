@@ -34,6 +34,8 @@ export const issueCode = z.enum([
   'HIDDEN_TEXT',
   'TEXT_STRUCK',
   'TEXT_LOST',
+  'CORRECTION_UNANCHORED',
+  'REVIEW_OUTDATED',
   'EVIDENCE_MISMATCH',
   'TEXT_UNASSIGNED',
 ]);

@@ -1,6 +1,6 @@
 // What a body decided under an item, and how it voted.
 import * as z from 'zod';
-import { confidence, evidenceList } from './evidence.ts';
+import { confidence, evidenceList, typed } from './evidence.ts';
 import { text } from './printed.ts';
 
 export const outcome = z.enum([
@@ -54,6 +54,7 @@ export const decision = z.strictObject({
   votes: z.array(z.string()).describe('ids of votes'),
   dissent: z.array(dissent).describe('recorded dissent'),
   amounts: z.array(amount),
+  typed,
   confidence,
   evidence: evidenceList,
 });
@@ -119,6 +120,7 @@ export const vote = z.strictObject({
     status: z.enum(['consistent', 'mismatch', 'incomplete']),
     notes: z.string().nullable(),
   }),
+  typed,
   confidence,
   evidence: evidenceList,
 });

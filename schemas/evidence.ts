@@ -15,3 +15,5 @@ export type Evidence = z.infer<typeof evidence>;
 export const evidenceList = z.array(evidence);
 
 export const confidence = z.number().min(0).max(1).describe('estimated probability that the fact is correct, 0..1');
+
+export const typed = z.array(z.string()).optional().describe('fields whose value a person entered in a correction');

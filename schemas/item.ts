@@ -1,7 +1,7 @@
 // An item of business with all that stands under it.
 import * as z from 'zod';
 import { decision, vote } from './decision.ts';
-import { confidence, evidenceList } from './evidence.ts';
+import { confidence, evidenceList, typed } from './evidence.ts';
 import { isoDate, text } from './printed.ts';
 
 export const sectionRole = z.enum([
@@ -44,6 +44,7 @@ export const attachment = z.strictObject({
     .strictObject({ pageStart: z.int().positive(), pageEnd: z.int().positive() })
     .optional()
     .describe('the pages of this PDF that hold the attachment'),
+  typed,
   confidence,
   evidence: evidenceList,
 });
@@ -117,6 +118,7 @@ export const item = z.strictObject({
   participantIds: z.array(z.string()).optional().describe('ids of people stated to have taken part in this item'),
   pageStart: z.int().positive().describe('1-based page of the heading'),
   pageEnd: z.int().positive().describe('1-based page on which it ends'),
+  typed,
   confidence,
   evidence: evidenceList.describe('of the heading'),
 });

@@ -1,6 +1,6 @@
 // The meeting and its people: the head and the attendance part of a minutes record.
 import * as z from 'zod';
-import { confidence, evidenceList } from './evidence.ts';
+import { confidence, evidenceList, typed } from './evidence.ts';
 import { clockTime, isoDate, text } from './printed.ts';
 
 export const classification = z.enum(['ordinary', 'extraordinary', 'constitutive', 'joint', 'other']);
@@ -26,6 +26,7 @@ export const meeting = z.strictObject({
   quorum: quorum.nullable().describe('null if not mentioned'),
   previousMeeting: isoDate.nullable().describe('ISO 8601'),
   nextMeeting: isoDate.nullable().describe('ISO 8601'),
+  typed,
   confidence: z.record(z.string(), confidence).describe('by field: date, body, …'),
   evidence: z.record(z.string(), evidenceList).describe('by field: date, body, …'),
 });
@@ -63,6 +64,7 @@ export const attendance = z.strictObject({
     'partial: came late, left early or missed items; substituted: a named substitute sat instead; remote: attended online',
   ),
   substituteFor: z.string().nullable().describe('id of the attendance entry'),
+  typed,
   confidence,
   evidence: evidenceList,
 });

@@ -3,6 +3,7 @@ import fs from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
 import * as codes from './codes.ts';
+import { boundaryCorrection, correction, correctionVersion } from './correction.ts';
 import * as evidence from './evidence.ts';
 import * as failure from './failure.ts';
 import * as gold from './gold.ts';
@@ -41,6 +42,13 @@ const published: readonly Published[] = [
     schema: failure.failure,
     title: 'Failure',
     description: 'The typed record of a document that could not be read.',
+  },
+  {
+    name: 'correction',
+    version: correctionVersion,
+    schema: z.union([correction, boundaryCorrection]),
+    title: 'Correction',
+    description: 'A stored correction of the facts or the boundaries of a meeting.',
   },
   {
     name: 'gold',

@@ -95,6 +95,17 @@ export const extraction = z.strictObject({
 });
 export type Extraction = z.infer<typeof extraction>;
 
+export const reviewStatus = z.enum(['unreviewed', 'corrected', 'reviewed']);
+export type ReviewStatus = z.infer<typeof reviewStatus>;
+
+export const review = z.strictObject({
+  status: reviewStatus,
+  unanchored: z.array(z.int().positive()).describe('numbers of the corrections whose text is no longer found'),
+  openedItems: z.array(z.string()).describe('ids of the items that a correction opened to the public'),
+  closedNames: z.array(z.string()).describe('closed titles and attachment names that a correction replaced or deleted'),
+});
+export type Review = z.infer<typeof review>;
+
 export const minutesRecord = z.strictObject({
   schemaVersion: z.literal(schemaVersion),
   id: z
@@ -113,6 +124,7 @@ export const minutesRecord = z.strictObject({
   items: z.array(item).describe('flat, in printed order; sub-items point to their parent'),
   attachments: z.array(attachment).describe('those listed for the document as a whole'),
   closures: z.array(closure).optional().describe('business that is closed to the public'),
+  review: review.optional().describe('omitted if no correction is in force'),
   issues: z.array(issue).describe('findings that need review'),
 });
 export type MinutesRecord = z.infer<typeof minutesRecord>;

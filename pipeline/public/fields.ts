@@ -15,6 +15,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   record: {
     copied: 'schemaVersion id type language documentKind approvalStatus',
     nested: 'file extraction meeting attendance attendanceChanges items attachments closures issues',
+    omitted: 'review',
   },
   file: {
     copied: 'size sha256 mediaType pageCount createdAt encrypted',
@@ -29,20 +30,20 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   coverage: { copied: 'pages textPages ocrPages mixedPages blankPages failedPages characters charactersAssigned' },
   pages: { copied: 'number width height rotation textSource textTrust ocrConfidence' },
   meeting: {
-    copied: 'classification date startTime endTime previousMeeting nextMeeting confidence evidence',
+    copied: 'classification date startTime endTime previousMeeting nextMeeting typed confidence evidence',
     text: 'organization body number location title',
     references: 'chair secretary',
     nested: 'quorum',
   },
   quorum: { copied: 'required present met' },
   attendance: {
-    copied: 'id role status confidence evidence',
+    copied: 'id role status typed confidence evidence',
     text: 'name verbatim party organization title',
     references: 'substituteFor',
   },
   attendanceChanges: { copied: 'change timing time evidence', text: 'verbatim', references: 'person item' },
   items: {
-    copied: 'id order level classification public offAgenda pageStart pageEnd confidence evidence',
+    copied: 'id order level classification public offAgenda pageStart pageEnd typed confidence evidence',
     text: 'number title caseNumber references recusals',
     references: 'parent presentIds participantIds',
     nested: 'sections decisions votes attachments history referrals actions',
@@ -50,7 +51,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   },
   sections: { copied: 'role evidence', text: 'heading text' },
   decisions: {
-    copied: 'id outcome confidence evidence',
+    copied: 'id outcome typed confidence evidence',
     text: 'number text outcomeVerbatim',
     references: 'votes',
     nested: 'dissent amounts parts',
@@ -59,7 +60,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   dissent: { text: 'person group text' },
   amounts: { copied: 'value currency', text: 'verbatim' },
   votes: {
-    copied: 'id method majority result confidence evidence',
+    copied: 'id method majority result typed confidence evidence',
     text: 'motion mover seconder resultVerbatim',
     references: 'appliesTo',
     nested: 'counts ballots reconciliation',
@@ -68,7 +69,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   ballots: { copied: 'option basis evidence', text: 'name party', references: 'person' },
   reconciliation: { copied: 'status', text: 'notes' },
   attachments: {
-    copied: 'id public pages confidence evidence',
+    copied: 'id public pages typed confidence evidence',
     text: 'number name reference caseNumber fileName url',
     nested: 'appended',
     cleared: 'embeddedFile',

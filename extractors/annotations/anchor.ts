@@ -1,0 +1,105 @@
+// Converts spans of the canonical text to anchors and back. The text may have changed in between, as after new OCR.
+import type { Anchor } from '../../schemas/anchor.ts';
+import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
+import type { Layout } from '../layout/model.ts';
+import { type Span, trimmed } from '../text/span.ts';
+import { findQuote, textKey, tokensOf, withPunctuation } from './quotes.ts';
+import { overlap, spansIn } from './spans.ts';
+
+type Place = Anchor['last'];
+type PlacedSpan = Place & Span;
+
+/** Text in the anchored place may differ this much from the quote, as two readings of a poor scan do. */
+const minSimilarityInPlace = 0.5;
+/** For a quote whose first or last word is no longer found. */
+const minQuoteSimilarity = 0.6;
+/** Points by which a word may move. Less than a line, so that the same words in the next line never match. */
+const maxShift = 3;
+/** Alignment takes quadratic time. */
+const maxAlignedLength = 5000;
+
+/** Null if the span holds no word. */
+export function anchorOf(layout: Layout, span: Span): Anchor | null {
+  const { start, end } = trimmed(layout.text, span);
+  const words = spansIn(wordsOf(layout).all, { start, end });
+  const [first, last] = [words[0], words.at(-1)];
+  if (!first || !last) return null;
+  return {
+    page: first.page,
+    box: first.box,
+    last: { page: last.page, box: last.box },
+    quote: layout.text.slice(start, end),
+  };
+}
+
+/** Null if the quote is no longer in its place. The same words elsewhere are never taken for it. */
+export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
+  const { text } = layout;
+  const { quote } = anchor;
+  const [firsts, lasts] = [wordsAt(layout, anchor), wordsAt(layout, anchor.last)];
+  for (const word of firsts) {
+    const at = text.slice(word.start, word.end + quote.length - 1).indexOf(quote);
+    if (at >= 0) return { start: word.start + at, end: word.start + at + quote.length };
+  }
+  const [best] = firsts
+    .flatMap(({ start }) =>
+      lasts.map(({ end }) => ({ start, end, score: textSimilarity(text.slice(start, end), quote) })),
+    )
+    .sort((a, b) => b.score - a.score);
+  if (best && best.score >= minSimilarityInPlace) return { start: best.start, end: best.end };
+  return alignedNear(layout, quote, [...firsts, ...lasts]);
+}
+
+function alignedNear(layout: Layout, quote: string, words: readonly Span[]): Span | null {
+  if (quote.length > maxAlignedLength) return null;
+  const [best] = words
+    .flatMap((word) => {
+      const near = spansIn(tokensOf(layout), { start: word.start - quote.length, end: word.end + quote.length });
+      return findQuote(near, quote, minQuoteSimilarity).filter((match) => overlap(match, word) > 0);
+    })
+    .sort((a, b) => b.similarity - a.similarity);
+  return best ? withPunctuation(layout.text, best) : null;
+}
+
+/** The words that touch a place, nearest first. */
+function wordsAt(layout: Layout, { page, box: [x, y, width, height] }: Place): PlacedSpan[] {
+  const dx = ({ box }: Place): number => Math.abs(box[0] + box[2] / 2 - x - width / 2);
+  const dy = ({ box }: Place): number => Math.abs(box[1] + box[3] / 2 - y - height / 2);
+  return (wordsOf(layout).byPage.get(page) ?? [])
+    .filter((word) => dx(word) <= Math.max(width, word.box[2]) / 2 + maxShift)
+    .filter((word) => dy(word) <= Math.max(height, word.box[3]) / 2 + maxShift)
+    .sort((a, b) => dx(a) + dy(a) - dx(b) - dy(b));
+}
+
+interface Words {
+  readonly all: readonly PlacedSpan[];
+  readonly byPage: ReadonlyMap<number, PlacedSpan[]>;
+}
+
+const cache = new WeakMap<Layout, Words>();
+
+function wordsOf(layout: Layout): Words {
+  const cached = cache.get(layout);
+  if (cached) return cached;
+  const all = layout.lines.flatMap(({ page, words }) =>
+    words.map(({ start, end, word }) => ({
+      start,
+      end,
+      page: pdfPageOf(layout, page),
+      box: displayedBox(layout, page, word.box),
+    })),
+  );
+  const words = { all, byPage: Map.groupBy(all, ({ page }) => page) };
+  cache.set(layout, words);
+  return words;
+}
+
+/** The Dice coefficient of the letter pairs, 0..1. Case, spacing and punctuation are ignored. */
+function textSimilarity(one: string, other: string): number {
+  const [left = [], right = []] = [one, other].map((text) => {
+    const letters = ` ${textKey(text).replaceAll(' ', '')} `;
+    return Array.from({ length: letters.length - 1 }, (_, i) => letters.slice(i, i + 2));
+  });
+  const unmatched = Map.groupBy(left, (pair) => pair);
+  return (2 * right.filter((pair) => unmatched.get(pair)?.pop()).length) / (left.length + right.length);
+}

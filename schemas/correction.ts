@@ -1,0 +1,176 @@
+// Corrections: the edits that a client sends, and the anchored form in which they are stored. See docs/corrections.md.
+import * as z from 'zod';
+import { anchor } from './anchor.ts';
+import { position } from './input.ts';
+import {
+  attendanceRole,
+  attendanceStatus,
+  ballotOption,
+  minutesRecord,
+  outcome,
+  reviewStatus,
+  vote,
+} from './record.ts';
+
+export const correctionVersion = '1.0.0';
+
+const text = z.string().trim().min(1);
+const count = z.int().nonnegative().nullable();
+const clockTime = z.iso.time({ precision: -1, error: 'Write the time as HH:MM' });
+
+/** What can be set on each kind of fact. The names are those of the record; a meeting field has one `value`. */
+export const valuesByRole = {
+  heading: z.strictObject({
+    title: text,
+    number: text.nullable(),
+    level: z.int().min(1).max(9),
+    caseNumber: text.nullable(),
+  }),
+  decision: z.strictObject({ text, number: text.nullable(), outcome }),
+  vote: z.strictObject({
+    yes: count,
+    no: count,
+    abstain: count,
+    absent: count,
+    result: vote.shape.result,
+    mover: text.nullable(),
+    seconder: text.nullable(),
+    ballots: z.array(z.strictObject({ name: text, option: ballotOption })),
+  }),
+  attendee: z.strictObject({ name: text, party: text.nullable(), status: attendanceStatus, role: attendanceRole }),
+  attachment: z.strictObject({ name: text, number: text.nullable(), reference: text.nullable() }),
+  organization: z.strictObject({ value: text }),
+  body: z.strictObject({ value: text }),
+  number: z.strictObject({ value: text }),
+  date: z.strictObject({ value: z.iso.date('Write the date as YYYY-MM-DD') }),
+  startTime: z.strictObject({ value: clockTime }),
+  endTime: z.strictObject({ value: clockTime }),
+  location: z.strictObject({ value: text }),
+};
+
+const role = z.object(valuesByRole).keyof();
+export type FactRole = z.infer<typeof role>;
+
+const values = z
+  .strictObject({
+    ...valuesByRole.heading.shape,
+    ...valuesByRole.decision.shape,
+    ...valuesByRole.vote.shape,
+    ...valuesByRole.attendee.shape,
+    ...valuesByRole.attachment.shape,
+    value: text,
+  })
+  .partial();
+export type FactValues = z.infer<typeof values>;
+
+const selection = z.union([
+  z.strictObject({ start: z.int().nonnegative(), end: z.int().positive() }).describe('offsets into the canonical text'),
+  z.strictObject({
+    quote: text.max(5000),
+    page: z.int().positive().optional(),
+    occurrence: z.int().positive().optional().describe('from 1; needed if the quote is printed more than once'),
+  }),
+]);
+export type TextSelection = z.infer<typeof selection>;
+
+const fact = z.string().max(100).describe('a JSON Pointer (/items/0/decisions/1, /meeting/date) or an id (i1.d2, p3)');
+const edge = z.enum(['start', 'end']).describe('the boundary with the previous or the next meeting of the file');
+
+export const edit = z.discriminatedUnion('op', [
+  z
+    .strictObject({ op: z.literal('add'), role, selection, values: values.optional() })
+    .describe('replaces the facts of that role that it overlaps'),
+  z.strictObject({ op: z.literal('set'), fact, values }),
+  z.strictObject({ op: z.literal('delete'), fact }),
+  z.strictObject({ op: z.literal('merge'), fact }).describe('joins an item to the one before it'),
+  z.strictObject({ op: z.literal('split'), selection }).describe('starts an item with the selection as its heading'),
+  z.strictObject({ op: z.literal('close'), fact }).describe('an item or attachment'),
+  z.strictObject({ op: z.literal('open'), fact }).describe('an item or attachment'),
+  z.strictObject({ op: z.literal('add-boundary'), selection }).describe('starts a meeting at the selected line'),
+  z.strictObject({ op: z.literal('remove-boundary'), edge }),
+  z.strictObject({ op: z.literal('move-boundary'), edge, selection }).describe('to above the selected line'),
+  z.strictObject({ op: z.literal('undo'), number: z.int().positive().optional().describe('default: the latest') }),
+  z.strictObject({ op: z.literal('review') }).describe('confirms all facts as they are'),
+]);
+export type Edit = z.infer<typeof edit>;
+
+const revision = z.string().max(100).describe('opaque; changes with the facts and corrections of this meeting');
+
+export const correctionRequest = z.strictObject({
+  revision,
+  author: text.max(200).optional(),
+  edits: z
+    .array(edit)
+    .min(1)
+    .max(1000)
+    .describe('saved and undone together. Send undo, review and boundary edits alone'),
+});
+export type CorrectionRequest = z.infer<typeof correctionRequest>;
+
+const target = z.strictObject({
+  role,
+  anchors: z.array(anchor).describe('one per passage; none for a meeting field that is not printed'),
+  occurrence: z.int().positive().optional().describe('from 1, among facts with the same evidence'),
+  under: anchor.nullable().optional().describe('the heading of its item, if printed elsewhere; null for the document'),
+  values: values.optional(),
+});
+export type Target = z.infer<typeof target>;
+
+const change = z.discriminatedUnion('op', [
+  target.extend({ op: z.enum(['add', 'set', 'delete', 'close', 'open']) }),
+  z.strictObject({ op: z.literal('undo'), number: z.int().positive() }),
+  z.strictObject({
+    op: z.literal('review'),
+    from: position.describe('where the meeting started'),
+    to: position.nullable().describe('where it ended; null at the end of the file'),
+    facts: z.array(target),
+  }),
+]);
+export type Change = z.infer<typeof change>;
+
+const signed = z.strictObject({
+  formatVersion: z.literal(correctionVersion),
+  author: z.string(),
+  time: z.iso.datetime(),
+});
+
+/** The data of an input of kind `correction`. */
+export const correction = signed.extend({ changes: z.array(change) });
+export type Correction = z.infer<typeof correction>;
+
+/** The data of an input of kind `boundary`. */
+export const boundaryCorrection = signed.extend({
+  add: z.array(position),
+  remove: z.array(position),
+  undoes: z.int().positive().optional(),
+});
+export type BoundaryCorrection = z.infer<typeof boundaryCorrection>;
+
+const correctionEntry = z.strictObject({
+  number: z.int().positive(),
+  author: z.string(),
+  time: z.string().describe('ISO 8601'),
+  state: z.enum(['applied', 'undone', 'unanchored']),
+  changes: z.array(
+    z.strictObject({
+      op: z.enum(['add', 'set', 'delete', 'close', 'open', 'add-boundary', 'remove-boundary', 'undo', 'review']),
+      role: role.optional(),
+      page: z.int().positive().optional(),
+      quote: z.string().optional(),
+      values: values.optional(),
+      number: z.int().positive().optional().describe('the correction that is undone'),
+    }),
+  ),
+});
+export type CorrectionEntry = z.infer<typeof correctionEntry>;
+
+/** The response of GET and POST /v1/documents/:id/corrections. */
+export const correctionState = z.strictObject({
+  id: z.string().describe('after a boundary edit, the meeting that now holds the text, which may have another id'),
+  revision,
+  status: reviewStatus,
+  undoable: z.int().positive().nullable().describe('the correction that an undo would revert'),
+  corrections: z.array(correctionEntry).describe('oldest first'),
+  record: minutesRecord.describe('at this revision'),
+});
+export type CorrectionState = z.infer<typeof correctionState>;
