@@ -12,6 +12,7 @@ export const issueCode = z.enum([
   'NO_ATTENDANCE',
   'NO_DATE',
   'DATE_AMBIGUOUS',
+  'METADATA_MISMATCH',
   'SEVERAL_MEETINGS',
   'LANGUAGE_UNSUPPORTED',
   'ITEM_NUMBER_GAP',

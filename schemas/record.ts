@@ -5,6 +5,7 @@ import { issue } from './codes.ts';
 import { attachment, item } from './item.ts';
 import { attendance, attendanceChange, meeting } from './meeting.ts';
 import { textSource } from './pages.ts';
+import { supplied } from './supplied.ts';
 
 export * from './decision.ts';
 export * from './item.ts';
@@ -21,6 +22,7 @@ export type ApprovalStatus = z.infer<typeof approvalStatus>;
 
 export const file = z.strictObject({
   name: z.string().describe('file name at import; not an identifier'),
+  path: z.string().optional().describe('path within the imported folder or ZIP file; omitted if it is just the name'),
   size: z.int().nonnegative().describe('bytes'),
   sha256: z.string().describe('of the PDF bytes, hex'),
   mediaType: z.literal('application/pdf'),
@@ -117,6 +119,7 @@ export const minutesRecord = z.strictObject({
   documentKind: documentKind.describe('an agenda gets items but no decisions'),
   approvalStatus: approvalStatus.describe('as stated in the document'),
   file,
+  supplied: supplied.optional().describe('metadata from the user, not read from the document'),
   extraction,
   meeting,
   attendance: z.array(attendance),

@@ -14,14 +14,16 @@ export type Policy = (typeof policies)[number];
 const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   record: {
     copied: 'schemaVersion id type language documentKind approvalStatus',
-    nested: 'file extraction meeting attendance attendanceChanges items attachments closures issues',
+    nested: 'file supplied extraction meeting attendance attendanceChanges items attachments closures issues',
     omitted: 'review',
   },
   file: {
     copied: 'size sha256 mediaType pageCount createdAt encrypted',
     text: 'name',
     cleared: 'title author creator producer attachmentsEmbedded',
+    omitted: 'path',
   },
+  supplied: { copied: 'date restricted', text: 'organization body shelfMark sourceUrl access', omitted: 'extra' },
   extraction: {
     copied: 'pipelineVersion configHash textSha256 quality grade',
     nested: 'coverage pages',

@@ -28,7 +28,7 @@ export async function readPublicView(store: Store, record: MinutesRecord, versio
 export function publicView(record: MinutesRecord, text: string | null = null): PublicView {
   const document = record.id;
   const closures = closuresOf(record, text);
-  if (closures.some(({ scope }) => scope === 'document'))
+  if (record.supplied?.restricted || closures.some(({ scope }) => scope === 'document'))
     return {
       record: null,
       withheld: [{ document, type: 'document', id: document, page: null, reason: 'closed-document' }],
