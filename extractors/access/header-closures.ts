@@ -89,10 +89,11 @@ export function scanStamps({ record, stamps }: Source, findings: Findings): void
   for (const [text, copies] of Map.groupBy(stamps, (stamp) => stamp.text)) {
     const signal = signalOf(text, record.language, 'title');
     if (signal === null || isOpening(signal)) continue;
-    const pages = copies.map(({ page }) => page ?? 1);
+    const firstPage = record.extraction.pages[0]?.number ?? 1;
+    const pages = copies.map(({ page }) => page ?? firstPage);
     const items = record.items.filter((item) => pages.some((page) => item.pageStart <= page && page <= item.pageEnd));
     findings.add(
-      pages.includes(1) && !copies[0]?.isNote ? 'document' : 'part',
+      pages.includes(firstPage) && !copies[0]?.isNote ? 'document' : 'part',
       copies[0]?.span ?? null,
       items.map(({ id }) => id),
     );

@@ -22,9 +22,9 @@ import { type Row, rowsOf } from './rows.ts';
 import { type SideColumn, sideColumns } from './side-columns.ts';
 
 /** Lays out a read document. Pure: the same pages give the same layout. */
-export function layOut({ info, pages: pdfPages }: ReadDocument): Layout {
-  const logical = logicalPages(pdfPages);
-  const pages = logical.pages.map(withScannedStyles).map(levelled);
+export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'info'>): Layout {
+  const logical = logicalPages(pdfPages, info.slice?.origins);
+  const pages = logical.pages.map(withScannedStyles).map((page, i) => levelled(page, logical.origins[i]?.slope));
   const visibleOn = perPage(readWords);
   const overlays = overlaysOf(pages, visibleOn);
   const found = findBlocks(

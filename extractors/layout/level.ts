@@ -9,8 +9,7 @@ import { right } from './model.ts';
 import { levelThresholds as t } from './thresholds.ts';
 
 /** Given a page, returns it with level baselines; boxes stay where the words are printed. */
-export function levelled(page: PageModel): PageModel {
-  const slope = slopeOf(page.words);
+export function levelled(page: PageModel, slope: number = slopeOf(page.words)): PageModel {
   if (slope === 0) return page;
   const words = page.words.map((word) =>
     word.turned ? word : { ...word, baseline: word.baseline - slope * word.box[0] },
@@ -19,7 +18,7 @@ export function levelled(page: PageModel): PageModel {
 }
 
 /** Points down for each point to the right; 0 where lines are level or their slopes differ. */
-function slopeOf(words: readonly Word[]): number {
+export function slopeOf(words: readonly Word[]): number {
   const slopes = linesIn(words).sort((a, b) => a - b);
   const middle = slopes[slopes.length >> 1] ?? 0;
   if (slopes.length < t.lines || Math.abs(middle) < t.leastSlope || Math.abs(middle) > t.mostSlope) return 0;

@@ -1,4 +1,5 @@
 // The laid-out document: blocks of lines in reading order over one canonical text with offsets.
+import type { Position } from '../../schemas/input.ts';
 import type { Box, DocumentInfo, PageModel, Word } from '../../schemas/pages.ts';
 
 /** The font name that layout gives to typewritten text in a scan. */
@@ -77,19 +78,37 @@ export interface Furniture {
 /** Where a logical page is in the PDF. */
 export interface PageOrigin {
   readonly page: number;
+  /** Its place among the logical pages of that PDF page. */
+  readonly side: number;
+  /** Which words it has, if the PDF page has text in two directions. */
+  readonly words: 'all' | 'upright' | 'turned';
   /** Clockwise degrees by which the PDF page was rotated. */
   readonly turn: PageModel['rotation'];
-  /** The size of the rotated PDF page, and the x at which the logical page begins on it. */
+  /** The size of the rotated PDF page, and the x at which the logical page begins and ends on it. */
   readonly width: number;
   readonly height: number;
   readonly left: number;
+  readonly right: number;
   /** The factor by which the logical page was then enlarged. */
   readonly scale: number;
+  /** The skew that was removed from its baselines: points down for each point to the right. */
+  readonly slope: number;
+}
+
+export interface SliceInfo extends DocumentInfo {
+  /** Set if the pages are one meeting of a volume. */
+  readonly slice?: {
+    readonly from: Position;
+    /** Taken from the whole file: a cropped page has too little text to show its rotation, fold or skew. */
+    readonly origins: readonly PageOrigin[];
+    /** Pages of this meeting beyond the page limit. */
+    readonly unreadPages: number;
+  };
 }
 
 export interface Layout {
   /** What is known of the file as a whole. */
-  readonly info: DocumentInfo;
+  readonly info: SliceInfo;
   /** The pages of the PDF, as displayed. */
   readonly pdfPages: readonly PageModel[];
   /** The logical pages, to which all lines and boxes refer: upright, and two for a spread. */

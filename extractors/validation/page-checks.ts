@@ -89,7 +89,7 @@ const wrongLayers: Readonly<Partial<Record<LayerFinding, string>>> = {
 
 /** Pages beyond the limit are not read; the record says so. */
 function missingPages(layout: Layout, info: DocumentInfo): Issue[] {
-  const missing = info.pageCount - layout.pdfPages.length;
+  const missing = layout.info.slice?.unreadPages ?? info.pageCount - layout.pdfPages.length;
   if (missing <= 0) return [];
   return [
     issueOf(
@@ -121,7 +121,7 @@ function hiddenIssues(layout: Layout): Issue[] {
     return issueOf(
       'HIDDEN_TEXT',
       'warning',
-      `/extraction/pages/${Number(page) - 1}`,
+      `/extraction/pages/${Number(page) - (layout.pdfPages[0]?.number ?? 1)}`,
       `Page ${page} holds ${count} words that a reader does not see (${why}); they are left out.`,
     );
   });

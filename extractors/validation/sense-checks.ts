@@ -66,7 +66,7 @@ function missingParts(facts: MinutesFacts): Issue[] {
 
 function severalMeetings({ segmented }: MinutesFacts): Issue[] {
   const { furtherHeads, layout } = segmented;
-  if (furtherHeads.length === 0) return [];
+  if (furtherHeads.length === 0 || layout.info.slice) return [];
   const pages = furtherHeads.map((head) => pdfPageOf(layout, firstLine(head).page)).join(', ');
   const message = `The document holds the minutes of ${furtherHeads.length + 1} meetings: the further ones begin on page ${pages}. The head and attendance of the record are the first one's, the items are all's.`;
   const evidence = furtherHeads.flatMap((head) => evidenceOf(layout, head, 'meeting-head'));

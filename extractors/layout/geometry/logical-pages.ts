@@ -1,25 +1,22 @@
 // Converts PDF pages to logical pages, which are upright and single, and maps positions back to the PDF.
 import type { Box, PageModel } from '../../../schemas/pages.ts';
 import { readWords } from '../../judgement/scan-layer.ts';
+import { slopeOf } from '../level.ts';
 import { type Layout, type PageOrigin, round } from '../model.ts';
-import { isInMargin, quarterTurn, type Turn, turnedBox, turnedPage, uprightTurn } from './rotation.ts';
+import { isInMargin, quarterTurn, turnedBox, turnedPage, uprightTurn } from './rotation.ts';
 import { enlargementOf, scaledBox, scaledPage } from './scaling.ts';
 import { foldsOf, pagePart } from './spreads.ts';
 import { rotationThresholds as t } from './thresholds.ts';
 
 /** Rotates and splits pages, and numbers the results from 1. Each word of the input is on exactly one of them. */
-export function logicalPages(pdfPages: readonly PageModel[]): Pick<Layout, 'pages' | 'origins'> {
-  const upright = pdfPages.flatMap(uprightPages);
-  const folds = foldsOf(upright.map(({ page }) => page));
-  const scale = enlargementOf([...folds.keys()]);
-  const parts = upright.flatMap(({ page, turn }) => {
-    const origin: PageOrigin = { page: page.number, turn, left: 0, scale: 1, width: page.width, height: page.height };
-    const fold = folds.get(page);
-    if (fold === undefined) return [{ page, origin }];
-    return [
-      { page: scaledPage(pagePart(page, 0, fold), scale), origin: { ...origin, scale } },
-      { page: scaledPage(pagePart(page, fold, page.width), scale), origin: { ...origin, scale, left: fold } },
-    ].filter((half) => half.page.words.length > 0);
+export function logicalPages(
+  pdfPages: readonly PageModel[],
+  origins: readonly PageOrigin[] = originsOf(pdfPages),
+): Pick<Layout, 'pages' | 'origins'> {
+  const byNumber = new Map(pdfPages.map((page) => [page.number, page]));
+  const parts = origins.flatMap((origin) => {
+    const page = byNumber.get(origin.page);
+    return page ? [{ page: logicalPage(page, origin), origin }] : [];
   });
   return {
     pages: parts.map(({ page }, i) => (page.number === i + 1 ? page : { ...page, number: i + 1 })),
@@ -27,17 +24,51 @@ export function logicalPages(pdfPages: readonly PageModel[]): Pick<Layout, 'page
   };
 }
 
+/** Detects the rotation, fold and skew of every page. */
+export function originsOf(pdfPages: readonly PageModel[]): PageOrigin[] {
+  const upright = pdfPages.flatMap((pdfPage) =>
+    uprightOrigins(pdfPage).map((origin) => ({ origin, page: logicalPage(pdfPage, origin) })),
+  );
+  const folds = foldsOf(upright.map(({ page }) => page));
+  const scale = enlargementOf([...folds.keys()]);
+  return upright.flatMap(({ page, origin }) => {
+    const fold = folds.get(page);
+    if (fold === undefined) return [{ ...origin, slope: slopeOf(page.words) }];
+    return [
+      { ...origin, scale, right: fold },
+      { ...origin, scale, left: fold, side: origin.side + 1 },
+    ].flatMap((half) => {
+      const { words } = halfOf(page, half);
+      return words.length > 0 ? [{ ...half, slope: slopeOf(words) }] : [];
+    });
+  });
+}
+
+/** The part of a PDF page that an origin describes, upright and at full size. */
+export function logicalPage(page: PageModel, origin: PageOrigin): PageModel {
+  const isUpright = origin.words === 'upright';
+  const own =
+    origin.words === 'all' ? page : { ...page, words: page.words.filter(({ turned }) => !turned === isUpright) };
+  const upright = turnedPage(own, origin.turn);
+  return origin.left === 0 && origin.right === origin.width ? upright : halfOf(upright, origin);
+}
+
+function halfOf(spread: PageModel, { left, right, scale }: PageOrigin): PageModel {
+  return scaledPage(pagePart(spread, left, right), scale);
+}
+
 /** Upright text beside a larger sideways table becomes a page of its own, before the table. */
-function uprightPages(page: PageModel): { page: PageModel; turn: Turn }[] {
+function uprightOrigins(page: PageModel): PageOrigin[] {
+  const origin = (turn: PageOrigin['turn'], words: PageOrigin['words'], side = 0): PageOrigin => {
+    const [width, height] = turn % 180 === 0 ? [page.width, page.height] : [page.height, page.width];
+    return { page: page.number, side, words, turn, width, height, left: 0, right: width, scale: 1, slope: 0 };
+  };
   const words = readWords(page);
   const turn = uprightTurn(page, words);
-  if (turn === 0) return [{ page, turn }];
+  if (turn === 0) return [origin(0, 'all')];
   const upright = words.filter(({ turned, box }) => !turned && !isInMargin(page, box));
-  if (upright.length < t.uprightWords) return [{ page: turnedPage(page, turn), turn }];
-  return [
-    { page: { ...page, words: page.words.filter(({ turned }) => !turned) }, turn: 0 },
-    { page: turnedPage({ ...page, words: page.words.filter(({ turned }) => turned) }, turn), turn },
-  ];
+  // Sides 0 and 1 are reserved for the halves of the upright part.
+  return upright.length < t.uprightWords ? [origin(turn, 'all')] : [origin(0, 'upright'), origin(turn, 'turned', 2)];
 }
 
 /** The number of the PDF page that holds a logical page. */

@@ -1,0 +1,80 @@
+// Cuts the pages of one meeting out of a volume.
+import type { MeetingRange, Position } from '../../schemas/input.ts';
+import type { Box, PageModel, ReadDocument, Rule, Word } from '../../schemas/pages.ts';
+import { logicalPage, originsOf } from '../layout/geometry/logical-pages.ts';
+import { quarterTurn, turnedBox } from '../layout/geometry/rotation.ts';
+import type { PageOrigin, SliceInfo } from '../layout/model.ts';
+import { comparePositions, isInRange, positionOn } from './position.ts';
+
+type OriginsByPage = ReadonlyMap<number, readonly PageOrigin[]>;
+
+const cache = new WeakMap<readonly PageModel[], OriginsByPage>();
+
+/** Pages keep their PDF numbers and sizes. Of adjacent ranges, exactly one gets each word. */
+export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange): ReadDocument {
+  const byPage = cache.get(pages) ?? Map.groupBy(originsOf(pages), ({ page }) => page);
+  cache.set(pages, byPage);
+  const { from, to } = range;
+  const parts = pages
+    .filter(({ number }) => number >= from.page && number <= (to?.page ?? Infinity))
+    .flatMap((page) => {
+      const all = byPage.get(page.number) ?? [];
+      const origins = all.filter((origin) => overlaps(origin, range));
+      if (origins.length === 0) return [];
+      const isWhole = all.every((origin) => [0, Infinity].every((y) => isInRange(positionOn(origin, y), range)));
+      return [{ origins, page: isWhole ? page : cropPage(page, all, range) }];
+    });
+  const lastPage = Math.min(info.pageCount, to === null ? Infinity : to.page - 1);
+  const unreadPages = Math.max(0, lastPage - Math.max(pages.at(-1)?.number ?? 0, from.page - 1));
+  const sliced: SliceInfo = { ...info, slice: { from, unreadPages, origins: parts.flatMap(({ origins }) => origins) } };
+  return { info: sliced, pages: parts.map(({ page }) => page) };
+}
+
+function overlaps(origin: PageOrigin, { from, to }: MeetingRange): boolean {
+  if (comparePositions(positionOn(origin, Infinity), from) < 0) return false;
+  return to === null || comparePositions(positionOn(origin, 0), to) < 0;
+}
+
+/** Images stay whole, since the image of a scan belongs to both meetings. */
+function cropPage(page: PageModel, origins: readonly PageOrigin[], range: MeetingRange): PageModel {
+  const windows = origins.filter((origin) => overlaps(origin, range)).map((origin) => windowOf(origin, range));
+  const isVisible = ({ box }: { box: Box }): boolean => windows.some((window) => intersects(window, box));
+  const bare: PageModel = { ...page, rules: [], areas: [], images: [], links: [], outlineRows: [] };
+  return {
+    ...page,
+    words: page.words.filter((word) =>
+      origins.some((origin) => {
+        const position = positionOfWord(bare, word, origin);
+        return position !== null && isInRange(position, range);
+      }),
+    ),
+    rules: page.rules.filter((rule) => isVisible({ box: boxOfRule(rule) })),
+    areas: page.areas.filter(isVisible),
+    images: page.images.filter(isVisible),
+    links: page.links.filter(isVisible),
+    ...(page.outlineRows && { outlineRows: page.outlineRows.filter(isVisible) }),
+  };
+}
+
+/** Null if the word is on another logical page. */
+function positionOfWord(page: PageModel, word: Word, origin: PageOrigin): Position | null {
+  const [placed] = logicalPage({ ...page, words: [word] }, origin).words;
+  return placed ? positionOn(origin, placed.baseline - origin.slope * placed.box[0]) : null;
+}
+
+/** The area of a logical page that is in the range, on the PDF page as displayed. */
+function windowOf(origin: PageOrigin, { from, to }: MeetingRange): Box {
+  const heightOf = (position: Position | null, otherwise: number): number =>
+    origin.height * (position?.page === origin.page && position.side === origin.side ? position.y : otherwise);
+  const top = heightOf(from, 0);
+  const box: Box = [origin.left, top, origin.right - origin.left, heightOf(to, 1) - top];
+  return turnedBox(origin, box, quarterTurn(360 - origin.turn));
+}
+
+function boxOfRule({ x1, y1, x2, y2 }: Rule): Box {
+  return [x1, y1, x2 - x1, y2 - y1];
+}
+
+function intersects([x, y, width, height]: Box, other: Box): boolean {
+  return x <= other[0] + other[2] && other[0] <= x + width && y <= other[1] + other[3] && other[1] <= y + height;
+}
