@@ -11,7 +11,7 @@ import { type Incoming, openIncoming } from './incoming.ts';
 import { checkKey } from './keys.ts';
 import { linkRefused, statUnlinked } from './links.ts';
 import { publishIfAbsent } from './publish.ts';
-import type { Body, Store, StoredObject } from './store.ts';
+import type { Body, ByteRange, Store, StoredObject } from './store.ts';
 
 /** How file systems that cannot flush a folder (some SMB and FUSE mounts) say so. */
 const noFolderFlush = new Set(['EINVAL', 'ENOTSUP', 'ENOSYS']);
@@ -40,7 +40,7 @@ export async function openFolderStore(root: string, options: { create: boolean }
     place,
     putIfAbsent: (key, body) => attempt(`Writing ${key}`, () => writeOnce(place, fileOf(key), key, body, incoming)),
     get: (key) => attempt(`Reading ${key}`, () => readWhole(place, fileOf(key), key)),
-    open: (key) => attempt(`Reading ${key}`, () => openPieces(place, fileOf(key), key)),
+    open: (key, range) => attempt(`Reading ${key}`, () => openPieces(place, fileOf(key), key, range)),
     stat: (key) => attempt(`Looking up ${key}`, () => sizeOf(fileOf(key), key)),
     list: (prefix) => listed(place, prefix),
     delete: (key) => attempt(`Deleting ${key}`, () => rm(fileOf(key), { force: true })),
@@ -132,12 +132,17 @@ async function readWhole(place: string, file: string, key: string): Promise<Uint
   }
 }
 
-async function openPieces(place: string, file: string, key: string): Promise<AsyncIterable<Uint8Array> | null> {
+async function openPieces(
+  place: string,
+  file: string,
+  key: string,
+  range?: ByteRange,
+): Promise<AsyncIterable<Uint8Array> | null> {
   const handle = await openObject(place, file);
   if (handle === null) return null;
   const checksum = checksumOfKey(key);
-  const pieces = handle.createReadStream();
-  return checksum === null ? pieces : checkedPieces(pieces, checksum, key);
+  const pieces = handle.createReadStream(range);
+  return checksum === null || range ? pieces : checkedPieces(pieces, checksum, key);
 }
 
 async function appendTo(place: string, file: string, bytes: Uint8Array): Promise<void> {

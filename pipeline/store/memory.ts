@@ -20,9 +20,9 @@ export function openMemoryStore(): Store {
       return 'written';
     },
     get: async (key) => intact(found(key), key),
-    async open(key) {
+    async open(key, range) {
       const bytes = intact(found(key), key);
-      return bytes && once(bytes);
+      return bytes && once(range ? bytes.subarray(range.start, range.end + 1) : bytes);
     },
     async stat(key) {
       const bytes = found(key);

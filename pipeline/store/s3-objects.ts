@@ -7,7 +7,7 @@ import type { S3Address } from './s3-address.ts';
 import { s3Limits } from './s3-limits.ts';
 import { type S3Requests, unlessMissing } from './s3-requests.ts';
 import { inHand, type Spooled, spool } from './spool.ts';
-import type { Body, StoredObject } from './store.ts';
+import type { Body, ByteRange, StoredObject } from './store.ts';
 
 /** Objects as the bucket has them, before run logs are put together. */
 export interface S3Objects {
@@ -15,7 +15,7 @@ export interface S3Objects {
   /** Writes in the place of what is there: only for what one process alone writes. */
   put(key: string, bytes: Uint8Array): Promise<void>;
   get(key: string): Promise<Uint8Array | null>;
-  open(key: string): Promise<AsyncIterable<Uint8Array> | null>;
+  open(key: string, range?: ByteRange): Promise<AsyncIterable<Uint8Array> | null>;
   stat(key: string): Promise<StoredObject | null>;
   list(prefix: string): AsyncIterable<StoredObject>;
   delete(key: string): Promise<void>;
@@ -61,6 +61,10 @@ export function openObjects({ client, attempt }: S3Requests, { bucket, prefix }:
   };
   const fetch = async (key: string): Promise<IncomingMessage | null> =>
     unlessMissing(client.makeRequestAsync({ method: 'GET', ...at(key) }));
+  const fetchRange = (key: string, { start, end }: ByteRange): Promise<IncomingMessage | null> =>
+    unlessMissing(
+      client.makeRequestAsync({ method: 'GET', ...at(key), headers: { range: `bytes=${start}-${end}` } }, '', [206]),
+    );
   return {
     async putIfAbsent(key, body) {
       const what = `Writing ${key}`;
@@ -72,7 +76,8 @@ export function openObjects({ client, attempt }: S3Requests, { bucket, prefix }:
       await attempt(`Writing ${key}`, () => send(key, inHand([bytes]), {}));
     },
     get: (key) => attempt(`Reading ${key}`, async () => gathered(await fetch(key), key)),
-    async open(key) {
+    async open(key, range) {
+      if (range) return attempt(`Reading ${key}`, () => fetchRange(key, range));
       const response = await attempt(`Reading ${key}`, () => fetch(key));
       return response && piecesOf(response, key);
     },

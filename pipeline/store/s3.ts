@@ -31,7 +31,7 @@ export async function openS3Store(address: string, service: S3Service, options: 
       return objects.putIfAbsent(key, body);
     },
     get: async (key) => backendOf(key).get(key),
-    open: async (key) => backendOf(key).open(key),
+    open: async (key, range) => backendOf(key).open(key, range),
     stat: async (key) => backendOf(key).stat(key),
     list: (start) => (isLogKey(start) || start === '' ? logs : objects).list(start),
     delete: async (key) => backendOf(key).delete(key),

@@ -6,6 +6,12 @@
  */
 export type Body = Uint8Array | (() => Promise<Uint8Array>) | AsyncIterable<Uint8Array>;
 
+/** Both ends are included, as in HTTP, and must be inside the object. */
+export interface ByteRange {
+  readonly start: number;
+  readonly end: number;
+}
+
 export interface StoredObject {
   readonly key: string;
   /** In bytes. */
@@ -28,8 +34,8 @@ export interface Store {
   putIfAbsent(key: string, body: Body): Promise<'written' | 'present'>;
   /** The whole object in memory. */
   get(key: string): Promise<Uint8Array | null>;
-  /** The object in pieces, for large ones. */
-  open(key: string): Promise<AsyncIterable<Uint8Array> | null>;
+  /** The object in pieces, for large ones. A range is not verified against the checksum; run logs have no ranges. */
+  open(key: string, range?: ByteRange): Promise<AsyncIterable<Uint8Array> | null>;
   stat(key: string): Promise<StoredObject | null>;
   /** All objects whose key begins with `prefix`, in the order of their keys (by UTF-16 code unit). */
   list(prefix: string): AsyncIterable<StoredObject>;

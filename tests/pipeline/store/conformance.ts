@@ -38,6 +38,15 @@ export function storeConformance(name: string, open: () => Promise<Store>): void
       expect(found.join('')).toBe('one two three');
     });
 
+    it('reads a range of bytes', async () => {
+      const store = await open();
+      const key = originalOf('one two three');
+      expect(await store.open(key, { start: 4, end: 6 })).toBeNull();
+      await store.putIfAbsent(key, bytes('one two three'));
+      const found = await Array.fromAsync((await store.open(key, { start: 4, end: 6 })) ?? []);
+      expect(text(Buffer.concat(found))).toBe('two');
+    });
+
     it('keeps the first of two different bodies', async () => {
       const store = await open();
       await store.putIfAbsent(`records/${id}/1.json`, bytes('first'));
