@@ -60,4 +60,4 @@ function licenceOf(name: string): string {
   return `${name.split('node_modules/').at(-1)}\n\n${readFileSync(path.join(folder, file), 'utf8')}`;
 }
 
-if (import.meta.main) await bundle();
+if (import.meta.main) await Promise.all([bundle(), (await import('./bundle-app.ts')).bundleApp()]);

@@ -16,6 +16,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     reextract: async () => (await import('./commands/reextract.ts')).addReextract,
   },
   'Inspect results:': {
+    review: async () => (await import('./commands/review.ts')).addReview,
     show: async () => (await import('./commands/show.ts')).addShow,
     status: async () => (await import('./commands/status.ts')).addStatus,
     failures: async () => (await import('./commands/failures.ts')).addFailures,

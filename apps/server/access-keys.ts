@@ -1,4 +1,4 @@
-// Lines of a key file into keys whose scopes can be asked for; only hashes of keys are ever kept.
+// Creates, parses and looks up API keys. Only their hashes are stored.
 //
 //   # one key a line: SHA-256 of the key, its scopes, whose it is
 //   9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08 read,write  the scanning office
@@ -8,14 +8,16 @@ import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
 
-/** `read`: records, texts, originals. `public`: the public view. `write`: uploads. `events`: S3 event notifications. */
-export const scopes = ['read', 'public', 'write', 'events', 'metrics', 'admin'] as const;
+/** docs/server.md lists what each allows. `review` includes `read`. */
+export const scopes = ['read', 'public', 'write', 'review', 'events', 'metrics', 'admin'] as const;
 export type Scope = (typeof scopes)[number];
 
 export interface AccessKey {
-  /** Begins the hash: names the key in logs. */
+  /** The start of the hash; identifies the key in logs. */
   readonly name: string;
-  /** SHA-256 of the key; keys have 256 bits of chance, so a slow hash would add nothing. */
+  /** The label of the key, under which its corrections are saved. */
+  readonly author: string;
+  /** SHA-256 of the key; keys have 256 random bits, so a slow hash would add nothing. */
   readonly hash: Buffer;
   readonly scopes: ReadonlySet<Scope>;
 }
@@ -24,13 +26,25 @@ const keyBytes = 32;
 const nameDigits = 8;
 
 /** A line: hash, scopes, and an optional label. */
-const keyLine = /^([0-9a-f]{64})\s{1,20}([a-z,]{1,100})(?:\s.{0,200})?$/;
+const keyLine = /^([0-9a-f]{64})\s{1,20}([a-z,]{1,100})(\s.{0,200})?$/;
 const scopeList = z.array(z.enum(scopes)).min(1);
 
 /** Makes a key: the secret, shown once, and the line for the key file. */
 export function newKey(granted: readonly Scope[], label: string): { readonly key: string; readonly line: string } {
   const key = `mb_${randomBytes(keyBytes).toString('base64url')}`;
   return { key, line: `${hashOf(key).toString('hex')} ${granted.join(',')} ${label}`.trimEnd() };
+}
+
+/** A key that exists only in this process. */
+export function temporaryKey(granted: readonly Scope[], label: string): { key: string; accessKey: AccessKey } {
+  const { key } = newKey(granted, label);
+  return { key, accessKey: accessKeyOf(hashOf(key), granted, label) };
+}
+
+function accessKeyOf(hash: Buffer, granted: readonly Scope[], label: string): AccessKey {
+  const name = hash.toString('hex').slice(0, nameDigits);
+  const scopes = new Set<Scope>(granted.includes('review') ? ['read', ...granted] : granted);
+  return { name, author: label.trim() || `key ${name}`, hash, scopes };
 }
 
 /** Scopes of a list with commas, or null if one is unknown. */
@@ -47,10 +61,9 @@ function keysFrom(text: string): AccessKey[] {
 }
 
 function keyFrom(line: string, number: number): AccessKey {
-  const [, hash = '', list = ''] = keyLine.exec(line) ?? [];
+  const [, hash = '', list = '', label = ''] = keyLine.exec(line) ?? [];
   const granted = scopesFrom(list);
-  if (hash !== '' && granted !== null)
-    return { name: hash.slice(0, nameDigits), hash: Buffer.from(hash, 'hex'), scopes: new Set(granted) };
+  if (hash !== '' && granted !== null) return accessKeyOf(Buffer.from(hash, 'hex'), granted, label);
   throw new MinutebookError(
     'bad_args',
     `Line ${number} of the API keys must be a SHA-256 and scopes (${scopes.join(', ')}); \`minutebook ` +
@@ -80,16 +93,15 @@ async function textOf(file: string): Promise<string> {
   }
 }
 
-/** The key that was shown, or null. Looks at all keys, so that the time it takes tells nothing about which are near. */
-export function keyShown(keys: readonly AccessKey[], authorization: string | undefined): AccessKey | null {
-  const secret = secretIn(authorization);
+/** The key with this secret, or null. All keys are compared, in constant time. */
+export function findKey(keys: readonly AccessKey[], secret: string | null): AccessKey | null {
   if (secret === null) return null;
   const hash = hashOf(secret);
   return keys.filter((key) => timingSafeEqual(key.hash, hash))[0] ?? null;
 }
 
 /** Programs send `Bearer <key>`; browsers, for the board, `Basic` with the key as the password. */
-function secretIn(authorization = ''): string | null {
+export function secretIn(authorization = ''): string | null {
   const [scheme = '', value = ''] = authorization.split(' ', 2);
   if (scheme.toLowerCase() === 'bearer' && value !== '') return value;
   if (scheme.toLowerCase() !== 'basic') return null;

@@ -13,6 +13,7 @@ import type { QueueIntake } from '../../pipeline/queue/intake.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { BucketDoor } from './bucket-door.ts';
+import type { LiveCatalogue } from './catalogue/live-catalogue.ts';
 import type { ServerLimits } from './limits.ts';
 import type { News } from './news.ts';
 
@@ -41,6 +42,7 @@ export interface Premises {
   readonly intake: ServerIntake;
   readonly store: Store;
   readonly keys: readonly AccessKey[];
+  readonly catalogue: LiveCatalogue;
   readonly feed: ChangeFeed;
   readonly news: News;
   /** Null where no bucket is named from which documents may be taken. */

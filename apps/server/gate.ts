@@ -1,55 +1,71 @@
-// Requests into those that may pass: a key that is known, a scope that fits, not too many in a minute.
+// The auth hook: identifies the key of a request, applies its rate limit and checks its scope.
+import cookie from '@fastify/cookie';
 import rateLimit from '@fastify/rate-limit';
-import type { FastifyRequest } from 'fastify';
-import { type AccessKey, keyShown, type Scope } from './access-keys.ts';
+import type { FastifyContextConfig, FastifyRequest } from 'fastify';
+import { type AccessKey, findKey, type Scope, secretIn } from './access-keys.ts';
 import type { App } from './app.ts';
+import { requireSameOrigin, sessionCookieName } from './auth/browser.ts';
 import type { ServerLimits } from './limits.ts';
 import { answerError } from './problems.ts';
 import { Refusal } from './refusals.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** What a key must allow for this route. */
+    /** The scope that the route requires. The default is `admin`. */
     scope?: Scope;
     /** Also admits keys with the scope `public`. The handler must check `isPublicRequest`. */
     hasPublicView?: boolean;
+    /** Admits requests without a key. */
+    anonymous?: boolean;
   }
   interface FastifyRequest {
-    /** Who asks, after the gate. */
     accessKey: AccessKey | null;
+    /** True if the key came from the session cookie. */
+    hasSession: boolean;
   }
 }
 
-/** Puts the gate before all routes that are added to `app` after it. Routes that name no scope are for `admin` alone. */
+/** Protects all routes that are added to `app` afterwards. */
 export async function addGate(app: App, keys: readonly AccessKey[], limits: ServerLimits): Promise<void> {
   app.decorateRequest('accessKey', null);
+  app.decorateRequest('hasSession', false);
+  await app.register(cookie);
   await app.register(rateLimit, { global: false });
-  const allowed = app.createRateLimit({
-    max: ({ accessKey }) => (accessKey === null ? limits.strangerRequestsPerMinute : limits.requestsPerMinute),
+  const checkRate = app.createRateLimit({
+    max: (request) => quotaOf(request, limits).max,
+    keyGenerator: (request) => quotaOf(request, limits).counter,
     timeWindow: 60_000,
-    keyGenerator: whoAsks,
   });
-  const pass = async (request: FastifyRequest): Promise<void> => {
-    request.accessKey = keyShown(keys, request.headers.authorization);
-    const verdict = await allowed(request);
-    // `isAllowed` speaks of a list of exceptions, which there is none of.
-    if (!verdict.isAllowed && verdict.isExceeded)
-      throw new Refusal('too_often', 'Too many requests in the last minute.', verdict.ttlInSeconds);
-    demandScope(request);
+  const authorise = async (request: FastifyRequest): Promise<void> => {
+    const fromHeader = findKey(keys, secretIn(request.headers.authorization));
+    request.accessKey = fromHeader ?? findKey(keys, request.cookies[sessionCookieName(request)] ?? null);
+    request.hasSession = request.accessKey !== fromHeader;
+    const rate = await checkRate(request);
+    // `isAllowed` refers to an allow list, and there is none.
+    if (!rate.isAllowed && rate.isExceeded)
+      throw new Refusal('too_often', 'Too many requests in the last minute.', rate.ttlInSeconds);
+    if (request.routeOptions.config.anonymous) return;
+    requireScope(request.accessKey, request.routeOptions.config);
+    requireSameOrigin(request, request.hasSession);
   };
-  // Answered here and not thrown: routes of others may have handlers of errors of their own.
+  // Errors are sent here, because plugins may have their own error handlers.
   app.addHook('onRequest', async (request, reply) => {
     try {
-      await pass(request);
+      await authorise(request);
     } catch (error) {
       return answerError(error, request, reply, limits);
     }
   });
 }
 
-/** A wrong key counts for the address it comes from, so that keys cannot be guessed under ever new names. */
-function whoAsks({ accessKey, ip }: FastifyRequest): string {
-  return accessKey === null ? `address ${ip}` : `key ${accessKey.name}`;
+/** Invalid keys count against their address. Sessions count separately, so that a script cannot lock a person out. */
+function quotaOf(
+  { accessKey, hasSession, ip }: FastifyRequest,
+  limits: ServerLimits,
+): { counter: string; max: number } {
+  if (accessKey === null) return { counter: `address ${ip}`, max: limits.strangerRequestsPerMinute };
+  if (hasSession) return { counter: `session ${accessKey.name}`, max: limits.sessionRequestsPerMinute };
+  return { counter: `key ${accessKey.name}`, max: limits.requestsPerMinute };
 }
 
 /** True if the response must be limited to the public view. */
@@ -57,9 +73,16 @@ export function isPublicRequest({ accessKey }: FastifyRequest): boolean {
   return !accessKey?.scopes.has('read');
 }
 
-function demandScope({ accessKey, routeOptions }: FastifyRequest): void {
-  if (accessKey === null) throw new Refusal('no_key', 'The API key is missing or unknown.');
-  if (routeOptions.config.hasPublicView && accessKey.scopes.has('public')) return;
-  const scope = routeOptions.config.scope ?? 'admin';
-  if (!accessKey.scopes.has(scope)) throw new Refusal('no_scope', `This route needs a key with the scope “${scope}”.`);
+/** The name to record for a change that this request makes. */
+export function authorOf({ accessKey, routeOptions }: FastifyRequest): string {
+  return requireScope(accessKey, routeOptions.config).author;
+}
+
+export function requireScope(
+  key: AccessKey | null,
+  { scope = 'admin', hasPublicView }: FastifyContextConfig,
+): AccessKey {
+  if (key === null) throw new Refusal('no_key', 'The API key is missing or unknown.');
+  if (key.scopes.has(scope) || (hasPublicView && key.scopes.has('public'))) return key;
+  throw new Refusal('no_scope', `This route needs a key with the scope “${scope}”.`);
 }

@@ -14,6 +14,7 @@ export interface ServerLimits {
   readonly requestSeconds: number;
   readonly headerSeconds: number;
   readonly requestsPerMinute: number;
+  readonly sessionRequestsPerMinute: number;
   readonly strangerRequestsPerMinute: number;
   readonly waitingDocuments: number;
   readonly retryAfterSeconds: number;
@@ -46,6 +47,8 @@ export const serverLimits: ServerLimits = {
   headerSeconds: 10,
   // By key: fifty a second is more than one program needs that sends several files at a time.
   requestsPerMinute: 3_000,
+  // By key, for the review app: scrolling a volume or dropping a folder sends a request per page or file.
+  sessionRequestsPerMinute: 30_000,
   // By address, for requests without a valid key: enough for a person who looks for a mistake, too few to guess keys.
   strangerRequestsPerMinute: 60,
   // About two kilobytes of Redis each; twice the largest batch that is expected.

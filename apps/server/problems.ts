@@ -5,10 +5,20 @@ import * as z from 'zod';
 import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
 import { faultOf } from '../../pipeline/run/result.ts';
 import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
+import { appHeader } from './auth/app-header.ts';
 import type { ServerLimits } from './limits.ts';
 import { Refusal, type RefusalCode, refusalTable } from './refusals.ts';
 
-const refusalCodes = ['no_key', 'no_scope', 'not_found', 'not_ready', 'too_slow', 'too_often', 'full'] as const;
+const refusalCodes = [
+  'no_key',
+  'no_scope',
+  'bad_origin',
+  'not_found',
+  'not_ready',
+  'too_slow',
+  'too_often',
+  'full',
+] as const;
 
 export const problemCode = z.enum([...errorCode.options, ...(refusalCodes satisfies readonly RefusalCode[])]);
 export type ProblemCode = z.infer<typeof problemCode>;
@@ -103,6 +113,8 @@ export function answerError(
 /** Answers with a problem. */
 export function sendTrouble(reply: FastifyReply, { problem: told, retryAfterSeconds }: Trouble): FastifyReply {
   if (retryAfterSeconds !== null) reply.header('retry-after', retryAfterSeconds);
-  if (told.code === 'no_key') reply.header('www-authenticate', 'Bearer, Basic realm="minutebook", charset="UTF-8"');
+  // A Basic challenge would open the browser's password dialog over the app's sign-in form.
+  const challenge = appHeader in reply.request.headers ? 'Bearer' : 'Bearer, Basic realm="minutebook", charset="UTF-8"';
+  if (told.code === 'no_key') reply.header('www-authenticate', challenge);
   return reply.code(told.status).type(problemType).send(JSON.stringify(told));
 }

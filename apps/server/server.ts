@@ -5,6 +5,7 @@ import fastify, { type FastifyReply, type FastifyRequest, LogController } from '
 import { serializerCompiler, validatorCompiler, type ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
 import type { App, Premises } from './app.ts';
+import { requireLoopbackHost } from './auth/browser.ts';
 import { addBoard, type BoardAddress } from './board.ts';
 import { addGate } from './gate.ts';
 import { documentPath } from './messages.ts';
@@ -19,6 +20,8 @@ import { addChangeRoute } from './routes/changes.ts';
 import { addDocuments } from './routes/documents.ts';
 import { addHealth, addMetricsRoute } from './routes/operation.ts';
 import { addPresigned } from './routes/presigned.ts';
+import { reviewAppRoutes } from './routes/review-app.ts';
+import { addSessionRoutes } from './routes/session.ts';
 import { addUploads } from './routes/uploads.ts';
 
 export interface ServerOptions {
@@ -26,6 +29,8 @@ export interface ServerOptions {
   /** Null where there is no queue to be shown. */
   readonly board: BoardAddress | null;
   readonly logLevel: 'info' | 'warn' | 'silent';
+  /** Reject requests whose Host header is not a loopback name. */
+  readonly loopbackOnly?: boolean | undefined;
 }
 
 /** How often Node looks for requests that take too long, in milliseconds. */
@@ -40,7 +45,7 @@ const headers = {
 };
 
 /** Builds the server; it listens to nothing yet. */
-export async function buildServer({ premises, board, logLevel }: ServerOptions): Promise<App> {
+export async function buildServer({ premises, board, logLevel, loopbackOnly }: ServerOptions): Promise<App> {
   const { limits } = premises;
   const app: App = fastify({
     // Logs go where everything goes that is no result.
@@ -55,6 +60,7 @@ export async function buildServer({ premises, board, logLevel }: ServerOptions):
   app.setValidatorCompiler(validatorCompiler);
   app.setSerializerCompiler(serializerCompiler);
   app.addHook('onRequest', async (_request, reply) => void reply.headers(headers));
+  if (loopbackOnly) app.addHook('onRequest', requireLoopbackHost);
   const metrics = openMetrics(premises);
   const room = openRoom(premises.intake, limits);
   app.addHook('onResponse', async (request, reply) => {
@@ -69,10 +75,12 @@ export async function buildServer({ premises, board, logLevel }: ServerOptions):
   );
   await addOpenApi(app);
   addHealth(app, premises);
+  await app.register(reviewAppRoutes);
   await app.register(async (gated) => {
     const inner: App = gated.withTypeProvider<ZodTypeProvider>();
     await inner.register(multipart, { throwFileSizeLimit: false });
     await addGate(inner, premises.keys, limits);
+    addSessionRoutes(inner, premises);
     addUploads(inner, premises, room);
     addPresigned(inner, premises, room);
     addBucketNotices(inner, premises, room);

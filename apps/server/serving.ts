@@ -1,4 +1,6 @@
 // Starts the HTTP server on a store and an optional queue, and shuts it down gracefully.
+
+import { catalogueFileOf } from '../../catalogue/location.ts';
 import { openChangeFeed } from '../../exports/changes/feed.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
@@ -10,6 +12,7 @@ import type { Store } from '../../pipeline/store/store.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { App, ServerIntake } from './app.ts';
 import { type BucketDoor, openBucketDoor } from './bucket-door.ts';
+import { openLiveCatalogue } from './catalogue/live-catalogue.ts';
 import { type ServerLimits, serverLimits } from './limits.ts';
 import { openLocalIntake } from './local-intake.ts';
 import { openNews } from './news.ts';
@@ -27,6 +30,12 @@ export interface ServingOptions {
   readonly host: string;
   /** 0 picks a free port. */
   readonly port: number;
+  /** Pick a free port if `port` is in use. */
+  readonly portFallback?: boolean;
+  /** Reject requests whose Host header is not a loopback name. */
+  readonly loopbackOnly?: boolean;
+  /** The catalogue file, if not the default. */
+  readonly catalogue?: string | undefined;
   /** `s3://bucket/prefix` for S3 event notifications and presigned uploads. */
   readonly takeFrom: string | null;
   readonly publicEndpoint: URL | null;
@@ -53,13 +62,31 @@ export async function serve(options: ServingOptions): Promise<Serving> {
   const closing = new AbortController();
   const news = openNews(intake);
   const feed = openChangeFeed(store, (): void => app.log.warn('the store is read-only, so its change feed is stale'));
-  const premises = { intake, store, keys: options.keys, feed, news, bucket, limits, closing: closing.signal };
+  const catalogue = openLiveCatalogue(store, () => catalogueFileOf(store, options.catalogue ?? null));
+  news.listen((event) => catalogue.changed(event.kind === 'failed' ? event.id : event.result.id));
+  const premises = {
+    intake,
+    store,
+    catalogue,
+    keys: options.keys,
+    feed,
+    news,
+    bucket,
+    limits,
+    closing: closing.signal,
+  };
   const board = redis === null ? null : { redis, place: store.place, version };
-  const app: App = await buildServer({ premises, board, logLevel: options.logLevel });
+  const app: App = await buildServer({
+    premises,
+    board,
+    logLevel: options.logLevel,
+    loopbackOnly: options.loopbackOnly,
+  });
   const close = async (): Promise<void> => {
     closing.abort();
     await closeApp(app, limits.graceSeconds);
     news.close();
+    await catalogue.close();
     await intake.close();
   };
   try {
@@ -87,12 +114,16 @@ async function bucketIntakeOf(
   return openBucketDoor({ address: takeFrom, service: await demandS3(), publicEndpoint, storePlace }, limits);
 }
 
-async function listen(app: App, { host, port }: ServingOptions): Promise<string> {
+async function listen(
+  app: App,
+  { host, port, portFallback }: Pick<ServingOptions, 'host' | 'port' | 'portFallback'>,
+): Promise<string> {
   try {
     return await app.listen({ host, port });
   } catch (error) {
     const errno = errnoOf(error);
     if (errno === null) throw error;
+    if (portFallback) return listen(app, { host, port: 0 });
     throw new MinutebookError('bad_args', `The server cannot listen on ${host}:${port} (${errno}).`, { cause: error });
   }
 }

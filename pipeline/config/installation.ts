@@ -6,6 +6,9 @@ import path from 'node:path';
 /** The folder that holds package.json. */
 export const packageRoot: string = path.dirname(createRequire(import.meta.url).resolve('minutebook/package.json'));
 
+/** The compiled review app. */
+export const reviewAppFolder: string = path.join(packageRoot, 'dist', 'review');
+
 /** Modules that are started as a process or thread. The build makes each an entry point. */
 export const programs = {
   cli: 'apps/cli/main.ts',

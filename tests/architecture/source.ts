@@ -42,7 +42,7 @@ const rooms = [
 export function sourceFiles(): SourceFile[] {
   return rooms
     .flatMap((room) => filesBelow(room))
-    .filter((file) => file.endsWith('.ts'))
+    .filter((file) => /\.tsx?$/.test(file))
     .sort()
     .map((file) => sourceFile(file, fs.readFileSync(path.join(root, file), 'utf8')));
 }

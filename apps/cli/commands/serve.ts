@@ -2,15 +2,18 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { configuredServices } from '../../../pipeline/config/services.ts';
 import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../server/access-keys.ts';
+import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
+import { portFrom, untilStopped } from '../server-options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, print, printJson } from '../terminal.ts';
 
 interface ServeOptions extends OcrOptions {
   readonly store: string;
+  readonly catalogue?: string;
   readonly host: string;
   readonly port: number;
   readonly keys?: string;
@@ -32,6 +35,7 @@ export function addServe(program: Command): void {
         'plain HTTP, so add a TLS proxy for remote clients. SIGTERM starts a graceful shutdown.',
     )
     .addOption(storeOption())
+    .addOption(catalogueOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
@@ -72,6 +76,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
   const serving = await serve({
     store: options.store,
     redis: (await configuredServices()).redis,
+    catalogue: options.catalogue,
     jobs,
     configuration: configurationOf(options),
     keys: await configuredKeys(options.keys),
@@ -100,21 +105,6 @@ function makeKey(granted: readonly Scope[], json: boolean): void {
       `${key}\n` +
       'Add the line with its hash (standard output) to the key file.',
   );
-}
-
-/** The end of a server is nothing unusual, so its exit code is 0; a second signal ends it as hard as ever. */
-function untilStopped(): Promise<void> {
-  return new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
-  });
-}
-
-const mostPort = 65_535;
-
-function portFrom(text: string): number {
-  const port = Number(text);
-  if (/^\d{1,5}$/.test(text) && port <= mostPort) return port;
-  throw new InvalidArgumentError(`It must be a whole number from 0 to ${mostPort}.`);
 }
 
 function countFrom(text: string): number {

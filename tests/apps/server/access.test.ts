@@ -1,6 +1,6 @@
 // Who may do what, and how often: the gate of the server, with a record behind it.
 import { afterEach, describe, expect, it } from 'vitest';
-import { configuredKeys, keyShown, newKey, type Scope, scopes } from '../../../apps/server/access-keys.ts';
+import { configuredKeys, findKey, newKey, type Scope, scopes, secretIn } from '../../../apps/server/access-keys.ts';
 import type { App } from '../../../apps/server/app.ts';
 import { buildServer } from '../../../apps/server/server.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
@@ -12,15 +12,15 @@ const original = { sha256: sha256('minutes'), name: 'minutes.pdf', size: 7 };
 describe('keys', () => {
   it('are known by their hash, with the scopes of their line', async () => {
     const { key, known } = await granted('read', 'write');
-    expect([...(keyShown(known, `Bearer ${key}`)?.scopes ?? [])]).toEqual(['read', 'write']);
-    expect([...(keyShown(known, `Basic ${btoa(`anybody:${key}`)}`)?.scopes ?? [])]).toEqual(['read', 'write']);
+    expect([...(findKey(known, secretIn(`Bearer ${key}`))?.scopes ?? [])]).toEqual(['read', 'write']);
+    expect([...(findKey(known, secretIn(`Basic ${btoa(`anybody:${key}`)}`))?.scopes ?? [])]).toEqual(['read', 'write']);
     expect(JSON.stringify(known)).not.toContain(key);
   });
 
   it.each([undefined, '', 'Bearer', 'Bearer ', 'Basic', 'Basic bm9jb2xvbg==', 'Digest x', 'Bearer mb_unknown'])(
     'are not shown by %j',
     async (authorization) => {
-      expect(keyShown((await granted('read')).known, authorization)).toBeNull();
+      expect(findKey((await granted('read')).known, secretIn(authorization))).toBeNull();
     },
   );
 

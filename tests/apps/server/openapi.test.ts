@@ -41,6 +41,7 @@ describe('the OpenAPI document', () => {
       '/v1/documents/{id}/record',
       '/v1/documents/{id}/text',
       '/v1/events/s3',
+      '/v1/session',
       '/v1/uploads',
       '/v1/uploads/{upload}/complete',
     ]);

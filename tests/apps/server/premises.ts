@@ -28,6 +28,7 @@ export function premises(keys: readonly AccessKey[] = [], limits: Partial<Server
     intake: { build, ...queue, watch: () => ({ close: async () => undefined }), close: async () => undefined },
     store,
     keys,
+    catalogue: { read: away, changed: () => undefined, close: async () => undefined },
     feed: openChangeFeed(store),
     news: { listen: () => () => undefined, close: () => undefined },
     bucket: null,

@@ -1,0 +1,17 @@
+// What the commands `serve` and `review` share.
+import { InvalidArgumentError } from 'commander';
+
+const maxPort = 65_535;
+
+export function portFrom(text: string): number {
+  const port = Number(text);
+  if (/^\d{1,5}$/.test(text) && port <= maxPort) return port;
+  throw new InvalidArgumentError(`It must be a whole number from 0 to ${maxPort}.`);
+}
+
+/** Stopping a server is normal, so the exit code is 0. A second signal kills the process. */
+export function untilStopped(): Promise<void> {
+  return new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
+  });
+}

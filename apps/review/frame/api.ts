@@ -1,0 +1,52 @@
+// Requests to the HTTP API. The session cookie authenticates them.
+import { appHeader } from '../../server/auth/app-header.ts';
+
+/** The fields of an RFC 9457 response that the app uses. */
+export interface ProblemDetails {
+  readonly code?: string;
+  readonly detail?: string;
+  readonly advice?: string;
+}
+
+export class ApiError extends Error {
+  /** 0 if the server could not be reached. */
+  readonly status: number;
+  readonly code: string | null;
+  readonly advice: string | null;
+
+  constructor(status: number, { code, detail, advice }: ProblemDetails = {}) {
+    super(detail ?? `HTTP ${status}`);
+    this.status = status;
+    this.code = code ?? null;
+    this.advice = advice ?? null;
+  }
+}
+
+export interface RequestOptions {
+  /** The default is POST with a body and GET without. */
+  readonly method?: 'GET' | 'POST' | 'PUT' | 'DELETE';
+  /** Sent as JSON. */
+  readonly body?: unknown;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly signal?: AbortSignal;
+}
+
+/** Rejects with an `ApiError` unless the status is 2xx. */
+export async function request(url: string, { method, body, headers, signal }: RequestOptions = {}): Promise<Response> {
+  const hasBody = body !== undefined;
+  const response = await fetch(url, {
+    method: method ?? (hasBody ? 'POST' : 'GET'),
+    headers: { [appHeader]: '1', ...(hasBody && { 'content-type': 'application/json' }), ...headers },
+    body: hasBody ? JSON.stringify(body) : null,
+    signal: signal ?? null,
+  }).catch((error: unknown) => {
+    throw signal?.aborted ? error : new ApiError(0);
+  });
+  if (response.ok) return response;
+  throw new ApiError(response.status, await response.json().catch(() => ({})));
+}
+
+/** `request` for a route that responds with JSON. */
+export async function api<Result>(url: string, options?: RequestOptions): Promise<Result> {
+  return (await request(url, options)).json();
+}

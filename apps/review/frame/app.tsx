@@ -1,0 +1,34 @@
+// The root component: the sign-in form, or the header and the current page.
+import { useQuery } from '@tanstack/react-query';
+import { type ReactNode, Suspense, useEffect } from 'react';
+import { useLocation } from 'wouter';
+import { ErrorBoundary, ErrorState, Loading } from '../ui/states.tsx';
+import { Header } from './header.tsx';
+import { Routes } from './routes.tsx';
+import { loadSession, SessionContext } from './session.ts';
+import { SignIn } from './sign-in.tsx';
+
+export function App(): ReactNode {
+  const { data: session, error, refetch } = useQuery({ queryKey: ['session'], queryFn: loadSession });
+  const [path] = useLocation();
+  // Pasting a sign-in link into an open tab changes only the fragment.
+  useEffect(() => {
+    const reload = (): void => void refetch();
+    addEventListener('hashchange', reload);
+    return () => removeEventListener('hashchange', reload);
+  }, [refetch]);
+  if (session === undefined) return <main>{error ? <ErrorState error={error} onRetry={refetch} /> : <Loading />}</main>;
+  if (session === null) return <SignIn />;
+  return (
+    <SessionContext value={session}>
+      <Header />
+      <main id="content" tabIndex={-1}>
+        <ErrorBoundary key={path}>
+          <Suspense fallback={<Loading />}>
+            <Routes />
+          </Suspense>
+        </ErrorBoundary>
+      </main>
+    </SessionContext>
+  );
+}

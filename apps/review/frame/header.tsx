@@ -1,0 +1,58 @@
+// The bar at the top of every page.
+import type { ReactNode } from 'react';
+import { Link, useRoute } from 'wouter';
+import { Badge } from '../ui/badge.tsx';
+import { Button } from '../ui/button.tsx';
+import { request } from './api.ts';
+import { useLanguage, useMessages } from './language.tsx';
+import { messages } from './messages.ts';
+import { useSession } from './session.ts';
+
+export function Header(): ReactNode {
+  const t = useMessages(messages);
+  const { author, scopes } = useSession();
+  const canReview = scopes.includes('review');
+  return (
+    <header className="app-header">
+      <a className="skip-link" href="#content">
+        {t.skip}
+      </a>
+      <span className="brand">minutebook</span>
+      <nav aria-label={t.navigation}>
+        <NavLink href="/" label={t.archive} />
+        <NavLink href="/search" label={t.search} />
+        {canReview && <NavLink href="/teach" label={t.teach} />}
+      </nav>
+      {!canReview && !scopes.includes('write') && <Badge>{scopes.includes('read') ? t.readOnly : t.publicView}</Badge>}
+      <span className="muted truncate">{author}</span>
+      <LanguageSwitch />
+      <Button variant="quiet" onClick={signOut}>
+        {t.signOut}
+      </Button>
+    </header>
+  );
+}
+
+export function LanguageSwitch(): ReactNode {
+  const { language, setLanguage } = useLanguage();
+  const other = language === 'en' ? 'da' : 'en';
+  return (
+    <Button variant="quiet" lang={other} onClick={() => setLanguage(other)}>
+      {other === 'da' ? 'Dansk' : 'English'}
+    </Button>
+  );
+}
+
+function NavLink({ href, label }: { readonly href: string; readonly label: string }): ReactNode {
+  const [isCurrent] = useRoute(href);
+  return (
+    <Link href={href} aria-current={isCurrent ? 'page' : undefined}>
+      {label}
+    </Link>
+  );
+}
+
+/** Loading the page again clears everything that the session had in memory. */
+async function signOut(): Promise<void> {
+  await request('/v1/session', { method: 'DELETE' }).finally(() => location.assign('/'));
+}

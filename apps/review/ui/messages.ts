@@ -1,0 +1,23 @@
+// Messages of the shared components.
+import { defineMessages } from '../frame/language.tsx';
+
+export const messages = defineMessages({
+  en: {
+    close: 'Close',
+    loading: 'Loading…',
+    retry: 'Try again',
+    failed: 'Something went wrong',
+    unreachable: ['The server is not responding', 'Check that minutebook is still running.'],
+    forbidden: ['No access', 'Your key does not allow this.'],
+    missing: ['Not found', 'It may have been removed or changed since the link was made.'],
+  },
+  da: {
+    close: 'Luk',
+    loading: 'Indlæser…',
+    retry: 'Prøv igen',
+    failed: 'Noget gik galt',
+    unreachable: ['Serveren svarer ikke', 'Kontrollér, at minutebook stadig kører.'],
+    forbidden: ['Ingen adgang', 'Din nøgle giver ikke adgang til dette.'],
+    missing: ['Ikke fundet', 'Indholdet kan være fjernet eller ændret, siden linket blev lavet.'],
+  },
+});

@@ -1,0 +1,31 @@
+// Starts the server for one local user: on loopback, with a key that lasts until it stops.
+import { temporaryKey } from './access-keys.ts';
+import { type Serving, type ServingOptions, serve } from './serving.ts';
+
+export interface ReviewOptions
+  extends Pick<ServingOptions, 'store' | 'jobs' | 'configuration' | 'catalogue' | 'port' | 'portFallback'> {
+  readonly author: string;
+}
+
+export interface ReviewServer extends Serving {
+  /** Opens the app and signs the user in. */
+  readonly url: string;
+  readonly key: string;
+}
+
+export async function serveReview({ author, ...options }: ReviewOptions): Promise<ReviewServer> {
+  const { key, accessKey } = temporaryKey(['review', 'write'], author);
+  const serving = await serve({
+    ...options,
+    keys: [accessKey],
+    host: '127.0.0.1',
+    loopbackOnly: true,
+    redis: null,
+    takeFrom: null,
+    publicEndpoint: null,
+    logLevel: 'warn',
+    // Interrupted documents resume at the next start, so Ctrl-C need not wait for them.
+    limits: { graceSeconds: 1 },
+  });
+  return { ...serving, key, url: `${serving.address}/#key=${key}` };
+}

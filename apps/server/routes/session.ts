@@ -1,0 +1,47 @@
+// Signs a browser in and out. The cookie holds the API key, so a session works on every replica and ends with its key.
+import * as z from 'zod';
+import { type AccessKey, findKey } from '../access-keys.ts';
+import { otherwise } from '../answers.ts';
+import type { App, Premises } from '../app.ts';
+import { requireSameOrigin, sessionCookieName } from '../auth/browser.ts';
+import { type Session, session } from '../auth/session-schema.ts';
+import { requireScope } from '../gate.ts';
+
+const cookie = { path: '/v1', httpOnly: true, sameSite: 'strict' } as const;
+
+export function addSessionRoutes(app: App, { keys }: Premises): void {
+  const response = { 200: session, ...otherwise };
+  const config = { anonymous: true };
+  app.get(
+    '/v1/session',
+    { config, schema: { summary: 'The name and scopes of the key in use', response } },
+    async ({ accessKey }, reply) => reply.code(200).send(sessionOf(accessKey)),
+  );
+  const body = z.strictObject({ key: z.string().min(1).max(1_000) });
+  app.post(
+    '/v1/session',
+    { config, schema: { summary: 'Sign in to the review app', security: [], body, response } },
+    async (request, reply) => {
+      requireSameOrigin(request, true);
+      const signedIn = sessionOf(findKey(keys, request.body.key));
+      // Behind a TLS proxy, only the browser knows the scheme.
+      const secure = request.headers.origin?.startsWith('https:') ?? false;
+      reply.setCookie(sessionCookieName(request), request.body.key, { ...cookie, secure });
+      return reply.code(200).send(signedIn);
+    },
+  );
+  app.delete(
+    '/v1/session',
+    { config, schema: { summary: 'Sign out', security: [], response: { 204: z.undefined(), ...otherwise } } },
+    async (request, reply) => {
+      requireSameOrigin(request, true);
+      reply.clearCookie(sessionCookieName(request), cookie);
+      return reply.code(204).send();
+    },
+  );
+}
+
+function sessionOf(key: AccessKey | null): Session {
+  const { author, scopes } = requireScope(key, { scope: 'read', hasPublicView: true });
+  return { author, scopes: [...scopes] };
+}

@@ -1,0 +1,30 @@
+// Compiles the review app into dist/review/.
+import path from 'node:path';
+import { build } from 'vite';
+import { packageRoot, reviewAppFolder } from '../pipeline/config/installation.ts';
+
+export async function bundleApp(): Promise<void> {
+  await build({
+    root: path.join(packageRoot, 'apps', 'review'),
+    configFile: false,
+    envDir: false,
+    logLevel: 'warn',
+    // Tests set NODE_ENV, and must still get the build that users get.
+    define: { 'process.env.NODE_ENV': '"production"' },
+    oxc: { jsx: { development: false } },
+    build: {
+      outDir: reviewAppFolder,
+      emptyOutDir: true,
+      license: { fileName: 'THIRD-PARTY-LICENSES.md' },
+      // The content security policy forbids inline assets.
+      assetsInlineLimit: 0,
+      reportCompressedSize: false,
+      // "use client" in dependencies matters only to server rendering.
+      rolldownOptions: { checks: { moduleLevelDirective: false, pluginTimings: false } },
+      // Kilobytes. pdf.js is one large module, loaded by the document page only.
+      chunkSizeWarningLimit: 1_000,
+    },
+  });
+}
+
+if (import.meta.main) await bundleApp();

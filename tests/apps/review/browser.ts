@@ -1,0 +1,86 @@
+// Runs the review app in Chromium, against a real server.
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import axe from 'axe-core';
+import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import { type ReviewServer, serveReview } from '../../../apps/server/review.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { bundleApp } from '../../../scripts/bundle-app.ts';
+
+/** What `minutebook review` starts, in this process. */
+export function startReview(store: string): Promise<ReviewServer> {
+  return serveReview({ store, configuration: defaultConfiguration, jobs: 1, port: 0, author: 'Test Reviewer' });
+}
+
+/** Builds the app and starts `chromium` from PATH. It can reach loopback only. */
+export async function launchBrowser(): Promise<Browser> {
+  const executablePath = (process.env.PATH ?? '')
+    .split(path.delimiter)
+    .map((folder) => path.join(folder, 'chromium'))
+    .find(existsSync);
+  if (executablePath === undefined) throw new Error('The browser tests need `chromium` on PATH.');
+  await bundleApp();
+  return chromium.launch({
+    executablePath,
+    args: [
+      '--disable-background-networking',
+      '--disable-gpu',
+      '--no-proxy-server',
+      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+    ],
+  });
+}
+
+export interface Tab extends AsyncDisposable {
+  readonly page: Page;
+}
+
+/**
+ * Opens a URL in a new profile; `page.goto` then takes paths. Use it with `await using`: disposal throws if there was a
+ * page error, a CSP violation, a native dialog or a request to another origin.
+ */
+export async function openTab(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<Tab> {
+  const { origin } = new URL(url);
+  const viewport = { width: 1366, height: 768 };
+  const context = await browser.newContext({
+    baseURL: origin,
+    viewport,
+    locale: 'en-GB',
+    reducedMotion: 'reduce',
+    ...options,
+  });
+  context.setDefaultTimeout(120_000);
+  const page = await context.newPage();
+  const problems: string[] = [];
+  page.on('pageerror', (error) => problems.push(error.stack ?? error.message));
+  page.on('console', (message) => {
+    if (/Content.Security.Policy/i.test(message.text())) problems.push(message.text());
+  });
+  page.on('dialog', (dialog) => {
+    problems.push(`Native dialog: ${dialog.message()}`);
+    void dialog.dismiss();
+  });
+  page.on('request', (request) => {
+    if (![origin, 'null'].includes(new URL(request.url()).origin)) problems.push(`Request to ${request.url()}`);
+  });
+  await page.goto(url);
+  await page.locator('.brand').waitFor();
+  return {
+    page,
+    async [Symbol.asyncDispose]() {
+      await context.close();
+      if (problems.length > 0) throw new Error(problems.join('\n'));
+    },
+  };
+}
+
+/** The serious and critical accessibility findings of axe on the current page. */
+export async function axeFindings(page: Page): Promise<string[]> {
+  if (await page.evaluate('typeof axe === "undefined"')) await page.evaluate(axe.source);
+  const violations = await page.evaluate<axe.Result[]>(
+    'axe.run({ resultTypes: ["violations"] }).then((result) => result.violations)',
+  );
+  return violations
+    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => `${id}: ${html} ${failureSummary}`));
+}
