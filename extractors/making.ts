@@ -1,4 +1,5 @@
 // What goes into the making of a record besides its pages, and what comes out.
+import type { MeetingRange } from '../schemas/input.ts';
 import type { AppliedProfile, MinutesRecord } from '../schemas/record.ts';
 
 /** The original as a store knows it; `name` is only a label. */
@@ -14,6 +15,8 @@ export interface Build {
   readonly pipelineVersion: string;
   readonly configHash: string;
   readonly profile?: AppliedProfile | undefined;
+  /** The range is null unless the meeting is part of a volume. */
+  readonly meeting?: { readonly id: string; readonly range: MeetingRange | null } | undefined;
 }
 
 export interface Minutes {

@@ -1,4 +1,5 @@
 // The order of the stages. The CLI, library, workers, golden tests and evaluation all run this one list.
+
 import { annotate } from './stages/annotate.ts';
 import { emit } from './stages/emit.ts';
 import { extract } from './stages/extract.ts';
@@ -8,6 +9,7 @@ import { layout } from './stages/layout.ts';
 import { recognise } from './stages/ocr.ts';
 import { read } from './stages/read.ts';
 import { segment } from './stages/segment.ts';
+import { eachMeeting, split } from './stages/split.ts';
 import { startWith } from './stages/stage.ts';
 import { validate } from './stages/validate.ts';
 
@@ -17,11 +19,14 @@ export const reading = startWith(read).to(judge);
 /** From a stored PDF to its pages, with OCR where they need it. */
 export const pageReading = reading.to(recognise);
 
-/** From a stored PDF to the facts that the rules find. */
-export const ruleExtraction = pageReading.to(layout).to(segment).to(extract);
+const rules = startWith(segment).to(extract);
+const meeting = rules.to(annotate).to(validate);
 
-/** From a stored PDF to its record and canonical text. */
-export const extraction = ruleExtraction.to(annotate).to(validate);
+/** From a stored PDF, taken as one meeting, to the facts that the rules find. */
+export const ruleExtraction = pageReading.to(layout).join(rules);
 
-/** From a file to its stored record. */
+/** From a stored PDF to the record and canonical text of each meeting. */
+export const extraction = pageReading.to(layout).to(split).join(eachMeeting(meeting));
+
+/** From a file to its stored records. */
 export const pipeline = startWith(intake).join(extraction).to(emit);

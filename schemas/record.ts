@@ -1,4 +1,4 @@
-// The minutes record: what one PDF becomes. Meaning and origin of every name: docs/record.md.
+// The minutes record: what one meeting becomes. Meaning and origin of every name: docs/record.md.
 import * as z from 'zod';
 import { closure } from './closure.ts';
 import { issue } from './codes.ts';
@@ -27,6 +27,10 @@ export const file = z.strictObject({
   sha256: z.string().describe('of the PDF bytes, hex'),
   mediaType: z.literal('application/pdf'),
   pageCount: z.int().nonnegative().describe('pages of the PDF'),
+  part: z
+    .strictObject({ firstPage: z.int().positive(), lastPage: z.int().positive() })
+    .optional()
+    .describe('the pages of this meeting, if the PDF was split into several'),
   title: z.string().nullable().describe('from the metadata of the PDF, null if absent'),
   author: z.string().nullable().describe('from the metadata of the PDF'),
   creator: z.string().nullable().describe('program the document was written with, from the metadata of the PDF'),
@@ -113,7 +117,7 @@ export const minutesRecord = z.strictObject({
   id: z
     .string()
     .regex(/^[0-9a-f]{64}$/)
-    .describe('SHA-256 of the PDF bytes'),
+    .describe('SHA-256 of the PDF bytes; derived from it for the later meetings of a volume'),
   type: z.literal('minutes'),
   language: z.string().describe('BCP 47; "und" if undetermined'),
   documentKind: documentKind.describe('an agenda gets items but no decisions'),

@@ -1,7 +1,7 @@
 // Results of `extract` onto standard output in the order of the input, or into files.
 import { once } from 'node:events';
 import type { Outcome } from '../../pipeline/run/entries.ts';
-import type { Result } from '../../pipeline/run/result.ts';
+import { deliveredMeetings, type Result } from '../../pipeline/run/result.ts';
 import type { Source } from '../../pipeline/run/sources.ts';
 import { writeBelow } from './out-folder.ts';
 import { targetsOf } from './targets.ts';
@@ -18,9 +18,11 @@ export function toFolder(folder: string, sources: readonly Source[], text: boole
   return async ({ source }, result) => {
     const target = targets.get(source) ?? source.name;
     if (result?.failure) await writeBelow(folder, `${target}.failure.json`, indented(result.failure));
-    if (!result?.delivered) return;
-    if (text) await writeBelow(folder, `${target}.txt`, result.delivered.text);
-    await writeBelow(folder, `${target}.json`, result.delivered.json);
+    for (const [index, meeting] of deliveredMeetings(result).entries()) {
+      const name = index === 0 ? target : `${target}.meeting-${index + 1}`;
+      if (text) await writeBelow(folder, `${name}.txt`, meeting.text);
+      await writeBelow(folder, `${name}.json`, meeting.json);
+    }
   };
 }
 
@@ -40,8 +42,8 @@ export function toStandardOutput(sources: readonly Source[], lines: boolean): De
 }
 
 function contentOf(result: Result | null, line: boolean): string {
-  const json = result?.delivered?.json ?? (result?.failure ? indented(result.failure) : '');
-  return line && json !== '' ? `${JSON.stringify(JSON.parse(json))}\n` : json;
+  const contents = result?.failure ? [indented(result.failure)] : deliveredMeetings(result).map(({ json }) => json);
+  return contents.map((json) => (line ? `${JSON.stringify(JSON.parse(json))}\n` : json)).join('');
 }
 
 function indented(value: unknown): string {

@@ -9,6 +9,7 @@ export interface OcrOptions {
   readonly ocr: Configuration['ocr'];
   readonly ocrLanguages?: readonly OcrLanguage[];
   readonly ocrEngine?: OcrEngine;
+  readonly split?: boolean;
   readonly limit?: LimitOverrides;
 }
 

@@ -6,3 +6,5 @@ export const storeOption = (): Option =>
   new Option('--store <place>', 'store folder or s3://bucket/prefix').default('./minutes-store');
 
 export const strictOption = (): Option => new Option('--strict', 'exit with 8 if a document was only partly read');
+
+export const noSplitOption = (): Option => new Option('--no-split', 'keep a file with several meetings as one record');

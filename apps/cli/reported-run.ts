@@ -12,7 +12,7 @@ import { notice, print, printJson } from './terminal.ts';
 import { failuresText, reportText, unmatchedNotice } from './views/report-view.ts';
 
 export interface ReportedRun
-  extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'offer' | 'total' | 'entries'> {
+  extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'offer' | 'split' | 'total' | 'entries'> {
   readonly settings: Settings;
   readonly skipped: readonly Skipped[];
   readonly strict: boolean;

@@ -40,6 +40,8 @@ export interface ArchiveOptions {
 }
 
 export interface ImportOptions extends ProcessingOptions {
+  /** Default true: a file with several meetings gives one record for each. */
+  readonly split?: boolean;
   /** Documents processed at the same time. Default: one per core. */
   readonly jobs?: number;
   /** Called after each file. If it throws, the import stops and rejects with that error. */

@@ -5,9 +5,10 @@ import type { MinutesFacts } from '../facts/facts.ts';
 import { withClosures } from './closures.ts';
 
 /** `record` was made from `facts` and has its own closures. Adds those that only the rules' outline shows. */
-export function withInheritedClosures(record: MinutesRecord, { segmented, profile }: MinutesFacts): MinutesRecord {
-  if (!profile) return record;
-  const { meeting, attendance, items, attachments, segmented: outline } = profile.rules;
+export function withInheritedClosures(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
+  const { segmented, rules = facts.profile?.rules } = facts;
+  if (!rules) return record;
+  const { meeting, attendance, items, attachments, segmented: outline } = rules;
   const before = withClosures({ ...record, meeting, attendance, items, attachments }, segmented.layout).closures ?? [];
   const own = record.closures ?? [];
   const covered = new Set(own.flatMap((closure) => [...closure.items, ...closure.suspectedItems]));

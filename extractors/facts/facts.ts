@@ -1,5 +1,6 @@
 // The segmented document → all its facts with their evidence.
 
+import type { Issue } from '../../schemas/codes.ts';
 import type {
   ApprovalStatus,
   Attachment,
@@ -43,6 +44,10 @@ export interface MinutesFacts {
   readonly dateAmbiguous: boolean;
   /** Spans of attendance statements, for coverage. */
   readonly statements: readonly Span[];
+  /** Raised while stored inputs were applied. */
+  readonly issues?: readonly Issue[];
+  /** The facts of the rules alone, if stored inputs were applied. */
+  readonly rules?: MinutesFacts;
   /** Set if a profile was applied. */
   readonly profile?: {
     /** The facts without it. */

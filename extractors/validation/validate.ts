@@ -38,15 +38,16 @@ export function validate(
     ...personalNumberIssues(facts.segmented),
     ...unexplainedIssues(facts, unexplained),
     ...coverageIssues(facts, coverage),
+    ...(facts.issues ?? []),
   ];
   const record: MinutesRecord = {
     schemaVersion,
-    id: original.sha256,
+    id: build.meeting?.id ?? original.sha256,
     type: 'minutes',
     language,
     documentKind: facts.kind,
     approvalStatus: facts.approvalStatus,
-    file: fileFacts(facts, original),
+    file: { ...fileFacts(facts, original), ...partOf(facts, build) },
     extraction: extractionFacts(facts, build, coverage, unexplained),
     meeting: facts.meeting,
     attendance: facts.attendance,
@@ -77,6 +78,13 @@ function fileFacts(facts: MinutesFacts, original: Original): MinutesRecord['file
     encrypted: info.encrypted,
     attachmentsEmbedded: info.attachmentsEmbedded,
   };
+}
+
+function partOf({ segmented: { layout } }: MinutesFacts, { meeting }: Build): Pick<MinutesRecord['file'], 'part'> {
+  if (!meeting?.range) return {};
+  const { from, to } = meeting.range;
+  const lastPage = to === null ? layout.info.pageCount : (layout.pdfPages.at(-1)?.number ?? to.page);
+  return { part: { firstPage: layout.pdfPages[0]?.number ?? from.page, lastPage } };
 }
 
 function extractionFacts(

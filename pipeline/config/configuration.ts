@@ -16,6 +16,8 @@ export interface Configuration {
   readonly ocrLanguages?: readonly OcrLanguage[];
   /** `native` runs the installed `tesseract` program. Defaults to `tesseract.js`. */
   readonly ocrEngine?: OcrEngine;
+  /** Keeps a file with several meetings as one record. */
+  readonly split?: false;
   /** Limits that differ from the tables in `pipeline/limits.ts`. */
   readonly limits: Partial<ReadLimits>;
   readonly ocrLimits?: Partial<OcrLimits>;

@@ -6,6 +6,7 @@ export interface ConfigurationOptions {
   readonly ocr?: Configuration['ocr'] | undefined;
   readonly ocrLanguages?: Configuration['ocrLanguages'];
   readonly ocrEngine?: Configuration['ocrEngine'];
+  readonly split?: boolean | undefined;
   readonly limits?: Readonly<Record<string, unknown>> | undefined;
 }
 
@@ -17,5 +18,6 @@ export function resolveConfiguration(options: ConfigurationOptions): Configurati
     ...resolveLimits(limits),
     ...(ocrLanguages && { ocrLanguages: [...new Set(ocrLanguages)] }),
     ...(ocrEngine === 'native' && { ocrEngine }),
+    ...(options.split === false && { split: false }),
   };
 }

@@ -1,14 +1,12 @@
 // The append-only sequence of a file's inputs: metadata, corrections, meeting boundaries and model answers.
+
 import { type DocumentInput, documentInput, type NewInput } from '../../schemas/input.ts';
+import { inputNumber, padded } from '../records/history.ts';
 import { parseStored } from '../store/json.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 
-const inputKey = (fileId: string, number: number): string =>
-  keys.history(fileId, `input.${String(number).padStart(6, '0')}.json`);
-
-/** The number of the input that a history key names, or 0. */
-export const inputNumber = (key: string): number => Number(/\/input\.(\d{6})\.json$/.exec(key)?.[1] ?? 0);
+const inputKey = (fileId: string, number: number): string => keys.history(fileId, `input.${padded(number)}.json`);
 
 /** Oldest first. Throws `store_corrupt` if one is damaged. */
 export async function readInputs(store: Store, fileId: string): Promise<DocumentInput[]> {

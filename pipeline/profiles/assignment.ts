@@ -3,8 +3,15 @@ import { hash } from 'node:crypto';
 import { type Selection, selectProfile } from '../../extractors/profiles/template/selection.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import { appendAssignment, appendPin, assignmentRank, type Pin, readHistory } from '../records/history.ts';
-import { type DocumentState, documentState, type RecordRef, readRecord, readText } from '../records/repository.ts';
-import { baseVersion, versionWith } from '../records/versions.ts';
+import {
+  type DocumentState,
+  documentState,
+  meetingsOf,
+  type RecordRef,
+  readRecord,
+  readText,
+} from '../records/repository.ts';
+import { baseVersion, versionWith, withoutInputs } from '../records/versions.ts';
 import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import { type ProfileOffer, profileHash } from './offer.ts';
@@ -13,13 +20,13 @@ import { currentProfiles, type StoredProfiles } from './repository.ts';
 /** Selects a profile for the canonical text, and enters the choice in the history before the record is written. */
 export async function assignProfile(
   store: Store,
-  id: string,
+  { id, fileId }: Pick<DocumentState, 'id' | 'fileId'>,
   version: string,
   text: string,
 ): Promise<Selection | null> {
   const { revision, profiles } = await currentProfiles(store);
   if (revision === 0) return null;
-  const { pin } = await readHistory(store, id);
+  const { pin } = await readHistory(store, fileId);
   const selection = selectPinned(text, profiles, pin);
   await appendAssignment(store, id, assignmentRank(revision, pin), versionFor(version, selection));
   return selection;
@@ -38,9 +45,13 @@ export async function offerToDocument(
   const document = await documentState(store, id);
   const pinned = profiles.length === 1 ? profiles[0] : profiles.find(({ template }) => template === undefined);
   await appendPin(store, document, force ? 'force' : 'prefer', pinned === undefined ? 'none' : nameDigest(pinned));
-  const record = document.allRecords.find((ref) => baseVersion(ref.version) === version);
-  const text = record === undefined ? null : await textOf(store, record);
-  return text === null ? undefined : ((await assignProfile(store, id, version, text))?.profile.name ?? null);
+  const names = await Array.fromAsync(await meetingsOf(store, document, version), async (meeting) => {
+    const record =
+      meeting.records.get(version) ?? meeting.allRecords.find((ref) => baseVersion(ref.version) === version);
+    const text = record === undefined ? null : await textOf(store, record);
+    return text === null ? undefined : ((await assignProfile(store, meeting, version, text))?.profile.name ?? null);
+  });
+  return names.find(Boolean) ?? names[0];
 }
 
 /** True if extracting the document again would select the profile of its current record. Reads no PDF or page cache. */
@@ -51,11 +62,12 @@ export async function hasCurrentProfile(
 ): Promise<boolean> {
   if (record === null) return false;
   const base = baseVersion(record.version);
-  if (profiles.length === 0) return record.version === base;
+  const version = withoutInputs(record.version);
+  if (profiles.length === 0) return version === base;
   const rank = assignmentRank(revision, history.pin);
-  if (history.assignments.some((one) => one.rank === rank && one.version === record.version)) return true;
+  if (history.assignments.some((one) => one.rank === rank && one.version === version)) return true;
   const text = await textOf(store, record);
-  return text !== null && versionFor(base, selectPinned(text, profiles, history.pin)) === record.version;
+  return text !== null && versionFor(base, selectPinned(text, profiles, history.pin)) === version;
 }
 
 function selectPinned(text: string, profiles: readonly Profile[], pin: Pin | null): Selection | null {

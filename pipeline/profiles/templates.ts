@@ -45,6 +45,7 @@ export interface Templates {
 }
 
 interface Member extends ReviewCandidate, Omit<ReviewDocument, 'original'> {
+  readonly fileId: string;
   readonly organization: string | null;
   readonly body: string | null;
   readonly profile: string | null;
@@ -100,11 +101,12 @@ async function readMember(store: Store, ref: RecordRef): Promise<Member | null> 
   const text = Buffer.from(await readText(store, record, ref.version)).toString();
   return {
     id,
+    fileId: file.sha256,
     name: file.name,
     date: meeting.date,
     organization: meeting.organization,
     body: meeting.body,
-    pages: file.pageCount,
+    pages: file.part ? extraction.pages.length : file.pageCount,
     quality: extraction.quality ?? qualityOfGrade[extraction.grade],
     profile: extraction.profile?.name ?? null,
     covered: extraction.profile?.similarity ?? 0,
@@ -123,10 +125,12 @@ function describeGroup(store: Store, members: readonly Member[]): TemplateGroup 
     years: dates.length === 0 ? null : { from: yearAt(0), to: yearAt(-1) },
     quality: Math.round((100 * members.reduce((sum, { quality }) => sum + quality, 0)) / members.length) / 100,
     profiles: profileUsage(members.map(({ profile }) => profile)),
-    review: worthReviewing(members.slice(0, reviewSample), reviewCount).map(({ id, name, date, pages, quality }) => {
-      const key = keys.original(id);
-      return { id, name, date, pages, quality, original: store.filePath(key) ?? `${store.place}/${key}` };
-    }),
+    review: worthReviewing(members.slice(0, reviewSample), reviewCount).map(
+      ({ id, fileId, name, date, pages, quality }) => {
+        const key = keys.original(fileId);
+        return { id, name, date, pages, quality, original: store.filePath(key) ?? `${store.place}/${key}` };
+      },
+    ),
     documents: members.map(({ id }) => id),
   };
 }

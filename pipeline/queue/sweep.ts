@@ -40,7 +40,7 @@ export async function sweep(store: Store, { version }: Build, queues: Sweepable)
   };
   const chunk: string[] = [];
   for await (const document of listDocuments(store)) {
-    if (document.originalSize !== null) counts.originals += 1;
+    if (document.id === document.fileId && document.originalSize !== null) counts.originals += 1;
     if (!isDue(document, version)) continue;
     counts.unfinished += 1;
     chunk.push(document.id);

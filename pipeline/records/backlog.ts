@@ -21,6 +21,7 @@ export interface StoredDocument {
  */
 export function isDue(document: DocumentState, version: string): boolean {
   const { originalSize, records, failures, pending } = document;
+  if (document.id !== document.fileId) return false;
   if (originalSize === null || records.has(version) || failures.has(version)) return false;
   return records.size + failures.size === 0 || pending === version || isUpgrade(document, version);
 }
@@ -48,11 +49,11 @@ export async function* takeBacklog(store: Store, version: string): AsyncIterable
   }
 }
 
-/** Names documents by the file they were first imported from. The run logs are read once, on first use. */
+/** Describes a document's file, with the name it was first imported under. The run logs are read once, on first use. */
 export function documentDescriber(store: Store): (document: DocumentState) => Promise<StoredDocument> {
   let logged: Promise<ReadonlyMap<string, string>> | null = null;
   return async (document) => {
-    const { id, originalSize } = document;
+    const { fileId: id, originalSize } = document;
     logged ??= loggedNames(store);
     const name = (await logged).get(id) ?? (await nameInResult(store, document)) ?? `${id}.pdf`;
     return { id, name, size: originalSize ?? 0 };

@@ -4,10 +4,9 @@ import { partsOfKey } from '../store/keys.ts';
 import type { Store, StoredObject } from '../store/store.ts';
 import { type History, parseHistory } from './history.ts';
 import { inLoggedOrder } from './logged-order.ts';
-import { baseVersion } from './versions.ts';
+import { baseVersion, inputsOfVersion, withoutInputs } from './versions.ts';
 
 interface ResultRef extends StoredObject {
-  /** SHA-256 of the PDF. */
   readonly id: string;
   readonly version: string;
 }
@@ -24,6 +23,8 @@ export interface FailureRef extends ResultRef {
 /** What listings alone say about a document. */
 export interface DocumentState {
   readonly id: string;
+  /** SHA-256 of the PDF. Differs from `id` for the second and later meetings of a file. */
+  readonly fileId: string;
   /** In bytes; null if the store does not have the PDF. */
   readonly originalSize: number | null;
   /** The record of the most recently requested version that has one. */
@@ -32,9 +33,9 @@ export interface DocumentState {
   readonly failure: FailureRef | null;
   /** The most recently requested version, if it has no result yet. */
   readonly pending: string | null;
-  /** By base version, the record with the profile that is assigned to the document. */
+  /** By base version, the record with the document's assigned profile and latest inputs. */
   readonly records: ReadonlyMap<string, RecordRef>;
-  /** Includes the records of earlier profiles. */
+  /** Includes the records of earlier profiles and inputs. */
   readonly allRecords: readonly RecordRef[];
   /** The last failure of each version. */
   readonly failures: ReadonlyMap<string, FailureRef>;
@@ -56,7 +57,9 @@ export async function resolveState(store: Store, id: string, objects: readonly S
     ...ref,
     checksums: history.checksums.get(ref.version) ?? [],
   }));
-  const { served, records } = resolveProfiles(allRecords, history);
+  const { manifests, revision } = history;
+  const { served, records } = resolveVariants(allRecords, history, (base) => manifests.get(base)?.digest ?? null);
+  for (const base of records.keys()) if ((manifests.get(base)?.revision ?? 0) < revision) records.delete(base);
   const failures = byVersion(
     refsOf(inFolder('failures'))
       .map(failureRef)
@@ -68,9 +71,10 @@ export async function resolveState(store: Store, id: string, objects: readonly S
   if (!ranked.some((version) => served.has(version)))
     ranked.push(...(await inLoggedOrder(store, id, [...withResult.difference(new Set(ranked))])));
   const [latest = ''] = ranked;
-  const [requested] = history.requested;
+  const requested = history.requested[0] ?? ranked[0];
   return {
     id,
+    fileId: history.fileId ?? id,
     originalSize: inFolder('originals')[0]?.size ?? null,
     record: ranked.flatMap((version) => served.get(version) ?? [])[0] ?? null,
     failure: records.has(latest) ? null : (failures.get(latest) ?? null),
@@ -83,17 +87,20 @@ export async function resolveState(store: Store, id: string, objects: readonly S
 }
 
 /**
- * Picks one record per base version. `served` has the one with the highest assignment. `records` omits it while a still
- * higher assignment has no record, which makes the document pending.
+ * Picks one record per base version, among those with the digest of inputs that `digestOf` gives. `served` has the one
+ * with the highest assignment. `records` omits it while a still higher assignment has no record, which makes the
+ * document pending.
  */
-function resolveProfiles(
+export function resolveVariants(
   refs: readonly RecordRef[],
   history: History,
+  digestOf: (base: string) => string | null | undefined,
 ): Record<'served' | 'records', Map<string, RecordRef>> {
   const served = new Map<string, RecordRef>();
   const records = new Map<string, RecordRef>();
-  for (const [base, variants] of Map.groupBy(refs, ({ version }) => baseVersion(version))) {
-    const stored = byVersion(variants);
+  const listed = refs.filter(({ version }) => inputsOfVersion(version) === digestOf(baseVersion(version)));
+  for (const [base, variants] of Map.groupBy(listed, ({ version }) => baseVersion(version))) {
+    const stored = new Map(variants.map((ref) => [withoutInputs(ref.version), ref]));
     const assignments = history.assignments.filter(({ version }) => baseVersion(version) === base);
     const fulfilled = assignments.find(({ version }) => stored.has(version));
     const record = stored.get(fulfilled?.version ?? base) ?? variants[0];

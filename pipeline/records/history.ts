@@ -5,10 +5,16 @@
 //   history/<id>/sha256.<version>.<digest>     the checksum of that version's record
 //   history/<id>/pin.000001.force.<digest>     an import forced or preferred the profile whose name has this digest
 //   history/<id>/assign.<rank>.<version>       profile selection gave this version, with or without a profile
+//   history/<id>/meeting.<id>                  the file has, or once had, this later meeting
+//   history/<id>/file.<id>                     this meeting is part of that file
+//   history/<id>/input.000001.json             see ../inputs/repository.ts
+//   history/<id>/manifest.<revision>.<meetings>.<version>   see manifest.ts
 //
-// Entries are empty objects. All their data is in the key, so a listing reads the history without one GET.
+// All but the last two are empty objects. The keys say what is current, so a listing reads the history without one GET.
+
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
+import { baseVersion, inputsOfVersion } from './versions.ts';
 
 /** Concurrent writers may pick the same number. Key order then decides, so a `request` beats a `refresh`. */
 export type RequestKind = 'refresh' | 'request';
@@ -27,6 +33,15 @@ interface Assignment {
   readonly version: string;
 }
 
+interface ManifestRef {
+  readonly key: string;
+  readonly revision: number;
+  /** The number of meetings. */
+  readonly count: number;
+  /** That of the first meeting. */
+  readonly digest: string | null;
+}
+
 export interface History {
   /** Requested versions, most recent first, each once. */
   readonly requested: readonly string[];
@@ -37,14 +52,26 @@ export interface History {
   readonly pin: Pin | null;
   /** Highest rank first. */
   readonly assignments: readonly Assignment[];
+  /** The number of the last input, or 0. */
+  readonly revision: number;
+  /** By base version, the one with the highest revision. */
+  readonly manifests: ReadonlyMap<string, ManifestRef>;
+  /** Set for the second and later meetings of a file. */
+  readonly fileId: string | null;
+  /** Every later meeting that a split of this file has produced, current or not. */
+  readonly meetingIds: readonly string[];
 }
 
 /** Fixed width, so that key order is numeric order. Only a change of version uses up a number. */
-const padded = (number: number): string => String(number).padStart(6, '0');
+export const padded = (number: number): string => String(number).padStart(6, '0');
 const requestName = /^(\d{6})\.(?:refresh|request)\.(.{1,120})$/;
 const pinName = /^pin\.(\d{6})\.(force|prefer)\.(\w{1,64})$/;
 const assignmentName = /^assign\.(\d{6}-\d{6})\.(.{1,120})$/;
+const manifestName = /\/manifest\.(\d{6})\.(\d{1,6})\.(.{1,120})$/;
 const checksumName = /^sha256\.(.{1,120})\.([0-9a-f]{64})$/;
+
+/** The number of the input that a history key names, or 0. */
+export const inputNumber = (key: string): number => Number(/\/input\.(\d{6})\.json$/.exec(key)?.[1] ?? 0);
 
 /** Parses one document's history keys, given in key order. */
 export function parseHistory(objects: readonly { readonly key: string }[]): History {
@@ -68,7 +95,18 @@ export function parseHistory(objects: readonly { readonly key: string }[]): Hist
     checksums,
     pin: names.flatMap(parsePin).at(-1) ?? null,
     assignments: names.flatMap(parseAssignment).reverse(),
+    revision: objects.reduce((last, { key }) => Math.max(last, inputNumber(key)), 0),
+    manifests: new Map(objects.flatMap(parseManifest)),
+    fileId: names.flatMap((name) => /^file\.([0-9a-f]{64})$/.exec(name)?.[1] ?? [])[0] ?? null,
+    meetingIds: names.flatMap((name) => /^meeting\.([0-9a-f]{64})$/.exec(name)?.[1] ?? []),
   };
+}
+
+function parseManifest({ key }: { readonly key: string }): [string, ManifestRef][] {
+  const [, revision, count, version] = manifestName.exec(key) ?? [];
+  if (version === undefined) return [];
+  const digest = inputsOfVersion(version);
+  return [[baseVersion(version), { key, revision: Number(revision), count: Number(count), digest }]];
 }
 
 function parsePin(name: string): Pin[] {
@@ -120,4 +158,10 @@ export async function appendAssignment(store: Store, id: string, rank: string, v
 
 export async function appendChecksum(store: Store, id: string, version: string, sha256: string): Promise<void> {
   await store.putIfAbsent(keys.history(id, `sha256.${version}.${sha256}`), new Uint8Array());
+}
+
+/** Call before anything else is stored for a meeting, so that removing the file finds all of it. */
+export async function linkMeeting(store: Store, fileId: string, id: string): Promise<void> {
+  await store.putIfAbsent(keys.history(fileId, `meeting.${id}`), new Uint8Array());
+  await store.putIfAbsent(keys.history(id, `file.${fileId}`), new Uint8Array());
 }

@@ -1,4 +1,5 @@
 // The record repository: finds the current result of each document, verifies its checksum and migrates it on read.
+
 import { hash } from 'node:crypto';
 import type { Failure } from '../../schemas/failure.ts';
 import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
@@ -12,7 +13,10 @@ import { type DocumentState, type FailureRef, type RecordRef, resolveState, stat
 import { unreadableFailure } from './failures.ts';
 import { readHistory } from './history.ts';
 import { mergeById } from './listing.ts';
+import { type ListedMeeting, readMeetings } from './manifest.ts';
 import { parseResult } from './migrations.ts';
+import { baseVersion, inputsOfVersion } from './versions.ts';
+import { inVolume, readVolume, type Volume } from './volumes.ts';
 
 export type { DocumentState, FailureRef, RecordRef };
 
@@ -30,16 +34,47 @@ export interface LoadedRecord {
 /** Hex digits in a document id. */
 const idLength = 64;
 
-/** All documents whose id starts with `prefix`, in id order. It only lists: no record or failure is read. */
+/** All documents whose id starts with `prefix`, in id order. No record or failure is read. */
 export async function* listDocuments(store: Store, prefix = ''): AsyncIterable<DocumentState> {
+  const volumes = new Map<string, Volume>();
   for await (const { id, objects } of mergeById(stateFolders.map((folder) => store.list(`${folder}/${prefix}`)))) {
-    const document = await resolveState(store, id, objects);
+    const document = await withVolume(store, await resolveState(store, id, objects), volumes);
     if (exists(document)) yield document;
   }
 }
 
 /** The state of one document. For an unknown id it has no original and no results. */
 export async function documentState(store: Store, id: string): Promise<DocumentState> {
+  return withVolume(store, await ownState(store, id), new Map());
+}
+
+/** The meetings that a base version found in a file, in printed order, the file itself first. */
+export async function meetingsOf(store: Store, file: DocumentState, base: string): Promise<DocumentState[]> {
+  if ((file.history.manifests.get(base)?.count ?? 1) === 1) return [file];
+  const volume = await readVolume(store, file);
+  const listed = volume.digests.get(base);
+  const ids = listed ? [...listed.keys()].slice(1) : file.history.meetingIds;
+  return [file, ...(await Array.fromAsync(ids, async (id) => inVolume(await ownState(store, id), volume)))];
+}
+
+/** The current meetings of the document's file with their ranges, in printed order. Empty if it has no record. */
+export async function listedMeetings(store: Store, document: DocumentState): Promise<ListedMeeting[]> {
+  const { id, fileId, record, history } = document;
+  if (record === null) return [];
+  const { manifests } = fileId === id ? history : await readHistory(store, fileId);
+  const ref = manifests.get(baseVersion(record.version));
+  if (ref !== undefined && ref.count > 1) return readMeetings(store, ref.key);
+  return [{ id, range: null, digest: inputsOfVersion(record.version) }];
+}
+
+async function withVolume(store: Store, own: DocumentState, volumes: Map<string, Volume>): Promise<DocumentState> {
+  if (own.fileId === own.id) return own;
+  const volume = volumes.get(own.fileId) ?? (await readVolume(store, await ownState(store, own.fileId)));
+  volumes.set(own.fileId, volume);
+  return inVolume(own, volume);
+}
+
+async function ownState(store: Store, id: string): Promise<DocumentState> {
   const objects = await Promise.all(
     stateFolders.map(async (folder) =>
       folder === 'originals'
@@ -116,11 +151,13 @@ export async function storedRecord(store: Store, id: string, version: string): P
   return (await readVersion(store, id, version))?.record ?? null;
 }
 
-/** The record of a base version with the document's assigned profile, or null while that is not written. */
+/** A file's first record of a base version, or null while one of its meetings is pending. */
 export async function finishedRecord(store: Store, id: string, version: string): Promise<RecordRef | null> {
   // A new document is settled with one request.
   if ((await Array.fromAsync(store.list(`records/${id}/${version}`))).length === 0) return null;
-  return (await documentState(store, id)).records.get(version) ?? null;
+  const file = await documentState(store, id);
+  const meetings = await meetingsOf(store, file, version);
+  return meetings.every(({ records }) => records.has(version)) ? (file.records.get(version) ?? null) : null;
 }
 
 /** True if the record exists and matches its checksum. Cheaper than `readRecord`, because nothing is parsed. */

@@ -3,7 +3,7 @@ import type { Failure } from '../../schemas/failure.ts';
 import type { Store } from '../store/store.ts';
 import { appendRequest } from './history.ts';
 import { quarantineRecord } from './quarantine.ts';
-import { type DocumentState, documentState, isRecordIntact, readFailure } from './repository.ts';
+import { type DocumentState, documentState, isRecordIntact, meetingsOf, readFailure } from './repository.ts';
 
 export type Requested =
   | { readonly status: 'known' }
@@ -40,10 +40,19 @@ async function request(
   failure: Failure | null,
 ): Promise<Requested> {
   await appendRequest(store, document, version);
-  const record = document.records.get(version);
-  if (record !== undefined) {
-    if (!(await isRecordIntact(store, record))) await quarantineRecord(store, record);
-    else if (document.originalSize !== null) return { status: 'known' };
-  }
+  const isKnown = document.records.has(version) && (await checkRecords(store, document, version));
+  if (isKnown && document.originalSize !== null) return { status: 'known' };
   return { status: 'needed', attemptsBefore: failure?.attempts ?? 0 };
+}
+
+/** True if every meeting of the file has an intact record. Quarantines damaged ones, so that they can be written again. */
+async function checkRecords(store: Store, file: DocumentState, version: string): Promise<boolean> {
+  let isComplete = true;
+  for (const { records } of await meetingsOf(store, file, version)) {
+    const record = records.get(version);
+    if (record !== undefined && (await isRecordIntact(store, record))) continue;
+    if (record !== undefined) await quarantineRecord(store, record);
+    isComplete = false;
+  }
+  return isComplete;
 }

@@ -42,5 +42,6 @@ export async function selectForRetry(
     else if (hasSameOptions(pending ?? record.version, version)) documents.push(await describe(document));
     else otherOptions += 1;
   }
-  return { documents, otherOptions };
+  // The meetings of a volume are one file to process.
+  return { documents: [...new Map(documents.map((file) => [file.id, file])).values()], otherOptions };
 }

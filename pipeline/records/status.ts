@@ -42,9 +42,9 @@ export async function statusOf(store: Store, ours: string): Promise<StoreStatus>
   const versions = new Map<string, number>();
   const summaries: NamedSummary[] = [];
   const failures: (Pick<Failure, 'code' | 'message'> & { name: string })[] = [];
-  for await (const { id, originalSize, record, failure, pending } of listDocuments(store)) {
+  for await (const { id, fileId, originalSize, record, failure, pending } of listDocuments(store)) {
     counts.documents += 1;
-    counts.bytes += originalSize ?? 0;
+    if (id === fileId) counts.bytes += originalSize ?? 0;
     if (record === null) {
       const found = await readFailure(store, failure);
       if (found === null) counts.unfinished += 1;
@@ -99,7 +99,7 @@ export async function readLogs(store: Store): Promise<Logs> {
   const starts: Logs['starts'] = [];
   for await (const event of runEvents(store)) {
     if (event.event === 'started') starts.push(event);
-    if (event.event === 'done' && event.summary !== null)
+    if (event.event === 'done' && event.summary !== null && event.summary.meetings === undefined)
       logged.set(`${event.id}/${event.version}`, { id: event.id, name: event.name, summary: event.summary });
   }
   return {

@@ -15,6 +15,8 @@ export const summary = z.strictObject({
   /** Codes of these issues, each once, errors first. */
   codes: z.array(issueCode),
   profile: appliedProfile.optional(),
+  /** Only for a file that was split. The other fields then cover all its meetings. */
+  meetings: z.int().positive().optional(),
 });
 export type Summary = z.infer<typeof summary>;
 
@@ -25,8 +27,9 @@ export function summarise(record: MinutesRecord): Summary {
   const errors = record.issues.filter((issue) => issue.severity === 'error');
   const warnings = record.issues.filter((issue) => issue.severity === 'warning');
   const { coverage, pages, profile } = record.extraction;
+  const { part, pageCount } = record.file;
   const partly =
-    pages.length < record.file.pageCount ||
+    pages.length < (part ? part.lastPage - part.firstPage + 1 : pageCount) ||
     coverage.failedPages.length > 0 ||
     record.issues.some((issue) => pagesMissing.has(issue.code));
   return {
@@ -39,4 +42,19 @@ export function summarise(record: MinutesRecord): Summary {
     codes: [...new Set([...errors, ...warnings].map((issue) => issue.code))],
     ...(profile && { profile }),
   };
+}
+
+/** For the records of one file: their totals and their lowest grade. */
+export function summariseFile(records: readonly MinutesRecord[]): Summary {
+  return records.map(summarise).reduce((all, one) => ({
+    profile: all.profile ?? one.profile,
+    status: one.status === 'read' ? all.status : one.status,
+    grade: grade.options.indexOf(one.grade) > grade.options.indexOf(all.grade) ? one.grade : all.grade,
+    pages: records[0]?.file.pageCount ?? 0,
+    items: all.items + one.items,
+    errors: all.errors + one.errors,
+    warnings: all.warnings + one.warnings,
+    codes: [...new Set([...all.codes, ...one.codes])],
+    meetings: records.length,
+  }));
 }

@@ -1,13 +1,15 @@
 // Checks every original, record, text and active profile of a store, and optionally quarantines the damaged ones.
 
 import { MinutebookError } from '../errors.ts';
+import { readInputs } from '../inputs/repository.ts';
 import { lastRevision, readRevision, readStoredProfile } from '../profiles/repository.ts';
 import { isIntact } from '../stages/intake.ts';
 import { orCorruption } from '../store/faults.ts';
 import { keys, partsOfKey } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
+import { readMeetings } from './manifest.ts';
 import { quarantine, quarantineRecord } from './quarantine.ts';
-import { listDocuments, type RecordRef, readRecord, readText } from './repository.ts';
+import { type DocumentState, listDocuments, type RecordRef, readRecord, readText } from './repository.ts';
 
 export interface Checked {
   readonly key: string;
@@ -31,29 +33,49 @@ const retry = 'run `minutebook retry` with the options of the import';
 
 /** Checks each document's original and all its records, current or not, and then looks for stray files. */
 export async function* verifyStore(store: Store, options: VerifyOptions = {}): AsyncIterable<Checked> {
-  const advise = (step: string): string =>
-    options.repair
-      ? `Moved to quarantine/. Now ${step}.`
-      : `Restore it from a backup, or run \`minutebook verify --repair\` and then ${step}.`;
-  for await (const { id, originalSize, allRecords } of listDocuments(store)) {
-    const key = keys.original(id);
-    if (originalSize === null) {
-      if (allRecords.length > 0) yield { key, fault: 'The original is missing.', advice: 'Import the PDF again.' };
-    } else if (await isIntact(store, id)) yield { key, fault: null };
-    else {
-      if (options.repair) await quarantine(store, key);
-      yield { key, fault: 'The PDF does not match the hash in its name.', advice: advise(importAgain) };
-    }
+  for await (const document of listDocuments(store)) {
+    const { id, fileId, allRecords } = document;
+    if (id === fileId) yield* checkFile(store, document, options);
     for (const record of allRecords) {
       const checked = await orCorruption(checkRecord(store, record, options));
       if (checked instanceof Error) {
         if (options.repair) await quarantineRecord(store, record);
-        yield { key: record.key, fault: checked.message.replace(record.key, 'The record'), advice: advise(retry) };
+        yield {
+          key: record.key,
+          fault: checked.message.replace(record.key, 'The record'),
+          advice: advise(retry, options),
+        };
       } else if (checked !== null) yield checked;
     }
   }
   yield* checkProfiles(store);
   yield* strayFiles(store);
+}
+
+function advise(step: string, { repair }: VerifyOptions): string {
+  return repair
+    ? `Moved to quarantine/. Now ${step}.`
+    : `Restore it from a backup, or run \`minutebook verify --repair\` and then ${step}.`;
+}
+
+async function* checkFile(store: Store, file: DocumentState, options: VerifyOptions): AsyncIterable<Checked> {
+  const { id, originalSize, allRecords, history } = file;
+  const key = keys.original(id);
+  if (originalSize === null) {
+    if (allRecords.length > 0) yield { key, fault: 'The original is missing.', advice: 'Import the PDF again.' };
+  } else if (await isIntact(store, id)) yield { key, fault: null };
+  else {
+    if (options.repair) await quarantine(store, key);
+    yield { key, fault: 'The PDF does not match the hash in its name.', advice: advise(importAgain, options) };
+  }
+  for (const { key } of history.manifests.values()) {
+    if (!((await orCorruption(readMeetings(store, key))) instanceof Error)) continue;
+    if (options.repair) await quarantine(store, key);
+    yield { key, fault: 'The list of meetings is damaged.', advice: advise(retry, options) };
+  }
+  const inputs = history.revision > 0 && (await orCorruption(readInputs(store, id)));
+  const advice = 'Restore it from a backup: corrections and metadata cannot be recreated.';
+  if (inputs instanceof Error) yield { key: keys.history(id, ''), fault: inputs.message, advice };
 }
 
 async function checkRecord(store: Store, ref: RecordRef, { journalHash }: VerifyOptions): Promise<Checked | null> {

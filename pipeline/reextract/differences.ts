@@ -31,6 +31,21 @@ export interface Difference {
   readonly after: Plain;
 }
 
+/** Compares the meetings of one file by id. One that only one side has is a single difference. */
+export function differencesInFile(before: readonly MinutesRecord[], after: readonly MinutesRecord[]): Difference[] {
+  const whole = (change: 'added' | 'removed', { meeting, file }: MinutesRecord): Difference => {
+    const what = `${meeting.date ?? 'no date'}, page ${file.part?.firstPage ?? 1}`;
+    return { change, kind: 'meeting', item: null, what, field: null, before: null, after: null };
+  };
+  const old = new Map(before.map((record) => [record.id, record]));
+  const changes = after.flatMap((record) => {
+    const earlier = old.get(record.id);
+    old.delete(record.id);
+    return earlier ? differencesBetween(earlier, record) : whole('added', record);
+  });
+  return [...changes, ...Array.from(old.values(), (record) => whole('removed', record))];
+}
+
 /** Evidence, confidence and positional ids are ignored. */
 export function differencesBetween(before: MinutesRecord, after: MinutesRecord): Difference[] {
   const [old, now] = [factsOf(before), factsOf(after)];

@@ -7,14 +7,14 @@ import { lastRevision, readRevision } from '../profiles/repository.ts';
 import { appendPin, parseHistory, readHistory } from '../records/history.ts';
 import { isReadOnly } from '../store/faults.ts';
 import { openFolderStore } from '../store/folder.ts';
-import { keys } from '../store/keys.ts';
+import { documentFolders, keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 
 /** The caller must close it. */
 export interface Preview {
   /** Address of its store. */
   readonly place: string;
-  /** Copies a document's PDF, profile pin, cached pages and cached OCR from the real store. */
+  /** Copies a document's PDF, profile pin, inputs, cached pages and cached OCR from the real store. */
   fetch(id: string): Promise<void>;
   /** Copies new cache entries to the real store, unless it is read-only, and deletes the document here. */
   release(id: string): Promise<void>;
@@ -40,6 +40,7 @@ export async function openPreview(store: Store): Promise<Preview> {
       await copy(store, preview, keys.original(id));
       const { pin } = await readHistory(store, id);
       if (pin !== null) await appendPin(preview, { id, history: parseHistory([]) }, pin.kind, pin.profile);
+      for await (const { key } of store.list(keys.history(id, 'input.'))) await copy(store, preview, key);
       for (const folder of cacheFolders)
         for await (const { key } of store.list(`${folder}/${id}/`)) await copy(store, preview, key);
     },
@@ -49,9 +50,9 @@ export async function openPreview(store: Store): Promise<Preview> {
           await copy(preview, store, key).catch((error: unknown) => {
             if (!isReadOnly(error)) throw error;
           });
-      for (const folder of [...cacheFolders, 'records', 'text', 'failures', 'history'])
-        for await (const { key } of preview.list(`${folder}/${id}/`)) await preview.delete(key);
-      await preview.delete(keys.original(id));
+      for (const each of [id, ...(await readHistory(preview, id)).meetingIds])
+        for (const folder of documentFolders)
+          for await (const { key } of preview.list(`${folder}/${each}`)) await preview.delete(key);
     },
     close,
   };

@@ -6,20 +6,23 @@ import { hasCurrentProfile } from '../profiles/assignment.ts';
 import { currentProfiles } from '../profiles/repository.ts';
 import { documentDescriber, nameInResult, type StoredDocument } from '../records/backlog.ts';
 import { parseResult } from '../records/migrations.ts';
-import { listDocuments, storedRecord } from '../records/repository.ts';
+import { documentState, listDocuments, meetingsOf, type RecordRef, readRecord } from '../records/repository.ts';
 import { requestRetry } from '../records/requests.ts';
+import { baseVersion } from '../records/versions.ts';
 import { type Entry, type Intake, type Outcome, storedSource } from '../run/entries.ts';
-import type { Result } from '../run/result.ts';
+import { deliveredMeetings, type Result } from '../run/result.ts';
 import { type RunResult, runDocuments } from '../run/run.ts';
 import { openStore } from '../store/address.ts';
 import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
-import { type Difference, differencesBetween } from './differences.ts';
+import { type Difference, differencesInFile } from './differences.ts';
 import { openPreview, type Preview } from './preview.ts';
 
 export interface Chosen extends StoredDocument {
   /** Version of its current record, null if it has none. */
   readonly version: string | null;
+  /** The current records of all its meetings. */
+  readonly records: readonly RecordRef[];
 }
 
 export interface Selected {
@@ -35,24 +38,27 @@ export interface Reextracted {
   readonly differences: readonly Difference[] | null;
 }
 
-/** Of these documents, those with a stored PDF whose current record has another build or profile. In id order. */
+/** The stored files of those documents whose current record has another build, profile or inputs. */
 export async function selectOutdated(store: Store, ids: readonly string[], build: Build): Promise<Selected> {
   const wanted = new Set(ids);
   const describe = documentDescriber(store);
   const profiles = await currentProfiles(store);
-  const chosen: Chosen[] = [];
+  const chosen = new Map<string, Chosen>();
   let upToDate = 0;
   for await (const document of listDocuments(store)) {
-    const { id, record, originalSize: size } = document;
+    const { id, fileId, record, originalSize: size } = document;
     if (!wanted.has(id)) continue;
     const hasBuild = record === document.records.get(build.version) && document.pending === null;
     if (hasBuild && (await hasCurrentProfile(store, document, profiles))) upToDate += 1;
-    else if (size !== null) {
-      const name = (await nameInResult(store, document)) ?? (await describe(document)).name;
-      chosen.push({ id, name, size, version: record?.version ?? null });
+    else if (size !== null && !chosen.has(fileId)) {
+      const file = fileId === id ? document : await documentState(store, fileId);
+      const name = (await nameInResult(store, file)) ?? (await describe(file)).name;
+      const version = file.record?.version ?? null;
+      const meetings = version === null ? [] : await meetingsOf(store, file, baseVersion(version));
+      chosen.set(fileId, { id: fileId, name, size, version, records: meetings.flatMap((one) => one.record ?? []) });
     }
   }
-  return { chosen, upToDate };
+  return { chosen: [...chosen.values()], upToDate };
 }
 
 export interface ReextractOptions {
@@ -111,9 +117,11 @@ async function* entriesOf(
 
 async function differencesOf(store: Store, document: Chosen, result: Result | null): Promise<Difference[] | null> {
   if (!result?.delivered || document.version === null) return null;
-  const before = await orCorruption(storedRecord(store, document.id, document.version));
-  const after = parseResult(Buffer.from(result.delivered.json), 'The new record').result;
-  return before === null || before instanceof Error || after.type !== 'minutes'
-    ? null
-    : differencesBetween(before, after);
+  const loaded = await orCorruption(Array.fromAsync(document.records, (ref) => readRecord(store, ref)));
+  if (loaded instanceof Error || loaded.includes(null)) return null;
+  const after = deliveredMeetings(result).map(({ json }) => parseResult(Buffer.from(json), 'The new record').result);
+  return differencesInFile(
+    loaded.flatMap((one) => one?.record ?? []),
+    after.filter((one) => one.type === 'minutes'),
+  );
 }

@@ -1,7 +1,7 @@
 // Feeds a stream of entries to the scheduler, with backpressure, and reports each outcome.
 
 import PQueue from 'p-queue';
-import { versionWith } from '../records/versions.ts';
+import { versionWith, withInputs } from '../records/versions.ts';
 import type { Original } from '../stages/stage.ts';
 import type { Entry, Outcome } from './entries.ts';
 import { type Fault, faultOf, isTransient, type Result } from './result.ts';
@@ -73,7 +73,7 @@ export function doneEvent({ sha256, name }: Pick<Original, 'sha256' | 'name'>, v
     event: 'done' as const,
     id: sha256,
     name,
-    version: versionWith(version, result.summary?.profile),
+    version: withInputs(versionWith(version, result.summary?.profile), result.digest),
     status: result.status,
     code: result.fault?.code ?? null,
     message: result.fault?.message ?? null,

@@ -3,6 +3,7 @@
 import type { CalibrationTable } from '../../extractors/confidence.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Minutes, Original } from '../../extractors/making.ts';
+import type { DocumentInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { describeBuild } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
@@ -21,9 +22,13 @@ export async function extractPages(
   original: Original = unnamed,
   calibration?: CalibrationTable,
   offer?: ProfileOffer,
+  inputs?: readonly DocumentInput[],
 ): Promise<Minutes> {
-  const context = { ...contextFor(document), calibration, offer };
-  return (await extraction.run({ ...original, path: original.name }, context, () => undefined)).content;
+  const context = { ...contextFor(document), calibration, offer, inputs, split: false };
+  const { content } = await extraction.run({ ...original, path: original.name }, context, () => undefined);
+  const [first] = content.meetings;
+  if (first === undefined) throw new Error('The extraction gave no meeting.');
+  return first;
 }
 
 /** Stops before profiles and validation. */

@@ -45,12 +45,15 @@ export interface Report extends Quality {
   readonly left: number;
   /** Only if there were profiles to select from. */
   readonly profiles?: ProfileUsage;
+  /** Only if files were split: how many, and into how many meetings. */
+  readonly volumes?: { readonly files: number; readonly meetings: number };
 }
 
 /** The report on a run that was to work through `total` files. */
 export function reportOn(outcomes: readonly Outcome[], total: number): Report {
   const withStatus = (status: Outcome['status']) => outcomes.filter((outcome) => outcome.status === status);
   const failed = withStatus('failed');
+  const volumes = outcomes.flatMap(({ summary }) => summary?.meetings ?? []);
   return {
     ...qualityOf(outcomes.flatMap(namedSummary)),
     failed: failed.length,
@@ -60,6 +63,9 @@ export function reportOn(outcomes: readonly Outcome[], total: number): Report {
     known: withStatus('known').length,
     duplicates: withStatus('duplicate').map(duplicate),
     left: withStatus('stopped').length + total - outcomes.length,
+    ...(volumes.length > 0 && {
+      volumes: { files: volumes.length, meetings: volumes.reduce((sum, count) => sum + count) },
+    }),
   };
 }
 

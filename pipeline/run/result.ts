@@ -2,9 +2,9 @@
 import type { ErrorCode, Failure } from '../../schemas/failure.ts';
 import { errorTable, MinutebookError } from '../errors.ts';
 import type { Summary } from '../records/summary.ts';
-import type { Original } from '../stages/stage.ts';
+import type { DocumentOptions, Original } from '../stages/stage.ts';
 
-export interface Task {
+export interface Task extends DocumentOptions {
   readonly original: Original;
   /** Failed attempts in earlier runs. */
   readonly attemptsBefore: number;
@@ -32,13 +32,21 @@ export interface Passage {
   readonly milliseconds: number;
 }
 
+export interface Delivered {
+  readonly json: string;
+  readonly text: string;
+}
+
 /** `read` without a summary: a part succeeded. `stopped`: a transient error or an interruption, not a failure. */
 export interface Result {
   readonly status: 'read' | 'partly-read' | 'failed' | 'stopped';
   readonly summary: Summary | null;
   /** Null for `read` and `partly-read`, and for `stopped` by the user. */
   readonly fault: Fault | null;
-  readonly delivered: { readonly json: string; readonly text: string } | null;
+  /** The first meeting, and the later ones if the file was split. */
+  readonly delivered: (Delivered & { readonly later?: readonly Delivered[] }) | null;
+  /** The digest of inputs in the first record's version. */
+  readonly digest?: string;
   /** The stored failure, for `failed`. */
   readonly failure: Failure | null;
   readonly passages: readonly Passage[];
@@ -80,4 +88,9 @@ export function isTransient(code: ErrorCode): boolean {
 export function faultOf(error: unknown, stage: string): Fault {
   if (error instanceof MinutebookError) return { code: error.code, message: error.message, stage };
   return { code: 'internal', message: `Unexpected error in the stage “${stage}”: ${String(error)}`, stage };
+}
+
+/** The delivered records in printed order. */
+export function deliveredMeetings(result: Result | null): Delivered[] {
+  return result?.delivered ? [result.delivered, ...(result.delivered.later ?? [])] : [];
 }

@@ -25,6 +25,8 @@ export interface RunOptions {
   readonly configuration: Configuration;
   /** With a store, these profiles are added to it. */
   readonly offer?: ProfileOffer | undefined;
+  /** Without a store, a file gives one record unless this is set. */
+  readonly split?: boolean | undefined;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** How many entries there will be. */
@@ -67,7 +69,7 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     store: session.store,
     configuration: session.configuration,
     ocrProcesses,
-    ...(session.store === null && { offer }),
+    ...(session.store === null && { offer, split: session.split }),
   };
   const pool = openWorkerPool({ size, settings, signal: session.signal });
   const outcomes: Outcome[] = [];

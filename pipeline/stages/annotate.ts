@@ -1,7 +1,9 @@
-// Stage: selects the profile for the document's template, if there is one, and applies it to the facts.
+// Stage: applies the profile of the meeting's template and its stored inputs to the facts of the rules.
+
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import { applyProfile } from '../../extractors/profiles/apply.ts';
 import { selectProfile } from '../../extractors/profiles/template/selection.ts';
+import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
 import type { AppliedProfile } from '../../schemas/record.ts';
 import { assignProfile } from '../profiles/assignment.ts';
 import { profileHash } from '../profiles/offer.ts';
@@ -15,14 +17,30 @@ export interface Annotated {
 
 export const annotate: Stage<Carried<MinutesFacts>, Carried<Annotated>> = {
   ...labelOf('annotate'),
-  async run({ original, content: facts }, { store, build, offer }) {
-    const { layout } = facts.segmented;
+  async run({ original, content: rules }, { store, build, offer, meeting }) {
+    const { layout } = rules.segmented;
+    const document = { id: meeting?.id ?? original.sha256, fileId: original.sha256 };
     const selection = offer
       ? selectProfile(layout, offer.profiles, offer)
-      : await assignProfile(store, original.sha256, build.version, layout.text);
+      : await assignProfile(store, document, build.version, layout.text);
+    const inputs = meeting?.inputs ?? [];
+    const profiled = selection === null ? rules : applyProfile(rules, selection.profile);
+    const facts = inputs.length === 0 ? profiled : applyInputs({ ...profiled, rules }, inputs, meeting?.range ?? null);
     if (selection === null) return { original, content: { facts } };
     const { profile, similarity } = selection;
-    const applied = { name: profile.name, hash: profileHash(profile), similarity };
-    return { original, content: { facts: applyProfile(facts, profile), profile: applied } };
+    return { original, content: { facts, profile: { name: profile.name, hash: profileHash(profile), similarity } } };
   },
+};
+
+/** `range` is null unless the meeting is part of a volume. */
+type InputSource = (facts: MinutesFacts, inputs: readonly DocumentInput[], range: MeetingRange | null) => MinutesFacts;
+
+/** In rising order of precedence. Each picks the inputs of its kind. */
+const inputSources: readonly InputSource[] = [];
+
+/** A source that changes the outline extracts new facts, so what earlier sources attached is carried over. */
+const applyInputs: InputSource = (start, inputs, range) => {
+  let facts = start;
+  for (const apply of inputSources) facts = Object.assign({}, facts, apply(facts, inputs, range));
+  return facts;
 };

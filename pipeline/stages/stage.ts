@@ -1,9 +1,11 @@
 // Defines a stage, and chains stages into a pipeline in which each takes the output of the one before.
 
 import type { CalibrationTable } from '../../extractors/confidence.ts';
+import type { DocumentInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Build, StageLabel } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
+import type { PlannedMeeting } from '../inputs/plan.ts';
 import type { OcrPage } from '../ocr/ocr-page.ts';
 import type { OcrRequest } from '../ocr/request.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
@@ -27,8 +29,20 @@ export interface Carried<Content> {
   readonly content: Content;
 }
 
+/** Choices for one document that are not part of the configuration. */
+export interface DocumentOptions {
+  /** The inputs of a run without a store. */
+  readonly inputs?: readonly DocumentInput[] | undefined;
+  /** Whether a run without a store splits volumes. The configuration hash stays that of an import. */
+  readonly split?: boolean | undefined;
+  /** In a volume, extracts only the meetings whose range, inputs or profile changed. */
+  readonly changedOnly?: boolean | undefined;
+}
+
 /** The only I/O that a stage may use. */
-export interface Context {
+export interface Context extends DocumentOptions {
+  /** Set for the stages that run once per meeting. */
+  readonly meeting?: PlannedMeeting;
   readonly store: Store;
   readonly build: Build;
   readonly configuration: Configuration;
@@ -72,7 +86,7 @@ export type PureStage<Input, Output> = Stage<Carried<Input>, Carried<Output>>;
 /** A stage without I/O. */
 export function pure<Input, Output>(
   label: StageLabel,
-  change: (content: Input, original: Original, context: Pick<Context, 'build' | 'calibration'>) => Output,
+  change: (content: Input, original: Original, context: Pick<Context, 'build' | 'calibration' | 'meeting'>) => Output,
 ): PureStage<Input, Output> {
   return {
     ...label,
@@ -80,7 +94,7 @@ export function pure<Input, Output>(
   };
 }
 
-function pipelineOf<Input, Output>(
+export function pipelineOf<Input, Output>(
   stages: readonly StageLabel[],
   run: Pipeline<Input, Output>['run'],
 ): Pipeline<Input, Output> {

@@ -8,6 +8,6 @@ import { labelOf } from './versions.ts';
 
 export const validate: PureStage<Annotated, Minutes> = pure(
   labelOf('validate'),
-  ({ facts, profile }, original, { build, calibration }) =>
-    validateFacts(facts, original, { ...build, profile }, calibration),
+  ({ facts, profile }, original, { build, calibration, meeting }) =>
+    validateFacts(facts, original, { ...build, profile, meeting }, calibration),
 );

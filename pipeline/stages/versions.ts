@@ -10,6 +10,7 @@ const versions = {
   judge: '1',
   recognise: `6 ${engineVersion}`,
   'lay out': '8',
+  split: '1',
   segment: '9',
   extract: '9',
   annotate: '1',

@@ -3,8 +3,11 @@ import { MinutebookError } from '../errors.ts';
 import { isReadOnly } from './faults.ts';
 import type { Store } from './store.ts';
 
-/** Raise this when the previous release would misread a store, or damage it by writing. Format 2 added the history. */
-const storeFormat = 2;
+/**
+ * Raise this when the previous release would misread a store, or damage it by writing. Format 2 added the history, and
+ * format 3 inputs and volumes.
+ */
+const storeFormat = 3;
 
 /** Throws `upgrade_required` for a newer format. With `mark`, labels an older store as current unless it is read-only. */
 export async function checkFormat(store: Store, { mark }: { readonly mark: boolean }): Promise<void> {

@@ -25,8 +25,21 @@ export const keys = {
   stagedPages: (id: string, version: string) => `staged/${id}/${version}-pages.json.gz`,
   profile: (hash: string) => `profiles/objects/${hash}.json`,
   profileRevision: (revision: number) => `profiles/revisions/${String(revision).padStart(6, '0')}.json`,
+  options: (digest: string) => `options/${digest}.json`,
   run: (runId: string) => `runs/${runId}.ndjson`,
 } as const;
+
+/** The folders with keys `<folder>/<id>…`. Removing a document erases them in this order. */
+export const documentFolders: readonly string[] = [
+  'originals',
+  'records',
+  'text',
+  'failures',
+  'staged',
+  'pages',
+  'ocr',
+  'history',
+];
 
 /** Throws `bad_args` unless the key is one that a store may hold: this is what keeps writers inside the store. */
 export function checkKey(key: string): void {

@@ -1,8 +1,9 @@
-// One document down the line: an Original into a result, whatever happens on the way.
+// Processes one document and turns every outcome, including errors, into a result.
 
 import { MinutebookError } from '../errors.ts';
 import { clearFailure, recordFailure } from '../records/failures.ts';
-import { summarise } from '../records/summary.ts';
+import { readHistory } from '../records/history.ts';
+import { summariseFile } from '../records/summary.ts';
 import { blankResult, type Fault, faultOf, isTransient, type Passage, type Result, type Task } from '../run/result.ts';
 import type { Emitted } from '../stages/emit.ts';
 import type { Context, Original, Pipeline } from '../stages/stage.ts';
@@ -14,46 +15,60 @@ export function processDocument(
   pipeline: Pipeline<Original, Emitted>,
   context: Omit<Context, 'note'>,
 ): Promise<Result> {
-  return travel(task, context, async (original, world, enter) => {
-    const emitted = await pipeline.run(original, world, enter);
-    return delivered(task, emitted, world);
+  return runTask(task, context, async (original, stageContext, enter) => {
+    for (;;) {
+      const emitted = await pipeline.run(original, stageContext, enter);
+      if (!(await hasNewInputs(task, emitted, stageContext))) return delivered(task, emitted, stageContext);
+    }
   });
 }
 
-/** What is told of a document whose record is in the store. */
+/** A queue drops the request for an input that arrives during a job, as a duplicate of that job. */
+export async function hasNewInputs(task: Task, { manifest }: Emitted, { store }: Context): Promise<boolean> {
+  return !task.inputs && (await readHistory(store, task.original.sha256)).revision > manifest.revision;
+}
+
+/** The result for a document whose records are stored. */
 export async function delivered(task: Task, emitted: Emitted, { store, build }: Context): Promise<Success> {
   if (task.attemptsBefore > 0) await clearFailure(store, build, task);
-  const summary = summarise(emitted.record);
-  const { json, text } = emitted;
-  return { status: summary.status, summary, delivered: task.deliver ? { json, text } : null };
+  const summary = summariseFile(emitted.meetings.map(({ record }) => record));
+  const [first, ...later] = task.deliver ? emitted.meetings.map(({ json, text }) => ({ json, text })) : [];
+  const digest = emitted.manifest.meetings[0]?.digest;
+  return {
+    status: summary.status,
+    summary,
+    delivered: first ? { ...first, ...(later.length > 0 && { later }) } : null,
+    ...(digest && { digest }),
+  };
 }
 
 export type Success = Partial<Result> & Pick<Result, 'status'>;
 
-/** Goes a way with one document, or a part of it. Never rejects: whatever happens on the way is in the result. */
-export async function travel(
+/** Runs some or all stages for a task. Never rejects: errors are in the result. */
+export async function runTask(
   task: Task,
   context: Omit<Context, 'note'>,
-  way: (original: Original, context: Context, enter: (stage: string) => void) => Promise<Success>,
+  run: (original: Original, context: Context, enter: (stage: string) => void) => Promise<Success>,
 ): Promise<Result> {
   const notes: string[] = [];
-  const journey = startJourney();
-  const passed = (rest: Success): Result => ({ ...blankResult, ...rest, passages: journey.end(), notes });
+  const timer = startTimer();
+  const passed = (rest: Success): Result => ({ ...blankResult, ...rest, passages: timer.end(), notes });
   const note = (sentence: string): void => void notes.push(sentence);
   try {
     const fetching = task.original.stored === true ? await openFetching(task.original, context) : null;
     const original = fetching?.original ?? task.original;
-    const world = { ...(fetching?.context ?? context), note };
-    return passed(await way(original, world, journey.enter).finally(() => fetching?.release()));
+    const { inputs, split = context.split, changedOnly } = task;
+    const stageContext = { ...(fetching?.context ?? context), note, inputs, split, changedOnly };
+    return passed(await run(original, stageContext, timer.enter).finally(() => fetching?.release()));
   } catch (error) {
     if (context.signal.aborted) return passed({ status: 'stopped' });
-    // What a report of our mistake needs: it stands in the run log, not in the failure.
+    // The stack of a bug goes to the run log, not into the failure.
     if (!(error instanceof MinutebookError)) notes.push(error instanceof Error ? `${error.stack}` : String(error));
-    return passed(await settleFault(task, faultOf(error, journey.stage()), context));
+    return passed(await settleFault(task, faultOf(error, timer.stage()), context));
   }
 }
 
-/** A fault of the document is recorded and is its verdict; a fault of the world must never become one. */
+/** Stores a document's failure. A transient error never becomes one. */
 export async function settleFault(
   task: Task,
   fault: Fault,
@@ -67,21 +82,24 @@ export async function settleFault(
   }
 }
 
-interface Journey {
+interface StageTimer {
   enter(stage: string): void;
   stage(): string;
   end(): Passage[];
 }
 
-/** Times the stages as they are entered. */
-function startJourney(): Journey {
+/** Times the stages as they are entered. Those that run once per meeting are added up. */
+function startTimer(): StageTimer {
   const entered: { stage: string; at: number }[] = [];
   return {
     enter: (stage) => void entered.push({ stage, at: performance.now() }),
     stage: () => entered.at(-1)?.stage ?? 'intake',
     end() {
       const ends = [...entered.slice(1).map((next) => next.at), performance.now()];
-      return entered.map(({ stage, at }, index) => ({ stage, milliseconds: Math.round((ends[index] ?? at) - at) }));
+      const totals = new Map<string, number>();
+      for (const [index, { stage, at }] of entered.entries())
+        totals.set(stage, (totals.get(stage) ?? 0) + (ends[index] ?? at) - at);
+      return [...totals].map(([stage, total]) => ({ stage, milliseconds: Math.round(total) }));
     },
   };
 }

@@ -1,18 +1,21 @@
 // Runs the part of the pipeline that one cluster job covers, and stores its output for the next job.
+
 import * as z from 'zod';
 import { minutesRecord } from '../../schemas/record.ts';
 import { extraction, pipeline, reading } from '../pipeline.ts';
 import { currentProfiles } from '../profiles/repository.ts';
 import { canonicalJson } from '../records/canonical-json.ts';
+import { manifest } from '../records/manifest.ts';
 import { finishedRecord, readRecord } from '../records/repository.ts';
 import { summarise } from '../records/summary.ts';
 import { faultOf, isTransient, type Part, partDone, type Result, type Task } from '../run/result.ts';
-import { type Extracted, emit } from '../stages/emit.ts';
+import { emit } from '../stages/emit.ts';
 import { ocrAndCache, pagesNeedingOcr } from '../stages/ocr.ts';
+import type { Extracted } from '../stages/split.ts';
 import type { Context, Original } from '../stages/stage.ts';
 import { readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
-import { delivered, processDocument, type Success, travel } from './document.ts';
+import { delivered, hasNewInputs, processDocument, runTask, type Success } from './document.ts';
 import { stagedPages, stagePages } from './staged-pages.ts';
 import { stage } from './staging.ts';
 
@@ -25,47 +28,50 @@ export function processTask(task: Task, context: Omit<Context, 'note'>): Promise
 
 /** Runs one part. Never rejects: whatever happens is in the result. */
 export function processPart(task: Task, part: Part, context: Omit<Context, 'note'>): Promise<Result> {
-  return travel(task, context, (original, world, enter) => {
-    if (part.kind === 'read') return readPart(original, world, enter);
-    if (part.kind === 'ocr') return ocrPart(original, part.pages, world, enter);
-    if (part.kind === 'extract') return extractPart(original, world, enter);
-    return emitPart(task, original, world, enter);
+  return runTask(task, context, (original, shared, enter) => {
+    if (part.kind === 'read') return readPart(original, shared, enter);
+    if (part.kind === 'ocr') return ocrPart(original, part.pages, shared, enter);
+    if (part.kind === 'extract') return extractPart(original, shared, enter);
+    return emitPart(task, original, shared, enter);
   });
 }
 
-/** Reads the pages and keeps them; tells which of them must be recognised. */
+/** Reads and caches the pages, and reports which of them need OCR. */
 async function readPart(original: Original, context: Context, enter: Enter): Promise<Success> {
   const { content } = await reading.run(original, context, enter);
   await stagePages(original, content.document, context);
   return { ...partDone, ocrPages: pagesNeedingOcr(content, context.configuration) };
 }
 
-async function ocrPart(original: Original, pages: readonly number[], world: Context, enter: Enter): Promise<Success> {
-  const { context } = stagedPages(original, world);
+async function ocrPart(original: Original, pages: readonly number[], shared: Context, enter: Enter): Promise<Success> {
+  const { context } = stagedPages(original, shared);
   const { content } = await reading.run(original, context, enter);
   enter('recognise');
   await ocrAndCache(original, content, pages, context);
   return partDone;
 }
 
-/** Makes the record out of what is kept of the pages, or was handed on, and stages it for `emit`. */
-async function extractPart(original: Original, world: Context, enter: Enter): Promise<Success> {
-  const { context, release } = stagedPages(original, world);
+/** Extracts the records from the cached or staged pages, and stages them for `emit`. */
+async function extractPart(original: Original, shared: Context, enter: Enter): Promise<Success> {
+  const { context, release } = stagedPages(original, shared);
   try {
     const { content } = await extraction.run(original, context, enter);
     // A record that does not fit its schema is found where it is made.
-    canonicalJson(minutesRecord, content.record);
-    await stage(keys.staged(original.sha256, world.build.version), content, original, world);
+    for (const { record } of content.meetings) canonicalJson(minutesRecord, record);
+    await stage(keys.staged(original.sha256, shared.build.version), content, original, shared);
   } catch (error) {
-    // Whoever tries again after a fault of the world, or an end of this worker, takes it up from there.
-    if (!world.signal.aborted && !isTransient(faultOf(error, 'extract').code)) await release();
+    // A retry after a transient error or a shutdown needs the staged pages.
+    if (!shared.signal.aborted && !isTransient(faultOf(error, 'extract').code)) await release();
     throw error;
   }
   await release();
   return partDone;
 }
 
-const staged: z.ZodType<Extracted> = z.strictObject({ record: minutesRecord, text: z.string() });
+const staged: z.ZodType<Extracted> = z.strictObject({
+  manifest,
+  meetings: z.array(z.strictObject({ record: minutesRecord, text: z.string() })).min(1),
+});
 
 /** Writes record and text. What is staged goes last, so that this part can be done again at any moment. */
 async function emitPart(task: Task, original: Original, context: Context, enter: Enter): Promise<Success> {
@@ -80,7 +86,8 @@ async function emitPart(task: Task, original: Original, context: Context, enter:
   const emitted = await emit.run(carried, context);
   await store.delete(key);
   // A request with another profile may have arrived since the extraction. The queue drops it as a duplicate of this job.
-  const mayBeStale = content !== null && (await currentProfiles(store)).revision > 0;
+  const mayBeStale =
+    (content !== null && (await currentProfiles(store)).revision > 0) || (await hasNewInputs(task, emitted, context));
   if (mayBeStale && !(await finishedRecord(store, original.sha256, build.version)))
     return emitPart(task, original, context, enter);
   return delivered(task, emitted, context);

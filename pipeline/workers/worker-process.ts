@@ -16,6 +16,8 @@ export interface WorkerSettings {
   readonly configuration: Configuration;
   /** Only without a store. */
   readonly offer?: ProfileOffer | undefined;
+  /** Only without a store: deliver one record per meeting. */
+  readonly split?: boolean | undefined;
   /** Pages it may OCR at the same time. */
   readonly ocrProcesses: number;
 }

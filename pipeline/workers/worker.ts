@@ -1,5 +1,7 @@
 // Entry point of a worker process: takes documents one at a time and sends back their results.
+
 import { describeBuild } from '../config/build.ts';
+import { storeOptions } from '../inputs/stored-options.ts';
 import { type OcrPool, openOcrPool } from '../ocr/pool.ts';
 import { openReaderPool, type ReaderPool } from '../pdf/pool.ts';
 import { faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
@@ -51,8 +53,16 @@ async function run(task: Task): Promise<Result> {
   }
 }
 
-async function openWorker({ store: address, configuration, offer, ocrProcesses }: WorkerSettings): Promise<Worker> {
+async function openWorker({
+  store: address,
+  configuration,
+  offer,
+  split,
+  ocrProcesses,
+}: WorkerSettings): Promise<Worker> {
   const store = await openStore(address, { create: false });
+  const build = describeBuild(stageLabels, configuration);
+  await storeOptions(store, build, configuration);
   const ocr = await openOcrPool({
     size: ocrProcesses,
     engine: configuration.ocrEngine,
@@ -63,7 +73,8 @@ async function openWorker({ store: address, configuration, offer, ocrProcesses }
   const { processTask } = await import('./parts.ts');
   const context: Omit<Context, 'note'> = {
     store,
-    build: describeBuild(stageLabels, configuration),
+    build,
+    split: address === null ? split === true : undefined,
     configuration,
     offer,
     signal: interruption.signal,

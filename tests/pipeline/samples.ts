@@ -2,10 +2,11 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import type { Minutes } from '../../extractors/making.ts';
 import { describeBuild } from '../../pipeline/config/build.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { failedPage } from '../../pipeline/ocr/ocr-page.ts';
-import { type Extracted, emit } from '../../pipeline/stages/emit.ts';
+import { emit } from '../../pipeline/stages/emit.ts';
 import { intake } from '../../pipeline/stages/intake.ts';
 import { read } from '../../pipeline/stages/read.ts';
 import { type Context, type Original, pure, startWith } from '../../pipeline/stages/stage.ts';
@@ -50,16 +51,21 @@ export function sampleDocument(text: string): ReadDocument {
 }
 
 /** Words of the first page, joined, as record and text. */
-export function extractSample(document: ReadDocument, original: Original): Extracted {
+export function extractSample(document: ReadDocument, original: Original): Minutes {
   const text = (document.pages[0]?.words ?? []).map((word) => word.text).join(' ');
   return { record: sampleRecord(original, text), text };
 }
 
 /** The line of stages with the extraction replaced. */
-export const lineWith = (extract: (document: ReadDocument, original: Original) => Extracted) =>
+export const lineWith = (extract: (document: ReadDocument, original: Original) => Minutes) =>
   startWith(intake)
     .to(read)
-    .to(pure({ name: 'extract', version: '1' }, extract))
+    .to(
+      pure({ name: 'extract', version: '1' }, (document: ReadDocument, original) => ({
+        manifest: { revision: 0, meetings: [{ id: original.sha256, range: null, digest: null }] },
+        meetings: [extract(document, original)],
+      })),
+    )
     .to(emit);
 
 export const sampleLine = lineWith(extractSample);

@@ -10,6 +10,7 @@ describe('the way of a document', () => {
       'judge',
       'recognise',
       'lay out',
+      'split',
       'segment',
       'extract',
       'annotate',

@@ -33,6 +33,7 @@ export function addExtract(program: Command): void {
     .argument('<pdf|folder...>', 'PDF files or folders (searched recursively)')
     .option('--out <dir>', 'output folder')
     .option('--text', 'also write the canonical text that evidence offsets refer to (needs --out)')
+    .option('--split', 'write one record per meeting: as JSON lines, or as NAME.json, NAME.meeting-2.json and so on')
     .addOption(profileOption())
     .addOption(forceProfileOption())
     .addOption(ocrOption())
@@ -54,11 +55,12 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
   const { out, text = false } = options;
   const configuration = checkedConfiguration(options);
   const { sources, skipped } = await listSources(paths, null);
-  const lines = await namesSeveral(paths);
+  const lines = options.split === true || (await namesSeveral(paths));
   process.exitCode = await runAndReport({
     command: 'extract',
     store: null,
     configuration,
+    split: options.split,
     offer: await readOffer(options),
     settings: settingsOf(command),
     total: sources.length,

@@ -8,7 +8,7 @@ import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { storeOption, strictOption } from '../options.ts';
+import { noSplitOption, storeOption, strictOption } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
@@ -31,6 +31,7 @@ export function addImport(program: Command): void {
     .addOption(storeOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
+    .addOption(noSplitOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())

@@ -15,6 +15,7 @@ import { exitCodeOf, tell } from '../exit.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
+import { noSplitOption } from '../options.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
 import { changesText, differencesText } from '../views/differences-view.ts';
@@ -35,6 +36,7 @@ export function addReextract(program: Command): void {
     )
     .option('--where <condition>', 'select documents by an SQL condition', 'true')
     .option('--apply', 'store the new records and make them current')
+    .addOption(noSplitOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())

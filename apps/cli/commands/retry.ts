@@ -9,7 +9,7 @@ import { type ErrorCode, errorCode } from '../../../schemas/failure.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { storeOption, strictOption } from '../options.ts';
+import { noSplitOption, storeOption, strictOption } from '../options.ts';
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, notice } from '../terminal.ts';
@@ -31,6 +31,7 @@ export function addRetry(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(new Option('--code <code>', 'only documents that failed with this code').argParser(codeFrom))
+    .addOption(noSplitOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())

@@ -1,11 +1,12 @@
 // `minutebook review`: opens a store in the review app.
+
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { storeOption } from '../options.ts';
+import { noSplitOption, storeOption } from '../options.ts';
 import { portFrom, untilStopped } from '../server-options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, print, printable, printJson } from '../terminal.ts';
@@ -33,6 +34,7 @@ export function addReview(program: Command): void {
     .option('--no-open', 'do not open a browser')
     .option('--author <name>', 'name to save corrections under (default: your user name)')
     .addOption(catalogueOption())
+    .addOption(noSplitOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())

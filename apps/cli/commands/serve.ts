@@ -1,4 +1,5 @@
 // `minutebook serve`: an intake over HTTP, with records, texts and originals to be fetched from it.
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { configuredServices } from '../../../pipeline/config/services.ts';
 import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../server/access-keys.ts';
@@ -6,7 +7,7 @@ import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { storeOption } from '../options.ts';
+import { noSplitOption, storeOption } from '../options.ts';
 import { portFrom, untilStopped } from '../server-options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, print, printJson } from '../terminal.ts';
@@ -36,6 +37,7 @@ export function addServe(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(catalogueOption())
+    .addOption(noSplitOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())

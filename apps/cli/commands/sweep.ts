@@ -1,4 +1,5 @@
 // `minutebook sweep`: what a store has without result and without job goes into the queue again.
+
 import type { Command } from 'commander';
 import { demandRedis } from '../../../pipeline/config/services.ts';
 import { openQueues } from '../../../pipeline/queue/queues.ts';
@@ -9,7 +10,7 @@ import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { storeOption } from '../options.ts';
+import { noSplitOption, storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
 
@@ -23,6 +24,7 @@ export function addSweep(program: Command): void {
         'automatically every five minutes.',
     )
     .addOption(storeOption())
+    .addOption(noSplitOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())

@@ -1,4 +1,5 @@
 // `minutebook work`: this machine serves the queues until it is told to stop.
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { describeMachine } from '../../../pipeline/config/machine.ts';
@@ -9,7 +10,7 @@ import { openWorkerNode, type WorkerNodeEvent } from '../../../pipeline/queue/wo
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { storeOption } from '../options.ts';
+import { noSplitOption, storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, oneLine, printable } from '../terminal.ts';
 
@@ -29,6 +30,7 @@ export function addWork(program: Command): void {
         'worker requeues documents that have no result and no job.',
     )
     .addOption(storeOption())
+    .addOption(noSplitOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())

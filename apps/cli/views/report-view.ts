@@ -18,6 +18,7 @@ export function reportText(report: Report, skipped: readonly Skipped[], seconds:
   const lines = [
     row('read', report.read, pc.green, `${counted(report.pages, 'page')} in ${spanOf(seconds)}`),
     row('partly read', report.partlyRead, pc.yellow, 'some pages have no text or failed'),
+    row('split', report.volumes?.files ?? 0, pc.green, `into ${counted(report.volumes?.meetings ?? 0, 'meeting')}`),
     row('failed', report.failed, pc.red, ''),
     row('known', report.known, pc.dim, 'already in the store'),
     row('duplicates', report.duplicates.length, pc.dim, 'identical to another file'),

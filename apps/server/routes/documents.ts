@@ -112,8 +112,9 @@ function addOriginal(app: PlainApp, { store }: Premises): void {
     { config: { scope: 'read' }, schema: { summary, params: documentPath, response } },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
-      const name = (await nameInResult(store, await documentState(store, id))) ?? `${id}.pdf`;
-      const pieces = await store.open(keys.original(id));
+      const document = await documentState(store, id);
+      const name = (await nameInResult(store, document)) ?? `${id}.pdf`;
+      const pieces = await store.open(keys.original(document.fileId));
       if (pieces === null) throw noDocument();
       return reply
         .header('content-disposition', contentDisposition(fileName(name)))

@@ -1,0 +1,84 @@
+// Loads the pages and inputs of a stored meeting, for review, learning and model requests.
+import { sliceDocument } from '../../extractors/split/slice.ts';
+import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
+import type { ReadDocument } from '../../schemas/pages.ts';
+import { describeBuild } from '../config/build.ts';
+import type { Configuration } from '../config/configuration.ts';
+import { MinutebookError } from '../errors.ts';
+import { type OcrPool, openOcrPool } from '../ocr/pool.ts';
+import { openReaderPool } from '../pdf/pool.ts';
+import { pageReading } from '../pipeline.ts';
+import { type DocumentState, documentState, listedMeetings } from '../records/repository.ts';
+import type { Context } from '../stages/stage.ts';
+import { stageLabels } from '../stages/versions.ts';
+import { isReadOnly } from '../store/faults.ts';
+import type { Store } from '../store/store.ts';
+import { openFetching } from '../workers/fetched-original.ts';
+import { inputsIn } from './plan.ts';
+import { readInputs } from './repository.ts';
+import { optionsOfVersion } from './stored-options.ts';
+
+export interface StoredMeeting {
+  readonly fileId: string;
+  /** Null if the meeting is the whole file. */
+  readonly range: MeetingRange | null;
+  /** Their layout has the text of the current record, unless an older pipeline made that record. */
+  readonly pages: ReadDocument;
+  readonly inputs: readonly DocumentInput[];
+}
+
+/** The file that was read last: the meetings of a volume are usually wanted one after another. */
+const lastRead = new WeakMap<Store, { readonly key: string; readonly pages: Promise<ReadDocument> }>();
+
+/** Uses the page and OCR caches, and the sandbox for what they lack. Throws `bad_args` if there is no record. */
+export async function readMeeting(store: Store, id: string): Promise<StoredMeeting> {
+  const document = await documentState(store, id);
+  const { fileId, record } = document;
+  if (record === null) throw new MinutebookError('bad_args', `Document ${id} has no record.`);
+  const range = (await listedMeetings(store, document)).find((meeting) => meeting.id === id)?.range ?? null;
+  const pages = await cachedPages(store, document, await optionsOfVersion(store, record.version));
+  const inputs = inputsIn(range, await readInputs(store, fileId));
+  return { fileId, range, pages: range === null ? pages : sliceDocument(pages, range), inputs };
+}
+
+function cachedPages(store: Store, document: DocumentState, configuration: Configuration): Promise<ReadDocument> {
+  const key = JSON.stringify([document.fileId, configuration]);
+  const last = lastRead.get(store);
+  if (last?.key === key) return last.pages;
+  const pages = readPages(store, document, configuration);
+  lastRead.set(store, { key, pages });
+  pages.catch(() => lastRead.delete(store));
+  return pages;
+}
+
+async function readPages(store: Store, document: DocumentState, configuration: Configuration): Promise<ReadDocument> {
+  const started: { ocr?: Promise<OcrPool> } = {};
+  const context: Omit<Context, 'note'> = {
+    store: { ...store, putIfAbsent: (key, body) => store.putIfAbsent(key, body).catch(skipIfReadOnly) },
+    build: describeBuild(stageLabels, configuration),
+    configuration,
+    signal: new AbortController().signal,
+    async read(path, signal) {
+      const readers = await openReaderPool({ size: 1, limits: configuration.limits });
+      return readers.read(path, signal).finally(readers.close);
+    },
+    async recognise(request, signal) {
+      started.ocr ??= openOcrPool({ size: 1, engine: configuration.ocrEngine, limits: configuration.ocrLimits ?? {} });
+      return (await started.ocr).recognise(request, signal);
+    },
+  };
+  const original = { path: '', name: '', sha256: document.fileId, size: document.originalSize ?? 0 };
+  const fetching = await openFetching(original, context);
+  const ignore = (): void => undefined;
+  try {
+    return (await pageReading.run(fetching.original, { ...fetching.context, note: ignore }, ignore)).content;
+  } finally {
+    await (await started.ocr)?.close();
+    await fetching.release();
+  }
+}
+
+function skipIfReadOnly(error: unknown): 'present' {
+  if (!isReadOnly(error)) throw error;
+  return 'present';
+}

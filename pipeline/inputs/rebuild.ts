@@ -1,0 +1,75 @@
+// Brings stored documents up to date with their inputs and profiles, in workers that stay warm between calls.
+import { describeBuild } from '../config/build.ts';
+import type { Configuration } from '../config/configuration.ts';
+import { MinutebookError } from '../errors.ts';
+import { hasCurrentProfile } from '../profiles/assignment.ts';
+import { currentProfiles } from '../profiles/repository.ts';
+import { documentDescriber, nameInResult } from '../records/backlog.ts';
+import { type DocumentState, documentState } from '../records/repository.ts';
+import { requestRetry } from '../records/requests.ts';
+import { stageLabels } from '../stages/versions.ts';
+import type { Store } from '../store/store.ts';
+import { openWorkerPool, type WorkerPool } from '../workers/pool.ts';
+import { optionsOfVersion } from './stored-options.ts';
+
+export interface Rebuilder {
+  /**
+   * Extracts the document's file again from the caches, with the options of its import, unless the document is up to
+   * date. Resolves when the new records are current. Rejects with a MinutebookError; the old ones then stay.
+   */
+  rebuild(id: string): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface RebuilderOptions {
+  readonly store: Store;
+  /** The store's address, for the worker processes. */
+  readonly address: string;
+  /** Files processed at the same time. Default: 1. */
+  readonly jobs?: number;
+}
+
+export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): Rebuilder {
+  const closing = new AbortController();
+  const pools = new Map<string, WorkerPool>();
+  const poolFor = (version: string, configuration: Configuration): WorkerPool => {
+    const settings = { store: address, configuration, ocrProcesses: 1 };
+    const pool = pools.get(version) ?? openWorkerPool({ size: jobs, settings, signal: closing.signal });
+    pools.set(version, pool);
+    return pool;
+  };
+  return {
+    async rebuild(id) {
+      const file = await storedFile(store, id);
+      const configuration = await optionsOfVersion(store, file.pending ?? (file.record ?? file.failure)?.version);
+      const { version } = describeBuild(stageLabels, configuration);
+      const requested = await requestRetry(store, file.id, version);
+      if (requested.status === 'known' && (await hasProfile(store, id))) return;
+      const name = (await nameInResult(store, file)) ?? (await documentDescriber(store)(file)).name;
+      const { status, fault } = await poolFor(version, configuration).run({
+        original: { path: '', name, sha256: file.id, size: file.originalSize ?? 0, stored: true },
+        attemptsBefore: requested.status === 'needed' ? requested.attemptsBefore : 0,
+        deliver: false,
+        changedOnly: true,
+      });
+      if (fault !== null) throw new MinutebookError(fault.code, fault.message);
+      if (status === 'stopped')
+        throw new MinutebookError('store_unavailable', 'The update was interrupted. `minutebook retry` finishes it.');
+    },
+    async close() {
+      closing.abort();
+      await Promise.all([...pools.values()].map((pool) => pool.close()));
+    },
+  };
+}
+
+async function storedFile(store: Store, id: string): Promise<DocumentState> {
+  const document = await documentState(store, id);
+  const file = document.fileId === id ? document : await documentState(store, document.fileId);
+  if (file.originalSize === null) throw new MinutebookError('bad_args', `${store.place} has no document ${id}.`);
+  return file;
+}
+
+async function hasProfile(store: Store, id: string): Promise<boolean> {
+  return hasCurrentProfile(store, await documentState(store, id), await currentProfiles(store));
+}

@@ -1,0 +1,86 @@
+// Stage: splits a file into its meetings, each of which passes the following stages by itself.
+import { layOut } from '../../extractors/layout/lay-out.ts';
+import type { Layout } from '../../extractors/layout/model.ts';
+import type { Minutes } from '../../extractors/making.ts';
+import { findBoundaries } from '../../extractors/split/boundaries.ts';
+import { sliceDocument } from '../../extractors/split/slice.ts';
+import type { MeetingRange } from '../../schemas/input.ts';
+import { type PlannedMeeting, planMeetings } from '../inputs/plan.ts';
+import { readInputs } from '../inputs/repository.ts';
+import { hasCurrentProfile } from '../profiles/assignment.ts';
+import { currentProfiles } from '../profiles/repository.ts';
+import { linkMeeting } from '../records/history.ts';
+import type { Manifest } from '../records/manifest.ts';
+import { documentState, meetingsOf } from '../records/repository.ts';
+import { inputsOfVersion } from '../records/versions.ts';
+import { type Carried, type Context, type Pipeline, pipelineOf, type Stage } from './stage.ts';
+import { labelOf } from './versions.ts';
+
+interface Split {
+  readonly manifest: Manifest;
+  /** Those to extract; at least one. */
+  readonly meetings: readonly PlannedMeeting[];
+  layoutOf(range: MeetingRange | null): Layout;
+}
+
+export interface Extracted {
+  readonly manifest: Manifest;
+  /** At least one, in printed order. */
+  readonly meetings: readonly Minutes[];
+}
+
+export const split: Stage<Carried<Layout>, Carried<Split>> = {
+  ...labelOf('split'),
+  async run({ original, content: layout }, context) {
+    const { store, configuration, changedOnly } = context;
+    const inputs = context.inputs ?? (await readInputs(store, original.sha256));
+    const isSplit = context.split ?? configuration.split ?? true;
+    const planned = planMeetings(original.sha256, isSplit ? findBoundaries(layout) : [], inputs);
+    const listed = planned.map(({ id, range, digest }) => ({ id, range, digest }));
+    const isVolume = planned.length > 1;
+    const content: Split = {
+      manifest: { revision: inputs.at(-1)?.number ?? 0, meetings: listed },
+      meetings: isVolume && changedOnly ? await changedMeetings(original.sha256, planned, context) : planned,
+      layoutOf: isVolume ? sliceLayouts(layout) : () => layout,
+    };
+    return { original, content };
+  },
+};
+
+/** Running headers and columns are found per meeting, as in a separate file. The layout of the volume is not kept. */
+function sliceLayouts({ info, pdfPages }: Layout): Split['layoutOf'] {
+  const document = { info, pages: [...pdfPages] };
+  return (range) => layOut(range === null ? document : sliceDocument(document, range));
+}
+
+async function changedMeetings(
+  fileId: string,
+  planned: readonly PlannedMeeting[],
+  { store, build }: Context,
+): Promise<PlannedMeeting[]> {
+  const profiles = await currentProfiles(store);
+  const finished = new Map<string, string | null>();
+  for (const meeting of await meetingsOf(store, await documentState(store, fileId), build.version)) {
+    const record = meeting.records.get(build.version);
+    if (record && (await hasCurrentProfile(store, { ...meeting, record }, profiles)))
+      finished.set(meeting.id, inputsOfVersion(record.version));
+  }
+  const changed = planned.filter(({ id, digest }) => finished.get(id) !== digest);
+  return changed.length > 0 ? changed : planned.slice(0, 1);
+}
+
+/** Runs `stages` on one meeting after another. */
+export function eachMeeting(
+  stages: Pipeline<Carried<Layout>, Carried<Minutes>>,
+): Pipeline<Carried<Split>, Carried<Extracted>> {
+  return pipelineOf(stages.stages, async ({ original, content }, context, enter) => {
+    const meetings: Minutes[] = [];
+    for (const meeting of content.meetings) {
+      if (meeting.id !== original.sha256) await linkMeeting(context.store, original.sha256, meeting.id);
+      if (meeting.range !== null) enter(labelOf('lay out').name);
+      const input = { original, content: content.layoutOf(meeting.range) };
+      meetings.push((await stages.run(input, { ...context, meeting }, enter)).content);
+    }
+    return { original, content: { manifest: content.manifest, meetings } };
+  });
+}
