@@ -86,6 +86,7 @@ export function inventedArchive(items: number): Store {
     putIfAbsent: refused,
     delete: refused,
     append: refused,
+    redact: refused,
     open: refused,
     stat: refused,
     filePath: () => null,

@@ -13,7 +13,7 @@ export async function replaceAtomically<Result>(
   make: (part: string) => Promise<Result>,
 ): Promise<Result> {
   try {
-    await sweep(file);
+    await removeLeftovers(file);
   } catch (error) {
     throw storeFault(error, `Writing ${file}`);
   }
@@ -42,7 +42,8 @@ async function flushed(file: string): Promise<void> {
   await handle.sync().finally(() => handle.close());
 }
 
-async function sweep(file: string): Promise<void> {
+/** Deletes the temporary files of killed processes. */
+export async function removeLeftovers(file: string): Promise<void> {
   const folder = path.dirname(file);
   const leftOver = /^\.(\d{1,10})\.part(?:-journal)?$/;
   for (const name of await readdir(folder)) {

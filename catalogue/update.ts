@@ -44,6 +44,18 @@ export function updateCatalogue(options: UpdateOptions): Promise<Update> {
   return updates.add(() => runUpdate(options));
 }
 
+/** Drops deleted text from the full-text indexes and from the free pages of the file. */
+export function compactCatalogue(file: string): Promise<void> {
+  return updates.add(async () => {
+    using db = openForWriting(file);
+    const indexes = db.prepare(
+      "SELECT name FROM sqlite_schema WHERE sql LIKE '%USING fts5%' AND sql NOT LIKE '%fts5vocab%'",
+    );
+    for (const { name } of indexes.all()) db.exec(`INSERT INTO ${name} (${name}) VALUES ('optimize')`);
+    db.exec('VACUUM; PRAGMA wal_checkpoint(TRUNCATE)');
+  });
+}
+
 /** SQLite waits for locks synchronously, so two concurrent updates in one process would block each other. */
 const updates = new PQueue({ concurrency: 1 });
 

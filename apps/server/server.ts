@@ -1,4 +1,5 @@
 // Premises into a server that answers on them: gate, routes, errors, logs and headers in one place.
+
 import { randomUUID } from 'node:crypto';
 import multipart from '@fastify/multipart';
 import fastify, { type FastifyReply, type FastifyRequest, LogController } from 'fastify';
@@ -20,6 +21,7 @@ import { addChangeRoute } from './routes/changes.ts';
 import { addDocuments } from './routes/documents.ts';
 import { addHealth, addMetricsRoute } from './routes/operation.ts';
 import { addPresigned } from './routes/presigned.ts';
+import { addRemoval } from './routes/removal.ts';
 import { reviewAppRoutes } from './routes/review-app.ts';
 import { addSessionRoutes } from './routes/session.ts';
 import { addUploads } from './routes/uploads.ts';
@@ -85,6 +87,7 @@ export async function buildServer({ premises, board, logLevel, loopbackOnly }: S
     addPresigned(inner, premises, room);
     addBucketNotices(inner, premises, room);
     addDocuments(inner, premises);
+    addRemoval(inner, premises);
     addBatches(inner, premises);
     addChangeRoute(inner, premises);
     addMetricsRoute(inner.withTypeProvider(), metrics);

@@ -3,6 +3,7 @@
 import { MinutebookError } from '../errors.ts';
 import { readInputs } from '../inputs/repository.ts';
 import { lastRevision, readRevision, readStoredProfile } from '../profiles/repository.ts';
+import { unfinishedRemovals } from '../removal/plan.ts';
 import { isIntact } from '../stages/intake.ts';
 import { orCorruption } from '../store/faults.ts';
 import { keys, partsOfKey } from '../store/keys.ts';
@@ -48,6 +49,12 @@ export async function* verifyStore(store: Store, options: VerifyOptions = {}): A
       } else if (checked !== null) yield checked;
     }
   }
+  for (const { file } of await unfinishedRemovals(store))
+    yield {
+      key: keys.pendingRemoval(file),
+      fault: 'A removal was interrupted.',
+      advice: `Run \`minutebook remove ${file}\` again.`,
+    };
   yield* checkProfiles(store);
   yield* strayFiles(store);
 }

@@ -5,9 +5,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { lastRevision, readRevision } from '../profiles/repository.ts';
 import { appendPin, parseHistory, readHistory } from '../records/history.ts';
+import { deleteFile } from '../removal/objects.ts';
 import { isReadOnly } from '../store/faults.ts';
 import { openFolderStore } from '../store/folder.ts';
-import { documentFolders, keys } from '../store/keys.ts';
+import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 
 /** The caller must close it. */
@@ -50,9 +51,7 @@ export async function openPreview(store: Store): Promise<Preview> {
           await copy(preview, store, key).catch((error: unknown) => {
             if (!isReadOnly(error)) throw error;
           });
-      for (const each of [id, ...(await readHistory(preview, id)).meetingIds])
-        for (const folder of documentFolders)
-          for await (const { key } of preview.list(`${folder}/${each}`)) await preview.delete(key);
+      await deleteFile(preview, id);
     },
     close,
   };

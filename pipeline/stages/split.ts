@@ -61,8 +61,8 @@ async function changedMeetings(
   const profiles = await currentProfiles(store);
   const finished = new Map<string, string | null>();
   for (const meeting of await meetingsOf(store, await documentState(store, fileId), build.version)) {
-    const record = meeting.records.get(build.version);
-    if (record && (await hasCurrentProfile(store, { ...meeting, record }, profiles)))
+    const { record } = meeting;
+    if (record?.version.startsWith(build.version) && (await hasCurrentProfile(store, meeting, profiles)))
       finished.set(meeting.id, inputsOfVersion(record.version));
   }
   const changed = planned.filter(({ id, digest }) => finished.get(id) !== digest);

@@ -11,6 +11,7 @@ import { type Incoming, openIncoming } from './incoming.ts';
 import { checkKey } from './keys.ts';
 import { linkRefused, statUnlinked } from './links.ts';
 import { publishIfAbsent } from './publish.ts';
+import { blankLines } from './redaction.ts';
 import type { Body, ByteRange, Store, StoredObject } from './store.ts';
 
 /** How file systems that cannot flush a folder (some SMB and FUSE mounts) say so. */
@@ -45,6 +46,7 @@ export async function openFolderStore(root: string, options: { create: boolean }
     list: (prefix) => listed(place, prefix),
     delete: (key) => attempt(`Deleting ${key}`, () => rm(fileOf(key), { force: true })),
     append: (key, bytes) => attempt(`Writing ${key}`, () => appendTo(place, fileOf(key), bytes)),
+    redact: (key, text) => attempt(`Writing ${key}`, () => redactInPlace(place, fileOf(key), key, text)),
     filePath: fileOf,
   };
 }
@@ -154,6 +156,14 @@ async function appendTo(place: string, file: string, bytes: Uint8Array): Promise
   } finally {
     await handle.close();
   }
+}
+
+async function redactInPlace(place: string, file: string, key: string, text: string): Promise<void> {
+  const blanked = blankLines((await readWhole(place, file, key)) ?? new Uint8Array(), text);
+  if (blanked === null) return;
+  await using handle = await open(file, constants.O_WRONLY | (constants.O_NOFOLLOW ?? 0));
+  await handle.writeFile(blanked);
+  await handle.sync();
 }
 
 async function sizeOf(file: string, key: string): Promise<StoredObject | null> {

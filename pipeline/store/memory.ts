@@ -1,6 +1,8 @@
 // Objects into a map: a store for tests, and for results that nobody keeps.
+
 import { checkBytes, checksumOfKey } from './checked-pieces.ts';
 import { checkKey } from './keys.ts';
+import { blankLines } from './redaction.ts';
 import type { Body, Store } from './store.ts';
 
 /** An empty store in memory. */
@@ -38,6 +40,10 @@ export function openMemoryStore(): Store {
     },
     async append(key, bytes) {
       objects.set(key, Buffer.concat([found(key) ?? new Uint8Array(), bytes]));
+    },
+    async redact(key, text) {
+      const blanked = blankLines(found(key) ?? new Uint8Array(), text);
+      if (blanked) objects.set(key, blanked);
     },
     filePath: () => null,
   };

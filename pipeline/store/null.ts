@@ -16,6 +16,7 @@ export function openNullStore(): Store {
     async *list() {},
     delete: async () => undefined,
     append: async () => undefined,
+    redact: async () => undefined,
     filePath: () => null,
   };
 }

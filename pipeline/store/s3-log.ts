@@ -4,12 +4,14 @@
 //   runs/20250101T000000Z-abcdef.ndjson/00002     written anew with every line until it is full
 //
 // A line is safe when `append` resolves, and what a killed process leaves behind is always whole.
+import { blankLines } from './redaction.ts';
 import { s3Limits } from './s3-limits.ts';
 import type { S3Objects } from './s3-objects.ts';
 import type { StoredObject } from './store.ts';
 
 export interface S3Logs {
   append(key: string, bytes: Uint8Array): Promise<void>;
+  redact(key: string, text: string): Promise<void>;
   /** All lines, or null if there is no such log. */
   get(key: string): Promise<Uint8Array | null>;
   open(key: string): Promise<AsyncIterable<Uint8Array> | null>;
@@ -49,13 +51,24 @@ export function openLogs(objects: S3Objects): S3Logs {
     const isFull = joined.length >= s3Limits.logPiece;
     tails.set(key, isFull ? { number: number + 1, bytes: new Uint8Array() } : { number, bytes: joined });
   };
+  const redact = async (key: string, text: string): Promise<void> => {
+    // The next line starts a new piece, rather than writing the old lines again.
+    tails.delete(key);
+    const found = await Array.fromAsync(pieces(key), (piece) => piece.key);
+    for (const piece of found.length === 0 ? [key] : found) {
+      const blanked = blankLines((await objects.get(piece)) ?? new Uint8Array(), text);
+      if (blanked) await objects.put(piece, blanked);
+    }
+  };
+  /** One write at a time. A failed one is reported to its caller and does not block the next. */
+  const inTurn = (write: () => Promise<void>): Promise<void> => {
+    const written = last.then(write);
+    last = written.catch(() => undefined);
+    return written;
+  };
   return {
-    append(key, bytes) {
-      const added = last.then(() => add(key, bytes));
-      // One line after the other; a line that could not be written is told to its writer and holds up no other.
-      last = added.catch(() => undefined);
-      return added;
-    },
+    append: (key, bytes) => inTurn(() => add(key, bytes)),
+    redact: (key, text) => inTurn(() => redact(key, text)),
     async get(key) {
       const found = await Array.fromAsync(pieces(key), (piece) => objects.get(piece.key));
       return found.length === 0 ? objects.get(key) : Buffer.concat(found.flatMap((bytes) => bytes ?? []));

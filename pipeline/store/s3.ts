@@ -39,6 +39,7 @@ export async function openS3Store(address: string, service: S3Service, options: 
       checkKey(key);
       return logs.append(key, bytes);
     },
+    redact: logs.redact,
     filePath: () => null,
   };
 }

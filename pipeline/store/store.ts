@@ -43,6 +43,8 @@ export interface Store {
   delete(key: string): Promise<void>;
   /** Adds to the end of an object that one process alone writes: a run log. */
   append(key: string, bytes: Uint8Array): Promise<void>;
+  /** Overwrites the lines of a run log that contain `text` with spaces. */
+  redact(key: string, text: string): Promise<void>;
   /** The object as a file on this machine, or null when it must be fetched. */
   filePath(key: string): string | null;
 }

@@ -5,10 +5,22 @@ import { minutesRecord } from '../../schemas/record.ts';
 import { extraction, pipeline, reading } from '../pipeline.ts';
 import { currentProfiles } from '../profiles/repository.ts';
 import { canonicalJson } from '../records/canonical-json.ts';
+import { describeFailure } from '../records/failures.ts';
 import { manifest } from '../records/manifest.ts';
 import { finishedRecord, readRecord } from '../records/repository.ts';
 import { summarise } from '../records/summary.ts';
-import { faultOf, isTransient, type Part, partDone, type Result, type Task } from '../run/result.ts';
+import { discardIfRemoved } from '../removal/objects.ts';
+import {
+  type Fault,
+  failedWith,
+  faultOf,
+  isTransient,
+  type Part,
+  partDone,
+  type Result,
+  stoppedBy,
+  type Task,
+} from '../run/result.ts';
 import { emit } from '../stages/emit.ts';
 import { ocrAndCache, pagesNeedingOcr } from '../stages/ocr.ts';
 import type { Extracted } from '../stages/split.ts';
@@ -22,8 +34,15 @@ import { stage } from './staging.ts';
 type Enter = (stage: string) => void;
 
 /** Runs the whole pipeline, or the part that the task names. Never rejects. */
-export function processTask(task: Task, context: Omit<Context, 'note'>): Promise<Result> {
-  return task.part ? processPart(task, task.part, context) : processDocument(task, pipeline, context);
+export async function processTask(task: Task, context: Omit<Context, 'note'>): Promise<Result> {
+  const result = await (task.part ? processPart(task, task.part, context) : processDocument(task, pipeline, context));
+  try {
+    if (result.status === 'stopped' || !(await discardIfRemoved(context.store, task.original.sha256))) return result;
+  } catch (error) {
+    return stoppedBy(faultOf(error, 'emit'));
+  }
+  const fault: Fault = { code: 'bad_args', message: 'The document has been removed.', stage: 'emit' };
+  return { ...failedWith(fault), failure: describeFailure(context.build, task, fault) };
 }
 
 /** Runs one part. Never rejects: whatever happens is in the result. */

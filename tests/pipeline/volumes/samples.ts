@@ -24,7 +24,11 @@ export const volume = fileOf('boathouse.pdf', [club(2020, 'jetty'), club(2021, '
 export const single = fileOf('trust.pdf', [trust(2021)]);
 
 export function runFile(store: Store, file = volume, task: Partial<Task> = {}, configuration = defaultConfiguration) {
-  const context = sampleContext(store, { build: buildWith(configuration), configuration, read: async () => file.document });
+  const context = sampleContext(store, {
+    build: buildWith(configuration),
+    configuration,
+    read: async () => file.document,
+  });
   return processTask({ original: file.original, attemptsBefore: 0, deliver: false, ...task }, context);
 }
 
@@ -49,7 +53,8 @@ export const keysIn = (store: Store) => Array.fromAsync(store.list(''), ({ key }
 /** Like a process that is killed after some writes: every later one fails. */
 export function killedAfter(store: Store, writes: number): Store {
   let left = writes;
-  const write = <Result>(action: () => Promise<Result>) => (left-- > 0 ? action() : Promise.reject(new Error('killed')));
+  const write = <Result>(action: () => Promise<Result>) =>
+    left-- > 0 ? action() : Promise.reject(new Error('killed'));
   return {
     ...store,
     putIfAbsent: (key, body) => write(() => store.putIfAbsent(key, body)),

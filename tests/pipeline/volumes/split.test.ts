@@ -26,7 +26,8 @@ const allDates = ['2020-05-04', '2021-05-04', '2022-05-04'];
 let store: Store;
 
 const dates = async (from = store) => (await meetingsIn(from)).map(({ meeting }) => meeting.date);
-const faults = async (repair = false) => (await Array.fromAsync(verifyStore(store, { repair }))).filter(({ fault }) => fault);
+const faults = async (repair = false) =>
+  (await Array.fromAsync(verifyStore(store, { repair }))).filter(({ fault }) => fault);
 const editBoundary = (data: object) => appendInput(store, volume.id, () => ({ kind: 'boundary', at: null, data }));
 const startOfLast = async () => (await readMeeting(store, (await meetingsIn(store))[2]?.id ?? '')).range?.from;
 
@@ -85,7 +86,11 @@ describe('a volume', () => {
     await addProfiles(store, [clubProfile]);
     await offerToDocument(store, volume.id, version, { profiles: [clubProfile], force: false });
     await importFile(store);
-    expect((await meetingsIn(store)).map(({ extraction }) => extraction.profile?.name)).toEqual(['club', 'club', 'club']);
+    expect((await meetingsIn(store)).map(({ extraction }) => extraction.profile?.name)).toEqual([
+      'club',
+      'club',
+      'club',
+    ]);
   });
 
   it.each(['record', 'manifest'])('is repaired after damage to a %s', async (kind) => {

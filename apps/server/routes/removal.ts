@@ -1,0 +1,40 @@
+// The route that erases a document.
+import * as z from 'zod';
+import { removeFiles } from '../../../exports/removal.ts';
+import { planRemoval, removalPlan } from '../../../pipeline/removal/plan.ts';
+import { otherwise } from '../answers.ts';
+import type { App, Premises } from '../app.ts';
+import { documentPath } from '../messages.ts';
+import { Refusal } from '../refusals.ts';
+
+const flag = z.enum(['true', 'false']).default('false');
+
+/** Strict, so that a misspelt `dryRun` is an error and not a removal. */
+const removalQuery = z.strictObject({
+  dryRun: flag.describe('only report what would be erased'),
+  wholeFile: flag.describe('confirms that all meetings in the same PDF are removed'),
+  keepProfiles: flag.describe('keep the profiles that were learned from it'),
+});
+
+export function addRemoval(app: App, { store }: Premises): void {
+  app.delete(
+    '/v1/documents/:id',
+    {
+      config: { scope: 'admin' },
+      schema: {
+        summary: 'Erase a document and everything derived from it',
+        params: documentPath,
+        querystring: removalQuery,
+        response: { 200: removalPlan.extend({ dryRun: z.boolean() }), ...otherwise },
+      },
+    },
+    async ({ params, query }, reply) => {
+      const plan = await planRemoval(store, params.id);
+      if (plan === null) throw new Refusal('not_found', 'There is no such document.');
+      const dryRun = query.dryRun === 'true';
+      const options = { wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true' };
+      if (!dryRun) await removeFiles(store, [plan], options);
+      return reply.code(200).send({ ...plan, dryRun });
+    },
+  );
+}
