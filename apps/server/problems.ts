@@ -103,7 +103,7 @@ export function answerError(
   const trouble = troubleOf(error, limits);
   if (trouble.ours) request.log.error({ err: error, code: trouble.problem.code }, 'failed');
   // What is refused before its end has bytes on their way: then the connection cannot be used again.
-  if (!request.raw.complete) {
+  if (request.raw.complete === false) {
     reply.header('connection', 'close');
     reply.raw.once('finish', () => request.raw.socket.destroySoon());
   }

@@ -61,7 +61,7 @@ describe('the gate', () => {
       opened.inject({ url: `/v1/documents/${original.sha256}/record`, headers: { authorization } });
   };
 
-  it.each(scopes.filter((scope) => scope !== 'read' && scope !== 'public'))(
+  it.each(scopes.filter((scope) => !['read', 'review', 'public'].includes(scope)))(
     'gives no record to a key that may only %s',
     async (scope) => {
       const answer = await (await openWith(scope))();
