@@ -18,9 +18,17 @@ export interface Changes {
   readonly unchanged: number;
 }
 
-/** Compares the catalogue with the store's inventory. */
-export function changesFor(db: DatabaseSync, inventory: ReadonlyMap<string, Inputs>): Changes {
-  const rows = db.prepare('SELECT document, fingerprint FROM document_inputs ORDER BY document').all();
+/** Compares the catalogue with the store's inventory. With `only`, the inventory covers just the files of those ids. */
+export function changesFor(
+  db: DatabaseSync,
+  inventory: ReadonlyMap<string, Inputs>,
+  only?: readonly string[],
+): Changes {
+  const where = `WHERE document IN (SELECT id FROM documents WHERE file_id IN
+    (SELECT file_id FROM documents WHERE id IN (SELECT value FROM json_each(?))))`;
+  const rows = db
+    .prepare(`SELECT document, fingerprint FROM document_inputs ${only ? where : ''} ORDER BY document`)
+    .all(...(only ? [JSON.stringify([...only, ...inventory.keys()])] : []));
   const known = new Map(rows.map(({ document, fingerprint }) => [String(document), String(fingerprint)]));
   const documents = [...inventory.values()];
   return {

@@ -1,5 +1,6 @@
 // Opens the catalogue's SQLite database and defines its tables.
 import { DatabaseSync } from 'node:sqlite';
+import { browseIndices } from './browse/indices.ts';
 import { limits } from './limits.ts';
 import { searchDefinitions } from './search/definitions.ts';
 import type { Table } from './tables/column.ts';
@@ -29,18 +30,18 @@ export function openForWriting(file: string): DatabaseSync {
  * Opens a read-only connection. If an update was killed in mid-transaction, SQLite's journal is rolled back
  * first.
  */
-export function openForReading(file: string): DatabaseSync {
+export function openForReading(file: string, timeout: number = limits.busyMilliseconds): DatabaseSync {
   try {
-    return readOnly(file);
+    return readOnly(file, timeout);
   } catch (error) {
     if (!hasHotJournal(error)) throw error;
     rollBackJournal(file);
-    return readOnly(file);
+    return readOnly(file, timeout);
   }
 }
 
-function readOnly(file: string): DatabaseSync {
-  const db = new DatabaseSync(file, { readOnly: true, timeout: limits.busyMilliseconds, allowExtension: false });
+function readOnly(file: string, timeout: number): DatabaseSync {
+  const db = new DatabaseSync(file, { readOnly: true, timeout, allowExtension: false });
   try {
     db.exec(`PRAGMA query_only = ON; PRAGMA trusted_schema = OFF; PRAGMA cache_size = -${limits.cacheKibibytes}`);
     return db;
@@ -82,6 +83,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
 
 export function addIndices(db: DatabaseSync): void {
   for (const table of tables) for (const statement of indicesOf(table)) db.exec(statement);
+  for (const statement of browseIndices) db.exec(statement);
 }
 
 /** The version that a catalogue was made with, or null if it is not finished. */

@@ -20,6 +20,11 @@ function resultCode(error: unknown): number | null {
   return error.errcode & 0xff;
 }
 
+/** True if another connection holds the lock. */
+export function isBusy(error: unknown): boolean {
+  return resultCode(error) === 5;
+}
+
 /** Translates locking, disk and corruption errors. Others are returned unchanged. */
 export function catalogueFault(error: unknown, file: string): unknown {
   const known = codes.get(resultCode(error) ?? 0);

@@ -1,5 +1,5 @@
 // Lists the current record or failure of each document, with a fingerprint for detecting changes.
-import { type DocumentState, listDocuments } from '../pipeline/records/repository.ts';
+import { type DocumentState, documentState, listDocuments } from '../pipeline/records/repository.ts';
 import type { Store } from '../pipeline/store/store.ts';
 
 export interface Inputs extends Pick<DocumentState, 'id' | 'record' | 'failure'> {
@@ -9,14 +9,26 @@ export interface Inputs extends Pick<DocumentState, 'id' | 'record' | 'failure'>
   readonly fingerprint: string;
 }
 
-/** All documents of a store, by id. */
-export async function inventoryOf(store: Store): Promise<ReadonlyMap<string, Inputs>> {
+/** All documents of a store by id, or only those in the same files as the given ones. */
+export async function inventoryOf(store: Store, only?: readonly string[]): Promise<ReadonlyMap<string, Inputs>> {
   const inventory = new Map<string, Inputs>();
-  for await (const { id, record, failure, originalSize: size } of listDocuments(store)) {
+  for await (const { id, record, failure, originalSize: size } of only
+    ? documentsInFiles(store, only)
+    : listDocuments(store)) {
     const originalSize = size ?? 0;
     const attempt = failure === null ? '' : `${failure.attemptsBefore} ${failure.size}`;
     const fingerprint = JSON.stringify([originalSize, record?.version, record?.size, failure?.version, attempt]);
     inventory.set(id, { id, originalSize, record, failure, fingerprint });
   }
   return inventory;
+}
+
+async function* documentsInFiles(store: Store, ids: readonly string[]): AsyncIterable<DocumentState> {
+  // Iterating a Set also visits the ids that are added meanwhile.
+  const related = new Set(ids);
+  for (const id of related) {
+    const document = await documentState(store, id);
+    for (const other of [document.fileId, ...document.history.meetingIds]) related.add(other);
+    if (document.originalSize !== null || document.record !== null || document.failure !== null) yield document;
+  }
 }

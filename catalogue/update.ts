@@ -19,6 +19,8 @@ export interface UpdateOptions {
   readonly rebuild?: boolean;
   /** Index the public view of each record. Use a separate file: see `publicCatalogueFile`. */
   readonly public?: boolean;
+  /** Check only the files of these documents, instead of listing the store. A build ignores it. */
+  readonly only?: readonly string[] | undefined;
   /** Called as documents are read. */
   readonly onProgress?: (done: number, total: number) => void;
 }
@@ -65,12 +67,12 @@ async function runUpdate(options: UpdateOptions): Promise<Update> {
   if (status === 'foreign')
     throw new MinutebookError('bad_args', `${file} exists and is not a catalogue. Choose another file.`);
   try {
-    const inventory = await inventoryOf(store);
+    const inventory = await inventoryOf(store, options.only);
     if (status === 'catalogue' && options.rebuild !== true) {
       const update = await updateInPlace(options, inventory);
       if (update !== null) return update;
     }
-    return await build(options, inventory);
+    return await build(options, options.only ? await inventoryOf(store) : inventory);
   } catch (error) {
     throw catalogueFault(error, file);
   }
@@ -81,11 +83,11 @@ async function updateInPlace(options: UpdateOptions, inventory: ReadonlyMap<stri
   const db = openForWriting(options.file);
   try {
     if (versionOf(db) !== catalogueVersion(options.public)) return null;
-    const changes = changesFor(db, inventory);
+    const changes = changesFor(db, inventory, options.only);
     if (isEmpty(changes)) return described(options, changes, false);
     return await inTransaction(db, async () => {
       // Another process may have brought it up to date while this one waited for its turn.
-      const left = changesFor(db, inventory);
+      const left = changesFor(db, inventory, options.only);
       await writeChanges(db, options.store, left, { ...options, beforeLinks: () => undefined });
       return described(options, left, false);
     });

@@ -9,6 +9,7 @@ import type {
 } from 'fastify';
 import type { ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { ChangeFeed } from '../../exports/changes/feed.ts';
+import type { Rebuilder } from '../../pipeline/inputs/rebuild.ts';
 import type { QueueIntake } from '../../pipeline/queue/intake.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { AccessKey } from './access-keys.ts';
@@ -43,6 +44,8 @@ export interface Premises {
   readonly store: Store;
   readonly keys: readonly AccessKey[];
   readonly catalogue: LiveCatalogue;
+  /** Also reports the change to the catalogue. */
+  readonly rebuilder: Rebuilder;
   readonly feed: ChangeFeed;
   readonly news: News;
   /** Null where no bucket is named from which documents may be taken. */

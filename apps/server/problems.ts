@@ -17,6 +17,7 @@ const refusalCodes = [
   'not_ready',
   'too_slow',
   'too_often',
+  'indexing',
   'full',
 ] as const;
 

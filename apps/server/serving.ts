@@ -1,10 +1,10 @@
 // Starts the HTTP server on a store and an optional queue, and shuts it down gracefully.
 
-import { catalogueFileOf } from '../../catalogue/location.ts';
 import { openChangeFeed } from '../../exports/changes/feed.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { openRebuilder, type Rebuilder } from '../../pipeline/inputs/rebuild.ts';
 import { openIntake } from '../../pipeline/queue/intake.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
@@ -12,7 +12,7 @@ import type { Store } from '../../pipeline/store/store.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { App, ServerIntake } from './app.ts';
 import { type BucketDoor, openBucketDoor } from './bucket-door.ts';
-import { openLiveCatalogue } from './catalogue/live-catalogue.ts';
+import { type LiveCatalogue, openLiveCatalogue } from './catalogue/live-catalogue.ts';
 import { type ServerLimits, serverLimits } from './limits.ts';
 import { openLocalIntake } from './local-intake.ts';
 import { openNews } from './news.ts';
@@ -62,12 +62,14 @@ export async function serve(options: ServingOptions): Promise<Serving> {
   const closing = new AbortController();
   const news = openNews(intake);
   const feed = openChangeFeed(store, (): void => app.log.warn('the store is read-only, so its change feed is stale'));
-  const catalogue = openLiveCatalogue(store, () => catalogueFileOf(store, options.catalogue ?? null));
-  news.listen((event) => catalogue.changed(event.kind === 'failed' ? event.id : event.result.id));
+  const catalogue = openLiveCatalogue(store, options.store, options.catalogue ?? null);
+  news.listen((event) => catalogue.changed(event.kind === 'failed' ? event.id : event.result.id, { background: true }));
+  const rebuilder = reportingTo(catalogue, openRebuilder({ store, address: options.store, jobs: options.jobs }));
   const premises = {
     intake,
     store,
     catalogue,
+    rebuilder,
     keys: options.keys,
     feed,
     news,
@@ -86,6 +88,7 @@ export async function serve(options: ServingOptions): Promise<Serving> {
     closing.abort();
     await closeApp(app, limits.graceSeconds);
     news.close();
+    await rebuilder.close();
     await catalogue.close();
     await intake.close();
   };
@@ -97,6 +100,13 @@ export async function serve(options: ServingOptions): Promise<Serving> {
     await close();
     throw error;
   }
+}
+
+function reportingTo(catalogue: LiveCatalogue, rebuilder: Rebuilder): Rebuilder {
+  return {
+    ...rebuilder,
+    rebuild: (id, ...rest) => rebuilder.rebuild(id, ...rest).finally(() => catalogue.changed(id)),
+  };
 }
 
 function intakeOf(options: ServingOptions, store: Store, { graceSeconds }: ServerLimits): Promise<ServerIntake> {

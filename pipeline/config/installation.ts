@@ -17,6 +17,7 @@ export const programs = {
   'pdf-reader': 'pipeline/pdf/child.ts',
   ocr: 'pipeline/ocr/child.ts',
   query: 'catalogue/query/child.ts',
+  indexer: 'catalogue/live/child.ts',
 } as const;
 
 /** The file to start for a program: source starts source, and the bundle starts the bundle. */

@@ -16,8 +16,9 @@ export interface Rebuilder {
   /**
    * Extracts the document's file again from the caches, with the options of its import, unless the document is up to
    * date. Resolves when the new records are current. Rejects with a MinutebookError; the old ones then stay.
+   * `override` replaces those options.
    */
-  rebuild(id: string): Promise<void>;
+  rebuild(id: string, override?: Configuration): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -39,9 +40,10 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
     return pool;
   };
   return {
-    async rebuild(id) {
+    async rebuild(id, override) {
       const file = await storedFile(store, id);
-      const configuration = await optionsOfVersion(store, file.pending ?? (file.record ?? file.failure)?.version);
+      const configuration =
+        override ?? (await optionsOfVersion(store, file.pending ?? (file.record ?? file.failure)?.version));
       const { version } = describeBuild(stageLabels, configuration);
       const requested = await requestRetry(store, file.id, version);
       if (requested.status === 'known' && (await hasProfile(store, id))) return;

@@ -1,29 +1,105 @@
-// Gives routes access to the catalogue and keeps it up to date.
+// Gives routes access to the full and the public catalogue. Each is kept up to date from its first use.
+import { mkdtempSync } from 'node:fs';
+import { rm, stat } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
-import { openForReading } from '../../../catalogue/database.ts';
-import { publicCatalogueFile } from '../../../catalogue/location.ts';
-import { updateCatalogue } from '../../../catalogue/update.ts';
+import * as z from 'zod';
+import { type Indexer, startIndexer } from '../../../catalogue/live/indexer.ts';
+import { readSnapshot } from '../../../catalogue/live/snapshot.ts';
+import { catalogueFileOf, publicCatalogueFile } from '../../../catalogue/location.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
+import { Refusal } from '../refusals.ts';
+
+export const catalogueStatus = z.strictObject({
+  revision: z.string().nullable().describe('changes whenever the catalogue does; null until it is built'),
+  progress: z.strictObject({ done: z.int(), total: z.int() }).nullable().describe('of a large update, in documents'),
+  error: z.string().nullable().describe('why the catalogue is not being updated'),
+});
+export type CatalogueStatus = z.infer<typeof catalogueStatus>;
 
 export interface LiveCatalogue {
-  /** Runs synchronous queries. Pass `isPublicRequest(request)`. */
+  /** Runs synchronous queries on one snapshot. Pass `isPublicRequest(request)`. */
   read<Result>(isPublic: boolean, use: (db: DatabaseSync) => Result): Promise<Result>;
-  /** Reports that a document, or any other meeting of its file, was added, rebuilt or removed. */
-  changed(id: string): void;
+  status(isPublic: boolean): Promise<CatalogueStatus>;
+  /** Reports that a document's file was added, rebuilt or removed. Reads wait for it unless `background` is set. */
+  changed(id: string, options?: { readonly background: boolean }): void;
   close(): Promise<void>;
 }
 
-export function openLiveCatalogue(store: Store, locate: () => string): LiveCatalogue {
-  const updates = new Map<boolean, Promise<{ readonly file: string }>>();
+/** Milliseconds. */
+const waits = {
+  /** For a reported change, before the previous state is served. */
+  change: 1_000,
+  /** For a catalogue that cannot be served as it is. Proxies close silent connections after 30 s or more. */
+  build: 25_000,
+  /** Before a failed indexer is started again. */
+  restart: 10_000,
+  /** Between polls for the public catalogue, which must not go stale while nobody reads it. */
+  publicPoll: 2_000,
+} as const;
+
+/** `named` is the file given with --catalogue. */
+export function openLiveCatalogue(store: Store, address: string, named: string | null): LiveCatalogue {
+  const location = catalogueLocation(store, named);
+  const indexers = new Map<boolean, Indexer>();
+  const timer = setInterval(() => indexers.get(true)?.poll(), waits.publicPoll).unref();
+  const indexerOf = (isPublic: boolean): Indexer => {
+    let indexer = indexers.get(isPublic);
+    if (indexer === undefined || (indexer.failure && performance.now() - indexer.failure.time > waits.restart)) {
+      indexer = startIndexer({ address, file: location.file(isPublic), isPublic });
+      indexers.set(isPublic, indexer);
+    } else indexer.poll();
+    return indexer;
+  };
   return {
     async read(isPublic, use) {
-      const file = isPublic ? publicCatalogueFile(locate()) : locate();
-      if (!updates.has(isPublic)) updates.set(isPublic, updateCatalogue({ store, file, public: isPublic }));
-      await updates.get(isPublic);
-      using db = openForReading(file);
-      return use(db);
+      const indexer = indexerOf(isPublic);
+      const file = location.file(isPublic);
+      // An outdated public catalogue may hold text that has been closed since, so it is never served.
+      if (!isPublic) await indexer.caughtUp(waits.change);
+      let found = isPublic ? null : await readSnapshot(file, isPublic, use);
+      if (found === null && (await indexer.caughtUp(waits.build))) found = await readSnapshot(file, isPublic, use);
+      if (found !== null) return found.result;
+      throw indexer.failure?.error ?? new Refusal('indexing', 'The catalogue is being built.', 5);
     },
-    changed: () => updates.clear(),
-    close: async () => void (await Promise.allSettled(updates.values())),
+    async status(isPublic) {
+      const { progress, failure } = indexerOf(isPublic);
+      const file = await stat(location.file(isPublic)).catch(() => null);
+      return { revision: file && `${file.mtimeMs}-${file.size}`, progress, error: failure?.error.message ?? null };
+    },
+    changed(id, options) {
+      for (const indexer of indexers.values()) indexer.update(id, !options?.background);
+    },
+    async close() {
+      clearInterval(timer);
+      await Promise.all(indexers.values().map((indexer) => indexer.close()));
+      await location.close();
+    },
+  };
+}
+
+interface Location {
+  file(isPublic: boolean): string;
+  close(): Promise<void>;
+}
+
+/** A store with no place for a catalogue, such as S3, gets a temporary one. */
+function catalogueLocation(store: Store, named: string | null): Location {
+  let file: string | undefined;
+  let temporary: string | undefined;
+  return {
+    file(isPublic) {
+      try {
+        file ??= catalogueFileOf(store, named);
+      } catch {
+        temporary = mkdtempSync(path.join(os.tmpdir(), 'minutebook-catalogue-'));
+        file = path.join(temporary, 'catalogue.sqlite');
+      }
+      return isPublic ? publicCatalogueFile(file) : file;
+    },
+    async close() {
+      if (temporary !== undefined) await rm(temporary, { recursive: true, force: true });
+    },
   };
 }

@@ -1,0 +1,37 @@
+// Finds the documents that other processes have changed in a store.
+import path from 'node:path';
+import { eventsOfRun } from '../../pipeline/run/run-log.ts';
+import type { Store } from '../../pipeline/store/store.ts';
+import { changesFor } from '../changes.ts';
+import { inventoryOf } from '../inventory.ts';
+import { readSnapshot } from './snapshot.ts';
+
+/** Finds every change, at the cost of listing the whole store. Null if the catalogue has to be built. */
+export async function scanStore(store: Store, file: string, isPublic: boolean): Promise<string[] | null> {
+  const inventory = await inventoryOf(store);
+  const found = await readSnapshot(file, isPublic, (db) => changesFor(db, inventory));
+  if (found === null) return null;
+  const { added, changed, removed } = found.result;
+  return [...[...added, ...changed].map(({ id }) => id), ...removed];
+}
+
+/**
+ * Returns a function that gives the documents finished since its last call, according to the run logs. This finds
+ * imports without listing the documents.
+ */
+export async function followRunLogs(store: Store): Promise<() => Promise<string[]>> {
+  const logs = await Array.fromAsync(store.list('runs/'));
+  const seen = new Map(logs.map(({ key, size }) => [key, { size, finished: 0 }]));
+  return async () => {
+    const found: string[][] = [];
+    for await (const { key, size } of store.list('runs/')) {
+      if (seen.get(key)?.size === size) continue;
+      const ids: string[] = [];
+      for await (const event of eventsOfRun(store, path.parse(key).name))
+        if (event.event === 'done') ids.push(event.id);
+      found.push(ids.slice(seen.get(key)?.finished));
+      seen.set(key, { size, finished: ids.length });
+    }
+    return found.flat();
+  };
+}

@@ -1,0 +1,35 @@
+// Reads a catalogue that another process may be writing, without blocking the event loop on its lock.
+
+import { existsSync } from 'node:fs';
+import type { DatabaseSync } from 'node:sqlite';
+import pRetry from 'p-retry';
+import { openForReading, versionOf } from '../database.ts';
+import { catalogueFault, isBusy } from '../faults.ts';
+import { limits } from '../limits.ts';
+import { catalogueVersion } from '../version.ts';
+
+/** Runs `use` in one transaction. Null if the file is missing or has another version. */
+export async function readSnapshot<Result>(
+  file: string,
+  isPublic: boolean,
+  use: (db: DatabaseSync) => Result,
+): Promise<{ readonly result: Result } | null> {
+  // Only SQLite may open the file: closing any other descriptor would release this process's POSIX locks.
+  if (!existsSync(file)) return null;
+  const attempt = (): { result: Result } | null => {
+    using db = openForReading(file, 0);
+    db.exec('BEGIN');
+    return versionOf(db) === catalogueVersion(isPublic) ? { result: use(db) } : null;
+  };
+  try {
+    return await pRetry(attempt, {
+      shouldRetry: ({ error }) => isBusy(error),
+      retries: Number.POSITIVE_INFINITY,
+      minTimeout: 10,
+      maxTimeout: 200,
+      maxRetryTime: limits.busyMilliseconds,
+    });
+  } catch (error) {
+    throw catalogueFault(error, file);
+  }
+}
