@@ -7,7 +7,7 @@ const integration = 'tests/**/*.integration.test.ts';
 /** Integration tests that start no server and depend on no timing. None may run dist/, which `npm pack` rebuilds. */
 const parallel = [
   'tests/{architecture,evaluation,extractors,package}/**/*.integration.test.ts',
-  'tests/**/{corpus,stress}.integration.test.ts',
+  'tests/**/{corpus,stress,validators}.integration.test.ts',
 ];
 
 /** Milliseconds. These only end a test that hangs, so they allow for a busy machine. */

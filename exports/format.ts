@@ -1,4 +1,5 @@
 // What a format of export is: records in, files of one folder out.
+import type { Store } from '../pipeline/store/store.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import type { OutFolder } from './output/out-folder.ts';
 
@@ -32,6 +33,8 @@ export interface ExportWriter {
 export interface ExportSettings {
   /** Address under which what is written will be found, with a final slash: for formats whose ids are addresses. */
   readonly baseUrl: string;
+  /** IANA name of the zone of the printed times. Default: UTC. */
+  readonly timeZone?: string | undefined;
 }
 
 export interface ExportFormat {
@@ -40,5 +43,5 @@ export interface ExportFormat {
   readonly summary: string;
   /** Feeds of search engines show only what is public unless the user says otherwise. */
   readonly publicByDefault: boolean;
-  open(folder: OutFolder, settings: ExportSettings): Promise<ExportWriter>;
+  open(folder: OutFolder, settings: ExportSettings, store: Store): Promise<ExportWriter>;
 }

@@ -9,11 +9,26 @@ const unknownCountry = 'zz';
 /** Stands for a day that is not known, where the schema wants one; its name says so. */
 const unknownDay = '0001-01-01';
 
+/** FRBR URIs use ISO 639-2. */
+const languageCodes: Readonly<Record<string, string>> = {
+  da: 'dan',
+  de: 'deu',
+  en: 'eng',
+  es: 'spa',
+  fi: 'fin',
+  fr: 'fra',
+  nl: 'nld',
+  no: 'nor',
+  pt: 'por',
+  sv: 'swe',
+};
+
 export function identification(record: MinutesRecord, references: References): Markup {
   const { date, organization, body } = record.meeting;
   const author = references.to('Organization', 'body', body ?? organization ?? record.file.name);
   const work = `/akn/${unknownCountry}/debate/minutes/${day(date)}/${record.id}`;
-  const expression = `${work}/${record.language}@`;
+  const language = languageCodes[record.language] ?? 'und';
+  const expression = `${work}/${language}@`;
   return element(
     'identification',
     { source: '#minutebook' },
@@ -22,7 +37,7 @@ export function identification(record: MinutesRecord, references: References): M
       element('FRBRnumber', { value: record.id }),
       element('FRBRname', { value: record.file.name }),
     ]),
-    level('FRBRExpression', expression, date, author, element('FRBRlanguage', { language: record.language }), []),
+    level('FRBRExpression', expression, date, author, element('FRBRlanguage', { language }), []),
     level('FRBRManifestation', `${expression}.xml`, date, author, element('FRBRformat', { value: 'xml' }), []),
   );
 }
@@ -39,7 +54,7 @@ function level(
   return element(
     name,
     {},
-    element('FRBRthis', { value: `${uri}/!main` }),
+    element('FRBRthis', { value: uri.replace(/(\.xml)?$/, '/!main$1') }),
     element('FRBRuri', { value: uri }),
     element('FRBRdate', { date: day(date), name: known ? 'meeting' : 'unknown' }),
     element('FRBRauthor', { href: author }),

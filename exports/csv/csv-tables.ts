@@ -60,5 +60,6 @@ function dataPackage(): object {
 }
 
 function fieldOf([name, { type, note, nullable }]: [string, Column]): object {
-  return { name, type: fieldTypes[type], description: note, constraints: { required: !nullable } };
+  // Validators read an empty string as a missing value, and text may be empty.
+  return { name, type: fieldTypes[type], description: note, constraints: { required: !nullable && type !== 'text' } };
 }

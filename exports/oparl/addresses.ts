@@ -1,4 +1,6 @@
-// Ids of the catalogue into the addresses that are the ids of OParl objects.
+// Builds the URLs that identify OParl objects and lists.
+import { hash } from 'node:crypto';
+import type { MinutesRecord } from '../../schemas/record.ts';
 
 export interface Addresses {
   /** The address of an object of a type, such as `https://example.org/oparl/agendaitem/3fa0….i3`. */
@@ -24,4 +26,31 @@ export function addressesBelow(baseUrl: string): Addresses {
 /** What every object says it is. */
 export function typeOf(type: OParlType): string {
   return `https://schema.oparl.org/1.1/${type}`;
+}
+
+/** The same for every document that names the organisation. If none is named, the file is a Body of its own. */
+export function bodyId({ meeting, file }: MinutesRecord): string {
+  return meeting.organization === null ? file.sha256 : nameDigest(meeting.organization);
+}
+
+/** The council, board or committee that met. */
+export function committeeId(record: MinutesRecord): string {
+  return `${bodyId(record)}-${nameDigest(record.meeting.body ?? '')}`;
+}
+
+function nameDigest(name: string): string {
+  return hash(
+    'sha256',
+    name
+      .normalize('NFC')
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N}]/gu, ''),
+  ).slice(0, 16);
+}
+
+export const bodyLists = ['organization', 'person', 'meeting', 'paper'] as const;
+
+/** Relative to both the base URL and the export folder. */
+export function listPath(record: MinutesRecord, list: (typeof bodyLists)[number]): string {
+  return `lists/${bodyId(record)}/${list}`;
 }

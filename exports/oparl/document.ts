@@ -1,6 +1,9 @@
 // A record into objects of OParl 1.1: the body, its meeting with the items, people, organizations, papers.
+
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
-import { type Addresses, addressesBelow, typeOf } from './addresses.ts';
+import { meetingEnd, meetingStart } from '../date-time.ts';
+import type { ExportSettings } from '../format.ts';
+import { type Addresses, addressesBelow, bodyId, bodyLists, committeeId, listPath, typeOf } from './addresses.ts';
 import { type OParlObject, organizationsOf, peopleOf } from './people.ts';
 
 export interface OParlDocument {
@@ -11,27 +14,30 @@ export interface OParlDocument {
   readonly paper: readonly OParlObject[];
 }
 
-export function oparlDocument(record: MinutesRecord, baseUrl: string): OParlDocument {
+export function oparlDocument(record: MinutesRecord, { baseUrl, timeZone }: ExportSettings): OParlDocument {
   const addresses = addressesBelow(baseUrl);
   return {
-    body: bodyOf(record, addresses),
+    body: bodyOf(record, addresses, baseUrl),
     organization: organizationsOf(record, addresses),
     person: peopleOf(record, addresses),
-    meeting: meetingOf(record, addresses),
+    meeting: meetingOf(record, addresses, timeZone),
     paper: record.items.flatMap((item) => papersOf(item, record, addresses)),
   };
 }
 
 /** In OParl a body (Körperschaft) is the municipality or company; the council is one of its organizations. */
-function bodyOf({ id, meeting, file }: MinutesRecord, addresses: Addresses): OParlObject {
+function bodyOf(record: MinutesRecord, addresses: Addresses, baseUrl: string): OParlObject {
+  const { meeting, file } = record;
   return {
-    id: addresses.of('Body', id),
+    id: addresses.of('Body', bodyId(record)),
     type: typeOf('Body'),
     name: meeting.organization ?? meeting.body ?? file.name,
+    ...Object.fromEntries(bodyLists.map((list) => [list, baseUrl + listPath(record, list)])),
+    legislativeTerm: [],
   };
 }
 
-function meetingOf(record: MinutesRecord, addresses: Addresses): OParlObject {
+function meetingOf(record: MinutesRecord, addresses: Addresses, timeZone: string | undefined): OParlObject {
   const { id, meeting, attendance, items, attachments } = record;
   const there = attendance.filter(({ status }) => status === 'present' || status === 'partial' || status === 'remote');
   return {
@@ -39,23 +45,15 @@ function meetingOf(record: MinutesRecord, addresses: Addresses): OParlObject {
     type: typeOf('Meeting'),
     ...known('name', meeting.title),
     meetingState: 'durchgeführt',
-    ...known('start', moment(meeting.date, meeting.startTime)),
-    ...known('end', meeting.endTime === null ? null : moment(meeting.date, meeting.endTime)),
+    ...known('start', meetingStart(meeting, timeZone)),
+    ...known('end', meetingEnd(meeting, timeZone)),
     ...(meeting.location === null ? {} : { location: locationOf(meeting.location, id, addresses) }),
-    organization: [addresses.of('Organization', id)],
+    organization: [addresses.of('Organization', committeeId(record))],
     participant: there.map((entry) => addresses.of('Person', `${id}.${entry.id}`)),
     resultsProtocol: protocolOf(record, addresses),
     ...(attachments.length === 0 ? {} : { auxiliaryFile: attachments.map((one) => fileOf(one, record, addresses)) }),
-    agendaItem: items.map((item) => agendaItemOf(item, record, addresses)),
+    agendaItem: items.map((item, order) => agendaItemOf(item, order, record, addresses)),
   };
-}
-
-/**
- * OParl wants an offset to UTC with every time, and the paper prints none: `-00:00` says that the local offset is not
- * known (RFC 3339, 4.3). A meeting whose hour is not printed begins at midnight.
- */
-function moment(date: string | null, time: string | null): string | null {
-  return date === null ? null : `${date}T${time ?? '00:00'}:00-00:00`;
 }
 
 function locationOf(description: string, id: string, addresses: Addresses): OParlObject {
@@ -70,18 +68,18 @@ function protocolOf({ id, file }: MinutesRecord, addresses: Addresses): OParlObj
     fileName: file.name,
     mimeType: file.mediaType,
     size: file.size,
-    accessUrl: `${addresses.of('File', id)}.pdf`,
+    accessUrl: `${addresses.of('File', file.sha256)}.pdf`,
   };
 }
 
-function agendaItemOf(item: Item, record: MinutesRecord, addresses: Addresses): OParlObject {
+function agendaItemOf(item: Item, order: number, record: MinutesRecord, addresses: Addresses): OParlObject {
   const { decisions, attachments } = item;
   const outcome = decisions.at(-1)?.outcome ?? null;
   return {
     id: addresses.of('AgendaItem', `${record.id}.${item.id}`),
     type: typeOf('AgendaItem'),
     ...known('number', item.number),
-    order: item.order,
+    order,
     name: item.title,
     ...known('public', item.public),
     ...(item.caseNumber === null ? {} : { consultation: addresses.of('Consultation', `${record.id}.${item.id}`) }),
@@ -111,7 +109,7 @@ function papersOf(item: Item, record: MinutesRecord, addresses: Addresses): OPar
     {
       id: paper,
       type: typeOf('Paper'),
-      body: addresses.of('Body', record.id),
+      body: addresses.of('Body', bodyId(record)),
       name: item.title,
       reference: item.caseNumber,
       consultation: [
@@ -121,7 +119,7 @@ function papersOf(item: Item, record: MinutesRecord, addresses: Addresses): OPar
           paper,
           agendaItem: addresses.of('AgendaItem', `${record.id}.${item.id}`),
           meeting: addresses.of('Meeting', record.id),
-          organization: [addresses.of('Organization', record.id)],
+          organization: [addresses.of('Organization', committeeId(record))],
           authoritative: item.decisions.length > 0,
         },
       ],

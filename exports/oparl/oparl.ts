@@ -1,12 +1,51 @@
-// Records into objects of OParl 1.1, one file a document.
+// The OParl 1.1 export: one file per document, and the lists that each Body links to.
+import type { MinutesRecord } from '../../schemas/record.ts';
 import type { ExportFormat } from '../format.ts';
 import { documentFiles } from '../output/document-files.ts';
-import { oparlDocument } from './document.ts';
+import { bodyLists, listPath } from './addresses.ts';
+import { type OParlDocument, oparlDocument } from './document.ts';
+import { openLists } from './lists.ts';
+import { readTimestamps, withTimestamps } from './timestamps.ts';
+
+/** These objects appear in many documents. */
+const shared: ReadonlySet<string> = new Set<keyof OParlDocument>(['body', 'organization']);
 
 export const oparl: ExportFormat = {
   name: 'oparl',
   summary: 'OParl 1.1 objects: meeting, agenda items, people, organizations, papers, one file per document',
   publicByDefault: false,
-  open: async (folder, { baseUrl }) =>
-    documentFiles(folder, 'json', (record) => `${JSON.stringify(oparlDocument(record, baseUrl), null, 2)}\n`),
+  async open(folder, settings, store) {
+    const timesOf = await readTimestamps(store);
+    const stamped = (record: MinutesRecord, kind: string, value: unknown): unknown =>
+      withTimestamps(value, timesOf(shared.has(kind) ? null : record.file.sha256));
+    const files = documentFiles(folder, 'json', (record) => {
+      const parts = Object.entries(oparlDocument(record, settings)).map(([kind, value]) => [
+        kind,
+        stamped(record, kind, value),
+      ]);
+      return `${JSON.stringify(Object.fromEntries(parts), null, 2)}\n`;
+    });
+    const lists = openLists(folder);
+    const listed = new Set<unknown>();
+    return {
+      async add(shown) {
+        await files.add(shown);
+        const { record } = shown;
+        const document = oparlDocument(record, settings);
+        for (const kind of ['body', ...bodyLists] as const) {
+          const objects = [document[kind]].flat().filter(({ id }) => !listed.has(id));
+          if (shared.has(kind)) for (const { id } of objects) listed.add(id);
+          await lists.add(
+            kind === 'body' ? 'lists/body' : listPath(record, kind),
+            objects.map((object) => stamped(record, kind, object)),
+          );
+        }
+      },
+      remove: files.remove,
+      async finish() {
+        await lists.finish();
+        await files.finish();
+      },
+    };
+  },
 };

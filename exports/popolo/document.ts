@@ -1,7 +1,9 @@
 // A record into the classes of Popolo: people, organizations, events, motions, votes.
 //
 // https://www.popoloproject.com/specs/ – names and meaning of all fields are theirs. Ids are those of the catalogue.
+
 import type { Attendance, Item, MinutesRecord } from '../../schemas/record.ts';
+import { meetingStart } from '../date-time.ts';
 import { type Motion, motionsOf, type VoteEvent, voteEventsOf } from './motions.ts';
 import { type Organization, openRoster, type Person, type Roster } from './roster.ts';
 
@@ -41,12 +43,14 @@ export interface PopoloDocument {
 /** Those who were there, if only in part or from afar. */
 const attending = new Set<Attendance['status']>(['present', 'partial', 'remote']);
 
-export function popoloDocument(record: MinutesRecord): PopoloDocument {
+export function popoloDocument(record: MinutesRecord, timeZone?: string): PopoloDocument {
+  // Minutes rarely time a motion or vote, and Popolo requires a time with the date.
+  const start = meetingStart(record.meeting, timeZone);
   const roster = openRoster(record);
   const memberships = record.attendance.map((entry) => membershipOf(entry, record, roster));
   const events = [meetingEvent(record, roster), ...record.items.map((item) => itemEvent(item, record, roster))];
-  const motions = record.items.flatMap((item) => motionsOf(item, record, roster));
-  const voteEvents = record.items.flatMap((item) => voteEventsOf(item, record, roster));
+  const motions = record.items.flatMap((item) => motionsOf(item, record, roster, start));
+  const voteEvents = record.items.flatMap((item) => voteEventsOf(item, record, roster, start));
   return {
     persons: roster.persons(),
     organizations: roster.organizations(),

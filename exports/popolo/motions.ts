@@ -33,17 +33,23 @@ function optionOf(option: BallotOption): string {
   return option === 'not-voting' ? 'not voting' : option;
 }
 
-export function motionsOf(item: Item, record: MinutesRecord, roster: Roster): Motion[] {
+export function motionsOf(item: Item, record: MinutesRecord, roster: Roster, start: string | null): Motion[] {
   const put = item.votes.filter(({ motion }) => motion !== null);
   return [
-    ...item.decisions.map((decision) => decisionMotion(decision, item, record, roster)),
-    ...put.map((vote) => voteMotion(vote, item, record, roster)),
+    ...item.decisions.map((decision) => decisionMotion(decision, item, record, roster, start)),
+    ...put.map((vote) => voteMotion(vote, item, record, roster, start)),
   ];
 }
 
 const session = (record: MinutesRecord, item: Item): string => `${record.id}.${item.id}`;
 
-function decisionMotion(decision: Decision, item: Item, record: MinutesRecord, roster: Roster): Motion {
+function decisionMotion(
+  decision: Decision,
+  item: Item,
+  record: MinutesRecord,
+  roster: Roster,
+  start: string | null,
+): Motion {
   return {
     id: `${record.id}.${decision.id}`,
     organization_id: roster.body,
@@ -51,14 +57,14 @@ function decisionMotion(decision: Decision, item: Item, record: MinutesRecord, r
     creator_id: null,
     classification: 'decision',
     text: decision.text,
-    date: record.meeting.date,
+    date: start,
     requirement: null,
     result: decision.outcome,
     vote_events: decision.votes.map((id) => ({ id: `${record.id}.${id}` })),
   };
 }
 
-function voteMotion(vote: Vote, item: Item, record: MinutesRecord, roster: Roster): Motion {
+function voteMotion(vote: Vote, item: Item, record: MinutesRecord, roster: Roster, start: string | null): Motion {
   return {
     id: `${record.id}.${vote.id}.motion`,
     organization_id: roster.body,
@@ -66,21 +72,21 @@ function voteMotion(vote: Vote, item: Item, record: MinutesRecord, roster: Roste
     creator_id: roster.named(vote.mover),
     classification: 'motion',
     text: vote.motion,
-    date: record.meeting.date,
+    date: start,
     requirement: vote.majority,
     result: vote.result,
     vote_events: [{ id: `${record.id}.${vote.id}` }],
   };
 }
 
-export function voteEventsOf(item: Item, record: MinutesRecord, roster: Roster): VoteEvent[] {
+export function voteEventsOf(item: Item, record: MinutesRecord, roster: Roster, start: string | null): VoteEvent[] {
   return item.votes.map((vote) => ({
     id: `${record.id}.${vote.id}`,
     organization_id: roster.body,
     legislative_session_id: session(record, item),
     motion_id: motionOf(vote, item, record),
     classification: vote.method,
-    start_date: record.meeting.date,
+    start_date: start,
     result: vote.result,
     counts: Object.entries(vote.counts).flatMap(([option, value]) => (value === null ? [] : [{ option, value }])),
     votes: vote.ballots.map(({ name, person, party, option }) => ({

@@ -7,6 +7,6 @@ export const popolo: ExportFormat = {
   name: 'popolo',
   summary: 'Popolo JSON: people, organizations, events, motions and votes, one file per document',
   publicByDefault: false,
-  open: async (folder) =>
-    documentFiles(folder, 'json', (record) => `${JSON.stringify(popoloDocument(record), null, 2)}\n`),
+  open: async (folder, { timeZone }) =>
+    documentFiles(folder, 'json', (record) => `${JSON.stringify(popoloDocument(record, timeZone), null, 2)}\n`),
 };

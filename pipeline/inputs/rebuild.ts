@@ -1,4 +1,5 @@
 // Brings stored documents up to date with their inputs and profiles, in workers that stay warm between calls.
+
 import { describeBuild } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { MinutebookError } from '../errors.ts';
@@ -7,6 +8,8 @@ import { currentProfiles } from '../profiles/repository.ts';
 import { documentDescriber, nameInResult } from '../records/backlog.ts';
 import { type DocumentState, documentState } from '../records/repository.ts';
 import { requestRetry } from '../records/requests.ts';
+import { doneEvent } from '../run/batch.ts';
+import { openRunLog } from '../run/run-log.ts';
 import { stageLabels } from '../stages/versions.ts';
 import type { Store } from '../store/store.ts';
 import { openWorkerPool, type WorkerPool } from '../workers/pool.ts';
@@ -33,8 +36,10 @@ export interface RebuilderOptions {
 export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): Rebuilder {
   const closing = new AbortController();
   const pools = new Map<string, WorkerPool>();
+  const log = openRunLog(store);
   const poolFor = (version: string, configuration: Configuration): WorkerPool => {
     const settings = { store: address, configuration, ocrProcesses: 1 };
+    if (pools.size === 0) log.write({ event: 'started', command: 'update', version, jobs, documents: 0 });
     const pool = pools.get(version) ?? openWorkerPool({ size: jobs, settings, signal: closing.signal });
     pools.set(version, pool);
     return pool;
@@ -48,12 +53,16 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
       const requested = await requestRetry(store, file.id, version);
       if (requested.status === 'known' && (await hasProfile(store, id))) return;
       const name = (await nameInResult(store, file)) ?? (await documentDescriber(store)(file)).name;
-      const { status, fault } = await poolFor(version, configuration).run({
+      const result = await poolFor(version, configuration).run({
         original: { path: '', name, sha256: file.id, size: file.originalSize ?? 0, stored: true },
         attemptsBefore: requested.status === 'needed' ? requested.attemptsBefore : 0,
         deliver: false,
         changedOnly: true,
       });
+      // The summary would cover only the meetings that changed.
+      log.write(doneEvent({ sha256: file.id, name }, version, { ...result, summary: null }));
+      await log.flush();
+      const { status, fault } = result;
       if (fault !== null) throw new MinutebookError(fault.code, fault.message);
       if (status === 'stopped')
         throw new MinutebookError('store_unavailable', 'The update was interrupted. `minutebook retry` finishes it.');

@@ -41,7 +41,7 @@ export async function exported(store: Store, format: string, more: Partial<Selec
     store,
     format: chosen,
     selection: { ...selection, ...more },
-    settings: { baseUrl: 'https://example.org/oparl/' },
+    settings: { baseUrl: 'https://example.org/oparl/', timeZone: 'Europe/Copenhagen' },
     out,
     signal: new AbortController().signal,
     onDocument: () => undefined,

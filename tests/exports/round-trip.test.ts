@@ -17,7 +17,7 @@ const page = path.join(import.meta.dirname, '..', '..', 'docs', 'exports.md');
 const formats: Readonly<Record<string, (record: MinutesRecord) => ReadBack>> = {
   Popolo: (record) => fromPopolo(popoloDocument(record)),
   'Akoma Ntoso': (record) => fromAkomaNtoso(akomaNtosoDocument(record)),
-  OParl: (record) => fromOParl(JSON.stringify(oparlDocument(record, 'https://example.org/'))),
+  OParl: (record) => fromOParl(JSON.stringify(oparlDocument(record, { baseUrl: 'https://example.org/' }))),
 };
 
 const full = inventedRecord('full');

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 export const isRoot = process.getuid?.() === 0;
 
 /** The conda prefix that `.ci/servers` installs into. */
-const toolFolder =
+export const toolFolder =
   process.env.MINUTEBOOK_TOOLS ?? path.join(isRoot ? '/opt' : path.join(os.homedir(), '.cache'), 'minutebook-servers');
 
 /** Allows for a Java server on a busy machine. */

@@ -2,6 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import * as z from 'zod';
+import { offsetFormat } from '../../../exports/date-time.ts';
 import { type ExportSummary, exportStore } from '../../../exports/export.ts';
 import { exportFormats } from '../../../exports/formats.ts';
 import { countDocuments, type Selection } from '../../../exports/selection/documents.ts';
@@ -14,7 +15,7 @@ import { listenForInterruption } from '../interruption.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { warnOfStaleFeed } from '../stale-feed.ts';
-import { counted, print, printJson } from '../terminal.ts';
+import { counted, notice, print, printJson } from '../terminal.ts';
 
 const exportOptions = z.object({
   store: z.string(),
@@ -26,6 +27,7 @@ const exportOptions = z.object({
   language: z.string().optional(),
   since: z.string().optional(),
   baseUrl: z.string(),
+  timeZone: z.string().optional(),
   public: z.boolean().default(false),
   all: z.boolean().default(false),
 });
@@ -48,6 +50,7 @@ export function addExport(program: Command): void {
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
     .option('--base-url <url>', 'URL prefix of OParl object ids', addressFrom, unknownAddress)
+    .option('--time-zone <name>', 'time zone of the meetings, for OParl and Popolo (default: UTC)', timeZoneFrom)
     .addOption(new Option('--public', 'only the public part of each record').conflicts('all'))
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .action(exportRecords);
@@ -61,6 +64,14 @@ export function addExport(program: Command): void {
 
 /** A name that no server will ever have (RFC 2606): who publishes OParl objects says where. */
 const unknownAddress = 'https://minutebook.invalid/oparl/';
+
+function timeZoneFrom(text: string): string {
+  try {
+    return offsetFormat(text.trim()).resolvedOptions().timeZone;
+  } catch {
+    throw new InvalidArgumentError('It must be an IANA time zone such as Europe/Copenhagen.');
+  }
+}
 
 function addressFrom(text: string): string {
   if (URL.canParse(text) && /^https?:\/\//u.test(text)) return text.endsWith('/') ? text : `${text}/`;
@@ -81,12 +92,14 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${options.to}.`);
   const store = await openStore(options.store, { create: false });
   const selection = selectionFrom(options, format.publicByDefault);
+  if (['oparl', 'popolo'].includes(format.name) && !options.timeZone && !settings.quiet && !settings.json)
+    notice('Printed times are exported as UTC. Give their zone with --time-zone, such as Europe/Copenhagen.');
   keepHeapSmall();
   const interruption = listenForInterruption();
   const { signal } = interruption;
   const counting = startCounting(await countDocuments(store, selection), settings, signal);
   try {
-    const target = { out: options.out, settings: { baseUrl: options.baseUrl } };
+    const target = { out: options.out, settings: { baseUrl: options.baseUrl, timeZone: options.timeZone } };
     const order = {
       store,
       format,

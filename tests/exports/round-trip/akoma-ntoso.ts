@@ -47,7 +47,7 @@ function readBack(root: XmlElement, reader: Reader): ReadBack {
   );
   const preface = one('//a:preface', root) ?? root;
   return {
-    language: attribute(one('//a:FRBRlanguage', root), 'language'),
+    language: new Intl.Locale(attribute(one('//a:FRBRlanguage', root), 'language') ?? 'und').baseName,
     documentKind: attribute(one('//a:FRBRsubtype', root), 'value'),
     approvalStatus: text('.//a:docStatus', preface),
     meeting: {

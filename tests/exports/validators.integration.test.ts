@@ -1,0 +1,47 @@
+// Runs independent validators, which .ci/servers installs, on exports of the golden records.
+import { execFileSync, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { lexicons } from '../../extractors/languages/languages.ts';
+import { minutesRecord } from '../../schemas/record.ts';
+import { toolFolder } from '../servers/program.ts';
+import { exported, removeFolders } from './exporting.ts';
+import { inventedRecord, item, storeOf } from './invented.ts';
+
+afterAll(removeFolders);
+
+const program = (name: string) => path.join(toolFolder, 'validators', 'bin', name);
+const golden = fs.globSync(path.join(import.meta.dirname, '../../fixtures/golden*/*/expected.json'));
+const withoutText = item('i1', 'Agenda', {
+  sections: [{ role: 'background', heading: 'Background', text: '', evidence: [] }],
+});
+const records = [
+  ...golden.map((file) => minutesRecord.parse(JSON.parse(fs.readFileSync(file, 'utf8')))),
+  ...lexicons.map(({ language: { code } }) => inventedRecord(code, { language: code })),
+  inventedRecord('empty text', { language: 'und', items: [withoutText] }),
+];
+const store = await storeOf(records);
+
+it('frictionless accepts the CSV data package', async () => {
+  const { folder } = await exported(store, 'csv');
+  const { stdout } = spawnSync(program('frictionless'), ['validate', '--json', 'datapackage.json'], { cwd: folder });
+  const report = JSON.parse(stdout.toString());
+  expect([report, ...report.tasks].flatMap(({ errors }) => errors)).toEqual([]);
+  expect(report.valid).toBe(true);
+  expect(report.tasks.length).toBeGreaterThan(10);
+});
+
+it('cobalt reads every Akoma Ntoso document and its FRBR URIs', async () => {
+  const { folder } = await exported(store, 'akoma-ntoso');
+  const script = `
+import glob, cobalt
+for file in glob.glob('*/*.xml'):
+    debate = cobalt.Debate(open(file, 'rb').read())
+    for uri in debate.root.xpath('//*[local-name() = "FRBRuri" or local-name() = "FRBRthis"]/@value'):
+        cobalt.FrbrUri.parse(uri)
+    print(debate.frbr_uri.number, debate.expression_frbr_uri().language)`;
+  const lines = execFileSync(program('python'), ['-c', script], { cwd: folder, encoding: 'utf8' }).trim().split('\n');
+  const read = lines.map((line) => [line.slice(0, 64), new Intl.Locale(line.slice(65)).baseName]);
+  expect(read.sort()).toEqual(records.map(({ id, language }) => [id, language]).sort());
+});
