@@ -13,6 +13,7 @@ const never = 'never' as const;
 
 export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
   bad_args: { retry: never, exitCode: 1, httpStatus: 400, advice: 'See minutebook --help.' },
+  conflict: { retry: never, exitCode: 1, httpStatus: 409, advice: 'Load the current state, check it and try again.' },
   not_pdf: {
     retry: never,
     exitCode: 2,

@@ -110,7 +110,7 @@ export type CorrectionRequest = z.infer<typeof correctionRequest>;
 const target = z.strictObject({
   role,
   anchors: z.array(anchor).describe('one per passage; none for a meeting field that is not printed'),
-  occurrence: z.int().positive().optional().describe('from 1, among facts with the same evidence'),
+  before: values.optional().describe('the values that the author saw'),
   under: anchor.nullable().optional().describe('the heading of its item, if printed elsewhere; null for the document'),
   values: values.optional(),
 });
@@ -124,6 +124,7 @@ const change = z.discriminatedUnion('op', [
     from: position.describe('where the meeting started'),
     to: position.nullable().describe('where it ended; null at the end of the file'),
     facts: z.array(target),
+    closed: z.array(target),
   }),
 ]);
 export type Change = z.infer<typeof change>;

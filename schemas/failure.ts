@@ -20,6 +20,7 @@ export const errorCode = z.enum([
   'nondeterministic',
   'internal',
   'upgrade_required',
+  'conflict',
 ]);
 export type ErrorCode = z.infer<typeof errorCode>;
 

@@ -108,6 +108,7 @@ export const review = z.strictObject({
   status: reviewStatus,
   unanchored: z.array(z.int().positive()).describe('numbers of the corrections whose text is no longer found'),
   openedItems: z.array(z.string()).describe('ids of the items that a correction opened to the public'),
+  closedText: z.array(z.strictObject({ start: z.int(), end: z.int() })).describe('spans that stay withheld'),
   closedNames: z.array(z.string()).describe('closed titles and attachment names that a correction replaced or deleted'),
 });
 export type Review = z.infer<typeof review>;

@@ -18,6 +18,7 @@ import { openRoom } from './room.ts';
 import { addBatches } from './routes/batches.ts';
 import { addBucketNotices } from './routes/bucket-notices.ts';
 import { addChangeRoute } from './routes/changes.ts';
+import { addCorrections } from './routes/corrections.ts';
 import { addDocuments } from './routes/documents.ts';
 import { addHealth, addMetricsRoute } from './routes/operation.ts';
 import { addPresigned } from './routes/presigned.ts';
@@ -88,6 +89,7 @@ export async function buildServer({ premises, board, logLevel, loopbackOnly }: S
     addBucketNotices(inner, premises, room);
     addDocuments(inner, premises);
     addRemoval(inner, premises);
+    addCorrections(inner, premises);
     addBatches(inner, premises);
     addChangeRoute(inner, premises);
     addMetricsRoute(inner.withTypeProvider(), metrics);

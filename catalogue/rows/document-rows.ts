@@ -33,6 +33,7 @@ const unknown = {
   text_sha256: null,
   first_page: null,
   last_page: null,
+  review: null,
 } as const;
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
@@ -70,6 +71,7 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     file_id: file.sha256,
     first_page: 1,
     last_page: file.pageCount,
+    review: record.review?.status ?? 'unreviewed',
   };
 }
 

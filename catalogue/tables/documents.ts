@@ -41,6 +41,7 @@ export const documents = table({
     file_id: column('text', 'SHA-256 of the PDF; shared by the meetings of a volume'),
     first_page: optional('integer', 'first PDF page of this document'),
     last_page: optional('integer', 'last PDF page of this document'),
+    review: optional('text', '`unreviewed`, `corrected` or `reviewed`'),
   },
   indices: ['status', 'language', 'grade', 'file_id'],
 });

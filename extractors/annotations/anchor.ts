@@ -95,7 +95,7 @@ function wordsOf(layout: Layout): Words {
 }
 
 /** The Dice coefficient of the letter pairs, 0..1. Case, spacing and punctuation are ignored. */
-function textSimilarity(one: string, other: string): number {
+export function textSimilarity(one: string, other: string): number {
   const [left = [], right = []] = [one, other].map((text) => {
     const letters = ` ${textKey(text).replaceAll(' ', '')} `;
     return Array.from({ length: letters.length - 1 }, (_, i) => letters.slice(i, i + 2));

@@ -22,6 +22,11 @@ export function withAttendees(facts: MinutesFacts, annotations: readonly Annotat
       confidence: annotation.confidence,
     }),
   });
+  return withPeople(facts, people);
+}
+
+/** New people have an empty id. */
+export function withPeople(facts: MinutesFacts, people: Attendance[]): MinutesFacts {
   if (people.length === facts.attendance.length && people.every((person, i) => person === facts.attendance[i]))
     return facts;
   // The rules order people by their first mention. Keeping that order where nobody is added keeps their ids.
@@ -47,7 +52,7 @@ export function withAttendees(facts: MinutesFacts, annotations: readonly Annotat
   };
 }
 
-function personAt(
+export function personAt(
   annotation: AttendeeAnnotation,
   { layout, lexicon }: Segmented,
 ): Omit<Attendance, 'status' | 'role' | 'confidence'> {

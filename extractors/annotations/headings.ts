@@ -12,7 +12,6 @@ import { headingSpan, indexAfter, overlap } from './spans.ts';
 
 /** Returns the same object if the annotations confirm the outline. */
 export function withHeadings(segmented: Segmented, annotations: readonly Annotation[]): Segmented {
-  const { layout, folded, lexicon } = segmented;
   const found = segmented.items.map(headingOf);
   const merged = mergeFacts(annotations, {
     role: 'heading',
@@ -21,7 +20,7 @@ export function withHeadings(segmented: Segmented, annotations: readonly Annotat
     build: (annotation, confirmed) =>
       confirmed
         ? { ...confirmed, level: annotation.level, confidence: annotation.confidence }
-        : annotatedHeading(annotation, layout.text),
+        : annotatedHeading(annotation, segmented.layout.text),
   });
   const isSame = ({ title, level }: ItemHeading, i: number): boolean =>
     title === found[i]?.title && level === found[i].level;
@@ -30,7 +29,12 @@ export function withHeadings(segmented: Segmented, annotations: readonly Annotat
   const headings = merged.filter(
     ({ rule, heading }) => rule || (heading.start >= segmented.head.end && heading.start < segmented.tail.start),
   );
+  return withOutline(segmented, headings);
+}
 
+/** `headings` are in printed order. */
+export function withOutline(segmented: Segmented, headings: readonly ItemHeading[]): Segmented {
+  const { layout, folded, lexicon } = segmented;
   const lastEnd = headings.at(-1)?.heading.end ?? 0;
   const tail =
     lastEnd <= segmented.tail.start
@@ -50,7 +54,7 @@ export function withHeadings(segmented: Segmented, annotations: readonly Annotat
   };
 }
 
-function headingOf(item: ItemSegment, i: number, items: readonly ItemSegment[]): ItemHeading {
+export function headingOf(item: ItemSegment, i: number, items: readonly ItemSegment[]): ItemHeading {
   const { id: _id, parent: _parent, body, sections: _sections, ...heading } = item;
   const inText = body.start < item.heading.end && { textStart: body.start };
   return { ...heading, ...inText, start: Math.min(item.heading.start, items[i - 1]?.body.end ?? Infinity) };

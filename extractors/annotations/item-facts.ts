@@ -67,12 +67,12 @@ function itemIndex(
   return under === null || offset >= segmented.tail.start ? wholeDocument : index;
 }
 
-function numbered<Fact extends { id: string }>(facts: readonly Fact[], prefix: string): Fact[] {
+export function numbered<Fact extends { id: string }>(facts: readonly Fact[], prefix: string): Fact[] {
   return facts.map((fact, i) => ({ ...fact, id: `${prefix}${i + 1}` }));
 }
 
 /** Keeps the links of the rules. Where either side is new, a vote goes to the nearest decision that has none. */
-function linked(decisions: readonly Decision[], votes: readonly Vote[], prefix: string): Decision[] {
+export function linked(decisions: readonly Decision[], votes: readonly Vote[], prefix: string): Decision[] {
   const owners = votes.map((vote) => decisions.find((decision) => decision.votes.includes(vote.id)));
   for (const [i, vote] of votes.entries()) {
     const distance = (decision: Decision): number => voteDistance(factSpan(decision), factSpan(vote));

@@ -9,6 +9,7 @@ import type {
   DocumentKind,
   Item,
   Meeting,
+  Review,
 } from '../../schemas/record.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../segment/model.ts';
 import { pageAt } from '../segment/segment.ts';
@@ -57,6 +58,19 @@ export interface MinutesFacts {
     /** The profile's leave-one-out F1, 0..1, if it has one. */
     readonly score: number | null;
   };
+  readonly corrections?: AppliedCorrections;
+}
+
+export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'> {
+  /** The facts without them. */
+  readonly before: MinutesFacts;
+  readonly access: readonly AccessChange[];
+}
+
+/** Closes or opens the items (role `heading`) or attachments in a span. */
+export interface AccessChange extends Span {
+  readonly op: 'close' | 'open';
+  readonly role: string;
 }
 
 /** Reads all facts. Pure. */

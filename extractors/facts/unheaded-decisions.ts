@@ -20,7 +20,7 @@ const confidence = 0.4;
 
 /** Head and tail keep their spans, because attendance and signatures are still read from them. */
 export function withUnheadedDecisions(segmented: Segmented, meeting: MeetingHead): Segmented {
-  if (segmented.kind === 'agenda' || segmented.kind === 'other') return segmented;
+  if (segmented.isOutlineFinal || segmented.kind === 'agenda' || segmented.kind === 'other') return segmented;
   const context: FactContext = {
     personId: () => null,
     attendanceStatements: [],

@@ -25,7 +25,7 @@ const tolerance = 0.5;
 /** One `EVIDENCE_MISMATCH` for each fact that the document does not bear out. */
 export function evidenceIssues({ segmented, meeting, attendance, changes, items, attachments }: MinutesFacts): Issue[] {
   const facts = [
-    ...meetingFacts(meeting, segmented),
+    ...meetingFacts(meeting, segmented).filter(({ path }) => !meeting.typed?.includes(path.slice('/meeting/'.length))),
     ...cited('/attendance', attendance, ({ verbatim }) => [verbatim]),
     ...cited('/attendanceChanges', changes, ({ verbatim }) => [verbatim]),
     ...cited('/items', items, ({ title }) => [title]),
@@ -40,12 +40,16 @@ export function evidenceIssues({ segmented, meeting, attendance, changes, items,
   });
 }
 
-function cited<Fact extends Pick<CitedFact, 'evidence'>>(
+function cited<Fact extends Pick<Item, 'evidence' | 'typed'>>(
   path: string,
   facts: readonly Fact[],
   quotesOf: (fact: Fact) => CitedFact['quotes'],
 ): CitedFact[] {
-  return facts.map((fact, i) => ({ path: `${path}/${i}`, evidence: fact.evidence, quotes: quotesOf(fact) }));
+  return facts.map((fact, i) => ({
+    path: `${path}/${i}`,
+    evidence: fact.evidence,
+    quotes: fact.typed ? [] : quotesOf(fact),
+  }));
 }
 
 const textQuotes = ({ text }: { readonly text: string }): string[] => [text];
@@ -60,8 +64,8 @@ function itemFacts(path: string, item: Item): CitedFact[] {
     ]),
     ...item.decisions.flatMap(({ parts = [] }, i) => cited(`${path}/decisions/${i}/parts`, parts, textQuotes)),
     ...cited(`${path}/votes`, item.votes, ({ resultVerbatim }) => [resultVerbatim]),
-    ...item.votes.flatMap(({ ballots }, i) =>
-      cited(`${path}/votes/${i}/ballots`, ballots, ({ name, basis }) => (basis === 'explicit' ? [name] : [])),
+    ...item.votes.flatMap(({ ballots, typed }, i) =>
+      cited(`${path}/votes/${i}/ballots`, ballots, ({ name, basis }) => (basis === 'explicit' && !typed ? [name] : [])),
     ),
     ...cited(`${path}/attachments`, item.attachments, attachmentQuotes),
     ...cited(`${path}/history`, item.history, textQuotes),

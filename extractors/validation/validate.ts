@@ -5,6 +5,7 @@ import { type Coverage, type MinutesRecord, type QualitySignals, schemaVersion }
 import { withClosures } from '../access/closures.ts';
 import { withInheritedClosures } from '../access/inherited.ts';
 import { type CalibrationTable, committedTable } from '../confidence.ts';
+import { withReview } from '../corrections/review.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import type { Build, Minutes, Original } from '../making.ts';
 import { coverageOf } from './coverage.ts';
@@ -57,7 +58,7 @@ export function validate(
     issues,
   };
   return {
-    record: withEstimates(withInheritedClosures(withClosures(record, layout), facts), table),
+    record: withReview(withEstimates(withInheritedClosures(withClosures(record, layout), facts), table), facts),
     text: layout.text,
   };
 }

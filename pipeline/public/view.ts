@@ -1,6 +1,7 @@
 // The public view of a record, shared by exports, search and the HTTP API. See docs/public.md.
 // After a change, raise `publicRules` in catalogue/version.ts so that public catalogues are rebuilt.
 import { closuresOf } from '../../extractors/access/closures.ts';
+import { withheldItems } from '../../extractors/access/withheld.ts';
 import type { Issue } from '../../schemas/codes.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Attachment, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
@@ -9,7 +10,7 @@ import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import { allowedFields } from './fields.ts';
 import { maskerFor } from './masking.ts';
-import { closedTextTest, type Withheld, withheldItems } from './withheld.ts';
+import { closedTextTest, type Withheld } from './withheld.ts';
 
 export interface PublicView {
   /** A valid record whose items keep their ids. Null if the whole document is closed. */

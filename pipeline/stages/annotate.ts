@@ -1,5 +1,6 @@
 // Stage: applies the profile of the meeting's template and its stored inputs to the facts of the rules.
 
+import { applyCorrections } from '../../extractors/corrections/apply.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import { applyProfile } from '../../extractors/profiles/apply.ts';
 import { selectProfile } from '../../extractors/profiles/template/selection.ts';
@@ -36,7 +37,7 @@ export const annotate: Stage<Carried<MinutesFacts>, Carried<Annotated>> = {
 type InputSource = (facts: MinutesFacts, inputs: readonly DocumentInput[], range: MeetingRange | null) => MinutesFacts;
 
 /** In rising order of precedence. Each picks the inputs of its kind. */
-const inputSources: readonly InputSource[] = [];
+const inputSources: readonly InputSource[] = [applyCorrections];
 
 /** A source that changes the outline extracts new facts, so what earlier sources attached is carried over. */
 const applyInputs: InputSource = (start, inputs, range) => {

@@ -148,7 +148,11 @@ function resultFrom(counts: VoteCounts, facts: VoteFacts): Vote['result'] {
   return yes > 0 ? 'tied' : null;
 }
 
-function reconciled(counts: VoteCounts, ballots: readonly NamedVote[], result: Vote['result']): Vote['reconciliation'] {
+export function reconciled(
+  counts: VoteCounts,
+  ballots: readonly Pick<NamedVote, 'option'>[],
+  result: Vote['result'],
+): Vote['reconciliation'] {
   const against = (['yes', 'no', 'abstain'] as const).flatMap((option) => {
     const named = ballots.filter((ballot) => ballot.option === option).length;
     const printed = counts[option];

@@ -37,6 +37,8 @@ describe('the OpenAPI document', () => {
       '/v1/changes',
       '/v1/documents',
       '/v1/documents/{id}',
+      '/v1/documents/{id}/corrections',
+      '/v1/documents/{id}/gold',
       '/v1/documents/{id}/original',
       '/v1/documents/{id}/record',
       '/v1/documents/{id}/text',

@@ -1,0 +1,142 @@
+// Determines what is closed after corrections. Text that was withheld before them stays so until a correction opens it.
+import type { Closure } from '../../schemas/closure.ts';
+import type { Attachment, Item, MinutesRecord, Review } from '../../schemas/record.ts';
+import { itemSpan, overlap } from '../annotations/spans.ts';
+import type { AccessChange, AppliedCorrections, MinutesFacts } from '../facts/facts.ts';
+import type { Span } from '../text/span.ts';
+import { withClosures } from './closures.ts';
+import { withInheritedClosures } from './inherited.ts';
+import { withheldItems } from './withheld.ts';
+
+/** `record` was made from `facts` and has its closures. Adds `review`. */
+export function withCorrectedAccess(
+  record: MinutesRecord,
+  facts: MinutesFacts,
+  { before, access, status, unanchored }: AppliedCorrections,
+): MinutesRecord {
+  const { layout } = facts.segmented;
+  const { meeting, attendance, items, attachments } = before;
+  const earlier = withInheritedClosures(
+    withClosures({ ...record, meeting, attendance, items, attachments }, layout),
+    before,
+  );
+  const wasWithheld = withheldItems(earlier, earlier.closures ?? []);
+  const spansOf = (test: (item: Item) => boolean): Span[] =>
+    earlier.items.flatMap((item, i) => (test(item) ? (before.segmented.items[i] ?? []) : [])).map(itemSpan);
+  const replay = (start: readonly Span[], role: string, op: AccessChange['op']): Span[] =>
+    replayed(
+      start,
+      access.filter((change) => change.role === role),
+      op,
+    ).filter((span) => /[\p{L}\p{N}]/u.test(layout.text.slice(span.start, span.end)));
+  const idsIn = (spans: readonly Span[]): Set<string> =>
+    new Set(facts.segmented.items.filter((item) => touches([itemSpan(item)], spans)).map(({ id }) => id));
+
+  const withheldText = replay(
+    spansOf(({ id }) => wasWithheld.has(id)),
+    'heading',
+    'close',
+  );
+  const withheld = idsIn(withheldText);
+  const closed = idsIn(
+    replay(
+      spansOf((item) => item.public === false),
+      'heading',
+      'close',
+    ),
+  );
+  const opened = idsIn(replay([], 'heading', 'open')).difference(withheld);
+  const closedFiles = replay(
+    attachmentsOf(earlier).flatMap((file) => (file.public === false ? file.evidence.slice(0, 1) : [])),
+    'attachment',
+    'close',
+  );
+  const openedFiles = replay([], 'attachment', 'open');
+  const withAccess = (file: Attachment): Attachment => {
+    if (touches(file.evidence, closedFiles)) return { ...file, public: false };
+    return touches(file.evidence, openedFiles) ? { ...file, public: true } : file;
+  };
+  const corrected = {
+    ...record,
+    items: record.items.map((item) => ({
+      ...item,
+      ...(closed.has(item.id) && { public: false }),
+      ...(opened.has(item.id) && { public: true, closedReason: null }),
+      attachments: item.attachments.map(withAccess),
+    })),
+    attachments: record.attachments.map(withAccess),
+    closures: correctedClosures(record.closures ?? [], { closed, withheld, opened }),
+  };
+  const listed = attachmentsOf(corrected).flatMap(({ evidence }) => evidence);
+  const review: Review = {
+    status,
+    unanchored,
+    openedItems: [...opened],
+    closedText: [...withheldText, ...closedFiles.filter((span) => !touches([span], listed))].map(({ start, end }) => ({
+      start,
+      end,
+    })),
+    closedNames: [
+      ...namesIn(earlier, withheldText, closedFiles).difference(namesIn(corrected, withheldText, closedFiles)),
+    ],
+  };
+  return { ...corrected, review };
+}
+
+/** The spans for which the last change is `op`. */
+function replayed(start: readonly Span[], changes: readonly AccessChange[], op: AccessChange['op']): readonly Span[] {
+  let spans = start;
+  for (const change of changes) {
+    const rest = spans.flatMap((span) => [
+      { start: span.start, end: Math.min(span.end, change.start) },
+      { start: Math.max(span.start, change.end), end: span.end },
+    ]);
+    spans = [...rest.filter((span) => span.start < span.end), ...(change.op === op ? [change] : [])];
+  }
+  return spans;
+}
+
+function correctedClosures(
+  closures: readonly Closure[],
+  { closed, withheld, opened }: Record<'closed' | 'withheld' | 'opened', Set<string>>,
+): Closure[] {
+  const idsOf = ({ items, suspectedItems }: Closure): string[] => [...items, ...suspectedItems];
+  const kept = closures
+    .filter((closure) => idsOf(closure).length === 0 || idsOf(closure).some((id) => !opened.has(id)))
+    .map(
+      (closure): Closure => ({
+        ...closure,
+        scope: closure.scope === 'document' && opened.size > 0 ? 'part' : closure.scope,
+        items: closure.items.filter((id) => !opened.has(id)),
+        suspectedItems: closure.suspectedItems.filter((id) => !opened.has(id)),
+      }),
+    );
+  const rest = withheld.difference(new Set(kept.flatMap(idsOf)));
+  if (rest.size === 0) return kept;
+  return [
+    ...kept,
+    {
+      scope: 'item',
+      items: [...rest.intersection(closed)],
+      suspectedItems: [...rest.difference(closed)],
+      evidence: [],
+    },
+  ];
+}
+
+function namesIn(record: MinutesRecord, text: readonly Span[], files: readonly Span[]): Set<string> {
+  return new Set([
+    ...record.items.filter(({ evidence }) => touches(evidence, text)).map(({ title }) => title),
+    ...attachmentsOf(record)
+      .filter(({ evidence }) => touches(evidence, files))
+      .flatMap(({ name, reference }) => [name, reference ?? name]),
+  ]);
+}
+
+function attachmentsOf(record: MinutesRecord): Attachment[] {
+  return [...record.items, record].flatMap(({ attachments }) => attachments);
+}
+
+function touches(one: readonly Span[], other: readonly Span[]): boolean {
+  return one.some((a) => other.some((b) => overlap(a, b) > 0));
+}

@@ -1,0 +1,29 @@
+// Decides which items of a record are withheld from the public.
+import type { Closure } from '../../schemas/closure.ts';
+import type { Item, MinutesRecord } from '../../schemas/record.ts';
+
+export type Reason = `closed-${Closure['scope'] | 'parent' | 'attachment'}` | 'possibly-closed';
+
+/** The reason for each withheld item, by id. */
+export function withheldItems({ items, review }: MinutesRecord, closures: readonly Closure[]): Map<string, Reason> {
+  const reasons = new Map<string, Reason>();
+  let lastClosed: Item | null = null;
+  for (const item of items) {
+    const { id, parent, public: isPublic, closedReason } = item;
+    const closure = closures.find((found) => found.items.includes(id));
+    if (closure) reasons.set(id, `closed-${closure.scope}`);
+    else if (isPublic === false || closedReason !== null) reasons.set(id, 'closed-item');
+    else if (parent !== null && reasons.has(parent) && !review?.openedItems.includes(id))
+      reasons.set(id, 'closed-parent');
+    else if (closures.some(({ suspectedItems }) => suspectedItems.includes(id))) reasons.set(id, 'possibly-closed');
+    if (lastClosed && mayContinue(lastClosed, item)) reasons.set(id, reasons.get(id) ?? 'possibly-closed');
+    else lastClosed = reasons.has(id) ? item : null;
+  }
+  return reasons;
+}
+
+/** A subheading or list entry within a closed item may have been taken for a new item. It breaks the numbering. */
+function mayContinue(closed: Item, next: Item): boolean {
+  if (next.public === true || !/\d/u.test(closed.number ?? '')) return false;
+  return !/\d/u.test(next.number ?? '') || Number(next.number) <= Number(closed.number);
+}

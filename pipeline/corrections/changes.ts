@@ -1,0 +1,106 @@
+// Checks edits against the current record and turns them into anchored changes.
+import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
+import { valuesIn } from '../../extractors/annotations/fields.ts';
+import { isMeetingField } from '../../extractors/corrections/locate.ts';
+import type { Segmented } from '../../extractors/segment/model.ts';
+import { segment } from '../../extractors/segment/segment.ts';
+import { positionAt, startOfFile } from '../../extractors/split/position.ts';
+import { namesIn } from '../../extractors/text/names/names.ts';
+import type { Span } from '../../extractors/text/span.ts';
+import { type Change, type Edit, type FactRole, type FactValues, valuesByRole } from '../../schemas/correction.ts';
+import type { MeetingRange, Position } from '../../schemas/input.ts';
+import { MinutebookError } from '../errors.ts';
+import { findFact, type RecordFact, recordFacts } from './record-facts.ts';
+import { selectedSpan } from './selection.ts';
+import { accessTarget, anchorsOf, factTarget, type LaidOutRecord } from './targets.ts';
+
+const invalid = (message: string): MinutebookError => new MinutebookError('bad_args', message);
+
+/** For all edits but undo and those of boundaries. Throws `bad_args`. */
+export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range: MeetingRange | null): Change[] {
+  if (edits.length === 1 && edits[0]?.op === 'review') return [reviewOf(source, range)];
+  let segmented: Segmented | undefined;
+  const lazySegmented = (): Segmented => {
+    segmented ??= segment(source.layout);
+    return segmented;
+  };
+  const changes = edits.flatMap((edit): Change[] => {
+    if ('fact' in edit) return changesTo(source, findFact(source.record, edit.fact), edit);
+    if (edit.op !== 'add' && edit.op !== 'split') throw invalid(`Send the edit "${edit.op}" in a request of its own.`);
+    const { role, values } = edit.op === 'add' ? edit : ({ role: 'heading', values: undefined } as const);
+    checkValues(role, values);
+    return additions(source, role, selectedSpan(source.layout, edit.selection), values, lazySegmented);
+  });
+  const added = new Set(changes.map((change) => change.op === 'add' && change.role));
+  if (source.record.items.length === 0 && !added.has('heading') && (added.has('decision') || added.has('vote')))
+    throw invalid('A decision or vote belongs to an item, and this meeting has none. Add a heading first.');
+  return changes;
+}
+
+/** Where the changes are made, which decides their meeting if a boundary is added later. */
+export function positionOf(
+  { layout }: LaidOutRecord,
+  [first]: readonly Change[],
+  range: MeetingRange | null,
+): Position {
+  if (layout.lines.length === 0) return range?.from ?? startOfFile;
+  const anchor = first && 'anchors' in first ? first.anchors[0] : undefined;
+  return positionAt(layout, (anchor && resolveAnchor(layout, anchor)?.start) ?? 0);
+}
+
+function additions(
+  { layout }: LaidOutRecord,
+  role: FactRole,
+  span: Span,
+  values: FactValues | undefined,
+  segmented: () => Segmented,
+): Change[] {
+  if (isMeetingField(role)) {
+    const value = values?.value ?? valuesIn(segmented(), role, span)[0]?.value;
+    if (value === undefined)
+      throw invalid(`The selection has no unambiguous ${role === 'date' ? 'date' : 'time'}. Type the value instead.`);
+    return [{ op: 'add', role, anchors: anchorsOf(layout, [span]), values: { value } }];
+  }
+  if (role === 'heading' && span.end > layout.bodyEnd)
+    throw invalid('A running header or footer cannot start an item. Select a line of the body, and change its title.');
+  const people =
+    role === 'attendee' && values?.name === undefined ? namesIn(layout.text, span, segmented().lexicon) : [];
+  const spans = people.length > 1 ? people.map((person) => person.span) : [span];
+  return spans.map((each) => ({ op: 'add', role, anchors: anchorsOf(layout, [each]), values }));
+}
+
+function changesTo(source: LaidOutRecord, fact: RecordFact, edit: Extract<Edit, { fact: string }>): Change[] {
+  if (edit.op === 'close' || edit.op === 'open') {
+    if (fact.role !== 'heading' && fact.role !== 'attachment')
+      throw invalid('Only an item or attachment can be closed or opened.');
+    const subItems = source.record.items
+      .filter(({ parent }) => edit.op === 'close' && parent === fact.id)
+      .map(({ id }) => findFact(source.record, id));
+    return [fact, ...subItems].map((each) => ({ op: edit.op, ...accessTarget(source, each) }));
+  }
+  const target = { ...factTarget(source, fact), before: fact.values };
+  if (edit.op === 'merge' && (fact.role !== 'heading' || fact.pointer === '/items/0'))
+    throw invalid('Only an item that follows another can be merged into it.');
+  if (edit.op !== 'set') return [{ op: 'delete', ...target }];
+  if (Object.keys(edit.values).length === 0) throw invalid('Give at least one value to set.');
+  checkValues(fact.role, edit.values);
+  return [{ op: 'set', ...target, values: edit.values }];
+}
+
+function checkValues(role: FactRole, values: FactValues = {}): void {
+  const schema = valuesByRole[role];
+  const [issue] = schema.partial().safeParse(values).error?.issues ?? [];
+  if (issue?.code === 'unrecognized_keys')
+    throw invalid(`This ${role} has no "${issue.keys[0]}". You can set: ${Object.keys(schema.shape).join(', ')}.`);
+  if (issue) throw invalid(`${issue.message}.`);
+}
+
+function reviewOf(source: LaidOutRecord, range: MeetingRange | null): Change {
+  const facts = recordFacts(source.record).filter(({ values }) => Object.keys(values).length > 0);
+  return {
+    op: 'review',
+    ...(range ?? { from: startOfFile, to: null }),
+    facts: facts.map((fact) => ({ ...factTarget(source, fact), values: fact.values })),
+    closed: facts.filter(({ isClosed }) => isClosed).map((fact) => accessTarget(source, fact)),
+  };
+}

@@ -1,0 +1,73 @@
+// The corrections of one meeting as users see them, including the edits of its boundaries.
+import { correctionLog } from '../../extractors/corrections/log.ts';
+import { comparePositions } from '../../extractors/split/position.ts';
+import {
+  type BoundaryCorrection,
+  boundaryCorrection,
+  type Change,
+  type CorrectionEntry,
+} from '../../schemas/correction.ts';
+import type { DocumentInput, MeetingRange, Position } from '../../schemas/input.ts';
+import { inputsIn } from '../inputs/plan.ts';
+
+type Summary = CorrectionEntry['changes'][number];
+
+/** `inputs` are those of the whole file. Oldest first. */
+export function correctionHistory(
+  inputs: readonly DocumentInput[],
+  range: MeetingRange | null,
+  unanchored: readonly number[] = [],
+): CorrectionEntry[] {
+  const ofFacts = correctionLog(inputsIn(range, inputs)).map(
+    ({ number, author, time, undone, changes }): CorrectionEntry => {
+      const state = unanchored.includes(number) ? 'unanchored' : 'applied';
+      return { number, author, time, state: undone ? 'undone' : state, changes: changes.map(summaryOf) };
+    },
+  );
+  return [...ofFacts, ...boundaryHistory(inputs, range)].sort((a, b) => a.number - b.number);
+}
+
+/** The latest correction that is in force. Repeated undoing walks back through the history. */
+export function lastUndoable(history: readonly CorrectionEntry[]): number | null {
+  return history.findLast(({ state, changes }) => state !== 'undone' && changes[0]?.op !== 'undo')?.number ?? null;
+}
+
+function summaryOf(change: Change): Summary {
+  if (change.op === 'undo') return change;
+  if (change.op === 'review') return { op: 'review' };
+  const {
+    op,
+    role,
+    anchors: [anchor],
+    values,
+  } = change;
+  return { op, role, ...(anchor && { page: anchor.page, quote: anchor.quote }), ...(values && { values }) };
+}
+
+function boundaryHistory(inputs: readonly DocumentInput[], range: MeetingRange | null): CorrectionEntry[] {
+  const edits = inputs.flatMap(({ kind, number, data }) => {
+    const edit = kind === 'boundary' && boundaryCorrection.safeParse(data).data;
+    return edit ? [{ number, ...edit }] : [];
+  });
+  const undone = new Set<number | undefined>();
+  for (const { number, undoes } of edits.toReversed()) if (!undone.has(number)) undone.add(undoes);
+  const touches = (at: Position): boolean =>
+    !range || (comparePositions(range.from, at) <= 0 && comparePositions(at, range.to ?? at) <= 0);
+  return edits
+    .filter(({ add, remove }) => [...add, ...remove].some(touches))
+    .map(({ number, author, time, ...edit }) => ({
+      number,
+      author,
+      time,
+      state: undone.has(number) ? 'undone' : 'applied',
+      changes: boundarySummaries(edit),
+    }));
+}
+
+function boundarySummaries({ add, remove, undoes }: Pick<BoundaryCorrection, 'add' | 'remove' | 'undoes'>): Summary[] {
+  if (undoes !== undefined) return [{ op: 'undo', number: undoes }];
+  return [
+    ...remove.map(({ page }): Summary => ({ op: 'remove-boundary', page })),
+    ...add.map(({ page }): Summary => ({ op: 'add-boundary', page })),
+  ];
+}

@@ -1,0 +1,164 @@
+// Saves a correction: checks the revision, anchors the edits, appends them and rebuilds the record.
+import { isInRange, positionAt } from '../../extractors/split/position.ts';
+import {
+  boundaryCorrection,
+  type Change,
+  type CorrectionState,
+  correctionVersion,
+  type Edit,
+} from '../../schemas/correction.ts';
+import type { NewInput, Position } from '../../schemas/input.ts';
+import { MinutebookError } from '../errors.ts';
+import type { Rebuilder } from '../inputs/rebuild.ts';
+import { appendInput } from '../inputs/repository.ts';
+import { documentState, listedMeetings } from '../records/repository.ts';
+import type { Store } from '../store/store.ts';
+import { type BoundaryEdit, boundaryChange, isBoundaryEdit, keptClosed } from './boundaries.ts';
+import { anchorEdits, positionOf } from './changes.ts';
+import { correctionHistory } from './history.ts';
+import { type CorrectedMeeting, readCorrections, withLayout } from './state.ts';
+import type { LaidOutRecord } from './targets.ts';
+
+export interface Archive {
+  readonly store: Store;
+  readonly rebuilder: Pick<Rebuilder, 'rebuild'>;
+}
+
+export interface NewCorrection {
+  /** Without it, the edits refer to whichever record is current. */
+  readonly revision?: string | undefined;
+  readonly author: string;
+  readonly edits: readonly Edit[];
+}
+
+/** An input that still lacks its author and time. */
+type Unsigned = NewInput & { readonly data: object };
+
+interface Plan {
+  readonly inputs: readonly Unsigned[];
+  /** For a boundary edit: a place in the meeting to answer with. */
+  readonly follow?: Position;
+}
+
+const conflict = (): MinutebookError =>
+  new MinutebookError('conflict', 'The document has changed since you loaded it, so your edit was not saved.');
+
+/** Resolves once the corrected record is current. With `conflict` or `bad_args`, the edits were not saved. */
+export async function saveCorrection(
+  archive: Archive,
+  id: string,
+  { revision, author, edits }: NewCorrection,
+): Promise<CorrectionState> {
+  const { store, rebuilder } = archive;
+  const meeting = await upToDate(archive, id);
+  const {
+    document: { fileId },
+    range,
+    state,
+  } = meeting;
+  if (revision !== undefined && revision !== state.revision) throw conflict();
+  const { inputs, follow } = await plan(archive, meeting, edits);
+  const signature = { formatVersion: correctionVersion, author, time: new Date().toISOString() };
+  let seen = meeting.inputs.at(-1)?.number ?? 0;
+  for (const input of inputs) {
+    const appended = await appendInput(store, fileId, (current) => {
+      if (
+        correctionHistory(
+          current.filter(({ number }) => number > seen),
+          range,
+        ).length > 0
+      )
+        throw conflict();
+      return { ...input, data: { ...signature, ...input.data } };
+    });
+    seen = appended?.number ?? seen;
+  }
+  await rebuilder.rebuild(follow ? fileId : id).catch((error: unknown) => {
+    if (!(error instanceof MinutebookError)) throw error;
+    throw new MinutebookError(
+      error.code,
+      `The correction is saved, but the record is not updated yet. ${error.message}`,
+    );
+  });
+  const meetings = follow ? await listedMeetings(store, await documentState(store, fileId)) : [];
+  const holder = follow && meetings.find((each) => each.range === null || isInRange(follow, each.range));
+  return (await readCorrections(store, holder?.id ?? id)).state;
+}
+
+/** An edit must not be based on a record that lacks a saved correction. */
+async function upToDate({ store, rebuilder }: Archive, id: string): Promise<CorrectedMeeting> {
+  const meeting = await readCorrections(store, id);
+  if (meeting.document.pending === null) return meeting;
+  await rebuilder.rebuild(id);
+  return readCorrections(store, id);
+}
+
+async function laidOut({ store, rebuilder }: Archive, state: CorrectionState): Promise<LaidOutRecord> {
+  const source = await withLayout(store, state);
+  if (source !== null) return source;
+  await rebuilder.rebuild(state.id);
+  throw new MinutebookError(
+    'conflict',
+    'The record was from an older version and has been extracted again, so your edit was not saved.',
+  );
+}
+
+async function plan(archive: Archive, meeting: CorrectedMeeting, edits: readonly Edit[]): Promise<Plan> {
+  const only = edits.length === 1 ? edits[0] : undefined;
+  if (only?.op === 'undo') return planUndo(meeting, only.number ?? meeting.state.undoable);
+  const source = await laidOut(archive, meeting.state);
+  if (only && isBoundaryEdit(only)) return planBoundary(archive, meeting, source, only);
+  return { inputs: correctionOf(source, anchorEdits(source, edits, meeting.range), meeting) };
+}
+
+function correctionOf(source: LaidOutRecord, changes: readonly Change[], { range }: CorrectedMeeting): Unsigned[] {
+  return changes.length === 0
+    ? []
+    : [{ kind: 'correction', at: positionOf(source, changes, range), data: { changes } }];
+}
+
+function planUndo({ state: { corrections }, inputs, range }: CorrectedMeeting, number: number | null): Plan {
+  const inForce = corrections.filter(({ state }) => state !== 'undone');
+  const entry = inForce.find((each) => each.number === number);
+  const input = inputs.find((each) => each.number === number);
+  if (!entry || !input)
+    throw new MinutebookError(
+      'bad_args',
+      number === null ? 'There is nothing to undo.' : `This meeting has no correction ${number} in force.`,
+    );
+  if (input.kind === 'boundary') {
+    const { add, remove } = boundaryCorrection.parse(input.data);
+    const inverse: Unsigned = { kind: 'boundary', at: null, data: { add: remove, remove: add, undoes: number } };
+    return { inputs: [inverse], ...(range && { follow: range.from }) };
+  }
+  const review = inForce.find((each) => each.number > entry.number && each.changes[0]?.op === 'review');
+  if (review && entry.state === 'applied')
+    throw new MinutebookError(
+      'bad_args',
+      `A review (${review.number}) has confirmed correction ${number}. Undo the review first, or correct the fact again.`,
+    );
+  return { inputs: [{ kind: 'correction', at: input.at, data: { changes: [{ op: 'undo', number }] } }] };
+}
+
+/** The boundary is appended last, so that no record in between opens anything. */
+async function planBoundary(
+  archive: Archive,
+  meeting: CorrectedMeeting,
+  source: LaidOutRecord,
+  edit: BoundaryEdit,
+): Promise<Plan> {
+  const { add, remove, cut } = boundaryChange(source, edit, meeting.range);
+  const edge = 'edge' in edit ? edit.edge : null;
+  const inputs = correctionOf(source, keptClosed(source, cut, Infinity), meeting);
+  if (edge === 'start') inputs.push(...correctionOf(source, keptClosed(source, 0, cut), meeting));
+  const next = meeting.meetings[meeting.meetings.findIndex(({ id }) => id === meeting.state.id) + 1];
+  if (edge === 'end' && next) {
+    const following = await readCorrections(archive.store, next.id);
+    const joined = await laidOut(archive, following.state);
+    inputs.push(...correctionOf(joined, keptClosed(joined, 0, Infinity), following));
+  }
+  return {
+    inputs: [...inputs, { kind: 'boundary', at: null, data: { add, remove } }],
+    follow: positionAt(source.layout, edge === 'start' ? cut : 0),
+  };
+}
