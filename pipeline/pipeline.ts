@@ -10,7 +10,7 @@ import { recognise } from './stages/ocr.ts';
 import { read } from './stages/read.ts';
 import { segment } from './stages/segment.ts';
 import { eachMeeting, split } from './stages/split.ts';
-import { startWith } from './stages/stage.ts';
+import { reusedForUpdates, startWith } from './stages/stage.ts';
 import { validate } from './stages/validate.ts';
 
 /** From a stored PDF to its pages, each with a judgement of its text layer. */
@@ -26,7 +26,7 @@ const meeting = rules.to(annotate).to(validate);
 export const ruleExtraction = pageReading.to(layout).join(rules);
 
 /** From a stored PDF to the record and canonical text of each meeting. */
-export const extraction = pageReading.to(layout).to(split).join(eachMeeting(meeting));
+export const extraction = reusedForUpdates(pageReading.to(layout)).to(split).join(eachMeeting(meeting));
 
 /** From a file to its stored records. */
 export const pipeline = startWith(intake).join(extraction).to(emit);

@@ -11,6 +11,7 @@ import { requestRetry } from '../records/requests.ts';
 import { doneEvent } from '../run/batch.ts';
 import { openRunLog } from '../run/run-log.ts';
 import { stageLabels } from '../stages/versions.ts';
+import { checkFormat } from '../store/format.ts';
 import type { Store } from '../store/store.ts';
 import { openWorkerPool, type WorkerPool } from '../workers/pool.ts';
 import { optionsOfVersion } from './stored-options.ts';

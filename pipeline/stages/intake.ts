@@ -27,7 +27,9 @@ export async function identify(path: string, name: string, maxBytes: number): Pr
  */
 export const intake: Stage<Original, Original> = {
   ...labelOf('intake'),
-  async run(original, { store, note }) {
+  async run(original, { store, note, changedOnly }) {
+    // An update works from the caches, and hashing a scanned volume would delay every correction.
+    if (changedOnly) return original;
     const key = keys.original(original.sha256);
     const kept = store.filePath(key);
     const path = kept ?? original.path;

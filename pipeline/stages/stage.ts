@@ -94,6 +94,20 @@ export function pure<Input, Output>(
   };
 }
 
+/** Keeps the last output of a `changedOnly` run, so that a series of corrections reads and lays out its volume once. */
+export function reusedForUpdates<Content>(
+  stages: Pipeline<Original, Carried<Content>>,
+): Pipeline<Original, Carried<Content>> {
+  let last: { readonly key: string; readonly content: Content } | null = null;
+  return pipelineOf(stages.stages, async (original, context, enter) => {
+    if (!context.changedOnly) return stages.run(original, context, enter);
+    const key = `${original.sha256} ${context.build.version}`;
+    if (last?.key !== key) last = null;
+    last ??= { key, content: (await stages.run(original, context, enter)).content };
+    return { original, content: last.content };
+  });
+}
+
 export function pipelineOf<Input, Output>(
   stages: readonly StageLabel[],
   run: Pipeline<Input, Output>['run'],
