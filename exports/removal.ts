@@ -32,8 +32,7 @@ export async function removeFiles(store: Store, plans: readonly RemovalPlan[], o
   await orCorruption(feed.head());
   for (const plan of plans) await eraseFromStore(store, plan, options);
   await orCorruption(feed.head());
-  for (const file of new Set([null, options.catalogue ?? null].map((named) => catalogueFileOf(store, named))))
-    await purgeCatalogue(store, file);
+  for (const file of catalogueFiles(store, options)) await purgeCatalogue(store, file);
   for (const { file } of plans) await store.delete(keys.pendingRemoval(file));
 }
 
@@ -46,4 +45,14 @@ async function eraseFromStore(store: Store, plan: RemovalPlan, { keepProfiles }:
     await store.delete(keys.profile(profile.hash));
   }
   for await (const { key } of store.list('runs/')) await store.redact(key, plan.file);
+}
+
+function catalogueFiles(store: Store, { catalogue }: RemovalOptions): Set<string> {
+  const named = catalogue === undefined ? [] : [catalogueFileOf(store, catalogue)];
+  try {
+    return new Set([catalogueFileOf(store, null), ...named]);
+  } catch {
+    // Without a cache folder, an S3 store has no default catalogue.
+    return new Set(named);
+  }
 }

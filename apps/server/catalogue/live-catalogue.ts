@@ -24,6 +24,8 @@ export interface LiveCatalogue {
   status(isPublic: boolean): Promise<CatalogueStatus>;
   /** Reports that a document's file was added, rebuilt or removed. Reads wait for it unless `background` is set. */
   changed(id: string, options?: { readonly background: boolean }): void;
+  /** The path of the full catalogue. */
+  file(): string;
   close(): Promise<void>;
 }
 
@@ -68,6 +70,7 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
       const file = await stat(location.file(isPublic)).catch(() => null);
       return { revision: file && `${file.mtimeMs}-${file.size}`, progress, error: failure?.error.message ?? null };
     },
+    file: () => location.file(false),
     changed(id, options) {
       for (const indexer of indexers.values()) indexer.update(id, !options?.background);
     },

@@ -16,7 +16,7 @@ const removalQuery = z.strictObject({
   keepProfiles: flag.describe('keep the profiles that were learned from it'),
 });
 
-export function addRemoval(app: App, { store }: Premises): void {
+export function addRemoval(app: App, { store, catalogue }: Premises): void {
   app.delete(
     '/v1/documents/:id',
     {
@@ -33,7 +33,7 @@ export function addRemoval(app: App, { store }: Premises): void {
       if (plan === null) throw new Refusal('not_found', 'There is no such document.');
       const dryRun = query.dryRun === 'true';
       const options = { wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true' };
-      if (!dryRun) await removeFiles(store, [plan], options);
+      if (!dryRun) await removeFiles(store, [plan], { ...options, catalogue: catalogue.file() });
       return reply.code(200).send({ ...plan, dryRun });
     },
   );

@@ -29,7 +29,7 @@ export function premises(keys: readonly AccessKey[] = [], limits: Partial<Server
     store,
     keys,
     rebuilder: { rebuild: away, close: async () => undefined },
-    catalogue: { read: away, status: away, changed: () => undefined, close: async () => undefined },
+    catalogue: { read: away, status: away, changed: () => undefined, file: () => '', close: async () => undefined },
     feed: openChangeFeed(store),
     news: { listen: () => () => undefined, close: () => undefined },
     bucket: null,

@@ -120,6 +120,15 @@ export function storeConformance(name: string, open: () => Promise<Store>): void
       expect(text(await store.get('runs/20250101T000000Z-abcdef.ndjson'))).toBe('one\ntwo\n');
     });
 
+    it('redacts lines of a run log that is still being written', async () => {
+      const store = await open();
+      const key = 'runs/20250101T000000Z-abcdef.ndjson';
+      await store.append(key, bytes('one\nå secret\ntwo\nsecret\n'));
+      await store.redact(key, 'secret');
+      await store.append(key, bytes('three\n'));
+      expect(text(await store.get(key))).toBe('one\n         \ntwo\n      \nthree\n');
+    });
+
     it('streams a long run log', async () => {
       const store = await open();
       const key = 'runs/20250101T000000Z-abcdef.ndjson';
