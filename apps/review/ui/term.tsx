@@ -1,0 +1,35 @@
+// Shows an enumerated value of a record in the interface language.
+import type { ReactNode } from 'react';
+import { useMessages } from '../frame/language.tsx';
+import { Badge, type Tone } from './badge.tsx';
+import { terms } from './terms.ts';
+
+type Kind = keyof typeof terms.en;
+type ByValue<Value> = Readonly<Record<string, Value>>;
+
+const tones: Partial<Record<Kind, ByValue<Tone>>> = {
+  grade: { excellent: 'success', good: 'success', fair: 'warning', poor: 'danger' },
+  outcome: {
+    adopted: 'success',
+    'adopted-amended': 'success',
+    elected: 'success',
+    rejected: 'danger',
+    postponed: 'warning',
+    returned: 'warning',
+    referred: 'info',
+    recommended: 'info',
+  },
+  attendance: { present: 'success', remote: 'success', partial: 'info', absent: 'warning', excused: 'warning' },
+  ballot: { yes: 'success', no: 'danger' },
+  result: { pass: 'success', fail: 'danger' },
+};
+
+export function useTerm(): (kind: Kind, value: string) => string {
+  const names: Record<Kind, ByValue<string>> = useMessages(terms);
+  return (kind, value) => names[kind][value] ?? value;
+}
+
+export function TermBadge({ kind, value }: { readonly kind: Kind; readonly value: string }): ReactNode {
+  const term = useTerm();
+  return <Badge tone={tones[kind]?.[value] ?? 'neutral'}>{term(kind, value)}</Badge>;
+}
