@@ -1,5 +1,6 @@
 // Builds the item, section and attachment rows.
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
+import { mentionsOf } from '../facets/mentions.ts';
 import type { AttachmentRow, ItemRow, SectionRow } from '../tables/items.ts';
 import type { Ids } from './ids.ts';
 import { flag, optionalFlag, placeOf, placesOf } from './places.ts';
@@ -12,7 +13,14 @@ export function closedItems(items: readonly Item[]): ReadonlySet<string> {
   return closed;
 }
 
-export function itemRow(item: Item, { id }: MinutesRecord, ids: Ids, closed: ReadonlySet<string>): ItemRow {
+export function itemRow(
+  item: Item,
+  { id, language }: MinutesRecord,
+  ids: Ids,
+  closed: ReadonlySet<string>,
+  keywords: readonly string[],
+): ItemRow {
+  const mentions = mentionsOf(item, language);
   return {
     id: ids.of(item.id),
     meeting: id,
@@ -36,10 +44,10 @@ export function itemRow(item: Item, { id }: MinutesRecord, ids: Ids, closed: Rea
     page_end: item.pageEnd,
     confidence: item.confidence,
     ...placeOf(item.evidence),
-    keywords: '[]',
-    mentioned_people: '[]',
-    mentioned_organizations: '[]',
-    mentioned_places: '[]',
+    keywords: JSON.stringify(keywords),
+    mentioned_people: JSON.stringify(mentions.people),
+    mentioned_organizations: JSON.stringify(mentions.organizations),
+    mentioned_places: JSON.stringify(mentions.places),
   };
 }
 

@@ -1,5 +1,6 @@
 // Builds all catalogue rows of a record.
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { keywordsOf } from '../facets/keywords.ts';
 import type { BallotRow, DecisionRow, VoteRow } from '../tables/decisions.ts';
 import type { DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
 import type { ActionRow, HistoryRow, ReferralRow } from '../tables/handling.ts';
@@ -57,13 +58,14 @@ export function recordRows(record: MinutesRecord, version: string, sha256: strin
   const ids = idsOf(record);
   const { items } = record;
   const closed = closedItems(items);
+  const keywords = keywordsOf(record);
   return {
     documents: [documentRow(record, version, sha256)],
     failures: [],
     meetings: [meetingRow(record, ids)],
     attendance: attendanceRows(record, ids),
     attendance_changes: changeRows(record, ids),
-    items: items.map((item) => itemRow(item, record, ids, closed)),
+    items: items.map((item, index) => itemRow(item, record, ids, closed, keywords[index] ?? [])),
     sections: items.flatMap((item) => sectionRows(item, ids)),
     decisions: items.flatMap((item) => decisionRows(item, ids)),
     votes: items.flatMap((item) => voteRows(item, ids)),

@@ -34,6 +34,10 @@ export const settings = {
     'voters',
     'movers',
     'referredTo',
+    'keywords',
+    'mentionedPeople',
+    'mentionedOrganizations',
+    'mentionedPlaces',
   ],
   sortableAttributes: ['date', 'order'],
   /** Meilisearch finds languages by itself; naming those we have keeps it from guessing others. */

@@ -1,9 +1,11 @@
-// An item of a record into the flat document that search engines index.
+// Converts an item to the flat document that search engines index.
+import { keywordsOf } from '../../catalogue/facets/keywords.ts';
+import { mentionsOf } from '../../catalogue/facets/mentions.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 
-/** Field names are the same for every engine. Lists are empty and values null where the paper does not say. */
+/** Field names are the same for every engine. Lists are empty and values null where the document does not say. */
 export interface SearchDocument {
-  /** Document id and id in the record: `…_i3`, with the one sign that all engines allow in an id. */
+  /** Document id and id in the record: `…_i3`, with the one separator that all engines allow in an id. */
   readonly id: string;
   readonly document: string;
   readonly item: string;
@@ -34,6 +36,11 @@ export interface SearchDocument {
   readonly attachments: readonly string[];
   readonly attachmentReferences: readonly string[];
   readonly referredTo: readonly string[];
+  readonly keywords: readonly string[];
+  /** Named in the text; English items only. */
+  readonly mentionedPeople: readonly string[];
+  readonly mentionedOrganizations: readonly string[];
+  readonly mentionedPlaces: readonly string[];
   readonly pageStart: number;
   readonly pageEnd: number;
   readonly file: string;
@@ -47,6 +54,9 @@ export function searchId(document: string, item: string): string {
 export function searchDocument(record: MinutesRecord, item: Item): SearchDocument {
   const { organization, body, date } = record.meeting;
   const counted = item.votes.find(({ counts }) => counts.yes !== null || counts.no !== null)?.counts;
+  // An incremental export sends only the changed items, so an item's keywords must not depend on the others.
+  const [keywords = []] = keywordsOf({ ...record, attendance: [], items: [item] });
+  const mentions = mentionsOf(item, record.language);
   return {
     id: searchId(record.id, item.id),
     document: record.id,
@@ -77,6 +87,10 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
     attachments: item.attachments.map(({ name }) => name),
     attachmentReferences: distinct(item.attachments.map(({ reference }) => reference)),
     referredTo: distinct(item.referrals.map((referral) => referral.body)),
+    keywords,
+    mentionedPeople: mentions.people,
+    mentionedOrganizations: mentions.organizations,
+    mentionedPlaces: mentions.places,
     pageStart: item.pageStart,
     pageEnd: item.pageEnd,
     file: record.file.name,

@@ -1,0 +1,84 @@
+// Finds similar items by the cosine of their TF-IDF vectors over the whole catalogue. Nothing is stored.
+import type { DatabaseSync } from 'node:sqlite';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { textOrNull } from '../links/values.ts';
+import { memoised } from '../memoised.ts';
+import { itemTerms, type Term } from './terms.ts';
+import { type Corpus, termWeights } from './weights.ts';
+
+export interface SimilarItem {
+  readonly item: string;
+  readonly document: string;
+  readonly title: string;
+  readonly organization: string | null;
+  readonly body: string | null;
+  readonly date: string | null;
+  readonly page: number;
+  /** From 0 to 1. */
+  readonly similarity: number;
+}
+
+/** The search index proposes this many candidates for the item's highest-weighted stems. */
+const minCandidates = 100;
+const queryStems = 12;
+
+/** Below this, items share a word or two by chance. */
+const minSimilarity = 0.25;
+
+/** Preferred items of the same language, most similar first. Throws `bad_args` for an unknown item id. */
+export function similarItems(db: DatabaseSync, item: string, limit: number): SimilarItem[] {
+  const language = textOrNull(db.prepare('SELECT language FROM search_items WHERE item = ?').get(item)?.language);
+  if (language === null) throw new MinutebookError('bad_args', `There is no item ${item}.`);
+  const corpus = corpusOf(db, language);
+  const termsOf = termReader(db, language);
+  const own = termWeights(termsOf(item), corpus);
+  const stems = [...own.keys()].filter((stem) => corpus.frequencyOf(stem) > 1).slice(0, queryStems);
+  const forms = db
+    .prepare('SELECT word FROM search_words WHERE language = ? AND stem IN (SELECT value FROM json_each(?))')
+    .all(language, JSON.stringify(stems));
+  if (forms.length === 0) return [];
+  return db
+    .prepare(
+      `SELECT i.id, i.meeting, i.title, i.page_start, m.organization, m.body, m.date FROM (
+        SELECT s.item FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid
+          WHERE search_index MATCH ? AND s.language = ? AND s.preferred AND s.item <> ? ORDER BY f.rank, s.item LIMIT ?
+      ) c JOIN items i ON i.id = c.item JOIN meetings m ON m.id = i.meeting ORDER BY i.id`,
+    )
+    .all(forms.map(({ word }) => `"${word}"`).join(' OR '), language, item, Math.max(limit, minCandidates))
+    .map((row) => ({
+      item: String(row.id),
+      document: String(row.meeting),
+      title: String(row.title),
+      organization: textOrNull(row.organization),
+      body: textOrNull(row.body),
+      date: textOrNull(row.date),
+      page: Number(row.page_start),
+      similarity: cosine(own, termWeights(termsOf(String(row.id)), corpus)),
+    }))
+    .filter(({ similarity }) => similarity >= minSimilarity)
+    .sort((one, other) => other.similarity - one.similarity)
+    .slice(0, limit);
+}
+
+function corpusOf(db: DatabaseSync, language: string): Corpus {
+  const frequency = db.prepare('SELECT total(items) AS n FROM search_words WHERE language = ? AND stem = ?');
+  return {
+    size: Number(db.prepare('SELECT count(*) AS n FROM search_items WHERE language = ?').get(language)?.n),
+    frequencyOf: memoised((stem) => Number(frequency.get(language, stem)?.n)),
+  };
+}
+
+function termReader(db: DatabaseSync, language: string): (item: string) => Term[] {
+  const joined = (table: string): string =>
+    `(SELECT group_concat(text, ' ' ORDER BY position) FROM ${table} WHERE item = i.id)`;
+  const texts = db.prepare(
+    `SELECT title, coalesce(${joined('sections')}, ${joined('decisions')}, '') AS text FROM items i WHERE id = ?`,
+  );
+  return (item) => texts.all(item).flatMap(({ title, text }) => itemTerms(String(title), String(text), language));
+}
+
+function cosine(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>): number {
+  const dot = (left: typeof one, right: typeof one): number =>
+    left.entries().reduce((sum, [stem, weight]) => sum + weight * (right.get(stem) ?? 0), 0);
+  return Math.round((1000 * dot(one, other)) / Math.sqrt(dot(one, one) * dot(other, other) || 1)) / 1000;
+}

@@ -1,0 +1,60 @@
+// Reduces text to its content words, for keywords and similar items.
+import { stopwords as da } from '@orama/stopwords/danish';
+import { stopwords as nl } from '@orama/stopwords/dutch';
+import { stopwords as en } from '@orama/stopwords/english';
+import { stopwords as fi } from '@orama/stopwords/finnish';
+import { stopwords as fr } from '@orama/stopwords/french';
+import { stopwords as de } from '@orama/stopwords/german';
+import { stopwords as no } from '@orama/stopwords/norwegian';
+import { stopwords as pt } from '@orama/stopwords/portuguese';
+import { stopwords as es } from '@orama/stopwords/spanish';
+import { stopwords as sv } from '@orama/stopwords/swedish';
+import { memoised } from '../memoised.ts';
+import { foldWord } from '../search/folding.ts';
+import { stemOf } from '../search/stems.ts';
+import { wordList } from '../word-lists.ts';
+
+export interface Term {
+  /** As printed, in lowercase. */
+  readonly word: string;
+  readonly stem: string;
+}
+
+const stopWords: Readonly<Record<string, readonly string[]>> = { da, de, en, es, fi, fr, nl, no, pt, sv };
+
+/** A title word counts as this many words of the text. */
+const titleWeight = 3;
+
+/** Web and e-mail addresses are matched whole, so that their parts do not become words. */
+const token = /(?:https?:|www\.|@)\S{1,300}|[\p{L}\p{N}][\p{L}\p{N}\p{M}]{0,99}(?:@\S{1,100}|['’]t\b)?/gu;
+const contentWord = /^[\p{L}\p{M}]{3,40}$/u;
+
+const termReader = memoised((language) => {
+  const fold = (word: string): string => foldWord(word, language);
+  const common = wordList('common', language).map(fold);
+  const words = new Set([...(stopWords[language] ?? []), ...calendarWords(language)].map(fold));
+  const stems = new Set(common.flatMap((word) => [word, stemOf(word, language)]));
+  return memoised((printed): Term | null => {
+    if (!contentWord.test(printed)) return null;
+    const folded = fold(printed);
+    const stem = stemOf(folded, language);
+    return words.has(folded) || stems.has(stem) ? null : { word: printed.toLowerCase(), stem };
+  });
+});
+
+/** Names of the months and weekdays. The first days of a year's months fall on all seven. */
+function calendarWords(language: string): string[] {
+  if (!Object.hasOwn(stopWords, language)) return [];
+  const format = new Intl.DateTimeFormat(language, { dateStyle: 'full', timeZone: 'UTC' });
+  const dates = Array.from({ length: 12 }, (_, month) => format.format(Date.UTC(2024, month)));
+  return dates.join(' ').match(token) ?? [];
+}
+
+export function termsOf(text: string, language: string): Term[] {
+  return (text.match(token) ?? []).map(termReader(language)).filter((term) => term !== null);
+}
+
+/** The terms of an item, with those of the title repeated for weight. */
+export function itemTerms(title: string, text: string, language: string): Term[] {
+  return termsOf(`${title}\n`.repeat(titleWeight) + text, language);
+}

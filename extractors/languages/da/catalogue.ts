@@ -1,0 +1,24 @@
+// Words for keywords, search and the comparison of names.
+import type { CatalogueWords } from '../catalogue-words.ts';
+
+export const catalogue: CatalogueWords = {
+  common: `møde referat dagsorden punkt sag sagsnr bilag beslutning beslutte besluttet godkende godkendt godkendelse
+    vedtage vedtaget enstemmigt indstilling indstille indstiller anbefale forslag foreslå foreslog stemme
+    afstemning imod efterretning orientering orientere orienteret drøfte drøftelse behandle behandling
+    bemærkning spørgsmål spurgte svar svarede oplyse oplyste fremlægge fremlagde fremlagt fremlæggelse
+    gennemgik gennemgang konstaterede eventuelt formand bestyrelse udvalg forvaltning medlem
+    generalforsamling forening kommune tage taget tog gøre give gav komme kom få får fået ønske ønsker mulig
+    mulighed samt ved kan bør må ingen intet ikke ny nye nyt flere mere andre andet første sidste næste
+    følgende vedrørende vedr herunder herefter derfor således desuden endvidere samme hver både mellem inden
+    uden siden igen stor store god godt del år dag tid gang forbindelse forhold henhold kroner mio pct evt to
+    tre fire fem indkomne valgt genvalgt`,
+  meetings: 'møde mødet',
+  assemblies: 'forsamling',
+  qualifiers: `ordinær ordinære ordinært ekstraordinær ekstraordinære ekstraordinært årlig årlige konstituerende
+    stiftende`,
+  fillers: 'den det i for af og aps amba',
+  neutral: '',
+  bodies: 'udvalg råd nævn gruppe bestyrelse',
+  organizations: 'forening grundejerforening ejerforening andelsboligforening kommune selskab',
+  derivations: 'ering ere ning ing else',
+};

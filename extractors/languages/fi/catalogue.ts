@@ -1,0 +1,19 @@
+// Words for keywords, search and the comparison of names.
+import type { CatalogueWords } from '../catalogue-words.ts';
+
+export const catalogue: CatalogueWords = {
+  common: `kokous kokouksen pöytäkirja esityslista asia asiat liite päätös päätettiin päättää päättäminen
+    päätösehdotus päätösesitys hyväksyä hyväksyttiin hyväksytään hyväksyminen yksimielisesti ehdotus
+    ehdotuksen esitys esityksen esittää esitteli äänestys todettiin todetaan toteaminen merkittiin merkitään
+    tiedoksi puheenjohtaja hallitus hallituksen lautakunta jäsen yhdistys yhtiökokous kunta tehdä antaa
+    voidaan tulee uusi muut seuraava mukaisesti myös sekä osa vuosi vuoden päivä aika klo euroa kaksi kolme
+    neljä viisi valittiin valitaan`,
+  meetings: 'kokous',
+  assemblies: '',
+  qualifiers: 'varsinainen ylimääräinen sääntömääräinen',
+  fillers: 'ja oy oyj ry',
+  neutral: '',
+  bodies: 'kunta jaosto ryhmä hallitus',
+  organizations: 'yhdistys kunta kaupunki',
+  derivations: 'ointi öinti minen',
+};
