@@ -18,7 +18,7 @@ export function* dumpOf(db: DatabaseSync): Generator<string> {
   yield* rowsOf(
     db,
     'searched',
-    'SELECT item, meeting, date, language, outcomes, closed FROM search_items ORDER BY item',
+    'SELECT item, meeting, date, language, outcomes, closed, preferred FROM search_items ORDER BY item',
   );
   yield* searchDump(db);
 }

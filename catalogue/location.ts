@@ -11,22 +11,21 @@ import type { Store } from '../pipeline/store/store.ts';
 const fileName = 'catalogue.sqlite';
 
 /**
- * The named file, otherwise one in the store's folder, or in the user's cache folder if the store is read-only. Without
+ * The named file, otherwise one in the store's folder, or in the user's cache folder for S3 and read-only stores. Without
  * `update`, a read-only store's own catalogue is used until there is a cached one. Throws `bad_args` if a name is needed.
  */
 export function catalogueFileOf(store: Store, named: string | null, { update } = { update: true }): string {
   if (named !== null) return path.resolve(named);
-  if (store.filePath(keys.run('any')) === null) throw nameNeeded(store, 'is not a folder');
-  const inStore = path.join(store.place, fileName);
-  if (isWritable(store.place)) return inStore;
+  const inStore = store.filePath(keys.run('any')) === null ? null : path.join(store.place, fileName);
+  if (inStore !== null && isWritable(store.place)) return inStore;
   try {
     const folder = path.join(process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'minutebook');
     const cached = path.join(folder, `${hash('sha256', store.place)}.sqlite`);
-    if (!update) return existsSync(cached) ? cached : inStore;
+    if (!update) return existsSync(cached) ? cached : (inStore ?? cached);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     return cached;
   } catch {
-    throw nameNeeded(store, 'is read-only');
+    throw nameNeeded(store, inStore === null ? 'is not a folder' : 'is read-only');
   }
 }
 
@@ -48,6 +47,6 @@ function isWritable(folder: string): boolean {
 function nameNeeded(store: Store, reason: string): MinutebookError {
   return new MinutebookError(
     'bad_args',
-    `The store ${store.place} ${reason}. Use --catalogue FILE to say where to keep its catalogue.`,
+    `The store ${store.place} ${reason}, and the cache folder cannot be written. Use --catalogue FILE to say where to keep its catalogue.`,
   );
 }

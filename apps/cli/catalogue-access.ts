@@ -1,4 +1,4 @@
-// The store that a user names into its catalogue, brought up to date and open for reading.
+// Updates and opens the catalogue for a command.
 import type { DatabaseSync } from 'node:sqlite';
 import { SingleBar } from 'cli-progress';
 import { type Command, Option } from 'commander';
@@ -32,7 +32,10 @@ export function addCatalogueOptions(command: Command): Command {
 }
 
 export const catalogueOption = (): Option =>
-  new Option('--catalogue <file>', 'catalogue file (default: catalogue.sqlite in the store folder)');
+  new Option(
+    '--catalogue <file>',
+    'catalogue file (default: catalogue.sqlite in the store folder; for S3, in ~/.cache/minutebook)',
+  );
 
 /** The catalogue as a file, up to date unless the user does not want to wait for that. */
 export async function catalogueFile(options: CatalogueOptions, self: Command): Promise<string> {

@@ -30,6 +30,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   },
   'Search and query:': {
     search: async () => (await import('./commands/search.ts')).addSearch,
+    similar: async () => (await import('./commands/catalogue/similar.ts')).addSimilar,
     query: async () => (await import('./commands/query.ts')).addQuery,
     case: async () => (await import('./commands/case.ts')).addCase,
     person: async () => (await import('./commands/person.ts')).addPerson,

@@ -1,5 +1,8 @@
-// Finds the compounds that contain a word, in languages with closed compounds.
+// Finds the derivations of a word, and the compounds that contain it in languages with closed compounds.
 import type { DatabaseSync } from 'node:sqlite';
+import { memoised } from '../memoised.ts';
+import { wordList } from '../word-lists.ts';
+import { foldWord } from './folding.ts';
 import { searchLimits } from './limits.ts';
 import { stemOf } from './stems.ts';
 
@@ -12,6 +15,10 @@ const linkingElements: Readonly<Record<string, readonly string[]>> = {
   nl: ['', 's', 'e', 'en', 'n'],
   fi: ['', 'n'],
 };
+
+const suffixesOf = memoised((language) =>
+  wordList('derivations', language).map((suffix) => foldWord(suffix, language)),
+);
 
 /** Finds compounds in the vocabulary. */
 export type FindCompounds = (word: string, language: string) => string[];
@@ -27,21 +34,27 @@ export function compoundFinder(db: DatabaseSync): FindCompounds {
       WHERE f.word MATCH ? AND w.language = ? ORDER BY w.items DESC, w.word LIMIT ?`,
   );
   const exists = db.prepare('SELECT 1 AS found FROM search_words WHERE language = ? AND word = ?');
+  const anyWord = db.prepare('SELECT 1 AS found FROM search_words WHERE language = ? LIMIT 1');
   return (word, language) => {
-    const joining = linkingElements[language];
+    const joining = linkingElements[language] ?? [];
     const stem = stemOf(word, language);
     const core = word.startsWith(stem) && stem.length >= searchLimits.compoundLetters ? stem : word;
-    if (joining === undefined || core.length < searchLimits.compoundLetters) return [];
+    if (core.length < searchLimits.compoundLetters || anyWord.get(language) === undefined) return [];
     const isCertain = core.length >= searchLimits.compoundCertain;
     const isWord = (part: string): boolean =>
       part.length >= searchLimits.compoundRest && (isCertain || exists.get(language, part) !== undefined);
     const rows = holding.all(`"${core}"`, language, searchLimits.compoundCandidates);
-    const parts: Parts = { word, stem, core, language, joining, isWord };
-    return rows.map((row) => String(row.word)).filter((candidate) => isCompound(candidate, parts));
+    const derived = suffixesOf(language).map((suffix) => core + suffix);
+    const parts: Parts = { derived, word, stem, core, language, joining, isWord };
+    return rows
+      .map((row) => String(row.word))
+      .filter((candidate) => isFirstPart(candidate, parts) || isCompound(candidate, parts));
   };
 }
 
 interface Parts {
+  /** The word with each derivational suffix. */
+  readonly derived: readonly string[];
   readonly word: string;
   readonly stem: string;
   readonly core: string;
@@ -53,6 +66,7 @@ interface Parts {
 function isCompound(candidate: string, parts: Parts): boolean {
   for (let at = candidate.indexOf(parts.core); at >= 0; at = candidate.indexOf(parts.core, at + 1)) {
     const [head, tail] = [candidate.slice(0, at), candidate.slice(at)];
+    if (isDerivation(head, tail, parts)) return true;
     const isLast = stemOf(tail, parts.language) === parts.stem;
     if (
       head === '' ? !isLast && beginsWith(tail, parts) : endsAsPart(head, parts) && (isLast || beginsWith(tail, parts))
@@ -60,6 +74,22 @@ function isCompound(candidate: string, parts: Parts): boolean {
       return true;
   }
   return false;
+}
+
+/** `kloakering`, `separat|kloakering` and `kloakeringsplan` for `kloak`. */
+function isDerivation(head: string, tail: string, parts: Parts): boolean {
+  const form = parts.derived.find((derived) => tail.startsWith(derived));
+  if (form === undefined) return false;
+  if (head === '' || endsAsPart(head, parts)) return true;
+  return (
+    parts.joining.length > 0 && head.length >= searchLimits.unknownPart && form.length >= searchLimits.derivationCertain
+  );
+}
+
+/** `kloakledning` for `kloak`, even if no item has `ledning` on its own. */
+function isFirstPart(candidate: string, { word, joining }: Parts): boolean {
+  const shorter = Math.min(word.length, candidate.length - word.length);
+  return joining.length > 0 && candidate.startsWith(word) && shorter >= searchLimits.unknownPart;
 }
 
 /** `spildevands`: a word with an optional linking element. */

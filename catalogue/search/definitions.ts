@@ -7,7 +7,8 @@
  */
 export const searchDefinitions: readonly string[] = [
   `CREATE TABLE search_items (key INTEGER PRIMARY KEY, item TEXT NOT NULL UNIQUE REFERENCES items(id), meeting TEXT NOT NULL,
-    date TEXT, language TEXT NOT NULL, outcomes TEXT NOT NULL, closed INTEGER NOT NULL) STRICT`,
+    date TEXT, language TEXT NOT NULL, outcomes TEXT NOT NULL, closed INTEGER NOT NULL,
+    preferred INTEGER NOT NULL DEFAULT 1) STRICT`,
   `CREATE VIRTUAL TABLE search_index USING fts5(title, decisions, text, content='', tokenize='unicode61 remove_diacritics 0')`,
   `CREATE TABLE search_words (key INTEGER PRIMARY KEY, language TEXT NOT NULL, word TEXT NOT NULL, stem TEXT NOT NULL,
     items INTEGER NOT NULL, UNIQUE (language, word)) STRICT`,

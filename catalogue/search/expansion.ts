@@ -70,7 +70,19 @@ function expressionOf({ term, forms, compounds }: Expansion, withCompounds: bool
   return [...phrasesOf(term)].map((phrase) => `"${phrase}"${star}`).join(' OR ');
 }
 
-/** The phrase under each language's folding. */
+/** The phrase under each language's folding, and with each long number also as separate groups of digits. */
 export function phrasesOf({ words }: Term): ReadonlySet<string> {
-  return new Set(foldingLanguages.map((language) => words.map((word) => foldWord(word, language)).join(' ')));
+  const grouped = words.map((word) =>
+    /^[1-9]\d{3,17}$/.test(word) ? word.replaceAll(/\B(?=(?:\d{3}){1,5}$)/g, ' ') : word,
+  );
+  const variants = [
+    words,
+    grouped,
+    ...grouped.flatMap((word, at) => (word === words[at] ? [] : [words.with(at, word)])),
+  ];
+  return new Set(
+    variants.flatMap((variant) =>
+      foldingLanguages.map((language) => variant.map((word) => foldWord(word, language)).join(' ')),
+    ),
+  );
 }

@@ -1,20 +1,13 @@
 // Converts search filters to SQL conditions with bound values.
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { bodyKey } from '../links/bodies.ts';
-import { nameWords } from '../links/names.ts';
+import { hasText, hasWords, parseFilter, type TypedFilter } from '../filter.ts';
 import { searchLimits } from './limits.ts';
 
-export interface Filters {
-  /** Name of a body, or words of it. */
-  readonly body?: string | undefined;
-  readonly organization?: string | undefined;
-  /** ISO date, month or year; inclusive. */
-  readonly from?: string | undefined;
-  readonly to?: string | undefined;
+export interface Filters extends TypedFilter {
   readonly outcome?: string | undefined;
-  /** BCP 47. */
-  readonly language?: string | undefined;
+  /** Include drafts and copies that another document supersedes. */
+  readonly allVersions?: boolean | undefined;
   /** Exclude items marked as closed. This masks nothing: public output must come from the public catalogue. */
   readonly publicOnly?: boolean | undefined;
 }
@@ -25,21 +18,21 @@ export interface Condition {
   readonly values: readonly SQLInputValue[];
 }
 
-const dayPattern = /^\d{4}(?:-\d{2}(?:-\d{2})?)?$/;
-
-/** Sorts after every digit and dash: `2010~` is later than each day of 2010. */
-const afterAll = '~';
-
 /** Conditions to combine with AND. Throws `bad_args` for an invalid date or an unknown body. */
 export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
   const conditions: Condition[] = [];
   const add = (sql: string, ...values: SQLInputValue[]): void => void conditions.push({ sql, values });
-  if (filters.body !== undefined) conditions.push(meetingCondition(db, 'body_id', bodiesNamed(db, filters.body)));
-  if (filters.organization !== undefined)
-    conditions.push(meetingCondition(db, 'scope', scopesNamed(db, filters.organization)));
-  if (filters.from !== undefined) add('s.date >= ?', checkedDay(filters.from));
-  if (filters.to !== undefined) add('s.date <= ?', checkedDay(filters.to) + afterAll);
-  if (filters.language !== undefined) add('s.language = ?', filters.language);
+  const { body, organization, from, to, language } = parseFilter(filters);
+  if (body !== null) conditions.push(meetingCondition(db, 'body_id', bodiesNamed(db, body)));
+  if (organization !== undefined) conditions.push(meetingCondition(db, 'scope', scopesNamed(db, organization)));
+  if (from !== null) add('s.date >= ?', from);
+  if (to !== null) add('s.date <= ?', to);
+  if (language !== null) add('s.language = ?', language);
+  if (
+    filters.allVersions !== true &&
+    db.prepare('SELECT 1 FROM meetings WHERE superseded_by IS NOT NULL LIMIT 1').get()
+  )
+    add('s.preferred');
   if (filters.publicOnly === true) add('s.closed = 0');
   if (filters.outcome !== undefined) add("instr(s.outcomes, ' ' || ? || ' ') > 0", filters.outcome);
   return conditions;
@@ -61,13 +54,8 @@ function meetingCondition(db: DatabaseSync, column: 'body_id' | 'scope', names: 
   return { sql: `+f.rowid IN (${items})`, values };
 }
 
-function checkedDay(text: string): string {
-  if (dayPattern.test(text)) return text;
-  throw new MinutebookError('bad_args', `${JSON.stringify(text)} is not a date; use 2010, 2010-05 or 2010-05-31.`);
-}
-
-/** Ids of the bodies whose name, in any spelling, contains all these words. */
-function bodiesNamed(db: DatabaseSync, name: string): string[] {
+/** Ids of the bodies with this id, else with all these words in a spelling, else with this text in one. */
+export function bodiesNamed(db: DatabaseSync, name: string): string[] {
   const rows = db
     .prepare(
       `SELECT DISTINCT b.id, n.value AS name, l.value AS language FROM bodies b JOIN json_each(b.names) n
@@ -76,13 +64,9 @@ function bodiesNamed(db: DatabaseSync, name: string): string[] {
         ORDER BY b.id, n.value, l.value`,
     )
     .all();
-  const fitting = rows.filter((row) => {
-    const language = String(row.language);
-    const words = new Set(bodyKey(String(row.name), language).split(' '));
-    return bodyKey(name, language)
-      .split(' ')
-      .every((word) => words.has(word));
-  });
+  if (rows.some(({ id }) => id === name)) return [name];
+  const byWords = rows.filter((row) => hasWords(String(row.name), name, String(row.language)));
+  const fitting = byWords.length > 0 ? byWords : rows.filter((row) => hasText(String(row.name), name));
   const found = [...new Set(fitting.map(({ id }) => String(id)))];
   if (found.length === 0)
     throw unknown(
@@ -94,12 +78,11 @@ function bodiesNamed(db: DatabaseSync, name: string): string[] {
 }
 
 function scopesNamed(db: DatabaseSync, name: string): string[] {
-  const rows = db.prepare('SELECT DISTINCT scope, organization FROM bodies WHERE organization IS NOT NULL').all();
-  const wanted = nameWords(name);
-  const fitting = rows.filter(({ organization }) => {
-    const words = new Set(nameWords(String(organization)));
-    return wanted.every((word) => words.has(word));
-  });
+  const rows = db
+    .prepare(`SELECT scope, organization FROM bodies WHERE organization IS NOT NULL
+      UNION SELECT scope, organization FROM meetings WHERE organization IS NOT NULL`)
+    .all();
+  const fitting = rows.filter(({ organization }) => hasWords(String(organization), name, 'und'));
   if (fitting.length === 0)
     throw unknown(
       'organization',

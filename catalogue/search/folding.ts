@@ -1,4 +1,5 @@
 // Tokenises text and folds case and diacritics by language.
+import { memoised } from '../memoised.ts';
 
 interface Letters {
   /** Language-specific replacements; other diacritics are removed. */
@@ -67,31 +68,36 @@ export interface Token {
   readonly end: number;
 }
 
+/** Languages that group thousands with a space. Elsewhere `12 345` is usually two numbers. */
+const spaceGrouping: ReadonlySet<string> = new Set(['fi', 'fr', 'no', 'sv']);
+
+/** A number with grouped thousands (`250.000`, but not the end of `05.04.123`), or a word. */
+const tokenPattern = (separators: string): RegExp =>
+  new RegExp(
+    String.raw`(?<!\d[.,])[1-9]\d{0,2}([${separators}])\d{3}(?:\1\d{3}){0,4}(?!\d)|[\p{L}\p{N}][\p{L}\p{N}\p{M}]*`,
+    'gu',
+  );
+const groupSeparators = ".,'’\u00a0\u2009\u202f";
+const tokenWithoutSpaces = tokenPattern(groupSeparators);
+const tokenWithSpaces = tokenPattern(`${groupSeparators} `);
+
+const ungrouped = ([token, separator]: RegExpExecArray): string =>
+  separator === undefined ? token : token.replaceAll(separator, '');
+
+const folderOf = memoised((language) => memoised((word) => foldWord(word, language)));
+
 /** The folded words of a text, in order, with their offsets. */
 export function tokensOf(text: string, language: string): Token[] {
   const tokens: Token[] = [];
-  const fold = memoisedFold(language);
-  for (const { 0: word, index } of text.matchAll(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu))
-    tokens.push({ word: fold(word), start: index, end: index + word.length });
+  const fold = folderOf(language);
+  for (const match of text.matchAll(spaceGrouping.has(language) ? tokenWithSpaces : tokenWithoutSpaces))
+    tokens.push({ word: fold(ungrouped(match)), start: match.index, end: match.index + match[0].length });
   return tokens;
 }
 
-/** Cache entries per language: enough for the frequent words, about 20 MB. */
-const maxCacheEntries = 100_000;
-
-const caches = new Map<string, Map<string, string>>();
-
-/** Memoised `foldWord` for one language. */
-function memoisedFold(language: string): (word: string) => string {
-  const known = caches.get(language) ?? new Map<string, string>();
-  caches.set(language, known);
-  return (word) => {
-    const before = known.get(word);
-    if (before !== undefined) return before;
-    const folded = foldWord(word, language);
-    if (known.size < maxCacheEntries) known.set(word, folded);
-    return folded;
-  };
+/** The words of a query, not yet folded because its language is unknown. */
+export function typedWords(text: string): string[] {
+  return Array.from(text.matchAll(tokenWithSpaces), ungrouped);
 }
 
 /** The words alone. */

@@ -11,6 +11,10 @@ export const searchLimits = {
   compoundLetters: 4,
   /** From this length a match is not chance, so the rest of the compound need not be a known word. */
   compoundCertain: 7,
+  /** The same for a word with a derivational suffix, whose letters say less. */
+  derivationCertain: 10,
+  /** Minimum length of a part that is not a known word; shorter ones are syllables, as in `tran|sport`. */
+  unknownPart: 5,
   /** Minimum length of the other part of a compound. */
   compoundRest: 3,
   /** Candidate compounds examined, most frequent first. */

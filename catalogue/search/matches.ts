@@ -34,8 +34,8 @@ function finderOf({ term, forms, compounds }: Expansion): LengthAt {
   }
   const phrases = [...phrasesOf(term)].map((phrase) => phrase.split(' '));
   return (tokens, index) => {
-    const found = phrases.some((phrase) => matchesAt(tokens, index, phrase, term.kind === 'prefix'));
-    return found ? term.words.length : 0;
+    const found = phrases.find((phrase) => matchesAt(tokens, index, phrase, term.kind === 'prefix'));
+    return found?.length ?? 0;
   };
 }
 

@@ -1,13 +1,13 @@
 // Parses search input into words, phrases and prefixes. The input is never executed.
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { wordsOf } from './folding.ts';
+import { typedWords } from './folding.ts';
 import { searchLimits } from './limits.ts';
 
 /**
  *   kloakering "ny cykelsti" lokalplan* -sommerhus skole OR børnehave
  *   word       phrase        prefix     excluded   either of them
  *
- * A quoted single word matches exactly, without inflected forms.
+ * A quoted single word matches exactly, without inflected forms. `AND` is implied, and `NOT word` is `-word`.
  */
 export interface Term {
   readonly kind: 'word' | 'phrase' | 'prefix';
@@ -34,21 +34,21 @@ export function parseQuery(typed: string): Query {
     throw syntaxError(`It has more than ${searchLimits.queryCharacters} characters; shorten it.`);
   const wanted: Term[][] = [];
   const excluded: Term[] = [];
-  let either = false;
+  let operator: string | null = null;
   for (const piece of piecesOf(typed.normalize('NFC'))) {
-    if (piece.text === 'OR' && !piece.quoted && !piece.excluded) {
-      if (wanted.length === 0) throw syntaxError('OR needs a word on each side.');
-      either = true;
+    if (isOperator(piece)) {
+      if (wanted.length + excluded.length === 0) throw missingOperand(piece.text);
+      operator = piece.text;
       continue;
     }
     const term = termOf(piece);
     if (term === null) continue;
     if (piece.excluded) excluded.push(term);
-    else if (either) wanted.at(-1)?.push(term);
+    else if (operator === 'OR') wanted.push([...(wanted.pop() ?? []), term]);
     else wanted.push([term]);
-    either = false;
+    operator = null;
   }
-  if (either) throw syntaxError('OR needs a word on each side.');
+  if (operator !== null) throw missingOperand(operator);
   if (wanted.length === 0)
     throw syntaxError(excluded.length > 0 ? 'It contains only excluded words.' : 'It contains no words.');
   if (wanted.flat().length + excluded.length > searchLimits.terms)
@@ -56,20 +56,27 @@ export function parseQuery(typed: string): Query {
   return { wanted, excluded };
 }
 
-/** Splits at spaces outside quotes. */
+const isOperator = ({ text, quoted, excluded }: Piece): boolean => !quoted && !excluded && /^(?:AND|OR)$/.test(text);
+
+const missingOperand = (operator: string): MinutebookError => syntaxError(`${operator} needs a word on each side.`);
+
+const piecePattern =
+  /(-|NOT\s{1,9})?(?:["“”„«»]([^"“”„«»]*)["“”„«»]|([1-9]\d{0,2}(?:\s\d{3}){1,5}(?:[.,]\d{1,2})?(?!\S)|[^\s"“”„«»]+))/g;
+
+/** Splits at spaces outside quotes and numbers. */
 function piecesOf(typed: string): Piece[] {
   const quotes = typed.match(/["“”„«»]/g)?.length ?? 0;
   if (quotes % 2 === 1) throw syntaxError('A quote is not closed.');
   const pieces: Piece[] = [];
-  for (const [, minus, phrase, bare] of typed.matchAll(/(-?)(?:["“”„«»]([^"“”„«»]*)["“”„«»]|([^\s"“”„«»]+))/g)) {
+  for (const [, minus, phrase, bare] of typed.matchAll(piecePattern)) {
     const text = phrase ?? bare ?? '';
-    pieces.push({ text, quoted: phrase !== undefined, excluded: minus === '-' });
+    pieces.push({ text, quoted: phrase !== undefined, excluded: minus !== undefined });
   }
   return pieces;
 }
 
 function termOf({ text, quoted }: Piece): Term | null {
-  const words = wordsOf(text, 'und').length === 0 ? [] : lettersOf(text);
+  const words = typedWords(text);
   const [first] = words;
   const isPrefix = !quoted && text.endsWith('*');
   if (isPrefix && (words.at(-1) ?? '').length < searchLimits.prefixLetters)
@@ -77,12 +84,7 @@ function termOf({ text, quoted }: Piece): Term | null {
   if (!quoted && /\*./.test(text)) throw syntaxError(`In ${text}, * must be at the end.`);
   if (first === undefined) return null;
   if (isPrefix) return { kind: 'prefix', words };
-  return { kind: quoted || words.length > 1 ? 'phrase' : 'word', words };
-}
-
-/** `05.04.00-P20` is searched as a phrase of its tokens. */
-function lettersOf(text: string): string[] {
-  return text.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu) ?? [];
+  return { kind: quoted || words.length > 1 || /^\d{4,18}$/.test(first) ? 'phrase' : 'word', words };
 }
 
 function syntaxError(what: string): MinutebookError {

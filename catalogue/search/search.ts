@@ -1,6 +1,7 @@
 // Runs a search and returns ranked items with snippets and page locations.
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
+import { parseFilter } from '../filter.ts';
 import { textOrNull } from '../links/values.ts';
 import { type ExpandedQuery, expandQuery } from './expansion.ts';
 import { type Condition, conditionsOf, type Filters } from './filters.ts';
@@ -40,7 +41,7 @@ export interface Found {
  * rank before matches in compounds.
  */
 export function search(db: DatabaseSync, typed: string, filters: Filters, limit: number): Found {
-  const query = expandQuery(db, parseQuery(typed), filters.language ?? null);
+  const query = expandQuery(db, parseQuery(typed), parseFilter(filters).language);
   const conditions = conditionsOf(db, filters);
   const narrow = ranked(db, { expression: query.narrow, conditions }, limit);
   const all = { expression: query.wide, conditions };

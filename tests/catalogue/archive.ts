@@ -8,7 +8,8 @@ import { openForReading } from '../../catalogue/database.ts';
 import { dumpOf } from '../../catalogue/dump.ts';
 import { type Update, updateCatalogue } from '../../catalogue/update.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import { decision, earlier, inventedRecord, item, person, referral, section } from './invented.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { decision, earlier, inventedRecord, item, person, referral, section, storeOf } from './invented.ts';
 
 /** A folder that goes away with the test. */
 export function testFolder(): string {
@@ -23,6 +24,11 @@ export async function updated(
   more: { rebuild?: boolean; version?: string } = {},
 ): Promise<Update> {
   return updateCatalogue({ store, file, ...more });
+}
+
+/** Builds a catalogue of these records and returns its file. */
+export async function catalogueOf(...records: MinutesRecord[]): Promise<string> {
+  return (await updated(await storeOf(...records), path.join(testFolder(), 'catalogue.sqlite'))).file;
 }
 
 /** Runs `read` on an open catalogue. */

@@ -2,6 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import * as z from 'zod';
+import { parseFilter } from '../../../catalogue/filter.ts';
 import { offsetFormat } from '../../../exports/date-time.ts';
 import { type ExportSummary, exportStore } from '../../../exports/export.ts';
 import { exportFormats } from '../../../exports/formats.ts';
@@ -22,6 +23,7 @@ const exportOptions = z.object({
   to: z.string(),
   out: z.string(),
   body: z.string().optional(),
+  organization: z.string().optional(),
   from: z.string().optional(),
   until: z.string().optional(),
   language: z.string().optional(),
@@ -44,9 +46,10 @@ export function addExport(program: Command): void {
     .addOption(storeOption())
     .addOption(new Option('--to <format>', 'export format').choices(names).makeOptionMandatory())
     .requiredOption('--out <dir>', 'output folder: new, empty or an earlier export')
-    .option('--body <name>', 'only bodies whose name contains this text')
-    .option('--from <date>', 'only meetings on or after this date (2024-01-31)', dayFrom)
-    .option('--until <date>', 'only meetings on or before this date', dayFrom)
+    .option('--body <name>', 'only bodies whose name contains these words or this text')
+    .option('--organization <name>', 'only this municipality, company or association')
+    .option('--from <date>', 'only meetings in or after this year, month or day: 2024, 2024-01 or 2024-01-31')
+    .option('--until <date>', 'only meetings in or before this year, month or day')
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
     .option('--base-url <url>', 'URL prefix of OParl object ids', addressFrom, unknownAddress)
@@ -76,13 +79,6 @@ function timeZoneFrom(text: string): string {
 function addressFrom(text: string): string {
   if (URL.canParse(text) && /^https?:\/\//u.test(text)) return text.endsWith('/') ? text : `${text}/`;
   throw new InvalidArgumentError('It must be a URL such as https://example.org/oparl/.');
-}
-
-const day = z.iso.date();
-
-function dayFrom(text: string): string {
-  if (day.safeParse(text).success) return text;
-  throw new InvalidArgumentError('It must be a date such as 2024-01-31.');
 }
 
 async function exportRecords(_: unknown, command: Command): Promise<void> {
@@ -120,11 +116,10 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
 }
 
 function selectionFrom(options: ExportOptions, publicByDefault: boolean): Selection {
-  const { body = null, from = null, until = null, language = null, since = null } = options;
   return {
-    filter: { body, from, to: until, language },
+    filter: parseFilter({ ...options, to: options.until }),
     onlyPublic: options.public || (publicByDefault && !options.all),
-    since,
+    since: options.since ?? null,
   };
 }
 

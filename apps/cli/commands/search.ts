@@ -1,5 +1,6 @@
-// `minutebook search`: words into the items that are about them.
+// `minutebook search`: full-text search of items.
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { Filters } from '../../../catalogue/search/filters.ts';
 import { search } from '../../../catalogue/search/search.ts';
 import { outcome } from '../../../schemas/record.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
@@ -8,19 +9,13 @@ import { settingsOf } from '../settings.ts';
 import { print, printJson } from '../terminal.ts';
 import { foundText } from '../views/search-view.ts';
 
-interface SearchOptions extends CatalogueOptions {
-  readonly body?: string;
-  readonly organization?: string;
-  readonly from?: string;
-  readonly to?: string;
-  readonly outcome?: string;
-  readonly language?: string;
+interface SearchOptions extends CatalogueOptions, Filters {
+  readonly until?: string;
   readonly limit: number;
 }
 
-/** Hits shown unless the user asks for more, and the most that are. */
-const usualLimit = 10;
-const mostHits = 1000;
+const defaultLimit = 10;
+const maxHits = 1000;
 
 export function addSearch(program: Command): void {
   const command = program
@@ -28,23 +23,30 @@ export function addSearch(program: Command): void {
     .summary('search the text of items')
     .description(
       'Searches the titles, decisions and text of items. All words must match, in any inflection or ' +
-        'spelling: `vej` finds `vejene` and `soenderbaek` finds `Sønderbæk`. Compounds rank last ' +
-        '(`kloakering` finds `spildevandskloakering`). Use "quotes" for an exact phrase, lokalplan* for a ' +
-        'prefix, -word to exclude a word, and OR between alternatives.',
+        'spelling: `vej` finds `vejene` and `soenderbaek` finds `Sønderbæk`. Derived words and compounds rank last ' +
+        '(`kloak` finds `separatkloakering`), and 250000 finds 250.000. ' +
+        'Use "quotes" for an exact phrase, lokalplan* for a ' +
+        'prefix, -word or NOT to exclude a word, and OR between alternatives.',
     )
     .argument('<words...>', 'search terms; protect phrase quotes from the shell: \'"ny cykelsti"\'')
     .option('--body <name>', 'only this body, or bodies whose name has these words')
     .option('--organization <name>', 'only this municipality, company or association')
     .option('--from <date>', 'earliest year, month or day: 2010, 2010-05 or 2010-05-31')
     .option('--to <date>', 'latest year, month or day (inclusive)')
+    .addOption(new Option('--until <date>', 'the same as --to').conflicts('to'))
     .addOption(new Option('--outcome <outcome>', 'only items with a decision of this outcome').choices(outcome.options))
     .option('--language <code>', 'only documents in this language: da, en, …')
     .option('--public', 'search only the public view: no closed business or identity numbers')
-    .option('--limit <n>', 'maximum number of results', limitFrom, usualLimit);
+    .option('--all-versions', 'include superseded drafts and copies')
+    // `-word` is a search term.
+    .allowUnknownOption()
+    .option('--limit <n>', 'maximum number of results', limitFrom, defaultLimit);
   addCatalogueOptions(command).action(async (words: string[], options: SearchOptions, self: Command) => {
-    const { limit, public: publicOnly, ...filters } = options;
+    const unknown = words.find((word) => /^--./.test(word));
+    if (unknown !== undefined) self.error(`error: unknown option '${unknown}'`, { code: 'commander.unknownOption' });
+    const { limit, public: publicOnly, until, to = until, ...filters } = options;
     const found = await withCatalogue(options, self, (db) =>
-      search(db, words.join(' '), { ...filters, publicOnly }, limit),
+      search(db, words.join(' '), { ...filters, to, publicOnly }, limit),
     );
     if (settingsOf(self).json) printJson(found);
     else print(foundText(found));
@@ -60,8 +62,8 @@ export function addSearch(program: Command): void {
   ]);
 }
 
-function limitFrom(text: string): number {
+export function limitFrom(text: string): number {
   const limit = Number(text);
-  if (Number.isInteger(limit) && limit >= 1 && limit <= mostHits) return limit;
-  throw new InvalidArgumentError(`It must be a whole number from 1 to ${mostHits}.`);
+  if (Number.isInteger(limit) && limit >= 1 && limit <= maxHits) return limit;
+  throw new InvalidArgumentError(`It must be a whole number from 1 to ${maxHits}.`);
 }

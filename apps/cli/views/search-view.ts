@@ -1,4 +1,4 @@
-// What a search found into text for people, with the matches marked.
+// Formats search results, with the matches highlighted.
 import pc from 'picocolors';
 import { searchLimits } from '../../../catalogue/search/limits.ts';
 import type { Found, Hit } from '../../../catalogue/search/search.ts';
@@ -17,7 +17,7 @@ export function foundText({ hits, total }: Found): string {
 }
 
 function hitText(hit: Hit): string {
-  const { document, snippet } = hit;
+  const { document, item, snippet } = hit;
   const body = [hit.body, hit.organization].filter((part) => part !== null).map((part) => oneLine(part));
   const where = [body.join(', '), hit.date ?? 'no date', hit.number === null ? null : `item ${oneLine(hit.number)}`];
   const marks = [
@@ -27,7 +27,7 @@ function hitText(hit: Hit): string {
     hit.byCompound ? pc.dim('in a compound word') : null,
   ].filter((mark) => mark !== null);
   const page = snippet?.page ?? hit.page;
-  const evidence = `${document.slice(0, shownDigits)} p. ${page}${boxText(snippet === null ? hit.box : snippet.box)}`;
+  const evidence = `${document.slice(0, shownDigits)} p. ${page}${boxText(snippet === null ? hit.box : snippet.box)} · ${item.slice(document.length + 1)}`;
   return [
     `${pc.cyan(where.filter((part) => part !== null && part !== '').join(' · '))}  ${marks.join(' · ')}`.trimEnd(),
     wrapped(pc.bold(markedText(hit.title)), 2),
