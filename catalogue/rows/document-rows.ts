@@ -69,8 +69,8 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     record_sha256: sha256,
     text_sha256: extraction.textSha256,
     file_id: file.sha256,
-    first_page: 1,
-    last_page: file.pageCount,
+    first_page: file.part?.firstPage ?? 1,
+    last_page: file.part?.lastPage ?? file.pageCount,
     review: record.review?.status ?? 'unreviewed',
   };
 }
