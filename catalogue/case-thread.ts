@@ -56,7 +56,7 @@ export function caseThreads(db: DatabaseSync, number: string): CaseThread[] {
   }));
 }
 
-function stepReader(db: DatabaseSync): (id: string) => Step[] {
+export function stepReader(db: DatabaseSync): (id: string) => Step[] {
   const items = db.prepare(
     `SELECT i.*, m.organization, m.body, m.date FROM items i JOIN meetings m ON m.id = i.meeting
       WHERE i.case_id = ? ORDER BY m.date, i.meeting, i.position`,

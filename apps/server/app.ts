@@ -9,6 +9,7 @@ import type {
 } from 'fastify';
 import type { ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { ChangeFeed } from '../../exports/changes/feed.ts';
+import type { Configuration } from '../../pipeline/config/configuration.ts';
 import type { Rebuilder } from '../../pipeline/inputs/rebuild.ts';
 import type { QueueIntake } from '../../pipeline/queue/intake.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -42,6 +43,7 @@ export type ServerIntake = Omit<QueueIntake, 'acceptFile'>;
 export interface Premises {
   readonly intake: ServerIntake;
   readonly store: Store;
+  readonly configuration: Configuration;
   readonly keys: readonly AccessKey[];
   readonly catalogue: LiveCatalogue;
   /** Also reports the change to the catalogue. */

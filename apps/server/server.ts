@@ -8,6 +8,8 @@ import type { WatchEvent } from '../../pipeline/queue/watch.ts';
 import type { App, Premises } from './app.ts';
 import { requireLoopbackHost } from './auth/browser.ts';
 import { addBoard, type BoardAddress } from './board.ts';
+import { addArchiveRoutes } from './catalogue/archive-routes.ts';
+import { addSearchRoutes } from './catalogue/search-routes.ts';
 import { addGate } from './gate.ts';
 import { documentPath } from './messages.ts';
 import { openMetrics } from './metrics.ts';
@@ -90,6 +92,8 @@ export async function buildServer({ premises, board, logLevel, loopbackOnly }: S
     addDocuments(inner, premises);
     addRemoval(inner, premises);
     addCorrections(inner, premises);
+    addArchiveRoutes(inner, premises);
+    addSearchRoutes(inner, premises);
     addBatches(inner, premises);
     addChangeRoute(inner, premises);
     addMetricsRoute(inner.withTypeProvider(), metrics);

@@ -70,6 +70,7 @@ export async function serve(options: ServingOptions): Promise<Serving> {
     store,
     catalogue,
     rebuilder,
+    configuration: options.configuration,
     keys: options.keys,
     feed,
     news,

@@ -10,6 +10,8 @@ export interface Filters extends TypedFilter {
   readonly allVersions?: boolean | undefined;
   /** Exclude items marked as closed. This masks nothing: public output must come from the public catalogue. */
   readonly publicOnly?: boolean | undefined;
+  /** One of the item's keywords. */
+  readonly keyword?: string | undefined;
 }
 
 export interface Condition {
@@ -35,6 +37,8 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
     add('s.preferred');
   if (filters.publicOnly === true) add('s.closed = 0');
   if (filters.outcome !== undefined) add("instr(s.outcomes, ' ' || ? || ' ') > 0", filters.outcome);
+  if (filters.keyword !== undefined)
+    add('(SELECT instr(keywords, json_quote(?)) FROM items WHERE id = s.item) > 0', filters.keyword.toLowerCase());
   return conditions;
 }
 

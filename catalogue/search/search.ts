@@ -120,7 +120,10 @@ function matching(columns: string, { expression, conditions }: IndexQuery): { sq
   return { sql: `SELECT ${columns} FROM search_index f ${join} WHERE ${where}`, values };
 }
 
-function hitReader(db: DatabaseSync, { wanted }: ExpandedQuery): (item: string, byCompound: boolean) => Hit {
+export function hitReader(
+  db: DatabaseSync,
+  { wanted }: Pick<ExpandedQuery, 'wanted'>,
+): (item: string, byCompound: boolean) => Hit {
   const head = db.prepare(
     `SELECT i.*, m.organization, m.body, m.date, d.language FROM items i JOIN meetings m ON m.id = i.meeting
       JOIN documents d ON d.id = m.id WHERE i.id = ?`,

@@ -20,6 +20,15 @@ export class ApiError extends Error {
     this.code = code ?? null;
     this.advice = advice ?? null;
   }
+
+  get isTransient(): boolean {
+    return this.status === 0 || this.status === 429 || this.status > 500;
+  }
+}
+
+/** True if the request failed because the catalogue is still being built. */
+export function isIndexing(error: Error | null): boolean {
+  return error instanceof ApiError && error.code === 'indexing';
 }
 
 export interface RequestOptions {

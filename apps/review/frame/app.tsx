@@ -17,6 +17,12 @@ export function App(): ReactNode {
     addEventListener('hashchange', reload);
     return () => removeEventListener('hashchange', reload);
   }, [refetch]);
+  // A link opens its page at the top. After Back, the browser restores the position. wouter fires this event.
+  useEffect(() => {
+    const scrollUp = (): void => void (location.pathname !== path && scrollTo(0, 0));
+    addEventListener('pushState', scrollUp);
+    return () => removeEventListener('pushState', scrollUp);
+  }, [path]);
   if (session === undefined) return <main>{error ? <ErrorState error={error} onRetry={refetch} /> : <Loading />}</main>;
   if (session === null) return <SignIn />;
   return (

@@ -4,6 +4,7 @@ import { Link, useRoute } from 'wouter';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { request } from './api.ts';
+import { CatalogueMonitor } from './catalogue-monitor.tsx';
 import { useLanguage, useMessages } from './language.tsx';
 import { messages } from './messages.ts';
 import { useSession } from './session.ts';
@@ -21,8 +22,10 @@ export function Header(): ReactNode {
       <nav aria-label={t.navigation}>
         <NavLink href="/" label={t.archive} />
         <NavLink href="/search" label={t.search} />
+        <NavLink href="/people" label={t.people} />
         {canReview && <NavLink href="/teach" label={t.teach} />}
       </nav>
+      <CatalogueMonitor />
       {!canReview && !scopes.includes('write') && <Badge>{scopes.includes('read') ? t.readOnly : t.publicView}</Badge>}
       <span className="muted truncate">{author}</span>
       <LanguageSwitch />

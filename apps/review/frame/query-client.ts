@@ -1,14 +1,14 @@
 // The cache of API responses.
 import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query';
-import { ApiError } from './api.ts';
+import { ApiError, isIndexing } from './api.ts';
 
 /** Rechecking the session after a 401 brings up the sign-in form. */
 function onError(error: Error): void {
   if (error instanceof ApiError && error.status === 401) void queryClient.invalidateQueries({ queryKey: ['session'] });
 }
 
-function isTransient(error: Error): boolean {
-  return error instanceof ApiError && (error.status === 0 || error.status > 500);
+function retry(failures: number, error: Error): boolean {
+  return isIndexing(error) || (failures === 0 && error instanceof ApiError && error.isTransient);
 }
 
 /** Queries whose key starts with `catalogue` are refetched when the catalogue changes. */
@@ -17,7 +17,7 @@ export const queryClient: QueryClient = new QueryClient({
   mutationCache: new MutationCache({ onError }),
   // A server on loopback is reachable even when the browser is offline.
   defaultOptions: {
-    queries: { networkMode: 'always', retry: (failures, error) => failures < 1 && isTransient(error) },
+    queries: { networkMode: 'always', retry, retryDelay: 1_000 },
     mutations: { networkMode: 'always' },
   },
 });

@@ -1,6 +1,11 @@
 // The pages of the app. apps/server/routes/review-app.ts serves the same paths.
 import type { ReactNode } from 'react';
 import { Link, Route, Switch } from 'wouter';
+import { ArchivePage } from '../archive/archive-page.tsx';
+import { CasePage } from '../cases/case-page.tsx';
+import { PeopleList } from '../people/people-list.tsx';
+import { PersonPage } from '../people/person-page.tsx';
+import { SearchPage } from '../search/search-page.tsx';
 import { EmptyState } from '../ui/states.tsx';
 import { useMessages } from './language.tsx';
 import { messages } from './messages.ts';
@@ -9,6 +14,11 @@ export function Routes(): ReactNode {
   const t = useMessages(messages);
   return (
     <Switch>
+      <Route path="/" component={ArchivePage} />
+      <Route path="/search" component={SearchPage} />
+      <Route path="/people" component={PeopleList} />
+      <Route path="/person" component={PersonPage} />
+      <Route path="/case" component={CasePage} />
       <Route>
         <EmptyState title={t.notFound}>
           <Link href="/">{t.toArchive}</Link>

@@ -4,6 +4,9 @@ import { defineMessages } from '../frame/language.tsx';
 export const messages = defineMessages({
   en: {
     close: 'Close',
+    more: 'Show more',
+    removeFilter: 'Remove filter',
+    indexing: 'Indexing the archive. A large one takes some minutes.',
     loading: 'Loading…',
     retry: 'Try again',
     failed: 'Something went wrong',
@@ -13,6 +16,9 @@ export const messages = defineMessages({
   },
   da: {
     close: 'Luk',
+    more: 'Vis flere',
+    removeFilter: 'Fjern filter',
+    indexing: 'Arkivet indekseres. Et stort arkiv tager nogle minutter.',
     loading: 'Indlæser…',
     retry: 'Prøv igen',
     failed: 'Noget gik galt',

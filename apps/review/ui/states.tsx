@@ -1,7 +1,7 @@
 // Empty, loading and error states.
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Component, type ReactNode } from 'react';
-import { ApiError } from '../frame/api.ts';
+import { ApiError, isIndexing } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from './button.tsx';
 import { messages } from './messages.ts';
@@ -53,7 +53,9 @@ interface QueryStateProps<Data> {
 
 /** Shows the data of a query, or its loading or error state. */
 export function QueryState<Data>({ query, children }: QueryStateProps<Data>): ReactNode {
+  const t = useMessages(messages);
   if (query.data !== undefined) return children(query.data);
+  if (isIndexing(query.failureReason)) return <Loading label={t.indexing} />;
   return query.error ? <ErrorState error={query.error} onRetry={query.refetch} /> : <Loading />;
 }
 

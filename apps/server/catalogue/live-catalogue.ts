@@ -1,6 +1,6 @@
 // Gives routes access to the full and the public catalogue. Each is kept up to date from its first use.
-import { mkdtempSync } from 'node:fs';
-import { rm, stat } from 'node:fs/promises';
+import { mkdtempSync, statSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
@@ -20,7 +20,7 @@ export type CatalogueStatus = z.infer<typeof catalogueStatus>;
 
 export interface LiveCatalogue {
   /** Runs synchronous queries on one snapshot. Pass `isPublicRequest(request)`. */
-  read<Result>(isPublic: boolean, use: (db: DatabaseSync) => Result): Promise<Result>;
+  read<Result>(isPublic: boolean, use: (db: DatabaseSync, revision: string | null) => Result): Promise<Result>;
   status(isPublic: boolean): Promise<CatalogueStatus>;
   /** Reports that a document's file was added, rebuilt or removed. Reads wait for it unless `background` is set. */
   changed(id: string, options?: { readonly background: boolean }): void;
@@ -55,9 +55,10 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
     return indexer;
   };
   return {
-    async read(isPublic, use) {
+    async read(isPublic, run) {
       const indexer = indexerOf(isPublic);
       const file = location.file(isPublic);
+      const use = (db: DatabaseSync) => run(db, revisionOf(file));
       // An outdated public catalogue may hold text that has been closed since, so it is never served.
       if (!isPublic) await indexer.caughtUp(waits.change);
       let found = isPublic ? null : await readSnapshot(file, isPublic, use);
@@ -67,8 +68,7 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
     },
     async status(isPublic) {
       const { progress, failure } = indexerOf(isPublic);
-      const file = await stat(location.file(isPublic)).catch(() => null);
-      return { revision: file && `${file.mtimeMs}-${file.size}`, progress, error: failure?.error.message ?? null };
+      return { revision: revisionOf(location.file(isPublic)), progress, error: failure?.error.message ?? null };
     },
     file: () => location.file(false),
     changed(id, options) {
@@ -82,12 +82,17 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
   };
 }
 
+function revisionOf(file: string): string | null {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  return stats ? `${stats.mtimeMs}-${stats.size}` : null;
+}
+
 interface Location {
   file(isPublic: boolean): string;
   close(): Promise<void>;
 }
 
-/** A store with no place for a catalogue, such as S3, gets a temporary one. */
+/** Falls back to a temporary folder if neither the store nor the cache folder can hold the file, as in a container. */
 function catalogueLocation(store: Store, named: string | null): Location {
   let file: string | undefined;
   let temporary: string | undefined;

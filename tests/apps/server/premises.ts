@@ -27,6 +27,7 @@ export function premises(keys: readonly AccessKey[] = [], limits: Partial<Server
   return {
     intake: { build, ...queue, watch: () => ({ close: async () => undefined }), close: async () => undefined },
     store,
+    configuration: defaultConfiguration,
     keys,
     rebuilder: { rebuild: away, close: async () => undefined },
     catalogue: { read: away, status: away, changed: () => undefined, file: () => '', close: async () => undefined },

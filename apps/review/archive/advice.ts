@@ -1,0 +1,41 @@
+// Advice on failed files. The server's own advice is in English and written for the command line.
+import { defineMessages, useMessages } from '../frame/language.tsx';
+
+const advice = defineMessages({
+  en: {
+    not_pdf: 'Use a PDF, TIFF, JPEG, PNG or ZIP file. Save other formats as PDF first.',
+    encrypted: 'Save a copy without a password and upload that.',
+    malformed: 'Open the file in a PDF viewer, save a new copy and upload that.',
+    unsupported: 'Print the file to an ordinary PDF and upload that.',
+    limit: 'Split the file, or restart minutebook with a higher --limit and retry.',
+    reader_timeout: 'Retry when the machine is less busy, or restart minutebook with --limit totalSeconds=600.',
+    reader_memory: 'Restart minutebook with --limit memoryBytes=2GB and retry, or save a new copy of the PDF.',
+    reader_crash: 'Retry. If it fails again, save a new copy in a PDF viewer and upload that.',
+    disk_full: 'Free some disk space and retry.',
+    store_unavailable: 'Check that the store is reachable and writable, then retry.',
+    full: 'The server is busy. Retry in a moment.',
+    unreachable: 'The file could not be sent. Check that minutebook is still running, then retry.',
+  },
+  da: {
+    not_pdf: 'Brug en PDF-, TIFF-, JPEG-, PNG- eller ZIP-fil. Gem andre formater som PDF først.',
+    encrypted: 'Filen er låst. Gem en kopi uden adgangskode, og upload den.',
+    malformed: 'Filen er beskadiget. Åbn den i en PDF-læser, gem en ny kopi, og upload den.',
+    unsupported: 'Udskriv filen til en almindelig PDF, og upload den.',
+    limit: 'Filen er for stor. Del den op, eller genstart minutebook med en højere --limit, og prøv igen.',
+    reader_timeout:
+      'Prøv igen, når maskinen har mindre travlt, eller genstart minutebook med --limit totalSeconds=600.',
+    reader_memory: 'Genstart minutebook med --limit memoryBytes=2GB, og prøv igen, eller gem en ny kopi af filen.',
+    reader_crash: 'Prøv igen. Hvis det ikke hjælper, så gem en ny kopi i en PDF-læser, og upload den.',
+    disk_full: 'Frigør plads på disken, og prøv igen.',
+    store_unavailable: 'Kontrollér, at der er forbindelse og skriveadgang til lageret, og prøv igen.',
+    full: 'Serveren er optaget. Prøv igen om lidt.',
+    unreachable: 'Filen kunne ikke sendes. Kontrollér, at minutebook stadig kører, og prøv igen.',
+  },
+});
+
+export function useAdvice(
+  problem: { readonly code?: string; readonly advice?: string } | undefined,
+): string | undefined {
+  const byCode: Readonly<Record<string, string>> = useMessages(advice);
+  return byCode[problem?.code ?? ''] ?? problem?.advice;
+}

@@ -1,0 +1,71 @@
+// The start page: uploads, failures, the coverage chart and the document list.
+import './archive.css';
+import { type ReactNode, useState } from 'react';
+import type { Overview } from '../../../catalogue/browse/overview.ts';
+import { useCatalogue } from '../frame/catalogue.ts';
+import { useFilters } from '../frame/filters.ts';
+import { useMessages } from '../frame/language.tsx';
+import { useCan } from '../frame/session.ts';
+import { useTitle } from '../frame/title.ts';
+import { Badge } from '../ui/badge.tsx';
+import { Button } from '../ui/button.tsx';
+import { useListKeys } from '../ui/list-keys.ts';
+import { EmptyState, QueryState } from '../ui/states.tsx';
+import { CoverageChart } from './coverage-chart.tsx';
+import { DocumentList, filterNames } from './document-list.tsx';
+import { FailuresDialog } from './failures-dialog.tsx';
+import { messages } from './messages.ts';
+import { UploadButton } from './upload/upload-button.tsx';
+import { UploadList } from './upload/upload-list.tsx';
+
+export function ArchivePage(): ReactNode {
+  const t = useMessages(messages);
+  const canUpload = useCan('write');
+  const filters = useFilters(filterNames);
+  const query = useCatalogue<Overview>('/v1/overview');
+  useTitle(t.title);
+  useListKeys();
+  return (
+    <div className="page stack">
+      <div className="row spread">
+        <div className="row archive-title">
+          <h1>{t.title}</h1>
+          {query.data && <Counts overview={query.data} />}
+        </div>
+        {canUpload && <UploadButton />}
+      </div>
+      <UploadList />
+      <QueryState query={query}>
+        {(overview) =>
+          overview.documents === 0 ? (
+            <div className="card archive-empty">
+              <EmptyState title={t.empty}>{canUpload ? t.emptyUpload : t.emptyReadOnly}</EmptyState>
+            </div>
+          ) : (
+            <>
+              <CoverageChart bodies={overview.bodies} filters={filters} />
+              <DocumentList overview={overview} filters={filters} />
+            </>
+          )
+        }
+      </QueryState>
+    </div>
+  );
+}
+
+function Counts({ overview: { documents, waiting, failed } }: { readonly overview: Overview }): ReactNode {
+  const t = useMessages(messages);
+  const [showsFailures, setShowsFailures] = useState(false);
+  return (
+    <>
+      <span className="muted">{t.documentCount(documents)}</span>
+      {waiting > 0 && <Badge tone="info">{t.waitingCount(waiting)}</Badge>}
+      {failed > 0 && (
+        <Button small variant="danger" onClick={() => setShowsFailures(true)}>
+          {t.failedCount(failed)}
+        </Button>
+      )}
+      {showsFailures && <FailuresDialog onClose={() => setShowsFailures(false)} />}
+    </>
+  );
+}

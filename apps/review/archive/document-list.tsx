@@ -1,0 +1,139 @@
+// The table of documents, with its filters.
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import type { DocumentPage, ListedDocument } from '../../../catalogue/browse/documents.ts';
+import type { Overview } from '../../../catalogue/browse/overview.ts';
+import { useCataloguePages } from '../frame/catalogue.ts';
+import type { Filters } from '../frame/filters.ts';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
+import { useCan } from '../frame/session.ts';
+import { Badge } from '../ui/badge.tsx';
+import { FilterChip } from '../ui/filter-chip.tsx';
+import { FilterField } from '../ui/filter-field.tsx';
+import { PagedList } from '../ui/paged-list.tsx';
+import { EmptyState } from '../ui/states.tsx';
+import { TermBadge, useTerm } from '../ui/term.tsx';
+import { messages } from './messages.ts';
+
+export const filterNames = ['q', 'body', 'year', 'grade', 'review', 'order'] as const;
+const grades = ['excellent', 'good', 'fair', 'poor'] as const;
+
+interface ListProps {
+  readonly overview: Overview;
+  readonly filters: Filters<(typeof filterNames)[number]>;
+}
+
+export function DocumentList({ overview, filters }: ListProps): ReactNode {
+  const t = useMessages(messages);
+  const query = useCataloguePages('/v1/documents', filters.values, (page: DocumentPage) => page.documents);
+  const isAscending = filters.values.order === 'oldest';
+  return (
+    <section className="card stack" aria-label={t.documents}>
+      <Toolbar overview={overview} filters={filters} />
+      <PagedList
+        query={query}
+        empty={
+          <EmptyState title={t.noMatches}>
+            <Link href="/">{t.clear}</Link>
+          </EmptyState>
+        }
+      >
+        {(documents) => (
+          <table className="table archive-table">
+            <thead>
+              <tr>
+                <th aria-sort={isAscending ? 'ascending' : 'descending'}>
+                  <button type="button" onClick={() => filters.set({ order: isAscending ? '' : 'oldest' })}>
+                    {t.date} <span aria-hidden>{isAscending ? '↑' : '↓'}</span>
+                  </button>
+                </th>
+                <th>{t.body}</th>
+                <th>{t.file}</th>
+                <th className="numeric">{t.pages}</th>
+                <th className="numeric">{t.items}</th>
+                <th className="numeric">{t.issues}</th>
+                <th>{t.grade}</th>
+              </tr>
+            </thead>
+            <tbody>
+              {documents.map((row) => (
+                <DocumentRow key={row.id} row={row} />
+              ))}
+            </tbody>
+          </table>
+        )}
+      </PagedList>
+    </section>
+  );
+}
+
+function Toolbar({ overview, filters: { values, set } }: ListProps): ReactNode {
+  const t = useMessages(messages);
+  const term = useTerm();
+  const format = useFormat();
+  const canRead = useCan('read');
+  const body = overview.bodies.find(({ id }) => id === values.body);
+  return (
+    <div className="row">
+      <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
+      <select aria-label={t.grade} value={values.grade} onChange={(event) => set({ grade: event.target.value })}>
+        <option value="">{t.allGrades}</option>
+        {grades.map((grade) => (
+          <option key={grade} value={grade}>
+            {term('grade', grade)} ({format.number(overview.grades[grade] ?? 0)})
+          </option>
+        ))}
+      </select>
+      {canRead && (
+        <select aria-label={t.review} value={values.review} onChange={(event) => set({ review: event.target.value })}>
+          <option value="">{t.allReviews}</option>
+          {Object.entries(t.reviews).map(([value, label]) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
+        </select>
+      )}
+      {values.body && <FilterChip label={body?.name ?? t.noBody} onRemove={() => set({ body: '' })} />}
+      {values.year && (
+        <FilterChip label={values.year === 'none' ? t.noDate : values.year} onRemove={() => set({ year: '' })} />
+      )}
+    </div>
+  );
+}
+
+function DocumentRow({ row }: { readonly row: ListedDocument }): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const href = links.document(row.id);
+  return (
+    <tr>
+      <td className="nowrap">{format.date(row.date)}</td>
+      <td className="truncate">
+        <Link href={href} data-row>
+          {row.body ?? t.noBody}
+        </Link>{' '}
+        <small className="muted">{row.organization !== row.body && row.organization}</small>
+      </td>
+      <td className="truncate" title={row.name}>
+        <Link href={href} className="muted" tabIndex={-1}>
+          {row.name}
+        </Link>{' '}
+        {row.firstPage > 1 && <small>{t.fromPage(row.firstPage)}</small>}
+      </td>
+      <td className="numeric">{format.number(row.pages)}</td>
+      <td className="numeric">{format.number(row.items)}</td>
+      <td className="numeric">{row.issues > 0 && format.number(row.issues)}</td>
+      <td>
+        <div className="row">
+          <TermBadge kind="grade" value={row.grade} />
+          {row.review && row.review !== 'unreviewed' && <Badge tone="info">{t.reviews[row.review]}</Badge>}
+          {row.status === 'partly-read' && <Badge tone="warning">{t.partlyRead}</Badge>}
+          {row.supersededBy && <Badge>{t.superseded}</Badge>}
+        </div>
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,49 @@
+// Accepts files and folders that are dropped anywhere in the window.
+import { useEffect, useState } from 'react';
+
+const systemFile = /^(?:\.|thumbs\.db$|desktop\.ini$)/i;
+
+/** True while files are dragged over the window. */
+export function useFileDrop(onFiles: (files: readonly File[]) => void): boolean {
+  const [depth, setDepth] = useState(0);
+  useEffect(() => {
+    const onDrag = (event: DragEvent): void => {
+      if (!event.dataTransfer?.types.includes('Files')) return;
+      event.preventDefault();
+      // Every element that the pointer crosses fires its own pair of events.
+      if (event.type === 'dragenter') setDepth((current) => current + 1);
+      if (event.type === 'dragleave') setDepth((current) => Math.max(0, current - 1));
+      if (event.type !== 'drop') return;
+      setDepth(0);
+      for (const item of event.dataTransfer.items) {
+        const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
+        if (entry?.isDirectory) void filesIn(entry).then(onFiles);
+        else if (file) onFiles([file]);
+      }
+    };
+    const unmounted = new AbortController();
+    for (const type of ['dragenter', 'dragover', 'dragleave', 'drop'] as const)
+      addEventListener(type, onDrag, { signal: unmounted.signal });
+    return () => unmounted.abort();
+  }, [onFiles]);
+  return depth > 0;
+}
+
+async function filesIn(entry: FileSystemEntry): Promise<File[]> {
+  if (systemFile.test(entry.name)) return [];
+  try {
+    if (entry.isFile)
+      return [await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject))];
+    const reader = (entry as FileSystemDirectoryEntry).createReader();
+    const files: File[][] = [];
+    // Each call gives at most 100 entries.
+    for (;;) {
+      const entries = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+      if (entries.length === 0) return files.flat();
+      files.push(...(await Promise.all(entries.map(filesIn))));
+    }
+  } catch {
+    // An empty file is rejected, so the unreadable entry is listed as failed and the others go on.
+    return [new File([], entry.name)];
+  }
+}

@@ -1,0 +1,32 @@
+// Uploads one file. It uses XMLHttpRequest, because fetch reports no upload progress.
+import { appHeader } from '../../../server/auth/app-header.ts';
+import type { Verdict } from '../../../server/messages.ts';
+import type { ProblemDetails } from '../../frame/api.ts';
+
+/** A ZIP file gives several documents. */
+type Sent =
+  | { readonly documents: readonly Verdict[] }
+  | { readonly problem: ProblemDetails; readonly canRetry: boolean };
+
+/** Statuses that say the file itself is at fault. */
+const permanent = [400, 413, 415, 422];
+
+export function sendFile(file: File, onProgress: (ratio: number) => void): Promise<Sent> {
+  const form = new FormData();
+  form.append('files', file, file.name);
+  const request = new XMLHttpRequest();
+  request.open('POST', '/v1/documents');
+  request.setRequestHeader(appHeader, '1');
+  request.responseType = 'json';
+  request.upload.onprogress = ({ loaded, total }) => onProgress(loaded / (total || 1));
+  return new Promise((resolve) => {
+    request.onloadend = () => {
+      const { status, response } = request;
+      // The error page of a proxy is not JSON.
+      const problem =
+        response ?? (status === 0 ? { code: 'unreachable' } : { detail: `HTTP ${status} ${request.statusText}` });
+      resolve(status === 202 && response ? response : { problem, canRetry: !permanent.includes(status) });
+    };
+    request.send(form);
+  });
+}

@@ -1,0 +1,80 @@
+// The progress of each uploaded file.
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import { useFormat } from '../../frame/format.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { links } from '../../frame/links.ts';
+import { Badge, type Tone } from '../../ui/badge.tsx';
+import { Button } from '../../ui/button.tsx';
+import { useAdvice } from '../advice.ts';
+import { messages } from './messages.ts';
+import { clearFinished, isFinished, type Upload, useUploads } from './upload-queue.ts';
+
+/** In the order of the list: what needs attention comes first. */
+const tones: Readonly<Record<Upload['stage'], Tone>> = {
+  failed: 'danger',
+  'partly-read': 'warning',
+  working: 'info',
+  sending: 'info',
+  queued: 'neutral',
+  waiting: 'neutral',
+  read: 'success',
+};
+
+/** Failures are listed even beyond this. */
+const maxRows = 6;
+
+export function UploadList(): ReactNode {
+  const t = useMessages(messages);
+  const uploads = useUploads();
+  if (uploads.length === 0) return null;
+  const finished = uploads.filter(isFinished).length;
+  const shown = Object.keys(tones)
+    .flatMap((stage) => uploads.filter((upload) => upload.stage === stage))
+    .filter(({ stage }, index) => index < maxRows || stage === 'failed');
+  return (
+    <section className="card stack uploads" aria-label={t.uploads}>
+      <div className="row">
+        <strong role="status">{t.finished(finished, uploads.length)}</strong>
+        <progress aria-label={t.uploads} value={finished} max={uploads.length} />
+        <Button small disabled={finished === 0} onClick={clearFinished}>
+          {t.clear}
+        </Button>
+      </div>
+      <ul className="plain-list">
+        {shown.map((upload) => (
+          <UploadRow key={upload.key} upload={upload} />
+        ))}
+      </ul>
+      {shown.length < uploads.length && <small className="muted">{t.others(uploads.length - shown.length)}</small>}
+    </section>
+  );
+}
+
+function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
+  const { name, stage, sent, document, problem, retry } = upload;
+  const t = useMessages(messages);
+  const format = useFormat();
+  const advice = useAdvice(problem);
+  return (
+    <li>
+      <Badge tone={tones[stage]}>
+        {t.stages[stage]} {sent !== undefined && format.percent(sent)}
+      </Badge>
+      <span className="truncate" title={name}>
+        {document && isFinished(upload) && !problem ? <Link href={links.document(document)}>{name}</Link> : name}
+      </span>
+      <span>
+        {advice}{' '}
+        <small className="muted" lang="en">
+          {problem?.detail}
+        </small>
+      </span>
+      {retry && (
+        <Button small onClick={retry}>
+          {t.retry}
+        </Button>
+      )}
+    </li>
+  );
+}

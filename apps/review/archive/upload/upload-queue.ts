@@ -1,0 +1,111 @@
+// Sends files and follows their processing. The state is outside React, so uploads continue on other pages.
+import PQueue from 'p-queue';
+import { useSyncExternalStore } from 'react';
+import type * as z from 'zod';
+import type { documentStanding } from '../../../server/messages.ts';
+import { ApiError, api, type ProblemDetails } from '../../frame/api.ts';
+import { sendFile } from './send-file.ts';
+
+export interface Upload {
+  readonly key: number;
+  readonly name: string;
+  readonly stage: 'waiting' | 'sending' | 'queued' | 'working' | 'read' | 'partly-read' | 'failed';
+  /** Share of the bytes that are sent. */
+  readonly sent?: number;
+  readonly document?: string;
+  readonly problem?: ProblemDetails;
+  readonly retry?: () => void;
+}
+
+/** Browsers open six connections to a server, and the rest of the app needs some. */
+const sending = new PQueue({ concurrency: 2 });
+/** Documents are processed in order, so only the first few need polling. */
+const polling = new PQueue({ concurrency: 8 });
+const pollMilliseconds = 700;
+
+const listeners = new Set<() => void>();
+let uploads: readonly Upload[] = [];
+let nextKey = 0;
+
+const confirmLeaving = (event: Event): void => event.preventDefault();
+sending.on('active', () => addEventListener('beforeunload', confirmLeaving));
+sending.on('idle', () => removeEventListener('beforeunload', confirmLeaving));
+
+export function useUploads(): readonly Upload[] {
+  return useSyncExternalStore(subscribe, () => uploads);
+}
+
+export function isFinished({ stage }: Upload): boolean {
+  return stage === 'read' || stage === 'partly-read' || stage === 'failed';
+}
+
+export function clearFinished(): void {
+  publish(uploads.filter((upload) => !isFinished(upload)));
+}
+
+export function uploadFiles(files: readonly File[]): void {
+  const added = files.map((file) => ({ file, upload: newUpload(file.name) }));
+  publish([...uploads, ...added.map(({ upload }) => upload)]);
+  for (const { file, upload } of added) void sending.add(() => send(upload, file));
+}
+
+function newUpload(name: string): Upload {
+  return { key: nextKey++, name, stage: 'waiting' };
+}
+
+async function send(upload: Upload, file: File): Promise<void> {
+  const result = await sendFile(file, (sent) => replace(upload, [{ ...upload, stage: 'sending', sent }]));
+  if ('problem' in result) {
+    const retry = (): void => {
+      replace(upload, []);
+      uploadFiles([file]);
+    };
+    return replace(upload, [
+      { ...upload, stage: 'failed', problem: result.problem, ...(result.canRetry && { retry }) },
+    ]);
+  }
+  const documents = result.documents.map(
+    (verdict): Upload =>
+      verdict.result === 'taken'
+        ? { ...newUpload(verdict.name), stage: 'queued', document: verdict.id }
+        : { ...newUpload(verdict.name), stage: 'failed', problem: verdict.problem },
+  );
+  replace(upload, documents);
+  for (const document of documents) if (!isFinished(document)) void polling.add(() => follow(document));
+}
+
+async function follow(upload: Upload): Promise<void> {
+  for (;;) {
+    const current = { ...upload, ...(await statusOf(upload)) };
+    replace(upload, [current]);
+    if (isFinished(current)) return;
+    await new Promise((resolve) => setTimeout(resolve, pollMilliseconds));
+  }
+}
+
+async function statusOf({ document }: Upload): Promise<Pick<Upload, 'stage' | 'problem'>> {
+  try {
+    const found = await api<z.infer<typeof documentStanding>>(`/v1/documents/${document}`);
+    if (found.status === 'failed')
+      return { stage: 'failed', problem: { ...found.failure, detail: found.failure.message } };
+    return { stage: found.status === 'unqueued' ? 'queued' : found.status };
+  } catch (error) {
+    // The server has the file, and resumes it after an outage.
+    if (!(error instanceof ApiError) || error.isTransient) return { stage: 'queued' };
+    return { stage: 'failed', problem: { detail: error.message } };
+  }
+}
+
+function replace({ key }: Upload, replacements: readonly Upload[]): void {
+  publish(uploads.flatMap((upload) => (upload.key === key ? replacements : upload)));
+}
+
+function publish(next: readonly Upload[]): void {
+  uploads = next;
+  for (const listener of listeners) listener();
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}

@@ -1,0 +1,34 @@
+// Queries of catalogue routes. They are refetched when the catalogue changes.
+import {
+  keepPreviousData,
+  type UseInfiniteQueryResult,
+  type UseQueryResult,
+  useInfiniteQuery,
+  useQuery,
+} from '@tanstack/react-query';
+import { api } from './api.ts';
+import { type Parameters, withQuery } from './links.ts';
+
+export function useCatalogue<Result>(path: string, parameters: Parameters = {}): UseQueryResult<Result> {
+  return useQuery({
+    queryKey: ['catalogue', path, parameters],
+    queryFn: ({ signal }) => api<Result>(withQuery(path, parameters), { signal }),
+    placeholderData: keepPreviousData,
+  });
+}
+
+/** The rows of all pages loaded so far. */
+export function useCataloguePages<Page extends { readonly next: string | null }, Row>(
+  path: string,
+  parameters: Parameters,
+  rowsOf: (page: Page) => readonly Row[],
+): UseInfiniteQueryResult<Row[]> {
+  return useInfiniteQuery({
+    queryKey: ['catalogue', 'pages', path, parameters],
+    queryFn: ({ pageParam, signal }) => api<Page>(withQuery(path, { ...parameters, cursor: pageParam }), { signal }),
+    initialPageParam: '',
+    getNextPageParam: (page) => page.next,
+    select: ({ pages }) => pages.flatMap(rowsOf),
+    placeholderData: keepPreviousData,
+  });
+}

@@ -1,0 +1,165 @@
+// The page of one person: attendance by year, and votes.
+import './person.css';
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import type { PersonDetails } from '../../../catalogue/browse/people.ts';
+import { useCatalogue } from '../frame/catalogue.ts';
+import { useFilters } from '../frame/filters.ts';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links, withQuery } from '../frame/links.ts';
+import { useTitle } from '../frame/title.ts';
+import { Badge } from '../ui/badge.tsx';
+import { useListKeys } from '../ui/list-keys.ts';
+import { EmptyState, QueryState } from '../ui/states.tsx';
+import { TermBadge, useTerm } from '../ui/term.tsx';
+import { messages } from './messages.ts';
+
+export function PersonPage(): ReactNode {
+  const query = useCatalogue<PersonDetails>('/v1/person', useFilters(['id']).values);
+  useTitle(query.data?.name);
+  useListKeys();
+  return (
+    <QueryState query={query}>
+      {(person) => (
+        <div className="page stack">
+          <Heading {...person} />
+          <div className="person-columns">
+            <Attendance {...person} />
+            <Votes {...person} />
+          </div>
+        </div>
+      )}
+    </QueryState>
+  );
+}
+
+function Heading({ name, names, parties, body, organization, elsewhere }: PersonDetails): ReactNode {
+  const t = useMessages(messages);
+  const spellings = names.filter((spelling) => spelling !== name).join(', ');
+  return (
+    <div className="row spread">
+      <div>
+        <div className="row">
+          <h1>{name}</h1>
+          {parties.map((party) => (
+            <Badge key={party}>{party}</Badge>
+          ))}
+        </div>
+        <p className="muted">
+          {[...new Set([body, organization, spellings && `${t.spellings} ${spellings}`])].filter(Boolean).join(' · ')}
+        </p>
+        {elsewhere.length > 0 && (
+          <p className="row muted">
+            {t.elsewhere}{' '}
+            {elsewhere.map((other) => (
+              <Link key={other.id} href={links.person(other.id)}>
+                {other.body}
+              </Link>
+            ))}
+          </p>
+        )}
+      </div>
+      <Link className="button" href={withQuery('/search', { q: `"${name}"` })}>
+        {t.mentions}
+      </Link>
+    </div>
+  );
+}
+
+function Attendance({ attendance, meetings }: PersonDetails): ReactNode {
+  const t = useMessages(messages);
+  const term = useTerm();
+  const format = useFormat();
+  const years = [...Map.groupBy(meetings, ({ date }) => date?.slice(0, 4) ?? null)];
+  return (
+    <section className="card">
+      <h2>{t.attendance}</h2>
+      {years.map(([year, entries], index) => {
+        // Staff and guests have no attendance rate.
+        const rate = attendance.find((entry) => entry.year === year);
+        return (
+          <details key={year} className="person-year" open={index === 0}>
+            <summary>
+              <strong>{year ?? t.noDate}</strong>
+              {rate && (
+                <span className="person-rate">
+                  {t.present(rate.present, rate.meetings)}
+                  <progress aria-hidden value={rate.present} max={rate.meetings} />
+                </span>
+              )}
+            </summary>
+            <table className="table">
+              <tbody>
+                {entries.map(({ document, fact, date, role, status }) => (
+                  <tr key={document + fact}>
+                    <td>
+                      <Link href={links.document(document, fact)}>{date ? format.date(date) : t.noDate}</Link>
+                    </td>
+                    <td className="muted">{role !== 'unknown' && term('role', role)}</td>
+                    <td className="numeric">
+                      <TermBadge kind="attendance" value={status} />
+                    </td>
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          </details>
+        );
+      })}
+    </section>
+  );
+}
+
+function Votes({ ballots }: PersonDetails): ReactNode {
+  const t = useMessages(messages);
+  const term = useTerm();
+  const format = useFormat();
+  if (ballots.length === 0)
+    return (
+      <section className="card">
+        <EmptyState title={t.noVotes}>{t.noVotesHelp}</EmptyState>
+      </section>
+    );
+  const totals = [...Map.groupBy(ballots, ({ option }) => option)].map(
+    ([option, cast]) => `${term('ballot', option)} ${format.number(cast.length)}`,
+  );
+  return (
+    <section className="card">
+      <div className="row spread">
+        <h2>{t.votes}</h2>
+        <span className="muted">{totals.join(' · ')}</span>
+      </div>
+      <table className="table">
+        <thead>
+          <tr>
+            {[t.date, t.item, t.vote, t.result].map((heading) => (
+              <th key={heading}>{heading}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {ballots.map(({ id, document, fact, date, title, motion, option, result }) => (
+            <tr key={id}>
+              <td className="nowrap">{format.date(date)}</td>
+              <td className="person-motion">
+                <Link href={links.document(document, fact)} data-row>
+                  {title}
+                </Link>
+                {motion && (
+                  <p className="truncate muted" title={motion}>
+                    <small>{motion}</small>
+                  </p>
+                )}
+              </td>
+              <td>
+                <TermBadge kind="ballot" value={option} />
+              </td>
+              <td className="muted nowrap">{result && term('result', result)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}

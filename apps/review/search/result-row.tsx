@@ -1,0 +1,119 @@
+// One search result. Its links open the document at the text that matched.
+import { Fragment, type ReactNode, useState } from 'react';
+import { Link } from 'wouter';
+import type { MarkedText, SearchResult } from '../../../catalogue/browse/results.ts';
+import type { SimilarList } from '../../../catalogue/browse/similar.ts';
+import { useCatalogue } from '../frame/catalogue.ts';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
+import { Badge } from '../ui/badge.tsx';
+import { Dialog } from '../ui/dialog.tsx';
+import { EmptyState, QueryState } from '../ui/states.tsx';
+import { TermBadge } from '../ui/term.tsx';
+import { messages } from './messages.ts';
+
+export function ResultRow({ result }: { readonly result: SearchResult }): ReactNode {
+  const { item, title, snippet, caseId } = result;
+  const t = useMessages(messages);
+  const format = useFormat();
+  const [showsSimilar, setShowsSimilar] = useState(false);
+  const source = new Set([
+    result.date && format.date(result.date),
+    result.body,
+    result.organization,
+    `${t.page} ${snippet?.page ?? result.page}`,
+  ]);
+  const evidence = evidenceLink(result);
+  return (
+    <li className="search-result">
+      <div className="row">
+        <h2>
+          <Link
+            href={snippet?.highlights.length && title.highlights.length === 0 ? evidence : links.item(item)}
+            data-row
+          >
+            <span className="muted">{result.number}</span> {title.text ? <Highlighted {...title} /> : '…'}
+          </Link>
+        </h2>
+        {[...new Set(result.outcomes)].map((outcome) => (
+          <TermBadge key={outcome} kind="outcome" value={outcome} />
+        ))}
+        {result.closed && <Badge tone="warning">{t.closed}</Badge>}
+      </div>
+      {snippet?.text && (
+        <Link className="search-snippet" href={evidence}>
+          <Highlighted {...snippet} />
+        </Link>
+      )}
+      <small className="row muted">
+        <span>{[...source].filter(Boolean).join(' · ')}</span>
+        {caseId && (
+          <Link href={links.case(caseId)}>
+            {t.case} {result.caseNumber}
+          </Link>
+        )}
+        <button type="button" onClick={() => setShowsSimilar(true)}>
+          {t.similar}
+        </button>
+      </small>
+      {showsSimilar && (
+        <Dialog wide title={`${t.similar}: ${title.text}`} onClose={() => setShowsSimilar(false)}>
+          <SimilarItems item={item} />
+        </Dialog>
+      )}
+    </li>
+  );
+}
+
+function evidenceLink({ document, item, snippet }: SearchResult): string {
+  if (snippet === null) return links.item(item);
+  const link = links.document(document, snippet.fact);
+  // The document page does not list sections as facts, so it needs their span.
+  return snippet.kind === 'section' && snippet.start !== null
+    ? `${link}&start=${snippet.start}&end=${snippet.end}`
+    : link;
+}
+
+function Highlighted({ text, highlights }: MarkedText): ReactNode {
+  return (
+    <>
+      {highlights.map(([start, end], index) => (
+        <Fragment key={start}>
+          {text.slice(highlights[index - 1]?.[1], start)}
+          <mark>{text.slice(start, end)}</mark>
+        </Fragment>
+      ))}
+      {text.slice(highlights.at(-1)?.[1])}
+    </>
+  );
+}
+
+function SimilarItems({ item }: { readonly item: string }): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const query = useCatalogue<SimilarList>('/v1/search/similar', { item });
+  return (
+    <QueryState query={query}>
+      {({ items }) =>
+        items.length === 0 ? (
+          <EmptyState title={t.noSimilar} />
+        ) : (
+          <table className="table">
+            <tbody>
+              {items.map((other) => (
+                <tr key={other.item}>
+                  <td className="nowrap">{format.date(other.date)}</td>
+                  <td>
+                    <Link href={links.item(other.item)}>{other.title}</Link>
+                  </td>
+                  <td className="muted">{other.body}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        )
+      }
+    </QueryState>
+  );
+}

@@ -1,0 +1,114 @@
+// The search page: query, facets and results.
+import './search.css';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { Link } from 'wouter';
+import type { SearchFacets } from '../../../catalogue/browse/facets.ts';
+import type { PeoplePage } from '../../../catalogue/browse/people.ts';
+import type { ResultPage } from '../../../catalogue/browse/results.ts';
+import { searchLimits } from '../../../catalogue/search/limits.ts';
+import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
+import { useFilters } from '../frame/filters.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links, withQuery } from '../frame/links.ts';
+import { useTitle } from '../frame/title.ts';
+import { Button } from '../ui/button.tsx';
+import { useListKeys } from '../ui/list-keys.ts';
+import { PagedList } from '../ui/paged-list.tsx';
+import { EmptyState } from '../ui/states.tsx';
+import { ActiveFacets, Facets, facetNames } from './facets.tsx';
+import { messages } from './messages.ts';
+import { ResultRow } from './result-row.tsx';
+
+export function SearchPage(): ReactNode {
+  const t = useMessages(messages);
+  const filters = useFilters(['q', ...facetNames]);
+  const { q } = filters.values;
+  const results = useCataloguePages('/v1/search', filters.values, (page: ResultPage) => page.results);
+  const { data: facets } = useCatalogue<SearchFacets>('/v1/search/facets', filters.values);
+  useTitle(q || t.title);
+  useListKeys();
+  return (
+    <div className="page search-page">
+      <h1>{t.title}</h1>
+      <SearchForm query={q} onSearch={(typed) => filters.set({ q: typed })} />
+      <Facets facets={facets} filters={filters} />
+      <div className="stack">
+        <div className="row spread">
+          <div className="row">
+            <span role="status" className="muted">
+              {facets && `${facets.truncated ? t.over : ''} ${t.count(facets.total)}`}
+              {facets && facets.total > 1 && `, ${q ? t.byRelevance : t.byDate}`}
+            </span>
+            <ActiveFacets facets={facets} filters={filters} />
+          </div>
+          {facets && facets.total > 0 && (
+            <a className="button small" href={withQuery('/v1/search.csv', filters.values)} download>
+              {t.download}
+            </a>
+          )}
+        </div>
+        {q && <MatchingPeople query={q} />}
+        <div className="card search-results">
+          <PagedList query={results} empty={<EmptyState title={t.nothing}>{t.nothingHelp}</EmptyState>}>
+            {(rows) => (
+              <ol className="plain-list">
+                {rows.map((result) => (
+                  <ResultRow key={result.item} result={result} />
+                ))}
+              </ol>
+            )}
+          </PagedList>
+        </div>
+        {results.data?.length === searchLimits.ranked && <p className="notice">{t.capped}</p>}
+      </div>
+    </div>
+  );
+}
+
+function SearchForm({ query, onSearch }: { readonly query: string; onSearch(query: string): void }): ReactNode {
+  const t = useMessages(messages);
+  const [typed, setTyped] = useState(query);
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    setTyped(query);
+    if (query === '') input.current?.focus({ preventScroll: true });
+  }, [query]);
+  return (
+    <search>
+      <form className="row" action={() => onSearch(typed.trim())}>
+        <input
+          ref={input}
+          type="search"
+          aria-label={t.field}
+          aria-keyshortcuts="/"
+          placeholder={t.field}
+          maxLength={searchLimits.queryCharacters}
+          value={typed}
+          onChange={(event) => setTyped(event.target.value)}
+        />
+        <Button type="submit" variant="primary">
+          {t.title}
+        </Button>
+        <small className="muted">{t.syntax}</small>
+      </form>
+    </search>
+  );
+}
+
+function MatchingPeople({ query }: { readonly query: string }): ReactNode {
+  const t = useMessages(messages);
+  const q = query.replaceAll(/["*]/g, '');
+  const { data } = useCatalogue<PeoplePage>('/v1/people', { q, limit: '3' });
+  if (!q || !data?.people.length) return null;
+  return (
+    <p className="row">
+      <span className="muted">{t.people}:</span>
+      {data.people.map(({ id, name, body }) => (
+        <Link key={id} className="button small" href={links.person(id)}>
+          {name} <span className="muted">{body}</span>
+        </Link>
+      ))}
+      {data.next && <Link href={withQuery('/people', { q })}>{t.more}</Link>}
+    </p>
+  );
+}

@@ -1,0 +1,81 @@
+// Routes that list documents and failures, count them, and retry a failure.
+import * as z from 'zod';
+import { documentPage, documentsQuery, listDocumentPage } from '../../../catalogue/browse/documents.ts';
+import { failurePage, failuresQuery, listFailures } from '../../../catalogue/browse/failures.ts';
+import { type Overview, overview, overviewOf } from '../../../catalogue/browse/overview.ts';
+import { documentState } from '../../../pipeline/records/repository.ts';
+import { otherwise } from '../answers.ts';
+import type { App, Premises } from '../app.ts';
+import { isPublicRequest } from '../gate.ts';
+import { documentPath } from '../messages.ts';
+import { Refusal } from '../refusals.ts';
+import { catalogueStatus } from './live-catalogue.ts';
+import { addQueryRoute } from './query-route.ts';
+
+const config = { scope: 'read', hasPublicView: true } as const;
+
+export function addArchiveRoutes(app: App, premises: Premises): void {
+  const { catalogue } = premises;
+  addQueryRoute(app, catalogue, {
+    url: '/v1/documents',
+    summary: 'List documents by meeting date',
+    query: documentsQuery,
+    response: documentPage,
+    hasPublicView: true,
+    run: listDocumentPage,
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/failures',
+    summary: 'List failed documents, with advice',
+    query: failuresQuery,
+    response: failurePage,
+    hasPublicView: false,
+    run: listFailures,
+  });
+  app.get(
+    '/v1/catalogue',
+    // The app polls this route, which would flood the log.
+    {
+      config,
+      logLevel: 'error',
+      schema: { summary: 'The status of the catalogue', response: { 200: catalogueStatus, ...otherwise } },
+    },
+    async (request, reply) => reply.code(200).send(await catalogue.status(isPublicRequest(request))),
+  );
+  addOverview(app, premises);
+  addRetry(app, premises);
+}
+
+/** Counting takes longer in a larger archive, so the result is cached until the catalogue changes. */
+function addOverview(app: App, { catalogue }: Premises): void {
+  const cache = new Map<boolean, { readonly revision: string | null; readonly counts: Overview }>();
+  const schema = {
+    summary: 'Count documents, and meetings per body and year',
+    response: { 200: overview, ...otherwise },
+  };
+  app.get('/v1/overview', { config, schema }, async (request, reply) => {
+    const isPublic = isPublicRequest(request);
+    const entry = await catalogue.read(isPublic, (db, revision) => {
+      const cached = cache.get(isPublic);
+      return cached?.revision === revision ? cached : { revision, counts: overviewOf(db, isPublic) };
+    });
+    cache.set(isPublic, entry);
+    return reply.code(200).send(entry.counts);
+  });
+}
+
+function addRetry(app: App, { store, rebuilder, configuration }: Premises): void {
+  const schema = {
+    summary: 'Process a failed document again',
+    description: "Uses the server's options and limits. Responds when it is done, with the error if it failed again.",
+    params: documentPath,
+    response: { 204: z.undefined(), ...otherwise },
+  };
+  app.post('/v1/documents/:id/retry', { config: { scope: 'write' }, schema }, async ({ params: { id } }, reply) => {
+    const { originalSize, record } = await documentState(store, id);
+    if (originalSize === null) throw new Refusal('not_found', 'There is no such document.');
+    // A document that has a record keeps the options of its import.
+    await rebuilder.rebuild(id, record === null ? configuration : undefined);
+    return reply.code(204).send();
+  });
+}

@@ -1,0 +1,40 @@
+// Defines a GET route that queries the catalogue. The choice of the public catalogue is made here, for all of them.
+import type { DatabaseSync } from 'node:sqlite';
+import type * as z from 'zod';
+import { otherwise } from '../answers.ts';
+import type { App } from '../app.ts';
+import { isPublicRequest } from '../gate.ts';
+import { Refusal } from '../refusals.ts';
+import type { LiveCatalogue } from './live-catalogue.ts';
+
+interface QueryRoute<Query, Result> {
+  readonly url: string;
+  readonly summary: string;
+  readonly query: z.ZodType<Query>;
+  readonly response: z.ZodType<Result>;
+  readonly hasPublicView: boolean;
+  /** Null gives 404. */
+  run(db: DatabaseSync, query: Query): Result | null;
+}
+
+export function addQueryRoute<Query, Result>(
+  app: App,
+  catalogue: LiveCatalogue,
+  route: QueryRoute<Query, Result>,
+): void {
+  const { url, summary, query, response, hasPublicView, run } = route;
+  app
+    .withTypeProvider()
+    .get(
+      url,
+      {
+        config: { scope: 'read', hasPublicView },
+        schema: { summary, querystring: query, response: { 200: response, ...otherwise } },
+      },
+      async (request) => {
+        const result = await catalogue.read(isPublicRequest(request), (db) => run(db, query.parse(request.query)));
+        if (result === null) throw new Refusal('not_found', 'Nothing in the catalogue has this id.');
+        return result;
+      },
+    );
+}

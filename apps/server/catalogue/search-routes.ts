@@ -1,0 +1,105 @@
+// Routes for search, people and cases.
+import { Readable } from 'node:stream';
+import * as z from 'zod';
+import { caseById, caseTimeline } from '../../../catalogue/browse/cases.ts';
+import { facetsOf, searchFacets } from '../../../catalogue/browse/facets.ts';
+import { itemColumns, itemRows } from '../../../catalogue/browse/item-table.ts';
+import { itemsQuery, matchingItems } from '../../../catalogue/browse/matching-items.ts';
+import { typedText } from '../../../catalogue/browse/parameters.ts';
+import { listPeople, peoplePage, peopleQuery, personById, personDetails } from '../../../catalogue/browse/people.ts';
+import { resultPage, resultsOf, resultsQuery } from '../../../catalogue/browse/results.ts';
+import { listSimilar, similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
+import { csvLine } from '../../../exports/csv/csv.ts';
+import { content, otherwise } from '../answers.ts';
+import type { App, PlainApp, Premises } from '../app.ts';
+import { isPublicRequest } from '../gate.ts';
+import type { LiveCatalogue } from './live-catalogue.ts';
+import { addQueryRoute } from './query-route.ts';
+
+/** These ids contain slashes, which many proxies reject or decode in a path. */
+const byId = z.strictObject({ id: typedText });
+
+export function addSearchRoutes(app: App, { catalogue }: Premises): void {
+  addQueryRoute(app, catalogue, {
+    url: '/v1/search',
+    summary: 'Search agenda items',
+    query: resultsQuery,
+    response: resultPage,
+    hasPublicView: true,
+    run: resultsOf,
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/search/facets',
+    summary: 'Count the matches of a search by body, year, outcome and keyword',
+    query: itemsQuery,
+    response: searchFacets,
+    hasPublicView: true,
+    run: facetsOf,
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/search/similar',
+    summary: 'Find the items most similar to one item',
+    query: similarQuery,
+    response: similarList,
+    hasPublicView: true,
+    run: listSimilar,
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/people',
+    summary: 'List people by name',
+    query: peopleQuery,
+    response: peoplePage,
+    hasPublicView: true,
+    run: listPeople,
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/person',
+    summary: 'The attendance and votes of a person',
+    query: byId,
+    response: personDetails,
+    hasPublicView: true,
+    run: (db, { id }) => personById(db, id),
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/case',
+    summary: 'The timeline of a case',
+    query: byId,
+    response: caseTimeline,
+    hasPublicView: true,
+    run: (db, { id }) => caseById(db, id),
+  });
+  addDownload(app.withTypeProvider(), catalogue);
+}
+
+function addDownload(app: PlainApp, catalogue: LiveCatalogue): void {
+  const summary = 'Download all matches of a search as CSV';
+  const response = { 200: content('text/csv', z.string(), summary), ...otherwise };
+  app.get(
+    '/v1/search.csv',
+    { config: { scope: 'read', hasPublicView: true }, schema: { summary, querystring: itemsQuery, response } },
+    async (request, reply) => {
+      const isPublic = isPublicRequest(request);
+      const items = await catalogue.read(isPublic, (db) => matchingItems(db, itemsQuery.parse(request.query), -1));
+      return reply
+        .header('content-disposition', 'attachment; filename="minutebook-search.csv"')
+        .type('text/csv; charset=utf-8')
+        .send(Readable.from(csvChunks(catalogue, isPublic, items)));
+    },
+  );
+}
+
+/** Rows per read, so that a slow download holds no lock. */
+const chunkRows = 1_000;
+
+async function* csvChunks(
+  catalogue: LiveCatalogue,
+  isPublic: boolean,
+  items: readonly string[],
+): AsyncIterable<string> {
+  // Excel needs the byte order mark to detect UTF-8.
+  yield `\uFEFF${csvLine(itemColumns)}`;
+  for (let start = 0; start < items.length; start += chunkRows) {
+    const rows = await catalogue.read(isPublic, (db) => itemRows(db, items.slice(start, start + chunkRows)));
+    yield rows.map((row) => csvLine(row)).join('');
+  }
+}

@@ -1,0 +1,89 @@
+// Lists documents by meeting date, a page at a time.
+import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
+import * as z from 'zod';
+import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
+
+export const grade = z.enum(['excellent', 'good', 'fair', 'poor']);
+const review = z.enum(['unreviewed', 'corrected', 'reviewed']);
+
+export const documentsQuery = z.strictObject({
+  q: typedText.optional().describe('words in the file name, body, organization or date'),
+  body: typedText.optional().describe('id of a body, or `none`'),
+  year: z
+    .string()
+    .regex(/^(?:\d{4}|none)$/)
+    .optional(),
+  grade: grade.optional(),
+  review: review.optional(),
+  order: z.enum(['newest', 'oldest']).default('newest').describe('undated documents count as the oldest'),
+  cursor: z
+    .string()
+    .regex(/^[\d-]{0,10}_[0-9a-f]{64}$/)
+    .optional()
+    .describe('`next` of the previous page'),
+  limit: pageSize(50),
+});
+export type DocumentsQuery = z.infer<typeof documentsQuery>;
+
+const listedDocument = z.object({
+  id: z.string(),
+  name: z.string(),
+  organization: optionalText,
+  body: optionalText,
+  date: optionalText,
+  status: z.enum(['read', 'partly-read']),
+  grade,
+  review: review.nullable(),
+  supersededBy: optionalText.describe('the preferred version of this document'),
+  firstPage: z.int(),
+  pages: z.int(),
+  items: z.int(),
+  issues: z.int().describe('warnings and errors'),
+});
+export type ListedDocument = z.infer<typeof listedDocument>;
+
+export const documentPage = z.object({ documents: z.array(listedDocument), next: optionalText });
+export type DocumentPage = z.infer<typeof documentPage>;
+
+/** Must match the expression in `browseIndices`. */
+const date = "coalesce(m.date, '')";
+
+/** Only documents with a record are listed, so the public catalogue does not reveal withheld ones. */
+export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): DocumentPage {
+  const conditions = conditionsOf(query);
+  const direction = query.order === 'newest' ? 'DESC' : 'ASC';
+  db.function('has_words', wordMatcher(query.q ?? ''));
+  const rows = db
+    .prepare(
+      `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization, coalesce(b.name, m.body) AS body,
+          m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, d.first_page AS firstPage, d.pages,
+          (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
+          (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues
+        FROM meetings m INDEXED BY ${query.body ? 'meetings_by_body_and_date' : 'meetings_by_date'}
+        CROSS JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id
+        WHERE ${conditions.map(([sql]) => sql).join(' AND ') || 'true'}
+        ORDER BY ${date} ${direction}, m.id ${direction} LIMIT ?`,
+    )
+    .all(...conditions.flatMap(([, ...values]) => values), query.limit + 1);
+  const documents = rows.slice(0, query.limit).map((row) => listedDocument.parse(row));
+  const last = rows.length > query.limit ? documents.at(-1) : undefined;
+  return { documents, next: last ? `${last.date ?? ''}_${last.id}` : null };
+}
+
+type Condition = [sql: string, ...values: SQLInputValue[]];
+
+function conditionsOf({ q, body, year, grade, review, order, cursor }: DocumentsQuery): Condition[] {
+  const conditions: Condition[] = [];
+  if (cursor) {
+    const [day = '', id = ''] = cursor.split('_');
+    const after = order === 'newest' ? '<' : '>';
+    // SQLite does not seek in an expression index for a row value alone.
+    conditions.push([`${date} ${after}= ? AND (${date}, m.id) ${after} (?, ?)`, day, day, id]);
+  }
+  if (body) conditions.push(['m.body_id IS ?', body === 'none' ? null : body]);
+  if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);
+  if (grade) conditions.push(['d.grade = ?', grade]);
+  if (review) conditions.push(['d.review = ?', review]);
+  if (q) conditions.push(["has_words(concat_ws(' ', d.name, m.body, m.organization, b.name, b.organization, m.date))"]);
+  return conditions;
+}

@@ -1,0 +1,50 @@
+// Counts the matches of a search by body, year, outcome and keyword.
+import type { DatabaseSync } from 'node:sqlite';
+import * as z from 'zod';
+import { type ItemsQuery, matchingItems } from './matching-items.ts';
+import { optionalText } from './parameters.ts';
+
+/** Counting blocks the server, so it stops at this many matches. */
+const maxCounted = 10_000;
+const maxValues = 200;
+
+const facetValue = z.object({
+  value: z.string(),
+  count: z.int(),
+  name: optionalText.optional(),
+  organization: optionalText.optional(),
+});
+export type FacetValue = z.infer<typeof facetValue>;
+const facet = z.array(facetValue);
+
+export const searchFacets = z.object({
+  total: z.int(),
+  truncated: z.boolean().describe(`true if only the newest ${maxCounted} matches were counted`),
+  body: facet,
+  year: facet,
+  outcome: facet,
+  keyword: facet,
+});
+export type SearchFacets = z.infer<typeof searchFacets>;
+
+export function facetsOf(db: DatabaseSync, query: ItemsQuery): SearchFacets {
+  const items = matchingItems(db, query, maxCounted + 1);
+  const counted = JSON.stringify(items.slice(0, maxCounted));
+  const count = (columns: string, tables: string, order = 'count DESC, 1'): FacetValue[] => {
+    const sql = `SELECT ${columns}, count(DISTINCT hit.key) AS count FROM json_each(?) hit CROSS JOIN ${tables}
+      GROUP BY 1 ORDER BY ${order} LIMIT ${maxValues}`;
+    return facet.parse(db.prepare(sql).all(counted));
+  };
+  const indexed = 'search_items s ON s.item = hit.value';
+  return {
+    total: Math.min(items.length, maxCounted),
+    truncated: items.length > maxCounted,
+    body: count(
+      'b.id AS value, b.name, b.organization',
+      `${indexed} CROSS JOIN meetings m ON m.id = s.meeting CROSS JOIN bodies b ON b.id = m.body_id`,
+    ),
+    year: count('substr(s.date, 1, 4) AS value', `${indexed} AND s.date IS NOT NULL`, '1 DESC'),
+    outcome: count('d.outcome AS value', 'decisions d ON d.item = hit.value'),
+    keyword: count('k.value', 'items i ON i.id = hit.value CROSS JOIN json_each(i.keywords) k'),
+  };
+}

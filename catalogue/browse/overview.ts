@@ -1,0 +1,42 @@
+// Counts the documents of an archive, and its meetings per body and year.
+import type { DatabaseSync } from 'node:sqlite';
+import * as z from 'zod';
+import { grade } from './documents.ts';
+import { optionalText } from './parameters.ts';
+
+const bodyCoverage = z.object({
+  id: z.string().describe('`none` for meetings without a body'),
+  name: optionalText,
+  organization: optionalText,
+  meetings: z.int().describe('versions of one meeting count once'),
+  years: z.record(z.string(), z.int()).describe('meetings by year; `none` for those without a date'),
+});
+export type BodyCoverage = z.infer<typeof bodyCoverage>;
+
+export const overview = z.object({
+  documents: z.int().describe('documents with a record'),
+  waiting: z.int().describe('documents with no result yet; 0 for a public key'),
+  failed: z.int().describe('0 for a public key'),
+  grades: z.partialRecord(grade, z.int()),
+  bodies: z.array(bodyCoverage).describe('those with the most meetings first'),
+});
+export type Overview = z.infer<typeof overview>;
+
+export function overviewOf(db: DatabaseSync, isPublic: boolean): Overview {
+  const count = (rows: string): unknown => db.prepare(`SELECT count(*) AS n FROM ${rows}`).get()?.n;
+  const grades = db.prepare('SELECT grade, count(*) AS n FROM documents WHERE grade IS NOT NULL GROUP BY grade').all();
+  const bodies = db.prepare(
+    `SELECT coalesce(b.id, 'none') AS id, b.name, b.organization, sum(n) AS meetings,
+        json_group_object(coalesce(year, 'none'), n) AS years
+      FROM (SELECT body_id, substr(date, 1, 4) AS year, count(*) AS n FROM meetings WHERE meeting_key = id GROUP BY 1, 2)
+      LEFT JOIN bodies b ON b.id = body_id GROUP BY body_id ORDER BY meetings DESC, body_id`,
+  );
+  return overview.parse({
+    documents: count('meetings'),
+    // The public catalogue lists withheld documents as unread.
+    waiting: isPublic ? 0 : count("documents WHERE status = 'unread'"),
+    failed: isPublic ? 0 : count('failures'),
+    grades: Object.fromEntries(grades.map(({ grade, n }) => [grade, n])),
+    bodies: bodies.all().map((row) => ({ ...row, years: JSON.parse(String(row.years)) })),
+  });
+}

@@ -1,0 +1,91 @@
+// A page of search results, each with a link target at its evidence.
+import type { DatabaseSync } from 'node:sqlite';
+import * as z from 'zod';
+import { textOrNull } from '../links/values.ts';
+import { searchLimits } from '../search/limits.ts';
+import { type Hit, hitReader, search } from '../search/search.ts';
+import { filtersOf, itemsQuery, matchingItems } from './matching-items.ts';
+import { optionalText, pageSize } from './parameters.ts';
+
+export const resultsQuery = itemsQuery.extend({
+  cursor: z.coerce.number().int().min(0).max(searchLimits.ranked).default(0).describe('`next` of the previous page'),
+  limit: pageSize(25),
+});
+
+const markedText = z.object({
+  text: z.string(),
+  highlights: z.array(z.array(z.int()).length(2).readonly()).readonly().describe('UTF-16 ranges: [start, end]'),
+});
+export type MarkedText = z.infer<typeof markedText>;
+
+const result = z.object({
+  item: z.string().describe('document id, a full stop, and the id in the record'),
+  document: z.string(),
+  number: optionalText,
+  title: markedText,
+  organization: optionalText,
+  body: optionalText,
+  date: optionalText,
+  closed: z.boolean(),
+  caseId: optionalText,
+  caseNumber: optionalText,
+  outcomes: z.array(z.string()).readonly(),
+  page: z.int(),
+  snippet: markedText
+    .extend({
+      kind: z.enum(['decision', 'section']),
+      fact: z.string().describe('JSON Pointer into the record'),
+      page: z.int().nullable(),
+      start: z.int().nullable().describe('offset of the passage in the canonical text'),
+      end: z.int().nullable(),
+    })
+    .nullable()
+    .describe('the best matching passage, otherwise the start of the first decision or section'),
+});
+export type SearchResult = z.infer<typeof result>;
+
+export const resultPage = z.object({ results: z.array(result), next: optionalText });
+export type ResultPage = z.infer<typeof resultPage>;
+
+/** Characters shown of a passage without a match. */
+const excerptLength = 240;
+
+export function resultsOf(db: DatabaseSync, query: z.infer<typeof resultsQuery>): ResultPage {
+  const { q, cursor, limit } = query;
+  const end = cursor + limit;
+  const readHit = hitReader(db, { wanted: [] });
+  const hits = q
+    ? search(db, q, filtersOf(query), end + 1).hits.slice(cursor)
+    : matchingItems(db, query, end + 1)
+        .slice(cursor)
+        .map((item) => readHit(item, false));
+  const hasMore = hits.length > limit && end < searchLimits.ranked;
+  return { results: hits.slice(0, limit).map(resultReader(db)), next: hasMore ? String(end) : null };
+}
+
+function resultReader(db: DatabaseSync): (hit: Hit) => SearchResult {
+  const items = db.prepare('SELECT position, case_id FROM items WHERE id = ?');
+  // The place that the snippet names, otherwise the item's first.
+  const passages = db.prepare(
+    `SELECT kind, position, text, p.value ->> 'page' AS page, p.value ->> 'start' AS start, p.value ->> 'end' AS "end"
+      FROM (SELECT 'decision' AS kind, position, text, places FROM decisions WHERE item = ?1
+        UNION ALL SELECT 'section', position, text, places FROM sections WHERE item = ?1) LEFT JOIN json_each(places) p
+      ORDER BY (kind IS ?2 AND page IS ?3 AND p.value -> 'box' IS ?4) DESC, kind, position, p.key LIMIT 1`,
+  );
+  return (hit) => {
+    const item = items.get(hit.item);
+    const { kind = null, page = null, box = null, text, highlights = [] } = hit.snippet ?? {};
+    const passage = passages.get(hit.item, kind, page, box && JSON.stringify(box));
+    const snippet = passage && {
+      ...passage,
+      text: text ?? excerpt(String(passage.text)),
+      highlights,
+      fact: `/items/${Number(item?.position) - 1}/${passage.kind}s/${Number(passage.position) - 1}`,
+    };
+    return result.parse({ ...hit, caseId: textOrNull(item?.case_id), snippet: snippet ?? null });
+  };
+}
+
+function excerpt(text: string): string {
+  return text.length <= excerptLength ? text : `${text.slice(0, excerptLength).replace(/\s\S{0,40}$/, '')} …`;
+}
