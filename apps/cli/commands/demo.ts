@@ -1,11 +1,10 @@
-// `minutebook demo`: the project's own sample minutes into a store that is thrown away, and one of them on the screen.
-import { glob, mkdtemp, rm } from 'node:fs/promises';
+// `minutebook demo`: imports the sample minutes into a temporary store and shows one record.
+import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { packageRoot } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { storedRecord } from '../../../pipeline/records/repository.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
@@ -17,13 +16,11 @@ import { addExamples } from '../examples.ts';
 import { exitCodeOf } from '../exit.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { startProgress } from '../progress.ts';
+import { sampleFiles, samplesFolder } from '../samples.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { notice, print, printJson } from '../terminal.ts';
 import { recordText } from '../views/record-view.ts';
 import { reportText } from '../views/report-view.ts';
-
-/** The sample minutes that come with the program: one folder each. */
-const samples = path.join(packageRoot, 'fixtures', 'golden');
 
 export function addDemo(program: Command): void {
   const command = program
@@ -58,13 +55,8 @@ async function demonstrate(folder: string, settings: Settings): Promise<void> {
 }
 
 async function sampleSources(): Promise<readonly Source[]> {
-  const files = (await Array.fromAsync(glob('*/source.pdf', { cwd: samples }))).sort();
-  if (files.length === 0) throw new MinutebookError('bad_args', `There are no sample minutes in ${samples}.`);
-  const { sources } = await listSources(
-    files.map((file) => path.join(samples, file)),
-    null,
-  );
-  return sources.map((source) => ({ ...source, relative: path.relative(samples, source.path) }));
+  const { sources } = await listSources(await sampleFiles(), null);
+  return sources.map((source) => ({ ...source, relative: path.relative(samplesFolder, source.path) }));
 }
 
 /** The sample with the most items, then what to do next. */
@@ -77,4 +69,7 @@ async function showOne(folder: string, id: string, report: string, settings: Set
   if (settings.quiet) return;
   notice(`\n${pc.dim('—'.repeat(40))}\n${report}`);
   notice(`\nTry your own files: ${pc.cyan('minutebook import FOLDER')}, or ${pc.cyan('minutebook show FILE.pdf')}`);
+  // Under `npm run` and `npx`, the command may not be on the user's PATH.
+  const review = `${process.env.npm_command ? 'npx ' : ''}minutebook review --demo`;
+  notice(`See these samples in the browser, with each fact on its page: ${pc.cyan(review)}`);
 }

@@ -1,12 +1,18 @@
 // `minutebook review`: opens a store in the review app.
 
-import type { Command } from 'commander';
+import { openAsBlob } from 'node:fs';
+import { mkdtempDisposable } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { type Command, Option } from 'commander';
 import pc from 'picocolors';
+import type { ReviewServer } from '../../server/review.ts';
 import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { noSplitOption, storeOption } from '../options.ts';
+import { sampleFiles } from '../samples.ts';
 import { portFrom, untilStopped } from '../server-options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, print, printable, printJson } from '../terminal.ts';
@@ -16,6 +22,7 @@ interface ReviewOptions extends OcrOptions {
   readonly catalogue?: string;
   readonly port?: number;
   readonly author?: string;
+  readonly demo?: true;
   readonly open: boolean;
 }
 
@@ -33,6 +40,7 @@ export function addReview(program: Command): void {
     .option('--port <n>', `port to listen on (default: ${defaultPort}, or any free port if that is in use)`, portFrom)
     .option('--no-open', 'do not open a browser')
     .option('--author <name>', 'name to save corrections under (default: your user name)')
+    .addOption(new Option('--demo', 'open the sample minutes in a temporary store').conflicts(['store', 'catalogue']))
     .addOption(catalogueOption())
     .addOption(noSplitOption())
     .addOption(ocrOption())
@@ -42,6 +50,7 @@ export function addReview(program: Command): void {
     .action(run);
   addExamples(command, [
     ['review', 'opens ./minutes-store in the browser'],
+    ['review --demo', 'opens the sample minutes'],
     ['review --store archive --no-open', 'prints the link for another store'],
   ]);
 }
@@ -50,8 +59,9 @@ async function run(options: ReviewOptions, command: Command): Promise<void> {
   const { json, quiet, jobs } = settingsOf(command);
   const { serveReview } = await import('../../server/review.ts');
   const stop = untilStopped();
-  const { url, close } = await serveReview({
-    store: options.store,
+  await using demo = options.demo && (await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-demo-')));
+  const server = await serveReview({
+    store: demo?.path ?? options.store,
     catalogue: options.catalogue,
     configuration: configurationOf(options),
     jobs,
@@ -59,13 +69,29 @@ async function run(options: ReviewOptions, command: Command): Promise<void> {
     portFallback: options.port === undefined,
     author: options.author?.trim() || process.env.USER || process.env.USERNAME || 'reviewer',
   });
-  if (!quiet) notice(`Open this link to review ${printable(options.store)}. It signs you in, so keep it private.`);
+  await using _running = { [Symbol.asyncDispose]: server.close };
+  const { url } = server;
+  if (demo) await uploadSamples(server);
+  const subject = demo ? 'the samples' : printable(options.store);
+  if (!quiet) notice(`Open this link to review ${subject}. It signs you in, so keep it private.`);
   if (json) printJson({ url });
   else print(url);
-  if (!quiet) notice(pc.dim('Press Ctrl-C to stop.'));
+  if (!quiet)
+    notice(pc.dim(`Press Ctrl-C to stop.${demo ? ' Uploads and corrections in the demo are then deleted.' : ''}`));
   if (options.open) await openBrowser(url);
   await stop;
-  await close();
+}
+
+async function uploadSamples({ address, key }: ReviewServer): Promise<void> {
+  const body = new FormData();
+  for (const file of await sampleFiles())
+    body.append('files', await openAsBlob(file), `${path.basename(path.dirname(file))}.pdf`);
+  const response = await fetch(`${address}/v1/documents`, {
+    method: 'POST',
+    body,
+    headers: { authorization: `Bearer ${key}` },
+  });
+  if (!response.ok) notice(`The samples could not be imported: ${await response.text()}`);
 }
 
 async function openBrowser(url: string): Promise<void> {

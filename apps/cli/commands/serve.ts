@@ -1,4 +1,4 @@
-// `minutebook serve`: an intake over HTTP, with records, texts and originals to be fetched from it.
+// `minutebook serve`: runs the HTTP API and the review app behind API keys.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { configuredServices } from '../../../pipeline/config/services.ts';
@@ -21,13 +21,14 @@ interface ServeOptions extends OcrOptions {
   readonly takeFrom?: string;
   readonly publicS3?: URL;
   readonly mostWaiting?: number;
+  readonly label?: string;
   readonly newKey?: readonly Scope[];
 }
 
 export function addServe(program: Command): void {
   const command = program
     .command('serve')
-    .summary('run the HTTP API')
+    .summary('run the HTTP API and the review app')
     .description(
       'Accepts PDFs by upload, presigned URL or S3 event notification, and serves their records, texts ' +
         'and originals. If MINUTEBOOK_REDIS_URL is set, `minutebook work` processes the documents; ' +
@@ -57,9 +58,11 @@ export function addServe(program: Command): void {
       countFrom,
     )
     .option('--new-key <scopes>', `create a key with the given scopes (${scopes.join(',')}) and exit`, newKeyFrom)
+    .option('--label <name>', 'with --new-key: the name that its corrections are saved under', labelFrom)
     .action(run);
   addExamples(command, [
     ['serve --new-key read,write', 'creates a key and prints its line for the key file'],
+    ['serve --new-key review,write --label "Anna Holm"', 'creates a key for a person who uses the review app'],
     ['serve --keys keys.txt', 'accepts and processes PDFs locally, in ./minutes-store'],
     ['serve --store s3://minutes --keys keys.txt', 'serves a cluster on http://127.0.0.1:8080'],
     ['serve --store s3://minutes --keys keys.txt --take-from s3://scans', 'also imports PDFs added to a bucket'],
@@ -69,7 +72,7 @@ export function addServe(program: Command): void {
 async function run(options: ServeOptions, command: Command): Promise<void> {
   const { json, quiet, jobs } = settingsOf(command);
   if (options.newKey !== undefined) {
-    makeKey(options.newKey, json);
+    makeKey(options.newKey, options.label ?? '', json);
     return;
   }
   // Loaded here, so that no other command has to wait for it.
@@ -95,8 +98,8 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
   process.exit();
 }
 
-function makeKey(granted: readonly Scope[], json: boolean): void {
-  const { key, line } = newKey(granted, '');
+function makeKey(granted: readonly Scope[], label: string, json: boolean): void {
+  const { key, line } = newKey(granted, label);
   if (json) {
     printJson({ key, line });
     return;
@@ -107,6 +110,12 @@ function makeKey(granted: readonly Scope[], json: boolean): void {
       `${key}\n` +
       'Add the line with its hash (standard output) to the key file.',
   );
+}
+
+function labelFrom(text: string): string {
+  // Semicolons and line breaks separate keys.
+  if (/^[^;\p{Cc}]{1,100}$/u.test(text)) return text;
+  throw new InvalidArgumentError('It must be one line of at most 100 characters, without semicolons.');
 }
 
 function countFrom(text: string): number {

@@ -27,9 +27,9 @@ const listeners = new Set<() => void>();
 let uploads: readonly Upload[] = [];
 let nextKey = 0;
 
-const confirmLeaving = (event: Event): void => event.preventDefault();
-sending.on('active', () => addEventListener('beforeunload', confirmLeaving));
-sending.on('idle', () => removeEventListener('beforeunload', confirmLeaving));
+addEventListener('beforeunload', (event) => {
+  if (sending.pending > 0) event.preventDefault();
+});
 
 export function useUploads(): readonly Upload[] {
   return useSyncExternalStore(subscribe, () => uploads);
