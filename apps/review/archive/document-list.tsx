@@ -113,15 +113,13 @@ function DocumentRow({ row }: { readonly row: ListedDocument }): ReactNode {
       <td className="nowrap">{format.date(row.date)}</td>
       <td className="truncate">
         <Link href={href} data-row>
-          {row.body ?? t.noBody}
-        </Link>{' '}
-        <small className="muted">{row.organization !== row.body && row.organization}</small>
+          {row.body ?? t.noBody} <small className="muted">{row.organization !== row.body && row.organization}</small>
+        </Link>
       </td>
       <td className="truncate" title={row.name}>
         <Link href={href} className="muted" tabIndex={-1}>
-          {row.name}
-        </Link>{' '}
-        {row.firstPage > 1 && <small>{t.fromPage(row.firstPage)}</small>}
+          {row.name} {row.firstPage > 1 && <small>{t.fromPage(row.firstPage)}</small>}
+        </Link>
       </td>
       <td className="numeric">{format.number(row.pages)}</td>
       <td className="numeric">{format.number(row.items)}</td>
