@@ -35,12 +35,17 @@ export function closuresOf(record: MinutesRecord, text: string | null): Closure[
 }
 
 function stampsOf(layout: Layout): Stamp[] {
-  return layout.furniture.map(({ kind, line: { text, page, words } }) => ({
+  const { slice } = layout.info;
+  // After a volume's cover and index, the meeting's own first page counts as the first.
+  const opening = slice?.indexPages.length ? layout.blocks[0]?.lines[0]?.page : undefined;
+  const cover = (slice?.cover ?? []).map((text) => ({ text, page: null, span: { start: 0, end: 0 }, isNote: false }));
+  const own = layout.furniture.map(({ kind, line: { text, page, words } }) => ({
     text,
-    page: layout.origins[page - 1]?.page ?? page,
+    page: layout.origins[page === opening && kind !== 'footnote' && kind !== 'struck' ? 0 : page - 1]?.page ?? page,
     span: { start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 },
     isNote: kind === 'footnote' || kind === 'struck',
   }));
+  return [...own, ...cover];
 }
 
 function scan(source: Source): { found: Finding[]; open: ReadonlySet<string> } {

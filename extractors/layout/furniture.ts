@@ -96,7 +96,8 @@ function markRepeated(
   inBody: (text: string) => number,
   found: Map<Line, FurnitureKind>,
 ): boolean {
-  const needed = Math.max(2, Math.ceil(pageCount * t.furnitureShare));
+  const needed = Math.max(2, Math.ceil(Math.min(pageCount, t.furnitureReach) * t.furnitureShare));
+  const byKey = Map.groupBy(lines, ({ key }) => key);
   let marked = false;
   for (const line of lines) {
     if (isPageOfPages(line.line.text)) {
@@ -104,7 +105,9 @@ function markRepeated(
       marked = true;
       continue;
     }
-    const kin = lines.filter((other) => other.key === line.key && Math.abs(other.at - line.at) < t.furnitureDrift);
+    const kin = nearest(byKey.get(line.key) ?? [], line).filter(
+      (other) => Math.abs(other.at - line.at) < t.furnitureDrift,
+    );
     const pagesOfKin = new Set(kin.map((other) => other.page));
     if (isBesideTitle(line, kin)) continue;
     const sequence = pageNumber(line.line.text) !== null;
@@ -118,6 +121,12 @@ function markRepeated(
   }
   markMisread(lines, found);
   return marked;
+}
+
+/** The lines before and after one, so that a volume does not compare every page with every other. */
+function nearest(lines: readonly EdgeLine[], line: EdgeLine): readonly EdgeLine[] {
+  const at = lines.indexOf(line);
+  return lines.slice(Math.max(0, at - t.furnitureReach), at + t.furnitureReach);
 }
 
 /** `Minutes   44 §   15.09.2022   Page`: the number of the item that is being handled, between running lines. */

@@ -26,7 +26,11 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
   const logical = logicalPages(pdfPages, info.slice?.origins);
   const pages = logical.pages.map(withScannedStyles).map((page, i) => levelled(page, logical.origins[i]?.slope));
   const visibleOn = perPage(readWords);
-  const overlays = overlaysOf(pages, visibleOn);
+  const overlays = overlaysOf(pages, visibleOn).map((own, i) => {
+    const [page, origin] = [pages[i], logical.origins[i]];
+    const isIndex = info.slice?.indexPages.some((index) => index.page === origin?.page && index.side === origin.side);
+    return page && isIndex ? [...own, ...indexLines(page, without(visibleOn(page), wordsIn(own)))] : own;
+  });
   const found = findBlocks(
     pages,
     perPage((page) => without(visibleOn(page), wordsIn(overlays[page.number - 1] ?? []))),
@@ -45,6 +49,11 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
     hidden,
     ...writeCanonical(blocks, furniture),
   };
+}
+
+function indexLines(page: PageModel, words: readonly Word[]): Furniture[] {
+  const upright = words.filter(({ turned }) => !turned);
+  return rowsOf(page, upright).flatMap(({ lines }) => lines.map((line): Furniture => ({ kind: 'index', line })));
 }
 
 /** Groups words into blocks in reading order, and separates what is printed in the margins. */

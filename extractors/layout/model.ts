@@ -67,7 +67,7 @@ export interface Block {
   end: number;
 }
 
-export type FurnitureKind = 'running-line' | 'page-number' | 'margin' | 'watermark' | 'footnote' | 'struck';
+export type FurnitureKind = 'running-line' | 'page-number' | 'margin' | 'watermark' | 'footnote' | 'struck' | 'index';
 
 /** A printed line outside the text: running heads and feet, page numbers, stamps, footnotes, struck-through words. */
 export interface Furniture {
@@ -101,6 +101,10 @@ export interface SliceInfo extends DocumentInfo {
     readonly from: Position;
     /** Taken from the whole file: a cropped page has too little text to show its rotation, fold or skew. */
     readonly origins: readonly PageOrigin[];
+    /** The volume's cover and indexes. Their text becomes furniture, so that no facts are read from it. */
+    readonly indexPages: readonly PageOrigin[];
+    /** The lines of the volume's cover, where a confidentiality marking applies to every meeting. */
+    readonly cover: readonly string[];
     /** Pages of this meeting beyond the page limit. */
     readonly unreadPages: number;
   };

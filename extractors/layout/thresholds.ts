@@ -103,6 +103,8 @@ export const layoutThresholds = {
   longRunningLine: 15,
   /** A running line stands on at least this share of the pages (odd and even heads differ). */
   furnitureShare: 0.4,
+  /** A running line is compared with this many of its repetitions on either side. */
+  furnitureReach: 200,
   /** A recognised line may differ from a running line in this share of its letters; one in six is a page hard to read … */
   misreadShare: 0.17,
   /** … and lines of more characters are prose. */

@@ -4,6 +4,7 @@ import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { type Block, firstLine, type Layout } from '../layout/model.ts';
+import { laterMeetings } from '../split/boundaries.ts';
 import { fold } from '../text/folding.ts';
 import { withModernSpelling } from '../text/old-spelling.ts';
 import { blankParts } from '../text/signs.ts';
@@ -51,7 +52,8 @@ export function segment(
   const lexicon = guess?.lexicon ?? fallback;
   const folded = fixOcrErrors(layout, withModernSpelling(uncorrected, lexicon), lexicon);
   const columns = columnRoles(layout, folded, lexicon);
-  const { open, announced, titles, days, furtherHeads, labelled } = openCandidates(layout, folded, lexicon, columns);
+  const { open, announced, titles, days, labelled } = openCandidates(layout, folded, lexicon, columns);
+  const furtherHeads = laterMeetingBlocks(layout);
   const decisive = decisiveBlocks(layout, folded, lexicon);
   const appended = appendedFrom(layout, folded, lexicon, { open, furtherHeads, decisive });
   const source = { layout, folded, lexicon };
@@ -101,6 +103,16 @@ export function segment(
   };
 }
 
+/** The first block of each later meeting. Its title may have been taken for a running header. */
+function laterMeetingBlocks(layout: Layout): Block[] {
+  return laterMeetings(layout).flatMap(
+    ({ title }) =>
+      layout.blocks.find(
+        (block) => (firstLine(block).page - title.page || firstLine(block).baseline - title.baseline) >= 0,
+      ) ?? [],
+  );
+}
+
 function headsRoll(
   { text, blocks }: Layout,
   folded: string,
@@ -120,7 +132,6 @@ interface OpenCandidates {
   readonly titles: ReadonlySet<Candidate>;
   /** Lines of a body and its day. */
   readonly days: ReadonlySet<Block>;
-  readonly furtherHeads: readonly Block[];
   /** The plain headings are mostly section labels. */
   readonly labelled: boolean;
 }
@@ -138,7 +149,9 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
   const labels = new Set(all.filter((own) => isOfDay(own) || isLabel(layout, folded, lexicon, own)));
   const titles = titleLines(layout, folded, lexicon, all);
   const titlesOfMinutes = meetingHeads(layout, folded, lexicon, days);
-  const heads = new Set(all.filter(({ at }) => titlesOfMinutes.all.some((block) => block === layout.blocks[at])));
+  const heads = new Set(
+    all.filter(({ at }) => layout.blocks.slice(at, at + 1).some((block) => titlesOfMinutes.has(block))),
+  );
   const textAt = firstTextAt(layout);
   const ofHead = new Set(all.filter((candidate) => isOfHead(layout, folded, lexicon, textAt, candidate)));
   const named = withoutRowHeads(all, ofHead, votes);
@@ -163,7 +176,7 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
   const open = all.filter((candidate) => !dropped.some((set) => set.has(candidate)));
   const plain = all.filter((candidate) => !candidate.mark && !titles.has(candidate));
   const labelled = labels.size >= 3 && labels.size > plain.length * 0.3;
-  return { open, announced, titles, days, furtherHeads: titlesOfMinutes.further, labelled };
+  return { open, announced, titles, days, labelled };
 }
 
 /** Below a column head such as "Minutes" points are told, `a)`, `b)`; the items stand in a column of their own. */

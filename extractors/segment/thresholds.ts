@@ -78,8 +78,7 @@ export const segmentThresholds = {
   loneItemLabels: 2,
   /** A paragraph of business has at least so many words. */
   businessWords: 5,
-  /** The head of a further meeting stands at least so many blocks below the first one; its date within the next few. */
-  meetingHeadDistance: 12,
+  /** The date of a title of minutes is within this many blocks. */
   meetingHeadDate: 4,
   /** Neither is longer (characters). */
   meetingHeadLength: 160,

@@ -1,19 +1,19 @@
 // Cuts the pages of one meeting out of a volume.
 import type { MeetingRange, Position } from '../../schemas/input.ts';
 import type { Box, PageModel, ReadDocument, Rule, Word } from '../../schemas/pages.ts';
-import { logicalPage, originsOf } from '../layout/geometry/logical-pages.ts';
+import { logicalPage } from '../layout/geometry/logical-pages.ts';
 import { quarterTurn, turnedBox } from '../layout/geometry/rotation.ts';
 import type { PageOrigin, SliceInfo } from '../layout/model.ts';
 import { comparePositions, isInRange, positionOn } from './position.ts';
+import { type Volume, volumeOf } from './volume.ts';
 
-type OriginsByPage = ReadonlyMap<number, readonly PageOrigin[]>;
-
-const cache = new WeakMap<readonly PageModel[], OriginsByPage>();
+const cache = new WeakMap<readonly PageModel[], Volume>();
 
 /** Pages keep their PDF numbers and sizes. Of adjacent ranges, exactly one gets each word. */
 export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange): ReadDocument {
-  const byPage = cache.get(pages) ?? Map.groupBy(originsOf(pages), ({ page }) => page);
-  cache.set(pages, byPage);
+  const volume = cache.get(pages) ?? volumeOf({ info, pages });
+  cache.set(pages, volume);
+  const { byPage, indexPages, cover } = volume;
   const { from, to } = range;
   const parts = pages
     .filter(({ number }) => number >= from.page && number <= (to?.page ?? Infinity))
@@ -26,7 +26,8 @@ export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange
     });
   const lastPage = Math.min(info.pageCount, to === null ? Infinity : to.page - 1);
   const unreadPages = Math.max(0, lastPage - Math.max(pages.at(-1)?.number ?? 0, from.page - 1));
-  const sliced: SliceInfo = { ...info, slice: { from, unreadPages, origins: parts.flatMap(({ origins }) => origins) } };
+  const origins = parts.flatMap((part) => part.origins);
+  const sliced: SliceInfo = { ...info, slice: { from, unreadPages, origins, indexPages, cover } };
   return { info: sliced, pages: parts.map(({ page }) => page) };
 }
 

@@ -4,8 +4,8 @@ import type { Issue } from '../../schemas/codes.ts';
 import type { Item } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
-import { firstLine } from '../layout/model.ts';
 import { similarity } from '../segment/document/agenda-entries.ts';
+import { laterMeetings } from '../split/boundaries.ts';
 import { fold } from '../text/folding.ts';
 import { evidenceOf } from '../text/span.ts';
 import { unparsedAttendeeIssues } from './attendance-checks.ts';
@@ -65,11 +65,14 @@ function missingParts(facts: MinutesFacts): Issue[] {
 }
 
 function severalMeetings({ segmented }: MinutesFacts): Issue[] {
-  const { furtherHeads, layout } = segmented;
-  if (furtherHeads.length === 0 || layout.info.slice) return [];
-  const pages = furtherHeads.map((head) => pdfPageOf(layout, firstLine(head).page)).join(', ');
-  const message = `The document holds the minutes of ${furtherHeads.length + 1} meetings: the further ones begin on page ${pages}. The head and attendance of the record are the first one's, the items are all's.`;
-  const evidence = furtherHeads.flatMap((head) => evidenceOf(layout, head, 'meeting-head'));
+  const { layout } = segmented;
+  const titles = laterMeetings(layout).map(({ title }) => title);
+  if (titles.length === 0) return [];
+  const pages = titles.map(({ page }) => pdfPageOf(layout, page)).join(', ');
+  const message = `The file holds ${titles.length + 1} meetings; the later ones start on page ${pages}. This record has the date and attendance of the first only. Import the file, or use "extract --split", for one record per meeting.`;
+  const evidence = titles.flatMap(({ words }) =>
+    evidenceOf(layout, { start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 }, 'meeting-head'),
+  );
   return [issueOf('SEVERAL_MEETINGS', 'warning', '/meeting', message, evidence)];
 }
 

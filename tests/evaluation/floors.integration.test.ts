@@ -9,9 +9,12 @@ import { evaluateLearning, learnSeries, seriesOf, totalOf } from '../../evaluati
 import { openPageReader, type PageReader } from '../../evaluation/read-pages.ts';
 import { evaluate } from '../../evaluation/report.ts';
 import { overall, sum, type Tallies } from '../../evaluation/tally.ts';
+import { evaluateVolumes, rangesOf } from '../../evaluation/volumes.ts';
 import { assemble } from '../../extractors/annotations/assemble.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import { selectProfile } from '../../extractors/profiles/template/selection.ts';
+import { findBoundaries } from '../../extractors/split/boundaries.ts';
+import { sliceDocument } from '../../extractors/split/slice.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { extractPages, extractRuleFacts } from '../../pipeline/run/extract-pages.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
@@ -47,6 +50,26 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
     ['municipal', 0.889],
   ])('the rules on %s', async (set, floor) => {
     expect(await score(await readGold(path.join(shared, set)))).toBeGreaterThan(floor);
+  });
+
+  it.each(['series', 'corpus/dev', 'municipal'])('no single meeting of %s is split', async (set) => {
+    for (const document of await readGold(path.join(shared, set))) {
+      if (/\btwo meetings\b/iu.test(document.gold.doubts ?? '')) continue;
+      expect(findBoundaries(layOut(await pagesOf(document))), document.name).toEqual([]);
+    }
+  });
+
+  it("each organisation's series joined into one volume", async () => {
+    const { joins, found, extra, separate, joined } = await evaluateVolumes(series, pagesOf);
+    expect(found / (joins + extra)).toBeGreaterThan(0.95);
+    expect(joined).toBeGreaterThan((separate ?? 1) - 0.02);
+  });
+
+  it('a volume of eight meetings gives each its own date', async () => {
+    const volume = await reader.read(path.join(shared, 'cases/archive/volume.pdf'));
+    const slices = rangesOf(findBoundaries(layOut(volume))).map((range) => sliceDocument(volume, range));
+    const dates = await Promise.all(slices.map(async (slice) => (await extractPages(slice)).record.meeting.date));
+    expect(dates).toEqual([1, 2, 3, 4, 5, 6, 7, 8].map((month) => `2022-0${month}-12`));
   });
 
   it('later minutes after two examples', async () => {

@@ -15,7 +15,7 @@ import { nameChunksOf } from './name-tokens.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 export function letterheadNames(segmented: Segmented, { head }: HeadZone): Claim<string>[] {
-  const cover = head.filter(({ line }) => line.page === 1);
+  const cover = head.filter(({ line }) => line.page === head[0]?.line.page);
   const logos = cover.filter(
     (own, i) => own.line.size > (cover[i - 1]?.line.size ?? Infinity) && isOrganization(segmented, own),
   );

@@ -1,4 +1,4 @@
-// Finds further meetings in one document by their headers: a "minutes" title with a date close below.
+// Finds titles of minutes, which are never item headings: a "minutes" title with a date close below.
 //
 //   MINUTES OF THE SPECIAL CITY COUNCIL MEETING
 //   TUESDAY, JUNE 3, 2008 - 7:29 P.M.
@@ -13,21 +13,9 @@ const titles = perLexicon(({ language }: Lexicon) =>
   phraseBook(language.items.kinds.filter(([kind]) => kind === 'minutes')),
 );
 
-export interface MeetingHeads {
-  /** Every title of minutes, the document's own first. */
-  readonly all: readonly Block[];
-  /** Those that begin another meeting than the first. */
-  readonly further: readonly Block[];
-}
-
 /** Returns the titles of minutes, excluding the body-and-date lines that introduce decisions. */
-export function meetingHeads(layout: Layout, folded: string, lexicon: Lexicon, days: ReadonlySet<Block>): MeetingHeads {
-  const heads = layout.blocks.flatMap((block, at) =>
-    !days.has(block) && isHead(layout, folded, lexicon, block, at) ? [{ block, at }] : [],
-  );
-  const first = heads[0]?.at ?? 0;
-  const further = heads.filter(({ at }) => at - first > t.meetingHeadDistance);
-  return { all: heads.map(({ block }) => block), further: further.map(({ block }) => block) };
+export function meetingHeads(layout: Layout, folded: string, lexicon: Lexicon, days: ReadonlySet<Block>): Set<Block> {
+  return new Set(layout.blocks.filter((block, at) => !days.has(block) && isHead(layout, folded, lexicon, block, at)));
 }
 
 /** A short styled block that begins with a title of minutes and has a date within the next blocks. */

@@ -1,0 +1,148 @@
+// What a row says about the start or the end of a meeting.
+import { labelOf } from '../facts/attendance/chunks/labels.ts';
+import { meetingBooks } from '../facts/meeting/meeting-lexicon.ts';
+import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
+import { numberMark } from '../segment/numbering/marks.ts';
+import { findDates } from '../text/dates.ts';
+import { fold } from '../text/folding.ts';
+import { findPhrases, hasPhrase, phraseBook, startsWithPhrase } from '../text/phrase.ts';
+import { blankParts } from '../text/signs.ts';
+import { foldedText, type TextRow } from './rows.ts';
+import { splitThresholds as t } from './thresholds.ts';
+
+const matchers = perLexicon(({ language: { items, meeting, attachments, attendance } }) => {
+  const matcher = (phrases: readonly string[]) => phraseBook([[true, phrases]]);
+  const named = <Key>(rows: readonly (readonly [Key, readonly string[]])[], ...keys: Key[]): string[] =>
+    rows.flatMap(([key, phrases]) => (keys.includes(key) ? phrases : []));
+  const minutes = named(items.kinds, 'minutes', 'decision-list');
+  return {
+    minutes: matcher(minutes),
+    titles: matcher([...minutes, ...meeting.meetings, ...named(meeting.names, 'body', 'organ', 'both')]),
+    presence: matcher(
+      attendance.sentences
+        .flatMap(([status, , phrases]) => (status === 'present' ? phrases : []))
+        .map((phrase) => phrase.replace(/^\{\w{1,9}\} | \{\w{1,9}\}$/gu, ''))
+        .filter((phrase) => phrase.includes(' ') && !phrase.includes('{')),
+    ),
+    index: matcher(items.contents),
+    adjourned: matcher(meeting.closed),
+    opened: matcher(meeting.opened),
+    agenda: matcher(named(items.kinds, 'agenda')),
+    signatures: matcher(items.closings),
+    appendix: matcher(attachments.nouns),
+    closedSession: matcher(items.closed),
+  };
+});
+
+export function mentions(kind: keyof ReturnType<typeof matchers>, folded: string, lexicon: Lexicon): boolean {
+  return hasPhrase(matchers(lexicon)[kind], folded);
+}
+
+export function isEmphasised({ lines, printed }: TextRow): boolean {
+  return lines.some(({ bold, underlined }) => bold || underlined) || /^\P{Ll}{0,20}\p{Lu}{4}\P{Ll}{4}/u.test(printed);
+}
+
+export function isProse(row: TextRow): boolean {
+  if (!/\p{Ll}{3}\.$/u.test(row.printed.slice(-4)) || isEmphasised(row)) return false;
+  return blankParts(row.printed) >= t.proseWords || /^\p{Ll}/u.test(row.printed);
+}
+
+/** `Minutes of the Harbour Board`, `Annual General Meeting`, or the start of "At a meeting of the Board held on …". */
+export function isTitle(row: TextRow, below: TextRow | undefined, lexicon: Lexicon): boolean {
+  const { folded, printed, lines } = row;
+  if (/^(?:\p{Ll}{2,30}[ ,.]|[•●▪])/u.test(printed) || !mentions('titles', folded, lexicon)) return false;
+  const books = meetingBooks(lexicon);
+  if (itemNumber(row, lexicon) !== null || hasPhrase(books.next, folded) || isClosing(row, lexicon)) return false;
+  if (isEmphasised(row) || startsWithPhrase(matchers(lexicon).minutes, folded)) return true;
+  if (!isProse(row) && blankParts(printed) <= t.titleWords * lines.length) return true;
+  return hasPhrase(books.held, `${folded} ${below?.folded ?? ''}`);
+}
+
+/** The number of a top-level item. Neither `3. maj 2021` nor `12. Sitzung des Rates` has one. */
+export function itemNumber({ folded, printed }: TextRow, lexicon: Lexicon): number | null {
+  const mark = numberMark(folded, lexicon, printed);
+  if (mark?.value.length !== 1 || mark.numeral === 'letter') return null;
+  if (mark.word === '') {
+    const rest = /^\w{1,4}(?:[.)]-?| §| -)? (\p{L}.{2,60})/u.exec(folded)?.[1];
+    if (!rest || findDates(folded, lexicon.calendar)[0]?.start === 0) return null;
+    if (startsWithPhrase(meetingBooks(lexicon).titleWords, rest)?.meaning === 'meeting' && mark.value[0] !== 1)
+      return null;
+  }
+  return mark.value[0] ?? null;
+}
+
+/** `Present:`, `1. Til stede`, `Anwesend   A. Berg`. */
+export function isAttendance({ folded, lines }: TextRow, lexicon: Lexicon): boolean {
+  const colon = folded.indexOf(':');
+  const labels = [folded.slice(0, lines[0].text.length), ...(colon > 0 ? [folded.slice(0, colon)] : [])];
+  return labels.some((text, i) => {
+    const label = labelOf(text.replace(/^\d{1,3}[.)]? /u, ''), lexicon, i > 0);
+    return label?.kind === 'list' && label.status === 'present';
+  });
+}
+
+/** The sentence that closes a meeting, or a signature. */
+export function isClosing({ folded }: TextRow, lexicon: Lexicon): boolean {
+  return (
+    hasPhrase(meetingBooks(lexicon).closed, folded) || startsWithPhrase(matchers(lexicon).signatures, folded) !== null
+  );
+}
+
+/** `Appendix B`, `Bilag 2: Referat`, at the start of any line of the row. */
+export function isAppendixLabel({ folded, lines }: TextRow, lexicon: Lexicon): boolean {
+  let offset = 0;
+  return lines.some(({ text }) => {
+    const own = folded.slice(offset, offset + text.length);
+    offset += text.length + 1;
+    return startsWithPhrase(matchers(lexicon).appendix, own) !== null;
+  });
+}
+
+/** ISO dates in printed order, without those of the next meeting. */
+export function datesIn(rows: readonly TextRow[], lexicon: Lexicon): string[] {
+  const text = foldedText(rows);
+  const isNext = (start: number): boolean =>
+    hasPhrase(meetingBooks(lexicon).next, text.slice(Math.max(0, start - 40), start));
+  return findDates(text, lexicon.calendar).flatMap(({ iso, start }) => (iso === null || isNext(start) ? [] : [iso]));
+}
+
+/** The digits of the first time of day. */
+export function timeIn(rows: readonly TextRow[], lexicon: Lexicon): string | null {
+  const text = foldedText(rows);
+  const [worded] = findPhrases(meetingBooks(lexicon).clocks, text);
+  const time =
+    /(?<![\d.:])\d{1,2}[:.]\d\d(?![.-]?\d{4}|\.?\d)/u.exec(text)?.[0] ?? text.slice(worded?.start, worded?.end ?? 0);
+  return time.replaceAll(/\D/gu, '') || null;
+}
+
+/** How many kinds of labelled field the rows have, such as date, time and place. */
+export function fieldCount(rows: readonly TextRow[], lexicon: Lexicon): number {
+  const kinds = rows.map(({ folded }) => startsWithPhrase(meetingBooks(lexicon).labels, folded)?.meaning);
+  return ['date', 'time', 'start', 'place', 'time-and-place'].filter((kind) => kinds.some((own) => own === kind))
+    .length;
+}
+
+/** The number printed on a page as `Page 2 of 5`, `2 (5)`, `Side 2` or `- 2 -`. */
+export function printedPageNumber(page: readonly TextRow[], { language }: Lexicon): number | null {
+  for (const { lines } of [...page.slice(0, t.edgeRows), ...page.slice(-t.edgeRows).reverse()]) {
+    for (const { text } of lines) {
+      const labelled = [...fold(text).matchAll(wordAndNumber)].find(([, word = '']) =>
+        language.general.page.includes(word),
+      );
+      const number = labelled?.[2] ?? barePage.exec(text)?.[1];
+      if (number) return Number(number);
+    }
+  }
+  return null;
+}
+
+const wordAndNumber = /(\p{L}{1,12}\.?) (\d{1,4})\b/gu;
+const barePage = /^[-– ]{0,2}(\d{1,3})(?: ?(?:[/(]|\p{Ll}{2,3} ) ?\d{1,3}\)?)?[-– ]{0,2}$/u;
+
+/** A list of meetings by date. */
+export function isIndex(page: readonly TextRow[], lexicon: Lexicon): boolean {
+  const dates = page.flatMap(({ folded }) => findDates(folded, lexicon.calendar).slice(0, 1));
+  const different = new Set(dates.map(({ iso, day, month }) => iso ?? `${month}-${day}`));
+  if (different.size < t.indexDates || dates.length < t.indexShare * page.length) return false;
+  return !page.some((row) => isAttendance(row, lexicon)) && fieldCount(page, lexicon) <= 1;
+}

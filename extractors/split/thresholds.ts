@@ -1,0 +1,41 @@
+// Thresholds for finding the meetings of a volume.
+export const splitThresholds = {
+  /** Rows of letterhead and addresses that may precede a title. */
+  letterheadRows: 14,
+  /** Rows from the title on that may hold the date and the labelled fields. */
+  headerRows: 12,
+  /** Rows from the title on that may hold the attendance and the first item: about one and a half pages. */
+  openingRows: 60,
+  /** Rows before a header in which the previous meeting's closing or signatures count. */
+  closingRows: 25,
+  /** Rows at the top or bottom of a page that may hold its number, or the label of an appendix. */
+  edgeRows: 3,
+  /** A larger number at the start of a row is a postcode or a year. */
+  maxItemNumber: 999,
+  /** Words of a title in plain type. */
+  titleWords: 10,
+  /** A row with this many words that ends in a full stop is prose. */
+  proseWords: 5,
+  /** Sentences that distinguish minutes without attendance or closing from a cover. */
+  sentences: 3,
+  /** Leading words by which headers are compared, and the share of them that one template has in common. */
+  templateWords: 16,
+  templateShare: 0.6,
+  /** Earlier headers with which a new one is compared, since bodies may alternate. */
+  templates: 8,
+  /** Baseline distance, in font sizes, that separates a title from the text above. */
+  gapEm: 1.6,
+  /** An index lists at least this many different dates, in this share of its rows. */
+  indexDates: 3,
+  indexShare: 0.4,
+  /** Minutes of another body that are at most this much older are taken to be an enclosure. */
+  enclosureDays: 183,
+  /** Rows searched for a reference to an enclosure, or for its end. The bound keeps detection linear. */
+  searchRows: 600,
+  /** Pages at either end of a volume that are searched for its cover and index. */
+  indexPages: 12,
+  /** Characters of text from which the language is detected. */
+  languageSample: 20_000,
+  /** The evidence that a header needs: see signals.ts. */
+  score: { newDate: 4, midPage: 4, undated: 5, sameDay: 5 },
+} as const;
