@@ -1,11 +1,15 @@
 // Applies changed documents to the catalogue's rows, search index and links.
+
+import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Store } from '../pipeline/store/store.ts';
-import { damagedRows, rowsOf } from './document-source.ts';
+import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
-import type { Inputs } from './inventory.ts';
+import { type Inputs, inventoryOf } from './inventory.ts';
 import { limits } from './limits.ts';
+import { type LinkEdit, readEdits } from './links/edits/repository.ts';
 import { relink } from './links/relinking.ts';
+import { signatureWriter } from './links/signature.ts';
 import { readAhead } from './read-ahead.ts';
 import { type DocumentRows, hasRepeatedIds } from './rows/record-rows.ts';
 import { languageOf, openSearchIndex, type SearchIndex } from './search/search-index.ts';
@@ -16,14 +20,24 @@ export interface Changes {
   readonly changed: readonly Inputs[];
   readonly removed: readonly string[];
   readonly unchanged: number;
+  readonly edits: readonly LinkEdit[];
+  readonly editsChanged: boolean;
 }
 
+/** What a catalogue is built from. */
+export interface Sources {
+  readonly inventory: ReadonlyMap<string, Inputs>;
+  readonly edits: readonly LinkEdit[];
+}
+
+export async function sourcesOf(store: Store, only?: readonly string[]): Promise<Sources> {
+  return { inventory: await inventoryOf(store, only), edits: await readEdits(store) };
+}
+
+const digestOf = (edits: readonly LinkEdit[]): string => hash('sha256', JSON.stringify(edits));
+
 /** Compares the catalogue with the store's inventory. With `only`, the inventory covers just the files of those ids. */
-export function changesFor(
-  db: DatabaseSync,
-  inventory: ReadonlyMap<string, Inputs>,
-  only?: readonly string[],
-): Changes {
+export function changesFor(db: DatabaseSync, { inventory, edits }: Sources, only?: readonly string[]): Changes {
   const where = `WHERE document IN (SELECT id FROM documents WHERE file_id IN
     (SELECT file_id FROM documents WHERE id IN (SELECT value FROM json_each(?))))`;
   const rows = db
@@ -36,11 +50,13 @@ export function changesFor(
     changed: documents.filter(({ id, fingerprint }) => known.has(id) && known.get(id) !== fingerprint),
     removed: [...known.keys()].filter((id) => !inventory.has(id)),
     unchanged: documents.filter(({ id, fingerprint }) => known.get(id) === fingerprint).length,
+    edits,
+    editsChanged: db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== digestOf(edits),
   };
 }
 
-export function isEmpty({ added, changed, removed }: Changes): boolean {
-  return added.length + changed.length + removed.length === 0;
+export function isEmpty({ added, changed, removed, editsChanged }: Changes): boolean {
+  return added.length + changed.length + removed.length === 0 && !editsChanged;
 }
 
 interface WriteOptions {
@@ -57,11 +73,12 @@ export async function writeChanges(
   { beforeLinks, onProgress, public: isPublic = false }: WriteOptions,
 ): Promise<void> {
   const index = openSearchIndex(db);
-  const scopes = scopeReader(db);
-  const touched = new Set<string>();
+  const outgoing = [...changes.removed, ...changes.changed.map(({ id }) => id)];
+  const stale = db
+    .prepare('SELECT scope, body_id, date FROM meetings WHERE ? OR id IN (SELECT value FROM json_each(?))')
+    .all(Number(changes.editsChanged), JSON.stringify(outgoing));
   const remove = db.prepare('DELETE FROM documents WHERE id = ?');
-  for (const id of [...changes.removed, ...changes.changed.map(({ id }) => id)]) {
-    for (const scope of scopes(id)) touched.add(scope);
+  for (const id of outgoing) {
     index.removeDocument(id);
     remove.run(id);
   }
@@ -72,30 +89,27 @@ export async function writeChanges(
     rowsOf(store, one, isPublic),
   )) {
     write(inputs, rows);
-    for (const scope of scopes(inputs.id)) touched.add(scope);
     done += 1;
     onProgress?.(done, incoming.length);
   }
   index.finish();
   beforeLinks();
-  relink(db, touched);
-}
-
-function scopeReader(db: DatabaseSync): (document: string) => string[] {
-  const scope = db.prepare('SELECT scope FROM meetings WHERE id = ? AND scope IS NOT NULL');
-  return (document) => scope.all(document).map((row) => String(row.scope));
+  relink(db, changes.edits, stale);
+  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(digestOf(changes.edits));
 }
 
 /** Writes all rows of one document. Duplicate ids fail that document only. */
-function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, rows: DocumentRows) => void {
+function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, rows: SourcedRows) => void {
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
   const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
-  return (inputs, found) => {
+  const writeSignature = signatureWriter(db);
+  return (inputs, { record, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
     const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
     fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
+    if (record !== undefined && rows === found) writeSignature(record);
     indexItems(index, rows);
   };
 }

@@ -8,3 +8,26 @@ export function rowCounts(db: DatabaseSync): Readonly<Record<string, number>> {
     tables.map(({ name }) => [name, Number(db.prepare(`SELECT count(*) AS n FROM ${name}`).get()?.n ?? 0)]),
   );
 }
+
+const superseded = 'meeting IN (SELECT id FROM meetings WHERE NOT preferred)';
+const supersededItem = `item IN (SELECT id FROM items WHERE ${superseded})`;
+
+/** Conditions for the rows that repeat another document, by the column that names their owner. */
+const repeated: Readonly<Record<string, string>> = {
+  meeting_key: 'id <> meeting_key',
+  meeting: superseded,
+  item: supersededItem,
+  vote: `vote IN (SELECT id FROM votes WHERE ${supersededItem})`,
+};
+
+/** The same, with each meeting counted once and without the facts of superseded versions. */
+export function preferredCounts(db: DatabaseSync): Readonly<Record<string, number>> {
+  const counts = { ...rowCounts(db) };
+  for (const { name, columns } of tables) {
+    const [, condition] = Object.entries(repeated).find(([column]) => columns[column]?.nullable === false) ?? [];
+    if (condition !== undefined)
+      counts[name] =
+        (counts[name] ?? 0) - Number(db.prepare(`SELECT count(*) AS n FROM ${name} WHERE ${condition}`).get()?.n);
+  }
+  return counts;
+}

@@ -10,8 +10,13 @@ import type { Inputs } from './inventory.ts';
 import { failureRow, unreadRow } from './rows/document-rows.ts';
 import { type DocumentRows, noRows, recordRows } from './rows/record-rows.ts';
 
+export interface SourcedRows extends DocumentRows {
+  /** The record or public view that the rows were made from. */
+  readonly record?: MinutesRecord;
+}
+
 /** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`. */
-export async function rowsOf(store: Store, inputs: Inputs, isPublic: boolean): Promise<DocumentRows> {
+export async function rowsOf(store: Store, inputs: Inputs, isPublic: boolean): Promise<SourcedRows> {
   const failure = isPublic ? null : await readFailure(store, inputs.failure);
   const failures = failure === null ? [] : [failureRow(failure, inputs.failure?.version ?? '')];
   if (inputs.record === null)
@@ -21,7 +26,7 @@ export async function rowsOf(store: Store, inputs: Inputs, isPublic: boolean): P
   if (loaded instanceof Error) return damagedRows(inputs, loaded.message);
   const { record } = isPublic ? await publicViewOf(store, loaded.record, inputs.record.version) : loaded;
   if (record === null) return { ...noRows, documents: [unreadRow(inputs.id, inputs.originalSize, null)] };
-  return { ...recordRows(record, inputs.record.version, loaded.sha256), failures };
+  return { ...recordRows(record, inputs.record.version, loaded.sha256), failures, record };
 }
 
 /** Imported on demand, because it loads the word lists of all languages. */

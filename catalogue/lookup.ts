@@ -5,21 +5,28 @@ import { MinutebookError } from '../pipeline/errors.ts';
 const maxListed = 10;
 
 /** The only match. Otherwise throws `bad_args` with the matches, or with the advice if there are none. */
-export function onlyMatch(ids: readonly string[], what: string, typed: string, advice: string): string {
-  const [id, second] = ids;
-  if (id === undefined) throw new MinutebookError('bad_args', `No ${what} matches ${JSON.stringify(typed)}. ${advice}`);
-  if (second === undefined) return id;
+export function onlyMatch<Match extends { readonly id: string }>(
+  matches: readonly Match[],
+  what: string,
+  typed: string,
+  advice: string,
+): Match {
+  const [first, second] = matches;
+  if (first === undefined)
+    throw new MinutebookError('bad_args', `No ${what} matches ${JSON.stringify(typed)}. ${advice}`);
+  if (second === undefined) return first;
+  const ids = matches.map(({ id }) => id);
   const listed = `${ids.slice(0, maxListed).join(', ')}${ids.length > maxListed ? ', …' : ''}`;
   throw new MinutebookError('bad_args', `More than one ${what} matches ${JSON.stringify(typed)}. Use an id: ${listed}`);
 }
 
-/** Ids of the documents with this file name or id prefix. Tables print prefixes with an ellipsis. */
-export function documentsNamed(db: DatabaseSync, typed: string): string[] {
+/** The documents with this file name or id prefix. Tables print prefixes with an ellipsis. */
+export function documentsNamed(db: DatabaseSync, typed: string): { id: string }[] {
   const prefix = /^([0-9a-f]{4,64})…?$/.exec(typed.toLowerCase())?.[1] ?? null;
   return db
     .prepare('SELECT id FROM documents JOIN meetings USING (id) WHERE name = ? OR instr(id, ?) = 1 ORDER BY id')
     .all(typed, prefix)
-    .map(({ id }) => String(id));
+    .map(({ id }) => ({ id: String(id) }));
 }
 
 /** Finds an item by its id in the record (`i3`) or its printed number. */
@@ -27,11 +34,11 @@ export function findItem(db: DatabaseSync, document: string, item: string): stri
   const meeting = onlyMatch(documentsNamed(db, document), 'document', document, 'Give a file name or an id prefix.');
   const rows = db
     .prepare("SELECT id FROM items WHERE meeting = ?1 AND (id = ?1 || '.' || ?2 OR number = ?2) ORDER BY position")
-    .all(meeting, item);
+    .all(meeting.id, item);
   return onlyMatch(
-    rows.map(({ id }) => String(id)),
+    rows.map(({ id }) => ({ id: String(id) })),
     'item',
     item,
     'Give its printed number, or an id such as i3.',
-  );
+  ).id;
 }

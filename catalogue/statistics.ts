@@ -1,6 +1,6 @@
 // Summarises a catalogue: bodies, years, pages, coverage, grades and failures.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowCounts } from './counts.ts';
+import { preferredCounts } from './counts.ts';
 import { numberOrNull, textOrNull } from './links/values.ts';
 
 /** How often something occurs. */
@@ -22,8 +22,10 @@ export interface BodyCount {
 }
 
 export interface Statistics {
-  /** Rows by table. */
+  /** Rows by table, with each meeting and its facts counted once. */
   readonly rows: Readonly<Record<string, number>>;
+  /** Drafts and copies whose facts are not counted. */
+  readonly superseded: number;
   readonly documents: readonly Count[];
   readonly pages: {
     readonly all: number;
@@ -56,7 +58,8 @@ export function statisticsOf(db: DatabaseSync): Statistics {
     countsOf(db, `SELECT ${column} AS name, count(*) AS count FROM ${table} WHERE ${column} IS NOT NULL GROUP BY 1`);
   const pages = (column: string): number => one(`SELECT sum(${column}) AS n FROM documents`);
   return {
-    rows: rowCounts(db),
+    rows: preferredCounts(db),
+    superseded: one('SELECT count(*) AS n FROM meetings WHERE NOT preferred'),
     documents: counts('status', 'documents'),
     pages: {
       all: pages('pages'),
@@ -69,13 +72,13 @@ export function statisticsOf(db: DatabaseSync): Statistics {
     coverage: { characters: pages('characters'), assigned: pages('characters_assigned') },
     grades: counts('grade', 'documents'),
     languages: counts('language', 'documents'),
-    years: withGaps(counts('substr(date, 1, 4)', 'meetings')),
-    outcomes: counts('outcome', 'decisions'),
+    years: withGaps(counts('substr(date, 1, 4)', '(SELECT date FROM meetings WHERE id = meeting_key)')),
+    outcomes: counts('outcome', 'decisions_with_meeting'),
     issues: counts('code', 'issues'),
     failures: counts('code', 'failures'),
     bodies: bodyCounts(db),
-    meetingsWithoutBody: one('SELECT count(*) AS n FROM meetings WHERE body_id IS NULL'),
-    meetingsWithoutDate: one('SELECT count(*) AS n FROM meetings WHERE date IS NULL'),
+    meetingsWithoutBody: one('SELECT count(*) AS n FROM meetings WHERE id = meeting_key AND body_id IS NULL'),
+    meetingsWithoutDate: one('SELECT count(*) AS n FROM meetings WHERE id = meeting_key AND date IS NULL'),
   };
 }
 
@@ -96,13 +99,14 @@ function withGaps(years: readonly Count[]): Count[] {
   });
 }
 
-function bodyCounts(db: DatabaseSync): BodyCount[] {
+export function bodyCounts(db: DatabaseSync): BodyCount[] {
   const rows = db.prepare(
-    `SELECT b.id, b.organization, b.name, count(*) AS meetings, min(m.date) AS first, max(m.date) AS last,
+    `SELECT b.id, b.organization, b.name, count(DISTINCT m.meeting_key) AS meetings,
+      min(m.date) AS first, max(m.date) AS last,
       sum((SELECT count(*) FROM items i WHERE i.meeting = m.id)) AS items,
       sum((SELECT count(*) FROM items i JOIN decisions x ON x.item = i.id WHERE i.meeting = m.id)) AS decisions,
       (SELECT count(*) FROM people p WHERE p.body_id = b.id) AS people
-      FROM bodies b JOIN meetings m ON m.body_id = b.id GROUP BY b.id ORDER BY meetings DESC, b.id`,
+      FROM bodies b JOIN meetings m ON m.body_id = b.id AND m.preferred GROUP BY b.id ORDER BY meetings DESC, b.id`,
   );
   return rows.all().map((row) => ({
     id: String(row.id),

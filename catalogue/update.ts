@@ -3,11 +3,10 @@ import type { DatabaseSync } from 'node:sqlite';
 import PQueue from 'p-queue';
 import { MinutebookError } from '../pipeline/errors.ts';
 import type { Store } from '../pipeline/store/store.ts';
-import { type Changes, changesFor, isEmpty, writeChanges } from './changes.ts';
+import { type Changes, changesFor, isEmpty, type Sources, sourcesOf, writeChanges } from './changes.ts';
 import { addIndices, defineTables, inTransaction, openForWriting, versionOf } from './database.ts';
 import { catalogueFault } from './faults.ts';
 import { statusOfFile } from './file-status.ts';
-import { type Inputs, inventoryOf } from './inventory.ts';
 import { replaceAtomically } from './new-file.ts';
 import { catalogueVersion } from './version.ts';
 
@@ -67,27 +66,27 @@ async function runUpdate(options: UpdateOptions): Promise<Update> {
   if (status === 'foreign')
     throw new MinutebookError('bad_args', `${file} exists and is not a catalogue. Choose another file.`);
   try {
-    const inventory = await inventoryOf(store, options.only);
+    const sources = await sourcesOf(store, options.only);
     if (status === 'catalogue' && options.rebuild !== true) {
-      const update = await updateInPlace(options, inventory);
+      const update = await updateInPlace(options, sources);
       if (update !== null) return update;
     }
-    return await build(options, options.only ? await inventoryOf(store) : inventory);
+    return await build(options, options.only ? await sourcesOf(store) : sources);
   } catch (error) {
     throw catalogueFault(error, file);
   }
 }
 
 /** Null if the file is of another version: it must be built. */
-async function updateInPlace(options: UpdateOptions, inventory: ReadonlyMap<string, Inputs>): Promise<Update | null> {
+async function updateInPlace(options: UpdateOptions, sources: Sources): Promise<Update | null> {
   const db = openForWriting(options.file);
   try {
     if (versionOf(db) !== catalogueVersion(options.public)) return null;
-    const changes = changesFor(db, inventory, options.only);
+    const changes = changesFor(db, sources, options.only);
     if (isEmpty(changes)) return described(options, changes, false);
     return await inTransaction(db, async () => {
       // Another process may have brought it up to date while this one waited for its turn.
-      const left = changesFor(db, inventory, options.only);
+      const left = changesFor(db, sources, options.only);
       await writeChanges(db, options.store, left, { ...options, beforeLinks: () => undefined });
       return described(options, left, false);
     });
@@ -96,11 +95,11 @@ async function updateInPlace(options: UpdateOptions, inventory: ReadonlyMap<stri
   }
 }
 
-async function build(options: UpdateOptions, inventory: ReadonlyMap<string, Inputs>): Promise<Update> {
+async function build(options: UpdateOptions, sources: Sources): Promise<Update> {
   return replaceAtomically(options.file, async (file) => {
     const db = openForWriting(file);
     try {
-      return await buildIn(db, options, inventory);
+      return await buildIn(db, options, sources);
     } finally {
       db.close();
     }
@@ -108,15 +107,11 @@ async function build(options: UpdateOptions, inventory: ReadonlyMap<string, Inpu
 }
 
 /** The new file is private until it is renamed, so it needs no journal on disk. Foreign keys are checked at the end. */
-async function buildIn(
-  db: DatabaseSync,
-  options: UpdateOptions,
-  inventory: ReadonlyMap<string, Inputs>,
-): Promise<Update> {
+async function buildIn(db: DatabaseSync, options: UpdateOptions, sources: Sources): Promise<Update> {
   db.exec('PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF');
   const update = await inTransaction(db, async () => {
     defineTables(db, options.public);
-    const changes = changesFor(db, inventory);
+    const changes = changesFor(db, sources);
     await writeChanges(db, options.store, changes, { ...options, beforeLinks: () => addIndices(db) });
     return described(options, changes, true);
   });

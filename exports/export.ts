@@ -1,5 +1,6 @@
 // A store into an export: the documents that were asked for, in one format, in a folder that is whole or not there.
 
+import { readEdits } from '../catalogue/links/edits/repository.ts';
 import { storeFault } from '../pipeline/store/faults.ts';
 import type { Store } from '../pipeline/store/store.ts';
 import { openChangeFeed } from './changes/feed.ts';
@@ -60,7 +61,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       await withheld.add(step.withheld ?? []);
       order.onDocument();
     }
-    await writer.finish();
+    await writer.finish(await readEdits(store));
     const withheldCount = await withheld.finish();
     const { filter, since } = selection;
     const summary = {

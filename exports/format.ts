@@ -1,4 +1,6 @@
 // What a format of export is: records in, files of one folder out.
+
+import type { LinkEdit } from '../catalogue/links/edits/repository.ts';
 import type { Store } from '../pipeline/store/store.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import type { OutFolder } from './output/out-folder.ts';
@@ -26,8 +28,8 @@ export interface ExportWriter {
   add(shown: Shown): Promise<void>;
   /** Only called for what changed since a cursor; never for a whole export. */
   remove(gone: Gone): Promise<void>;
-  /** Writes what is left; the folder is complete then. */
-  finish(): Promise<void>;
+  /** Writes what is left; the folder is complete then. Tables apply the users' edits of bodies and people. */
+  finish(edits?: readonly LinkEdit[]): Promise<void>;
 }
 
 export interface ExportSettings {

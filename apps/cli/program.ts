@@ -34,6 +34,8 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     query: async () => (await import('./commands/query.ts')).addQuery,
     case: async () => (await import('./commands/case.ts')).addCase,
     person: async () => (await import('./commands/person.ts')).addPerson,
+    bodies: async () => (await import('./commands/catalogue/bodies.ts')).addBodies,
+    people: async () => (await import('./commands/catalogue/people.ts')).addPeople,
     stats: async () => (await import('./commands/stats.ts')).addStats,
     catalogue: async () => (await import('./commands/catalogue.ts')).addCatalogue,
   },

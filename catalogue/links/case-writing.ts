@@ -1,8 +1,7 @@
 // Writes the cases of a scope and the links between its items.
 import type { DatabaseSync } from 'node:sqlite';
-import { insertInto } from '../inserts.ts';
+import { replaceRows } from '../inserts.ts';
 import { type CaseRow, cases as casesTable } from '../tables/handling.ts';
-import type { LinkedBodies } from './bodies.ts';
 import { type CaseItem, type ItemLink, type LinkedCase, linkCases, numberKey } from './cases.ts';
 import { mostFrequent } from './frequency.ts';
 import { type Destination, findMentioned, type MeetingOnDay, type Mention } from './item-references.ts';
@@ -13,23 +12,48 @@ interface ScopedItem extends CaseItem, Destination {
   readonly date: string | null;
   readonly body: string;
   readonly language: string;
+  /** As currently stored. */
+  readonly caseId: string | null;
+  readonly caseReason: string | null;
 }
 
 /** Writes the links between items, then the cases that they and the case numbers make. */
-export function writeCases(db: DatabaseSync, scope: string, bodies: LinkedBodies): void {
-  const items = itemsIn(db, scope, bodies);
+export function writeCases(db: DatabaseSync, scope: string): void {
+  unlinkSuperseded(db, scope);
+  const items = itemsIn(db, scope);
   const links = [...writeItemLinks(db, scope, 'referrals', items), ...writeItemLinks(db, scope, 'history', items)];
   const linked = linkCases(items, links);
-  insertInto(db, casesTable)(linked.map((found) => caseRow(scope, found)));
+  const old = db.prepare('SELECT * FROM cases WHERE scope = ?').all(scope);
+  replaceRows(
+    db,
+    casesTable,
+    old,
+    linked.map((found) => caseRow(scope, found)),
+  );
+  const caseOf = new Map(
+    linked.flatMap(({ id, items: members }) => members.map(({ item, reason }) => [item, { id, reason }] as const)),
+  );
   const update = db.prepare('UPDATE items SET case_id = ?, case_reason = ? WHERE id = ?');
-  for (const { id, items: members } of linked) for (const { item, reason } of members) update.run(id, reason, item.id);
+  for (const item of items) {
+    const { id = null, reason = null } = caseOf.get(item) ?? {};
+    if (item.caseId !== id || item.caseReason !== reason) update.run(id, reason, item.id);
+  }
 }
 
-function itemsIn(db: DatabaseSync, scope: string, { bodyOf }: LinkedBodies): ScopedItem[] {
+function unlinkSuperseded(db: DatabaseSync, scope: string): void {
+  const items = 'SELECT i.id FROM meetings m JOIN items i ON i.meeting = m.id WHERE m.scope = ? AND NOT m.preferred';
+  db.prepare(
+    `UPDATE items SET case_id = NULL, case_reason = NULL WHERE case_reason IS NOT NULL AND id IN (${items})`,
+  ).run(scope);
+  for (const [table, { linked }] of Object.entries(mentionTables))
+    db.prepare(`UPDATE ${table} SET ${linked} = NULL, link_reason = NULL WHERE item IN (${items})`).run(scope);
+}
+
+function itemsIn(db: DatabaseSync, scope: string): ScopedItem[] {
   const rows = db.prepare(
-    `SELECT i.id, i.meeting, i.number, i.title, i.case_number, m.date, m.body, d.language FROM items i
-      JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id
-      WHERE m.scope = ? ORDER BY m.date, m.id, i.position`,
+    `SELECT i.id, m.meeting_key AS meeting, i.number, i.title, i.case_number, i.case_id, i.case_reason, m.date, m.body,
+      d.language FROM items i JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id
+      WHERE m.scope = ? AND m.preferred ORDER BY m.date, m.id, i.position`,
   );
   return Array.from(rows.iterate(scope), (row) => ({
     id: String(row.id),
@@ -40,7 +64,9 @@ function itemsIn(db: DatabaseSync, scope: string, { bodyOf }: LinkedBodies): Sco
     date: textOrNull(row.date),
     body: textOrNull(row.body) ?? '',
     language: String(row.language),
-    organizationKey: bodyOf.get(String(row.meeting))?.organization_key ?? scope,
+    organizationKey: scope,
+    caseId: textOrNull(row.case_id),
+    caseReason: textOrNull(row.case_reason),
   }));
 }
 

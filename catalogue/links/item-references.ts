@@ -1,5 +1,5 @@
 // Resolves a reference such as "It goes to the finance committee on 6 December" to an item of that meeting.
-import { bodyKey } from './bodies.ts';
+import { stemOf } from '../search/stems.ts';
 import { numberKey } from './cases.ts';
 import { nameWords } from './names.ts';
 import { rules } from './rules.ts';
@@ -56,6 +56,13 @@ function meetingsOf(mention: Mention, meetingsOn: readonly MeetingOnDay[]): read
   return chosen.map(({ meeting }) => meeting);
 }
 
+/** The stemmed name, so that a suffixed article makes no difference. */
+function bodyKey(name: string, language: string): string {
+  return nameWords(name)
+    .map((word) => stemOf(word, language))
+    .join(' ');
+}
+
 function containsWords(longer: string, shorter: string): boolean {
   const words = new Set(longer.split(' '));
   return shorter !== '' && shorter.split(' ').every((word) => words.has(word));
@@ -70,7 +77,7 @@ function itemIn({ items }: MeetingOnDay, { of, itemNumber }: Mention): Found {
   if (only !== undefined && sameCase.length === 1) return { item: only.id, reason: 'same body, date and case number' };
   const alike = items
     .filter(({ caseNumber }) => number === null || caseNumber === null || numberKey(caseNumber) === number)
-    .map((item) => ({ item, similarity: similarity(item.title, of.title) }))
+    .map((item) => ({ item, similarity: titleSimilarity(item.title, of.title) }))
     .sort((one, other) => other.similarity - one.similarity);
   const [best, next] = alike;
   if (
@@ -87,7 +94,7 @@ function itemIn({ items }: MeetingOnDay, { of, itemNumber }: Mention): Found {
 }
 
 /** Jaccard similarity of the words of two titles. */
-function similarity(one: string, other: string): number {
+export function titleSimilarity(one: string, other: string): number {
   const [words, others] = [new Set(nameWords(one)), new Set(nameWords(other))];
   const shared = words.intersection(others).size;
   return shared === 0 ? 0 : shared / words.union(others).size;

@@ -37,6 +37,16 @@ function fitsWord(word: string, full: string): boolean {
   return word === full || (word.length === 1 && full.startsWith(word));
 }
 
+/** The same given names, and a surname that differs by a doubled letter or a silent h: `Mathiesen`, `Mattiesen`. */
+export function isRespelled(one: NameForm, other: NameForm): boolean {
+  const reduced = ({ family }: NameForm): string => family.replaceAll(/\Bh/g, '').replaceAll(/(.)\1/g, '$1');
+  return (
+    one.family.length >= rules.minFuzzyWord &&
+    one.given.join() === other.given.join() &&
+    reduced(one) === reduced(other)
+  );
+}
+
 /** Character pairs that OCR confuses. */
 const confusables = new Set(['il', 'i1', 'l1', 'o0', 'ce', 'bh', 'nu', 'ft', 'ij', 'vy', 'gq', 's5', 'hn']);
 

@@ -38,14 +38,3 @@ export function nameWords(name: string): string[] {
 export function slug(name: string): string {
   return nameWords(name).join('-');
 }
-
-/**
- * The scope within which a meeting is linked: its organization or, if none is printed, all bodies of the same
- * name, which `bodies.ts` separates by membership. Null if neither is printed.
- */
-export function scopeOf({ organization, body }: { organization: string | null; body: string | null }): string | null {
-  const ofOrganization = slug(organization ?? '');
-  if (ofOrganization !== '') return ofOrganization;
-  const ofBody = slug(body ?? '');
-  return ofBody === '' ? null : `-/${ofBody}`;
-}

@@ -1,6 +1,7 @@
 // Links the attendance entries of one body to people. Ambiguous entries stay unlinked.
+import { memoised } from '../memoised.ts';
 import { byFrequency } from './frequency.ts';
-import { abbreviates, isFullName, isOneMisread, type NameForm, nameForm } from './name-forms.ts';
+import { abbreviates, isFullName, isOneMisread, isRespelled, type NameForm, nameForm } from './name-forms.ts';
 import { nameWords } from './names.ts';
 import { rules } from './rules.ts';
 
@@ -36,7 +37,8 @@ interface Draft {
 /**
  * Links by these rules, the safest first: the same full name; a middle name left out, in the same party; one
  * letter misread, in the same party and term; initials and surname, in the same party and term; a short form
- * that the body uses consistently. People at the same meeting are never merged, and ambiguous entries stay
+ * that the body uses consistently. Where no party is printed, shared colleagues take its place.
+ * People at the same meeting are never merged, and ambiguous entries stay
  * unlinked.
  */
 export function linkPeople(entries: readonly Entry[]): LinkedPeople {
@@ -49,9 +51,16 @@ export function linkPeople(entries: readonly Entry[]): LinkedPeople {
     else if (isFullName(form)) unlinked.push(...addFullNames(drafts, words, form, group));
     else short.push({ words, form, group });
   }
+  joinAll(drafts, isReordered, 'surname first');
   joinAll(drafts, isMiddleNameLeftOut, 'middle name left out, same party');
   joinAll(drafts, isMisspelling, 'one letter misread, same party and term');
-  unlinked.push(...addShortNames(drafts, short));
+  const sharesColleagues = colleagueTest(entries);
+  joinAll(
+    drafts,
+    (lesser, known) => isVariant(lesser, known) && sharesColleagues(lesser, known),
+    'similar name, same colleagues and term',
+  );
+  unlinked.push(...addShortNames(drafts, short, sharesColleagues));
   return { people: [...drafts.values()].map(({ key, entries: linked }) => ({ key, entries: linked })), unlinked };
 }
 
@@ -67,7 +76,11 @@ interface ShortName {
   readonly group: readonly Entry[];
 }
 
-function addShortNames(drafts: Map<string, Draft>, short: readonly ShortName[]): Unlinked[] {
+function addShortNames(
+  drafts: Map<string, Draft>,
+  short: readonly ShortName[],
+  sharesColleagues: SameRule,
+): Unlinked[] {
   const known = [...drafts.values()];
   const families = [...known.map(({ form }) => form.family), ...short.map(({ form }) => form.family)];
   const unlinked: Unlinked[] = [];
@@ -77,17 +90,24 @@ function addShortNames(drafts: Map<string, Draft>, short: readonly ShortName[]):
       const draft = newDraft(words, words, form);
       drafts.set(words, draft);
       for (const entry of group) add(draft, entry, 'the only one of this surname in the body, always printed so');
-    } else for (const entry of group) unlinked.push(...addInitials(known, form, entry));
+    } else for (const entry of group) unlinked.push(...addInitials(known, form, entry, sharesColleagues));
   }
   return unlinked;
 }
 
-function addInitials(known: readonly Draft[], form: NameForm, entry: Entry): Unlinked[] {
-  const fitting = known.filter((draft) => isMeantBy(entry, form, draft));
+function addInitials(known: readonly Draft[], form: NameForm, entry: Entry, sharesColleagues: SameRule): Unlinked[] {
+  const alone = newDraft('', '', form);
+  add(alone, entry, '');
+  const fitting = known.filter(
+    (draft) =>
+      abbreviates(form, draft.form) &&
+      isInTerm(entry, draft) &&
+      (mayBeOne(alone, draft) || sharesColleagues(alone, draft)),
+  );
   const [only] = fitting;
   if (only === undefined) return [{ entry, reason: 'the short name fits nobody for certain' }];
   if (fitting.length > 1) return [{ entry, reason: 'the short name fits several people' }];
-  add(only, entry, 'initials and surname, same party and term');
+  add(only, entry, `initials and surname, same ${mayBeOne(alone, only) ? 'party' : 'colleagues'} and term`);
   return [];
 }
 
@@ -104,7 +124,7 @@ function isOneTerm(group: readonly Entry[]): boolean {
 }
 
 function groupsByName(entries: readonly Entry[]): [string, Entry[]][] {
-  const groups = Map.groupBy(entries, ({ name }) => nameWords(name).join(' '));
+  const groups = Map.groupBy(entries, ({ name }) => folded(name));
   return [...groups].sort(([one], [other]) => (one < other ? -1 : 1));
 }
 
@@ -182,14 +202,42 @@ function isMisspelling(lesser: Draft, known: Draft): boolean {
   );
 }
 
-function isMeantBy(entry: Entry, form: NameForm, known: Draft): boolean {
+/** "HOLM Anna" and "Anna Holm". The rarer order is the lesser one. */
+function isReordered(lesser: Draft, known: Draft): boolean {
+  const [name, other] = [lesser.words.join(' '), known.words.join(' ')];
   return (
-    entry.party !== null &&
-    known.parties.has(folded(entry.party)) &&
-    abbreviates(form, known.form) &&
-    !known.meetings.has(entry.meeting) &&
-    isInTerm(entry, known)
+    name !== other &&
+    name.length === other.length &&
+    ` ${name} ${name} `.includes(` ${other} `) &&
+    lesser.entries.length <= known.entries.length &&
+    (mayBeOne(lesser, known) || lacksParty(lesser, known))
   );
+}
+
+function isVariant(lesser: Draft, known: Draft): boolean {
+  const isShorter = lesser.words.join('').length < known.words.join('').length && abbreviates(lesser.form, known.form);
+  const isRarer = lesser.entries.length < known.entries.length;
+  const isMisspelled = isRarer && (isOneMisread(lesser.words, known.words) || isRespelled(lesser.form, known.form));
+  return (isShorter || isMisspelled) && lesser.entries.some(({ entry }) => isInTerm(entry, known));
+}
+
+/** They never met, and there are not two parties to compare. */
+function lacksParty(one: Draft, other: Draft): boolean {
+  return (one.parties.size === 0 || other.parties.size === 0) && one.meetings.isDisjointFrom(other.meetings);
+}
+
+function colleagueTest(entries: readonly Entry[]): SameRule {
+  const byMeeting = Map.groupBy(entries, ({ meeting }) => meeting);
+  const cache = new WeakMap<Draft, Set<string>>();
+  const colleaguesOf = (draft: Draft): Set<string> => {
+    const names =
+      cache.get(draft) ??
+      new Set([...draft.meetings].flatMap((id) => byMeeting.get(id) ?? []).map(({ name }) => folded(name)));
+    cache.set(draft, names);
+    return names;
+  };
+  return (one, other) =>
+    lacksParty(one, other) && colleaguesOf(one).intersection(colleaguesOf(other)).size >= rules.sharedColleagues;
 }
 
 function mayBeOne(one: Draft, other: Draft): boolean {
@@ -207,6 +255,5 @@ function yearOf(date: string): number {
   return Number(date.slice(0, 4));
 }
 
-function folded(party: string | null): string {
-  return nameWords(party ?? '').join(' ');
-}
+const foldedName = memoised((name) => nameWords(name).join(' '));
+const folded = (name: string | null): string => foldedName(name ?? '');

@@ -1,39 +1,43 @@
-// Recomputes the bodies, people and cases of scopes whose documents changed.
+// Recomputes the bodies, versions, people and cases that a change affects.
 import type { DatabaseSync } from 'node:sqlite';
-import { writeBodies } from './body-writing.ts';
+import { resolveBodies } from './bodies/resolution.ts';
+import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
-import { writePeople } from './people-writing.ts';
+import { editBodies } from './edits/bodies.ts';
+import type { LinkEdit } from './edits/repository.ts';
+import { linkAcrossBodies, writePeople } from './people-writing.ts';
+import { readSignatures } from './signature.ts';
+import { textOrNull } from './values.ts';
+import { writeVersions } from './version-writing.ts';
 
 /**
- * Derives all links from the document rows alone, so the result does not depend on the order or number of
- * updates.
+ * Links depend only on the documents and the edits, never on the order or number of updates. `stale` lists where
+ * meetings were deleted; new and moved meetings are detected here.
  */
-export function relink(db: DatabaseSync, scopes: ReadonlySet<string>): void {
-  const removeLinks = linkRemover(db);
-  for (const scope of [...scopes].sort()) {
-    removeLinks(scope);
-    const bodies = writeBodies(db, scope);
-    writePeople(db, scope);
-    writeCases(db, scope, bodies);
+export function relink(db: DatabaseSync, edits: readonly LinkEdit[], stale: readonly Placement[] = []): void {
+  const affected = [...stale, ...writeBodies(db, editBodies(resolveBodies(readSignatures(db)), edits))];
+  const distinct = (column: string): string[] =>
+    [...new Set(affected.flatMap((row) => textOrNull(row[column]) ?? []))].sort();
+  unlinkMoved(db, distinct('id'));
+  writeVersions(db, affected);
+  for (const body of distinct('body_id')) writePeople(db, body, edits);
+  for (const scope of distinct('scope')) {
+    linkAcrossBodies(db, scope);
+    writeCases(db, scope);
   }
 }
 
-/** Returns a function that removes the existing links of a scope. */
-function linkRemover(db: DatabaseSync): (scope: string) => void {
-  const inScope = 'SELECT id FROM meetings WHERE scope = ?';
-  const items = `SELECT id FROM items WHERE meeting IN (${inScope})`;
-  const statements = [
-    `UPDATE ballots SET person = NULL WHERE vote IN (SELECT id FROM votes WHERE item IN (${items})) AND person IS NOT NULL`,
-    `UPDATE attendance SET person = NULL, person_reason = NULL WHERE meeting IN (${inScope})`,
-    `UPDATE items SET case_id = NULL, case_reason = NULL WHERE meeting IN (${inScope}) AND case_reason IS NOT NULL`,
+/** A meeting that lost its body or scope is visited by no later step. */
+function unlinkMoved(db: DatabaseSync, meetings: readonly string[]): void {
+  const without = (column: string): string =>
+    `meeting IN (SELECT id FROM meetings WHERE ${column} IS NULL AND id IN (SELECT value FROM json_each(?)))`;
+  const items = `SELECT id FROM items WHERE ${without('scope')}`;
+  for (const sql of [
+    `UPDATE ballots SET person = NULL WHERE attendance IN (SELECT id FROM attendance WHERE ${without('body_id')})`,
+    `UPDATE attendance SET person = NULL, person_reason = NULL WHERE ${without('body_id')}`,
+    `UPDATE items SET case_id = NULL, case_reason = NULL WHERE ${without('scope')}`,
     `UPDATE history SET earlier_item = NULL, link_reason = NULL WHERE item IN (${items})`,
     `UPDATE referrals SET next_item = NULL, link_reason = NULL WHERE item IN (${items})`,
-    'UPDATE meetings SET body_id = NULL WHERE scope = ?',
-    'DELETE FROM cases WHERE scope = ?',
-    'DELETE FROM people WHERE body_id IN (SELECT id FROM bodies WHERE scope = ?)',
-    'DELETE FROM bodies WHERE scope = ?',
-  ].map((sql) => db.prepare(sql));
-  return (scope) => {
-    for (const statement of statements) statement.run(scope);
-  };
+  ])
+    db.prepare(sql).run(JSON.stringify(meetings));
 }

@@ -5,6 +5,29 @@ export const rules = {
   sharedMembers: 3,
   /** Share of the shorter list that these must be: half of a board may be new after an election. */
   sharedPart: 0.5,
+  /** Share of the longer list that must attend both meetings where the names do not show that they are of one body. */
+  samePart: 0.7,
+  /** Template similarity within one organization. Documents of different development organizations reach 0.08. */
+  sameTemplate: 0.12,
+  /** Template similarity of a document and its copy. */
+  copyTemplate: 0.6,
+  /** Meetings that stand for one spelling of a body: about one for each term of office in a century. */
+  sampledMeetings: 24,
+  /** Earlier meetings that each meeting is compared with. */
+  neighbours: 6,
+  /** A shortened name in at most this many documents may be an extraction error. */
+  rareName: 2,
+  /** Letters that a word needs before one edit counts as a misspelling. */
+  minFuzzyWord: 6,
+  /** Share of word pairs at which two documents are copies, even if a time or number differs. */
+  sameText: 0.85,
+  /** Share of a document's word pairs that the preferred one must contain. One misread word in five leaves 0.64. */
+  containedText: 0.6,
+  /** Share of the titles that a revision keeps, and of the shorter text. */
+  sameItems: 0.65,
+  revisedText: 0.3,
+  /** Colleagues that two spellings of a name must share where no party is printed. */
+  sharedColleagues: 2,
   /** Years around a person's known meetings in which initials or a misread letter may mean that person: one term. */
   yearsAround: 4,
   /** Occurrences of a name needed before a variant counts as a misspelling. */

@@ -2,15 +2,14 @@
 import path from 'node:path';
 import { eventsOfRun } from '../../pipeline/run/run-log.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import { changesFor } from '../changes.ts';
-import { inventoryOf } from '../inventory.ts';
+import { changesFor, sourcesOf } from '../changes.ts';
 import { readSnapshot } from './snapshot.ts';
 
-/** Finds every change, at the cost of listing the whole store. Null if the catalogue has to be built. */
+/** Finds every change, at the cost of listing the whole store. Null if the catalogue has to be built or relinked. */
 export async function scanStore(store: Store, file: string, isPublic: boolean): Promise<string[] | null> {
-  const inventory = await inventoryOf(store);
-  const found = await readSnapshot(file, isPublic, (db) => changesFor(db, inventory));
-  if (found === null) return null;
+  const sources = await sourcesOf(store);
+  const found = await readSnapshot(file, isPublic, (db) => changesFor(db, sources));
+  if (found === null || found.result.editsChanged) return null;
   const { added, changed, removed } = found.result;
   return [...[...added, ...changed].map(({ id }) => id), ...removed];
 }

@@ -1,6 +1,5 @@
 // Builds the meeting and attendance rows.
 import type { MinutesRecord } from '../../schemas/record.ts';
-import { scopeOf } from '../links/names.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
 import type { Ids } from './ids.ts';
 import { optionalFlag, placeOf } from './places.ts';
@@ -8,7 +7,7 @@ import { optionalFlag, placeOf } from './places.ts';
 export function meetingRow({ id, meeting }: MinutesRecord, ids: Ids): MeetingRow {
   return {
     id,
-    scope: scopeOf(meeting),
+    scope: null,
     body_id: null,
     organization: meeting.organization,
     body: meeting.body,
@@ -34,6 +33,7 @@ export function meetingRow({ id, meeting }: MinutesRecord, ids: Ids): MeetingRow
     superseded_by: null,
     meeting_key: id,
     version_reason: null,
+    body_reason: null,
   };
 }
 

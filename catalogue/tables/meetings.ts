@@ -7,10 +7,13 @@ export const bodies = table({
   columns: {
     id: column('text', 'folded names of organization and body: `klithede-kommune/kommunalbestyrelsen`'),
     scope: column('text', 'linking scope, as in `meetings`'),
-    organization_key: column('text', 'folded name of the organization; the id itself where none is printed'),
+    organization_key: column(
+      'text',
+      'folded name of the organization; the id of one of its bodies where none is printed',
+    ),
     organization: optional('text', 'municipality, company or association: most frequent spelling'),
-    name: column('text', 'most frequent spelling'),
-    names: column('json', 'all spellings, the most frequent first'),
+    name: column('text', 'the name that a user gave, otherwise the most frequent spelling'),
+    names: column('json', 'that name, then the other spellings by frequency'),
   },
   indices: ['scope', 'organization_key'],
 });
@@ -21,8 +24,8 @@ export const meetings = table({
   note: 'The meeting that a document reports. Its id is that of the document.',
   columns: {
     id: owner('documents', 'id of the document'),
-    scope: optional('text', 'folded organization, or body where none is printed: links are made only within it'),
-    body_id: link('bodies', 'the body, null if its name is not printed'),
+    scope: optional('text', 'key of the resolved organization: links are made only within it'),
+    body_id: link('bodies', 'the body, null if it is unknown'),
     organization: optional('text', 'municipality, company or association, as printed'),
     body: optional('text', 'council, committee or general meeting, as printed'),
     classification: optional('text', '`ordinary`, `extraordinary`, `constitutive`, `joint` or `other`'),
@@ -47,6 +50,7 @@ export const meetings = table({
     superseded_by: link('meetings', 'the preferred version'),
     meeting_key: column('text', 'id of the main document of the meeting; shared by its versions and extracts'),
     version_reason: optional('text', 'why it is linked to another document of the meeting'),
+    body_reason: optional('text', 'why it belongs to its body'),
   },
   indices: ['scope', 'date', 'body', 'organization', 'meeting_key'],
 });
@@ -58,14 +62,14 @@ export const people = table({
   columns: {
     id: column('text', 'body and folded name: `klithede-kommune/kommunalbestyrelsen/anna-holm`'),
     body_id: owner('bodies', 'the body'),
-    name: column('text', 'most frequent spelling'),
-    names: column('json', 'all spellings, the most frequent first'),
+    name: column('text', 'the name that a user gave, otherwise the most frequent spelling'),
+    names: column('json', 'that name, then the other spellings by frequency'),
     parties: column('json', 'all parties printed with the name, the most frequent first'),
     first_date: optional('date', 'first meeting with this person'),
     last_date: optional('date', 'last meeting with this person'),
     across: optional(
       'text',
-      'key shared by people with the same full name and party in several bodies of one organization',
+      'key shared by one person in several bodies: the same organization, name and party, or merged by a user',
     ),
   },
   indices: ['name', 'across'],

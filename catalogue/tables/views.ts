@@ -9,7 +9,11 @@ export interface View {
 /** Context columns that most views share. */
 const meetingColumns = 'm.organization, m.body, m.date, d.language';
 const itemColumns = 'i.id AS item, i.number AS item_number, i.title, i.case_number, i.closed, i.meeting';
-const throughItem = `JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id`;
+const throughItem = `JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting AND m.preferred
+  JOIN documents d ON d.id = m.id`;
+
+const meetingCount = 'count(DISTINCT m.meeting_key)';
+const attended = `${meetingCount} FILTER (WHERE a.status IN ('present', 'partial', 'remote'))`;
 
 const facetColumns = {
   keyword: 'keywords',
@@ -53,10 +57,10 @@ export const views: readonly View[] = [
     name: 'attendance_rate',
     note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present.',
     sql: `SELECT p.id AS person, p.name, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
-      count(*) AS meetings, sum(a.status IN ('present', 'partial', 'remote')) AS present,
-      round(100.0 * sum(a.status IN ('present', 'partial', 'remote')) / count(*), 1) AS percent
+      ${meetingCount} AS meetings, ${attended} AS present,
+      round(100.0 * ${attended} / ${meetingCount}, 1) AS percent
       FROM attendance a JOIN people p ON p.id = a.person JOIN bodies b ON b.id = p.body_id
-      JOIN meetings m ON m.id = a.meeting
+      JOIN meetings m ON m.id = a.meeting AND m.preferred
       WHERE a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' GROUP BY p.id, year`,
   },
   {
@@ -86,10 +90,17 @@ export const views: readonly View[] = [
     name: 'body_years',
     note: 'Meetings, items, decisions and pages of each body by year.',
     sql: `SELECT b.id AS body_id, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
-      count(*) AS meetings, sum(d.pages) AS pages,
+      ${meetingCount} AS meetings, sum(d.pages) AS pages,
       sum((SELECT count(*) FROM items i WHERE i.meeting = m.id)) AS items,
       sum((SELECT count(*) FROM items i JOIN decisions x ON x.item = i.id WHERE i.meeting = m.id)) AS decisions
-      FROM meetings m JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id GROUP BY b.id, year`,
+      FROM meetings m JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id
+      WHERE m.preferred GROUP BY b.id, year`,
+  },
+  {
+    name: 'meeting_documents',
+    note: 'The documents of every meeting, including superseded versions, the preferred ones first.',
+    sql: `SELECT m.meeting_key, ${meetingColumns}, d.id AS document, d.name, d.approval, m.preferred, m.version_reason
+      FROM meetings m JOIN documents d ON d.id = m.id ORDER BY m.date, m.meeting_key, m.preferred DESC, d.id`,
   },
   {
     name: 'item_facets',

@@ -4,7 +4,9 @@ import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { addIndices, defineTables, openForWriting } from '../../catalogue/database.ts';
 import { damagedRows } from '../../catalogue/document-source.ts';
 import { type Insert, insertInto } from '../../catalogue/inserts.ts';
+import type { LinkEdit } from '../../catalogue/links/edits/repository.ts';
 import { relink } from '../../catalogue/links/relinking.ts';
+import { signatureWriter } from '../../catalogue/links/signature.ts';
 import { type DocumentRows, hasRepeatedIds, recordRows } from '../../catalogue/rows/record-rows.ts';
 import type { Table } from '../../catalogue/tables/column.ts';
 import { quoted } from '../../catalogue/tables/definitions.ts';
@@ -18,7 +20,7 @@ export type TableRow = Readonly<Record<string, SQLOutputValue>>;
 export interface Gathering {
   add(shown: Shown): void;
   /** Finds the links between documents; nothing is added after it. */
-  link(): void;
+  link(edits: readonly LinkEdit[]): void;
   /** The rows of a table in the order in which they came, one at a time. */
   rows(table: Table): Iterable<TableRow>;
   close(): Promise<void>;
@@ -36,15 +38,17 @@ export function openGathering(file: string): Gathering {
   defineTables(db);
   db.exec('BEGIN');
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
+  const writeSignature = signatureWriter(db);
   return {
     add(shown) {
       const found = recordRows(shown.record, shown.version, shown.sha256);
       const rows = hasRepeatedIds(found) ? damaged(shown) : found;
       for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
+      if (rows === found) writeSignature(shown.record);
     },
-    link() {
+    link(edits) {
       addIndices(db);
-      relink(db, scopesOf(db));
+      relink(db, edits);
       db.exec('COMMIT');
     },
     rows: (table) => rowsOf(db, table),
@@ -60,12 +64,6 @@ function damaged({ record, version }: Shown): DocumentRows {
   const { id, file } = record;
   const inputs = { id, originalSize: file.size, record: { version } };
   return damagedRows(inputs, 'The stored record uses one id for two entries.');
-}
-
-/** All organizations and bodies within which people and cases are looked for. */
-function scopesOf(db: DatabaseSync): Set<string> {
-  const rows = db.prepare('SELECT DISTINCT scope FROM meetings WHERE scope IS NOT NULL ORDER BY scope').all();
-  return new Set(rows.map(({ scope }) => String(scope)));
 }
 
 function rowsOf(db: DatabaseSync, { name, columns }: Table): Iterable<TableRow> {

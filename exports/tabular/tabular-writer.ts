@@ -15,9 +15,9 @@ export async function tabularWriter(folder: OutFolder, writeTable: TableFile): P
   return {
     add: async (shown) => gathering.add(shown),
     remove: removals.add,
-    async finish() {
+    async finish(edits = []) {
       try {
-        gathering.link();
+        gathering.link(edits);
         for (const table of exportedTables) await writeTable(table, gathering.rows(table), folder);
       } finally {
         await gathering.close();

@@ -24,6 +24,7 @@ describe('outside pipeline/records', () => {
   it('only the known readers of originals, caches, logs, profiles and the journal read objects', () => {
     expect(matching(readsStore)).toEqual([
       'apps/server/routes/documents.ts',
+      'catalogue/links/edits/repository.ts',
       'exports/changes/journal.ts',
       'pipeline/profiles/repository.ts',
       'pipeline/run/run-log.ts',

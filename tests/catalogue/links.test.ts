@@ -1,58 +1,11 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { caseThreads } from '../../catalogue/case-thread.ts';
-import { linkBodies, type MeetingOfScope } from '../../catalogue/links/bodies.ts';
 import { linkCases, numberKey } from '../../catalogue/links/cases.ts';
 import { findMentioned } from '../../catalogue/links/item-references.ts';
 import { peopleNamed } from '../../catalogue/person-account.ts';
 import { linkedRecords, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { inventedRecord, person, storeOf } from './invented.ts';
-
-const meeting = (
-  id: string,
-  body: string,
-  members: readonly string[],
-  organization: string | null = null,
-): MeetingOfScope => ({
-  id,
-  date: '2024-01-01',
-  language: 'da',
-  organization,
-  body,
-  members: new Set(members),
-});
-
-describe('bodies', () => {
-  it('are one with and without the article at the end of their name', () => {
-    const { bodies } = linkBodies('klithede-kommune', [
-      meeting('a', 'Byrådet', [], 'Klithede Kommune'),
-      meeting('b', 'Byråd', [], 'KLITHEDE KOMMUNE'),
-      meeting('c', 'Teknisk Udvalg', [], 'Klithede Kommune'),
-    ]);
-    expect(bodies.map(({ id, names }) => [id, names])).toEqual([
-      ['klithede-kommune/byraad', '["Byråd","Byrådet"]'],
-      ['klithede-kommune/teknisk-udvalg', '["Teknisk Udvalg"]'],
-    ]);
-  });
-
-  it('are one in whatever language their minutes were read', () => {
-    const council = meeting('a', 'Byrådet', []);
-    const { bodies } = linkBodies('k', [council, { ...council, id: 'b', language: 'und' }, meeting('c', 'Byråd', [])]);
-    expect(bodies.map(({ id }) => id)).toEqual(['k/byraad']);
-  });
-
-  it('of unnamed organizations are one only when the same people sit in them', () => {
-    const { bodies, bodyOf } = linkBodies('-/board', [
-      meeting('a', 'Board', ['ada finch', 'cora reed', 'boris plum']),
-      meeting('b', 'Board', ['ada finch', 'eve hill', 'dora lake']),
-      meeting('c', 'Board', ['boris plum', 'cora reed', 'ada finch', 'dora lake']),
-      meeting('d', 'Board', ['someone else']),
-    ]);
-    expect(bodies).toHaveLength(3);
-    expect(bodyOf.get('a')).toBe(bodyOf.get('c'));
-    expect(bodyOf.get('b')).not.toBe(bodyOf.get('a'));
-  });
-});
 
 describe('case numbers', () => {
   it.each([

@@ -92,6 +92,22 @@ describe('people of a body', () => {
     expect(Object.keys(linked('2020 Ellen Lindholm A', '2021 Eilen Lindholm A'))).toHaveLength(2);
   });
 
+  it.each([
+    ['Anna Mathiesen', true],
+    ['MATHIESEN Anna Maria', true],
+    ['A. Mathiesen', true],
+    ['Anna Maria Matthiesen', true],
+    ['Anna Maria Mathlesen', true],
+    ['Anne Maria Mathiesen', false],
+    ['Anna Sofie Mathiesen', false],
+    ['Mathiesen', false],
+  ])('without parties, among the same colleagues, take %s for Anna Maria Mathiesen: %s', (variant, isSame) => {
+    const entries = ['Anna Maria Mathiesen', 'Anna Maria Mathiesen', variant].flatMap((name, at) =>
+      together([name, null], ['Bo Lind', null], ['Carl Dam', null]).map((entry) => ({ ...entry, meeting: `${at}` })),
+    );
+    expect(groups(entries)['anna maria mathiesen']).toHaveLength(isSame ? 3 : 2);
+  });
+
   it('come out the same in whatever order the meetings came in', () => {
     const said = [
       '2020 Anna Maria Holm A',

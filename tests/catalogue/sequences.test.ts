@@ -4,13 +4,17 @@ import os from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { appendEdit } from '../../catalogue/links/edits/repository.ts';
+import { editFor } from '../../catalogue/links/edits/requests.ts';
+import { listSubjects } from '../../catalogue/links/edits/subjects.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
+import type { Store } from '../../pipeline/store/store.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
-import { dumped, updated } from './archive.ts';
+import { dumped, reading, updated } from './archive.ts';
 import { decision, earlier, inventedRecord, item, keep, person, referral, section } from './invented.ts';
 
-const names = ['Anna Holm', 'Anna Maria Holm', 'A. Holm', 'Bo Lind', 'Wyatt'];
+const names = ['Anna Holm', 'Anna Maria Holm', 'A. Holm', 'Bo Lind', 'Wyatt', 'Lind Bo', 'Carl Dam', 'Dora Eng'];
 const words = ['cykelsti', 'kloakering', 'spildevandskloakering', 'skolen', 'skolernes', 'Sønderbæk'];
 const bodies = ['Byrådet', 'Byråd', 'Økonomiudvalget', null];
 const dates = ['2024-01-10', '2024-02-10', '2030-02-10', null];
@@ -25,15 +29,15 @@ const someItem = fc.record({
 
 const someRecord = fc.record({
   language: fc.constantFrom('da', 'en', 'und'),
-  organization: fc.constantFrom('Klithede Kommune', null),
+  organization: fc.constantFrom('Klithede Kommune', 'Klithede', 'Havby Kommune', null),
   body: fc.constantFrom(...bodies),
   date: fc.constantFrom(...dates),
-  people: fc.array(fc.tuple(fc.constantFrom(...names), fc.constantFrom('A', 'V', null)), { maxLength: 4 }),
+  people: fc.array(fc.tuple(fc.constantFrom(...names), fc.constantFrom('A', 'V', null)), { maxLength: 8 }),
   items: fc.array(someItem, { maxLength: 3 }),
 });
 
-/** Which of six documents gets what content, or goes. */
-const someStep = fc.tuple(fc.nat({ max: 5 }), fc.option(someRecord));
+/** Which of six documents gets what content, or goes; whether it is a copy of the previous one; and which edit follows. */
+const someStep = fc.tuple(fc.nat({ max: 5 }), fc.option(someRecord), fc.boolean(), fc.nat({ max: 11 }));
 
 function recordOf(name: string, said: TypeOf<typeof someRecord>): MinutesRecord {
   return inventedRecord({
@@ -77,7 +81,9 @@ async function sameAsRebuilt(folder: string, steps: readonly TypeOf<typeof someS
   rmSync(grown, { force: true });
   const store = openMemoryStore();
   let version = 0;
-  for (const [document, said] of steps) {
+  for (const [document, own, isCopy, edit] of steps) {
+    const previous = steps[version - 1]?.[1];
+    const said = own && isCopy && previous ? { ...previous, organization: own.organization } : own;
     const name = `document ${document}`;
     version += 1;
     const { id } = inventedRecord({ name });
@@ -85,7 +91,26 @@ async function sameAsRebuilt(folder: string, steps: readonly TypeOf<typeof someS
     if (said === null) await store.delete(keys.original(id));
     else await keep(store, recordOf(name, said), `0.1.0-${version}`);
     await updated(store, grown);
+    await editSomething(store, grown, edit);
   }
   await updated(store, fresh, { rebuild: true });
   expect(dumped(grown)).toEqual(dumped(fresh));
+}
+
+async function editSomething(store: Store, file: string, choice: number): Promise<void> {
+  const subject = choice % 2 === 0 ? 'body' : 'person';
+  const action = (['merge', 'split', 'rename'] as const)[choice >> 1];
+  const all = reading(file, (db) => listSubjects(db, subject));
+  const fitting = all.filter(
+    ({ appearances }) => action !== 'split' || appearances[0]?.file !== appearances.at(-1)?.file,
+  );
+  const count = action === 'merge' ? 2 : 1;
+  if (action === undefined || fitting.length < count) return;
+  const targets = [fitting[0], fitting.at(-1)].slice(0, count).map((one) => one?.id ?? '');
+  const parts = [fitting[0]?.appearances[0]?.file ?? ''];
+  await appendEdit(
+    store,
+    reading(file, (db) => editFor(db, { subject, action, targets, parts, name: 'Nyt Navn' })),
+  );
+  await updated(store, file);
 }

@@ -8,6 +8,7 @@ import { addExamples } from '../examples.ts';
 import { settingsOf } from '../settings.ts';
 import { print, printJson } from '../terminal.ts';
 import { foundText } from '../views/search-view.ts';
+import { allowDashedArguments } from './catalogue/dashed-arguments.ts';
 
 interface SearchOptions extends CatalogueOptions, Filters {
   readonly until?: string;
@@ -38,19 +39,17 @@ export function addSearch(program: Command): void {
     .option('--language <code>', 'only documents in this language: da, en, …')
     .option('--public', 'search only the public view: no closed business or identity numbers')
     .option('--all-versions', 'include superseded drafts and copies')
-    // `-word` is a search term.
-    .allowUnknownOption()
     .option('--limit <n>', 'maximum number of results', limitFrom, defaultLimit);
-  addCatalogueOptions(command).action(async (words: string[], options: SearchOptions, self: Command) => {
-    const unknown = words.find((word) => /^--./.test(word));
-    if (unknown !== undefined) self.error(`error: unknown option '${unknown}'`, { code: 'commander.unknownOption' });
-    const { limit, public: publicOnly, until, to = until, ...filters } = options;
-    const found = await withCatalogue(options, self, (db) =>
-      search(db, words.join(' '), { ...filters, to, publicOnly }, limit),
-    );
-    if (settingsOf(self).json) printJson(found);
-    else print(foundText(found));
-  });
+  addCatalogueOptions(allowDashedArguments(command)).action(
+    async (words: string[], options: SearchOptions, self: Command) => {
+      const { limit, public: publicOnly, until, to = until, ...filters } = options;
+      const found = await withCatalogue(options, self, (db) =>
+        search(db, words.join(' '), { ...filters, to, publicOnly }, limit),
+      );
+      if (settingsOf(self).json) printJson(found);
+      else print(foundText(found));
+    },
+  );
   addExamples(command, [
     ['search kloakering', 'finds the word, its forms and its compounds'],
     [

@@ -20,6 +20,7 @@ export function statisticsText(statistics: Statistics): string {
       `${counted(number('documents'), 'document')}, ${counted(number('meetings'), 'meeting')}, ${counted(pages.all, 'page')}`,
     ),
     facts.map((table) => `${number(table).toLocaleString('en')} ${table}`).join(' · '),
+    statistics.superseded > 0 ? `Not counted: ${counted(statistics.superseded, 'superseded version')}.` : '',
     chart('documents', statistics.documents),
     chart('pages', pageCounts(statistics)),
     `${pc.bold('coverage')}\n` +

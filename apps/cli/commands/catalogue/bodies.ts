@@ -1,0 +1,40 @@
+// `minutebook bodies`: lists, merges, splits and renames bodies.
+import type { Command } from 'commander';
+import { type BodyCount, bodyCounts } from '../../../../catalogue/statistics.ts';
+import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, oneLine, print, printJson } from '../../terminal.ts';
+import { addEditing } from './editing.ts';
+
+export function addBodies(program: Command): void {
+  const command = program
+    .command('bodies')
+    .summary('list, merge, split and rename bodies')
+    .description(
+      'Lists the councils, boards and committees of a store, and corrects how meetings were grouped into them. ' +
+        'Edits are kept in the store, and also apply to later imports.',
+    );
+  addCatalogueOptions(command.command('list', { isDefault: true }))
+    .description('list the bodies with their ids (the default)')
+    .action(async (options: CatalogueOptions, self: Command) => {
+      const bodies = (await withCatalogue(options, self, bodyCounts)).sort((one, other) =>
+        one.id < other.id ? -1 : 1,
+      );
+      if (settingsOf(self).json) printJson({ bodies });
+      else print(bodies.map(bodyText).join('\n') || 'No document names a body.');
+    });
+  addEditing(command, 'body');
+  addExamples(command, [
+    ['bodies', 'lists the bodies'],
+    ['bodies merge Byrådet Kommunalbestyrelsen', 'treats two names as one body'],
+    ['bodies split Board 2019-05.pdf 9f2c41d0 --name "Audit Committee"', 'moves two documents to a new body'],
+    ['bodies rename Board "Board of Trustees" --organization "Elm Park Trust"', 'sets both names'],
+  ]);
+}
+
+function bodyText({ id, name, organization, meetings, firstDate, lastDate }: BodyCount): string {
+  const dates = [...new Set([firstDate, lastDate])].join(' to ');
+  const parts = [name, organization, counted(meetings, 'meeting'), dates];
+  return `${parts.flatMap((part) => (part ? [oneLine(part)] : [])).join(' · ')}\n  ${id}`;
+}

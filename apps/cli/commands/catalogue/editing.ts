@@ -1,0 +1,96 @@
+// The subcommands that `bodies` and `people` share.
+import type { Command } from 'commander';
+import { appendEdit, type NewEdit, readEdits } from '../../../../catalogue/links/edits/repository.ts';
+import { type EditRequest, editFor } from '../../../../catalogue/links/edits/requests.ts';
+import { findSubject, inBody, listSubjects } from '../../../../catalogue/links/edits/subjects.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import {
+  addCatalogueOptions,
+  type CatalogueOptions,
+  catalogueOption,
+  update,
+  withCatalogue,
+} from '../../catalogue-access.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { print, printJson } from '../../terminal.ts';
+import { tableText } from '../../views/table-view.ts';
+import { allowDashedArguments } from './dashed-arguments.ts';
+
+type Options = CatalogueOptions & Pick<EditRequest, 'body' | 'name' | 'organization'>;
+
+export function addEditing(parent: Command, subject: NewEdit['subject']): void {
+  const targeting = (name: string, description: string): Command => {
+    const command = allowDashedArguments(parent.command(name))
+      .description(description)
+      .argument(`<${subject}>`, 'id or name');
+    return subject === 'person' ? command.option('--body <name>', 'look only in this body') : command;
+  };
+  const editing = (name: string, description: string): Command => {
+    const command = withStore(targeting(name, description));
+    return subject === 'body' ? command.option('--organization <name>', 'organization of the resulting body') : command;
+  };
+  addCatalogueOptions(targeting('show', `list the documents of a ${subject}, and why each is linked`)).action(
+    (typed: string, _: Options, self: Command) => show(subject, typed, self),
+  );
+  editing('merge', `merge others into this ${subject}`)
+    .argument('<others...>', 'ids or names')
+    .option('--name <name>', 'name of the result (default: that of the first)')
+    .action((first: string, others: string[], _: Options, self: Command) =>
+      request({ subject, action: 'merge', targets: [first, ...others] }, self),
+    );
+  editing('split', `move some spellings or documents to a new ${subject}`)
+    .argument('<parts...>', 'spellings, file names or document ids, as listed by show')
+    .option('--name <name>', `name of the new ${subject} (default: as printed)`)
+    .action((whole: string, parts: string[], _: Options, self: Command) =>
+      request({ subject, action: 'split', targets: [whole], parts }, self),
+    );
+  editing('rename', `set the name of a ${subject}`)
+    .argument('<name>', 'the new name')
+    .action((target: string, name: string, _: Options, self: Command) =>
+      request({ subject, action: 'rename', targets: [target], name }, self),
+    );
+  withStore(parent.command('undo'))
+    .description(`revert the latest merge, split or rename of a ${subject}`)
+    .action(async ({ store }: Options, self: Command) => {
+      const last = (await readEdits(await openStore(store, { create: false }))).findLast(
+        (edit) => edit.subject === subject,
+      );
+      if (last === undefined) throw new MinutebookError('bad_args', `There is no edit of a ${subject} to undo.`);
+      await save({ subject, action: 'undo', targets: [] }, `Reverted the ${last.action}.`, self);
+    });
+}
+
+const withStore = (command: Command): Command => command.addOption(storeOption()).addOption(catalogueOption());
+
+async function show(subject: NewEdit['subject'], typed: string, self: Command): Promise<void> {
+  const options = self.opts<Options>();
+  const found = await withCatalogue(options, self, (db) =>
+    findSubject(inBody(db, listSubjects(db, subject), options.body), subject, typed),
+  );
+  const columns = ['document', 'file', 'date', 'organization', 'name', 'reason'] as const;
+  if (settingsOf(self).json) printJson(found);
+  else
+    print(
+      `${found.id}\n${tableText(
+        columns,
+        found.appearances.map((row) => columns.map((column) => row[column])),
+      )}`,
+    );
+}
+
+async function request(wanted: EditRequest, self: Command): Promise<void> {
+  const options = { ...self.opts<Options>(), update: true };
+  const edit = await withCatalogue(options, self, (db) => editFor(db, { ...options, ...wanted }));
+  await save(edit, `Saved the ${edit.action}. \`minutebook ${self.parent?.name()} undo\` reverts it.`, self);
+}
+
+async function save(edit: NewEdit, message: string, self: Command): Promise<void> {
+  const options = self.opts<Options>();
+  await appendEdit(await openStore(options.store, { create: false }), edit);
+  await update(options, self, false);
+  const { json, quiet } = settingsOf(self);
+  if (json) printJson({ subject: edit.subject, action: edit.action });
+  else if (!quiet) print(message);
+}

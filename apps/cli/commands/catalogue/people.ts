@@ -1,0 +1,42 @@
+// `minutebook people`: lists, merges, splits and renames people.
+import type { Command } from 'commander';
+import { inBody, listSubjects, spellingsOf } from '../../../../catalogue/links/edits/subjects.ts';
+import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, oneLine, print, printJson } from '../../terminal.ts';
+import { addEditing } from './editing.ts';
+
+export function addPeople(program: Command): void {
+  const command = program
+    .command('people')
+    .summary('list, merge, split and rename people')
+    .description(
+      'Lists the people of each body, and corrects how attendance entries were linked to them. ' +
+        'Edits are kept in the store, and also apply to later imports. `person` shows attendance and votes.',
+    );
+  addCatalogueOptions(command.command('list', { isDefault: true }))
+    .description('list the people with their ids and spellings (the default)')
+    .option('--body <name>', 'only this body')
+    .action(listPeople);
+  addEditing(command, 'person');
+  addExamples(command, [
+    ['people --body Byrådet', 'lists the people of one body'],
+    ['people merge "Anna Holm" "Anna Lind" --body Byrådet', 'links a change of surname'],
+    ['people split "Jens Holm" 1998-03.pdf --name "Jens Holm Sr."', 'separates a namesake'],
+    ['people rename "Eilen Dam" "Ellen Dam"', 'corrects a name'],
+  ]);
+}
+
+async function listPeople(options: CatalogueOptions & { body?: string }, self: Command): Promise<void> {
+  const found = await withCatalogue(options, self, (db) => inBody(db, listSubjects(db, 'person'), options.body));
+  const people = found.map((person) => {
+    const { appearances, ...fields } = person;
+    return { ...fields, names: spellingsOf(person), documents: appearances.length };
+  });
+  const lines = people.map(
+    ({ id, names, documents }) => `${oneLine(names.join(' = '))} · ${counted(documents, 'document')}\n  ${id}`,
+  );
+  if (settingsOf(self).json) printJson({ people });
+  else print(lines.join('\n') || 'No document lists its attendance.');
+}

@@ -1,0 +1,76 @@
+// Groups the meetings of one organization into bodies.
+import { memoised } from '../../memoised.ts';
+import { mostFrequent } from '../frequency.ts';
+import { rules } from '../rules.ts';
+import type { Signature } from '../signature.ts';
+import { type Match, mergeGroups, type Naming, type Reasons } from './clusters.ts';
+import { candidatePairs, evidenceOf, sampleOf } from './evidence.ts';
+import { bodyName, compareBodies, stemmed } from './name-similarity.ts';
+
+type WordsOf = (meeting: Signature) => readonly string[];
+
+/** Meetings that name no body and match none are left out. */
+export function groupBodies(
+  meetings: readonly Signature[],
+  organization: string | null,
+  reasons: Reasons,
+): Signature[][] {
+  const cached = memoised((body) => bodyName(body, organization));
+  const wordsOf: WordsOf = ({ body }) => cached(body ?? '');
+  const isNamed = (meeting: Signature): boolean => wordsOf(meeting).length > 0;
+  const named = groupsByName(meetings.filter(isNamed), wordsOf);
+  const naming: Naming<Signature> = {
+    nameOf: (group) => group.find(({ supplied }) => supplied.body) ?? group.find(isNamed) ?? null,
+    conflicts: (one, other) =>
+      (one.supplied.body && other.supplied.body) ||
+      compareBodies(wordsOf(one), wordsOf(other), one.language) === 'different',
+  };
+  const matches = named.flatMap((group, index) =>
+    named.slice(0, index).flatMap((other) => similarNames(other, group, wordsOf)),
+  );
+  const bodies = mergeGroups(named, matches, naming, reasons);
+  const unnamed = meetings.filter((meeting) => !isNamed(meeting));
+  if (unnamed.length === 0) return bodies;
+  const groups = [...bodies, ...unnamed.map((meeting) => [meeting])];
+  const byDate = Map.groupBy(meetings.filter(isNamed), ({ date }) => date ?? '');
+  const sameDay = unnamed.flatMap((one) =>
+    (one.date === null ? [] : (byDate.get(one.date) ?? [])).map((other) => [one, other] as const),
+  );
+  const found = [...candidatePairs(groups), ...sameDay].flatMap((pair) => missingName(pair, bodies.length === 1));
+  return mergeGroups(groups, found, { ...naming, conflicts: () => true }, reasons).filter((group) =>
+    group.some(isNamed),
+  );
+}
+
+/** By stems in the language of most of the meetings, so that a suffixed article makes no difference. */
+function groupsByName(meetings: readonly Signature[], wordsOf: WordsOf): Signature[][] {
+  const languages = meetings.map(({ language }) => language).filter((language) => language !== 'und');
+  const language = mostFrequent(languages, 'und');
+  const keyOf = memoised((words) => stemmed(words.split(' '), language));
+  return [...Map.groupBy(meetings, (meeting) => keyOf(wordsOf(meeting).join(' '))).values()];
+}
+
+function similarNames(group: readonly Signature[], others: readonly Signature[], wordsOf: WordsOf): Match[] {
+  const [[first], [second]] = [group, others];
+  if (first === undefined || second === undefined) return [];
+  const relation = compareBodies(wordsOf(first), wordsOf(second), first.language);
+  if (relation === 'different') return [];
+  // A name that recurs beside the longer one is a body of its own, even with the same members.
+  if (relation === 'shortened' && Math.min(group.length, others.length) > rules.rareName) return [];
+  const pairs = sampleOf(group).flatMap((one) => sampleOf(others).map((other) => [one, other] as const));
+  return pairs.flatMap((pair) => {
+    const { sameMembers, sharesMembers, sameTemplate, strength } = evidenceOf(...pair);
+    const isSame =
+      relation === 'variant' ? sharesMembers || sameTemplate : sameMembers && pair[0].date !== pair[1].date;
+    return isSame
+      ? [{ pair, strength, reason: `similar name, ${sharesMembers ? 'shared members' : 'same template'}` }]
+      : [];
+  });
+}
+
+/** The bodies of an organization share a template, so it decides only if there is one body. */
+function missingName(pair: Match['pair'], isOnlyBody: boolean): Match[] {
+  const { sameMembers, sameTemplate, isCopy, strength } = evidenceOf(...pair);
+  if (!sameMembers && !isCopy && !(sameTemplate && isOnlyBody)) return [];
+  return [{ pair, strength, reason: `no name, ${sameMembers ? 'same members' : 'same template'}` }];
+}

@@ -1,0 +1,75 @@
+// Compares the members and templates of two meetings.
+import { similarity } from '../../../extractors/profiles/template/fingerprint.ts';
+import { rules } from '../rules.ts';
+import type { Signature } from '../signature.ts';
+
+export interface Evidence {
+  /** Most of the shorter list attended both. This also holds for a council and its committee. */
+  readonly sharesMembers: boolean;
+  /** Most of the longer list attended both. */
+  readonly sameMembers: boolean;
+  /** Both list their members, and hardly any are the same. */
+  readonly otherMembers: boolean;
+  readonly sameTemplate: boolean;
+  /** So alike that one is probably a copy of the other. */
+  readonly isCopy: boolean;
+  /** Orders competing matches. */
+  readonly strength: number;
+}
+
+export function evidenceOf(one: Signature, other: Signature): Evidence {
+  const sizes = [one.members().size, other.members().size];
+  const [fewer, more] = [Math.min(...sizes), Math.max(...sizes, 1)];
+  const shared = one.members().intersection(other.members()).size;
+  const template = similarity(one.template(), other.template());
+  const otherMembers = fewer >= rules.sharedMembers && shared <= 1;
+  return {
+    sharesMembers: shared >= rules.sharedMembers && shared >= rules.sharedPart * fewer,
+    sameMembers: shared >= rules.sharedMembers && shared >= rules.samePart * more,
+    otherMembers,
+    sameTemplate: template >= rules.sameTemplate && !otherMembers,
+    isCopy: one.date !== null && one.date === other.date && template >= rules.copyTemplate,
+    strength: template + shared / more,
+  };
+}
+
+/** Meetings spread evenly over a group, which stand for it in comparisons. */
+export function sampleOf(meetings: readonly Signature[]): readonly Signature[] {
+  const size = rules.sampledMeetings;
+  if (meetings.length <= size) return meetings;
+  return Array.from(
+    { length: size },
+    (_, at) => meetings[Math.round((at * (meetings.length - 1)) / (size - 1))] ?? [],
+  ).flat();
+}
+
+/**
+ * Pairs of meetings from different groups that are worth comparing: they share a member or a name in the text, and are
+ * close in time among those that do. This keeps the number of comparisons linear.
+ */
+export function* candidatePairs(groups: readonly (readonly Signature[])[]): Generator<[Signature, Signature]> {
+  if (groups.length < 2) return;
+  const entries = groups
+    .flatMap((group) =>
+      [...Map.groupBy(group, ({ body }) => body).values()]
+        .flatMap(sampleOf)
+        .map((meeting) => ({ group, meeting, date: meeting.date ?? '' })),
+    )
+    .sort((one, other) => Number(one.date > other.date) - Number(one.date < other.date));
+  type Entry = (typeof entries)[number];
+  const recent = new Map<string | number, Entry[]>();
+  for (const entry of entries) {
+    const shared = new Map<Entry, number>();
+    for (const feature of featuresOf(entry.meeting)) {
+      const others = (recent.get(feature) ?? []).filter(({ group }) => group !== entry.group);
+      for (const other of others) shared.set(other, (shared.get(other) ?? 0) + 1);
+      recent.set(feature, [entry, ...others].slice(0, rules.neighbours));
+    }
+    const best = [...shared].sort(([, one], [, other]) => other - one).slice(0, rules.neighbours);
+    for (const [{ meeting }] of best) yield [meeting, entry.meeting];
+  }
+}
+
+function featuresOf({ members, template, extractKey, date }: Signature): (string | number)[] {
+  return [...members(), ...template().names, extractKey, date].filter((feature) => feature !== null);
+}

@@ -1,0 +1,122 @@
+// Normalises and compares the names of organizations and bodies.
+import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
+import { memoised } from '../../memoised.ts';
+import { stemOf } from '../../search/stems.ts';
+import { wordList } from '../../word-lists.ts';
+import { nameWords } from '../names.ts';
+import { rules } from '../rules.ts';
+
+// Lists of all languages apply, because the language of a short or scanned document is often undetermined.
+const listOf = (name: Parameters<typeof wordList>[0]): string[] => wordList(name).flatMap(nameWords);
+const ending = (words: readonly string[]): RegExp => new RegExp(`(?:${words.join('|')})(?:e?[nt])?$`);
+
+const fillers = new Set(listOf('fillers'));
+const qualifiers = new Set(listOf('qualifiers'));
+const neutral = new Set([...listOf('neutral'), ...qualifiers]);
+const genericOrganizations = new Set(listOf('organizations').flatMap((word) => [word, `${word}en`, `${word}n`]));
+const meetingEnding = ending(listOf('meetings'));
+const assemblyEnding = ending(listOf('assemblies'));
+const bodyEnding = ending(listOf('bodies'));
+
+const legalForm = /\s(?:\p{L}[./] ?\p{L}|aps|a[bs]|oy|gmbh|inc|ltd|llc|limited)\.?$/iu;
+
+/** Without articles, legal form and genitive: "The Elm Club's" → elm, club. A final letter is a label, as in "Ward I". */
+const significantWords = memoised((name) =>
+  nameWords(name.replace(legalForm, '').replaceAll(/['’]s\b|:n\b|\b[ld]['’]/gi, ' ')).filter(
+    (word, index, words) => !fillers.has(word) || (word.length === 1 && index === words.length - 1),
+  ),
+);
+
+/** Equal for names that differ only in case, spacing and punctuation. Empty if the name identifies nobody. */
+export const organizationKey = memoised((name) =>
+  significantWords(name).every((word) => genericOrganizations.has(word)) ? '' : nameWords(name).join(''),
+);
+
+/** The name without generic nouns, if two words remain: "Elm Creek Association, Inc." → elm creek. Otherwise empty. */
+export function distinctiveName(name: string): string {
+  const words = significantWords(name).filter((word) => !genericOrganizations.has(word));
+  return words.length >= 2 ? words.join(' ') : '';
+}
+
+/** `related` names share a word but not all, like those of neighbours and sister companies. */
+export function compareOrganizations(one: string, other: string): 'similar' | 'related' | 'unrelated' {
+  if (organizationKey(one) === organizationKey(other)) return 'similar';
+  const [words, others] = [significantWords(one), significantWords(other)];
+  const extra = extraWords(words, others, isSameNamePart);
+  // Two complete company names: "Elm Water Ltd" and "Elm Water Holding Ltd" often have the same board.
+  const areComplete = legalForm.test(one) && legalForm.test(other);
+  if (extra !== null && !extra.some((word) => areComplete || isLabel(word))) return 'similar';
+  return words.some((word) => others.some((part) => isSameNamePart(word, part))) ? 'related' : 'unrelated';
+}
+
+/** Without the kind of meeting: "Special Board Meeting" → board, but "Special Education Board" stays. */
+const bodyWords = memoised((name) => {
+  const words = significantWords(name);
+  if (!words.some((word) => meetingEnding.test(word) || assemblyEnding.test(word))) return words;
+  const rest = words.map((word) => word.replace(meetingEnding, '')).filter((word) => word !== '');
+  const core = rest.filter((word, index) => !qualifiers.has(word) || isTopic(rest.slice(index + 1)));
+  return [core, rest].find((kept) => kept.length > 0) ?? words;
+});
+
+/** In "Special Education Board Meeting", the qualifier may belong to the next word. */
+const isTopic = ([next = '', ...rest]: readonly string[]): boolean =>
+  !neutral.has(next) && !bodyEnding.test(next) && rest.some((word) => bodyEnding.test(word));
+
+/** The words of a body's name, without a leading or trailing name of its organization: "Klitby Byråd" → byraad. */
+export function bodyName(body: string, organization: string | null): readonly string[] {
+  const words = bodyWords(body);
+  const own = significantWords(organization ?? '').filter((word) => !genericOrganizations.has(word));
+  const rest = words.filter((word) => !own.includes(word));
+  return rest.length > 0 && own.every((word) => words.includes(word)) ? rest : words;
+}
+
+export function stemmed(words: readonly string[], language: string): string {
+  return words.map((word) => stemOf(word, language)).join('');
+}
+
+/**
+ * A `variant` is misspelled or omits a neutral word ("Board", "Board of Directors"). A `shortened` name omits a topic
+ * ("Board", "Library Board"), and may well be another body.
+ */
+export function compareBodies(
+  one: readonly string[],
+  other: readonly string[],
+  language: string,
+): 'variant' | 'shortened' | 'different' {
+  const extra = extraWords(
+    one,
+    other,
+    (left, right) => stemOf(left, language) === stemOf(right, language) || isMisspelled(left, right),
+  );
+  if (extra === null || extra.some((word) => bodyEnding.test(word) || isLabel(word))) return 'different';
+  return extra.every((word) => neutral.has(word)) ? 'variant' : 'shortened';
+}
+
+/** The words that the longer name adds, or null if it lacks a word of the shorter. */
+export function extraWords(
+  one: readonly string[],
+  other: readonly string[],
+  isSame: (one: string, other: string) => boolean,
+): string[] | null {
+  const without = (words: readonly string[], others: readonly string[]): string[] =>
+    words.filter((word) => !others.some((candidate) => isSame(word, candidate)));
+  const [left, right] = [without(one, other), without(other, one)];
+  return left.length > 0 && right.length > 0 ? null : [...left, ...right];
+}
+
+const isLabel = (word: string): boolean => word.length === 1 || /^\d|\d$/.test(word);
+
+export function isMisspelled(one: string, other: string): boolean {
+  if (Math.min(one.length, other.length) < rules.minFuzzyWord || isLabel(one) || isLabel(other)) return false;
+  return Math.abs(one.length - other.length) <= 1 && LevenshteinDistance(one, other) <= 1;
+}
+
+/** Also matches an inflection or a compound: "Elmpark", "Elmparken". */
+function isSameNamePart(one: string, other: string): boolean {
+  const [short, long] = one.length < other.length ? [one, other] : [other, one];
+  return (
+    one === other ||
+    (short.length >= rules.minFuzzyWord && !isLabel(long) && long.startsWith(short)) ||
+    isMisspelled(one, other)
+  );
+}

@@ -1,0 +1,68 @@
+// Resolves all meetings to organizations and bodies, and names them.
+import { byFrequency } from '../frequency.ts';
+import { slug } from '../names.ts';
+import type { Signature } from '../signature.ts';
+import { groupBodies } from './bodies.ts';
+import type { Reasons } from './clusters.ts';
+import { groupOrganizations, hasOrganization } from './organizations.ts';
+
+export interface Body {
+  readonly id: string;
+  readonly scope: string;
+  readonly organization: string | null;
+  readonly name: string;
+  readonly meetings: readonly Signature[];
+}
+
+export interface Resolution {
+  readonly bodies: readonly Body[];
+  /** By meeting id, including meetings that have an organization but no body. */
+  readonly scopes: ReadonlyMap<string, string>;
+  readonly reasons: Reasons;
+}
+
+/** Length of the document id prefix that distinguishes unnamed organizations. */
+const idDigits = 12;
+
+export function resolveBodies(meetings: readonly Signature[]): Resolution {
+  const reasons: Reasons = new Map();
+  const scopes = new Map<string, string>();
+  const bodies = groupOrganizations(meetings, reasons).flatMap((group) => {
+    const name = bestName(group.filter(hasOrganization), 'organization');
+    const groups = groupBodies(group, name, reasons);
+    const scope = name === null ? groups.map(unnamedId).sort()[0] : slug(name);
+    if (scope === undefined) return [];
+    for (const { id } of group) scopes.set(id, scope);
+    return groups.map((members) => ({
+      id: name === null ? unnamedId(members) : `${scope}/${shortestSlug(members)}`,
+      scope,
+      organization: name ?? bestName(group, 'organization'),
+      name: bestName(members, 'body') ?? '',
+      meetings: members,
+    }));
+  });
+  return { bodies: withUniqueIds(bodies), scopes, reasons };
+}
+
+/** Numbers the later ones of equal ids. No slug contains a dot. */
+function withUniqueIds(bodies: readonly Body[]): Body[] {
+  return [...Map.groupBy(bodies, ({ id }) => id).values()].flatMap((same) =>
+    same.map((body, index) => (index === 0 ? body : { ...body, id: `${body.id}.${index + 1}` })),
+  );
+}
+
+/** The most frequent supplied name, otherwise the most frequent printed one. Scans count half. */
+function bestName(meetings: readonly Signature[], field: 'organization' | 'body'): string | null {
+  const supplied = meetings.filter((meeting) => meeting.supplied[field]);
+  const votes = supplied.length > 0 ? supplied : [...meetings, ...meetings.filter(({ isScan }) => !isScan)];
+  return byFrequency(votes.flatMap((meeting) => meeting[field] ?? []))[0] ?? null;
+}
+
+function shortestSlug(meetings: readonly Signature[]): string {
+  const slugs = [...new Set(meetings.flatMap(({ body }) => body ?? []))].map(slug).filter((text) => text !== '');
+  return slugs.sort().sort((one, other) => one.length - other.length)[0] ?? '';
+}
+
+function unnamedId(meetings: readonly Signature[]): string {
+  return `-/${shortestSlug(meetings)}/${meetings.map(({ id }) => id.slice(0, idDigits)).sort()[0]}`;
+}

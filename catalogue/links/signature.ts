@@ -1,0 +1,107 @@
+// Stores the few facts of each meeting that body resolution compares, so that an update need not read records again.
+import type { DatabaseSync } from 'node:sqlite';
+import { type Fingerprint, fingerprintOf } from '../../extractors/profiles/template/fingerprint.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { memoised } from '../memoised.ts';
+import { isFullName, nameForm } from './name-forms.ts';
+import { nameWords } from './names.ts';
+import { textOrNull } from './values.ts';
+
+export const signatureDefinitions: readonly string[] = [
+  `CREATE TABLE link_signatures (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE, language TEXT NOT NULL,
+    members TEXT NOT NULL, supplied_organization INTEGER NOT NULL, supplied_body INTEGER NOT NULL, extract_key TEXT,
+    scanned INTEGER NOT NULL) STRICT`,
+  `CREATE TABLE link_templates (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE,
+    wording BLOB NOT NULL, names BLOB NOT NULL) STRICT`,
+];
+
+export interface Signature {
+  readonly id: string;
+  readonly date: string | null;
+  readonly language: string;
+  readonly organization: string | null;
+  readonly body: string | null;
+  /** Which names came from metadata. */
+  readonly supplied: { readonly organization: boolean; readonly body: boolean };
+  /** Equal for single-item documents with the same header from the same software. */
+  readonly extractKey: string | null;
+  readonly isScan: boolean;
+  /** Folded full names, without staff and guests. */
+  members(): ReadonlySet<string>;
+  template(): Fingerprint;
+}
+
+/** The opening of a section tends to be boilerplate; the rest is its subject. */
+const openingLength = 120;
+
+/** Enough to tell templates apart, and small enough for two rows to fit a database page. */
+const maxWording = 400;
+
+export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => void {
+  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?)');
+  const template = db.prepare('INSERT INTO link_templates VALUES (?, ?, ?)');
+  return (record) => {
+    const { id, language, meeting, attendance, items, supplied } = record;
+    const members = attendance.flatMap(({ name, role }) =>
+      role === 'staff' || role === 'guest' ? [] : memberKey(name),
+    );
+    signature.run(
+      id,
+      language,
+      members.join(),
+      supplied?.organization ? 1 : 0,
+      supplied?.body ? 1 : 0,
+      extractKey(record),
+      Number(record.extraction.coverage.textPages === 0),
+    );
+    // From the record, not the canonical text, so that a public catalogue holds no hashes of closed text.
+    const text = [
+      ...[meeting.title, meeting.organization, meeting.body, meeting.location],
+      ...attendance.map(({ verbatim }) => verbatim),
+      ...items.flatMap(({ title, sections }) => [title, ...sections.map((part) => part.text.slice(0, openingLength))]),
+    ].join('\n');
+    const { wording, names } = fingerprintOf({ text });
+    template.run(id, wording.slice(0, maxWording), names);
+  };
+}
+
+/** First and last name in alphabetical order, so that "HOLM Anna" equals "Anna M. Holm". */
+const memberKey = memoised((name): string[] => {
+  const form = nameForm(nameWords(name));
+  return form !== null && isFullName(form) ? [[form.given[0], form.family].sort().join(' ')] : [];
+});
+
+function extractKey({ meeting: { body, date, startTime, location }, items, file }: MinutesRecord): string | null {
+  if (body === null || date === null || items.filter(({ level }) => level === 1).length !== 1) return null;
+  return JSON.stringify([nameWords(body), date, startTime, location, file.producer]);
+}
+
+/** All meetings, oldest first. Members and templates are loaded on demand, because most are never compared. */
+export function readSignatures(db: DatabaseSync): Signature[] {
+  const details = db.prepare('SELECT members FROM link_signatures WHERE meeting = ?');
+  const membersOf = memoised((id) => new Set(String(details.get(id)?.members).match(/[^,]+/g)));
+  const templates = db.prepare('SELECT wording, names FROM link_templates WHERE meeting = ?');
+  const templateOf = memoised((id) => {
+    const row = templates.get(id);
+    return { wording: hashesOf(row?.wording), names: hashesOf(row?.names) };
+  });
+  const rows = db.prepare(
+    `SELECT id, date, organization, body, language, supplied_organization, supplied_body, extract_key, scanned
+      FROM meetings JOIN link_signatures ON meeting = id ORDER BY date, id`,
+  );
+  return rows.all().map((row) => ({
+    id: String(row.id),
+    date: textOrNull(row.date),
+    language: String(row.language),
+    organization: textOrNull(row.organization),
+    body: textOrNull(row.body),
+    supplied: { organization: row.supplied_organization === 1, body: row.supplied_body === 1 },
+    extractKey: textOrNull(row.extract_key),
+    isScan: row.scanned === 1,
+    members: () => membersOf(String(row.id)),
+    template: () => templateOf(String(row.id)),
+  }));
+}
+
+const hashesOf = (blob: unknown): Int32Array =>
+  blob instanceof Uint8Array ? new Int32Array(blob.slice().buffer) : new Int32Array();

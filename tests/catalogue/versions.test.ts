@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+import { search } from '../../catalogue/search/search.ts';
+import { statisticsOf } from '../../catalogue/statistics.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { catalogueOf, reading, rowsOf } from './archive.ts';
+import { decision, inventedRecord, item, person, type Said, section } from './invented.ts';
+
+const prose = (seed: string) => Array.from({ length: 40 }, (_, at) => `${seed}${at}`).join(' ');
+const itemsWith = (text: (title: string) => string) =>
+  ['Kloakering', 'Skolebus', 'Havnen'].map((title, at) =>
+    item(at + 1, title, {
+      caseNumber: `24/${at}`,
+      sections: [section(text(title))],
+      decisions: [decision(at + 1, 'Godkendt.')],
+    }),
+  );
+const items = itemsWith(prose);
+const minutes = (name: string, more: Partial<MinutesRecord> = {}, said: Partial<Said> = {}) =>
+  inventedRecord({ name, items, attendance: [person(1, 'Anna Holm', { status: 'present' })], more, ...said });
+const { extraction, meeting } = minutes('any');
+const extract = (name: string, title: string, said: Partial<Said> = {}) =>
+  minutes(name, { items: [item(1, title, { number: null, sections: [section(prose('standard'))] })] }, said);
+
+async function counted(...records: MinutesRecord[]) {
+  const sql = `SELECT group_concat(name, ' ' ORDER BY name) AS names FROM meeting_documents WHERE preferred GROUP BY meeting_key ORDER BY 1`;
+  return rowsOf(await catalogueOf(...records), sql).map(({ names }) => String(names).replaceAll('.pdf', ''));
+}
+
+describe('versions of a meeting', () => {
+  it('count once in search, statistics and views', async () => {
+    const approved = minutes('approved', { approvalStatus: 'approved' });
+    const file = await catalogueOf(minutes('draft', { approvalStatus: 'draft' }), approved, minutes('resaved'));
+    reading(file, (db) => {
+      expect(search(db, 'skolebus', {}, 9).hits.map(({ document }) => document)).toEqual([approved.id]);
+      expect(search(db, 'skolebus', { allVersions: true }, 9).total).toBe(3);
+      expect(statisticsOf(db)).toMatchObject({
+        rows: { documents: 3, meetings: 1, items: 3, decisions: 3, attendance: 1 },
+        superseded: 2,
+        years: [{ count: 1 }],
+        outcomes: [{ count: 3 }],
+        bodies: [{ meetings: 1, decisions: 3 }],
+      });
+    });
+    for (const view of ['decisions_with_meeting', 'case_threads'])
+      expect(rowsOf(file, `SELECT * FROM ${view}`)).toHaveLength(3);
+    for (const view of ['attendance_rate', 'body_years'])
+      expect(rowsOf(file, `SELECT meetings FROM ${view}`)).toEqual([{ meetings: 1 }]);
+  });
+
+  it.each<[string, Partial<MinutesRecord>]>([
+    [
+      'a scan',
+      {
+        extraction: { ...extraction, coverage: { ...extraction.coverage, ocrPages: 4 } },
+        items: itemsWith((title) => prose(title).replaceAll('5', 'S')),
+      },
+    ],
+    [
+      'a rewritten draft',
+      { approvalStatus: 'draft', items: itemsWith((title) => prose(title).replaceAll(/\D[12]\d/g, 'x$&')) },
+    ],
+    ['an approved extract', { approvalStatus: 'approved', items: items.slice(1, 2) }],
+    ['the agenda', { documentKind: 'agenda', items: itemsWith(() => '') }],
+  ])('prefer the minutes to %s', async (name, more) => {
+    expect(await counted(minutes(name, more), minutes('minutes'))).toEqual(['minutes']);
+  });
+
+  it('include an identical undated copy', async () => {
+    expect(await counted(minutes('a', {}, { date: null }), minutes('b', {}, { date: null }))).toHaveLength(1);
+  });
+
+  it.each(['Klithede Kommune', null])(
+    'do not include extracts of other items (organization: %s)',
+    async (organization) => {
+      const extracts = [
+        extract('a', 'Salg af grunden Elmevej 4', { organization }),
+        extract('b', 'Salg af grunden Elmevej 6', { organization }),
+      ];
+      expect(await counted(...extracts)).toEqual(['a b']);
+    },
+  );
+
+  it('do not include the closed text of an item that the open minutes only name', async () => {
+    expect(await counted(minutes('open'), extract('closed', 'Havnen'))).toEqual(['closed open']);
+  });
+
+  it.each<[string, MinutesRecord]>([
+    ['day', minutes('b', {}, { date: '2025-03-04' })],
+    ['body', minutes('b', {}, { body: 'Økonomiudvalget' })],
+    ['organization', minutes('b', {}, { organization: 'Havby Kommune' })],
+    ['time', minutes('b', { meeting: { ...meeting, startTime: '19:00' }, items: items.slice(0, 2) })],
+    ['text', minutes('b', { items: itemsWith((title) => prose(`ny${title}`)) })],
+  ])('do not include minutes with another %s', async (_, other) => {
+    expect(await counted(minutes('a', { meeting: { ...meeting, startTime: '10:00' } }), other)).toEqual(['a', 'b']);
+  });
+});
