@@ -48,6 +48,7 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
   return {
     async rebuild(id, override) {
       const file = await storedFile(store, id);
+      if (pools.size === 0) await checkFormat(store, { mark: true });
       const configuration =
         override ?? (await optionsOfVersion(store, file.pending ?? (file.record ?? file.failure)?.version));
       const { version } = describeBuild(stageLabels, configuration);
