@@ -2,6 +2,7 @@
 
 import type { Configuration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
+import type { ModelSettings } from '../pipeline/model/settings.ts';
 import type { ProfileOffer } from '../pipeline/profiles/offer.ts';
 import { eachFile, type Outcome } from '../pipeline/run/entries.ts';
 import { runDocuments } from '../pipeline/run/run.ts';
@@ -12,6 +13,7 @@ import type { GoldDocument, RecordFinder } from './gold-set.ts';
 export interface Extraction {
   readonly configuration: Configuration;
   readonly offer?: ProfileOffer | undefined;
+  readonly model?: ModelSettings | undefined;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** Called once for each document, as soon as it is done. */

@@ -99,6 +99,12 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     httpStatus: 503,
     advice: 'Free some disk space, then run the command again to resume.',
   },
+  model_failed: {
+    retry: never,
+    exitCode: 12,
+    httpStatus: 502,
+    advice: 'The record keeps its facts. Check the model and its endpoint, then try again.',
+  },
   nondeterministic: {
     retry: never,
     exitCode: 15,

@@ -37,6 +37,9 @@ export const issueCode = z.enum([
   'TEXT_LOST',
   'CORRECTION_UNANCHORED',
   'REVIEW_OUTDATED',
+  'MODEL_FAILED',
+  'MODEL_REJECTED',
+  'MODEL_STALE',
   'EVIDENCE_MISMATCH',
   'TEXT_UNASSIGNED',
 ]);

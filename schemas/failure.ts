@@ -17,6 +17,7 @@ export const errorCode = z.enum([
   'store_corrupt',
   'queue_unavailable',
   'disk_full',
+  'model_failed',
   'nondeterministic',
   'internal',
   'upgrade_required',

@@ -69,6 +69,15 @@ export const appliedProfile = z.strictObject({
 });
 export type AppliedProfile = z.infer<typeof appliedProfile>;
 
+export const appliedModel = z.strictObject({
+  name: z.string(),
+  promptVersion: z.int().positive(),
+  requests: z.array(z.string()).describe('hashes of the requests whose answers were used'),
+  anchored: z.int().nonnegative().describe('pointers, names and numbers of the answers that were found in the text'),
+  dropped: z.int().nonnegative().describe('those that were not'),
+});
+export type AppliedModel = z.infer<typeof appliedModel>;
+
 export const qualitySignals = z.strictObject({
   unexplainedDecisions: z.int().nonnegative().describe('sentences with deciding words that no fact explains'),
   unexplainedVotes: z.int().nonnegative().describe('sentences with voting words that no fact explains'),
@@ -82,6 +91,7 @@ export const extraction = z.strictObject({
   pipelineVersion: z.string().describe('version of the stages that made the record'),
   configHash: z.string().describe('hash of the settings that can change the record'),
   profile: appliedProfile.optional().describe('omitted if no profile was applied'),
+  model: appliedModel.optional().describe('omitted if no answer of a language model was applied'),
   coverage,
   pages: z.array(
     z.strictObject({

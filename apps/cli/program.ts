@@ -14,6 +14,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     import: async () => (await import('./commands/import.ts')).addImport,
     retry: async () => (await import('./commands/retry.ts')).addRetry,
     reextract: async () => (await import('./commands/reextract.ts')).addReextract,
+    assist: async () => (await import('./assist/command.ts')).addAssist,
     remove: async () => (await import('./commands/remove.ts')).addRemove,
   },
   'Inspect results:': {

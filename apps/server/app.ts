@@ -1,4 +1,5 @@
 // What a Fastify server of ours is: one whose requests and answers are checked by zod schemas.
+
 import type {
   FastifyBaseLogger,
   FastifyInstance,
@@ -11,6 +12,7 @@ import type { ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { ChangeFeed } from '../../exports/changes/feed.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import type { Rebuilder } from '../../pipeline/inputs/rebuild.ts';
+import type { ModelSettings } from '../../pipeline/model/settings.ts';
 import type { QueueIntake } from '../../pipeline/queue/intake.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { AccessKey } from './access-keys.ts';
@@ -48,6 +50,7 @@ export interface Premises {
   readonly catalogue: LiveCatalogue;
   /** Also reports the change to the catalogue. */
   readonly rebuilder: Rebuilder;
+  readonly model?: ModelSettings | undefined;
   readonly feed: ChangeFeed;
   readonly news: News;
   /** Null where no bucket is named from which documents may be taken. */

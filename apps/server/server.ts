@@ -17,6 +17,7 @@ import { addOpenApi } from './openapi.ts';
 import { answerError } from './problems.ts';
 import { Refusal } from './refusals.ts';
 import { openRoom } from './room.ts';
+import { addAssistRoutes } from './routes/assist.ts';
 import { addBatches } from './routes/batches.ts';
 import { addBucketNotices } from './routes/bucket-notices.ts';
 import { addChangeRoute } from './routes/changes.ts';
@@ -94,6 +95,7 @@ export async function buildServer({ premises, board, logLevel, loopbackOnly }: S
     addCorrections(inner, premises);
     addArchiveRoutes(inner, premises);
     addSearchRoutes(inner, premises);
+    addAssistRoutes(inner, premises);
     addBatches(inner, premises);
     addChangeRoute(inner, premises);
     addMetricsRoute(inner.withTypeProvider(), metrics);

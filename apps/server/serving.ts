@@ -5,6 +5,7 @@ import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { openRebuilder, type Rebuilder } from '../../pipeline/inputs/rebuild.ts';
+import type { ModelSettings } from '../../pipeline/model/settings.ts';
 import { openIntake } from '../../pipeline/queue/intake.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
@@ -27,6 +28,7 @@ export interface ServingOptions {
   readonly jobs: number;
   readonly configuration: Configuration;
   readonly keys: readonly AccessKey[];
+  readonly model?: ModelSettings | undefined;
   readonly host: string;
   /** 0 picks a free port. */
   readonly port: number;
@@ -72,6 +74,7 @@ export async function serve(options: ServingOptions): Promise<Serving> {
     rebuilder,
     configuration: options.configuration,
     keys: options.keys,
+    model: options.model,
     feed,
     news,
     bucket,

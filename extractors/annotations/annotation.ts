@@ -1,5 +1,7 @@
 // Defines annotations: spans of the canonical text with a role. They say where a fact is and never carry its text.
+
 import type { AttendanceRole, AttendanceStatus, Outcome, Vote } from '../../schemas/record.ts';
+import type { NamedVote } from '../facts/votes/ballots.ts';
 import type { Span } from '../text/span.ts';
 
 /** In order of precedence. All of them outrank the rules. */
@@ -45,6 +47,7 @@ export interface VoteAnnotation extends ItemSpan {
   /** Omitted parts, like an omitted result, are parsed from the text. */
   readonly parts?: Readonly<Partial<Record<VotePart, Span>>>;
   readonly result?: Vote['result'];
+  readonly ballots?: readonly NamedVote[];
 }
 
 /** The span is the name. */

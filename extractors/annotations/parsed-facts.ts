@@ -65,6 +65,7 @@ export function voteAt(annotation: VoteAnnotation, confirmed: Vote | undefined, 
   const merged: VoteFacts = {
     ...parsed,
     counts,
+    ballots: annotation.ballots ?? parsed.ballots,
     sided: parsed.sided && !parts.yes,
     mover: parts.mover ?? parsed.mover,
     seconder: parts.seconder ?? parsed.seconder,

@@ -2,6 +2,7 @@
 
 import type { Issue } from '../../schemas/codes.ts';
 import type {
+  AppliedModel,
   ApprovalStatus,
   Attachment,
   Attendance,
@@ -49,6 +50,7 @@ export interface MinutesFacts {
   readonly issues?: readonly Issue[];
   /** The facts of the rules alone, if stored inputs were applied. */
   readonly rules?: MinutesFacts;
+  readonly model?: AppliedModel;
   /** Set if a profile was applied. */
   readonly profile?: {
     /** The facts without it. */

@@ -99,6 +99,7 @@ function extractionFacts(
     pipelineVersion: build.pipelineVersion,
     configHash: build.configHash,
     ...(build.profile && { profile: build.profile }),
+    ...(facts.model && { model: facts.model }),
     coverage,
     pages: layout.pdfPages.map(({ number, width, height, rotation, textSource, textTrust, ocrConfidence }) => ({
       number,

@@ -27,7 +27,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   extraction: {
     copied: 'pipelineVersion configHash textSha256 quality grade',
     nested: 'coverage pages',
-    omitted: 'signals profile',
+    omitted: 'signals profile model',
   },
   coverage: { copied: 'pages textPages ocrPages mixedPages blankPages failedPages characters charactersAssigned' },
   pages: { copied: 'number width height rotation textSource textTrust ocrConfidence' },

@@ -18,7 +18,7 @@ export function closedTextTest(
   { items, review }: MinutesRecord,
   closures: readonly Closure[],
   withheld: ReadonlyMap<string, Reason>,
-): (evidence: Evidence) => boolean {
+): (place: Pick<Evidence, 'start' | 'end' | 'page'>) => boolean {
   const headings = [...Map.groupBy(items, ({ evidence }) => evidence[0]?.start ?? Infinity)]
     .map(([start, group]) => ({
       start,

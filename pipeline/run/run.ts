@@ -5,6 +5,7 @@ import type { Build } from '../config/build.ts';
 import { describeBuild } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { readLimits } from '../limits.ts';
+import type { ModelSettings } from '../model/settings.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import { addProfiles, currentProfiles } from '../profiles/repository.ts';
 import { stageLabels } from '../stages/versions.ts';
@@ -27,6 +28,8 @@ export interface RunOptions {
   readonly offer?: ProfileOffer | undefined;
   /** Without a store, a file gives one record unless this is set. */
   readonly split?: boolean | undefined;
+  /** Only without a store. */
+  readonly model?: ModelSettings | undefined;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** How many entries there will be. */
@@ -69,7 +72,7 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     store: session.store,
     configuration: session.configuration,
     ocrProcesses,
-    ...(session.store === null && { offer, split: session.split }),
+    ...(session.store === null && { offer, split: session.split, model: session.model }),
   };
   const pool = openWorkerPool({ size, settings, signal: session.signal });
   const outcomes: Outcome[] = [];

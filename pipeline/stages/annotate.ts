@@ -2,6 +2,7 @@
 
 import { applyCorrections } from '../../extractors/corrections/apply.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import { applyModel } from '../../extractors/model/apply.ts';
 import { applyProfile } from '../../extractors/profiles/apply.ts';
 import { selectProfile } from '../../extractors/profiles/template/selection.ts';
 import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
@@ -18,7 +19,7 @@ export interface Annotated {
 
 export const annotate: Stage<Carried<MinutesFacts>, Carried<Annotated>> = {
   ...labelOf('annotate'),
-  async run({ original, content: rules }, { store, build, offer, meeting }) {
+  async run({ original, content: rules }, { store, build, offer, meeting, askModel, signal }) {
     const { layout } = rules.segmented;
     const document = { id: meeting?.id ?? original.sha256, fileId: original.sha256 };
     const selection = offer
@@ -26,7 +27,10 @@ export const annotate: Stage<Carried<MinutesFacts>, Carried<Annotated>> = {
       : await assignProfile(store, document, build.version, layout.text);
     const inputs = meeting?.inputs ?? [];
     const profiled = selection === null ? rules : applyProfile(rules, selection.profile);
-    const facts = inputs.length === 0 ? profiled : applyInputs({ ...profiled, rules }, inputs, meeting?.range ?? null);
+    const factsWith = (all: readonly DocumentInput[]): MinutesFacts =>
+      all.length === 0 ? profiled : applyInputs({ ...profiled, rules }, all, meeting?.range ?? null);
+    const answer = await askModel?.(factsWith(inputs), signal);
+    const facts = factsWith(answer ? [...inputs, { ...answer, number: inputs.length + 1 }] : inputs);
     if (selection === null) return { original, content: { facts } };
     const { profile, similarity } = selection;
     return { original, content: { facts, profile: { name: profile.name, hash: profileHash(profile), similarity } } };
@@ -37,7 +41,7 @@ export const annotate: Stage<Carried<MinutesFacts>, Carried<Annotated>> = {
 type InputSource = (facts: MinutesFacts, inputs: readonly DocumentInput[], range: MeetingRange | null) => MinutesFacts;
 
 /** In rising order of precedence. Each picks the inputs of its kind. */
-const inputSources: readonly InputSource[] = [applyCorrections];
+const inputSources: readonly InputSource[] = [applyModel, applyCorrections];
 
 /** A source that changes the outline extracts new facts, so what earlier sources attached is carried over. */
 const applyInputs: InputSource = (start, inputs, range) => {

@@ -1,7 +1,8 @@
 // Defines a stage, and chains stages into a pipeline in which each takes the output of the one before.
 
 import type { CalibrationTable } from '../../extractors/confidence.ts';
-import type { DocumentInput } from '../../schemas/input.ts';
+import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import type { DocumentInput, NewInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Build, StageLabel } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
@@ -39,6 +40,9 @@ export interface DocumentOptions {
   readonly changedOnly?: boolean | undefined;
 }
 
+/** Gives the model's answer or failure as an input, or null if no text may be sent. */
+export type AskModel = (facts: MinutesFacts, signal: AbortSignal) => Promise<NewInput | null>;
+
 /** The only I/O that a stage may use. */
 export interface Context extends DocumentOptions {
   /** Set for the stages that run once per meeting. */
@@ -50,6 +54,8 @@ export interface Context extends DocumentOptions {
   readonly calibration?: CalibrationTable | undefined;
   /** The profiles of a run without a store. Otherwise the store's profiles are used. */
   readonly offer?: ProfileOffer | undefined;
+  /** Only in a run without a store. */
+  readonly askModel?: AskModel | undefined;
   readonly signal: AbortSignal;
   /** Reads a PDF in the sandbox; rejects with a MinutebookError. */
   read(path: string, signal: AbortSignal): Promise<ReadDocument>;

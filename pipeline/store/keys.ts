@@ -41,6 +41,7 @@ export const documentFolders: readonly string[] = [
   'staged',
   'pages',
   'ocr',
+  'answers',
   'history',
 ];
 

@@ -4,6 +4,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import type { Readable } from 'node:stream';
 import type { Configuration } from '../config/configuration.ts';
+import type { ModelSettings } from '../model/settings.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import { cancelled, type Fault, failedWith, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
 import type { PooledProcess } from '../sandbox/process-pool.ts';
@@ -18,6 +19,8 @@ export interface WorkerSettings {
   readonly offer?: ProfileOffer | undefined;
   /** Only without a store: deliver one record per meeting. */
   readonly split?: boolean | undefined;
+  /** Only without a store. */
+  readonly model?: ModelSettings | undefined;
   /** Pages it may OCR at the same time. */
   readonly ocrProcesses: number;
 }

@@ -58,6 +58,7 @@ async function openWorker({
   configuration,
   offer,
   split,
+  model,
   ocrProcesses,
 }: WorkerSettings): Promise<Worker> {
   const store = await openStore(address, { create: false });
@@ -77,6 +78,7 @@ async function openWorker({
     split: address === null ? split === true : undefined,
     configuration,
     offer,
+    askModel: model && (await (await import('../model/inline.ts')).openInlineModel(model, () => send('heartbeat'))),
     signal: interruption.signal,
     read: readers.read,
     // A long scan is not a stuck document.

@@ -26,6 +26,7 @@ describe('outside pipeline/records', () => {
       'apps/server/routes/documents.ts',
       'catalogue/links/edits/repository.ts',
       'exports/changes/journal.ts',
+      'pipeline/model/repository.ts',
       'pipeline/profiles/repository.ts',
       'pipeline/run/run-log.ts',
       'pipeline/stages/intake.ts',

@@ -94,6 +94,7 @@ describe('data from a newer release', () => {
     const required: Record<string, string[]> = {
       import: [pdfOf(ids.late)],
       enqueue: [pdfOf(ids.late)],
+      assist: ['--model', 'any', '--dry-run'],
       show: [ids.late],
       search: ['bench'],
       query: ['SELECT 1'],

@@ -7,6 +7,7 @@ import path from 'node:path';
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import type { ReviewServer } from '../../server/review.ts';
+import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
 import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
@@ -17,7 +18,7 @@ import { portFrom, untilStopped } from '../server-options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, print, printable, printJson } from '../terminal.ts';
 
-interface ReviewOptions extends OcrOptions {
+interface ReviewOptions extends OcrOptions, ModelOptions {
   readonly store: string;
   readonly catalogue?: string;
   readonly port?: number;
@@ -48,6 +49,7 @@ export function addReview(program: Command): void {
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .action(run);
+  addModelOptions(command, 'let reviewers send documents to this model');
   addExamples(command, [
     ['review', 'opens ./minutes-store in the browser'],
     ['review --demo', 'opens the sample minutes'],
@@ -64,6 +66,7 @@ async function run(options: ReviewOptions, command: Command): Promise<void> {
     store: demo?.path ?? options.store,
     catalogue: options.catalogue,
     configuration: configurationOf(options),
+    model: optionalModel(options),
     jobs,
     port: options.port ?? defaultPort,
     portFallback: options.port === undefined,

@@ -3,6 +3,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { configuredServices } from '../../../pipeline/config/services.ts';
 import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../server/access-keys.ts';
+import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
 import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
@@ -12,7 +13,7 @@ import { portFrom, untilStopped } from '../server-options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, print, printJson } from '../terminal.ts';
 
-interface ServeOptions extends OcrOptions {
+interface ServeOptions extends OcrOptions, ModelOptions {
   readonly store: string;
   readonly catalogue?: string;
   readonly host: string;
@@ -60,6 +61,7 @@ export function addServe(program: Command): void {
     .option('--new-key <scopes>', `create a key with the given scopes (${scopes.join(',')}) and exit`, newKeyFrom)
     .option('--label <name>', 'with --new-key: the name that its corrections are saved under', labelFrom)
     .action(run);
+  addModelOptions(command, 'let reviewers send documents to this model');
   addExamples(command, [
     ['serve --new-key read,write', 'creates a key and prints its line for the key file'],
     ['serve --new-key review,write --label "Anna Holm"', 'creates a key for a person who uses the review app'],
@@ -84,6 +86,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     catalogue: options.catalogue,
     jobs,
     configuration: configurationOf(options),
+    model: optionalModel(options),
     keys: await configuredKeys(options.keys),
     host: options.host,
     port: options.port,

@@ -7,6 +7,8 @@ import { demandRedis } from '../../../pipeline/config/services.ts';
 import { type QueueName, queueNames } from '../../../pipeline/queue/jobs.ts';
 import { queueLimits } from '../../../pipeline/queue/limits.ts';
 import { openWorkerNode, type WorkerNodeEvent } from '../../../pipeline/queue/worker-node.ts';
+import { optionalModel } from '../assist/options.ts';
+import { addModelWorkOptions, type ModelWorkOptions, startModelWork } from '../assist/worker.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
@@ -14,7 +16,7 @@ import { noSplitOption, storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, oneLine, printable } from '../terminal.ts';
 
-interface WorkOptions extends OcrOptions {
+interface WorkOptions extends OcrOptions, ModelWorkOptions {
   readonly store: string;
   readonly stages: readonly QueueName[];
 }
@@ -41,6 +43,7 @@ export function addWork(program: Command): void {
         .default(queueNames, 'all'),
     )
     .action(work);
+  addModelWorkOptions(command);
   addExamples(command, [
     ['work --store s3://minutes', 'processes the queue of an S3 store, one document per core'],
     ['work --store s3://minutes --stages ocr --jobs 16', 'runs only OCR on this machine'],
@@ -57,6 +60,7 @@ function stagesFrom(text: string): QueueName[] {
 async function work(options: WorkOptions, command: Command): Promise<void> {
   const { json, quiet } = settingsOf(command);
   const jobs: number = command.optsWithGlobals().jobs ?? describeMachine().suggestedJobs;
+  const model = optionalModel(options);
   const stop = untilStopped();
   const workshop = await openWorkerNode({
     ...options,
@@ -65,12 +69,13 @@ async function work(options: WorkOptions, command: Command): Promise<void> {
     jobs,
     onEvent: (word) => show(word, { json, quiet }),
   });
+  const modelWork = model && (await startModelWork(model, options, { json, quiet, jobs }));
   if (!quiet) notice(`Working on ${options.store}, ${jobs} at a time. Press Ctrl-C to shut down gracefully.`);
   await stop;
   if (!quiet) notice('Stopping: finishing active jobs.');
   // Should queue or store be away as well, nothing more can be put back: the jobs come back by themselves.
   setTimeout(() => process.exit(0), queueLimits.lastMilliseconds).unref();
-  await workshop.close();
+  await Promise.all([workshop.close(), modelWork?.close()]);
 }
 
 /** The end of a worker is nothing unusual, so its exit code is 0; a second signal ends it as hard as ever. */

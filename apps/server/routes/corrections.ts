@@ -68,7 +68,7 @@ async function stateOf(premises: Premises, id: string): Promise<CorrectionState>
   return (await readCorrections(premises.store, id)).state;
 }
 
-async function requireRecord({ store }: Premises, id: string): Promise<void> {
+export async function requireRecord({ store }: Premises, id: string): Promise<void> {
   if ((await documentState(store, id)).record === null)
     throw new Refusal('not_found', 'There is no record of this document.');
 }

@@ -12,7 +12,7 @@ import { emptyInfo } from '../../empty-record.ts';
 import { club, pagesOf, trust } from '../profiles/samples.ts';
 import { sampleContext, sha256 } from '../samples.ts';
 
-function fileOf(name: string, meetings: string[][]) {
+export function fileOf(name: string, meetings: string[][]) {
   const pages = meetings.flatMap((lines) => pagesOf(lines).pages).map((page, at) => ({ ...page, number: at + 1 }));
   const document: ReadDocument = { info: emptyInfo(pages.length), pages };
   const bytes = Buffer.from(meetings.flat().join('\n'));

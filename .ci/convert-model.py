@@ -1,0 +1,57 @@
+"""Downloads a SmolLM2 model and writes it as 8-bit GGUF. The converter of llama.cpp would need PyTorch."""
+
+import json
+import sys
+from pathlib import Path
+
+import gguf
+import ml_dtypes  # noqa: F401 (adds bfloat16 to NumPy)
+from huggingface_hub import hf_hub_download
+from safetensors.numpy import load_file
+
+model, target = sys.argv[1:]
+
+
+def read_json(name):
+    return json.loads(Path(hf_hub_download(model, name)).read_text(encoding="utf-8"))
+
+
+config = read_json("config.json")
+writer = gguf.GGUFWriter(target, "llama")
+writer.add_block_count(config["num_hidden_layers"])
+writer.add_context_length(config["max_position_embeddings"])
+writer.add_embedding_length(config["hidden_size"])
+writer.add_feed_forward_length(config["intermediate_size"])
+writer.add_head_count(config["num_attention_heads"])
+writer.add_head_count_kv(config["num_key_value_heads"])
+writer.add_layer_norm_rms_eps(config["rms_norm_eps"])
+writer.add_rope_freq_base(config["rope_theta"])
+
+tokenizer = read_json("tokenizer.json")
+vocabulary = tokenizer["model"]["vocab"]
+tokens = sorted(vocabulary, key=vocabulary.get)
+special = {token["content"] for token in tokenizer["added_tokens"]}
+writer.add_tokenizer_model("gpt2")
+writer.add_tokenizer_pre("smollm")
+writer.add_token_list(tokens)
+writer.add_token_types([gguf.TokenType.CONTROL if token in special else gguf.TokenType.NORMAL for token in tokens])
+writer.add_token_merges(tokenizer["model"]["merges"])
+writer.add_bos_token_id(config["bos_token_id"])
+writer.add_eos_token_id(config["eos_token_id"])
+writer.add_add_bos_token(False)
+writer.add_chat_template(read_json("tokenizer_config.json")["chat_template"])
+
+names = gguf.get_tensor_name_map(gguf.MODEL_ARCH.LLAMA, config["num_hidden_layers"])
+head_size = config["hidden_size"] // config["num_attention_heads"]
+for name, stored in load_file(hf_hub_download(model, "model.safetensors")).items():
+    weights = stored.astype("float32")
+    if name.endswith(("q_proj.weight", "k_proj.weight")):
+        # Rotary embeddings pair the two halves of a head in Transformers, and neighbouring rows in llama.cpp.
+        weights = weights.reshape(-1, 2, head_size // 2, weights.shape[1]).swapaxes(1, 2).reshape(weights.shape)
+    kind = gguf.GGMLQuantizationType.Q8_0 if weights.ndim == 2 else gguf.GGMLQuantizationType.F32
+    writer.add_tensor(names.get_name(name, try_suffixes=[".weight"]), gguf.quantize(weights, kind), raw_dtype=kind)
+
+writer.write_header_to_file()
+writer.write_kv_data_to_file()
+writer.write_tensors_to_file()
+writer.close()

@@ -1,0 +1,119 @@
+// Writes requests and reads results in the OpenAI Batch format, one line at a time.
+import { type FileHandle, open } from 'node:fs/promises';
+import * as z from 'zod';
+import { MinutebookError } from '../errors.ts';
+import { listDocuments } from '../records/repository.ts';
+import { errnoOf } from '../store/faults.ts';
+import type { Store } from '../store/store.ts';
+import { type Assistance, type Assisted, assistDocument, type Send } from './assist.ts';
+import { addTokens, type Usage } from './budget.ts';
+import { completionReply, errorReply, type FailedReply, parseJson, type Reply } from './reply.ts';
+import { notedSettings, noteRequest, storeReply } from './repository.ts';
+import type { RequestSettings } from './settings.ts';
+
+/** Digits of the document id in a `custom_id`, which some providers limit to 64 characters. */
+const idDigits = 24;
+
+export interface RequestFile {
+  readonly send: Send;
+  close(): Promise<void>;
+}
+
+/** `send` must not be called concurrently. */
+export async function openRequestFile(path: string, store: Store, settings: RequestSettings): Promise<RequestFile> {
+  const file = await openFile(path, 'w');
+  return {
+    async send({ hash, body }, { id, fileId }) {
+      await noteRequest(store, { fileId, hash }, settings);
+      const line = { custom_id: `${id.slice(0, idDigits)}-${hash}`, method: 'POST', url: '/v1/chat/completions', body };
+      await file.appendFile(`${JSON.stringify(line)}\n`);
+      return null;
+    },
+    close: () => file.close(),
+  };
+}
+
+const resultLine = z
+  .object({
+    custom_id: z.string(),
+    response: z.object({ status_code: z.int().default(200), body: z.unknown().optional() }).nullish(),
+    error: z.unknown().optional(),
+  })
+  .refine(({ response, error }) => response ?? error);
+
+export interface Responses {
+  /** The documents that have results. */
+  readonly documents: readonly string[];
+  /** Applies the results of one of them, with the settings of its requests. */
+  assist(id: string, rebuilder: Assistance['rebuilder']): Promise<Assisted>;
+}
+
+/** Stores the answers. `onSkipped` is told of each line that cannot be used. */
+export async function readResponses(
+  paths: readonly string[],
+  store: Store,
+  usage: Usage,
+  onSkipped: (message: string) => void,
+): Promise<Responses> {
+  const known = new Map<string, { id: string; fileId: string }>();
+  for await (const { id, fileId } of listDocuments(store)) known.set(id.slice(0, idDigits), { id, fileId });
+  const documents = new Map<string, RequestSettings>();
+  const failures = new Map<string, FailedReply>();
+  for await (const { text, place } of linesOf(paths)) {
+    const line = resultLine.safeParse(parseJson(text)).data;
+    const [, prefix = '', hash = ''] = /^([0-9a-f]{1,64})-([0-9a-f]{1,64})$/.exec(line?.custom_id ?? '') ?? [];
+    const document = known.get(prefix);
+    const settings = document && (await notedSettings(store, { ...document, hash }));
+    if (!line) onSkipped(`${place} is not a batch result: expected JSON with custom_id and response or error.`);
+    else if (!document || !settings) onSkipped(`${place} answers no request of this store.`);
+    else {
+      const reply = replyIn(line);
+      await storeReply(store, { ...document, hash }, reply);
+      if ('failure' in reply) failures.set(hash, reply);
+      documents.set(document.id, settings);
+      usage.requests += 1;
+      addTokens(usage, reply.tokens);
+    }
+  }
+  const send: Send = async ({ hash }) => failures.get(hash) ?? null;
+  return {
+    documents: [...documents.keys()],
+    async assist(id, rebuilder) {
+      const settings = documents.get(id);
+      const result = settings && (await assistDocument(id, { store, rebuilder, settings, send }));
+      const message =
+        'Some answers are missing, or stale because the document has changed. --requests writes what is needed.';
+      return result && result.status !== 'waiting' ? result : { id, status: 'waiting', message };
+    },
+  };
+}
+
+function replyIn({ response, error }: z.infer<typeof resultLine>): Reply {
+  return response?.status_code === 200 && !error
+    ? completionReply(response.body)
+    : errorReply(response?.status_code, error ?? response?.body);
+}
+
+async function* linesOf(paths: readonly string[]): AsyncIterable<{ text: string; place: string }> {
+  for (const path of paths) {
+    await using file = await openFile(path, 'r');
+    const stats = await file.stat();
+    if (stats.isDirectory()) throw new MinutebookError('bad_args', `${path} is a folder. Name the result files.`);
+    // Windows PowerShell saves redirected output as UTF-16.
+    const isUtf16 = stats.isFile() && (await file.read(Buffer.alloc(2), 0, 2, 0)).buffer.readUInt16LE() === 0xfeff;
+    let number = 0;
+    for await (const line of file.readLines({ encoding: isUtf16 ? 'utf16le' : 'utf8' })) {
+      number += 1;
+      if (line.trim() !== '') yield { text: line.trim(), place: `Line ${number} of ${path}` };
+    }
+  }
+}
+
+async function openFile(path: string, mode: 'r' | 'w'): Promise<FileHandle> {
+  try {
+    return await open(path, mode, 0o600);
+  } catch (error) {
+    const message = `${path} cannot be ${mode === 'r' ? 'read' : 'written'} (${errnoOf(error)}). Check the path.`;
+    throw new MinutebookError('bad_args', message, { cause: error });
+  }
+}

@@ -1,0 +1,66 @@
+// Asks a model about one meeting, chunk by chunk, and gives the input that holds its answers.
+import { anchorOf } from '../../extractors/annotations/anchor.ts';
+import type { Attempt } from '../../extractors/model/apply.ts';
+import { promptBlocks } from '../../extractors/model/blocks.ts';
+import { type Chunk, chunksOf, splitChunk } from '../../extractors/model/chunks.ts';
+import type { Segmented } from '../../extractors/segment/model.ts';
+import { positionAt } from '../../extractors/split/position.ts';
+import type { NewInput } from '../../schemas/input.ts';
+import type { AnsweredPart } from '../../schemas/model.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { disclosureOf } from './disclosure.ts';
+import { promptVersion } from './prompt.ts';
+import { type FailedReply, isTooLong, type Reply } from './reply.ts';
+import { type ModelRequest, requestFor, settingsHash } from './request.ts';
+import type { RequestSettings } from './settings.ts';
+
+/** Null if there is no reply yet. `isSmallest`: the request will not be split if it is too long. */
+export type Ask = (request: ModelRequest, isSmallest: boolean) => Promise<Reply | null>;
+
+export interface Consultation {
+  readonly input: NewInput;
+  readonly failed: FailedReply | null;
+}
+
+/** Bounds what a model that never ends its answer can cost. */
+const maxSplits = 3;
+
+/** `withheld`: there is no text that may be sent. `waiting`: some requests have no reply yet. */
+export async function consult(
+  record: MinutesRecord,
+  segmented: Segmented,
+  settings: RequestSettings,
+  ask: Ask,
+): Promise<Consultation | 'withheld' | 'waiting'> {
+  const { layout, items } = segmented;
+  const blocks = promptBlocks(layout, disclosureOf(record, segmented, settings));
+  if (blocks.length === 0) return 'withheld';
+  const { textSha256: text } = record.extraction;
+  const asked = {
+    formatVersion: 1,
+    model: settings.model,
+    promptVersion,
+    settings: settingsHash(settings),
+    text,
+  } as const;
+  // The middle of a meeting stays inside it when a boundary moves a little.
+  const inputOf = (data: Attempt): NewInput => ({ kind: 'model', at: positionAt(layout, layout.bodyEnd >> 1), data });
+  const anchored = (chunk: Chunk): AnsweredPart['runs'] =>
+    Array.from(Map.groupBy(chunk, ({ run }) => run).values(), (run) => run.map((block) => anchorOf(layout, block)));
+
+  const pending = chunksOf(blocks, items, settings.chunkSize).map((chunk) => ({ chunk, splits: 0 }));
+  const parts: AnsweredPart[] = [];
+  let isWaiting = false;
+  for (let next = pending.shift(); next; next = pending.shift()) {
+    const { chunk, splits } = next;
+    const request = requestFor(chunk, blocks, settings);
+    const isSmallest = splits === maxSplits || chunk.length === 1;
+    const reply = await ask(request, isSmallest);
+    if (reply === null) isWaiting = true;
+    else if ('answer' in reply) parts.push({ request: request.hash, runs: anchored(chunk), answer: reply.answer });
+    else if (isTooLong(reply) && !isSmallest)
+      pending.unshift(...splitChunk(chunk, items).map((half) => ({ chunk: half, splits: splits + 1 })));
+    else return { input: inputOf({ ...asked, type: 'failure', reason: reply.failure }), failed: reply };
+  }
+  return isWaiting ? 'waiting' : { input: inputOf({ ...asked, type: 'answer', parts }), failed: null };
+}

@@ -1,0 +1,51 @@
+// Decides what a model may see of a document. By default, what the public view withholds is not sent.
+
+import { withheldItems } from '../../extractors/access/withheld.ts';
+import { overlap } from '../../extractors/annotations/spans.ts';
+import type { Disclosure } from '../../extractors/model/blocks.ts';
+import type { Segmented } from '../../extractors/segment/model.ts';
+import type { Span } from '../../extractors/text/span.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { maskerFor } from '../public/masking.ts';
+import { closedTextTest } from '../public/withheld.ts';
+import type { RequestSettings } from './settings.ts';
+
+/** `record` must have been made from the same text, with the document's corrections and metadata. */
+export function disclosureOf(
+  record: MinutesRecord,
+  segmented: Segmented,
+  { sendConfidential }: Pick<RequestSettings, 'sendConfidential'>,
+): Disclosure {
+  const { text, bodyEnd } = segmented.layout;
+  if (sendConfidential) return { text, isWithheld: () => false };
+  const { closures = [], items } = record;
+  if (record.supplied?.restricted || closures.some(({ scope }) => scope === 'document'))
+    return { text: '', isWithheld: () => true };
+
+  const reasons = withheldItems(record, closures);
+  const isClosed = closedTextTest(record, closures, reasons);
+  const closedItems = items.filter(({ id }) => reasons.has(id));
+  const attachments = [record, ...items].flatMap((owner) =>
+    owner.attachments.filter((attachment) => attachment.public === false || reasons.has(owner.id)),
+  );
+  const appended = attachments.flatMap((attachment) => attachment.appended ?? []);
+  const closedSpans: Span[] = [
+    ...[...closedItems, ...closedItems.flatMap(({ sections }) => sections), ...attachments].flatMap(
+      ({ evidence }) => evidence,
+    ),
+    // A printed agenda may word a closed title differently, so that the mask would miss it.
+    ...(closedItems.length > 0 ? segmented.announced : []),
+  ];
+  return {
+    text: maskerFor(record, closedItems)(text),
+    isWithheld(block, page) {
+      // A running header may name the item on its page.
+      const closedPages = block.start >= bodyEnd ? [...appended, ...closedItems] : appended;
+      return (
+        isClosed({ start: block.start, end: block.end, page }) ||
+        closedSpans.some((span) => overlap(span, block) > 0) ||
+        closedPages.some(({ pageStart, pageEnd }) => pageStart <= page && page <= pageEnd)
+      );
+    },
+  };
+}

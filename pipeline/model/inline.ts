@@ -1,0 +1,19 @@
+// Asks the model from within the pipeline, for runs without a store. Nothing is kept.
+import { draftRecord } from '../../extractors/model/acceptance.ts';
+import type { AskModel } from '../stages/stage.ts';
+import { openClient } from './client.ts';
+import { consult } from './consultation.ts';
+import type { ModelSettings } from './settings.ts';
+
+const heartbeatMilliseconds = 30_000;
+
+/** `heartbeat` is called while waiting, since requests have their own time-out. */
+export async function openInlineModel({ request, endpoint }: ModelSettings, heartbeat: () => void): Promise<AskModel> {
+  const client = await openClient(endpoint);
+  return async (facts, signal) => {
+    using _timer = setInterval(heartbeat, heartbeatMilliseconds);
+    const { segmented } = facts.rules ?? facts.profile?.rules ?? facts;
+    const result = await consult(draftRecord(facts), segmented, request, (next) => client(next, signal));
+    return typeof result === 'string' ? null : result.input;
+  };
+}

@@ -1,0 +1,68 @@
+// Classifies what an endpoint or a batch file returned for one request.
+import * as z from 'zod';
+import { type ModelAnswer, type ModelFailure, modelAnswer } from '../../schemas/model.ts';
+import type { Tokens } from './request.ts';
+
+export interface FailedReply {
+  readonly failure: ModelFailure;
+  /** The server's own message. It is shown but never stored. */
+  readonly detail?: string | undefined;
+}
+
+/** `tokens` is what the server counted, if it says. */
+export type Reply = ({ readonly answer: ModelAnswer } | FailedReply) & { readonly tokens?: Tokens | undefined };
+
+const choice = z.object({
+  finish_reason: z.string().nullish(),
+  message: z.object({ content: z.string().nullish(), refusal: z.string().nullish() }),
+});
+const completion = z.object({
+  choices: z.tuple([choice], z.unknown()),
+  usage: z
+    .object({ prompt_tokens: z.int().positive(), completion_tokens: z.int().nonnegative() })
+    .optional()
+    .catch(undefined),
+});
+
+const maxDetailLength = 300;
+
+/** Servers share no code for it. These are the codes and messages of OpenAI, llama.cpp, vLLM and others. */
+const overflow = /context[ _](?:length|size|window)|maximum model length|(?:prompt|input) is too long/i;
+
+/** A shorter request may succeed. */
+export const isTooLong = (reply: Reply): boolean =>
+  'failure' in reply && (reply.failure === 'context-overflow' || reply.failure === 'truncated');
+
+/** The failure says nothing about the document. */
+export const isEndpointFailure = (failure: ModelFailure | undefined): boolean =>
+  failure === 'unreachable' || failure === 'http-error' || failure === 'rate-limited' || failure === 'timeout';
+
+export function completionReply(body: unknown): Reply {
+  const { data } = completion.safeParse(body);
+  if (!data) return { failure: 'http-error', detail: 'The response is not a chat completion.' };
+  const [{ finish_reason: reason, message }] = data.choices;
+  const tokens = data.usage && { input: data.usage.prompt_tokens, output: data.usage.completion_tokens };
+  if (message.refusal || reason === 'content_filter') return { failure: 'refused', tokens };
+  if (reason === 'length') return { failure: 'truncated', tokens };
+  // A server that does not enforce the schema may put reasoning or a code fence around the object.
+  const text = message.content?.split('</think>').at(-1) ?? '';
+  const answer = modelAnswer.safeParse(parseJson(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1))).data;
+  return answer ? { answer, tokens } : { failure: 'invalid', tokens };
+}
+
+export function errorReply(status: number | undefined, error: unknown): FailedReply {
+  const text = typeof error === 'string' ? error : JSON.stringify(error ?? null);
+  const detail = `${status ? `HTTP ${status}: ` : ''}${text.slice(0, maxDetailLength)}`;
+  if (status === 429) return { failure: 'rate-limited', detail };
+  if (status === 413 || overflow.test(text)) return { failure: 'context-overflow', detail };
+  return { failure: text.includes('content_filter') ? 'refused' : 'http-error', detail };
+}
+
+/** Undefined if the text is not JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

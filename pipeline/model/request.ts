@@ -1,0 +1,60 @@
+// Builds the chat completion request for a chunk of a document, and estimates its tokens.
+import { hash } from 'node:crypto';
+import * as z from 'zod';
+import { renderBlocks } from '../../extractors/model/blocks.ts';
+import type { Chunk } from '../../extractors/model/chunks.ts';
+import { modelAnswer } from '../../schemas/model.ts';
+import { sortedJson } from '../config/build.ts';
+import { prompt, promptVersion } from './prompt.ts';
+import type { RequestSettings } from './settings.ts';
+
+export interface Tokens {
+  readonly input: number;
+  readonly output: number;
+}
+
+export interface ModelRequest {
+  /** Of the body. */
+  readonly hash: string;
+  readonly body: Readonly<Record<string, unknown>>;
+  readonly estimate: Tokens;
+}
+
+const { $schema: _dialect, ...schema } = z.toJSONSchema(modelAnswer);
+
+/** The output limit ends a model that repeats itself. */
+const defaultParameters = { temperature: 0, max_completion_tokens: 12_000 };
+
+/** See docs/assist.md for how these were measured. */
+const bytesPerToken = { instructions: 4, document: 3.2 } as const;
+const outputPerDocumentToken = 0.35;
+
+const digest = (value: object): string => hash('sha256', sortedJson(value)).slice(0, 32);
+
+export const settingsHash = (settings: RequestSettings): string => digest([promptVersion, settings]);
+
+/** `all` are the blocks of the whole document. */
+export function requestFor(chunk: Chunk, all: Chunk, { model, parameters }: RequestSettings): ModelRequest {
+  const content = [
+    ...(chunk[0] === all[0] ? [] : ['<continued from an earlier part>']),
+    renderBlocks(chunk),
+    ...(chunk.at(-1) === all.at(-1) ? [] : ['<continues in a later part>']),
+  ].join('\n');
+  const options = {
+    ...defaultParameters,
+    response_format: { type: 'json_schema', json_schema: { name: 'minutes', strict: true, schema } },
+    ...parameters,
+  };
+  const body = {
+    ...Object.fromEntries(Object.entries(options).filter(([, value]) => value !== null)),
+    model,
+    messages: [
+      { role: 'system', content: prompt },
+      { role: 'user', content },
+    ],
+  };
+  const instructions = (prompt.length + JSON.stringify(schema).length) / bytesPerToken.instructions;
+  const document = Buffer.byteLength(content) / bytesPerToken.document;
+  const estimate = { input: Math.ceil(instructions + document), output: Math.ceil(document * outputPerDocumentToken) };
+  return { hash: digest(body), body, estimate };
+}

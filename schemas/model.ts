@@ -1,0 +1,97 @@
+// What a language model answers, and how its answers are stored as an input. See docs/assist.md.
+import * as z from 'zod';
+import { anchor } from './anchor.ts';
+import { attendanceRole, attendanceStatus, outcome } from './record.ts';
+
+/** The pattern constrains generation only: a malformed pointer costs its fact, not the whole answer. */
+const pointer = z.string().meta({ id: 'pointer', pattern: String.raw`^[0-9]{1,5}(-[0-9]{1,5})?([|][^"\\\n]*)?$` });
+const pointers = z.array(pointer);
+const count = z.number().nullable();
+
+const vote = z.object({
+  at: pointer,
+  result: z.enum(['pass', 'fail', 'tied']).nullable(),
+  counts: z.object({ yes: count, no: count, abstain: count }).nullable(),
+  mover: pointer.nullable(),
+  seconder: pointer.nullable(),
+  voters: z.array(
+    z.object({ option: z.enum(['yes', 'no', 'abstain', 'absent', 'recused']), names: z.array(z.string()) }),
+  ),
+});
+export type AnsweredVote = z.infer<typeof vote>;
+
+const item = z.object({
+  title: pointer.nullable(),
+  number: z.string().nullable(),
+  level: z.literal([1, 2]),
+  decisions: z.array(z.object({ text: pointers, outcome })),
+  votes: z.array(vote),
+  attachments: pointers,
+});
+export type AnsweredItem = z.infer<typeof item>;
+
+export const modelAnswer = z.object({
+  meeting: z.object({
+    organization: pointer.nullable(),
+    body: pointer.nullable(),
+    number: pointer.nullable(),
+    date: pointer.nullable(),
+    startTime: pointer.nullable(),
+    endTime: pointer.nullable(),
+    location: pointer.nullable(),
+  }),
+  attendance: z.array(z.object({ status: attendanceStatus, role: attendanceRole, names: pointers })),
+  items: z.array(item),
+  attachments: pointers,
+});
+export type ModelAnswer = z.infer<typeof modelAnswer>;
+
+export const modelFailure = z.enum([
+  'unreachable',
+  'timeout',
+  'rate-limited',
+  'http-error',
+  'context-overflow',
+  'truncated',
+  'refused',
+  'invalid',
+]);
+export type ModelFailure = z.infer<typeof modelFailure>;
+
+const answeredPart = z.strictObject({
+  request: z.string().describe('hash of the request'),
+  runs: z.array(z.array(anchor.nullable())).describe('the numbered blocks, in runs of continuous text'),
+  answer: modelAnswer,
+});
+export type AnsweredPart = z.infer<typeof answeredPart>;
+
+const versioned = z.strictObject({ formatVersion: z.literal(1) });
+const asked = versioned.extend({
+  model: z.string(),
+  promptVersion: z.int(),
+  settings: z.string().describe('hash of the settings that shape a request'),
+  text: z.string().describe('SHA-256 of the canonical text'),
+});
+
+/** The `data` of an input of the kind `model`. */
+export const modelInput = z.discriminatedUnion('type', [
+  asked.extend({ type: z.literal('answer'), parts: z.array(answeredPart) }),
+  asked.extend({ type: z.literal('failure'), reason: modelFailure }),
+  versioned.extend({ type: z.literal('revert') }),
+]);
+export type ModelInput = z.infer<typeof modelInput>;
+
+export const assistStatus = z.enum(['applied', 'unchanged', 'rejected', 'failed', 'withheld', 'waiting', 'reverted']);
+
+/** The response of POST and DELETE /v1/documents/:id/assist. */
+export const assistResult = z.strictObject({
+  status: assistStatus,
+  message: z.string().nullable().describe('why the answer was not used'),
+});
+export type AssistResult = z.infer<typeof assistResult>;
+
+/** The response of GET /v1/model. */
+export const configuredModel = z.strictObject({
+  model: z.strictObject({ name: z.string(), host: z.string(), sendConfidential: z.boolean() }).nullable(),
+});
+export type ConfiguredModel = z.infer<typeof configuredModel>;

@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import { readInputs } from '../../../pipeline/inputs/repository.ts';
+import { revertDocument } from '../../../pipeline/model/assist.ts';
+import { extractPages } from '../../../pipeline/run/extract-pages.ts';
+import type { ModelAnswer } from '../../../schemas/model.ts';
+import { club } from '../profiles/samples.ts';
+import { fileOf, keysIn, meetingsIn } from '../volumes/samples.ts';
+import { answerTo, archiveOf, decisionsOf, factsOf, minutes, missed, modelIssues } from './samples.ts';
+
+const replacing =
+  (from: string | RegExp, to: string) =>
+  (text: string): ModelAnswer =>
+    JSON.parse(JSON.stringify(answerTo(text)).replaceAll(from, to));
+
+describe('an answer', () => {
+  it('becomes facts with evidence that names the model', async () => {
+    const archive = await archiveOf(minutes());
+    expect(decisionsOf(await archive.record())).not.toContain(missed);
+    expect(await archive.assist()).toMatchObject({ status: 'applied', dropped: 0 });
+    const { items, attendance, extraction } = await archive.record();
+    expect(items[1]).toMatchObject({
+      evidence: [{ rule: 'model-heading' }],
+      decisions: [
+        { text: missed, outcome: 'adopted', votes: ['i2.v1'], evidence: [{ page: 1, rule: 'model-decision' }] },
+      ],
+      votes: [{ counts: { yes: 2, no: 1 }, result: 'pass', ballots: [{ name: 'Reed', option: 'no', person: 'p3' }] }],
+    });
+    expect(items[2]?.attachments).toMatchObject([{ name: 'survey map' }]);
+    expect(attendance[0]).toMatchObject({ name: 'Ada Finch', evidence: [{ rule: 'model-attendee' }] });
+    expect(extraction.model).toMatchObject({ name: 'scripted', requests: [expect.any(String)] });
+  });
+
+  it.each([
+    ['name', 'Boris Plum', 'Boris Invented', 'Invented'],
+    ['voter', '["Reed"]', '["Invented"]', 'Invented'],
+    ['count', '"yes":2', '"yes":77', '"yes":77'],
+    ['item number', '"number":"3"', '"number":"77"', '"77"'],
+    ['decision', missed, 'Invented words that nobody said', 'Invented'],
+    ['block', /\d{1,2}\|survey map/g, '999', 'model-attachment'],
+  ])('loses the %s that is not on the page', async (_kind, from, to, trace) => {
+    const archive = await archiveOf(minutes());
+    expect(await archive.assist(replacing(from, to))).toMatchObject({ status: 'applied', dropped: 1 });
+    expect(JSON.stringify(await archive.record())).not.toContain(trace);
+  });
+
+  it.each([
+    ['is empty', () => answerTo('')],
+    ['is mostly invented', replacing(/\|[^"]{1,80}/g, '|nowhere printed')],
+    ['has no items', (text: string) => ({ ...answerTo(text), items: [] })],
+    ['stops after one item', (text: string) => ({ ...answerTo(text), items: answerTo(text).items.slice(0, 1) })],
+    ['has no people', (text: string) => ({ ...answerTo(text), attendance: [] })],
+    ['points at one block throughout', replacing(/\d{1,2}\|[^"]{1,80}/g, '2')],
+    ['contradicts itself', replacing('"yes":2,"no":1', '"yes":1,"no":2')],
+  ])('that %s leaves the facts as they were', async (_fault, answer) => {
+    const archive = await archiveOf(minutes());
+    const before = factsOf(await archive.record());
+    expect((await archive.assist(answer)).status).toBe('rejected');
+    expect(factsOf(await archive.record())).toEqual(before);
+    expect(modelIssues(await archive.record())).toEqual(['MODEL_REJECTED']);
+  });
+
+  it('stays when a later model does worse', async () => {
+    const archive = await archiveOf(minutes());
+    await archive.assist();
+    expect((await archive.assist(() => answerTo(''), { model: 'worse' })).status).toBe('rejected');
+    expect(decisionsOf(await archive.record())).toContain(missed);
+  });
+
+  it('is paid for once, also after a revert', async () => {
+    const { store, id, rebuilder, assist, record, sent } = await archiveOf(minutes());
+    const plain = await record();
+    await assist();
+    const [assisted, keys] = [await record(), await keysIn(store)];
+    expect((await assist()).status).toBe('unchanged');
+    expect(await keysIn(store)).toEqual(keys);
+    await revertDocument(id, store, rebuilder);
+    expect(await record()).toEqual(plain);
+    await assist();
+    expect(await record()).toEqual(assisted);
+    expect(sent).toHaveLength(1);
+  });
+
+  it('survives new OCR, and is reported as stale if the text is another', async () => {
+    const { store, id, assist } = await archiveOf(minutes());
+    await assist();
+    const reread = async (lines: string[]) =>
+      (await extractPages(fileOf('', [lines]).document, undefined, undefined, undefined, await readInputs(store, id)))
+        .record;
+    const misread = await reread(
+      minutes().map((line) => line.replace('railing', 'raiiing').replace('Little', 'Litle')),
+    );
+    expect(decisionsOf(misread)).toContain(missed.replace('railing', 'raiiing'));
+    expect(modelIssues(await reread(minutes().toReversed()))).toEqual(['MODEL_STALE']);
+  });
+
+  it('applies to its own meeting of a volume', async () => {
+    const { store, assist, sent } = await archiveOf(club(2031, 'jetty'), minutes(2032), club(2033, 'slipway'));
+    await assist(answerTo, {}, (await meetingsIn(store))[1]?.id);
+    expect((await meetingsIn(store)).map((record) => decisionsOf(record).includes(missed))).toEqual([
+      false,
+      true,
+      false,
+    ]);
+    expect(sent.join()).not.toMatch(/2031|2033/);
+  });
+
+  it('gives the same facts in chunks, which begin at items', async () => {
+    const [whole, chunked] = [await archiveOf(minutes()), await archiveOf(minutes())];
+    await whole.assist();
+    await chunked.assist(answerTo, { chunkSize: 300 });
+    expect(chunked.sent[1]).toContain('#1 {b} 2. Duck pond');
+    expect(factsOf(await chunked.record())).toEqual(factsOf(await whole.record()));
+  });
+});

@@ -1,0 +1,113 @@
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { noUsage, withinBudget } from '../../../pipeline/model/budget.ts';
+import { openClient } from '../../../pipeline/model/client.ts';
+import type { ModelRequest } from '../../../pipeline/model/request.ts';
+import { assistEach } from '../../../pipeline/model/run.ts';
+import { completion, startScriptedModel } from '../../servers/model.ts';
+import { answerTo, archiveOf, decisionsOf, factsOf, minutes, missed, modelIssues } from './samples.ts';
+
+type Script = Parameters<typeof startScriptedModel>[0];
+
+const { signal } = new AbortController();
+const good = (text: string) => completion(answerTo(text));
+const error = (status: number, body: object, headers = { 'retry-after': '0' }) => ({
+  status,
+  headers,
+  body: { error: body },
+});
+const overflow = error(400, { code: 'context_length_exceeded' });
+const truncated = completion('{"meeting":', { finish_reason: 'length' });
+
+async function against(script: Script, timeoutSeconds = 50) {
+  const server = await startScriptedModel(script);
+  onTestFinished(server[Symbol.dispose]);
+  const client = await openClient({ url: server.url, timeoutSeconds });
+  const archive = await archiveOf(minutes());
+  const send = (request: ModelRequest) => client(request, signal);
+  return { ...archive, ...server, send, run: () => archive.assistWith(send) };
+}
+
+describe('a failure keeps the record and raises an issue:', () => {
+  it.each<[string, string, Script]>([
+    ['no response', 'timeout', () => undefined],
+    ['a stalled body', 'timeout', (_text, _earlier, response) => void response.write('{')],
+    ['a dropped connection', 'unreachable', (_text, _earlier, response) => void response.destroy()],
+    ['429 every time', 'rate-limited', () => error(429, {})],
+    ['500 every time', 'http-error', () => error(500, {})],
+    ['a web page', 'http-error', () => ({ body: '<html>' })],
+    ['an overflow at every size', 'context-overflow', () => overflow],
+    ['an endless answer', 'truncated', () => truncated],
+    ['a refusal', 'refused', () => completion('', { message: { content: null, refusal: 'No.' } })],
+    ['a content filter', 'refused', () => completion('', { finish_reason: 'content_filter' })],
+    ['prose', 'invalid', () => completion('These are minutes.')],
+    ['another schema', 'invalid', () => completion({ items: 'three' })],
+  ])('%s', async (_name, failure, script) => {
+    const { run, record } = await against(script, failure === 'timeout' ? 0.1 : 50);
+    const before = factsOf(await record());
+    expect(await run()).toMatchObject({ status: 'failed', failure });
+    expect(factsOf(await record())).toEqual(before);
+    expect(modelIssues(await record())).toEqual(['MODEL_FAILED']);
+  });
+});
+
+describe('recovery', () => {
+  it('waits as long as Retry-After says', async () => {
+    const { run, received } = await against((text, earlier) =>
+      earlier ? good(text) : error(429, {}, { 'retry-after': '1' }),
+    );
+    expect((await run()).status).toBe('applied');
+    expect((received[1]?.time ?? 0) - (received[0]?.time ?? 0)).toBeGreaterThan(900);
+  });
+
+  it.each([overflow, truncated])('splits a request that is too long', async (tooLong) => {
+    const { run, received, record } = await against((text, earlier) => (earlier ? good(text) : tooLong));
+    await run();
+    expect(received).toHaveLength(3);
+    expect(decisionsOf(await record())).toContain(missed);
+  });
+
+  it('clears the issue when a later run succeeds, here with reasoning and a code fence', async () => {
+    const fenced = (text: string) => `<think>{hm}</think>\`\`\`json\n${JSON.stringify(answerTo(text))}\n\`\`\``;
+    const { run, record } = await against((text, earlier) => completion(earlier ? fenced(text) : ''));
+    expect([(await run()).status, (await run()).status]).toEqual(['failed', 'applied']);
+    expect(modelIssues(await record())).toEqual([]);
+  });
+
+  it('stops at the budget, and resumes within a document', async () => {
+    const { assistWith, send, received } = await against(good);
+    const usage = noUsage();
+    expect((await assistWith(withinBudget(send, usage, 4000), { chunkSize: 300 })).status).toBe('waiting');
+    expect(usage).toEqual({ requests: 1, inputTokens: 2000, outputTokens: 300, budgetReached: true });
+    expect((await assistWith(send, { chunkSize: 300 })).status).toBe('applied');
+    expect(received).toHaveLength(2);
+  });
+
+  it('ends a run whose endpoint keeps failing', async () => {
+    const { run: assist, received, id } = await against(() => error(401, {}));
+    const run = { jobs: 1, signal, usage: noUsage(), isLive: true, assist, onDocument: () => undefined };
+    expect(await assistEach(Array(10).fill(id), run)).toBe('endpoint');
+    expect(received).toHaveLength(3);
+  });
+});
+
+describe('the client', () => {
+  it('ignores the variables of its library, and does not repeat its key', async () => {
+    using other = await startScriptedModel(good);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('OPENAI_BASE_URL', other.url).stubEnv('OPENAI_API_KEY', 'foreign').stubEnv('OPENAI_ORG_ID', 'foreign');
+    vi.stubEnv('OPENAI_CUSTOM_HEADERS', 'x-token: foreign').stubEnv('MINUTEBOOK_MODEL_KEY', 'own-key');
+    await expect(openClient({ url: '', timeoutSeconds: 1 })).rejects.toThrow('needs an endpoint');
+    const { run, received } = await against(() => error(401, { message: 'Bad key own-key' }));
+    expect((await run()).message).toContain('Bad key [key]');
+    expect(received).toMatchObject([{ url: '/v1/chat/completions', headers: { authorization: 'Bearer own-key' } }]);
+    expect(JSON.stringify(received)).not.toContain('foreign');
+    expect(other.received).toEqual([]);
+  });
+
+  it('follows no redirect', async () => {
+    using other = await startScriptedModel(good);
+    const { run } = await against(() => ({ status: 307, headers: { location: other.url }, body: '' }));
+    expect((await run()).failure).toBe('http-error');
+    expect(other.received).toEqual([]);
+  });
+});

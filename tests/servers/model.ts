@@ -1,0 +1,73 @@
+// Starts OpenAI-compatible endpoints on loopback: a scripted one, and llama.cpp with a very small model.
+import { once } from 'node:events';
+import fs from 'node:fs';
+import http from 'node:http';
+import type { AddressInfo } from 'node:net';
+import path from 'node:path';
+import { json } from 'node:stream/consumers';
+import pRetry from 'p-retry';
+import { freePort, startServer, toolFolder } from './program.ts';
+
+export interface Received {
+  readonly text: string;
+  readonly url: string | undefined;
+  readonly headers: http.IncomingHttpHeaders;
+  readonly time: number;
+}
+
+export interface Scripted {
+  readonly status?: number;
+  readonly headers?: Record<string, string>;
+  readonly body: unknown;
+}
+
+export function completion(content: unknown, choice: object = {}): Scripted {
+  const message = { role: 'assistant', content: typeof content === 'string' ? content : JSON.stringify(content) };
+  return {
+    body: {
+      choices: [{ message, finish_reason: 'stop', ...choice }],
+      usage: { prompt_tokens: 2000, completion_tokens: 300 },
+    },
+  };
+}
+
+/** `script` gets the document text and the number of earlier requests. If it returns nothing, it has to respond itself. */
+export async function startScriptedModel(
+  script: (text: string, earlier: number, response: http.ServerResponse) => Scripted | undefined,
+) {
+  const received: Received[] = [];
+  const server = http.createServer(async (request, response) => {
+    const { messages } = (await json(request)) as { messages: { content: string }[] };
+    const text = messages.at(-1)?.content ?? '';
+    const earlier = received.push({ text, url: request.url, headers: request.headers, time: performance.now() }) - 1;
+    const scripted = script(text, earlier, response);
+    if (!scripted) return;
+    const { status = 200, headers, body } = scripted;
+    response.writeHead(status, { 'content-type': 'application/json', ...headers });
+    response.end(typeof body === 'string' ? body : JSON.stringify(body));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/v1`;
+  return { url, received, [Symbol.dispose]: () => server.close().closeAllConnections() };
+}
+
+export async function startLlama(contextTokens: number) {
+  const folder = path.join(toolFolder, 'llama');
+  const model = path.join(folder, 'model.gguf');
+  if (!fs.existsSync(model))
+    throw new Error(`${model} is missing. Run .ci/servers to install llama.cpp and the model.`);
+  const port = await freePort();
+  // Threads wait for each other by spinning, which is very slow on a busy machine.
+  const options = `--host 127.0.0.1 --port ${port} --ctx-size ${contextTokens} --parallel 1 --threads 1 --flash-attn off --offline`;
+  const { kill } = await startServer({
+    file: path.join(folder, 'bin', 'llama-server'),
+    args: ['--model', model, ...options.split(' ')],
+    port,
+  });
+  const url = `http://127.0.0.1:${port}/v1`;
+  const loaded = async () => {
+    if (!(await fetch(`${url}/health`)).ok) throw new Error('llama-server has not loaded the model.');
+  };
+  await pRetry(loaded, { retries: 600, factor: 1, minTimeout: 200 });
+  return { url, kill };
+}
