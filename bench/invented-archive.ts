@@ -73,7 +73,7 @@ function inventedMeeting(seed: number) {
 }
 
 /** A store of so many items. It only reads, and makes each record anew. */
-export function inventedArchive(items: number): Store {
+export function inventedArchive(items: number, recordOf = inventedMeeting): Store {
   const seeds = new Map(
     Array.from({ length: Math.ceil(items / itemsPerMeeting) }, (_, seed) => [sha256(`meeting ${seed}`), seed] as const),
   );
@@ -92,7 +92,7 @@ export function inventedArchive(items: number): Store {
     filePath: () => null,
     async get(key) {
       const seed = seeds.get(partsOfKey(key)?.id ?? '');
-      return seed === undefined ? null : Buffer.from(JSON.stringify(inventedMeeting(seed)));
+      return seed === undefined ? null : Buffer.from(JSON.stringify(recordOf(seed)));
     },
     async *list(prefix) {
       for (const id of ids) {

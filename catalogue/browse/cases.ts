@@ -1,8 +1,8 @@
-// The timeline of one case.
+// Finds cases by number, and gives the timeline of one.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { stepReader } from '../case-thread.ts';
-import { optionalText } from './parameters.ts';
+import { caseThreads, stepReader } from '../case-thread.ts';
+import { optionalText, typedText } from './parameters.ts';
 
 const step = z.object({
   item: z.string(),
@@ -34,4 +34,12 @@ export function caseById(db: DatabaseSync, id: string): CaseTimeline | null {
   const row = db.prepare('SELECT id, number, title FROM cases WHERE id = ?').get(id);
   if (row === undefined) return null;
   return caseTimeline.parse({ ...row, steps: stepReader(db)(id).map((step) => ({ ...step, references: step.ways })) });
+}
+
+export const casesQuery = z.strictObject({ number: typedText.min(1).describe('a case number, or the start of one') });
+export const caseList = z.object({ cases: z.array(caseTimeline.omit({ steps: true })) });
+export type CaseList = z.infer<typeof caseList>;
+
+export function findCases(db: DatabaseSync, { number }: z.infer<typeof casesQuery>): CaseList {
+  return caseList.parse({ cases: caseThreads(db, number) });
 }

@@ -15,7 +15,9 @@ export function useCan(scope: Session['scopes'][number]): boolean {
 }
 
 export function signIn(key: string): Promise<Session> {
-  return api('/v1/session', { body: { key } });
+  // No key has other characters, and fetch would throw on them.
+  const authorization = `Bearer ${key.replaceAll(/[^!-~]/g, '')}`;
+  return api('/v1/session', { method: 'POST', headers: { authorization } });
 }
 
 /** Null if signed out. A sign-in link has its key in the fragment, which browsers send to no server. */

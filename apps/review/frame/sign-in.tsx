@@ -14,7 +14,7 @@ export function SignIn(): ReactNode {
   const [key, setKey] = useState('');
   // Reloading drops what an earlier session, perhaps with more scopes, left in the cache.
   const { mutate, error, isPending } = useMutation({ mutationFn: signIn, onSuccess: () => location.reload() });
-  const reasons: Readonly<Record<number, string>> = { 400: t.unknownKey, 401: t.unknownKey, 403: t.wrongScope };
+  const reasons: Readonly<Record<number, string>> = { 0: t.offline, 401: t.unknownKey, 403: t.wrongScope };
   useTitle(t.signIn);
   return (
     <main className="sign-in">

@@ -10,6 +10,7 @@ import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
 import { Badge } from '../ui/badge.tsx';
+import { Button } from '../ui/button.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { TermBadge, useTerm } from '../ui/term.tsx';
@@ -115,20 +116,30 @@ function Votes({ ballots }: PersonDetails): ReactNode {
   const t = useMessages(messages);
   const term = useTerm();
   const format = useFormat();
+  const { values, set } = useFilters(['id', 'vote']);
+  const byOption = Map.groupBy(ballots, ({ option }) => option);
   if (ballots.length === 0)
     return (
       <section className="card">
         <EmptyState title={t.noVotes}>{t.noVotesHelp}</EmptyState>
       </section>
     );
-  const totals = [...Map.groupBy(ballots, ({ option }) => option)].map(
-    ([option, cast]) => `${term('ballot', option)} ${format.number(cast.length)}`,
-  );
   return (
     <section className="card">
       <div className="row spread">
         <h2>{t.votes}</h2>
-        <span className="muted">{totals.join(' · ')}</span>
+        <div className="row">
+          {[...byOption].map(([option, cast]) => (
+            <Button
+              key={option}
+              small
+              aria-pressed={values.vote === option}
+              onClick={() => set({ vote: values.vote === option ? '' : option })}
+            >
+              {term('ballot', option)} {format.number(cast.length)}
+            </Button>
+          ))}
+        </div>
       </div>
       <table className="table">
         <thead>
@@ -139,7 +150,7 @@ function Votes({ ballots }: PersonDetails): ReactNode {
           </tr>
         </thead>
         <tbody>
-          {ballots.map(({ id, document, fact, date, title, motion, option, result }) => (
+          {(byOption.get(values.vote) ?? ballots).map(({ id, document, fact, date, title, motion, option, result }) => (
             <tr key={id}>
               <td className="nowrap">{format.date(date)}</td>
               <td className="person-motion">

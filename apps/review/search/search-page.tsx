@@ -2,6 +2,7 @@
 import './search.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
+import type { CaseList } from '../../../catalogue/browse/cases.ts';
 import type { SearchFacets } from '../../../catalogue/browse/facets.ts';
 import type { PeoplePage } from '../../../catalogue/browse/people.ts';
 import type { ResultPage } from '../../../catalogue/browse/results.ts';
@@ -18,6 +19,9 @@ import { EmptyState } from '../ui/states.tsx';
 import { ActiveFacets, Facets, facetNames } from './facets.tsx';
 import { messages } from './messages.ts';
 import { ResultRow } from './result-row.tsx';
+
+/** People and cases shown above the results. */
+const maxSuggestions = 3;
 
 export function SearchPage(): ReactNode {
   const t = useMessages(messages);
@@ -47,6 +51,7 @@ export function SearchPage(): ReactNode {
             </a>
           )}
         </div>
+        {/\d/.test(q) && <MatchingCases number={q} />}
         {q && <MatchingPeople query={q} />}
         <div className="card search-results">
           <PagedList query={results} empty={<EmptyState title={t.nothing}>{t.nothingHelp}</EmptyState>}>
@@ -95,10 +100,20 @@ function SearchForm({ query, onSearch }: { readonly query: string; onSearch(quer
   );
 }
 
+function MatchingCases({ number }: { readonly number: string }): ReactNode {
+  const t = useMessages(messages);
+  const { data } = useCatalogue<CaseList>('/v1/cases', { number });
+  return data?.cases.slice(0, maxSuggestions).map((found) => (
+    <Link key={found.id} href={links.case(found.id)}>
+      {t.case} {found.number}: {found.title}
+    </Link>
+  ));
+}
+
 function MatchingPeople({ query }: { readonly query: string }): ReactNode {
   const t = useMessages(messages);
   const q = query.replaceAll(/["*]/g, '');
-  const { data } = useCatalogue<PeoplePage>('/v1/people', { q, limit: '3' });
+  const { data } = useCatalogue<PeoplePage>('/v1/people', { q, limit: String(maxSuggestions) });
   if (!q || !data?.people.length) return null;
   return (
     <p className="row">

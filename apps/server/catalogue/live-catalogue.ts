@@ -45,8 +45,10 @@ const waits = {
 export function openLiveCatalogue(store: Store, address: string, named: string | null): LiveCatalogue {
   const location = catalogueLocation(store, named);
   const indexers = new Map<boolean, Indexer>();
+  let isClosed = false;
   const timer = setInterval(() => indexers.get(true)?.poll(), waits.publicPoll).unref();
   const indexerOf = (isPublic: boolean): Indexer => {
+    if (isClosed) throw new Refusal('full', 'The server is shutting down.', 1);
     let indexer = indexers.get(isPublic);
     if (indexer === undefined || (indexer.failure && performance.now() - indexer.failure.time > waits.restart)) {
       indexer = startIndexer({ address, file: location.file(isPublic), isPublic });
@@ -75,6 +77,7 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
       for (const indexer of indexers.values()) indexer.update(id, !options?.background);
     },
     async close() {
+      isClosed = true;
       clearInterval(timer);
       await Promise.all(indexers.values().map((indexer) => indexer.close()));
       await location.close();

@@ -1,7 +1,7 @@
 // Routes for search, people and cases.
 import { Readable } from 'node:stream';
 import * as z from 'zod';
-import { caseById, caseTimeline } from '../../../catalogue/browse/cases.ts';
+import { caseById, caseList, casesQuery, caseTimeline, findCases } from '../../../catalogue/browse/cases.ts';
 import { facetsOf, searchFacets } from '../../../catalogue/browse/facets.ts';
 import { itemColumns, itemRows } from '../../../catalogue/browse/item-table.ts';
 import { itemsQuery, matchingItems } from '../../../catalogue/browse/matching-items.ts';
@@ -67,6 +67,14 @@ export function addSearchRoutes(app: App, { catalogue }: Premises): void {
     response: caseTimeline,
     hasPublicView: true,
     run: (db, { id }) => caseById(db, id),
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/cases',
+    summary: 'Find cases by number',
+    query: casesQuery,
+    response: caseList,
+    hasPublicView: true,
+    run: findCases,
   });
   addDownload(app.withTypeProvider(), catalogue);
 }

@@ -1,6 +1,6 @@
 // Signs a browser in and out. The cookie holds the API key, so a session works on every replica and ends with its key.
 import * as z from 'zod';
-import { type AccessKey, findKey } from '../access-keys.ts';
+import { type AccessKey, findKey, secretIn } from '../access-keys.ts';
 import { otherwise } from '../answers.ts';
 import type { App, Premises } from '../app.ts';
 import { requireSameOrigin, sessionCookieName } from '../auth/browser.ts';
@@ -17,16 +17,16 @@ export function addSessionRoutes(app: App, { keys }: Premises): void {
     { config, schema: { summary: 'The name and scopes of the key in use', response } },
     async ({ accessKey }, reply) => reply.code(200).send(sessionOf(accessKey)),
   );
-  const body = z.strictObject({ key: z.string().min(1).max(1_000) });
   app.post(
     '/v1/session',
-    { config, schema: { summary: 'Sign in to the review app', security: [], body, response } },
+    { config, schema: { summary: 'Exchange the bearer key for a session cookie', response } },
     async (request, reply) => {
-      requireSameOrigin(request, true);
-      const signedIn = sessionOf(findKey(keys, request.body.key));
+      requireSameOrigin(request, false);
+      const secret = secretIn(request.headers.authorization) ?? '';
+      const signedIn = sessionOf(findKey(keys, secret));
       // Behind a TLS proxy, only the browser knows the scheme.
       const secure = request.headers.origin?.startsWith('https:') ?? false;
-      reply.setCookie(sessionCookieName(request), request.body.key, { ...cookie, secure });
+      reply.setCookie(sessionCookieName(request), secret, { ...cookie, secure });
       return reply.code(200).send(signedIn);
     },
   );

@@ -35,6 +35,7 @@ describe('the OpenAPI document', () => {
       '/v1/batches/{id}',
       '/v1/batches/{id}/events',
       '/v1/case',
+      '/v1/cases',
       '/v1/catalogue',
       '/v1/changes',
       '/v1/documents',

@@ -48,6 +48,8 @@ const grants: readonly (readonly Scope[])[] = [
   ['read'],
   ['write'],
   ['read', 'write'],
+  ['review'],
+  ['public'],
   ['events'],
   ['metrics'],
   ['admin'],
