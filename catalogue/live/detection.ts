@@ -8,10 +8,19 @@ import { readSnapshot } from './snapshot.ts';
 /** Finds every change, at the cost of listing the whole store. Null if the catalogue has to be built or relinked. */
 export async function scanStore(store: Store, file: string, isPublic: boolean): Promise<string[] | null> {
   const sources = await sourcesOf(store);
-  const found = await readSnapshot(file, isPublic, (db) => changesFor(db, sources));
+  const found = await readSnapshot(file, isPublic, (db) => ({
+    ...changesFor(db, sources),
+    damaged: new Set(
+      db
+        .prepare("SELECT document FROM failures WHERE stage = 'catalogue'")
+        .all()
+        .map((row) => row.document),
+    ),
+  }));
   if (found === null || found.result.editsChanged) return null;
-  const { added, changed, removed } = found.result;
-  return [...[...added, ...changed].map(({ id }) => id), ...removed];
+  const { added, changed, removed, damaged } = found.result;
+  // Damaged records always count as changed, which would rewrite the catalogue after every scan. `retry` logs a repair.
+  return [...[...added, ...changed].map(({ id }) => id).filter((id) => !damaged.has(id)), ...removed];
 }
 
 /**

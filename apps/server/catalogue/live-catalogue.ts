@@ -31,7 +31,7 @@ export interface LiveCatalogue {
 
 /** Milliseconds. */
 const waits = {
-  /** For a reported change, before the previous state is served. */
+  /** After a reported change, until the previous state is served without waiting. */
   change: 1_000,
   /** For a catalogue that cannot be served as it is. Proxies close silent connections after 30 s or more. */
   build: 25_000,
@@ -45,6 +45,7 @@ const waits = {
 export function openLiveCatalogue(store: Store, address: string, named: string | null): LiveCatalogue {
   const location = catalogueLocation(store, named);
   const indexers = new Map<boolean, Indexer>();
+  let changedAt = 0;
   let isClosed = false;
   const timer = setInterval(() => indexers.get(true)?.poll(), waits.publicPoll).unref();
   const indexerOf = (isPublic: boolean): Indexer => {
@@ -53,6 +54,7 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
     if (indexer === undefined || (indexer.failure && performance.now() - indexer.failure.time > waits.restart)) {
       indexer = startIndexer({ address, file: location.file(isPublic), isPublic });
       indexers.set(isPublic, indexer);
+      changedAt = Date.now();
     } else indexer.poll();
     return indexer;
   };
@@ -62,7 +64,7 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
       const file = location.file(isPublic);
       const use = (db: DatabaseSync) => run(db, revisionOf(file));
       // An outdated public catalogue may hold text that has been closed since, so it is never served.
-      if (!isPublic) await indexer.caughtUp(waits.change);
+      if (!isPublic) await indexer.caughtUp(Math.max(0, changedAt + waits.change - Date.now()));
       let found = isPublic ? null : await readSnapshot(file, isPublic, use);
       if (found === null && (await indexer.caughtUp(waits.build))) found = await readSnapshot(file, isPublic, use);
       if (found !== null) return found.result;
@@ -74,6 +76,7 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
     },
     file: () => location.file(false),
     changed(id, options) {
+      if (!options?.background) changedAt = Date.now();
       for (const indexer of indexers.values()) indexer.update(id, !options?.background);
     },
     async close() {
