@@ -7,6 +7,7 @@ export type { Change } from './exports/changes/entry.ts';
 export type { LimitName, LimitOverrides } from './pipeline/config/limit-overrides.ts';
 export { MinutebookError } from './pipeline/errors.ts';
 export type { Issue, IssueCode } from './schemas/codes.ts';
+export type { CorrectionEntry, CorrectionState, Edit } from './schemas/correction.ts';
 export type { Evidence } from './schemas/evidence.ts';
 export type { ErrorCode, Failure } from './schemas/failure.ts';
 export type { GoldRecord } from './schemas/gold.ts';

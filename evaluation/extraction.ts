@@ -5,10 +5,12 @@ import { MinutebookError } from '../pipeline/errors.ts';
 import type { ModelSettings } from '../pipeline/model/settings.ts';
 import type { ProfileOffer } from '../pipeline/profiles/offer.ts';
 import { eachFile, type Outcome } from '../pipeline/run/entries.ts';
+import { extractPages } from '../pipeline/run/extract-pages.ts';
 import { runDocuments } from '../pipeline/run/run.ts';
 import { listSources } from '../pipeline/run/sources.ts';
 import { type MinutesRecord, minutesRecord } from '../schemas/record.ts';
 import type { GoldDocument, RecordFinder } from './gold-set.ts';
+import { openPageReader } from './read-pages.ts';
 
 export interface Extraction {
   readonly configuration: Configuration;
@@ -25,6 +27,37 @@ export interface Extraction {
  * Throws `bad_args` when a PDF is missing, and what stopped the run when the world gave way.
  */
 export async function extractGold(golds: readonly GoldDocument[], extraction: Extraction): Promise<RecordFinder> {
+  const parts = await extractParts(
+    golds.filter(({ gold }) => gold.range),
+    extraction,
+  );
+  const files = golds.filter(({ gold }) => !gold.range);
+  const find = files.length > 0 ? await extractFiles(files, extraction) : null;
+  return async (document) => parts.get(document) ?? find?.(document) ?? null;
+}
+
+/** A meeting of a volume is extracted within its labelled boundaries. */
+async function extractParts(
+  golds: readonly GoldDocument[],
+  { configuration, jobs, signal, offer }: Extraction,
+): Promise<Map<GoldDocument, MinutesRecord>> {
+  const records = new Map<GoldDocument, MinutesRecord>();
+  if (golds.length === 0) return records;
+  const reader = await openPageReader(configuration, jobs, signal);
+  try {
+    for (const document of golds) {
+      const pages = await reader.read(document.pdf, document.gold.range);
+      records.set(document, (await extractPages(pages, undefined, undefined, offer)).record);
+    }
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  } finally {
+    await reader.close();
+  }
+  return records;
+}
+
+async function extractFiles(golds: readonly GoldDocument[], extraction: Extraction): Promise<RecordFinder> {
   const records = new Map<string, MinutesRecord>();
   const { sources } = await listSources(
     golds.map(({ pdf }) => pdf),

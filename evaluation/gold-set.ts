@@ -34,11 +34,12 @@ export async function readGold(directory: string, only = ''): Promise<GoldDocume
       const name = path.basename(relative, goldEnding);
       const file = path.join(directory, relative);
       const folder = path.dirname(relative).split(path.sep).join('/');
+      const gold = await readJson(file, goldRecord);
       return {
         name,
         folder: folder === '.' ? '' : folder,
-        pdf: path.join(path.dirname(file), `${name}.pdf`),
-        gold: await readJson(file, goldRecord),
+        pdf: path.join(path.dirname(file), gold.range ? path.basename(gold.file) : `${name}.pdf`),
+        gold,
       };
     }),
   );

@@ -1,5 +1,6 @@
 // Reads PDFs to their pages, OCR included, so that learning and calibration can extract them many times.
 import path from 'node:path';
+import { sliceDocument } from '../extractors/split/slice.ts';
 import { describeBuild } from '../pipeline/config/build.ts';
 import type { Configuration } from '../pipeline/config/configuration.ts';
 import { readLimits } from '../pipeline/limits.ts';
@@ -10,11 +11,12 @@ import { identify } from '../pipeline/stages/intake.ts';
 import type { Context } from '../pipeline/stages/stage.ts';
 import { stageLabels } from '../pipeline/stages/versions.ts';
 import { openNullStore } from '../pipeline/store/null.ts';
+import type { MeetingRange } from '../schemas/input.ts';
 import type { ReadDocument } from '../schemas/pages.ts';
 
 export interface PageReader {
   /** Parses the file in the sandbox. Rejects with a MinutebookError or the abort reason. */
-  read(pdf: string): Promise<ReadDocument>;
+  read(pdf: string, range?: MeetingRange): Promise<ReadDocument>;
   close(): Promise<void>;
 }
 
@@ -34,10 +36,14 @@ export async function openPageReader(
     recognise: ocr.recognise,
     note: () => undefined,
   };
+  // The meetings of a volume share one reading.
+  const volumes = new Map<string, ReadDocument>();
   return {
-    async read(pdf) {
+    async read(pdf, range) {
       const original = await identify(pdf, path.basename(pdf), configuration.limits.fileBytes ?? readLimits.fileBytes);
-      return (await pageReading.run(original, context, () => undefined)).content;
+      const pages = volumes.get(pdf) ?? (await pageReading.run(original, context, () => undefined)).content;
+      if (range) volumes.set(pdf, pages);
+      return range ? sliceDocument(pages, range) : pages;
     },
     async close() {
       await Promise.all([readers.close(), ocr.close()]);

@@ -63,6 +63,9 @@ const values = z
   .partial();
 export type FactValues = z.infer<typeof values>;
 
+export const factSummary = z.strictObject({ role, values });
+export type FactSummary = z.infer<typeof factSummary>;
+
 const selection = z.union([
   z.strictObject({ start: z.int().nonnegative(), end: z.int().positive() }).describe('offsets into the canonical text'),
   z.strictObject({

@@ -1,5 +1,6 @@
 // The gold record: the labelled facts of one PDF, against which records are evaluated.
 import * as z from 'zod';
+import { meetingRange } from './input.ts';
 import { clockTime, isoDate } from './printed.ts';
 import { attendanceRole, attendanceStatus, ballotOption, documentKind, outcome } from './record.ts';
 
@@ -59,6 +60,7 @@ export type GoldItem = z.infer<typeof goldItem>;
 /** A group that is left out entirely is not scored for that file. */
 export const goldRecord = z.strictObject({
   file: z.string().min(1),
+  range: meetingRange.optional().describe('for one meeting of a volume: its part of the PDF named in `file`'),
   language: z.string().min(2).describe('BCP 47'),
   documentKind,
   meeting: goldMeeting.optional(),

@@ -18,9 +18,9 @@ export async function withLabelledPages<Result>(
   const { signal, exitCode } = listenForInterruption();
   const reader = await openPageReader(configuration, settings.jobs, signal);
   try {
-    return await use(({ pdf }) => {
+    return await use(({ pdf, gold }) => {
       if (!settings.quiet && !settings.json) notice(`Reading ${oneLine(pdf)}`);
-      return reader.read(pdf).catch((error: unknown) => {
+      return reader.read(pdf, gold.range).catch((error: unknown) => {
         if (signal.aborted || !(error instanceof MinutebookError)) throw error;
         reportSkipped(pdf, error, settings);
         return null;

@@ -26,6 +26,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   },
   'Templates and profiles:': {
     templates: async () => (await import('./commands/templates.ts')).addTemplates,
+    corrections: async () => (await import('./corrections/command.ts')).addCorrections,
     learn: async () => (await import('./commands/learn.ts')).addLearn,
     profiles: async () => (await import('./commands/profiles.ts')).addProfilesCommand,
   },

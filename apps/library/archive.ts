@@ -21,6 +21,8 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
         { signal, onProgress },
       ),
     get: (id) => call('get', { archive, id }),
+    corrections: (id) => call('corrections', { archive, id }),
+    correct: (id, edits, options = {}) => call('correct', { archive, id, edits, options }),
     search: (query, options = {}) => call('search', { archive, query, options }),
     query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),
     changes: (options = {}) => call('changes', { archive, options }),

@@ -1,4 +1,5 @@
 // The messages between the library's client, in the caller's process, and its host process.
+import type { CorrectionState } from '../../schemas/correction.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { ChangePage, ImportProgress, ImportReport, SearchResult, SqlValue } from './types.ts';
@@ -9,6 +10,8 @@ export interface Results {
   open: null;
   import: ImportReport;
   get: MinutesRecord | null;
+  corrections: CorrectionState;
+  correct: CorrectionState;
   search: SearchResult;
   query: Record<string, SqlValue>[];
   changes: ChangePage;

@@ -3,6 +3,7 @@
 import type { Change } from '../../exports/changes/entry.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/ocr/languages.ts';
+import type { CorrectionState, Edit } from '../../schemas/correction.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Box } from '../../schemas/pages.ts';
 import type { Profile } from '../../schemas/profile.ts';
@@ -154,11 +155,22 @@ export interface ChangePage {
   readonly more: boolean;
 }
 
+export interface CorrectOptions {
+  /** Default: the user name. */
+  readonly author?: string;
+  /** Rejects with `conflict` unless the document still has this revision. */
+  readonly revision?: string;
+}
+
 export interface Archive {
   /** Imports PDFs and folders. A document that fails is reported and does not stop the others. */
   import(paths: string | URL | readonly (string | URL)[], options?: ImportOptions): Promise<ImportReport>;
   /** The current record for an id or a unique id prefix; null if there is none. */
   get(id: string): Promise<MinutesRecord | null>;
+  /** The corrections of a document, with its record and revision. */
+  corrections(id: string): Promise<CorrectionState>;
+  /** Saves the edits as one correction, and resolves once the record is updated. */
+  correct(id: string, edits: readonly Edit[], options?: CorrectOptions): Promise<CorrectionState>;
   /** Full-text search over items, best first. */
   search(query: string, options?: SearchOptions): Promise<SearchResult>;
   /** Runs one read-only SQL statement on the catalogue. */

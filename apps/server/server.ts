@@ -29,6 +29,7 @@ import { addRemoval } from './routes/removal.ts';
 import { reviewAppRoutes } from './routes/review-app.ts';
 import { addSessionRoutes } from './routes/session.ts';
 import { addUploads } from './routes/uploads.ts';
+import { addTeaching } from './teaching/routes.ts';
 
 export interface ServerOptions {
   readonly premises: Premises;
@@ -96,6 +97,7 @@ export async function buildServer({ premises, board, logLevel, loopbackOnly }: S
     addArchiveRoutes(inner, premises);
     addSearchRoutes(inner, premises);
     addAssistRoutes(inner, premises);
+    addTeaching(inner, premises);
     addBatches(inner, premises);
     addChangeRoute(inner, premises);
     addMetricsRoute(inner.withTypeProvider(), metrics);

@@ -3,6 +3,9 @@ import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import { type Alignment, alignGold } from '../alignment/align.ts';
 
+/** All examples are held in memory. */
+export const maxExamples = 30;
+
 export interface Example {
   readonly gold: GoldRecord;
   /** What the rules find. */

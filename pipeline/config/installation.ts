@@ -15,6 +15,7 @@ export const programs = {
   'library-host': 'apps/library/host/main.ts',
   worker: 'pipeline/workers/worker.ts',
   'pdf-reader': 'pipeline/pdf/child.ts',
+  learner: 'apps/server/teaching/child.ts',
   ocr: 'pipeline/ocr/child.ts',
   query: 'catalogue/query/child.ts',
   indexer: 'catalogue/live/child.ts',

@@ -1,19 +1,14 @@
 // Converts a record to a gold record, for evaluation and learning.
 import type { GoldAttachment, GoldItem, GoldRecord } from '../../schemas/gold.ts';
+import type { MeetingRange } from '../../schemas/input.ts';
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 
-export function goldOf({
-  file,
-  language,
-  documentKind,
-  meeting,
-  attendance,
-  items,
-  attachments,
-}: MinutesRecord): GoldRecord {
+export function goldOf(record: MinutesRecord, range: MeetingRange | null = null): GoldRecord {
+  const { file, language, documentKind, meeting, attendance, items, attachments } = record;
   const { organization, body, number, date, startTime, endTime, location } = meeting;
   return {
     file: file.name,
+    ...(range && { range }),
     language,
     documentKind,
     meeting: { organization, body, number, date, startTime, endTime, location },

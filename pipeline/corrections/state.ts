@@ -7,7 +7,7 @@ import { MinutebookError } from '../errors.ts';
 import { readMeeting } from '../inputs/meeting-pages.ts';
 import { readInputs } from '../inputs/repository.ts';
 import type { ListedMeeting } from '../records/manifest.ts';
-import { type DocumentState, documentState, listedMeetings, readRecord } from '../records/repository.ts';
+import { type DocumentState, documentState, findResult, listedMeetings, readRecord } from '../records/repository.ts';
 import type { Store } from '../store/store.ts';
 import { correctionHistory, lastUndoable } from './history.ts';
 import type { LaidOutRecord } from './targets.ts';
@@ -41,6 +41,11 @@ export async function readCorrections(store: Store, id: string): Promise<Correct
     record,
   };
   return { state, document, range, meetings, inputs };
+}
+
+/** By id or unique id prefix. */
+export async function findCorrections(store: Store, prefix: string): Promise<CorrectionState> {
+  return (await readCorrections(store, (await findResult(store, prefix)).id ?? prefix)).state;
 }
 
 /** Null if an older pipeline made the record from another text, so that its offsets do not fit the layout. */

@@ -79,15 +79,50 @@ export async function addProfiles(store: Store, profiles: readonly Profile[]): P
     if (added.has(ref.name))
       throw new MinutebookError('bad_args', `Two profiles are named "${ref.name}". Change the "name" in one of them.`);
     added.set(ref.name, ref);
-    const key = keys.profile(ref.hash);
-    if ((await orCorruption(readStoredProfile(store, ref))) instanceof Error) await quarantine(store, key);
-    await store.putIfAbsent(key, Buffer.from(profileJson(profile)));
+    await putProfile(store, profile, ref);
   }
   const before = await revise(store, (refs) => [...refs.filter(({ name }) => !added.has(name)), ...added.values()]);
   return [...added.values()].map((ref) => {
-    const previous = before.find(({ name }) => name === ref.name)?.hash ?? null;
+    const previous = hashNamed(before, ref.name);
     return { ...ref, status: previous === null ? 'added' : previous === ref.hash ? 'unchanged' : 'replaced', previous };
   });
+}
+
+async function putProfile(store: Store, profile: Profile, ref: ProfileRef): Promise<void> {
+  const key = keys.profile(ref.hash);
+  if ((await orCorruption(readStoredProfile(store, ref))) instanceof Error) await quarantine(store, key);
+  await store.putIfAbsent(key, Buffer.from(profileJson(profile)));
+}
+
+/** Adds a profile. Throws `conflict` unless its name still has the hash `expected`, or none if that is null. */
+export async function replaceProfile(store: Store, profile: Profile, expected: string | null): Promise<void> {
+  const ref = { name: profile.name, hash: profileHash(profile) };
+  await putProfile(store, profile, ref);
+  await swap(store, ref.name, expected, ref.hash);
+}
+
+/** Returns to the version before this one, or to no profile. Repeating it goes further back. No record changes. */
+export async function rollBackProfile(store: Store, { name, hash: current }: ProfileRef): Promise<void> {
+  const stack: (string | null)[] = [null];
+  const last = await lastRevision(store);
+  for (let revision = 1; revision <= last; revision += 1) {
+    const version = hashNamed((await lastIntact(store, revision)).refs, name);
+    if (version === stack.at(-2)) stack.pop();
+    else if (version !== stack.at(-1)) stack.push(version);
+  }
+  await swap(store, name, current, stack.at(-2) ?? null);
+}
+
+async function swap(store: Store, name: string, from: string | null, to: string | null): Promise<void> {
+  await revise(store, (refs) => {
+    if (hashNamed(refs, name) !== from)
+      throw new MinutebookError('conflict', `The profile "${name}" has changed in the meantime.`);
+    return [...refs.filter((ref) => ref.name !== name), ...(to === null ? [] : [{ name, hash: to }])];
+  });
+}
+
+function hashNamed(refs: readonly ProfileRef[], name: string): string | null {
+  return refs.find((ref) => ref.name === name)?.hash ?? null;
 }
 
 /** Takes a profile out of use. Its object stays, because records name it. */

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { fingerprintOf } from '../../extractors/profiles/template/fingerprint.ts';
 import { startGrouping } from '../../extractors/profiles/template/grouping.ts';
 import { type ReviewCandidate, worthReviewing } from '../../extractors/profiles/template/review.ts';
-import type { Grade } from '../../schemas/record.ts';
+import type { Grade, ReviewStatus } from '../../schemas/record.ts';
 import { type RecordRef, readRecord, readText } from '../records/repository.ts';
 import { summarise } from '../records/summary.ts';
 import { type ProfileUsage, profileUsage } from '../run/report.ts';
@@ -44,8 +44,9 @@ export interface Templates {
   readonly damaged: number;
 }
 
-interface Member extends ReviewCandidate, Omit<ReviewDocument, 'original'> {
+export interface Member extends ReviewCandidate, Omit<ReviewDocument, 'original'> {
   readonly fileId: string;
+  readonly status: ReviewStatus;
   readonly organization: string | null;
   readonly body: string | null;
   readonly profile: string | null;
@@ -58,40 +59,65 @@ const qualityOfGrade: Readonly<Record<Grade, number>> = { excellent: 0.75, good:
 const concurrentReads = 8;
 
 /** Ids are hashes, so the first documents of a group are a random sample. */
-const reviewSample = 100;
+export const reviewSample = 100;
 const reviewCount = 2;
 
 export interface TemplateOptions {
   readonly signal?: AbortSignal;
   readonly onDocument?: () => void;
+  /** From an earlier call, by record key. These records are not read again. */
+  readonly known?: ReadonlyMap<string, Member>;
 }
 
 /** `records` are in id order, which makes the result deterministic. Rejects when the signal aborts. */
 export async function groupByTemplate(
   store: Store,
   records: readonly RecordRef[],
-  { signal, onDocument }: TemplateOptions = {},
+  options: TemplateOptions = {},
 ): Promise<Templates> {
+  const { groups, withoutText, damaged } = await groupMembers(store, records, options);
+  const templates = groups.map((group) => describeGroup(store, group));
+  return {
+    templates: templates.sort((one, other) => other.size - one.size || one.quality - other.quality),
+    withoutText,
+    damaged,
+  };
+}
+
+interface Grouped extends Omit<Templates, 'templates'> {
+  readonly groups: readonly (readonly Member[])[];
+  readonly known: ReadonlyMap<string, Member>;
+}
+
+export async function groupMembers(
+  store: Store,
+  records: readonly RecordRef[],
+  { signal, onDocument, known: earlier }: TemplateOptions,
+): Promise<Grouped> {
+  const known = new Map<string, Member>();
   const grouping = startGrouping();
   const members: (Member & { readonly exemplar: number })[] = [];
   const skipped = { withoutText: 0, damaged: 0 };
-  const reading: AsyncIterable<{ member: Member | Error | null }> = Readable.from(records).map(
-    async (ref: RecordRef) => ({ member: await orCorruption(readMember(store, ref)) }),
+  const reading: AsyncIterable<{ key: string; member: Member | Error | null }> = Readable.from(records).map(
+    async (ref: RecordRef) => ({
+      key: ref.key,
+      member: earlier?.get(ref.key) ?? (await orCorruption(readMember(store, ref))),
+    }),
     { concurrency: concurrentReads },
   );
-  for await (const { member } of reading) {
+  for await (const { key, member } of reading) {
     signal?.throwIfAborted();
     onDocument?.();
-    if (member === null || member instanceof Error) skipped.damaged += 1;
-    else if (member.fingerprint.wording.length === 0) skipped.withoutText += 1;
+    if (member === null || member instanceof Error) {
+      skipped.damaged += 1;
+      continue;
+    }
+    known.set(key, member);
+    if (member.fingerprint.wording.length === 0) skipped.withoutText += 1;
     else members.push({ ...member, exemplar: grouping.add(member.fingerprint) });
   }
   const groups = Map.groupBy(members, ({ exemplar }) => grouping.groupOf(exemplar));
-  const templates = Array.from(groups.values(), (group) => describeGroup(store, group));
-  return {
-    templates: templates.sort((one, other) => other.size - one.size || one.quality - other.quality),
-    ...skipped,
-  };
+  return { groups: [...groups.values()], known, ...skipped };
 }
 
 async function readMember(store: Store, ref: RecordRef): Promise<Member | null> {
@@ -102,6 +128,7 @@ async function readMember(store: Store, ref: RecordRef): Promise<Member | null> 
   return {
     id,
     fileId: file.sha256,
+    status: record.review?.status ?? 'unreviewed',
     name: file.name,
     date: meeting.date,
     organization: meeting.organization,
@@ -135,7 +162,7 @@ function describeGroup(store: Store, members: readonly Member[]): TemplateGroup 
   };
 }
 
-function mostFrequent(values: readonly string[]): string | null {
+export function mostFrequent(values: readonly string[]): string | null {
   const groups = [...Map.groupBy(values, (value) => value.toLowerCase()).values()];
   return groups.sort((one, other) => other.length - one.length)[0]?.[0] ?? null;
 }

@@ -101,6 +101,7 @@ describe('data from a newer release', () => {
       case: ['1'],
       person: ['A'],
       profiles: ['list'],
+      corrections: ['list'],
       export: ['--to', 'csv', '--out', path.join(newFolder(), 'export')],
       serve: ['--keys', accessKey().file, '--port', String(await freePort())],
     };

@@ -1,9 +1,9 @@
 // `minutebook learn`: learns a profile from labelled minutes.
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { type GoldDocument, readGold } from '../../../evaluation/gold-set.ts';
-import { alignedCounts, type Example, exampleOf } from '../../../evaluation/learning/example.ts';
+import { alignedCounts, type Example, exampleOf, maxExamples } from '../../../evaluation/learning/example.ts';
 import { learnProfile } from '../../../evaluation/learning/learn.ts';
 import { leaveOneOutLines } from '../../../evaluation/learning/report-text.ts';
 import type { PagesOf } from '../../../evaluation/learning/series.ts';
@@ -11,10 +11,12 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { checkProfile, readProfile } from '../../../pipeline/profiles/file.ts';
 import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import { type Profile, profileLimits, profileVersion } from '../../../schemas/profile.ts';
+import { learnInStore, type StoreLearnOptions } from '../corrections/learn-store.ts';
 import { addExamples } from '../examples.ts';
 import { reportSkipped, withLabelledPages } from '../labelled-pages.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
+import { storeOption } from '../options.ts';
 import { writeBelow } from '../out-folder.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
@@ -27,22 +29,31 @@ interface LearnOptions extends OcrOptions {
   readonly from?: string;
 }
 
-/** All examples are held in memory. */
-const maxExamples = 30;
-
 /** With a smaller share of its labels found, a gold record is taken to describe another document. */
 const minAlignedShare = 0.5;
+
+const fileOptions = ['gold', 'out', 'only', 'name', 'from'];
 
 export function addLearn(program: Command): void {
   const command = program
     .command('learn')
-    .summary('learn a template from labelled minutes')
+    .summary('learn a template from reviewed or labelled minutes')
     .description(
-      'Learns a profile from one to a few labelled minutes of one template, and reports its leave-one-out score. ' +
+      'Learns a profile for each template with reviewed documents in the store, and previews what it changes. ' +
+        'With --gold, learns one profile from labelled files instead. Reports the leave-one-out score. ' +
         'Groups of facts that it makes worse are left to the rules. docs/profiles.md shows how to label minutes.',
     )
-    .requiredOption('--gold <dir>', 'folder with NAME.pdf beside NAME.gold.json (searched recursively)')
-    .requiredOption('--out <file>', 'the profile to write; a file that it replaces is kept as FILE.bak')
+    .addOption(storeOption().conflicts(fileOptions))
+    .addOption(new Option('--document <id>', 'learn only the template of this document').conflicts(fileOptions))
+    .addOption(new Option('--apply', 'store the profiles and update their documents').conflicts(fileOptions))
+    .addOption(
+      new Option(
+        '--rollback <name>',
+        'return to the previous version of a profile, and update its documents',
+      ).conflicts([...fileOptions, 'document']),
+    )
+    .option('--gold <dir>', 'folder with NAME.pdf beside NAME.gold.json (searched recursively)')
+    .option('--out <file>', 'the profile to write; a file that it replaces is kept as FILE.bak')
     .option('--only <text>', 'only gold files whose path contains this text')
     .option('--name <name>', 'name of the profile (default: the labelled organisation and body)')
     .option('--from <file>', 'keep the name and the edited lists of this profile')
@@ -50,8 +61,14 @@ export function addLearn(program: Command): void {
     .addOption(ocrLanguagesOption())
     .addOption(ocrEngineOption())
     .addOption(limitOption())
-    .action((options: LearnOptions, self: Command) => learn(options, settingsOf(self)));
+    .action((options: LearnOptions & StoreLearnOptions, self: Command) => {
+      if (!fileOptions.some((name) => name in options)) return learnInStore(options, settingsOf(self));
+      if (!options.gold || !options.out)
+        throw new MinutebookError('bad_args', 'To learn from files, give both --gold DIR and --out FILE.');
+      return learn(options, settingsOf(self));
+    });
   addExamples(command, [
+    ['learn --store minutes-store --apply', 'learns from the reviewed documents and updates the others'],
     ['learn --gold labelled/ --out council.json', 'writes a profile for `import --profile council.json`'],
     ['learn --gold labelled/ --from council.json --out council.json', 'learns again and keeps your edits'],
   ]);

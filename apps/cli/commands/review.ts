@@ -8,6 +8,7 @@ import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import type { ReviewServer } from '../../server/review.ts';
 import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
+import { localAuthor } from '../../../pipeline/corrections/local.ts';
 import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
@@ -70,7 +71,7 @@ async function run(options: ReviewOptions, command: Command): Promise<void> {
     jobs,
     port: options.port ?? defaultPort,
     portFallback: options.port === undefined,
-    author: options.author?.trim() || process.env.USER || process.env.USERNAME || 'reviewer',
+    author: localAuthor(options.author),
   });
   await using _running = { [Symbol.asyncDispose]: server.close };
   const { url } = server;

@@ -1,6 +1,7 @@
 // Entry point of the library's host process: runs the client's calls, and exits when the client disconnects.
 import { faultOf } from '../../../pipeline/run/result.ts';
 import type { CallContext, Request, Response, Results } from '../protocol.ts';
+import { correct, getCorrections } from './corrections.ts';
 import { closeWorkers, extractFile } from './extract.ts';
 import { importPaths } from './import.ts';
 import { getRecord, listChanges, open, queryCatalogue, searchCatalogue } from './read.ts';
@@ -10,6 +11,8 @@ const methods: { [Method in keyof Results]: (input: unknown, context: CallContex
   open,
   import: importPaths,
   get: getRecord,
+  corrections: getCorrections,
+  correct,
   search: searchCatalogue,
   query: queryCatalogue,
   changes: listChanges,

@@ -20,7 +20,7 @@ let feed: ChangeFeed | null = null;
 /** SQLite waits for its lock synchronously, so two updates in one process would block each other. */
 const catalogueAccess = new PQueue({ concurrency: 1 });
 
-async function storeOf(archive: ArchiveInput): Promise<Store> {
+export async function storeOf(archive: ArchiveInput): Promise<Store> {
   opened ??= await openStore(archive.store, { create: false });
   return opened;
 }

@@ -1,10 +1,10 @@
 // Routes to read and save the corrections of a document, and to export it as gold.
 import { goldOf } from '../../../pipeline/corrections/gold.ts';
 import { saveCorrection } from '../../../pipeline/corrections/save.ts';
-import { readCorrections } from '../../../pipeline/corrections/state.ts';
+import { type CorrectedMeeting, readCorrections } from '../../../pipeline/corrections/state.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { documentState } from '../../../pipeline/records/repository.ts';
-import { type CorrectionState, correctionRequest, correctionState } from '../../../schemas/correction.ts';
+import { correctionRequest, correctionState } from '../../../schemas/correction.ts';
 import { goldRecord } from '../../../schemas/gold.ts';
 import { otherwise } from '../answers.ts';
 import type { App, Premises } from '../app.ts';
@@ -23,7 +23,7 @@ export function addCorrections(app: App, premises: Premises): void {
         response,
       },
     },
-    ({ params }) => stateOf(premises, params.id),
+    async ({ params }) => (await meetingOf(premises, params.id)).state,
   );
   app.post(
     '/v1/documents/:id/corrections',
@@ -56,16 +56,16 @@ export function addCorrections(app: App, premises: Premises): void {
       },
     },
     async ({ params }) => {
-      const { status, record } = await stateOf(premises, params.id);
-      if (status !== 'reviewed') throw new MinutebookError('conflict', 'Mark the document as reviewed first.');
-      return goldOf(record);
+      const { state, range } = await meetingOf(premises, params.id);
+      if (state.status !== 'reviewed') throw new MinutebookError('conflict', 'Mark the document as reviewed first.');
+      return goldOf(state.record, range);
     },
   );
 }
 
-async function stateOf(premises: Premises, id: string): Promise<CorrectionState> {
+async function meetingOf(premises: Premises, id: string): Promise<CorrectedMeeting> {
   await requireRecord(premises, id);
-  return (await readCorrections(premises.store, id)).state;
+  return readCorrections(premises.store, id);
 }
 
 export async function requireRecord({ store }: Premises, id: string): Promise<void> {

@@ -53,6 +53,8 @@ const grants: readonly (readonly Scope[])[] = [
   ['events'],
   ['metrics'],
   ['admin'],
+  ['public'],
+  ['review'],
 ];
 
 export async function openSite({ redis, limits = {}, store, takeFrom, fileBytes }: SiteChoice): Promise<Site> {

@@ -1,0 +1,107 @@
+// `minutebook corrections`: lists, makes and undoes corrections, and exports reviewed documents.
+import type { Command } from 'commander';
+import { correctOnce } from '../../../pipeline/corrections/local.ts';
+import { addExamples } from '../examples.ts';
+import { storeOption } from '../options.ts';
+import { settingsOf } from '../settings.ts';
+import { print, printJson } from '../terminal.ts';
+import { shownDigits } from '../views/report-view.ts';
+import { parseRequest, parseValues, readEdits } from './edits.ts';
+import { correctionText } from './fact-view.ts';
+import { exportGold, listCorrections, listFacts, storeOf } from './reports.ts';
+
+/** Each subcommand's usage and help, and how its arguments after the id become an edit. */
+const editCommands: readonly (readonly [string, string, (args: string[], place: object) => unknown])[] = [
+  [
+    'add <id> <role> <quote> [field=value...]',
+    'make quoted text a heading, decision, vote, attendee, attachment or meeting field',
+    ([role, quote, ...pairs], place) => ({
+      op: 'add',
+      role,
+      selection: { quote, ...place },
+      ...(pairs.length > 0 && { values: parseValues(pairs) }),
+    }),
+  ],
+  [
+    'set <id> <fact> <field=value...>',
+    'change values of a fact',
+    ([fact, ...pairs]) => ({ op: 'set', fact, values: parseValues(pairs) }),
+  ],
+  [
+    'delete <id> <fact...>',
+    'delete facts; an item merges into the one before it',
+    (facts) => facts.map((fact) => ({ op: 'delete', fact })),
+  ],
+  [
+    'close <id> <fact...>',
+    'withhold items or attachments from the public',
+    (facts) => facts.map((fact) => ({ op: 'close', fact })),
+  ],
+  ['open <id> <fact...>', 'make items or attachments public', (facts) => facts.map((fact) => ({ op: 'open', fact }))],
+  [
+    'add-boundary <id> <quote>',
+    'start another meeting at the quoted line',
+    ([quote], place) => ({ op: 'add-boundary', selection: { quote, ...place } }),
+  ],
+  ['remove-boundary <id>', 'join a meeting to the one before it', () => ({ op: 'remove-boundary', edge: 'start' })],
+  ['review <id>', 'confirm all facts of a document', () => ({ op: 'review' })],
+  [
+    'undo <id> [number]',
+    'undo a correction (default: the latest)',
+    ([number]) => ({ op: 'undo', number: number && Number(number) }),
+  ],
+  ['apply <id> <file>', 'save the edits in a JSON file, or - for standard input', ([file = '-']) => readEdits(file)],
+];
+
+export function addCorrections(program: Command): void {
+  const command = program
+    .command('corrections')
+    .summary('correct records and export them as gold')
+    .description(
+      'Corrects stored records. Corrections are kept with their author and time, and survive re-extraction. See docs/corrections.md.',
+    )
+    .addOption(storeOption())
+    .option('--author <name>', 'name to save corrections under (default: your user name)')
+    .option('--revision <revision>', 'fail with a conflict unless the document still has this revision')
+    .option('--page <number>', 'the page of a quote', Number)
+    .option('--occurrence <number>', 'which occurrence of a quote, from 1', Number);
+  command
+    .command('list [id]')
+    .description("list corrected documents, or one document's corrections")
+    .action((id: string | undefined) => listCorrections(id, command));
+  command
+    .command('facts <id>')
+    .description('list the facts of a document with their ids')
+    .action((id: string) => listFacts(id, command));
+  for (const [usage, description, editsOf] of editCommands) {
+    const subcommand = command.command(usage).description(description);
+    subcommand.action(async () => {
+      const [id = '', ...args] = subcommand.args;
+      const { page, occurrence } = command.opts();
+      await save(id, await editsOf(args, { page, occurrence }), command);
+    });
+  }
+  command
+    .command('gold <dir>')
+    .description('export reviewed documents for `evaluate` and `learn`')
+    .action((folder: string) => exportGold(folder, command));
+  addExamples(command, [
+    ['corrections facts 47fd6b', 'shows what can be corrected'],
+    ['corrections set 47fd6b i2.d1 outcome=rejected', 'changes the outcome of a decision'],
+    ['corrections add 47fd6b attendee "Alma Quill" status=excused', 'adds a person who was missed'],
+    ['corrections gold labelled/', 'writes the reviewed documents as gold records'],
+  ]);
+}
+
+async function save(id: string, edits: unknown, command: Command): Promise<void> {
+  const request = parseRequest(edits);
+  const { author = request.author, revision = request.revision } = command.opts();
+  const { record: _record, ...state } = await correctOnce(await storeOf(command), id, {
+    edits: request.edits,
+    author,
+    revision,
+  });
+  if (settingsOf(command).json) return printJson(state);
+  for (const entry of state.corrections.slice(-1)) print(correctionText(entry));
+  print(`Saved. Document ${state.id.slice(0, shownDigits)} is ${state.status}.`);
+}

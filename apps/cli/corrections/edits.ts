@@ -1,0 +1,52 @@
+// Reads edits from command-line arguments or a JSON file.
+import { createReadStream } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
+import * as z from 'zod';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { parseEditedJson } from '../../../pipeline/profiles/edited-json.ts';
+import { decodeJson } from '../../../pipeline/profiles/file.ts';
+import { correctionRequest } from '../../../schemas/correction.ts';
+
+const request = correctionRequest.partial({ revision: true });
+type Request = z.infer<typeof request>;
+
+const numericFields = new Set(['level', 'yes', 'no', 'abstain', 'absent']);
+
+/** `outcome=rejected`, or `mover=` for none. A word without a name is the value of a meeting field. */
+export function parseValues(pairs: readonly string[]): Record<string, unknown> {
+  return Object.fromEntries(
+    pairs.map((pair) => {
+      const [prefix = '', key = 'value'] = /^(\w{1,20})=/u.exec(pair) ?? [];
+      if (prefix === '' && pairs.length > 1)
+        throw new MinutebookError(
+          'bad_args',
+          `Write "${pair}" as FIELD=VALUE, and put quotes around text with spaces.`,
+        );
+      const text = pair.slice(prefix.length).trim();
+      if (text === '') return [key, null];
+      return [key, numericFields.has(key) ? Number(text) : text];
+    }),
+  );
+}
+
+/** Takes a request as for the HTTP API, a list of edits or one edit. Throws `bad_args`. */
+export function parseRequest(value: unknown): Request {
+  const parsed = request.safeParse(
+    typeof value === 'object' && value !== null && 'edits' in value ? value : { edits: [value].flat() },
+  );
+  if (parsed.success) return parsed.data;
+  throw new MinutebookError(
+    'bad_args',
+    `The edit is not valid; see docs/corrections.md.\n${z.prettifyError(parsed.error)}`,
+  );
+}
+
+/** `-` is standard input. */
+export async function readEdits(file: string): Promise<unknown> {
+  const bytes = await buffer(file === '-' ? process.stdin : createReadStream(file)).catch((cause: unknown) => {
+    throw new MinutebookError('bad_args', `${file} cannot be read. Give the path of a JSON file with edits.`, {
+      cause,
+    });
+  });
+  return parseEditedJson(decodeJson(bytes), file).value;
+}

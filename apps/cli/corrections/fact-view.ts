@@ -1,0 +1,22 @@
+// Formats facts and corrections as lines of text.
+import type { CorrectionEntry, FactValues } from '../../../schemas/correction.ts';
+import { oneLine } from '../terminal.ts';
+
+const quoted = (text: string | undefined): string => (text === undefined ? '' : `“${oneLine(text, 60)}”`);
+
+/** The main text in quotes, then the other values in the form that `corrections set` takes. */
+export function valuesText({ title, text, name, value, ballots: _ballots, ...rest }: FactValues = {}): string {
+  const pairs = Object.entries(rest).flatMap(([key, each]) => (each === null ? [] : oneLine(`${key}=${each}`)));
+  return [quoted(title ?? text ?? name ?? value), ...pairs].join(' ').trim();
+}
+
+export function correctionText({ number, time, author, state, changes }: CorrectionEntry): string {
+  const lines = changes.map(({ op, role, page, quote, values, number: undone }) =>
+    [op, undone, role, quoted(quote), page && `(p. ${page})`, values && `→ ${valuesText(values) || 'none'}`]
+      .filter(Boolean)
+      .join(' '),
+  );
+  return [`#${number}  ${time.slice(0, 16).replace('T', ' ')} UTC  ${oneLine(author)}  ${state}`, ...lines].join(
+    '\n    ',
+  );
+}

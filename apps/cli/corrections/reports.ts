@@ -1,0 +1,97 @@
+// The parts of `minutebook corrections` that only read: lists, and the export of gold records.
+import type { Command } from 'commander';
+import { goldOf } from '../../../pipeline/corrections/gold.ts';
+import { recordFacts } from '../../../pipeline/corrections/record-facts.ts';
+import { type CorrectedMeeting, findCorrections, readCorrections } from '../../../pipeline/corrections/state.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { currentRecords } from '../../../pipeline/records/repository.ts';
+import { inputsOfVersion } from '../../../pipeline/records/versions.ts';
+import { openStore } from '../../../pipeline/store/address.ts';
+import { orCorruption } from '../../../pipeline/store/faults.ts';
+import { keys } from '../../../pipeline/store/keys.ts';
+import type { Store } from '../../../pipeline/store/store.ts';
+import { reportSkipped } from '../labelled-pages.ts';
+import { writeBelow } from '../out-folder.ts';
+import { settingsOf } from '../settings.ts';
+import { counted, oneLine, print, printJson } from '../terminal.ts';
+import { shownDigits } from '../views/report-view.ts';
+import { tableText } from '../views/table-view.ts';
+import { correctionText, valuesText } from './fact-view.ts';
+
+export function storeOf(command: Command): Promise<Store> {
+  return openStore(command.optsWithGlobals().store, { create: false });
+}
+
+export async function listCorrections(id: string | undefined, command: Command): Promise<void> {
+  const store = await storeOf(command);
+  const { json } = settingsOf(command);
+  if (id !== undefined) {
+    const { record, ...state } = await findCorrections(store, id);
+    if (json) return printJson(state);
+    return print(
+      [
+        `${oneLine(record.file.name)}: ${state.status}, revision ${state.revision}`,
+        ...state.corrections.map(correctionText),
+      ].join('\n'),
+    );
+  }
+  const rows = await Array.fromAsync(
+    correctedMeetings(store, command),
+    ({ state: { record, status, corrections } }) => ({
+      id: record.id,
+      name: record.file.name,
+      status,
+      corrections: corrections.length,
+      unanchored: record.review?.unanchored.length ?? 0,
+    }),
+  );
+  if (json) return printJson(rows);
+  if (!rows[0]) return print('No corrections yet. `minutebook review` opens the documents for correcting.');
+  print(
+    tableText(
+      Object.keys(rows[0]),
+      rows.map((row) => Object.values({ ...row, id: row.id.slice(0, shownDigits) })),
+    ),
+  );
+}
+
+export async function listFacts(document: string, command: Command): Promise<void> {
+  const facts = recordFacts((await findCorrections(await storeOf(command), document)).record);
+  if (settingsOf(command).json)
+    return printJson(facts.map(({ id, pointer, role, values }) => ({ id, pointer, role, values })));
+  for (const { id, values, isClosed } of facts)
+    print(`${id.padEnd(13)}${valuesText(values) || '–'}${isClosed ? ' (closed)' : ''}`);
+}
+
+/** Files are named by id, because the names at import need not be unique. The meetings of a volume share its PDF. */
+export async function exportGold(folder: string, command: Command): Promise<void> {
+  const store = await storeOf(command);
+  const files: string[] = [];
+  const pdfs = new Set<string>();
+  for await (const { state, range, document } of correctedMeetings(store, command)) {
+    if (state.status !== 'reviewed') continue;
+    const file = `${document.fileId.slice(0, shownDigits)}.pdf`;
+    const pdf = pdfs.has(file) ? null : await store.get(keys.original(document.fileId));
+    if (pdf !== null) await writeBelow(folder, file, pdf);
+    pdfs.add(file);
+    const name = `${state.id.slice(0, shownDigits)}.gold.json`;
+    await writeBelow(folder, name, `${JSON.stringify({ ...goldOf(state.record, range), file }, null, 2)}\n`);
+    files.push(name);
+  }
+  if (files.length === 0)
+    throw new MinutebookError(
+      'bad_args',
+      `${store.place} has no reviewed document. Mark one with \`minutebook corrections review ID\`.`,
+    );
+  if (settingsOf(command).json) printJson({ folder, files });
+  else print(`Wrote ${counted(files.length, 'gold record')} to ${folder}, with the PDFs. Closed items are included.`);
+}
+
+async function* correctedMeetings(store: Store, command: Command): AsyncIterable<CorrectedMeeting> {
+  for await (const { id, version } of currentRecords(store)) {
+    if (inputsOfVersion(version) === null) continue;
+    const meeting = await orCorruption(readCorrections(store, id));
+    if (meeting instanceof Error) reportSkipped(id, meeting, settingsOf(command));
+    else if (meeting.state.corrections.length > 0) yield meeting;
+  }
+}

@@ -1,0 +1,21 @@
+// Runs the library calls that read and save corrections.
+import { correctOnce } from '../../../pipeline/corrections/local.ts';
+import { findCorrections } from '../../../pipeline/corrections/state.ts';
+import { type CorrectionState, correctionRequest } from '../../../schemas/correction.ts';
+import { inputs, parseInput } from './inputs.ts';
+import { storeOf } from './read.ts';
+
+const correctInput = inputs.get.extend({
+  edits: correctionRequest.shape.edits,
+  options: correctionRequest.omit({ edits: true }).partial(),
+});
+
+export async function getCorrections(input: unknown): Promise<CorrectionState> {
+  const { archive, id } = parseInput(inputs.get, input);
+  return findCorrections(await storeOf(archive), id);
+}
+
+export async function correct(input: unknown): Promise<CorrectionState> {
+  const { archive, id, edits, options } = parseInput(correctInput, input);
+  return correctOnce(await storeOf(archive), id, { ...options, edits });
+}

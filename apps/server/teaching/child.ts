@@ -1,0 +1,21 @@
+// Entry point of the learner process. It answers one call at a time, and exits with the server.
+import { type OnProgress, openLearner } from '../../../evaluation/teaching/learner.ts';
+import { faultOf } from '../../../pipeline/run/result.ts';
+import { openStore } from '../../../pipeline/store/address.ts';
+import type { Call, Reply } from './learner-process.ts';
+
+const learner = openLearner(await openStore(process.argv[2] ?? '', { create: false }));
+
+// A failed send means that the server has gone, which `disconnect` handles.
+const send = (reply: Reply<unknown>): void => void process.send?.(reply, () => undefined);
+const onProgress: OnProgress = (progress) => send({ progress });
+
+process.on('message', (call: Call) => {
+  const running =
+    call.method === 'queue' ? learner.queue(call.input, onProgress) : learner[call.method](call.input, onProgress);
+  running.then(
+    (result) => send({ result }),
+    (error: unknown) => send({ fault: faultOf(error, 'learn') }),
+  );
+});
+process.on('disconnect', () => process.exit());

@@ -1,0 +1,92 @@
+// The server's jobs that learn, apply or roll back a profile. They are held in memory; profiles and records are stored.
+import { randomUUID } from 'node:crypto';
+import type { Learner, OnProgress, Proposal } from '../../../evaluation/teaching/learner.ts';
+import { rebuildAll } from '../../../evaluation/teaching/rebuild.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { findProfile, replaceProfile, rollBackProfile } from '../../../pipeline/profiles/repository.ts';
+import { faultOf } from '../../../pipeline/run/result.ts';
+import type { LearningJob } from '../../../schemas/teaching.ts';
+import type { Premises } from '../app.ts';
+import { Refusal } from '../refusals.ts';
+
+/** Older jobs are forgotten once they have finished. */
+const maxJobs = 20;
+
+const isRebuilding = ({ state }: LearningJob): boolean => state === 'applying' || state === 'rolling-back';
+
+export class LearningJobs {
+  private readonly jobs = new Map<string, LearningJob>();
+  private readonly proposals = new WeakMap<LearningJob, Proposal>();
+  private readonly premises: Premises;
+  private readonly learner: Learner;
+
+  constructor(premises: Premises, learner: Learner) {
+    this.premises = premises;
+    this.learner = learner;
+  }
+
+  get(id: string): LearningJob {
+    const job = this.jobs.get(id);
+    if (job === undefined) throw new Refusal('not_found', 'This job has expired. Learn again.');
+    return job;
+  }
+
+  rebuilding(): LearningJob | undefined {
+    return this.jobs.values().find(isRebuilding);
+  }
+
+  learn(document: string): LearningJob {
+    const job = this.add('learning');
+    return this.run(job, 'ready', async (onProgress) => {
+      const proposal = await this.learner.propose(document, onProgress);
+      this.proposals.set(job, proposal);
+      job.preview = proposal.preview;
+    });
+  }
+
+  async apply(id: string): Promise<LearningJob> {
+    const job = this.get(id);
+    const proposal = this.proposals.get(job);
+    if (job.state !== 'ready' || !proposal)
+      throw new MinutebookError('conflict', `This job is ${job.state}, so it cannot be applied.`);
+    await replaceProfile(this.premises.store, proposal.profile, proposal.preview.replaces);
+    job.state = 'applying';
+    return this.rebuild(job, 'applied', proposal.profile.name);
+  }
+
+  async rollBack(hash: string): Promise<LearningJob> {
+    const { store } = this.premises;
+    const profile = await findProfile(store, hash);
+    await rollBackProfile(store, profile);
+    return this.rebuild(this.add('rolling-back'), 'rolled-back', profile.name);
+  }
+
+  private add(state: LearningJob['state']): LearningJob {
+    const oldest = this.jobs.values().find((job) => job.state !== 'learning' && !isRebuilding(job));
+    if (oldest && this.jobs.size >= maxJobs) this.jobs.delete(oldest.id);
+    const job = { id: randomUUID(), state, progress: null, preview: null, failures: [], error: null };
+    this.jobs.set(job.id, job);
+    return job;
+  }
+
+  /** One document at a time, so that a correction never waits behind more than one. */
+  private rebuild(job: LearningJob, end: LearningJob['state'], name: string): LearningJob {
+    const { rebuilder, closing: signal } = this.premises;
+    return this.run(job, end, async (onProgress) => {
+      job.failures = await rebuildAll(rebuilder, await this.learner.affected(name), { jobs: 1, signal, onProgress });
+    });
+  }
+
+  private run(
+    job: LearningJob,
+    end: LearningJob['state'],
+    work: (onProgress: OnProgress) => Promise<void>,
+  ): LearningJob {
+    const update = (fields: Partial<LearningJob>): LearningJob => Object.assign(job, fields);
+    work((progress) => update({ progress })).then(
+      () => update({ state: end }),
+      (error: unknown) => update({ state: 'failed', error: faultOf(error, 'learn').message }),
+    );
+    return update({ progress: null });
+  }
+}

@@ -1,0 +1,61 @@
+// The review queue, and the jobs that learn, apply and roll back a profile. See docs/corrections.md.
+import * as z from 'zod';
+import { factSummary } from './correction.ts';
+import { reviewStatus } from './record.ts';
+
+const progress = z.strictObject({ done: z.int(), total: z.int() });
+export type Progress = z.infer<typeof progress>;
+
+const document = z.strictObject({ id: z.string(), name: z.string(), date: z.string().nullable() });
+const queuedDocument = document.extend({ pages: z.int(), quality: z.number(), status: reviewStatus });
+export type QueuedDocument = z.infer<typeof queuedDocument>;
+
+const queuedTemplate = z.strictObject({
+  name: z.string(),
+  size: z.int().describe('documents'),
+  quality: z.number().describe('mean estimated F1 of the unreviewed documents'),
+  benefit: z.number().describe('their summed shortfall in quality, divided by one more than the number reviewed'),
+  next: z.array(queuedDocument).describe('to review, best first'),
+  reviewed: z.int(),
+  examples: z.array(queuedDocument).describe('the latest reviewed documents'),
+  profile: z.strictObject({ name: z.string(), hash: z.string() }).nullable(),
+});
+export type QueuedTemplate = z.infer<typeof queuedTemplate>;
+
+export const reviewQueue = z.strictObject({
+  templates: z.array(queuedTemplate).describe('highest benefit first'),
+  total: z.int().describe('templates in the archive'),
+  indexing: progress.nullable().describe('set while the list is out of date; ask again'),
+  job: z.string().nullable().describe('id of a job that is changing records'),
+});
+export type ReviewQueue = z.infer<typeof reviewQueue>;
+
+const previewedDocument = document.extend({ removed: z.array(factSummary), added: z.array(factSummary) });
+export type PreviewedDocument = z.infer<typeof previewedDocument>;
+
+const preview = z.strictObject({
+  name: z.string().describe('of the profile'),
+  hash: z.string(),
+  replaces: z.string().nullable().describe('hash of the profile that has this name now'),
+  examples: z.int(),
+  score: z
+    .strictObject({ rules: z.number().nullable(), profile: z.number().nullable() })
+    .nullable()
+    .describe('leave-one-out F1; null with one example'),
+  affected: z.int().describe('unreviewed documents that will be extracted again'),
+  documents: z.array(previewedDocument).describe('a sample of them'),
+});
+export type Preview = z.infer<typeof preview>;
+
+const failedDocument = z.strictObject({ id: z.string(), message: z.string() });
+export type FailedDocument = z.infer<typeof failedDocument>;
+
+export const learningJob = z.strictObject({
+  id: z.string(),
+  state: z.enum(['learning', 'ready', 'applying', 'applied', 'rolling-back', 'rolled-back', 'failed']),
+  progress: progress.nullable(),
+  preview: preview.nullable(),
+  failures: z.array(failedDocument).describe('documents that keep their earlier record'),
+  error: z.string().nullable(),
+});
+export type LearningJob = z.infer<typeof learningJob>;
