@@ -9,6 +9,7 @@ import pc from 'picocolors';
 import type { ReviewServer } from '../../server/review.ts';
 import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
 import { localAuthor } from '../../../pipeline/corrections/local.ts';
+import type { ReviewServer } from '../../server/review.ts';
 import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';

@@ -6,6 +6,7 @@ import { CasePage } from '../cases/case-page.tsx';
 import { PeopleList } from '../people/people-list.tsx';
 import { PersonPage } from '../people/person-page.tsx';
 import { SearchPage } from '../search/search-page.tsx';
+import { TeachPage } from '../teach/page.tsx';
 import { EmptyState } from '../ui/states.tsx';
 import { useMessages } from './language.tsx';
 import { messages } from './messages.ts';
@@ -19,6 +20,7 @@ export function Routes(): ReactNode {
       <Route path="/people" component={PeopleList} />
       <Route path="/person" component={PersonPage} />
       <Route path="/case" component={CasePage} />
+      <Route path="/teach" component={TeachPage} />
       <Route>
         <EmptyState title={t.notFound}>
           <Link href="/">{t.toArchive}</Link>

@@ -98,16 +98,12 @@ it('improves two documents by learning from two corrected ones, and rolls that b
   expect(preview).toMatchObject({ name: 'Saltmere Quayfolk, Wardmote', examples: 2, affected: 2 });
   expect(preview?.documents[0]?.added.filter(({ role }) => role === 'decision')).toHaveLength(5);
   for (const meeting of [2, 3]) expect(await scoreOf(meeting)).toBeLessThan(0.5);
-  console.log('SCORE', await scoreOf(2), await scoreOf(3));
-  fs.rmSync('/tmp/t/corr-store', { recursive: true, force: true });
-  fs.cpSync(site.store, '/tmp/t/corr-store', { recursive: true });
 
   expect(await runJob(`/v1/learning/${id}/apply`)).toMatchObject({
     state: 'applied',
     progress: { done: 4, total: 4 },
     failures: [],
   });
-  console.log('SCORE', await scoreOf(2), await scoreOf(3));
   for (const meeting of [2, 3]) expect(await scoreOf(meeting)).toBeGreaterThan(0.85);
   expect(goldOf((await stateOf(guild[0])).record)).toEqual(gold);
 

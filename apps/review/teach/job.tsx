@@ -1,0 +1,124 @@
+// Follows a job from learning through its preview to the updated documents.
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useEffect } from 'react';
+import { Link } from 'wouter';
+import type { LearningJob, Preview } from '../../../schemas/teaching.ts';
+import { api } from '../frame/api.ts';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { Button } from '../ui/button.tsx';
+import { ErrorState, Loading } from '../ui/states.tsx';
+import { Changes } from './changes.tsx';
+import { messages } from './messages.ts';
+import { ProgressBar, pollInterval } from './progress.tsx';
+import { RollBack } from './roll-back.tsx';
+
+const isRunning = (state?: string): state is 'learning' | 'applying' | 'rolling-back' =>
+  state === 'learning' || state === 'applying' || state === 'rolling-back';
+
+export function Job({ id }: { readonly id: string }): ReactNode {
+  const t = useMessages(messages);
+  const client = useQueryClient();
+  const url = `/v1/learning/${encodeURIComponent(id)}`;
+  const {
+    data: job,
+    error,
+    refetch,
+  } = useQuery({
+    queryKey: ['teach', 'job', id],
+    queryFn: () => api<LearningJob>(url),
+    refetchInterval: ({ state }) => (isRunning(state.data?.state) && !state.error ? pollInterval : false),
+  });
+  const apply = useMutation({ mutationFn: () => api(`${url}/apply`, { method: 'POST' }), onSuccess: () => refetch() });
+  const isDone = job?.state === 'applied' || job?.state === 'rolled-back';
+  // The records that other pages have cached are out of date now.
+  useEffect(() => {
+    if (isDone) client.removeQueries({ type: 'inactive' });
+  }, [isDone, client]);
+  if (error) return <ErrorState error={error} onRetry={refetch} />;
+  if (!job) return <Loading />;
+  const { state, progress, preview } = job;
+  const failure = apply.error ?? (job.error && new Error(job.error));
+  return (
+    <>
+      {preview && (
+        <Summary preview={preview}>
+          {state === 'ready' && (
+            <>
+              <Link className="button" href="/teach">
+                {t.discard}
+              </Link>
+              <Button variant="primary" disabled={apply.isPending} onClick={() => apply.mutate()}>
+                {t.apply(preview.affected)}
+              </Button>
+            </>
+          )}
+          {state === 'applied' && <RollBack profile={preview} />}
+        </Summary>
+      )}
+      {failure && <ErrorState error={failure} />}
+      {isRunning(state) && <ProgressBar label={t.states[state]} progress={progress} />}
+      {state === 'ready' && (
+        <p role="status" className="notice info">
+          {t.states.ready}
+        </p>
+      )}
+      {isDone && <Outcome job={job} />}
+      {preview && <Changes preview={preview} />}
+    </>
+  );
+}
+
+function Summary({
+  preview: { name, examples, score, replaces },
+  children,
+}: {
+  readonly preview: Preview;
+  readonly children: ReactNode;
+}): ReactNode {
+  const t = useMessages(messages);
+  const { percent } = useFormat();
+  return (
+    <section className="card stack">
+      <div className="row spread">
+        <div>
+          <h2>{name}</h2>
+          <p className="muted">
+            {t.learnedFrom(examples)} {replaces && t.replaces}
+          </p>
+        </div>
+        <div className="row">{children}</div>
+      </div>
+      <p className="row">
+        {score && (
+          <strong className="teach-score">
+            {percent(score.rules ?? 0)} → {percent(score.profile ?? 0)}
+          </strong>
+        )}
+        <span className="muted">{score ? t.score : t.noScore}</span>
+      </p>
+    </section>
+  );
+}
+
+function Outcome({ job: { state, failures } }: { readonly job: LearningJob }): ReactNode {
+  const t = useMessages(messages);
+  if (failures.length === 0)
+    return (
+      <p role="status" className="notice success">
+        {state === 'applied' ? t.states.applied : t.states['rolled-back']}
+      </p>
+    );
+  return (
+    <div role="alert" className="notice warning">
+      {t.failures}
+      <ul>
+        {failures.map(({ id, message }) => (
+          <li key={id}>
+            <Link href={`/documents/${id}`}>{message}</Link>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
