@@ -3,6 +3,7 @@ import type { Change, FactRole, Target } from '../../schemas/correction.ts';
 import type { MeetingRange } from '../../schemas/input.ts';
 import { resolveAnchor } from '../annotations/anchor.ts';
 import { type MeetingField, meetingFields } from '../annotations/annotation.ts';
+import { isTextField } from '../annotations/fields.ts';
 import { hull } from '../annotations/spans.ts';
 import type { AccessChange } from '../facts/facts.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
@@ -28,8 +29,8 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[])
     const passages = target.anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
     if (passages.length === target.anchors.length) return passages;
     located.lost.push({ number, target });
-    // A header field does not depend on its text.
-    return isMeetingField(target.role) ? [] : null;
+    // Dates and times are public wherever they are printed, so they can do without evidence.
+    return isMeetingField(target.role) && !isTextField(target.role) ? [] : null;
   };
   const locateFact = (op: LocatedChange['op'], target: Target, number: number): LocatedChange[] => {
     const passages = passagesOf(target, number);
