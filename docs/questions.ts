@@ -93,7 +93,7 @@ ORDER BY date, title, party`,
   {
     asks: 'How many items were closed to the public, by body?',
     sql: `SELECT m.body, count(*) AS items, sum(i.closed) AS closed
-FROM items i JOIN meetings m ON m.id = i.meeting
+FROM items i JOIN meetings m ON m.id = i.meeting AND m.preferred
 GROUP BY m.body
 ORDER BY closed DESC, m.body`,
   },

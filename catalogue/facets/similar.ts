@@ -41,7 +41,9 @@ export function similarItems(db: DatabaseSync, item: string, limit: number): Sim
     .prepare(
       `SELECT i.id, i.meeting, i.title, i.page_start, m.organization, m.body, m.date FROM (
         SELECT s.item FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid
-          WHERE search_index MATCH ? AND s.language = ? AND s.preferred AND s.item <> ? ORDER BY f.rank, s.item LIMIT ?
+          WHERE search_index MATCH ?1 AND s.language = ?2 AND s.preferred AND s.item <> ?3 AND s.meeting IS NOT
+            (SELECT superseded_by FROM meetings WHERE id = (SELECT meeting FROM items WHERE id = ?3))
+          ORDER BY f.rank, s.item LIMIT ?4
       ) c JOIN items i ON i.id = c.item JOIN meetings m ON m.id = i.meeting ORDER BY i.id`,
     )
     .all(forms.map(({ word }) => `"${word}"`).join(' OR '), language, item, Math.max(limit, minCandidates))

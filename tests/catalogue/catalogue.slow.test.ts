@@ -117,6 +117,23 @@ describe('the command line', () => {
     expect(stderr).toMatch(/[a-z]{3,}.*\./);
   });
 
+  it('takes -word as a search term, but refuses a misspelled option', async () => {
+    const run = (...args: string[]) => minutebook(['search', 'script', ...args, '--json', '--store', store]);
+    expect(JSON.parse((await run('-hus', '--language', 'DA')).stdout).total).toBe(1);
+    expect(JSON.parse((await run('-txt')).stdout).total).toBe(0);
+    expect(await run('--limt', '3')).toMatchObject({ code: 1, stderr: expect.stringContaining('--limt') });
+  });
+
+  it('renames a body, exports the new name and undoes it', async () => {
+    const run = (...args: string[]) => minutebook([...args, '--store', store]);
+    const out = path.join(path.dirname(store), 'export');
+    await run('bodies', 'rename', 'Fjendtlig', 'Venlig');
+    await run('export', '--to', 'csv', '--out', out, '--from', '2020');
+    expect(fs.readFileSync(path.join(out, 'bodies.csv'), 'utf8')).toContain('Venlig');
+    await run('bodies', 'undo');
+    expect((await run('bodies')).stdout).toContain('Fjendtlig · Klithede Kommune');
+  });
+
   it('asks a catalogue that was copied away from its store', async () => {
     const copy = path.join(path.dirname(store), 'copy.sqlite');
     await minutebook(['catalogue', '--store', store]);

@@ -49,6 +49,11 @@ describe('facets', () => {
     expect(mentionsOf(paving, 'da')).toEqual({ people: [], organizations: [], places: [] });
   });
 
+  it('do not offer the approved version as similar to its draft', async () => {
+    const file = await catalogueOf(record, { ...record, id: 'b'.repeat(64), approvalStatus: 'approved' });
+    expect(reading(file, (db) => similarItems(db, `${record.id}.i1`, 5))).toEqual([]);
+  });
+
   it('in a feed do not depend on the rest of the record', () => {
     const sent = searchDocument(record, paving);
     expect(sent).toMatchObject({ mentionedPeople: ['Tom Reed'], keywords: expect.arrayContaining(['paving']) });

@@ -97,6 +97,7 @@ describe('data from a newer release', () => {
       assist: ['--model', 'any', '--dry-run'],
       show: [ids.late],
       search: ['bench'],
+      similar: [ids.late],
       query: ['SELECT 1'],
       case: ['1'],
       person: ['A'],
@@ -109,7 +110,7 @@ describe('data from a newer release', () => {
       options.some(({ long }) => long === '--store'),
     );
     expect(commands.length).toBeGreaterThan(15);
-    for (const name of commands.map((command) => command.name())) {
+    for (const name of [...commands.map((command) => command.name()), 'bodies', 'people']) {
       const ended = await run(name, ...(required[name] ?? []));
       if (name === 'doctor') expect(ended.stdout).toContain('format 99');
       else expect(ended, name).toMatchObject(refused);

@@ -60,6 +60,9 @@ export async function expectOtherCommands({ json, run, catalogue }: Cli) {
   expect(await text('search', 'bench')).toContain(ids.scan);
   expect(await text('case', '00.30.63-Ø73-4-23')).toContain('lokalplan');
   expect(await text('person', 'Thorngate')).toContain('Hollowbrook');
+  expect(await text('people')).toContain('Thorngate');
+  expect(await text('bodies')).toContain('Hollowbrook');
+  expect(await text('similar', ids.scan)).toContain(`${ids.scan}.i1`);
   expect(await text('stats')).toContain('not_pdf');
   expect((await run('doctor')).stdout).toMatch(/good +store/);
 }
