@@ -71,12 +71,14 @@ export function withConfidence(record: MinutesRecord, table: CalibrationTable = 
   const of = <Fact extends { confidence: number }>(group: FactGroup, facts: readonly Fact[]): Fact[] =>
     facts.map((fact) => ({ ...fact, confidence: calibrated(group, features.of(fact), table) }));
   const fields = Object.keys(record.meeting.confidence);
+  const isSupplied = (field: string): boolean =>
+    record.supplied !== undefined && Reflect.get(record.supplied, field) === Reflect.get(record.meeting, field);
   return {
     ...record,
     meeting: {
       ...record.meeting,
       confidence: Object.fromEntries(
-        fields.map((field) => [field, calibrated('meeting', features.ofField(field), table)]),
+        fields.map((field) => [field, isSupplied(field) ? 1 : calibrated('meeting', features.ofField(field), table)]),
       ),
     },
     attendance: of('attendance', record.attendance),

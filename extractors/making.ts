@@ -6,6 +6,8 @@ import type { AppliedProfile, MinutesRecord } from '../schemas/record.ts';
 export interface Original {
   readonly sha256: string;
   readonly name: string;
+  /** Its path within the imported folder or ZIP file, if that is more than the name. */
+  readonly relative?: string;
   /** Bytes. */
   readonly size: number;
 }

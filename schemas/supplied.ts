@@ -18,3 +18,11 @@ export const supplied = z.strictObject({
   extra: z.record(z.string(), value).optional().describe('other columns, by their header'),
 });
 export type Supplied = z.infer<typeof supplied>;
+
+/** The `data` of an input of kind `metadata`. */
+export const metadataState = z.strictObject({
+  formatVersion: z.literal(1),
+  fromPath: supplied.describe('from a path pattern'),
+  values: supplied.describe('from a sheet or set directly; they override those from the path'),
+});
+export type MetadataState = z.infer<typeof metadataState>;

@@ -12,6 +12,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   'Process PDFs:': {
     extract: async () => (await import('./commands/extract.ts')).addExtract,
     import: async () => (await import('./commands/import.ts')).addImport,
+    metadata: async () => (await import('./commands/metadata.ts')).addMetadata,
     retry: async () => (await import('./commands/retry.ts')).addRetry,
     reextract: async () => (await import('./commands/reextract.ts')).addReextract,
     assist: async () => (await import('./assist/command.ts')).addAssist,

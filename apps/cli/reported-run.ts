@@ -1,20 +1,27 @@
 // A run over many documents, as the commands show it: progress while it goes on, a report at its end, an exit code.
 
 import { errorTable } from '../../pipeline/errors.ts';
+import type { FindingAid } from '../../pipeline/metadata/finding-aid.ts';
 import { profileOfOutcome, profileUsage, type Report, reportOn } from '../../pipeline/run/report.ts';
 import { type RunOptions, type RunResult, runDocuments } from '../../pipeline/run/run.ts';
-import type { Skipped } from '../../pipeline/run/sources.ts';
+import type { Skipped, Source } from '../../pipeline/run/sources.ts';
+import { openStore } from '../../pipeline/store/address.ts';
 import { exitCodeOf, tell } from './exit.ts';
+import { checkReportFile, rowsOfRun, writeReport } from './intake/file-report.ts';
+import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { listenForInterruption } from './interruption.ts';
 import { startProgress } from './progress.ts';
 import type { Settings } from './settings.ts';
 import { notice, print, printJson } from './terminal.ts';
-import { failuresText, reportText, unmatchedNotice } from './views/report-view.ts';
+import { failuresText, reportText, skippedText, unmatchedNotice } from './views/report-view.ts';
 
 export interface ReportedRun
   extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'offer' | 'split' | 'total' | 'entries'> {
   readonly settings: Settings;
   readonly skipped: readonly Skipped[];
+  readonly aid?: FindingAid | undefined;
+  /** For `--report`. */
+  readonly report?: { readonly file: string; readonly sources: readonly Source[] } | undefined;
   readonly strict: boolean;
   /** Takes each outcome before it counts as done; then the results themselves are on standard output or in files. */
   readonly deliver?: RunOptions['onOutcome'];
@@ -25,6 +32,7 @@ export interface ReportedRun
 /** Gives the exit code: that of the signal, of what stopped the run, or of the worst document. */
 export async function runAndReport(run: ReportedRun): Promise<number> {
   const { settings, total, strict } = run;
+  await checkReportFile(run.report?.file);
   const interruption = listenForInterruption();
   const progress = startProgress(total, settings, interruption.signal);
   const end = await runDocuments({
@@ -38,6 +46,11 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   }).finally(progress.end);
   const profiles = end.hadProfiles && { profiles: profileUsage(end.outcomes.map(profileOfOutcome)) };
   show(end, { ...reportOn(end.outcomes, total), ...profiles }, run);
+  showWarnings(run.aid?.report());
+  if (run.report) {
+    const store = run.store === null || end.stop !== null ? null : await openStore(run.store, { create: false });
+    await writeReport(run.report.file, rowsOfRun(run.report.sources, end.outcomes), run.skipped, store);
+  }
   if (end.stop !== null) tell(end.stop, settings.json);
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
   return interruption.exitCode() ?? stopCode ?? exitCodeOf(end.outcomes, strict);
@@ -47,14 +60,16 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
 function show(
   { outcomes, seconds }: RunResult,
   report: Report,
-  { settings, skipped, besideResults }: ReportedRun,
+  { settings, skipped, besideResults, aid }: ReportedRun,
 ): void {
   const [only] = outcomes;
+  const metadata = aid?.report();
   const say = besideResults ? notice : print;
   if (besideResults && outcomes.length === 1 && only) {
+    if (skipped.length > 0 && !settings.quiet && !settings.json) notice(skippedText(skipped));
     if (only.status === 'failed' && only.fault) tell(only.fault, settings.json);
     else if (report.profiles?.unmatched && !settings.quiet) notice(unmatchedNotice(1));
-  } else if (settings.json && !besideResults) printJson({ ...report, skipped });
-  else if (!settings.quiet) say(reportText(report, skipped, seconds));
+  } else if (settings.json && !besideResults) printJson({ ...report, skipped, metadata });
+  else if (!settings.quiet) say(reportText(report, skipped, seconds, metadata && metadataText(metadata)));
   else if (report.failed > 0) notice(failuresText(report.failures));
 }

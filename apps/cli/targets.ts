@@ -6,7 +6,7 @@ import type { Source } from '../../pipeline/run/sources.ts';
  * (`a.pdf` and `a.PDF`, or files of one name from two folders that were named alike), the later ones get `-2`, `-3` …
  */
 export function targetsOf(sources: readonly Source[]): ReadonlyMap<Source, string> {
-  const plain = sources.map((source) => [source, source.relative.replace(/\.pdf$/i, '')] as const);
+  const plain = sources.map((source) => [source, source.relative.replace(/\.(?:pdf|tiff?|jpe?g|png)$/i, '')] as const);
   const free = new Set(plain.map(([, name]) => folded(name)));
   const used = new Set<string>();
   return new Map(

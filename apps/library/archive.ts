@@ -14,10 +14,17 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
     throw error;
   }
   return {
-    import: async (paths, { signal, onProgress, ...options } = {}) =>
+    import: async (paths, { signal, onProgress, metadata, ...options } = {}) =>
       call(
         'import',
-        { archive, paths: [paths].flat().map(absolutePath), options: withProfilePaths(options) },
+        {
+          archive,
+          paths: [paths].flat().map(absolutePath),
+          options: {
+            ...withProfilePaths(options),
+            ...(metadata !== undefined && { metadata: absolutePath(metadata) }),
+          },
+        },
         { signal, onProgress },
       ),
     get: (id) => call('get', { archive, id }),

@@ -1,8 +1,10 @@
 // The library's `extract`: one PDF in, one record out, nothing stored.
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { types } from 'node:util';
+import { headBytes, imageFormat } from '../../pipeline/sources/file-kind.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { openClient } from './client.ts';
 import { absolutePath, withProfilePaths } from './paths.ts';
@@ -10,7 +12,7 @@ import type { ExtractOptions } from './types.ts';
 
 const client = openClient();
 
-/** Extracts the record of one PDF, given as a path or as bytes. Rejects with a MinutebookError if it cannot be read. */
+/** Extracts the record of one PDF or scan, given as a path or as bytes. Rejects with a MinutebookError if it cannot be read. */
 export async function extract(
   source: string | URL | Uint8Array | ArrayBuffer,
   { signal, ...options }: ExtractOptions = {},
@@ -21,7 +23,8 @@ export async function extract(
   if (!types.isUint8Array(bytes)) return extractFile(absolutePath(source));
   const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-extract-'));
   try {
-    const file = path.join(folder, 'document.pdf');
+    const format = imageFormat(Buffer.from(bytes.subarray(0, headBytes))) ?? 'pdf';
+    const file = path.join(folder, `document.${format}`);
     await writeFile(file, bytes);
     return await extractFile(file);
   } finally {

@@ -45,6 +45,12 @@ export interface ImportOptions extends ProcessingOptions {
   readonly split?: boolean;
   /** Documents processed at the same time. Default: one per core. */
   readonly jobs?: number;
+  /** Path of a CSV or XLSX sheet with a row per file. */
+  readonly metadata?: string | URL;
+  /** Reads metadata from paths, such as `{organization}/{body}/{date}.pdf`. */
+  readonly pathPattern?: string;
+  /** For supplied dates such as 03/04/2019. */
+  readonly dateOrder?: 'dmy' | 'mdy';
   /** Called after each file. If it throws, the import stops and rejects with that error. */
   onProgress?(progress: ImportProgress): void;
 }
@@ -79,6 +85,15 @@ export interface ImportReport {
   /** In order of completion. */
   readonly documents: readonly ImportedDocument[];
   readonly skipped: readonly { readonly path: string; readonly reason: string }[];
+  /** Only with `metadata` or `pathPattern`. */
+  readonly metadata?: {
+    /** Files that got at least one value. */
+    readonly matched: number;
+    readonly restricted: number;
+    readonly freeColumns: readonly string[];
+    /** Unmatched rows, ambiguous dates and conflicts. */
+    readonly warnings: readonly string[];
+  };
 }
 
 export interface SearchOptions {
@@ -163,7 +178,7 @@ export interface CorrectOptions {
 }
 
 export interface Archive {
-  /** Imports PDFs and folders. A document that fails is reported and does not stop the others. */
+  /** Imports PDFs, scans, ZIP files and folders. A document that fails is reported and does not stop the others. */
   import(paths: string | URL | readonly (string | URL)[], options?: ImportOptions): Promise<ImportReport>;
   /** The current record for an id or a unique id prefix; null if there is none. */
   get(id: string): Promise<MinutesRecord | null>;

@@ -54,10 +54,11 @@ export async function openLocalIntake(options: LocalIntakeOptions): Promise<Serv
   };
   await resume().catch(ignoreReadOnly);
   const enqueue = (document: NewDocument): void => queue.add(document);
-  const { accept } = openAdmitter({ store, build, logs, maxBytes, enqueue });
+  const { accept, acceptSource } = openAdmitter({ store, build, logs, maxBytes, enqueue });
   return {
     build,
     accept,
+    acceptSource,
     openBatch: logs.open,
     closeBatch: logs.end,
     async standing(id) {

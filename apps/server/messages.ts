@@ -36,9 +36,21 @@ const refused = z.strictObject({
 export const verdict = z.discriminatedUnion('result', [receipt, refused]);
 export type Verdict = z.infer<typeof verdict>;
 
+export const metadataReport = z.strictObject({
+  matched: z.int().describe('files that got metadata'),
+  restricted: z.int(),
+  freeColumns: z.array(z.string()),
+  warnings: z.array(z.string()).describe('unmatched rows, ambiguous dates and conflicts'),
+});
+
 export const uploadAnswer = z.strictObject({
   batch: batchId,
   documents: z.array(verdict).describe('in upload order'),
+  skipped: z
+    .array(z.strictObject({ path: z.string(), reason: z.string() }))
+    .optional()
+    .describe('other files in ZIP files'),
+  metadata: metadataReport.optional(),
 });
 
 export const documentStanding = z.discriminatedUnion('status', [

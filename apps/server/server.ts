@@ -23,6 +23,7 @@ import { addBucketNotices } from './routes/bucket-notices.ts';
 import { addChangeRoute } from './routes/changes.ts';
 import { addCorrections } from './routes/corrections.ts';
 import { addDocuments } from './routes/documents.ts';
+import { addMetadataRoutes } from './routes/metadata.ts';
 import { addHealth, addMetricsRoute } from './routes/operation.ts';
 import { addPresigned } from './routes/presigned.ts';
 import { addRemoval } from './routes/removal.ts';
@@ -92,6 +93,7 @@ export async function buildServer({ premises, board, logLevel, loopbackOnly }: S
     addPresigned(inner, premises, room);
     addBucketNotices(inner, premises, room);
     addDocuments(inner, premises);
+    addMetadataRoutes(inner, premises);
     addRemoval(inner, premises);
     addCorrections(inner, premises);
     addArchiveRoutes(inner, premises);

@@ -34,11 +34,17 @@ const unknown = {
   first_page: null,
   last_page: null,
   review: null,
+  path: null,
+  shelf_mark: null,
+  source_url: null,
+  access: null,
+  restricted: null,
+  supplied: null,
 } as const;
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
 export function documentRow(record: MinutesRecord, version: string, sha256: string): DocumentRow {
-  const { file, extraction } = record;
+  const { file, extraction, supplied } = record;
   const { coverage } = extraction;
   return {
     id: record.id,
@@ -72,6 +78,12 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     first_page: file.part?.firstPage ?? 1,
     last_page: file.part?.lastPage ?? file.pageCount,
     review: record.review?.status ?? 'unreviewed',
+    path: file.path ?? file.name,
+    shelf_mark: supplied?.shelfMark ?? null,
+    source_url: supplied?.sourceUrl ?? null,
+    access: supplied?.access ?? null,
+    restricted: supplied?.restricted ? 1 : 0,
+    supplied: supplied ? JSON.stringify(supplied) : null,
   };
 }
 

@@ -42,6 +42,12 @@ export const documents = table({
     first_page: optional('integer', 'first PDF page of this document'),
     last_page: optional('integer', 'last PDF page of this document'),
     review: optional('text', '`unreviewed`, `corrected` or `reviewed`'),
+    path: optional('text', 'path within the imported folder or ZIP file; only the name in the public view'),
+    shelf_mark: optional('text', 'supplied shelf mark'),
+    source_url: optional('text', 'supplied address of the source'),
+    access: optional('text', 'supplied access condition'),
+    restricted: optional('integer', '1 if that condition withholds the document from public output, else 0'),
+    supplied: optional('text', "all supplied metadata as JSON; a free column is `supplied ->> '$.extra.Box'`"),
   },
   indices: ['status', 'language', 'grade', 'file_id'],
 });

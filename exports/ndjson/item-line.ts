@@ -9,6 +9,8 @@ export interface ItemLine {
   readonly id: string;
   readonly document: string;
   readonly file: string;
+  readonly path?: string;
+  readonly supplied?: MinutesRecord['supplied'];
   readonly language: string;
   readonly documentKind: MinutesRecord['documentKind'];
   readonly approvalStatus: MinutesRecord['approvalStatus'];
@@ -22,6 +24,8 @@ export function itemLine(record: MinutesRecord, item: Item): ItemLine {
     id: `${record.id}.${item.id}`,
     document: record.id,
     file: record.file.name,
+    ...(record.file.path && { path: record.file.path }),
+    ...(record.supplied && { supplied: record.supplied }),
     language: record.language,
     documentKind: record.documentKind,
     approvalStatus: record.approvalStatus,

@@ -61,13 +61,14 @@ function locationOf(description: string, id: string, addresses: Addresses): OPar
 }
 
 /** The minutes themselves. */
-function protocolOf({ id, file }: MinutesRecord, addresses: Addresses): OParlObject {
+function protocolOf({ id, file, supplied }: MinutesRecord, addresses: Addresses): OParlObject {
   return {
     id: addresses.of('File', id),
     type: typeOf('File'),
     fileName: file.name,
     mimeType: file.mediaType,
     size: file.size,
+    ...known('web', supplied?.sourceUrl ?? null),
     accessUrl: `${addresses.of('File', file.sha256)}.pdf`,
   };
 }

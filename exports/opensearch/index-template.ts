@@ -60,6 +60,9 @@ const fields = {
   pageStart: number,
   pageEnd: number,
   file: keyword,
+  path: keyword,
+  shelfMark: keyword,
+  sourceUrl: keyword,
 } as const;
 
 /** `stemmed.da` holds title, text and decisions of Danish items once more, with Danish endings taken off. */

@@ -44,6 +44,9 @@ export interface SearchDocument {
   readonly pageStart: number;
   readonly pageEnd: number;
   readonly file: string;
+  readonly path?: string;
+  readonly shelfMark?: string;
+  readonly sourceUrl?: string;
 }
 
 /** The id of an item in a search engine. */
@@ -94,6 +97,9 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
     pageStart: item.pageStart,
     pageEnd: item.pageEnd,
     file: record.file.name,
+    ...(record.file.path && { path: record.file.path }),
+    ...(record.supplied?.shelfMark && { shelfMark: record.supplied.shelfMark }),
+    ...(record.supplied?.sourceUrl && { sourceUrl: record.supplied.sourceUrl }),
   };
 }
 

@@ -32,6 +32,7 @@ export const collectionSchema = {
     value('classification'),
     value('public', 'bool'),
     value('caseNumber'),
+    value('shelfMark'),
     value('outcomes', 'string[]'),
     value('results', 'string[]'),
     value('yes', 'int32'),

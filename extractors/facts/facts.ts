@@ -12,6 +12,7 @@ import type {
   Meeting,
   Review,
 } from '../../schemas/record.ts';
+import type { Supplied } from '../../schemas/supplied.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../segment/model.ts';
 import { pageAt } from '../segment/segment.ts';
 import { evidenceOf, pageEvidenceOf, type Span, sliceOf, startOf } from '../text/span.ts';
@@ -46,6 +47,7 @@ export interface MinutesFacts {
   readonly dateAmbiguous: boolean;
   /** Spans of attendance statements, for coverage. */
   readonly statements: readonly Span[];
+  readonly supplied?: Supplied;
   /** Raised while stored inputs were applied. */
   readonly issues?: readonly Issue[];
   /** The facts of the rules alone, if stored inputs were applied. */

@@ -101,7 +101,8 @@ function meetingFacts(meeting: Meeting, segmented: Segmented): CitedFact[] {
 
 /** The century, a missing year and the order of day and month come from the context, so they are not compared. */
 function saysDate(iso: string | null, evidence: readonly Evidence[], segmented: Segmented): boolean {
-  if (iso === null) return true;
+  // A date without evidence was supplied by the user.
+  if (iso === null || evidence.length === 0) return true;
   const [, month, day] = iso.split('-').map(Number);
   const span = { start: evidence[0]?.start ?? 0, end: evidence.at(-1)?.end ?? 0 };
   const dates = headDatesIn(segmented, span, true).filter((date) => (date.iso ?? iso).slice(2, 4) === iso.slice(2, 4));

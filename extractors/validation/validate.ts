@@ -49,6 +49,7 @@ export function validate(
     documentKind: facts.kind,
     approvalStatus: facts.approvalStatus,
     file: { ...fileFacts(facts, original), ...partOf(facts, build) },
+    ...(facts.supplied && { supplied: facts.supplied }),
     extraction: extractionFacts(facts, build, coverage, unexplained),
     meeting: facts.meeting,
     attendance: facts.attendance,
@@ -67,6 +68,7 @@ function fileFacts(facts: MinutesFacts, original: Original): MinutesRecord['file
   const { info } = facts.segmented.layout;
   return {
     name: original.name,
+    ...(original.relative && { path: original.relative }),
     size: original.size,
     sha256: original.sha256,
     mediaType: 'application/pdf',

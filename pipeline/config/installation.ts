@@ -17,6 +17,7 @@ export const programs = {
   'pdf-reader': 'pipeline/pdf/child.ts',
   learner: 'apps/server/teaching/child.ts',
   ocr: 'pipeline/ocr/child.ts',
+  converter: 'pipeline/sources/sandboxed/child.ts',
   query: 'catalogue/query/child.ts',
   indexer: 'catalogue/live/child.ts',
 } as const;

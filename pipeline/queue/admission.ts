@@ -11,7 +11,10 @@ import { type Summary, summarise } from '../records/summary.ts';
 import { isOutdated } from '../records/versions.ts';
 import { faultOf } from '../run/result.ts';
 import type { RunLog } from '../run/run-log.ts';
-import { identify, keepOriginal } from '../stages/intake.ts';
+import { type OpenSource, openSource } from '../sources/open.ts';
+import type { Source } from '../sources/source.ts';
+import { storePath } from '../sources/stored-path.ts';
+import { keepOriginal } from '../stages/intake.ts';
 import type { Original } from '../stages/stage.ts';
 import type { Store } from '../store/store.ts';
 import type { BatchLogs } from './batch-logs.ts';
@@ -33,6 +36,10 @@ export interface AcceptOptions {
   readonly priority: Priority;
   /** From `openBatch`. Defaults to the intake's own run. */
   readonly batch?: string;
+  /** For an upload: its path within its folder. */
+  readonly relative?: string;
+  /** Stores the file's metadata. It runs first, so that no record is made without a supplied restriction. */
+  supply?(store: Store, id: string): Promise<unknown>;
 }
 
 export interface Admitter {
@@ -43,6 +50,8 @@ export interface Admitter {
   accept(body: AsyncIterable<Uint8Array>, name: string, options: AcceptOptions): Promise<Receipt>;
   /** Accepts a local file. Rejects like `accept`, and with `bad_args` if the file cannot be read. */
   acceptFile(path: string, name: string, options: AcceptOptions): Promise<Receipt>;
+  /** The same for a scan or an entry of a ZIP file. */
+  acceptSource(source: Source, options: AcceptOptions): Promise<Receipt>;
 }
 
 /** The status of a document that has a result. */
@@ -79,19 +88,34 @@ export interface AdmitterOptions {
 }
 
 export function openAdmitter(intake: AdmitterOptions): Admitter {
-  const { logs, maxBytes } = intake;
-  return {
-    async accept(body, name, options) {
-      const log = await logs.of(options.batch);
-      const upload = await logRejection(name, log, () => takeUpload(body, name, maxBytes));
-      return admit(intake, upload.original, name, options, log).finally(upload.release);
-    },
-    async acceptFile(path, name, options) {
-      const log = await logs.of(options.batch);
-      const original = await logRejection(path, log, () => identify(path, labelOf(name), maxBytes));
-      return admit(intake, original, path, options, log);
-    },
+  const acceptWith = async (
+    path: string,
+    options: AcceptOptions,
+    open: () => Promise<OpenSource>,
+  ): Promise<Receipt> => {
+    const log = await intake.logs.of(options.batch);
+    const { original, release } = await logRejection(path, log, open);
+    return admit(intake, original, path, options, log).finally(release);
   };
+  const acceptSource: Admitter['acceptSource'] = (source, options) =>
+    acceptWith(source.path, options, () => openSource(source, intake));
+  return {
+    accept: (body, name, options) =>
+      acceptWith(name, options, () => openUpload(body, options.relative ?? labelOf(name), intake)),
+    acceptFile: (path, name, options) =>
+      acceptSource({ path, name: labelOf(name), relative: labelOf(name), size: 0 }, options),
+    acceptSource,
+  };
+}
+
+async function openUpload(
+  body: AsyncIterable<Uint8Array>,
+  relative: string,
+  intake: AdmitterOptions,
+): Promise<OpenSource> {
+  const { original, kind, release } = await takeUpload(body, relative, intake.maxBytes);
+  if (kind === 'scan') return openSource({ ...original, relative, kind }, intake).finally(release);
+  return { original: relative.includes('/') ? { ...original, relative } : original, release };
 }
 
 /** Logs a rejected file before rethrowing. */
@@ -110,12 +134,14 @@ async function admit(
   { store, build, offer, enqueue }: AdmitterOptions,
   original: Original,
   path: string,
-  { priority }: AcceptOptions,
+  { priority, supply }: AcceptOptions,
   log: RunLog,
 ): Promise<Receipt> {
-  const { sha256: id, name, size } = original;
-  await keepOriginal(store, original);
-  log.write({ event: 'taken', id, name, path, size, duplicateOf: null });
+  const { sha256: id, name, size, relative } = original;
+  await supply?.(store, id);
+  if (relative && (await documentState(store, id)).record === null) await storePath(store, original);
+  if (!original.stored) await keepOriginal(store, original);
+  log.write({ event: 'taken', id, name, path, relative, size, duplicateOf: null });
   await log.flush();
   if (offer) await offerToDocument(store, id, build.version, offer);
   const { status } = await requestImport(store, id, build.version);

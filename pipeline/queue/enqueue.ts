@@ -1,74 +1,100 @@
-// Adds the PDFs in files, folders and buckets to a batch, a few at a time.
+// Adds the PDFs and scans in files, folders, ZIP files and buckets to a batch, a few at a time.
 import PQueue from 'p-queue';
-import { errorTable, MinutebookError } from '../errors.ts';
+import type { FindingAid } from '../metadata/finding-aid.ts';
+import type { NamedFile } from '../metadata/matching.ts';
+import { supplyAtIntake } from '../metadata/supply.ts';
 import { type Fault, faultOf } from '../run/result.ts';
-import { eachSource } from '../run/sources.ts';
+import { eachSource, type Skipped } from '../run/sources.ts';
 import { isS3Address } from '../store/s3-address.ts';
-import type { Receipt } from './admission.ts';
+import type { Store } from '../store/store.ts';
+import type { Admitter, Receipt } from './admission.ts';
+import { type Arrival, acceptArrival, asValue, isStreamedZip, withStreamedZip } from './arrivals.ts';
 import { eachInBucket } from './bucket-sources.ts';
-import type { QueueIntake } from './intake.ts';
 import type { Priority } from './jobs.ts';
 import { queueLimits } from './limits.ts';
 
 /** The result of one file's intake. */
-export type Admission = { readonly receipt: Receipt } | { readonly name: string; readonly fault: Fault };
+export type Admission = { readonly file: NamedFile } & ({ readonly receipt: Receipt } | { readonly fault: Fault });
 
 export interface Enqueuing {
-  readonly intake: QueueIntake;
+  readonly intake: Admitter;
   /** From `intake.openBatch`. */
   readonly batch: string;
   readonly paths: readonly string[];
   readonly priority: Priority;
   /** `store.place`: files inside the store are skipped. */
   readonly place: string;
+  readonly aid?: FindingAid | undefined;
   readonly signal: AbortSignal;
   onAdmission(admission: Admission): void;
+  onSkipped?(skipped: Skipped): void;
 }
-
-type Arrival = (options: { priority: Priority; batch: string }) => Promise<Receipt>;
 
 /**
  * Passes every file to the intake. A bad file is reported and does not stop the others. Rejects on a transient error;
  * the same command then resumes. Resolves early when the signal is aborted.
  */
 export async function enqueue(order: Enqueuing): Promise<void> {
+  if (order.aid === undefined) return admitAll(arrivalsOf(order), order);
+  const arrivals = await Array.fromAsync(arrivalsOf(order));
+  order.aid.match(arrivals.filter((arrival) => !isStreamedZip(arrival)));
+  return admitAll(arrivals, order);
+}
+
+async function* arrivalsOf({ paths, place, onSkipped }: Enqueuing): AsyncIterable<Arrival> {
+  for (const path of paths) {
+    const finds = isS3Address(path)
+      ? eachInBucket(path, place)
+      : eachSource([path], isS3Address(place) ? null : place, paths.length > 1);
+    for await (const find of finds) {
+      if ('source' in find) yield find.source;
+      else onSkipped?.(find.skipped);
+    }
+  }
+}
+
+async function admitAll(arrivals: AsyncIterable<Arrival> | Iterable<Arrival>, order: Enqueuing): Promise<void> {
   const inFlight = new PQueue({ concurrency: queueLimits.intakeAtOnce });
   const errors: unknown[] = [];
+  let previous: Promise<unknown> = Promise.resolve();
   try {
-    for (const path of order.paths)
-      for await (const { name, arrive } of arrivals(path, order)) {
-        if (errors.length > 0 || order.signal.aborted) break;
-        void inFlight.add(() => admit(name, arrive, order).catch((error: unknown) => errors.push(error)));
-        await inFlight.onEmpty();
-      }
+    for await (const arrival of arrivals) {
+      if (errors.length > 0 || order.signal.aborted) break;
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const turn = { start: previous, end: resolve };
+      previous = previous.then(() => promise);
+      void inFlight.add(() =>
+        admit(arrival, order, turn)
+          .catch((error: unknown) => errors.push(error))
+          .finally(turn.end),
+      );
+      await inFlight.onEmpty();
+    }
   } finally {
     await inFlight.onIdle();
   }
   if (errors.length > 0) throw errors[0];
 }
 
-async function* arrivals(
-  path: string,
-  { intake, place, paths }: Enqueuing,
-): AsyncIterable<{ name: string; arrive: Arrival }> {
-  if (isS3Address(path)) {
-    for await (const { address, name, open } of eachInBucket(path, place))
-      yield { name: address, arrive: async (options) => intake.accept(await open(), name, options) };
-    return;
-  }
-  for await (const find of eachSource([path], isS3Address(place) ? null : place)) {
-    if (!('source' in find)) continue;
-    const { path: file, name, relative } = find.source;
-    const shown = paths.length > 1 ? `${path}: ${relative}` : relative;
-    yield { name: shown, arrive: (options) => intake.acceptFile(file, name, options) };
-  }
+/** Metadata is stored in the order of the files, so that the same one of several identical files always wins. */
+interface Turn {
+  readonly start: Promise<unknown>;
+  end(): void;
 }
 
-async function admit(name: string, arrive: Arrival, { batch, priority, onAdmission }: Enqueuing): Promise<void> {
-  try {
-    onAdmission({ receipt: await arrive({ priority, batch }) });
-  } catch (error) {
-    if (!(error instanceof MinutebookError) || errorTable[error.code].retry === 'backoff') throw error;
-    onAdmission({ name, fault: faultOf(error, 'intake') });
+async function admit(file: Arrival, order: Enqueuing, turn: Turn): Promise<void> {
+  const { intake, batch, priority, aid, onAdmission } = order;
+  if ('open' in file && isStreamedZip(file)) {
+    await turn.start;
+    const folder = order.paths.join() === file.path ? '' : file.relative;
+    return withStreamedZip(file, { folder, maxBytes: Infinity }, (sources, skipped) => {
+      for (const one of skipped) order.onSkipped?.(one);
+      aid?.match(sources);
+      return admitAll(sources, order);
+    });
   }
+  const supply = (store: Store, id: string): Promise<boolean> =>
+    turn.start.then(() => supplyAtIntake(store, aid, file, id)).finally(turn.end);
+  const result = await acceptArrival(intake, file, { priority, batch, ...(aid && { supply }) }).catch(asValue);
+  onAdmission(result instanceof Error ? { file, fault: faultOf(result, 'intake') } : { file, receipt: result });
 }

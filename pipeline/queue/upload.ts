@@ -1,37 +1,46 @@
-// Bytes from anywhere into an Original in a file of this machine: counted, hashed, and looked at from outside only.
+// Saves an upload to a temporary file, and hashes it. It is not parsed here.
+
 import { createHash } from 'node:crypto';
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
+import { type FileKind, headBytes, kindOf } from '../sources/file-kind.ts';
 import type { Original } from '../stages/stage.ts';
 import { storeFault } from '../store/faults.ts';
 
 export interface Upload {
   readonly original: Original;
+  readonly kind: FileKind;
   /** Removes the file. */
   release(): Promise<void>;
 }
-
-/** Where in its first bytes a PDF must say that it is one; readers of PDF allow so much before it. */
-const headerWithin = 1_024;
-const header = '%PDF';
 
 /** Characters of a name that are kept: more than any file system allows. */
 const longestName = 255;
 
 /**
- * Takes a stream to its end. Rejects with `limit` as soon as it has more than `maxBytes`, with `not_pdf` for what does
- * not begin like a PDF, with `bad_args` when the stream breaks off, and with `disk_full` or `store_unavailable` when it
+ * Takes a stream to its end. Rejects with `limit` as soon as it has more than `maxBytes`, with `not_pdf` for what is
+ * neither a PDF nor of the kind `other`, with `bad_args` when the stream breaks off, and with `disk_full` or `store_unavailable` when it
  * cannot be written. Nothing is left behind then.
  */
-export async function takeUpload(body: AsyncIterable<Uint8Array>, name: string, maxBytes: number): Promise<Upload> {
+export async function takeUpload(
+  body: AsyncIterable<Uint8Array>,
+  name: string,
+  maxBytes: number,
+  other: FileKind = 'scan',
+): Promise<Upload> {
+  const detect = (head: Buffer): FileKind => {
+    if (kindOf(name, head) === other) return other;
+    if (head.includes('%PDF')) return 'pdf';
+    throw notPdf(head.length);
+  };
   const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-upload-'));
   const release = (): Promise<void> => rm(folder, { recursive: true, force: true });
   try {
     const file = path.join(folder, 'upload.pdf');
-    const { sha256, size } = await write(file, unbroken(body), maxBytes);
-    return { original: { path: file, name: labelOf(name), sha256, size }, release };
+    const { sha256, size, kind } = await write(file, unbroken(body), maxBytes, detect);
+    return { original: { path: file, name: labelOf(name), sha256, size }, kind, release };
   } catch (error) {
     await release();
     throw storeFault(error, 'Taking the upload');
@@ -44,7 +53,12 @@ export function labelOf(name: string): string {
   return last.slice(0, longestName) || 'unnamed.pdf';
 }
 
-async function write(file: string, body: AsyncIterable<Uint8Array>, maxBytes: number) {
+async function write(
+  file: string,
+  body: AsyncIterable<Uint8Array>,
+  maxBytes: number,
+  detect: (head: Buffer) => FileKind,
+) {
   const hash = createHash('sha256');
   let size = 0;
   let start = Buffer.alloc(0);
@@ -53,19 +67,15 @@ async function write(file: string, body: AsyncIterable<Uint8Array>, maxBytes: nu
     size += piece.length;
     if (size > maxBytes)
       throw new MinutebookError('limit', `The file is larger than fileBytes = ${maxBytes.toLocaleString('en')}.`);
-    if (start.length < headerWithin) start = checkedStart(start, piece);
+    if (start.length < headBytes) {
+      start = Buffer.concat([start, piece]).subarray(0, headBytes);
+      // Rejects a wrong file at its start, not after a gigabyte.
+      if (start.length === headBytes) detect(start);
+    }
     hash.update(piece);
     await handle.writeFile(piece);
   }
-  if (!start.includes(header)) throw notPdf(size);
-  return { sha256: hash.digest('hex'), size };
-}
-
-/** What is no PDF is refused at its beginning, not after a gigabyte. */
-function checkedStart(start: Buffer, piece: Uint8Array): Buffer<ArrayBuffer> {
-  const longer = Buffer.concat([start, piece]).subarray(0, headerWithin);
-  if (longer.length === headerWithin && !longer.includes(header)) throw notPdf(longer.length);
-  return longer;
+  return { sha256: hash.digest('hex'), size, kind: detect(start) };
 }
 
 function notPdf(size: number): MinutebookError {

@@ -17,8 +17,8 @@ export async function writeRecord(store: Store, version: string, record: Minutes
   await appendChecksum(store, id, version, hash('sha256', bytes));
   if ((await store.putIfAbsent(keys.record(id, version), bytes)) === 'written') return json;
   const present = await storedRecord(store, id, version);
-  // A copy of the PDF may have been imported under another file name. Nothing else may differ.
-  const renamed = present && { ...present, file: { ...present.file, name: record.file.name } };
+  // A copy of the PDF may have been imported under another name or path. Nothing else may differ.
+  const renamed = present && { ...present, file: { ...present.file, name: record.file.name, path: record.file.path } };
   if (renamed !== null && canonicalJson(minutesRecord, renamed) !== json) throw nondeterministic('record');
   return json;
 }

@@ -35,9 +35,11 @@ export async function runBatch(batch: Batch): Promise<Stop> {
     const fault = await runEntry(entry, scheduler, batch).catch((error: unknown) => faultOf(error, 'hand over'));
     stop ??= fault;
     if (stop !== null) stopping.abort();
+    await entry.release?.();
   };
   try {
     for await (const entry of batch.entries) {
+      if (signal.aborted && 'task' in entry) await entry.release?.();
       if (signal.aborted) break;
       if ('outcome' in entry) await batch.onOutcome(entry.outcome, null);
       else void inFlight.add(() => run(entry));

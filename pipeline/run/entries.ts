@@ -2,18 +2,20 @@
 
 import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
+import type { FindingAid } from '../metadata/finding-aid.ts';
+import { nextInput, supplyAtIntake } from '../metadata/supply.ts';
 import { offerToDocument } from '../profiles/assignment.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import type { StoredDocument } from '../records/backlog.ts';
 import { type Requested, requestImport, requestRetry } from '../records/requests.ts';
 import type { Summary } from '../records/summary.ts';
-import { identify } from '../stages/intake.ts';
+import { type OpenSource, openSource } from '../sources/open.ts';
 import type { Original } from '../stages/stage.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
-import { type Fault, faultOf, type Task } from './result.ts';
+import { type Fault, faultOf, isTransient, type Task } from './result.ts';
 import type { RunLog } from './run-log.ts';
-import type { Source } from './sources.ts';
+import type { Skipped, Source } from './sources.ts';
 
 /** The outcome for one file. */
 export interface Outcome {
@@ -34,7 +36,10 @@ export interface Outcome {
   readonly knownProfile?: string | null | undefined;
 }
 
-export type Entry = { readonly source: Source; readonly task: Task } | { readonly outcome: Outcome };
+/** The consumer calls `release` when the task is done or dropped. */
+export type Entry =
+  | { readonly source: Source; readonly task: Task; release?(): Promise<void> }
+  | { readonly outcome: Outcome };
 
 export interface Intake {
   readonly store: Store;
@@ -46,28 +51,48 @@ export interface Intake {
 }
 
 /** For callers without a store: one task per file, duplicates included. */
-export async function* eachFile(sources: readonly Source[], intake: Intake): AsyncIterable<Entry> {
-  for (const source of sources) {
-    const original = await taken(source, intake, () => null);
-    yield 'outcome' in original ? original : { source, task: { original, attemptsBefore: 0, deliver: true } };
-  }
+export async function* eachFile(sources: readonly Source[], intake: Intake, aid?: FindingAid): AsyncIterable<Entry> {
+  aid?.match(sources);
+  for (const source of sources)
+    yield entryOf(source, intake, async (original) => {
+      const description = aid?.describe(source, source.path);
+      const input = description && nextInput([], description);
+      const inputs = input && { inputs: [{ ...input, number: 1 }] };
+      return { source, task: { original, attemptsBefore: 0, deliver: true, ...inputs } };
+    });
 }
 
 /** For `import`: requests this version of each distinct PDF, and yields a task if it has no result yet. */
-export async function* eachNewContent(sources: readonly Source[], intake: Intake): AsyncIterable<Entry> {
+export async function* eachNewContent(
+  sources: readonly Source[],
+  intake: Intake,
+  { aid, skipped = [] }: { readonly aid?: FindingAid | undefined; readonly skipped?: readonly Skipped[] } = {},
+): AsyncIterable<Entry> {
+  for (const { path } of skipped.filter(({ reason }) => reason === 'cannot be opened'))
+    intake.log?.write({ event: 'refused', path, code: 'bad_args', message: 'It is unreadable or a broken link.' });
+  aid?.match(sources);
   const first = new Map<string, Source>();
-  for (const source of sources) {
-    const original = await taken(source, intake, (id) => first.get(id) ?? null);
-    if ('outcome' in original) {
-      yield original;
-      continue;
-    }
-    const earlier = first.get(original.sha256);
-    first.set(original.sha256, earlier ?? source);
-    if (earlier)
-      yield { outcome: { ...blank, source, id: original.sha256, status: 'duplicate', duplicateOf: earlier } };
-    else yield importEntry(source, original, intake);
-  }
+  for (const source of sources)
+    yield entryOf(source, intake, async (original) => {
+      const { sha256: id, name, size } = original;
+      const { relative, ...unlocated } = original;
+      const earlier = first.get(id);
+      first.set(id, earlier ?? source);
+      intake.log?.write({
+        event: 'taken',
+        id,
+        name,
+        path: source.path,
+        relative,
+        size,
+        duplicateOf: earlier?.path ?? null,
+      });
+      const hasNewMetadata = await supplyAtIntake(intake.store, aid, source, id);
+      if (!earlier) return importEntry(source, original, intake);
+      // The task of the first copy may have read its inputs already.
+      if (hasNewMetadata) return importEntry(source, { ...unlocated, name: earlier.name }, intake);
+      return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };
+    });
 }
 
 async function importEntry(source: Source, original: Original, { store, build, offer }: Intake): Promise<Entry> {
@@ -105,17 +130,21 @@ function entryFor(source: Source, original: Original, requested: Requested): Ent
 
 const blank = { fault: null, failedBefore: false, duplicateOf: null, summary: null } as const;
 
-async function taken(source: Source, intake: Intake, earlier: (id: string) => Source | null) {
+/** Opens the source. Its temporary files are kept only if `decide` gives a task. */
+async function entryOf(source: Source, intake: Intake, decide: (original: Original) => Promise<Entry>): Promise<Entry> {
+  let opened: OpenSource | undefined;
   try {
-    const original = await identify(source.path, source.name, intake.maxBytes);
-    const duplicateOf = earlier(original.sha256)?.path ?? null;
-    const { sha256: id, name, path, size } = original;
-    intake.log?.write({ event: 'taken', id, name, path, size, duplicateOf });
-    return original;
+    opened = await openSource(source, intake);
+    const entry = await decide(opened.original);
+    if ('task' in entry) return { ...entry, release: opened.release };
+    await opened.release();
+    return entry;
   } catch (error) {
+    await opened?.release();
     const fault = faultOf(error, 'intake');
+    if (isTransient(fault.code) || (opened && fault.code !== 'store_corrupt')) throw error;
     intake.log?.write({ event: 'refused', path: source.path, code: fault.code, message: fault.message });
-    return { outcome: { ...blank, source, id: null, status: 'failed', fault } } as const;
+    return { outcome: { ...blank, source, id: opened?.original.sha256 ?? null, status: 'failed', fault } };
   }
 }
 

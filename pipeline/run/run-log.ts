@@ -25,6 +25,8 @@ const taken = z.strictObject({
   id,
   name: z.string(),
   path: z.string(),
+  /** The path within the imported folder, if that is more than the name. */
+  relative: z.string().optional(),
   size: z.int(),
   /** An earlier file of this run with the same bytes. */
   duplicateOf: z.string().nullable(),

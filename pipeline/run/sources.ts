@@ -1,29 +1,16 @@
-// Files and folders that a user names into the list of PDFs in them.
-import type { Dirent, Stats } from 'node:fs';
-import { readdir, realpath, stat } from 'node:fs/promises';
+// Lists the PDFs and scans in the files, folders and ZIP files that a user names.
+import { isUtf8 } from 'node:buffer';
+import type { Stats } from 'node:fs';
+import { open, readdir, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
+import { decodeText } from '../sources/encoding.ts';
+import { type FileKind, headBytes, isHidden, kindByName, kindOf } from '../sources/file-kind.ts';
+import type { Find, Skipped, Source } from '../sources/source.ts';
+import { findInNamedZip, findInZip } from '../sources/zip-sources.ts';
 import { errnoOf } from '../store/faults.ts';
 
-export interface Source {
-  /** As it can be opened. */
-  readonly path: string;
-  /** The file's own name: the label of its document. */
-  readonly name: string;
-  /**
-   * Where it lies among what was named, with `/` between folders: below its folder, and below that folder's own name
-   * when several were given. A file that was named itself is just its name.
-   */
-  readonly relative: string;
-  /** In bytes. */
-  readonly size: number;
-}
-
-/** A file or folder that was not taken, and why. */
-export interface Skipped {
-  readonly path: string;
-  readonly reason: 'not a PDF by its name' | 'hidden' | 'seen already' | 'not a file' | 'cannot be opened';
-}
+export type { Skipped, Source };
 
 export interface Listing {
   /** In the order in which they were named, folders sorted by name. */
@@ -31,85 +18,124 @@ export interface Listing {
   readonly skipped: readonly Skipped[];
 }
 
-/** Real paths of all files and folders met, so that links lead nowhere twice. */
-type Met = Set<string>;
+/** Real paths of the files and folders so far, so that links lead nowhere twice. */
+type Visited = Set<string>;
 
-/** What a walk comes by. */
-export type Find = { readonly source: Source } | { readonly skipped: Skipped };
+/** A path as text, and as the bytes that open it. They differ if a name is not UTF-8. */
+interface Place {
+  readonly path: string;
+  readonly bytes: Buffer;
+}
 
 /**
- * Lists the PDFs of files and folders, folders with all below them. A file that is named itself is taken whatever it
- * is called; in folders `*.pdf` is, in any case. `except` is a folder that is passed over: a store holds PDFs of its own.
- * Throws `bad_args` for a path that leads nowhere.
+ * A file that is named directly is always a source. `except` is a folder to leave out, because a store holds PDFs of its
+ * own. Throws `bad_args` for a path that does not exist.
  */
 export async function listSources(paths: readonly string[], except: string | null): Promise<Listing> {
-  const finds = await Array.fromAsync(eachSource(paths, except));
+  return listingOf(await Array.fromAsync(eachSource(paths, except)));
+}
+
+export function listingOf(finds: readonly Find[]): Listing {
   return {
     sources: finds.flatMap((find) => ('source' in find ? [find.source] : [])),
     skipped: finds.flatMap((find) => ('skipped' in find ? [find.skipped] : [])),
   };
 }
 
-/** The same list one by one, for those who do not want it in memory. */
-export async function* eachSource(paths: readonly string[], except: string | null): AsyncIterable<Find> {
-  const met: Met = new Set(except === null ? [] : [await realpath(except)]);
+/** The same as a stream. With `prefixed`, relative paths start with the name of the given folder. */
+export async function* eachSource(
+  paths: readonly string[],
+  except: string | null,
+  prefixed: boolean = paths.length > 1,
+): AsyncIterable<Find> {
+  const visited: Visited = new Set(except === null ? [] : [await realpath(except, 'latin1')]);
   for (const given of paths) {
-    const stats = await statOf(given);
-    if (stats === null) throw new MinutebookError('bad_args', `There is no file or folder ${given}.`);
-    if (stats.isDirectory()) yield* inFolder(met, given, paths.length > 1 ? path.basename(path.resolve(given)) : '');
-    else yield await ofFile(met, given, path.basename(given), stats);
+    const places = await placesOf(given);
+    if (places.length === 0) throw new MinutebookError('bad_args', `There is no file or folder ${given}.`);
+    for (const place of places) yield* inNamed(visited, place, prefixed);
   }
 }
 
-async function* inFolder(met: Met, folder: string, relative: string): AsyncIterable<Find> {
-  if (await isMet(met, folder)) return yield skip(folder, 'seen already');
-  const entries = await entriesOf(folder);
-  if (entries === null) return yield skip(folder, 'cannot be opened');
-  for (const { name } of entries) yield* ofEntry(met, path.join(folder, name), path.posix.join(relative, name));
+/** Node.js replaces the bytes of an argument that are not UTF-8, so such a name is looked up in its folder. */
+async function placesOf(given: string): Promise<Place[]> {
+  if ((await orNull(stat(given))) !== null) return [{ path: given, bytes: Buffer.from(given) }];
+  if (!given.includes('\uFFFD') || path.dirname(given) === given) return [];
+  const siblings = await Promise.all((await placesOf(path.dirname(given))).map(childrenOf));
+  return siblings
+    .flatMap((places) => places ?? [])
+    .filter(({ bytes }) => path.basename(bytes.toString()) === path.basename(given));
 }
 
-async function* ofEntry(met: Met, file: string, relative: string): AsyncIterable<Find> {
-  if (path.basename(file).startsWith('.')) return yield skip(file, 'hidden');
-  const stats = await statOf(file);
-  if (stats === null) yield skip(file, 'cannot be opened');
-  else if (stats.isDirectory()) yield* inFolder(met, file, relative);
-  else if (!/\.pdf$/i.test(file)) yield skip(file, 'not a PDF by its name');
-  else yield await ofFile(met, file, relative, stats);
+async function* inNamed(visited: Visited, place: Place, prefixed: boolean): AsyncIterable<Find> {
+  const stats = await visit(visited, place);
+  if (typeof stats === 'string') return yield skip(place, stats);
+  const name = path.basename(path.resolve(place.path));
+  if (stats.isDirectory()) return yield* inFolder(visited, place, prefixed ? name : '');
+  const source = sourceAt(place, name, stats, (await orNull(detectKind(place))) ?? 'pdf');
+  if (source.kind === 'zip') yield* await findInNamedZip(source, prefixed ? name : '');
+  else yield { source };
 }
 
-async function ofFile(met: Met, file: string, relative: string, stats: Stats): Promise<Find> {
-  if (!stats.isFile()) return skip(file, 'not a file');
-  if (await isMet(met, file)) return skip(file, 'seen already');
-  return { source: { path: file, name: path.basename(file), relative, size: stats.size } };
+async function* inFolder(visited: Visited, folder: Place, relative: string): AsyncIterable<Find> {
+  const children = await childrenOf(folder);
+  if (children === null) return yield skip(folder, 'cannot be opened');
+  for (const child of children) yield* inChild(visited, child, path.posix.join(relative, path.basename(child.path)));
 }
 
-function skip(file: string, reason: Skipped['reason']): Find {
-  return { skipped: { path: file, reason } };
+async function* inChild(visited: Visited, place: Place, relative: string): AsyncIterable<Find> {
+  const stats = isHidden(path.basename(place.path)) ? 'hidden' : await visit(visited, place);
+  if (typeof stats === 'string') return yield skip(place, stats);
+  if (stats.isDirectory()) return yield* inFolder(visited, place, relative);
+  const kind = await detectKind(place).catch(() => kindByName(place.path) ?? ('cannot be opened' as const));
+  if (kind === null || kind === 'cannot be opened') {
+    // It may still be named directly, or have a link that ends in .pdf.
+    visited.delete(await realpath(place.bytes, 'latin1'));
+    return yield skip(place, kind ?? 'not a PDF by its name');
+  }
+  const source = sourceAt(place, relative, stats, kind);
+  if (kind === 'zip') yield* await findInZip(source, relative);
+  else yield { source };
 }
 
-async function isMet(met: Met, file: string): Promise<boolean> {
-  const real = await realpath(file);
-  if (met.has(real)) return true;
-  met.add(real);
-  return false;
+function sourceAt({ path: file, bytes }: Place, relative: string, { size }: Stats, kind: FileKind): Source {
+  return { path: file, name: path.basename(file), relative, size, kind, ...(!isUtf8(bytes) && { file: bytes }) };
 }
 
-/** What a path leads to, through links; null for nothing, a broken link or a loop of links. */
-async function statOf(file: string): Promise<Stats | null> {
-  try {
-    return await stat(file);
-  } catch (error) {
+async function detectKind(place: Place): Promise<FileKind | null> {
+  if (kindByName(place.path) === 'pdf') return 'pdf';
+  await using handle = await open(place.bytes);
+  const { buffer, bytesRead } = await handle.read(Buffer.alloc(headBytes));
+  return kindOf(place.path, buffer.subarray(0, bytesRead));
+}
+
+function skip(place: Place, reason: Skipped['reason']): Find {
+  return { skipped: { path: place.path, reason } };
+}
+
+/** Follows links. Returns the reason if the place must be skipped. */
+async function visit(visited: Visited, { bytes }: Place): Promise<Stats | Skipped['reason']> {
+  const stats = await orNull(stat(bytes));
+  if (stats === null) return 'cannot be opened';
+  if (!stats.isFile() && !stats.isDirectory()) return 'not a file';
+  const real = await realpath(bytes, 'latin1');
+  if (visited.has(real)) return 'seen already';
+  visited.add(real);
+  return stats;
+}
+
+async function childrenOf(folder: Place): Promise<Place[] | null> {
+  const names = await orNull(readdir(folder.bytes, 'buffer'));
+  const placeOf = (name: Buffer): Place => ({
+    path: path.join(folder.path, decodeText(name, 'windows-1252')),
+    bytes: Buffer.concat([folder.bytes, Buffer.from(path.sep), name]),
+  });
+  return names?.map(placeOf).sort((one, other) => (one.path < other.path ? -1 : 1)) ?? null;
+}
+
+/** Null after a file system error. */
+function orNull<Value>(pending: Promise<Value>): Promise<Value | null> {
+  return pending.catch((error: unknown) => {
     if (errnoOf(error) === null) throw error;
     return null;
-  }
-}
-
-async function entriesOf(folder: string): Promise<Dirent[] | null> {
-  try {
-    const entries = await readdir(folder, { withFileTypes: true });
-    return entries.sort((one, other) => (one.name < other.name ? -1 : 1));
-  } catch (error) {
-    if (errnoOf(error) === null) throw error;
-    return null;
-  }
+  });
 }

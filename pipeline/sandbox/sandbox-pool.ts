@@ -11,6 +11,8 @@ import { type Exchange, type SupervisedProgram, startSupervised } from './superv
 export interface SandboxPool {
   /** `exchange` is called once per attempt. Rejects with a MinutebookError or the abort reason. */
   send<Value>(exchange: () => Exchange<Value>, signal?: AbortSignal): Promise<Value>;
+  /** The temporary folder of the processes. It is removed on `close`. */
+  folder(): string;
   /** Starts all processes now instead of on first use. */
   warmUp(): Promise<void>;
   /** No process is left when it resolves. */
@@ -26,10 +28,11 @@ export interface SandboxPoolOptions extends Omit<SupervisedProgram, 'folder' | '
 export async function openSandboxPool({ size, folderPrefix, ...program }: SandboxPoolOptions): Promise<SandboxPool> {
   const sandbox = await describeSandbox();
   let folder: string | null = null;
-  const pool = openProcessPool(size, () => {
+  const ownFolder = (): string => {
     folder ??= mkdtempSync(path.join(os.tmpdir(), folderPrefix));
-    return startSupervised({ ...program, sandbox, folder });
-  });
+    return folder;
+  };
+  const pool = openProcessPool(size, () => startSupervised({ ...program, sandbox, folder: ownFolder() }));
   const closing = new AbortController();
   const removeFolder = (): void => {
     // Windows keeps a working folder locked for a moment after its process is killed.
@@ -46,6 +49,7 @@ export async function openSandboxPool({ size, folderPrefix, ...program }: Sandbo
       const policy = { retries: 1, minTimeout: 0, signal: stop, shouldRetry };
       return pool.use((current) => pRetry(() => current().send(exchange(), stop), policy), stop);
     },
+    folder: ownFolder,
     async warmUp() {
       await Promise.all(Array.from({ length: size }, () => pool.use(async (current) => current())));
     },

@@ -2,6 +2,7 @@
 
 import { applyCorrections } from '../../extractors/corrections/apply.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import { applyMetadata } from '../../extractors/metadata/apply.ts';
 import { applyModel } from '../../extractors/model/apply.ts';
 import { applyProfile } from '../../extractors/profiles/apply.ts';
 import { selectProfile } from '../../extractors/profiles/template/selection.ts';
@@ -41,7 +42,7 @@ export const annotate: Stage<Carried<MinutesFacts>, Carried<Annotated>> = {
 type InputSource = (facts: MinutesFacts, inputs: readonly DocumentInput[], range: MeetingRange | null) => MinutesFacts;
 
 /** In rising order of precedence. Each picks the inputs of its kind. */
-const inputSources: readonly InputSource[] = [applyModel, applyCorrections];
+const inputSources: readonly InputSource[] = [applyModel, applyMetadata, applyCorrections];
 
 /** A source that changes the outline extracts new facts, so what earlier sources attached is carried over. */
 const applyInputs: InputSource = (start, inputs, range) => {

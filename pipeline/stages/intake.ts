@@ -1,7 +1,9 @@
 // A file into an Original, and an Original into the store: the bytes that carry an identity are the bytes that are kept.
+
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { MinutebookError } from '../errors.ts';
+import { storePath } from '../sources/stored-path.ts';
 import { errnoOf } from '../store/faults.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
@@ -33,6 +35,7 @@ export const intake: Stage<Original, Original> = {
     const key = keys.original(original.sha256);
     const kept = store.filePath(key);
     const path = kept ?? original.path;
+    await storePath(store, original);
     if (original.stored === true || original.path === kept) await demandIntact(store, original);
     else if ((await keepOriginal(store, original)) === 'present' && !(await isIntact(store, original.sha256))) {
       note('The stored PDF was damaged; it was replaced by the one at hand.');

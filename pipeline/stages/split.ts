@@ -1,4 +1,5 @@
 // Stage: splits a file into its meetings, each of which passes the following stages by itself.
+
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
 import type { Minutes } from '../../extractors/making.ts';
@@ -13,6 +14,7 @@ import { linkMeeting } from '../records/history.ts';
 import type { Manifest } from '../records/manifest.ts';
 import { documentState, meetingsOf } from '../records/repository.ts';
 import { inputsOfVersion } from '../records/versions.ts';
+import { withStoredPath } from '../sources/stored-path.ts';
 import { type Carried, type Context, type Pipeline, pipelineOf, type Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
 
@@ -43,7 +45,7 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
       meetings: isVolume && changedOnly ? await changedMeetings(original.sha256, planned, context) : planned,
       layoutOf: isVolume ? sliceLayouts(layout) : () => layout,
     };
-    return { original, content };
+    return { original: await withStoredPath(store, original), content };
   },
 };
 

@@ -17,6 +17,8 @@ export interface Original {
   /** Where its bytes can be read on this machine. */
   readonly path: string;
   readonly name: string;
+  /** Its path within the imported folder or ZIP file, if that is more than the name. */
+  readonly relative?: string;
   readonly sha256: string;
   /** In bytes. */
   readonly size: number;

@@ -12,6 +12,9 @@ const mostParts = 5;
 
 export const keys = {
   original: (id: string) => `originals/${id}.pdf`,
+  sourcePath: (id: string) => `sources/${id}/path.json`,
+  /** Empty. Maps the hash of a scan to the id of its PDF. */
+  scan: (sha256: string, id: string) => `scans/${sha256}/${id}`,
   pages: (id: string, readVersion: string) => `pages/${id}/${readVersion}.json.gz`,
   ocr: (id: string, ocrVersion: string, page: number) => `ocr/${id}/${ocrVersion}/${page}.json.gz`,
   record: (id: string, version: string) => `records/${id}/${version}.json`,
@@ -42,6 +45,7 @@ export const documentFolders: readonly string[] = [
   'pages',
   'ocr',
   'answers',
+  'sources',
   'history',
 ];
 

@@ -29,6 +29,7 @@ describe('outside pipeline/records', () => {
       'pipeline/model/repository.ts',
       'pipeline/profiles/repository.ts',
       'pipeline/run/run-log.ts',
+      'pipeline/sources/stored-path.ts',
       'pipeline/stages/intake.ts',
       'pipeline/store/cache.ts',
       'pipeline/workers/fetched-original.ts',

@@ -93,6 +93,7 @@ describe('data from a newer release', () => {
     const before = hashesBelow(store);
     const required: Record<string, string[]> = {
       import: [pdfOf(ids.late)],
+      metadata: ['--path-pattern', '{body}/*'],
       enqueue: [pdfOf(ids.late)],
       assist: ['--model', 'any', '--dry-run'],
       show: [ids.late],

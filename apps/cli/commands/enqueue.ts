@@ -4,13 +4,28 @@ import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import { demandRedis } from '../../../pipeline/config/services.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
+import {
+  type FindingAid,
+  type MetadataOptions,
+  type MetadataReport,
+  openFindingAid,
+} from '../../../pipeline/metadata/finding-aid.ts';
 import { type BatchStatus, profilesOfBatch } from '../../../pipeline/queue/batch.ts';
 import { type Admission, enqueue } from '../../../pipeline/queue/enqueue.ts';
 import { openIntake, type QueueIntake } from '../../../pipeline/queue/intake.ts';
 import type { Priority } from '../../../pipeline/queue/jobs.ts';
 import type { ProfileUsage } from '../../../pipeline/run/report.ts';
+import type { Skipped } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
+import { checkReportFile, type FileRow, reportOption, writeReport } from '../intake/file-report.ts';
+import {
+  dateOrderOption,
+  metadataOption,
+  metadataText,
+  pathPatternOption,
+  showWarnings,
+} from '../intake/metadata-options.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
@@ -19,9 +34,10 @@ import { forceProfileOption, type ProfileOptions, profileOption, readOffer } fro
 import { type Settings, settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
 import { awaitBatch, batchText } from '../views/batch-view.ts';
-import { row, usageText } from '../views/report-view.ts';
+import { row, skippedText, usageText } from '../views/report-view.ts';
 
-interface EnqueueOptions extends OcrOptions, ProfileOptions {
+interface EnqueueOptions extends OcrOptions, ProfileOptions, MetadataOptions {
+  readonly report?: string;
   readonly store: string;
   readonly priority: Priority;
   readonly wait?: true;
@@ -36,8 +52,15 @@ export function addEnqueue(program: Command): void {
         'work`. Identical files share one document and one job. Repeat the command to resume an ' +
         'interrupted run.',
     )
-    .argument('<pdf|folder|s3-prefix...>', 'PDF files, folders (searched recursively) or s3://bucket/prefix')
+    .argument(
+      '<pdf|folder|s3-prefix...>',
+      'PDFs, scans, ZIP files, folders (searched recursively) or s3://bucket/prefix',
+    )
     .addOption(storeOption())
+    .addOption(metadataOption())
+    .addOption(pathPatternOption())
+    .addOption(dateOrderOption())
+    .addOption(reportOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
     .addOption(noSplitOption())
@@ -69,22 +92,29 @@ interface Tally {
   refused: number;
   /** Highest exit code of the files that were refused. */
   exitCode: number;
+  readonly skipped: Skipped[];
+  /** Filled only for `--report`. */
+  readonly files: FileRow[];
+  metadata?: MetadataReport | undefined;
 }
 
 async function enqueuePaths(paths: string[], options: EnqueueOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
   const offer = await readOffer(options);
+  const aid = await openFindingAid(options);
+  await checkReportFile(options.report);
   const redis = await demandRedis();
   const store = await openStore(options.store, { create: true });
   const intake = await openIntake({ store, redis, configuration: configurationOf(options), offer, command: 'enqueue' });
   const interruption = listenForInterruption();
   try {
     const batch = await intake.openBatch(0);
-    const tally = await admitAll(paths, options, { intake, batch, place: store.place, settings, interruption });
+    const tally = await admitAll(paths, options, { intake, batch, place: store.place, settings, interruption, aid });
     await intake.closeBatch(batch);
     const status = options.wait ? await awaitBatch(intake, batch, settings, interruption.signal) : null;
     const profiles = status && (await profilesOfBatch(store, batch));
     await show(intake, batch, tally, status && { ...status, ...(profiles && { profiles }) }, settings);
+    if (options.report !== undefined) await writeReport(options.report, tally.files, tally.skipped, store);
     process.exitCode = interruption.exitCode() ?? Math.max(tally.exitCode, exitCodeOf(status));
   } finally {
     await intake.close();
@@ -97,23 +127,34 @@ interface Admitter {
   readonly place: string;
   readonly settings: Settings;
   readonly interruption: Interruption;
+  readonly aid: FindingAid | undefined;
 }
 
 /** Files between two lines of progress. */
 const lineEvery = 1_000;
 
-async function admitAll(paths: string[], { priority }: EnqueueOptions, admitter: Admitter): Promise<Tally> {
-  const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, exitCode: 0 };
-  const { intake, batch, place, settings, interruption } = admitter;
+async function admitAll(paths: string[], { priority, report }: EnqueueOptions, admitter: Admitter): Promise<Tally> {
+  const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, exitCode: 0, skipped: [], files: [] };
+  const { intake, batch, place, settings, interruption, aid } = admitter;
   const onAdmission = (admission: Admission): void => {
     count(tally, admission);
+    if (report !== undefined) tally.files.push(rowOf(admission));
     const all = tally.queued + tally.known + tally.failed + tally.refused;
     if (settings.quiet) return;
-    if ('fault' in admission) notice(`${pc.red('refused')} ${oneLine(admission.name)}: ${admission.fault.message}`);
+    if ('fault' in admission)
+      notice(`${pc.red('refused')} ${oneLine(admission.file.path, 300)}: ${oneLine(admission.fault.message, 300)}`);
     if (all % lineEvery === 0) notice(`${counted(all, 'file')} accepted`);
   };
-  await enqueue({ intake, batch, paths, priority, place, signal: interruption.signal, onAdmission });
+  const onSkipped = (skipped: Skipped): void => void tally.skipped.push(skipped);
+  await enqueue({ intake, batch, paths, priority, place, signal: interruption.signal, aid, onAdmission, onSkipped });
+  tally.metadata = aid?.report();
+  showWarnings(tally.metadata);
   return tally;
+}
+
+function rowOf(admission: Admission): FileRow {
+  const result = 'receipt' in admission ? admission.receipt : { status: 'failed', fault: admission.fault };
+  return { ...result, path: admission.file.path };
 }
 
 function count(tally: Tally, admission: Admission): void {
@@ -131,7 +172,7 @@ function exitCodeOf(status: BatchStatus | null): number {
 async function show(
   intake: QueueIntake,
   batch: string,
-  { exitCode: _, ...tally }: Tally,
+  { exitCode: _, files: _files, ...tally }: Tally,
   status: (BatchStatus & { readonly profiles?: ProfileUsage }) | null,
   { json, quiet }: Settings,
 ): Promise<void> {
@@ -145,11 +186,13 @@ async function show(
     notice(pc.yellow('No workers are running. Start `minutebook work` on at least one machine.'));
 }
 
-function rows({ queued, known, failed, refused }: Omit<Tally, 'exitCode'>): string[] {
+function rows({ queued, known, failed, refused, skipped, metadata }: Omit<Tally, 'exitCode' | 'files'>): string[] {
   return [
     row('queued', queued, pc.green, ''),
     row('known', known, pc.dim, 'already in the store'),
     row('failed', failed, pc.red, 'in an earlier run; minutebook failures'),
     row('refused', refused, pc.red, 'not imported'),
+    metadata ? metadataText(metadata) : '',
+    skippedText(skipped),
   ].filter((line) => line !== '');
 }

@@ -4,10 +4,13 @@ import { stat } from 'node:fs/promises';
 import type { Command } from 'commander';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
 import { eachFile } from '../../../pipeline/run/entries.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { toFolder, toStandardOutput } from '../delivery.ts';
 import { addExamples } from '../examples.ts';
+import { reportOption } from '../intake/file-report.ts';
+import { dateOrderOption, metadataOption, pathPatternOption } from '../intake/metadata-options.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { strictOption } from '../options.ts';
@@ -15,7 +18,8 @@ import { forceProfileOption, type ProfileOptions, profileOption, readOffer } fro
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
 
-interface ExtractOptions extends OcrOptions, ProfileOptions {
+interface ExtractOptions extends OcrOptions, ProfileOptions, MetadataOptions {
+  readonly report?: string;
   readonly out?: string;
   readonly text?: true;
   readonly strict?: true;
@@ -30,10 +34,14 @@ export function addExtract(program: Command): void {
         'NAME.failure.json if it fails. The input folder structure is kept; several input folders each ' +
         'get a subfolder. Without --out, one PDF is printed as JSON and several as one JSON line each.',
     )
-    .argument('<pdf|folder...>', 'PDF files or folders (searched recursively)')
+    .argument('<pdf|folder...>', 'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)')
     .option('--out <dir>', 'output folder')
     .option('--text', 'also write the canonical text that evidence offsets refer to (needs --out)')
     .option('--split', 'write one record per meeting: as JSON lines, or as NAME.json, NAME.meeting-2.json and so on')
+    .addOption(metadataOption())
+    .addOption(pathPatternOption())
+    .addOption(dateOrderOption())
+    .addOption(reportOption())
     .addOption(profileOption())
     .addOption(forceProfileOption())
     .addOption(ocrOption())
@@ -54,8 +62,9 @@ export function addExtract(program: Command): void {
 async function extractPaths(paths: string[], options: ExtractOptions, command: Command): Promise<void> {
   const { out, text = false } = options;
   const configuration = checkedConfiguration(options);
+  const aid = await openFindingAid(options);
   const { sources, skipped } = await listSources(paths, null);
-  const lines = options.split === true || (await namesSeveral(paths));
+  const lines = options.split === true || sources.some(({ entry }) => entry) || (await namesSeveral(paths));
   process.exitCode = await runAndReport({
     command: 'extract',
     store: null,
@@ -64,9 +73,11 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
     offer: await readOffer(options),
     settings: settingsOf(command),
     total: sources.length,
-    entries: (intake) => eachFile(sources, intake),
+    entries: (intake) => eachFile(sources, intake, aid),
     deliver: out === undefined ? toStandardOutput(sources, lines) : toFolder(out, sources, text),
     skipped,
+    aid,
+    report: options.report === undefined ? undefined : { file: options.report, sources },
     strict: options.strict ?? false,
     besideResults: out === undefined,
   });
@@ -81,5 +92,11 @@ function checkedConfiguration(options: ExtractOptions): Configuration {
 /** One file that is named is one document; everything else may be many, however many it turns out to be. */
 async function namesSeveral(paths: readonly string[]): Promise<boolean> {
   const [only = ''] = paths;
-  return paths.length > 1 || (await stat(only)).isDirectory();
+  return (
+    paths.length > 1 ||
+    (await stat(only).then(
+      (stats) => stats.isDirectory(),
+      () => true,
+    ))
+  );
 }

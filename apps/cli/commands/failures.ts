@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import pc from 'picocolors';
 import { errorTable } from '../../../pipeline/errors.ts';
 import { type CurrentFailure, currentFailures } from '../../../pipeline/records/status.ts';
+import { type RejectedFile, rejectedFiles } from '../../../pipeline/sources/rejected.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
@@ -16,14 +17,17 @@ export function addFailures(program: Command): void {
     .command('failures')
     .summary('list failed documents')
     .description(
-      'Lists the documents in a store whose last attempt failed, grouped by error code, with the cause and advice.',
+      'Lists the documents in a store whose last attempt failed, grouped by error code, with the cause and advice. ' +
+        'Then lists the files that were rejected before they became documents, such as damaged ZIP files.',
     )
     .addOption(storeOption())
-    .action(async (options: { store: string }, self: Command) => {
+    .option('--rejected', 'only the rejected files; --json has them only with this option')
+    .action(async (options: { store: string; rejected?: true }, self: Command) => {
       const store = await openStore(options.store, { create: false });
-      const failures = await Array.fromAsync(currentFailures(store));
-      if (settingsOf(self).json) printJson(failures.map(({ failure }) => failure));
-      else print(failuresByCode(failures));
+      const failures = options.rejected ? [] : await Array.fromAsync(currentFailures(store));
+      const rejected = await rejectedFiles(store);
+      if (settingsOf(self).json) printJson(options.rejected ? rejected : failures.map(({ failure }) => failure));
+      else print([failuresByCode(failures), rejectedText(rejected)].filter(Boolean).join('\n\n') || 'No failures.');
     });
   addExamples(command, [
     ['failures', 'lists the failures in ./minutes-store'],
@@ -34,8 +38,16 @@ export function addFailures(program: Command): void {
   ]);
 }
 
+function rejectedText(files: readonly RejectedFile[]): string {
+  if (files.length === 0) return '';
+  const lines = files.map(({ path, message }) => `  ${oneLine(path, 300)}: ${oneLine(message, 300)}`);
+  return [
+    `${pc.red('rejected')} · ${counted(files.length, 'file')}. ${pc.dim('Fix them and import them again.')}`,
+    ...lines,
+  ].join('\n');
+}
+
 function failuresByCode(failures: readonly CurrentFailure[]): string {
-  if (failures.length === 0) return 'No failures.';
   return [...Map.groupBy(failures, ({ failure }) => failure.code)]
     .map(([code, group]) => {
       const lines = group.map(

@@ -1,11 +1,14 @@
 // `minutebook import`: PDFs into a store, resumable, with a report at the end.
 
 import type { Command } from 'commander';
+import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import { addExamples } from '../examples.ts';
+import { reportOption } from '../intake/file-report.ts';
+import { dateOrderOption, metadataOption, pathPatternOption } from '../intake/metadata-options.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../options.ts';
@@ -13,7 +16,8 @@ import { forceProfileOption, type ProfileOptions, profileOption, readOffer } fro
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
 
-interface ImportOptions extends OcrOptions, ProfileOptions {
+interface ImportOptions extends OcrOptions, ProfileOptions, MetadataOptions {
+  readonly report?: string;
   readonly store: string;
   readonly strict?: true;
 }
@@ -23,12 +27,16 @@ export function addImport(program: Command): void {
     .command('import')
     .summary('import PDFs into a store')
     .description(
-      'Imports PDF files and folders into a store. Documents that already have a result are skipped, so ' +
+      'Imports PDFs, scans, ZIP files and folders into a store. Documents that already have a result are skipped, so ' +
         'repeating the command resumes an interrupted run. Identical files are stored once, whatever ' +
         'their names.',
     )
-    .argument('<pdf|folder...>', 'PDF files or folders (searched recursively)')
+    .argument('<pdf|folder...>', 'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)')
     .addOption(storeOption())
+    .addOption(metadataOption())
+    .addOption(pathPatternOption())
+    .addOption(dateOrderOption())
+    .addOption(reportOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
     .addOption(noSplitOption())
@@ -45,12 +53,17 @@ export function addImport(program: Command): void {
       'imports a folder and a file into another store, eight at a time',
     ],
     ['import minutes/ --profile council.json', 'adds a profile, and applies it also to files imported before'],
+    [
+      'import delivery.zip --metadata list.xlsx --report report.csv',
+      'applies a finding aid and lists the result of each file',
+    ],
     ['import minutes/ --json --quiet > report.json', 'saves the report as JSON'],
   ]);
 }
 
 async function importPaths(paths: string[], options: ImportOptions, command: Command): Promise<void> {
   const offer = await readOffer(options);
+  const aid = await openFindingAid(options);
   const { place } = await openStore(options.store, { create: true });
   const { sources, skipped } = await listSources(paths, isS3Address(options.store) ? null : place);
   const configuration = configurationOf(options);
@@ -61,8 +74,10 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
     offer,
     settings: settingsOf(command),
     total: sources.length,
-    entries: (intake) => eachNewContent(sources, intake),
+    entries: (intake) => eachNewContent(sources, intake, { aid, skipped }),
     skipped,
+    aid,
+    report: options.report === undefined ? undefined : { file: options.report, sources },
     strict: options.strict ?? false,
     besideResults: false,
   });

@@ -104,6 +104,8 @@ async function fromPdf(file: string, configuration: Configuration, offer: Profil
   const results: Result[] = [];
   const interruption = listenForInterruption();
   const { sources } = await listSources([file], null);
+  if (sources.length > 1)
+    throw new MinutebookError('bad_args', `${file} holds ${sources.length} documents. Use \`extract\` or \`import\`.`);
   const { outcomes, stop } = await runDocuments({
     command: 'show',
     store: null,

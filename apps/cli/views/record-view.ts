@@ -1,8 +1,10 @@
 // A record into a page of readable text, as one would tell a colleague what the paper says.
+
 import pc from 'picocolors';
 import type { Issue } from '../../../schemas/codes.ts';
 import type { Failure } from '../../../schemas/failure.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { Supplied } from '../../../schemas/supplied.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { attachmentLine, itemText } from './item-view.ts';
@@ -14,6 +16,7 @@ export function recordText(record: MinutesRecord): string {
   return [
     meetingText(record.meeting),
     aboutText(record),
+    list('Supplied', suppliedLines(record.supplied ?? {})),
     attendanceText(record.attendance, record.attendanceChanges),
     ...record.items.map((item) => itemText(item, record)),
     list('Attachments', record.attachments.map(attachmentLine)),
@@ -41,7 +44,31 @@ function aboutText({ documentKind, approvalStatus, language, file, extraction, i
   const pages = counted(all, 'page') + (without > 0 ? ` (${without} without text)` : '');
   const profile = extraction.profile ? [`profile ${oneLine(extraction.profile.name, 40)}`] : [];
   const facts = [documentKind, ...approval, language, pages, `grade ${grade}`, ...profile, id.slice(0, shownDigits)];
-  return `${pc.dim(oneLine(file.name))}\n${pc.dim(facts.join(' · '))}`;
+  return `${pc.dim(oneLine(file.path ?? file.name, 300))}\n${pc.dim(facts.join(' · '))}`;
+}
+
+export function suppliedLines({
+  organization,
+  body,
+  date,
+  shelfMark,
+  sourceUrl,
+  access,
+  restricted,
+  extra = {},
+}: Supplied): string[] {
+  const condition = restricted ? `${access} (restricted)` : access;
+  const fields = {
+    organisation: organization,
+    body,
+    date,
+    'shelf mark': shelfMark,
+    source: sourceUrl,
+    access: condition,
+  };
+  return [...Object.entries(fields), ...Object.entries(extra)].flatMap(([label, value]) =>
+    value === undefined ? [] : [`${oneLine(label)}: ${oneLine(value, 300)}`],
+  );
 }
 
 function list(heading: string, lines: readonly string[]): string {

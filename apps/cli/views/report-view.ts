@@ -1,11 +1,14 @@
 // Reports on runs and stores into text for people.
 import pc from 'picocolors';
 import type { FailureGroup, NamedSummary, ProfileUsage, Quality, Report } from '../../../pipeline/run/report.ts';
-import type { Skipped } from '../../../pipeline/run/sources.ts';
+import { type Skipped, skipReasons } from '../../../pipeline/sources/source.ts';
 import { spanOf } from '../progress.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 
-/** Names of each failure code, and skipped files, that a report shows. */
+/** Skipped files that a report names for each reason. */
+const maxSkipped = 20;
+
+/** Names that a report shows for each failure code. */
 const mostExamples = 3;
 
 /** Hex digits of an id that people are shown; `show` takes them. */
@@ -14,7 +17,7 @@ export const shownDigits = 12;
 const columnWidth = 14;
 
 /** A report on a run, as lines. */
-export function reportText(report: Report, skipped: readonly Skipped[], seconds: number): string {
+export function reportText(report: Report, skipped: readonly Skipped[], seconds: number, metadata = ''): string {
   const lines = [
     row('read', report.read, pc.green, `${counted(report.pages, 'page')} in ${spanOf(seconds)}`),
     row('partly read', report.partlyRead, pc.yellow, 'some pages have no text or failed'),
@@ -23,6 +26,7 @@ export function reportText(report: Report, skipped: readonly Skipped[], seconds:
     row('known', report.known, pc.dim, 'already in the store'),
     row('duplicates', report.duplicates.length, pc.dim, 'identical to another file'),
     row('left', report.left, pc.yellow, 'run the same command again to resume'),
+    metadata,
     skippedText(skipped),
     report.profiles ? usageText(report.profiles) : '',
     gradesText(report),
@@ -64,7 +68,7 @@ export function failuresText(groups: readonly FailureGroup[]): string {
     .map(({ code, count, advice, examples }) => {
       const lines = examples
         .slice(0, mostExamples)
-        .map(({ name, message }) => `    ${oneLine(name)}: ${oneLine(message)}`);
+        .map(({ name, message }) => `    ${oneLine(name)}: ${oneLine(message, 300)}`);
       const more = count - lines.length;
       return [
         `\n${pc.red(code)} · ${counted(count, 'document')}. ${pc.dim(advice)}`,
@@ -82,16 +86,17 @@ function duplicatesText(duplicates: Report['duplicates']): string {
   return ['\nidentical files', ...lines, ...(more > 0 ? [pc.dim(`    and ${more} more`)] : [])].join('\n');
 }
 
-/** What was not taken, by reason. Files that are no PDFs are expected; folders that could not be opened are named. */
-function skippedText(skipped: readonly Skipped[]): string {
-  const byReason = Map.groupBy(skipped, ({ reason }) => reason);
-  return [...byReason]
-    .map(([reason, files]) => {
-      const names = reason === 'cannot be opened' ? files.map(({ path }) => `\n    ${printable(path)}`).join('') : '';
-      return (
-        `${'ignored'.padEnd(columnWidth)}${files.length.toLocaleString('en').padStart(7)}  ` +
-        `${pc.dim(reason)}${names}`
-      );
+/** Files that could not be opened are all named, because they may be minutes. */
+export function skippedText(skipped: readonly Skipped[]): string {
+  return [...Map.groupBy(skipped, ({ reason }) => reason)]
+    .flatMap(([reason, files]) => {
+      const named = reason === 'cannot be opened' ? files : files.slice(0, maxSkipped);
+      const more = files.length - named.length;
+      return [
+        row('ignored', files.length, String, skipReasons[reason]),
+        ...named.map(({ path }) => `    ${printable(path)}`),
+        ...(more > 0 ? [pc.dim(`    and ${more} more; --report FILE.csv lists all`)] : []),
+      ];
     })
     .join('\n');
 }

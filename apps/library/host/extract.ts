@@ -1,14 +1,14 @@
 // Runs the library's `extract` calls on workers that stay warm between calls.
 
 import os from 'node:os';
-import path from 'node:path';
 import PQueue from 'p-queue';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { readLimits } from '../../../pipeline/limits.ts';
 import { type ProfileOffer, profileHash } from '../../../pipeline/profiles/offer.ts';
-import { identify } from '../../../pipeline/stages/intake.ts';
+import { listSources, type Source } from '../../../pipeline/run/sources.ts';
+import { openSource } from '../../../pipeline/sources/open.ts';
 import { openWorkerPool, type WorkerPool } from '../../../pipeline/workers/pool.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { CallContext } from '../protocol.ts';
@@ -31,19 +31,28 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
   const { file, options } = parseInput(inputs.extract, input);
   const configuration = resolveConfiguration(options);
   const run = async (): Promise<MinutesRecord> => {
-    const original = await identify(
-      file,
-      options.name ?? path.basename(file),
-      configuration.limits.fileBytes ?? readLimits.fileBytes,
-    );
-    const shared = poolFor(configuration, await resolveOffer(options));
+    const offer = await resolveOffer(options);
+    const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
+    const opened = await openSource(await onlySource(file), { maxBytes });
+    const original = { ...opened.original, name: options.name ?? opened.original.name };
+    const shared = poolFor(configuration, offer);
     shared.users += 1;
-    const { delivered, fault } = await shared.pool.run({ original, attemptsBefore: 0, deliver: true }, signal);
+    const { delivered, fault } = await shared.pool
+      .run({ original, attemptsBefore: 0, deliver: true }, signal)
+      .finally(opened.release);
     shared.users -= 1;
     if (delivered !== null) return JSON.parse(delivered.json);
     throw fault === null ? signal.reason : new MinutebookError(fault.code, fault.message);
   };
   return queue.add(run, { signal });
+}
+
+/** A ZIP file is accepted if it holds one document. */
+async function onlySource(file: string): Promise<Source> {
+  const [source, ...others] = (await listSources([file], null)).sources;
+  const isInFile = source?.path === file || source?.file?.toString() === file;
+  if (source && isInFile && others.length === 0) return source;
+  throw new MinutebookError('bad_args', `${file} is not a single document. Use \`archive.import\` for several.`);
 }
 
 function poolFor(configuration: Configuration, offer: ProfileOffer | undefined): SharedPool {

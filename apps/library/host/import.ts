@@ -3,6 +3,7 @@
 import os from 'node:os';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
+import { openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome, profileUsage } from '../../../pipeline/run/report.ts';
 import { runDocuments } from '../../../pipeline/run/run.ts';
@@ -15,6 +16,7 @@ import { inputs, parseInput, resolveOffer } from './inputs.ts';
 export async function importPaths(input: unknown, { signal, onProgress }: CallContext): Promise<ImportReport> {
   const { archive, paths, options } = parseInput(inputs.import, input);
   const configuration = resolveConfiguration(options);
+  const aid = await openFindingAid(options);
   const { sources, skipped } = await listSources(paths, isS3Address(archive.store) ? null : archive.store);
   const documents: ImportedDocument[] = [];
   const { stop, outcomes, hadProfiles } = await runDocuments({
@@ -25,7 +27,7 @@ export async function importPaths(input: unknown, { signal, onProgress }: CallCo
     jobs: options.jobs ?? os.availableParallelism(),
     signal,
     total: sources.length,
-    entries: (intake) => eachNewContent(sources, intake),
+    entries: (intake) => eachNewContent(sources, intake, { aid, skipped }),
     onOutcome(outcome) {
       const { source, id, status, summary, fault } = outcome;
       if (status === 'stopped') return;
@@ -54,5 +56,6 @@ export async function importPaths(input: unknown, { signal, onProgress }: CallCo
     ...(hadProfiles && { unmatched: profileUsage(outcomes.map(profileOfOutcome)).unmatched }),
     documents,
     skipped,
+    ...(aid && { metadata: aid.report() }),
   };
 }

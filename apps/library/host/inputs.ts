@@ -34,7 +34,13 @@ export const inputs = {
   import: z.object({
     archive,
     paths: z.array(z.string()),
-    options: processing.extend({ split: z.boolean().optional(), jobs: z.int().min(1).max(1024).optional() }),
+    options: processing.extend({
+      split: z.boolean().optional(),
+      jobs: z.int().min(1).max(1024).optional(),
+      metadata: text,
+      pathPattern: text,
+      dateOrder: z.enum(['dmy', 'mdy']).optional(),
+    }),
   }),
   get: z.object({ archive, id: z.string() }),
   search: z.object({

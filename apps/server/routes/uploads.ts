@@ -1,18 +1,35 @@
-// Multipart uploads into verdicts, one for each file, while their bytes stream by.
-import type { MultipartFile } from '@fastify/multipart';
+// The upload route: streams PDFs, scans and ZIP files into the intake, with their metadata.
+
+import type { Multipart, MultipartFile } from '@fastify/multipart';
 import type { FastifyRequest } from 'fastify';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { type FindingAid, type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
+import { supplyAtIntake } from '../../../pipeline/metadata/supply.ts';
+import { rebuildExtracted, type StoredFile } from '../../../pipeline/metadata/update.ts';
+import {
+  type Arrival,
+  acceptArrival,
+  asValue,
+  isStreamedZip,
+  withStreamedZip,
+} from '../../../pipeline/queue/arrivals.ts';
+import { labelOf } from '../../../pipeline/queue/upload.ts';
+import { isAbsoluteAnywhere, pathSegments, type Skipped } from '../../../pipeline/sources/source.ts';
 import { oneLine } from '../../cli/terminal.ts';
 import { otherwise } from '../answers.ts';
 import type { App, Premises } from '../app.ts';
 import { uploadAnswer, type Verdict } from '../messages.ts';
 import { openPace, type Pace } from '../pace.ts';
-import { sendTrouble } from '../problems.ts';
+import { problemFor, sendTrouble } from '../problems.ts';
 import type { Room } from '../room.ts';
-import { take } from '../taking.ts';
+import { metadataParts, paced, readMetadataPart } from './metadata.ts';
 
-const files = z.object({ files: z.array(z.string()).describe('PDFs, each with its file name') });
+const files = metadataParts.extend({
+  files: z.array(z.string()).describe('PDFs, scans or ZIP files, each with its name or relative path'),
+});
+
+const maxPathLength = 1_000;
 
 export function addUploads(app: App, premises: Premises, room: Room): void {
   app.post(
@@ -20,9 +37,9 @@ export function addUploads(app: App, premises: Premises, room: Room): void {
     {
       config: { scope: 'write' },
       schema: {
-        summary: 'Upload PDFs',
+        summary: 'Upload PDFs, scans or ZIP files',
         description:
-          'Returns one result per file, in upload order. A single rejected file gets an error response. ' +
+          'Returns one result per file or ZIP entry, in upload order. A single rejected file gets an error response. ' +
           'Identical files have the same id, so repeating an upload is safe.',
         consumes: ['multipart/form-data'],
         body: files,
@@ -46,32 +63,101 @@ export function addUploads(app: App, premises: Premises, room: Room): void {
   );
 }
 
-async function takeAll(request: FastifyRequest, { intake, limits }: Premises) {
-  const pace = openPace(limits);
-  const parts = request.files({ limits: { files: limits.filesPerUpload, fileSize: Number.POSITIVE_INFINITY } });
-  const batch = await intake.openBatch(0);
-  const documents: Verdict[] = [];
-  try {
-    for (let part = await pace.wait(parts.next()); part.done !== true; part = await pace.wait(parts.next())) {
-      const verdict = await takeOne(intake, part.value, pace, batch);
-      documents.push(verdict);
-      const { name } = verdict;
-      const document = verdict.result === 'taken' ? verdict.id : null;
-      request.log.info({ document, name: oneLine(name), batch, result: verdict.result }, 'upload');
-    }
-  } finally {
-    await intake.closeBatch(batch);
-  }
-  return { batch, documents };
+interface Upload {
+  readonly premises: Premises;
+  readonly log: FastifyRequest['log'];
+  readonly pace: Pace;
+  readonly batch: string;
+  readonly documents: Verdict[];
+  readonly accepted: StoredFile[];
+  readonly skipped: Skipped[];
+  aid?: FindingAid | undefined;
 }
 
-/** The bytes of a refused file are read to their end, because the next file comes after them. */
-async function takeOne(intake: Premises['intake'], part: MultipartFile, pace: Pace, batch: string): Promise<Verdict> {
-  const verdict = await take(intake, pace.pieces(part.file), part.filename, batch);
+async function takeAll(request: FastifyRequest, premises: Premises): Promise<z.infer<typeof uploadAnswer>> {
+  const { intake, limits } = premises;
+  const parts = request.parts({ preservePath: true, limits: { files: limits.filesPerUpload, fileSize: Infinity } });
+  const batch = await intake.openBatch(0);
+  const upload: Upload = {
+    premises,
+    log: request.log,
+    pace: openPace(limits),
+    batch,
+    documents: [],
+    accepted: [],
+    skipped: [],
+  };
+  await takeParts(paced(parts, upload.pace), upload).finally(() => intake.closeBatch(batch));
+  const { documents, skipped, aid } = upload;
+  return { batch, documents, ...(skipped.length > 0 && { skipped }), ...(aid && { metadata: aid.report() }) };
+}
+
+async function takeParts(parts: AsyncIterable<Multipart>, upload: Upload): Promise<void> {
+  const options: MetadataOptions = {};
+  let isLate = false;
+  for await (const part of parts) {
+    const given = await readMetadataPart(part, upload.pace);
+    Object.assign(options, given);
+    if (given !== null) isLate = upload.documents.length > 0;
+    else if (part.type === 'file') {
+      upload.aid ??= await openFindingAid(options);
+      await takeFile(part, upload);
+    }
+  }
+  if (isLate) await supplyLate(options, upload);
+}
+
+/** Files that came before their metadata may have a record already. */
+async function supplyLate(options: MetadataOptions, upload: Upload): Promise<void> {
+  const { store, rebuilder } = upload.premises;
+  upload.aid = await openFindingAid(options);
+  upload.aid?.match(upload.accepted);
+  for (const file of upload.accepted)
+    if (await supplyAtIntake(store, upload.aid, file, file.id)) await rebuildExtracted(store, rebuilder, file.id);
+}
+
+/** The bytes of a rejected file are read to their end, because the next file comes after them. */
+async function takeFile({ filename, file }: MultipartFile, upload: Upload): Promise<void> {
+  const { pace, premises } = upload;
+  const path = relativePath(filename ?? '');
+  const arrival = { path, relative: path, open: () => pace.pieces(file) };
+  const zip = { folder: path.includes('/') ? path : '', maxBytes: premises.limits.uploadBytes };
+  if (isStreamedZip(arrival))
+    await withStreamedZip(arrival, zip, (sources, skipped) => acceptAll(sources, skipped, upload));
+  else await acceptAll([arrival], [], upload);
   const fault = pace.fault();
   if (fault !== null) throw fault;
-  if (verdict.result === 'refused') await drain(pace.pieces(part.file));
-  return verdict;
+  if (upload.documents.at(-1)?.result === 'refused') await drain(pace.pieces(file));
+}
+
+/** A path on the client's machine is reduced to the name. */
+function relativePath(filename: string): string {
+  const names = pathSegments(filename);
+  const isRelative = names.length > 1 && !isAbsoluteAnywhere(filename) && !filename.startsWith('..');
+  return isRelative && filename.length <= maxPathLength ? names.join('/') : labelOf(filename);
+}
+
+async function acceptAll(arrivals: readonly Arrival[], skipped: readonly Skipped[], upload: Upload): Promise<void> {
+  const { premises, batch, aid } = upload;
+  for (const file of skipped) upload.skipped.push(file);
+  aid?.match(arrivals);
+  for (const arrival of arrivals) {
+    const name = labelOf(arrival.path);
+    const result = await acceptArrival(premises.intake, arrival, {
+      // A whole archive should not delay single uploads.
+      priority: arrivals.length > premises.limits.filesPerUpload ? 'bulk' : 'interactive',
+      batch,
+      supply: (store, id) => supplyAtIntake(store, aid, arrival, id),
+    }).catch(asValue);
+    const verdict: Verdict =
+      result instanceof Error
+        ? { result: 'refused', name, problem: problemFor(result.code, result.message) }
+        : { result: 'taken', id: result.id, name };
+    const document = verdict.result === 'taken' ? verdict.id : null;
+    upload.documents.push(verdict);
+    if (document !== null) upload.accepted.push({ id: document, path: arrival.path, relative: arrival.relative });
+    upload.log.info({ document, name: oneLine(name), batch, result: verdict.result }, 'upload');
+  }
 }
 
 async function drain(pieces: AsyncIterable<Uint8Array>): Promise<void> {

@@ -17,6 +17,7 @@ export function premises(keys: readonly AccessKey[] = [], limits: Partial<Server
   const store = openMemoryStore();
   const queue = {
     accept: away,
+    acceptSource: away,
     openBatch: away,
     closeBatch: away,
     standing: away,

@@ -1,0 +1,90 @@
+// Writes the CSV file of `--report`: one row per input file.
+
+import { open, writeFile } from 'node:fs/promises';
+import { Option } from 'commander';
+import { csvLine } from '../../../exports/csv/csv.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { documentState, meetingsOf, readFailure, readRecord } from '../../../pipeline/records/repository.ts';
+import { type Summary, summariseFile } from '../../../pipeline/records/summary.ts';
+import { baseVersion } from '../../../pipeline/records/versions.ts';
+import type { Outcome } from '../../../pipeline/run/entries.ts';
+import { type Skipped, type Source, skipReasons } from '../../../pipeline/sources/source.ts';
+import { errnoOf } from '../../../pipeline/store/faults.ts';
+import type { Store } from '../../../pipeline/store/store.ts';
+
+export interface FileRow {
+  readonly path: string;
+  readonly status: string;
+  readonly id?: string | null;
+  readonly fault?: { readonly code?: string; readonly message: string } | null;
+  readonly summary?: Summary | null;
+}
+
+const columns = ['path', 'status', 'id', 'code', 'reason', 'meetings', 'pages', 'items', 'grade', 'issues'];
+
+/** Excel needs the byte order mark to read UTF-8. */
+const header = `\uFEFF${csvLine(columns)}`;
+
+export const reportOption = (): Option =>
+  new Option('--report <file.csv>', 'write a CSV file with one row per input file, including skipped ones');
+
+/** Call before the run. Throws `bad_args` if the file cannot be written, or is something else, such as the sheet. */
+export async function checkReportFile(file: string | undefined): Promise<void> {
+  if (file === undefined) return;
+  await using handle = await open(file, 'a+').catch((error: unknown) => cannotWrite(file, error));
+  if ((await handle.stat()).size === 0) return;
+  const { buffer } = await handle.read({ buffer: Buffer.alloc(32), position: 0 });
+  if (!/path\W{1,3}status\W{1,3}id/.test(buffer.toString()))
+    throw new MinutebookError('bad_args', `${file} exists and is not a report. Give --report another name.`);
+}
+
+/** A source without an outcome was not reached. */
+export function rowsOfRun(sources: readonly Source[], outcomes: readonly Outcome[]): FileRow[] {
+  const bySource = new Map(outcomes.map((outcome) => [outcome.source, outcome]));
+  return sources.map((source) => {
+    const outcome = bySource.get(source);
+    const duplicate = outcome?.duplicateOf && { fault: { message: `identical to ${outcome.duplicateOf.path}` } };
+    return { path: source.path, status: 'stopped', ...outcome, ...duplicate };
+  });
+}
+
+/** Results that the run itself did not produce are read from the store, if it is still reachable. */
+export async function writeReport(
+  file: string,
+  rows: readonly FileRow[],
+  skipped: readonly Skipped[],
+  store: Store | null,
+): Promise<void> {
+  const all: FileRow[] = [
+    ...(await Array.fromAsync(rows, (row) => (store ? withStoredResult(row, store).catch(() => row) : row))),
+    ...skipped.map(({ path, reason }) => ({ path, status: 'skipped', fault: { message: skipReasons[reason] } })),
+  ];
+  const lines = all.sort((one, other) => (one.path < other.path ? -1 : 1)).map(lineOf);
+  await writeFile(file, header + lines.join('')).catch((error: unknown) => cannotWrite(file, error));
+}
+
+async function withStoredResult(row: FileRow, store: Store): Promise<FileRow> {
+  if (!row.id || row.summary || row.fault || row.status === 'stopped') return row;
+  const file = await documentState(store, row.id);
+  if (file.pending !== null) return row;
+  const fault = await readFailure(store, file.failure);
+  if (fault !== null) return { ...row, status: 'failed', fault };
+  const meetings = file.record ? await meetingsOf(store, file, baseVersion(file.record.version)) : [];
+  const loaded = await Array.fromAsync(meetings, ({ record }) => readRecord(store, record));
+  const records = loaded.flatMap((one) => one?.record ?? []);
+  if (records.length === 0) return row;
+  const summary = summariseFile(records);
+  return { ...row, summary, status: row.status === 'queued' ? summary.status : row.status };
+}
+
+function lineOf({ path, status, id, fault, summary }: FileRow): string {
+  const result = summary
+    ? [summary.meetings ?? 1, summary.pages, summary.items, summary.grade, summary.codes.join(' ') || null]
+    : [];
+  const cells = [path, status, id, fault?.code, fault?.message, ...result];
+  return csvLine(columns.map((_, index) => cells[index] ?? null));
+}
+
+function cannotWrite(file: string, error: unknown): never {
+  throw new MinutebookError('bad_args', `The report ${file} cannot be written (${errnoOf(error)}).`, { cause: error });
+}

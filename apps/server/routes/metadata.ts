@@ -1,0 +1,145 @@
+// The routes that supply metadata for stored documents, and the metadata parts of multipart requests.
+import type { Multipart } from '@fastify/multipart';
+import * as z from 'zod';
+import { metadataIn, suppliedBy } from '../../../extractors/metadata/state.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { readInputs } from '../../../pipeline/inputs/repository.ts';
+import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
+import { sheetBytes } from '../../../pipeline/metadata/sheet.ts';
+import { setMetadata, storedFiles, updateMetadata } from '../../../pipeline/metadata/update.ts';
+import { type Cell, strictValues } from '../../../pipeline/metadata/values.ts';
+import { documentState } from '../../../pipeline/records/repository.ts';
+import { errorCode } from '../../../schemas/failure.ts';
+import { type Supplied, supplied } from '../../../schemas/supplied.ts';
+import { otherwise } from '../answers.ts';
+import type { App, Premises } from '../app.ts';
+import { documentPath, metadataReport } from '../messages.ts';
+import { openPace, type Pace } from '../pace.ts';
+import { Refusal } from '../refusals.ts';
+
+const dateOrder = z.enum(['dmy', 'mdy']);
+
+export const metadataParts = z.object({
+  metadata: z
+    .string()
+    .optional()
+    .describe('a CSV or XLSX file; in an upload also a JSON object of values for all files'),
+  pathPattern: z.string().optional().describe('such as {organization}/{body}/{year}/*'),
+  dateOrder: dateOrder.optional(),
+});
+
+const cell = z.union([z.string(), z.number(), z.boolean()]);
+const givenValues = z
+  .object({ extra: z.record(z.string(), cell).optional() })
+  .catchall(cell)
+  .describe('by column header, as in a sheet');
+
+const flag = z.enum(['true', 'false']).default('false');
+const updateQuery = z.strictObject({
+  dryRun: flag.describe('only report what would change'),
+  replace: flag.describe('drop the earlier metadata of the matched files'),
+});
+const file = z.object({ id: z.string(), path: z.string() });
+const updateAnswer = metadataReport.extend({
+  changed: z.array(file.extend({ supplied })),
+  failed: z.array(file.extend({ code: errorCode, message: z.string() })),
+});
+
+/** Metadata can lift a restriction, so an upload key is not enough. */
+const config = { scope: 'review' } as const;
+
+export function addMetadataRoutes(app: App, premises: Premises): void {
+  addSheetRoute(app, premises);
+  const { store, rebuilder } = premises;
+  for (const [method, verb] of [
+    ['PATCH', 'Add to'],
+    ['PUT', 'Replace'],
+  ] as const)
+    app.route({
+      method,
+      url: '/v1/documents/:id/metadata',
+      config,
+      schema: {
+        summary: `${verb} the supplied metadata of a document's file`,
+        params: documentPath,
+        body: givenValues,
+        response: { 200: supplied, ...otherwise },
+      },
+      async handler({ params, body }, reply) {
+        const { fileId, originalSize } = await documentState(store, params.id);
+        if (originalSize === null) throw new Refusal('not_found', 'There is no such document.');
+        await setMetadata(fileId, valuesFrom(body), { store, rebuilder, replace: method === 'PUT' });
+        return reply.code(200).send(suppliedBy(metadataIn(await readInputs(store, fileId))));
+      },
+    });
+}
+
+function addSheetRoute(app: App, { store, rebuilder, limits }: Premises): void {
+  app.post(
+    '/v1/metadata',
+    {
+      config,
+      schema: {
+        summary: 'Apply a metadata sheet or a path pattern to stored documents',
+        consumes: ['multipart/form-data'],
+        querystring: updateQuery,
+        body: metadataParts,
+        response: { 200: updateAnswer, ...otherwise },
+      },
+      // The parts are streamed, so the handler validates the request.
+      validatorCompiler: () => () => true,
+    },
+    async (request, reply) => {
+      const query = updateQuery.safeParse(request.query).data;
+      if (!query) throw new MinutebookError('bad_args', 'The parameters are dryRun and replace, each true or false.');
+      const pace = openPace(limits);
+      const options: MetadataOptions = {};
+      for await (const part of paced(request.parts({ limits: { files: 1, fileSize: Infinity } }), pace)) {
+        const given = await readMetadataPart(part, pace);
+        if (given === null || given.values) throw needsSheet();
+        Object.assign(options, given);
+      }
+      const aid = await openFindingAid(options);
+      if (aid === undefined) throw needsSheet();
+      const flags = { dryRun: query.dryRun === 'true', replace: query.replace === 'true' };
+      return reply.code(200).send(await updateMetadata(aid, await storedFiles(store), { store, rebuilder, ...flags }));
+    },
+  );
+}
+
+const needsSheet = (): MinutebookError =>
+  new MinutebookError('bad_args', 'Send a sheet as the file "metadata", or the field "pathPattern".');
+
+export async function* paced(parts: AsyncIterator<Multipart>, pace: Pace): AsyncIterable<Multipart> {
+  for (let part = await pace.wait(parts.next()); part.done !== true; part = await pace.wait(parts.next()))
+    yield part.value;
+}
+
+/** Null if the part is something else. */
+export async function readMetadataPart(part: Multipart, pace: Pace): Promise<MetadataOptions | null> {
+  if (part.type === 'file') {
+    if (part.fieldname !== 'metadata') return null;
+    const bytes = await sheetBytes({ name: part.filename, open: () => pace.pieces(part.file) });
+    return { metadata: { name: part.filename, open: () => [bytes] } };
+  }
+  const { fieldname, value } = part;
+  try {
+    if (fieldname === 'pathPattern') return { pathPattern: String(value) };
+    if (fieldname === 'dateOrder') return { dateOrder: dateOrder.parse(value) };
+    if (fieldname !== 'metadata') return null;
+    return { values: valuesFrom(givenValues.parse(typeof value === 'string' ? JSON.parse(value) : value)) };
+  } catch (error) {
+    if (error instanceof MinutebookError) throw error;
+    throw new MinutebookError(
+      'bad_args',
+      `"${fieldname}" must be ${fieldname === 'dateOrder' ? 'dmy or mdy' : 'a file or a JSON object of values'}.`,
+    );
+  }
+}
+
+function valuesFrom({ extra, ...fields }: z.infer<typeof givenValues>): Supplied {
+  const cells = Object.entries({ ...fields, ...extra }).map(([header, value]): Cell => [header, String(value)]);
+  // A record's `supplied` can be sent back as it is: its `restricted` then only repeats `access`.
+  const values = strictValues(cells.filter(([header]) => header !== 'restricted' || !fields.access));
+  return fields.restricted === true ? { ...values, restricted: true } : values;
+}

@@ -1,0 +1,61 @@
+// Stores metadata as an input of its file, unless the file has those values already.
+import { isDeepStrictEqual } from 'node:util';
+import { metadataIn, noMetadata, overlay, suppliedBy } from '../../extractors/metadata/state.ts';
+import type { DocumentInput, NewInput } from '../../schemas/input.ts';
+import type { MetadataState } from '../../schemas/supplied.ts';
+import { appendInput } from '../inputs/repository.ts';
+import type { Store } from '../store/store.ts';
+import type { Description, FindingAid } from './finding-aid.ts';
+import type { NamedFile } from './matching.ts';
+import { restrictionOf } from './values.ts';
+
+/** Null if nothing changes. With `replace`, earlier values are dropped. */
+export function nextInput(
+  inputs: readonly DocumentInput[],
+  description: Description,
+  replace = false,
+): NewInput | null {
+  const current = metadataIn(inputs);
+  const data = updated(replace ? noMetadata : current, description);
+  return isDeepStrictEqual(data, current) ? null : { kind: 'metadata', at: null, data };
+}
+
+/** A restriction from the path replaces an earlier "open", which would otherwise hide it. */
+function updated(state: MetadataState, { fromPath, values }: Description): MetadataState {
+  const isNewlyRestricted = state.values.restricted === false && !state.fromPath.restricted;
+  const earlier = isNewlyRestricted ? { ...state.values, ...restrictionOf(fromPath) } : state.values;
+  return { ...state, fromPath: overlay(state.fromPath, fromPath), values: overlay(earlier, values) };
+}
+
+/**
+ * For an import or upload; true if the metadata changed. It never lifts a restriction, because the file may be a stray
+ * copy or the sheet an old one.
+ */
+export async function supplyAtIntake(
+  store: Store,
+  aid: FindingAid | undefined,
+  file: NamedFile,
+  id: string,
+): Promise<boolean> {
+  const description = aid?.describe(file, id);
+  if (!aid || !description) return false;
+  const appended = await appendInput(store, id, (inputs) => {
+    const current = metadataIn(inputs);
+    if (!suppliedBy(current).restricted || suppliedBy(updated(current, description)).restricted)
+      return nextInput(inputs, description);
+    aid.warn(`${file.relative} stays restricted. Use \`minutebook metadata\` to lift a restriction.`);
+    return nextInput(inputs, {
+      fromPath: withoutAccess(description.fromPath),
+      values: withoutAccess(description.values),
+    });
+  });
+  return appended !== null;
+}
+
+function withoutAccess({
+  access: _access,
+  restricted: _restricted,
+  ...others
+}: Description['values']): Description['values'] {
+  return others;
+}

@@ -1,0 +1,107 @@
+// Supplies metadata for files that are in the store already, and rebuilds their records.
+import PQueue from 'p-queue';
+import { suppliedBy } from '../../extractors/metadata/state.ts';
+import type { ErrorCode } from '../../schemas/failure.ts';
+import type { Supplied } from '../../schemas/supplied.ts';
+import type { Rebuilder } from '../inputs/rebuild.ts';
+import { appendInput, readInputs } from '../inputs/repository.ts';
+import { documentState, listDocuments, readRecord } from '../records/repository.ts';
+import { faultOf } from '../run/result.ts';
+import { runEvents } from '../run/run-log.ts';
+import { orCorruption } from '../store/faults.ts';
+import type { Store } from '../store/store.ts';
+import type { FindingAid, MetadataReport } from './finding-aid.ts';
+import type { NamedFile } from './matching.ts';
+import { nextInput } from './supply.ts';
+
+export type StoredFile = Required<NamedFile>;
+
+export interface UpdateOptions {
+  readonly store: Store;
+  readonly rebuilder: Pick<Rebuilder, 'rebuild'>;
+  /** Files rebuilt at the same time. Default: 1. */
+  readonly jobs?: number;
+  /** Drops the earlier metadata of the files that match. */
+  readonly replace?: boolean | undefined;
+  readonly dryRun?: boolean | undefined;
+}
+
+export interface MetadataUpdate extends MetadataReport {
+  readonly changed: { id: string; path: string; supplied: Supplied }[];
+  /** Files that keep their old record for now. Their metadata is stored. */
+  readonly failed: { id: string; path: string; code: ErrorCode; message: string }[];
+}
+
+/** Stores all inputs before the first rebuild. Repeating the call finishes an interrupted one. */
+export async function updateMetadata(
+  aid: FindingAid,
+  files: readonly StoredFile[],
+  options: UpdateOptions,
+): Promise<MetadataUpdate> {
+  const { store, rebuilder, replace, dryRun, jobs = 1 } = options;
+  aid.match(files);
+  const described = new Map(
+    files.flatMap((file) => {
+      const description = aid.describe(file, file.id);
+      return description ? [[file.id, { path: file.relative, description }] as const] : [];
+    }),
+  );
+  const update: MetadataUpdate = { ...aid.report(), changed: [], failed: [] };
+  for (const [id, { path, description }] of described) {
+    const input = dryRun
+      ? nextInput(await readInputs(store, id), description, replace)
+      : await appendInput(store, id, (inputs) => nextInput(inputs, description, replace));
+    if (input) update.changed.push({ id, path, supplied: suppliedBy(description) });
+  }
+  if (dryRun) return update;
+  const rebuild = async (id: string, path: string): Promise<void> => {
+    try {
+      await rebuildExtracted(store, rebuilder, id);
+    } catch (error) {
+      const { code, message } = faultOf(error, 'annotate');
+      update.failed.push({ id, path, code, message });
+    }
+  };
+  await new PQueue({ concurrency: jobs }).addAll(
+    [...described].map(
+      ([id, { path }]) =>
+        () =>
+          rebuild(id, path),
+    ),
+  );
+  return update;
+}
+
+/** Sets values for one file. With `replace` and no values, it removes all. */
+export async function setMetadata(
+  fileId: string,
+  values: Supplied,
+  { store, rebuilder, replace }: UpdateOptions,
+): Promise<void> {
+  await appendInput(store, fileId, (inputs) => nextInput(inputs, { fromPath: {}, values }, replace));
+  await rebuildExtracted(store, rebuilder, fileId);
+}
+
+/** A file that is queued or has failed gets its metadata when it is extracted. */
+export async function rebuildExtracted(store: Store, rebuilder: UpdateOptions['rebuilder'], id: string): Promise<void> {
+  if ((await documentState(store, id)).record !== null) await rebuilder.rebuild(id);
+}
+
+/** Every path that a stored file was imported from, oldest first. Without a run log, the one in its record. */
+export async function storedFiles(store: Store): Promise<StoredFile[]> {
+  const logged = new Map<string, StoredFile>();
+  for await (const event of runEvents(store)) {
+    if (event.event !== 'taken') continue;
+    const file = { id: event.id, path: event.path, relative: event.relative ?? event.name };
+    logged.set(JSON.stringify(file), file);
+  }
+  const byId = Map.groupBy(logged.values(), ({ id }) => id);
+  const files: StoredFile[] = [];
+  for await (const { id, fileId, record } of listDocuments(store)) {
+    if (id !== fileId) continue;
+    const loaded = byId.has(id) ? null : await orCorruption(readRecord(store, record));
+    const path = loaded === null || loaded instanceof Error ? id : (loaded.record.file.path ?? loaded.record.file.name);
+    files.push(...(byId.get(id) ?? [{ id, path, relative: path }]));
+  }
+  return files;
+}

@@ -1,0 +1,26 @@
+// Resource limits for ZIP files, scans and metadata sheets. See docs/importing.md.
+
+const mebibyte = 2 ** 20;
+
+export const sourceLimits = {
+  /** Entries of a ZIP file, including those of nested ones. */
+  zipEntries: 100_000,
+  /** Enough for a download that holds a ZIP file per body, with one per year in each. */
+  zipDepth: 3,
+  /** Unpacked bytes per byte of a ZIP file. Uncompressed scans reach about 50, and bombs 1,000 per level. */
+  zipRatio: 100,
+  /** A ZIP file may unpack to this much whatever its ratio. */
+  zipFreeBytes: 256 * mebibyte,
+  /** A3 at 600 dpi has 70. */
+  imageMegapixels: 80,
+  /** About 100,000 rows. */
+  sheetBytes: 20 * mebibyte,
+  /** Seconds for one page of a scan, one ZIP entry or one sheet. */
+  stallSeconds: 120,
+  totalSeconds: 3_600,
+  /** A scan file of 1 GB and one decoded page. */
+  memoryBytes: 2_048 * mebibyte,
+  heapMebibytes: 512,
+  /** The listing of a ZIP file or the cells of a sheet, as JSON. */
+  outputBytes: 64 * mebibyte,
+} as const;

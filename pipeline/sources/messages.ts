@@ -1,0 +1,32 @@
+// The messages between the converter process and its parent.
+import * as z from 'zod';
+import { fileKinds } from './file-kind.ts';
+
+export type Operation =
+  | { readonly kind: 'list' | 'sheet' }
+  | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
+  | { readonly kind: 'wrap'; readonly output: string; readonly maxBytes: number };
+
+/** `file` is a path in base64, because it need not be UTF-8. */
+export type ConverterRequest = Operation & { readonly file: string };
+
+export const problem = z.object({ code: z.enum(['not_pdf', 'encrypted', 'limit']), message: z.string().max(1_000) });
+export type Problem = z.infer<typeof problem>;
+
+export const zipEntry = z.object({
+  path: z.string(),
+  entry: z.array(z.int()),
+  size: z.number(),
+  kind: z.enum([...fileKinds, 'hidden', 'not a file', 'not a PDF by its name']),
+  problem: problem.optional(),
+});
+export type ZipEntry = z.infer<typeof zipEntry>;
+
+export const worksheet = z.object({ name: z.string(), rows: z.array(z.array(z.string())) });
+export type Worksheet = z.infer<typeof worksheet>;
+
+export const converterMessage = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('progress') }),
+  z.object({ kind: z.literal('done'), value: z.unknown().optional() }),
+  problem.extend({ kind: z.literal('failed') }),
+]);

@@ -1,0 +1,17 @@
+// Describes the errors of the ZIP, image and workbook parsers.
+import { MinutebookError } from '../../errors.ts';
+import { type Problem, problem } from '../messages.ts';
+
+export function problemOf(error: unknown, subject: string): Problem {
+  if (error instanceof MinutebookError) return problem.parse(error);
+  if (Object(error).code === 'ENOSPC')
+    return { code: 'limit', message: 'The temporary folder is full. Free some space, or set TMPDIR.' };
+  const isInternal = !(error instanceof Error) || error instanceof TypeError || error instanceof RangeError;
+  const cause = isInternal ? 'it is damaged' : error.message.slice(0, 200).replace(/\.$/, '');
+  return { code: 'not_pdf', message: `The ${subject} cannot be read: ${cause}.` };
+}
+
+export function checkSize(bytes: number, maxBytes: number, subject: string): void {
+  if (bytes > maxBytes)
+    throw new MinutebookError('limit', `The ${subject} is larger than fileBytes = ${maxBytes.toLocaleString('en')}.`);
+}

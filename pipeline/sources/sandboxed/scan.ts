@@ -1,0 +1,106 @@
+// Wraps a scan in a PDF: one page per image, with the unchanged file as an attachment.
+// The hash of the output is the document's id, so it depends on the bytes of the scan alone. It is written here, one page
+// at a time, because a PDF library would add its own version and hold all pages in memory.
+import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { imageFormat } from '../file-kind.ts';
+import type { Operation } from '../messages.ts';
+import { jpegPage } from './jpeg.ts';
+import type { PageImage } from './page-image.ts';
+import { pngPage } from './png.ts';
+import { checkSize } from './problems.ts';
+import { tiffPages } from './tiff.ts';
+
+interface PdfWriter {
+  /** Writes a dictionary or a stream, and returns a reference to it. */
+  add(entries: string, stream?: Uint8Array): string;
+  finish(pages: readonly string[], catalog: string): void;
+}
+
+/** By orientation: the matrix that maps the image onto the upright unit square. */
+const upright = '1 0 0 1 0 0';
+const orientations: Readonly<Record<number, string>> = {
+  2: '-1 0 0 1 1 0',
+  3: '-1 0 0 -1 1 1',
+  4: '1 0 0 -1 0 1',
+  5: '0 -1 -1 0 1 1',
+  6: '0 -1 1 0 0 1',
+  7: '0 1 1 0 0 0',
+  8: '0 1 -1 0 1 0',
+};
+
+/** The long side of a page in points: from A6 to A2, and A4 if the resolution gives no such size. */
+const longSide = { min: 400, max: 1_700, assumed: 842 } as const;
+
+/** Cameras and editors write 72 or 96 dpi when they do not know. */
+const minDpi = 99;
+
+export function wrapScan(file: Buffer, request: Extract<Operation, { kind: 'wrap' }>, progress: () => void): void {
+  const source = readFileSync(file);
+  const format = imageFormat(source);
+  if (format === null) throw new Error('it is not a JPEG, PNG or standard TIFF file');
+  const images = format === 'tif' ? tiffPages(source) : [format === 'jpg' ? jpegPage(source) : pngPage(source)];
+  const descriptor = openSync(request.output, 'w');
+  try {
+    const pdf = startPdf(descriptor, request.maxBytes);
+    const pages = Array.from(images, (image) => {
+      progress();
+      return addPage(pdf, image);
+    });
+    const name = `(source.${format})`;
+    const embedded = pdf.add('/Type /EmbeddedFile', source);
+    const attachment = pdf.add(
+      `/Type /Filespec /F ${name} /UF ${name} /AFRelationship /Source /EF << /F ${embedded} >>`,
+    );
+    pdf.finish(pages, `/AF [${attachment}] /Names << /EmbeddedFiles << /Names [${name} ${attachment}] >> >>`);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+function addPage(pdf: PdfWriter, image: PageImage): string {
+  const [width, height] = pageSize(image).map((points) => Math.max(1, points).toFixed(2));
+  const pixels = pdf.add(`/Subtype /Image /Width ${image.width} /Height ${image.height} ${image.format}`, image.data);
+  const drawing = `${width} 0 0 ${height} 0 0 cm ${orientations[image.orientation] ?? upright} cm /Scan Do`;
+  const contents = `/Contents ${pdf.add('', Buffer.from(drawing))} /Resources << /XObject << /Scan ${pixels} >> >>`;
+  return pdf.add(`/Type /Page /Parent 1 0 R /MediaBox [0 0 ${width} ${height}] ${contents}`);
+}
+
+/** In points. The two resolutions of a fax differ. */
+function pageSize({ width, height, dpi, orientation }: PageImage): number[] {
+  const [x, y] = dpi.every((value) => value > 0 && Number.isFinite(value)) ? dpi : [1, 1];
+  const stated = [(72 * width) / x, (72 * height) / y];
+  const long = Math.max(...stated);
+  const isPlausible = x >= minDpi && long >= longSide.min && long <= longSide.max;
+  const size = isPlausible ? stated : stated.map((side) => (side * longSide.assumed) / long);
+  return orientation >= 5 && orientation <= 8 ? size.reverse() : size;
+}
+
+/** Object 1 is the page tree, which is written after its pages. */
+function startPdf(descriptor: number, maxBytes: number): PdfWriter {
+  const offsets = [0];
+  let size = 0;
+  const write = (...parts: (string | Uint8Array)[]): void => {
+    for (const part of parts) {
+      size += part.length;
+      checkSize(size, maxBytes, 'PDF of the scan');
+      writeFileSync(descriptor, part, 'latin1');
+    }
+  };
+  const add = (entries: string, stream?: Uint8Array, number = offsets.length + 1): string => {
+    offsets[number - 1] = size;
+    if (stream === undefined) write(`${number} 0 obj\n<< ${entries} >>\nendobj\n`);
+    else write(`${number} 0 obj\n<< ${entries} /Length ${stream.length} >>\nstream\n`, stream, '\nendstream\nendobj\n');
+    return `${number} 0 R`;
+  };
+  write('%PDF-1.7\n%\xe2\xe3\xcf\xd3\n');
+  return {
+    add,
+    finish(pages, catalog) {
+      const tree = add(`/Type /Pages /Count ${pages.length} /Kids [${pages.join(' ')}]`, undefined, 1);
+      const root = add(`/Type /Catalog /Pages ${tree} ${catalog}`);
+      const table = offsets.map((offset) => `${String(offset).padStart(10, '0')} 00000 n \n`).join('');
+      const trailer = `trailer\n<< /Size ${offsets.length + 1} /Root ${root} >>\nstartxref\n${size}\n%%EOF\n`;
+      write(`xref\n0 ${offsets.length + 1}\n0000000000 65535 f \n`, table, trailer);
+    },
+  };
+}

@@ -1,0 +1,13 @@
+// Reads the cells of an XLSX workbook as text.
+import { readFileSync } from 'node:fs';
+import readXlsxFile from 'read-excel-file/node';
+import type { Worksheet } from '../messages.ts';
+
+export async function readWorkbook(file: Buffer): Promise<Worksheet[]> {
+  const sheets = await readXlsxFile(readFileSync(file));
+  return sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.map((row) => row.map(textOf)) }));
+}
+
+function textOf(cell: unknown): string {
+  return cell instanceof Date ? cell.toISOString().slice(0, 10) : String(cell ?? '');
+}

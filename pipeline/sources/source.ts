@@ -1,0 +1,51 @@
+// Describes input files: those to process and those that were skipped.
+import type { ErrorCode } from '../../schemas/failure.ts';
+import type { FileKind } from './file-kind.ts';
+
+export interface Source {
+  /** Its place for messages and logs. A ZIP file counts as a folder. Use `openSource` to read it. */
+  readonly path: string;
+  readonly name: string;
+  /**
+   * Its path within the folder or ZIP file that the user named, with `/` between folders. It starts with that folder's
+   * name if several were given. A file that was named directly has just its name.
+   */
+  readonly relative: string;
+  /** In bytes. */
+  readonly size: number;
+  /** Defaults to `pdf`. */
+  readonly kind?: FileKind;
+  /** The file on disk, if that is not `path`: a ZIP file, or a name that is not UTF-8. */
+  readonly file?: Buffer;
+  /** Its index in the ZIP file, and then in each nested one. */
+  readonly entry?: readonly number[];
+  /** Set if listing already showed that it cannot be read. */
+  readonly problem?: { readonly code: ErrorCode; readonly message: string } | undefined;
+}
+
+/** The keys appear in JSON reports and must not change. */
+export const skipReasons = {
+  'not a PDF by its name': 'not a PDF, scan or ZIP file',
+  hidden: 'hidden',
+  'seen already': 'seen already',
+  'not a file': 'not a file',
+  'cannot be opened': 'cannot be opened',
+  'empty ZIP file': 'empty ZIP file',
+} as const;
+
+export interface Skipped {
+  readonly path: string;
+  readonly reason: keyof typeof skipReasons;
+}
+
+export type Find = { readonly source: Source } | { readonly skipped: Skipped };
+
+/** The names in a path from any system, without `.` and `..`, so that it cannot leave an output folder. */
+export function pathSegments(path: string): string[] {
+  return path
+    .normalize('NFC')
+    .split(/[/\\]/)
+    .filter((name) => !/^(?:\.{0,2}|[A-Za-z]:)$/.test(name));
+}
+
+export const isAbsoluteAnywhere = (path: string): boolean => /^(?:[a-z][a-z\d]{0,5}:)?[/\\]/i.test(path);

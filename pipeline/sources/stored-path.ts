@@ -1,0 +1,22 @@
+// Stores the relative path that a file was first imported from, so that every later record of it has the same one.
+import * as z from 'zod';
+import type { Original } from '../stages/stage.ts';
+import { orCorruption } from '../store/faults.ts';
+import { parseStored } from '../store/json.ts';
+import { keys } from '../store/keys.ts';
+import type { Store } from '../store/store.ts';
+
+const storedPath = z.object({ formatVersion: z.literal(1), path: z.string() });
+
+export async function storePath(store: Store, { sha256, relative }: Original): Promise<void> {
+  if (relative === undefined) return;
+  const content: z.infer<typeof storedPath> = { formatVersion: 1, path: relative };
+  await store.putIfAbsent(keys.sourcePath(sha256), Buffer.from(`${JSON.stringify(content)}\n`));
+}
+
+/** The path is only a label, so a damaged one does not fail the document. */
+export async function withStoredPath(store: Store, original: Original): Promise<Original> {
+  const key = keys.sourcePath(original.sha256);
+  const stored = await orCorruption(store.get(key).then((bytes) => bytes && parseStored(storedPath, bytes, key)));
+  return stored === null || stored instanceof Error ? original : { ...original, relative: stored.path };
+}

@@ -1,0 +1,38 @@
+// Lists the files in a ZIP file as sources. They are unpacked one at a time, when they are opened.
+import path from 'node:path';
+import { MinutebookError } from '../errors.ts';
+import { acquireConverter } from './converter.ts';
+import { zipEntry } from './messages.ts';
+import { type Find, pathSegments, type Source } from './source.ts';
+
+/** `folder` is the start of the relative paths. A ZIP file that cannot be read is one source with a `problem`. */
+export async function findInZip(zip: Source, folder: string): Promise<Find[]> {
+  const file = zip.file ?? Buffer.from(zip.path);
+  const converter = await acquireConverter();
+  try {
+    const entries = await converter.run(file, { kind: 'list' }, zipEntry.array());
+    if (entries.length === 0) return [{ skipped: { path: zip.path, reason: 'empty ZIP file' } }];
+    return entries.map(({ kind, ...entry }): Find => {
+      const inner = pathSegments(entry.path).join('/') || 'unnamed';
+      const place = `${zip.path}/${inner}`;
+      if (kind !== 'pdf' && kind !== 'scan' && kind !== 'zip') return { skipped: { path: place, reason: kind } };
+      const names = { path: place, name: path.posix.basename(inner), relative: path.posix.join(folder, inner) };
+      return { source: { ...entry, ...names, kind, file } };
+    });
+  } catch (error) {
+    if (!(error instanceof MinutebookError)) throw error;
+    return [{ source: { ...zip, problem: { code: error.code, message: error.message } } }];
+  } finally {
+    await converter.release();
+  }
+}
+
+/** For a ZIP file that was named or uploaded directly: it fails if it holds no document. */
+export async function findInNamedZip(zip: Source, folder: string): Promise<Find[]> {
+  const finds = await findInZip(zip, folder);
+  if (finds.some((find) => 'source' in find)) return finds;
+  return [
+    ...finds.filter((find) => 'skipped' in find && find.skipped.path !== zip.path),
+    { source: { ...zip, problem: { code: 'not_pdf', message: 'The ZIP file contains no PDF or scan.' } } },
+  ];
+}
