@@ -1,13 +1,15 @@
 // Stores metadata as an input of its file, unless the file has those values already.
+
 import { isDeepStrictEqual } from 'node:util';
 import { metadataIn, noMetadata, overlay, suppliedBy } from '../../extractors/metadata/state.ts';
 import type { DocumentInput, NewInput } from '../../schemas/input.ts';
-import type { MetadataState } from '../../schemas/supplied.ts';
+import type { MetadataState, Supplied } from '../../schemas/supplied.ts';
 import { appendInput } from '../inputs/repository.ts';
 import type { Store } from '../store/store.ts';
 import type { Description, FindingAid } from './finding-aid.ts';
 import type { NamedFile } from './matching.ts';
 import { restrictionOf } from './values.ts';
+import { roleOf } from './vocabulary.ts';
 
 /** Null if nothing changes. With `replace`, earlier values are dropped. */
 export function nextInput(
@@ -24,7 +26,14 @@ export function nextInput(
 function updated(state: MetadataState, { fromPath, values }: Description): MetadataState {
   const isNewlyRestricted = state.values.restricted === false && !state.fromPath.restricted;
   const earlier = isNewlyRestricted ? { ...state.values, ...restrictionOf(fromPath) } : state.values;
-  return { ...state, fromPath: overlay(state.fromPath, fromPath), values: overlay(earlier, values) };
+  return { ...state, fromPath: revised(state.fromPath, fromPath), values: revised(earlier, values) };
+}
+
+/** A date that can now be read replaces the free column that it was kept in. */
+function revised({ extra = {}, ...fields }: Supplied, next: Supplied): Supplied {
+  const isNewDate = next.date !== undefined && next.date !== fields.date;
+  const kept = Object.entries(extra).filter(([header]) => !(isNewDate && roleOf(header)?.role === 'date'));
+  return overlay(kept.length > 0 ? { ...fields, extra: Object.fromEntries(kept) } : fields, next);
 }
 
 /**
@@ -52,10 +61,6 @@ export async function supplyAtIntake(
   return appended !== null;
 }
 
-function withoutAccess({
-  access: _access,
-  restricted: _restricted,
-  ...others
-}: Description['values']): Description['values'] {
+function withoutAccess({ access: _access, restricted: _restricted, ...others }: Supplied): Supplied {
   return others;
 }

@@ -17,6 +17,7 @@ const tags = {
   bits: 258,
   compression: 259,
   photometric: 262,
+  fillOrder: 266,
   stripOffsets: 273,
   orientation: 274,
   samples: 277,
@@ -29,8 +30,12 @@ const tags = {
   tileBytes: 325,
 } as const;
 
-/** None, CCITT (three kinds), LZW, JPEG (two), Deflate (two) and PackBits. UTIF gives a blank page for unknown ones. */
-const compressions: ReadonlySet<number> = new Set([1, 2, 3, 4, 5, 6, 7, 8, 32_946, 32_773]);
+/** Values of the compression tag; `plain` is none, LZW, Deflate and PackBits. UTIF gives a blank page for unknown ones. */
+const compressions = { ccitt: [2, 3, 4], jpeg: [6, 7], plain: [1, 5, 8, 32_946, 32_773] };
+const colours = { whiteIsZero: 0, blackIsZero: 1, rgb: 2, cmyk: 5 } as const;
+const reversedBits = Uint8Array.from({ length: 256 }, (_, byte) =>
+  Number.parseInt([...byte.toString(2).padStart(8, '0')].reverse().join(''), 2),
+);
 const thumbnailOrMask = 0b101;
 
 function valuesOf(directory: IFD | undefined, name: keyof typeof tags): number[] {
@@ -98,24 +103,51 @@ function placementOf(directory: IFD | undefined): Placement {
 }
 
 function decodePage(bytes: ArrayBuffer, page: IFD): EncodedImage {
-  const [width, height, samples] = [tag(page, 'width'), tag(page, 'height'), tag(page, 'samples', 1)];
+  const [width, height] = [tag(page, 'width'), tag(page, 'height')];
   checkPixels(width, height);
-  const sizes = [...valuesOf(page, 'stripBytes'), ...valuesOf(page, 'tileBytes')];
-  const offsets = [...valuesOf(page, 'stripOffsets'), ...valuesOf(page, 'tileOffsets')];
-  if (offsets.some((offset, index) => offset + (sizes[index] ?? 0) > bytes.byteLength))
-    throw new Error('it is incomplete');
-  if (!compressions.has(tag(page, 'compression', 1))) throw unsupported(`compression ${tag(page, 'compression')}`);
-  if (samples > 1 && tag(page, 'planar') === 2) throw unsupported('separate colour planes');
-  UTIF.decodeImage(bytes, page);
-  const [bits, photometric] = [tag(page, 'bits', 1), tag(page, 'photometric')];
-  if (samples === 1 && photometric <= 1 && (bits === 1 || bits === 8))
-    return encodeGrey(photometric === 0 ? page.data.map((byte) => ~byte) : page.data, width, height, bits);
+  decompress(bytes, page);
+  const [bits, colour] = [tag(page, 'bits', 1), tag(page, 'photometric')];
+  if (tag(page, 'samples', 1) === 1 && colour <= colours.blackIsZero && (bits === 1 || bits === 8))
+    return encodeGrey(colour === colours.whiteIsZero ? inverted(page.data) : page.data, width, height, bits);
   // UTIF reads `window` when it converts CMYK.
-  if (photometric === 5) Object.assign(globalThis, { window: {} });
+  if (colour === colours.cmyk) Object.assign(globalThis, { window: {} });
   const rgba = UTIF.toRGBA8(page);
   Reflect.deleteProperty(globalThis, 'window');
-  if (rgba.every((byte) => byte === 0)) throw unsupported('this colour format');
+  if (colour > colours.cmyk || rgba.every((byte) => byte === 0)) throw unsupported('this colour format');
   return encodeRgba(rgba, width, height);
+}
+
+const inverted = (samples: Uint8Array): Uint8Array => samples.map((byte) => ~byte);
+
+/** Sets `page.data`, and changes the tags to describe it. */
+function decompress(bytes: ArrayBuffer, page: IFD): void {
+  const [compression, colour] = [tag(page, 'compression', 1), tag(page, 'photometric')];
+  if (!Object.values(compressions).flat().includes(compression)) throw unsupported(`compression ${compression}`);
+  if (tag(page, 'samples') > 1 && tag(page, 'planar') === 2) throw unsupported('separate colour planes');
+  const strips = stripsOf(bytes, page);
+  // UTIF decodes every JPEG to RGB, but allocates by the tags.
+  const isJpeg = compressions.jpeg.includes(compression);
+  if (isJpeg) Object.assign(page, { [`t${tags.samples}`]: [3], [`t${tags.bits}`]: [8, 8, 8] });
+  // It honours the fill order only for CCITT. Reversing twice restores the file.
+  const isReversed = tag(page, 'fillOrder') === 2 && compressions.plain.includes(compression);
+  if (isReversed) strips.forEach(reverseBits);
+  UTIF.decodeImage(bytes, page);
+  if (isReversed) strips.forEach(reverseBits);
+  if (isJpeg) page[`t${tags.photometric}`] = [colours.rgb];
+  if (isJpeg && colour === colours.whiteIsZero) page.data = inverted(page.data);
+}
+
+function stripsOf(bytes: ArrayBuffer, page: IFD): Uint8Array[] {
+  const sizes = [...valuesOf(page, 'stripBytes'), ...valuesOf(page, 'tileBytes')];
+  return [...valuesOf(page, 'stripOffsets'), ...valuesOf(page, 'tileOffsets')].map((offset, index) => {
+    const size = sizes[index] ?? 0;
+    if (offset + size > bytes.byteLength) throw new Error('it is incomplete');
+    return new Uint8Array(bytes, offset, size);
+  });
+}
+
+function reverseBits(strip: Uint8Array): void {
+  strip.set(strip.map((byte) => reversedBits[byte] ?? 0));
 }
 
 function unsupported(feature: string): Error {

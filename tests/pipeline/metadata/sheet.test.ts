@@ -1,0 +1,105 @@
+import { zipSync } from 'fflate';
+import { expect, it } from 'vitest';
+import { parseDate } from '../../../pipeline/metadata/dates.ts';
+import { readSheet } from '../../../pipeline/metadata/sheet.ts';
+import { strictValues } from '../../../pipeline/metadata/values.ts';
+
+async function read(content: string | Uint8Array) {
+  const warnings: string[] = [];
+  const rows = await readSheet({ name: 'list', open: () => [Buffer.from(content)] }, undefined, (text) =>
+    warnings.push(text),
+  );
+  return { rows: rows.map(({ file, values }) => ({ file, ...values })), warnings };
+}
+
+function workbook() {
+  const text = (at: string, value: string) => `<c r="${at}" t="inlineStr"><is><t>${value}</t></is></c>`;
+  const header = ['file', 'body', 'date', 'Box'].map((name, i) => text(`${'ABCD'[i]}2`, name)).join('');
+  const row = `${text('A3', 'møde.pdf')}${text('B3', 'Byråd')}<c r="C3" s="0"><v>43599</v></c><c r="D3"><v>7</v></c>`;
+  const relations = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
+  const files = {
+    'workbook.xml': `<workbook xmlns:r="${relations}"><sheets><sheet name="A" sheetId="1" r:id="a"/></sheets></workbook>`,
+    '_rels/workbook.xml.rels': `<Relationships><Relationship Id="a" Type="${relations}/worksheet" Target="worksheets/sheet1.xml"/><Relationship Id="b" Type="${relations}/styles" Target="styles.xml"/></Relationships>`,
+    'styles.xml': '<styleSheet><cellXfs><xf numFmtId="14"/></cellXfs></styleSheet>',
+    'worksheets/sheet1.xml': `<worksheet><sheetData><row r="2">${header}</row><row r="3">${row}</row></sheetData></worksheet>`,
+  };
+  return zipSync(Object.fromEntries(Object.entries(files).map(([name, xml]) => [`xl/${name}`, Buffer.from(xml)])));
+}
+
+const clean = 'file,body,date,Box\nmøde.pdf,Byråd,2019-05-14,7\n';
+
+it.each(
+  Object.entries({
+    clean,
+    'semicolons and a BOM': `\uFEFFsep=;\r\n${clean.replaceAll(',', ';').replaceAll('\n', ';;\r\n')}`,
+    'Windows-1252': Buffer.from(clean, 'latin1'),
+    'UTF-16 with tabs': Buffer.from(`\uFEFF${clean.replaceAll(',', '\t')}`, 'utf16le'),
+    'a title and empty rows': `File;\nMinutes, all years\n${clean.replaceAll('\n', '\n\n,,,\n')}`,
+    Danish: 'Box;FILNAVN; Udvalg ;Mødedato (dd-mm-åååå)\n7;"møde.pdf"; Byra\u030Ad;14-05-2019',
+    XLSX: workbook(),
+  }),
+)('reads a sheet: %s', async (_, content) => {
+  expect(await read(content)).toEqual({
+    rows: [{ file: 'møde.pdf', body: 'Byråd', date: '2019-05-14', extra: { Box: '7' } }],
+    warnings: [],
+  });
+});
+
+it.each([
+  ['body,date\na,2019', /no header row/],
+  ['file,body\na,"b\nc,d', /row 2: a quotation mark/],
+  ['file,body\n\na,Parks, Roads', /row 3 has more cells/],
+  ['PK\x03\x04damaged', /Save it again/],
+  ['\xd0\xcf\x11\0\0', /not CSV or XLSX/],
+])('names what is wrong with %j', async (content, message) => {
+  await expect(read(content)).rejects.toMatchObject({ code: 'bad_args', message: expect.stringMatching(message) });
+});
+
+it('names an ambiguous date, unless its column shows the order', async () => {
+  const sheet = 'file,date\na,03/04/2019\n';
+  expect(await read(sheet)).toEqual({
+    rows: [{ file: 'a', extra: { date: '03/04/2019' } }],
+    warnings: [expect.stringContaining('row 2: "03/04/2019" is ambiguous')],
+  });
+  expect((await read(`${sheet}b,13/04/2019`)).rows[0]?.date).toBe('2019-04-03');
+  expect((await read(`${sheet}b,04/13/2019`)).rows[0]?.date).toBe('2019-03-04');
+});
+
+it.each([
+  ...[
+    '4.5.2019',
+    '4. maj 2019',
+    'May 4th, 2019',
+    '4 de mayo de 2019',
+    '20190504',
+    '2019-05-04T00:00:00Z',
+    '04.05.2019 19.30',
+  ].map((text) => [text, '2019-05-04']),
+  ['14/5 2019', '2019-05-14'],
+  ['maj 2019', '2019-05'],
+  ['1950–55', '1950/1955'],
+  ['1.2.1950 - 1951', '1950-02-01/1951'],
+])('reads the date %s', (text = '', date) => {
+  expect(parseDate(text, undefined)).toEqual({ date });
+});
+
+it.each(['31.2.2019', '14.5.19', 'ca. 1950', '43599', '1955-1950'])('does not guess %s', (text) => {
+  expect(parseDate(text, 'dmy')).toHaveProperty('problem');
+});
+
+it.each([
+  ['Access', 'Open', false],
+  ['Adgang', 'Umiddelbart tilgængelig', false],
+  ['Access restriction', 'none', false],
+  ['Offentlig', 'ja', false],
+  ['Klausuleret', 'nej', false],
+  ['Access', 'none', true],
+  ['Adgang', 'ikke offentlig', true],
+  ['Access', 'open from 2070', true],
+  ['Access', 'open?', true],
+  ['Offentlig', 'nej', true],
+  ['Tilgængelighedsfrist', '75 år', true],
+  ['Accession number', '12', undefined],
+])('%s: %s → restricted %s', (header, value, restricted) => {
+  expect(strictValues([[header, value]]).restricted).toBe(restricted);
+});
