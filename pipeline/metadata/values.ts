@@ -12,7 +12,7 @@ export type Warn = (message: string) => void;
 export function cleanText(text: string): string {
   return text
     .normalize('NFC')
-    .replace(/\p{Cf}/gu, '')
+    .replace(/(?!\p{Join_Control})\p{Cf}/gu, '')
     .split(/[\s\p{Cc}]/u)
     .filter(Boolean)
     .join(' ');

@@ -21,7 +21,7 @@ export interface Site {
 
 export interface Asking {
   readonly key?: string;
-  readonly method?: 'GET' | 'POST';
+  readonly method?: 'GET' | 'POST' | 'PUT';
   readonly body?: FormData | object;
 }
 
