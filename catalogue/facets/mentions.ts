@@ -38,7 +38,7 @@ const require = createRequire(import.meta.url);
 
 const edges = /^(?:The|That|An?|In|At|On|For|To) | (?:To|At|In|On|For|The)$|['’]s?$|-$/gi;
 
-/** compromise takes "Wold County Council" and "City Manager" for places, so the last word decides. */
+/** compromise takes "Elmshire County Council" and "City Manager" for places, so the last word decides. */
 const organizationNoun = / (?:Council|Board|Committee|Commission|Authority|Agency|Department|Association|Bank)$/i;
 const placeNoun =
   / (?:Street|St|Road|Rd|Avenue|Ave|Boulevard|Blvd|Lane|Drive|Trail|Highway|Square|Bridge|Park|Creek|River|Lake|Beach|County|Township)$/i;

@@ -12,7 +12,7 @@ import { inventedRecord, item, person, section, storeOf } from './invented.ts';
 const paving = item(1, 'Approval of paving', {
   sections: [
     section(
-      'Mr. Tom Reed of Acme Asphalt Inc. will fill potholes on Mill Road in Boston. Finch found a pothole. Finch moved.',
+      'Mr. Tom Reed of Acme Asphalt Inc. will fill potholes on Mill Road in Chicago. Finch found a pothole. Finch moved.',
     ),
   ],
 });
@@ -22,7 +22,9 @@ const record = inventedRecord({
   attendance: [person(1, 'Ada Finch')],
   items: [
     paving,
-    item(2, 'Library constructor', { sections: [section('The City Manager wrote to Wold County Council in May.')] }),
+    item(2, 'Library constructor', {
+      sections: [section('The City Manager wrote to Elmshire County Council in May.')],
+    }),
     item(3, 'Potholes and paving'),
     item(4, 'Paving lawsuit', { public: false, sections: [section('Susan Quill sued over paving potholes.')] }),
   ],
@@ -43,8 +45,8 @@ describe('facets', () => {
 
   it('have mentions in English only', () => {
     expect(record.items.slice(0, 2).map((one) => mentionsOf(one, 'en'))).toEqual([
-      { people: ['Tom Reed'], organizations: ['Acme Asphalt Inc'], places: ['Mill Road', 'Boston'] },
-      { people: [], organizations: ['Wold County Council'], places: [] },
+      { people: ['Tom Reed'], organizations: ['Acme Asphalt Inc'], places: ['Mill Road', 'Chicago'] },
+      { people: [], organizations: ['Elmshire County Council'], places: [] },
     ]);
     expect(mentionsOf(paving, 'da')).toEqual({ people: [], organizations: [], places: [] });
   });
