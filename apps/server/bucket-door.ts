@@ -3,7 +3,8 @@ import { randomUUID } from 'node:crypto';
 import type { S3Service } from '../../pipeline/config/services.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { s3AddressOf } from '../../pipeline/store/s3-address.ts';
-import { openRequests, unlessMissing } from '../../pipeline/store/s3-requests.ts';
+import { openObject } from '../../pipeline/store/s3-bucket.ts';
+import { openRequests } from '../../pipeline/store/s3-requests.ts';
 import type { ServerLimits } from './limits.ts';
 
 export interface BucketDoor {
@@ -36,16 +37,18 @@ export function openBucketDoor(
   const { bucket: own, prefix } = s3AddressOf(address);
   if (`s3://${own}/${prefix}`.startsWith(`${storePlace}/`))
     throw new MinutebookError('bad_args', 'The --take-from location must be outside the store.');
-  const { client, attempt } = openRequests(service);
+  const requests = openRequests(service);
+  const { client, attempt } = requests;
   const signer = publicEndpoint === null ? client : openRequests({ ...service, endpoint: publicEndpoint }).client;
   const uploads = `${prefix}uploads/`;
   const keyOf = (upload: string): string => `${uploads}${upload}.pdf`;
   const open = (bucket: string, key: string): Promise<AsyncIterable<Uint8Array> | null> =>
-    attempt(`Reading s3://${bucket}/${key}`, () => unlessMissing(client.getObject(bucket, key)));
+    openObject(requests, bucket, key);
   return {
     leadsTo: (bucket, key) =>
       bucket === own &&
       key.startsWith(prefix) &&
+      !key.split('/').includes('..') &&
       !key.startsWith(uploads) &&
       !`s3://${bucket}/${key}`.startsWith(`${storePlace}/`),
     open,

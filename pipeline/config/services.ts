@@ -1,16 +1,19 @@
-// Environment and configuration file into the addresses and keys of the services that a cluster shares.
+// Reads the addresses and credentials of S3 and Redis from the environment and the configuration file.
 import { readFile } from 'node:fs/promises';
 import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
 import { errnoOf } from '../store/faults.ts';
 
-/** Where an S3 server is, and the keys for it. They stand in no option, log or message. */
-export interface S3Service {
-  readonly endpoint: URL;
-  readonly accessKey: string;
-  readonly secretKey: string;
-  readonly region: string;
-}
+const s3Role = z.enum(['instance', 'container', 'web-identity']);
+/** The source of an AWS role's credentials. */
+export type S3Role = z.infer<typeof s3Role>;
+
+type S3Credentials =
+  | { readonly accessKey: string; readonly secretKey: string; readonly sessionToken?: string }
+  | { readonly role: S3Role };
+
+/** Credentials never appear in options, logs or messages. */
+export type S3Service = { readonly endpoint: URL; readonly region: string } & S3Credentials;
 
 export interface Services {
   readonly s3: S3Service | null;
@@ -23,7 +26,14 @@ const defaultFile = 'minutebook.config.json';
 
 const file = z.strictObject({
   s3: z
-    .strictObject({ endpoint: z.string(), accessKey: z.string(), secretKey: z.string(), region: z.string() })
+    .strictObject({
+      endpoint: z.string(),
+      accessKey: z.string(),
+      secretKey: z.string(),
+      sessionToken: z.string(),
+      role: z.string(),
+      region: z.string(),
+    })
     .partial()
     .default({}),
   redis: z.strictObject({ url: z.string() }).partial().default({}),
@@ -33,11 +43,7 @@ type ServicesFile = z.infer<typeof file>;
 /** The region that servers outside of AWS take for their own. */
 const usualRegion = 'us-east-1';
 
-/**
- * What the environment (MINUTEBOOK_S3_ENDPOINT, MINUTEBOOK_S3_ACCESS_KEY, MINUTEBOOK_S3_SECRET_KEY,
- * MINUTEBOOK_S3_REGION, MINUTEBOOK_REDIS_URL) and the configuration file say; the environment counts for more.
- * A service that is not configured is null. Throws `bad_args` for what cannot be an address.
- */
+/** The environment overrides the file. A service that is not configured is null. Throws `bad_args` for invalid values. */
 export async function configuredServices(environment: NodeJS.ProcessEnv = process.env): Promise<Services> {
   const written = await fileAt(environment.MINUTEBOOK_CONFIG);
   const redis = environment.MINUTEBOOK_REDIS_URL ?? written.redis.url;
@@ -46,6 +52,8 @@ export async function configuredServices(environment: NodeJS.ProcessEnv = proces
       endpoint: environment.MINUTEBOOK_S3_ENDPOINT ?? written.s3.endpoint,
       accessKey: environment.MINUTEBOOK_S3_ACCESS_KEY ?? written.s3.accessKey,
       secretKey: environment.MINUTEBOOK_S3_SECRET_KEY ?? written.s3.secretKey,
+      sessionToken: environment.MINUTEBOOK_S3_SESSION_TOKEN ?? written.s3.sessionToken,
+      role: environment.MINUTEBOOK_S3_ROLE ?? written.s3.role,
       region: environment.MINUTEBOOK_S3_REGION ?? written.s3.region,
     }),
     redis: redis === undefined ? null : urlFrom(redis, ['redis:', 'rediss:'], 'MINUTEBOOK_REDIS_URL'),
@@ -72,16 +80,26 @@ export async function demandRedis(): Promise<URL> {
   );
 }
 
-function s3From(given: { [Key in keyof S3Service]: string | undefined }): S3Service | null {
-  const { endpoint, accessKey, secretKey, region } = given;
-  if (endpoint === undefined) return null;
+function s3From(given: ServicesFile['s3']): S3Service | null {
+  if (given.endpoint === undefined) return null;
+  const endpoint = urlFrom(given.endpoint, ['http:', 'https:'], 'MINUTEBOOK_S3_ENDPOINT');
+  return { endpoint, region: given.region ?? usualRegion, ...credentialsFrom(given) };
+}
+
+function credentialsFrom({ accessKey, secretKey, sessionToken, role }: ServicesFile['s3']): S3Credentials {
+  if (role) {
+    const { data } = s3Role.safeParse(role);
+    if (data === undefined)
+      throw new MinutebookError('bad_args', `MINUTEBOOK_S3_ROLE must be one of ${s3Role.options.join(', ')}.`);
+    if (accessKey) throw new MinutebookError('bad_args', 'Set either an S3 role or an access key, not both.');
+    return { role: data };
+  }
   if (accessKey === undefined || secretKey === undefined)
     throw new MinutebookError(
       'bad_args',
-      'There is an S3 endpoint, but no key for it: set MINUTEBOOK_S3_ACCESS_KEY and MINUTEBOOK_S3_SECRET_KEY.',
+      'The S3 endpoint has no credentials: set MINUTEBOOK_S3_ACCESS_KEY and MINUTEBOOK_S3_SECRET_KEY, or MINUTEBOOK_S3_ROLE.',
     );
-  const url = urlFrom(endpoint, ['http:', 'https:'], 'MINUTEBOOK_S3_ENDPOINT');
-  return { endpoint: url, accessKey, secretKey, region: region ?? usualRegion };
+  return { accessKey, secretKey, ...(sessionToken && { sessionToken }) };
 }
 
 /** The text itself may hold a password, so a message never repeats it. */
@@ -93,17 +111,17 @@ function urlFrom(text: string, protocols: readonly string[], name: string): URL 
 
 async function fileAt(named: string | undefined): Promise<ServicesFile> {
   const path = named ?? defaultFile;
-  const text = await textOf(path, named !== undefined);
-  if (text === null) return file.parse({});
-  const checked = file.safeParse(parsedJson(text, path));
+  const bytes = await contentOf(path, named !== undefined);
+  if (bytes === null) return file.parse({});
+  const checked = file.safeParse(await parsedJson(bytes, path));
   if (checked.success) return checked.data;
-  const place = checked.error.issues[0]?.path.join('.') ?? '';
-  throw new MinutebookError('bad_args', `${path} is not a configuration: look at “${place}”.`);
+  const issues = checked.error.issues.map((issue) => `${issue.path.join('.') || 'top level'}: ${issue.message}`);
+  throw new MinutebookError('bad_args', `${path} is not a valid configuration. ${issues.join('; ')}.`);
 }
 
-async function textOf(path: string, mustExist: boolean): Promise<string | null> {
+async function contentOf(path: string, mustExist: boolean): Promise<Buffer | null> {
   try {
-    return await readFile(path, 'utf8');
+    return await readFile(path);
   } catch (error) {
     const errno = errnoOf(error);
     if (errno === null) throw error;
@@ -112,12 +130,9 @@ async function textOf(path: string, mustExist: boolean): Promise<string | null> 
   }
 }
 
-/** The cause of a syntax error quotes the text, so it is left behind. */
-function parsedJson(text: string, path: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    if (error instanceof SyntaxError) throw new MinutebookError('bad_args', `${path} is not JSON.`);
-    throw error;
-  }
+/** Accepts comments and the encodings of Windows editors. Syntax errors give a position and quote no value. */
+async function parsedJson(bytes: Buffer, path: string): Promise<unknown> {
+  const { decodeJson } = await import('../profiles/file.ts');
+  const { parseEditedJson } = await import('../profiles/edited-json.ts');
+  return parseEditedJson(decodeJson(bytes), path).value;
 }

@@ -18,6 +18,15 @@ export function storeFault(error: unknown, what: string): MinutebookError {
   return new MinutebookError('store_unavailable', `${what} failed (${errno}).`, { cause: error });
 }
 
+/** Such a server counts as read-only, so that its records can still be searched and exported. */
+export function noConditionalWrites(server: string): MinutebookError {
+  return new MinutebookError(
+    'store_unavailable',
+    `The S3 server of ${server} does not enforce conditional writes (If-None-Match), so concurrent writers would overwrite each other. Upgrade it (MinIO 2025.01 and SeaweedFS 4.18 work), or use a folder store.`,
+    { cause: Object.assign(new Error('Writing is unsafe.'), { code: 'EROFS' }) },
+  );
+}
+
 /** Codes with which a file system or an S3 server refuses a write. */
 const writeRefused = new Set(['EROFS', 'EACCES', 'EPERM', 'AccessDenied']);
 

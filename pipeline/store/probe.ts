@@ -1,7 +1,9 @@
-// A folder into the certainty that a store in it can be written: a file is written, flushed and removed.
+// Tests that a store can be written safely.
+import { randomUUID } from 'node:crypto';
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { storeFault } from './faults.ts';
+import { noConditionalWrites, storeFault } from './faults.ts';
+import type { Store } from './store.ts';
 
 /** Rejects with `store_unavailable` or `disk_full` if a folder cannot hold a store. Leaves nothing behind. */
 export async function probeStore(folder: string): Promise<void> {
@@ -11,6 +13,18 @@ export async function probeStore(folder: string): Promise<void> {
   } catch (error) {
     throw storeFault(error, `Writing to ${folder}`);
   }
+}
+
+const concurrentWriters = 8;
+
+/** Rejects unless a key that several writers race for is written only once. Leaves nothing behind. */
+export async function probeConcurrentWrites(store: Store): Promise<void> {
+  const key = `staged/probe-${randomUUID()}`;
+  const results = await Promise.all(
+    Array.from({ length: concurrentWriters }, (_, writer) => store.putIfAbsent(key, Buffer.from(String(writer)))),
+  );
+  await store.delete(key);
+  if (results.filter((result) => result === 'written').length > 1) throw noConditionalWrites(store.place);
 }
 
 async function write(file: string): Promise<void> {

@@ -11,6 +11,6 @@ export const s3Limits = {
   inMemory: 4 * 2 ** 20,
   /** Bytes of one piece of a run log: it is written again with every line until it is full. */
   logPiece: 64 * 2 ** 10,
-  /** Objects on one page of a listing: the most that S3 gives. */
-  listed: 1_000,
+  /** Milliseconds to wait for role credentials; their source is on the same host or in the same region. */
+  credentialTimeout: 5_000,
 } as const;

@@ -1,11 +1,12 @@
 // Conditional writes, checksummed reads and ordered listings of a bucket.
-import type { IncomingMessage } from 'node:http';
-import * as z from 'zod';
+import { IncomingMessage } from 'node:http';
+import type { Readable } from 'node:stream';
 import { MinutebookError } from '../errors.ts';
 import { type Checksum, checkBytes, checkedPieces, checksumOfKey } from './checked-pieces.ts';
 import type { S3Address } from './s3-address.ts';
+import { listObjects, unlessMissing } from './s3-bucket.ts';
 import { s3Limits } from './s3-limits.ts';
-import { type S3Requests, unlessMissing } from './s3-requests.ts';
+import type { S3Requests } from './s3-requests.ts';
 import { inHand, type Spooled, spool } from './spool.ts';
 import type { Body, ByteRange, StoredObject } from './store.ts';
 
@@ -20,6 +21,9 @@ export interface S3Objects {
   list(prefix: string): AsyncIterable<StoredObject>;
   delete(key: string): Promise<void>;
 }
+
+/** The object on which conditional writes are tested. It is not a valid store key, and listings omit it. */
+export const probeKey = '.conditional-write';
 
 /** Header of an object with the SHA-256 of its bytes in hex. */
 const digestHeader = 'x-amz-meta-sha256';
@@ -37,17 +41,21 @@ const presentStatus = new Set([304, 409, 412]);
 const conflictStatus = 409;
 
 /** The objects of one bucket below one prefix. */
-export function openObjects({ client, attempt }: S3Requests, { bucket, prefix }: S3Address): S3Objects {
-  const at = (key: string) => ({ bucketName: bucket, objectName: prefix + key });
+export function openObjects(requests: S3Requests, { bucket, prefix }: S3Address): S3Objects {
+  const { client, attempt } = requests;
+  const lookUp = <Result>(key: string, request: (name: string) => Promise<Result>): Promise<Result | null> =>
+    unlessMissing(requests, bucket, prefix + key, request(prefix + key));
   const head = async (key: string): Promise<IncomingHead | null> => {
-    const response = await unlessMissing(client.makeRequestAsyncOmit({ method: 'HEAD', ...at(key) }));
-    return response && { size: Number(response.headers['content-length']), sha256: digestIn(response.headers) };
+    const found = await lookUp(key, (name) => client.statObject(bucket, name));
+    return found && { size: found.size, sha256: found.metaData.sha256 ?? null };
   };
+  // The one internal method of minio in use. `putObject` buffers up to 64 MB, and above that starts a multipart upload,
+  // whose completion carries no condition.
   const send = async (key: string, body: Spooled, condition: Record<string, string>): Promise<Sent> => {
     const headers = { ...condition, ...headersOf(body) };
     const signed = client.enableSHA256 ? body.sha256 : '';
     const accepted = [200, ...presentStatus];
-    const request = { method: 'PUT', ...at(key), headers };
+    const request = { method: 'PUT', bucketName: bucket, objectName: prefix + key, headers };
     const response = await client.makeRequestStreamAsync(request, body.content(), signed, accepted, '');
     response.resume();
     return { status: response.statusCode ?? 0, digest: response.headers[checksumHeader] };
@@ -59,12 +67,9 @@ export function openObjects({ client, attempt }: S3Requests, { bucket, prefix }:
     if (digest !== base64Of(body)) await demandArrived(await head(key), body, key);
     return 'written';
   };
-  const fetch = async (key: string): Promise<IncomingMessage | null> =>
-    unlessMissing(client.makeRequestAsync({ method: 'GET', ...at(key) }));
-  const fetchRange = (key: string, { start, end }: ByteRange): Promise<IncomingMessage | null> =>
-    unlessMissing(
-      client.makeRequestAsync({ method: 'GET', ...at(key), headers: { range: `bytes=${start}-${end}` } }, '', [206]),
-    );
+  const fetch = (key: string): Promise<Readable | null> => lookUp(key, (name) => client.getObject(bucket, name));
+  const fetchRange = (key: string, { start, end }: ByteRange): Promise<Readable | null> =>
+    lookUp(key, (name) => client.getPartialObject(bucket, name, start, end - start + 1));
   return {
     async putIfAbsent(key, body) {
       const what = `Writing ${key}`;
@@ -86,16 +91,8 @@ export function openObjects({ client, attempt }: S3Requests, { bucket, prefix }:
       return found && { key, size: found.size };
     },
     async *list(wanted) {
-      let token = '';
-      do {
-        const what = `Listing ${wanted}`;
-        const page = await attempt(what, () =>
-          client.listObjectsV2Query(bucket, prefix + wanted, token, '', s3Limits.listed, ''),
-        );
-        const { objects, isTruncated, nextContinuationToken } = listing.parse(page);
-        for (const { name, size } of objects) yield { key: name.slice(prefix.length), size };
-        token = isTruncated ? nextContinuationToken : '';
-      } while (token !== '');
+      for await (const { key, size } of listObjects(requests, bucket, prefix + wanted))
+        if (key !== prefix + probeKey) yield { key: key.slice(prefix.length), size };
     },
     delete: (key) => attempt(`Deleting ${key}`, () => client.removeObject(bucket, prefix + key)),
   };
@@ -119,13 +116,6 @@ interface IncomingHead {
   readonly sha256: string | null;
 }
 
-/** A page of a listing, as far as it is used. */
-const listing = z.object({
-  objects: z.array(z.object({ name: z.string(), size: z.number() })).default([]),
-  isTruncated: z.boolean().default(false),
-  nextContinuationToken: z.string().default(''),
-});
-
 /** The server compares the bytes it gets with both digests, so half an object can never get its name. */
 function headersOf(body: Spooled): Record<string, string | number> {
   return { 'Content-Length': body.size, [checksumHeader]: base64Of(body), [digestHeader]: body.sha256 };
@@ -133,13 +123,6 @@ function headersOf(body: Spooled): Record<string, string | number> {
 
 function base64Of({ sha256 }: Spooled): string {
   return Buffer.from(sha256, 'hex').toString('base64');
-}
-
-type Headers = IncomingMessage['headers'];
-
-function digestIn(headers: Headers): string | null {
-  const digest = headers[digestHeader];
-  return typeof digest === 'string' ? digest : null;
 }
 
 /** A written object only counts when the server shows it whole. */
@@ -151,27 +134,30 @@ async function demandArrived(head: IncomingHead | null, body: Spooled, key: stri
   );
 }
 
-/** What the bytes must give: by their key, by what was written beside them, or by what the server says of them. */
-function checksumOf(headers: Headers, key: string): Checksum {
-  const digest = digestIn(headers);
-  const byKey = checksumOfKey(key) ?? (digest === null ? null : { algorithm: 'sha256', digest });
-  const tag = /^"([0-9a-f]{32})"$/.exec(headers.etag ?? '')?.[1];
-  const checksum = byKey ?? (tag === undefined ? null : ({ algorithm: 'md5', digest: tag } as const));
-  if (checksum !== null) return checksum;
-  throw new MinutebookError('store_corrupt', `${key} has no checksum: another program uploaded it.`);
+/** From the key, the object's metadata or its ETag. Null for a copy by another program whose ETag is not an MD5. */
+function checksumOf(response: Readable, key: string): Checksum | null {
+  if (!(response instanceof IncomingMessage)) throw new TypeError('The S3 client returned no response headers.');
+  const { [digestHeader]: digest, 'x-amz-server-side-encryption': encryption, etag = '' } = response.headers;
+  const own = checksumOfKey(key) ?? (typeof digest === 'string' ? { algorithm: 'sha256', digest } : null);
+  // With KMS encryption, the ETag looks like an MD5 but is not one.
+  if (own !== null || String(encryption).startsWith('aws:kms')) return own;
+  const md5 = /^"([0-9a-f]{32})"$/.exec(etag)?.[1];
+  return md5 === undefined ? null : { algorithm: 'md5', digest: md5 };
 }
 
-async function gathered(response: IncomingMessage | null, key: string): Promise<Uint8Array | null> {
+async function gathered(response: Readable | null, key: string): Promise<Uint8Array | null> {
   if (response === null) return null;
-  const checksum = checksumOf(response.headers, key);
+  const checksum = checksumOf(response, key);
   const pieces: Uint8Array[] = [];
   for await (const piece of response) pieces.push(piece);
-  return checkBytes(new Uint8Array(Buffer.concat(pieces)), checksum, key);
+  const bytes = new Uint8Array(Buffer.concat(pieces));
+  return checksum === null ? bytes : checkBytes(bytes, checksum, key);
 }
 
-async function* piecesOf(response: IncomingMessage, key: string): AsyncIterable<Uint8Array> {
+async function* piecesOf(response: Readable, key: string): AsyncIterable<Uint8Array> {
   try {
-    yield* checkedPieces(response, checksumOf(response.headers, key), key);
+    const checksum = checksumOf(response, key);
+    yield* checksum === null ? response : checkedPieces(response, checksum, key);
   } catch (error) {
     if (error instanceof MinutebookError) throw error;
     throw new MinutebookError('store_unavailable', `Reading ${key} broke off.`, { cause: error });

@@ -5,8 +5,10 @@ import { Client, S3Error } from 'minio';
 import pRetry, { type Options as RetryOptions } from 'p-retry';
 import type { S3Service } from '../config/services.ts';
 import { MinutebookError } from '../errors.ts';
-import { errnoOf, storeFault } from './faults.ts';
+import { describeNetworkError } from '../network-errors.ts';
+import { storeFault } from './faults.ts';
 import { s3Limits } from './s3-limits.ts';
+import { RoleCredentials } from './s3-role.ts';
 
 export interface S3Requests {
   readonly client: Client;
@@ -19,6 +21,10 @@ const advice: Readonly<Record<string, string>> = {
   NoSuchBucket: 'there is no such bucket',
   AccessDenied: 'the server does not allow it with this key',
   InvalidAccessKeyId: 'the server does not know this access key',
+  ExpiredToken: 'the session token has expired',
+  InvalidToken: 'the session token is invalid',
+  InvalidTokenId: 'the session token is missing or invalid',
+  RequestTimeTooSkewed: 'the clocks of this machine and the server differ too much',
   SignatureDoesNotMatch: 'the secret key is wrong',
   AuthorizationHeaderMalformed: 'the region is wrong',
   InvalidBucketName: 'the bucket name is invalid',
@@ -30,9 +36,6 @@ const advice: Readonly<Record<string, string>> = {
 /** Error codes for a full server. */
 const full = new Set(['XMinioStorageFull', 'InsufficientStorage', 'QuotaExceeded', 'XMinioAdminBucketQuotaExceeded']);
 
-/** Error codes for a missing object; HEAD requests give the second. */
-const missing = new Set(['NoSuchKey', 'NotFound']);
-
 /** The defaults are in `s3Limits`. */
 export interface RequestPolicy {
   readonly idleTimeout: number;
@@ -41,14 +44,13 @@ export interface RequestPolicy {
 
 /** Opens a client; no request is sent yet. */
 export function openRequests(service: S3Service, policy: RequestPolicy = s3Limits): S3Requests {
-  const { endpoint, accessKey, secretKey, region } = service;
+  const { endpoint, region, ...credentials } = service;
   const secure = endpoint.protocol === 'https:';
   const client = new Client({
     endPoint: endpoint.hostname.replace(/^\[(.{2,45})\]$/, '$1'),
     ...(endpoint.port === '' ? {} : { port: Number(endpoint.port) }),
     useSSL: secure,
-    accessKey,
-    secretKey,
+    ...('role' in credentials ? { credentialsProvider: new RoleCredentials(credentials.role, region) } : credentials),
     region,
     transport: withIdleTimeout(secure ? https : http, policy.idleTimeout),
     transportAgent: new (secure ? https : http).Agent({ keepAlive: true, maxSockets: s3Limits.connections }),
@@ -56,16 +58,6 @@ export function openRequests(service: S3Service, policy: RequestPolicy = s3Limit
     retryOptions: { disableRetry: true },
   });
   return { client, attempt: (what, request) => attempt(what, request, policy) };
-}
-
-/** The result of a request, or null where the object it asks for is not there. */
-export async function unlessMissing<Result>(request: Promise<Result>): Promise<Result | null> {
-  try {
-    return await request;
-  } catch (error) {
-    if (error instanceof S3Error && missing.has(error.code ?? '')) return null;
-    throw error;
-  }
 }
 
 function attempt<Result>(what: string, request: () => Promise<Result>, { retry }: RequestPolicy): Promise<Result> {
@@ -82,10 +74,14 @@ function isFinal(error: unknown): boolean {
 
 function faultOf(error: unknown, what: string): MinutebookError {
   if (error instanceof MinutebookError) return error;
+  // The client wraps errors of the credential provider.
+  if (error instanceof Error && error.cause instanceof MinutebookError) return error.cause;
   if (error instanceof TypeError) return storeFault(error, what);
   const code = error instanceof S3Error ? (error.code ?? '') : '';
   if (full.has(code)) return new MinutebookError('disk_full', `${what} failed: the server is full.`, { cause: error });
-  const reason = advice[code] ?? (code || errnoOf(error) || 'no valid response from the server');
+  const fallback =
+    error instanceof S3Error ? 'no valid response from the server' : `the server ${describeNetworkError(error)}`;
+  const reason = advice[code] ?? (code || fallback);
   return new MinutebookError('store_unavailable', `${what} failed: ${reason}.`, { cause: error });
 }
 

@@ -2,10 +2,12 @@
 
 import type { S3Service } from '../config/services.ts';
 import { MinutebookError } from '../errors.ts';
+import { errnoOf, noConditionalWrites } from './faults.ts';
 import { checkKey } from './keys.ts';
-import { s3AddressOf } from './s3-address.ts';
+import { type S3Address, s3AddressOf } from './s3-address.ts';
+import { bucketExists } from './s3-bucket.ts';
 import { isLogKey, openLogs } from './s3-log.ts';
-import { openObjects } from './s3-objects.ts';
+import { openObjects, probeKey, type S3Objects } from './s3-objects.ts';
 import { openRequests, type S3Requests } from './s3-requests.ts';
 import type { Store } from './store.ts';
 
@@ -17,8 +19,22 @@ import type { Store } from './store.ts';
 export async function openS3Store(address: string, service: S3Service, options: { create: boolean }): Promise<Store> {
   const { bucket, prefix } = s3AddressOf(address);
   const requests = openRequests(service);
-  await makeBucket(requests, bucket, service.region, options.create);
+  await makeBucket(requests, { bucket, prefix }, service.region, options.create);
   const objects = openObjects(requests, { bucket, prefix });
+  let probe: Promise<void> | null = null;
+  /** Runs before the first write, so reading works on any server. */
+  const probeOnce = (): Promise<void> => {
+    probe ??= probeConditionalWrites(objects, service).catch((error: unknown) => {
+      probe = null;
+      throw error;
+    });
+    return probe;
+  };
+  if (options.create)
+    await probeOnce().catch((error: unknown) => {
+      // Read-only credentials may still open the store.
+      if (causeOf(error) !== 'AccessDenied') throw error;
+    });
   const logs = openLogs(objects);
   const backendOf = (key: string) => {
     checkKey(key);
@@ -28,6 +44,7 @@ export async function openS3Store(address: string, service: S3Service, options: 
     place: `s3://${bucket}/${prefix}`.replace(/\/$/, ''),
     async putIfAbsent(key, body) {
       checkKey(key);
+      await probeOnce();
       return objects.putIfAbsent(key, body);
     },
     get: async (key) => backendOf(key).get(key),
@@ -44,13 +61,36 @@ export async function openS3Store(address: string, service: S3Service, options: 
   };
 }
 
-async function makeBucket({ client, attempt }: S3Requests, bucket: string, region: string, create: boolean) {
-  const what = `Opening the bucket ${bucket}`;
-  if (await attempt(what, () => client.bucketExists(bucket))) return;
+async function makeBucket(
+  requests: S3Requests,
+  { bucket, prefix }: S3Address,
+  region: string,
+  create: boolean,
+): Promise<void> {
+  const exists = (): Promise<boolean> => bucketExists(requests, bucket, `${prefix}format/`);
+  if (await exists()) return;
   if (!create)
     throw new MinutebookError('bad_args', `There is no bucket ${bucket}. \`minutebook import\` creates one.`);
-  // Of several who make it at once, one is told that it is there.
-  await attempt(what, () => client.makeBucket(bucket, region)).catch(async (error: unknown) => {
-    if (!(await attempt(what, () => client.bucketExists(bucket)))) throw error;
-  });
+  try {
+    await requests.attempt(`Creating the bucket ${bucket}`, () => requests.client.makeBucket(bucket, region));
+  } catch (error) {
+    // Another process may have created it first.
+    if (!(await exists())) throw error;
+  }
+}
+
+/** Some servers ignore `If-None-Match: *`. The probe object stays, so later probes take one request. */
+async function probeConditionalWrites(objects: S3Objects, { endpoint }: S3Service): Promise<void> {
+  const isRefused = async (): Promise<boolean> =>
+    (await objects.putIfAbsent(probeKey, Buffer.from('probe'))) === 'present';
+  try {
+    if ((await isRefused()) || (await isRefused())) return;
+  } catch (error) {
+    if (causeOf(error) !== 'NotImplemented') throw error;
+  }
+  throw noConditionalWrites(endpoint.host);
+}
+
+function causeOf(error: unknown): string | null {
+  return error instanceof MinutebookError ? errnoOf(error.cause) : null;
 }

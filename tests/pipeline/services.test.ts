@@ -47,7 +47,14 @@ describe('the services of a cluster', () => {
     expect(redis?.host).toBe('other');
   });
 
+  it('can name a role, in a file with a byte order mark and comments', async () => {
+    const file = fileWith('\ufeff// production\r\n{"s3": {"endpoint": "http://s3", "role": "container",}}');
+    expect((await configuredServices({ MINUTEBOOK_CONFIG: file })).s3).toMatchObject({ role: 'container' });
+  });
+
   it.each([
+    ['an unknown role', { MINUTEBOOK_S3_ENDPOINT: 'http://s3', MINUTEBOOK_S3_ROLE: 'the-secret' }],
+    ['a role and a key', { ...keys, MINUTEBOOK_S3_ENDPOINT: 'http://s3', MINUTEBOOK_S3_ROLE: 'instance' }],
     ['a missing file', { MINUTEBOOK_CONFIG: '/nowhere/services.json' }],
     ['an endpoint without keys', { MINUTEBOOK_S3_ENDPOINT: 'http://s3:9000' }],
     ['an endpoint that is no address', { ...keys, MINUTEBOOK_S3_ENDPOINT: 'the-secret' }],

@@ -21,6 +21,8 @@ const outputTail = 2000;
 
 const installCommands = {
   'redis-server': 'apt-get install redis-server',
+  'valkey-server': 'micromamba install -c conda-forge valkey-server=9.1.0',
+  meilisearch: 'micromamba install -c conda-forge meilisearch=1.5.1',
   minio: 'micromamba install -c conda-forge minio-server=2025.01',
   weed: 'micromamba install -c conda-forge seaweedfs=4.18',
   opensearch: 'micromamba install -c conda-forge opensearch=3.5.0',
@@ -37,7 +39,9 @@ export interface Server {
 
 /** The path of a program in the tools folder or on PATH. Throws with installation advice if it is missing. */
 export function requireProgram(name: keyof typeof installCommands): string {
-  const folders = [path.join(toolFolder, 'bin'), ...(process.env.PATH ?? '').split(path.delimiter)];
+  // The Valkey package installs itself as redis-server too.
+  const tools = name === 'redis-server' ? [] : [path.join(toolFolder, 'bin')];
+  const folders = [...tools, ...(process.env.PATH ?? '').split(path.delimiter)];
   const found = folders.map((folder) => path.join(folder, name)).find((file) => fs.existsSync(file));
   if (found !== undefined) return found;
   throw new Error(
@@ -69,19 +73,22 @@ export interface Program {
 
 /** Starts a server and waits until it accepts connections. */
 export async function startServer({ file, args, env, port, spawnOptions }: Program): Promise<Server> {
-  const begin = (): ChildProcess =>
-    spawn(file, args, {
+  const begin = (): ChildProcess => {
+    const child = spawn(file, args, {
       ...spawnOptions,
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { PATH: process.env.PATH, HOME: os.tmpdir(), ...env },
     });
+    const kill = (): boolean => child.kill('SIGKILL');
+    process.once('exit', kill);
+    return child.once('exit', () => process.off('exit', kill));
+  };
   let running = begin();
   const killed = async (): Promise<void> => {
     if (running.exitCode !== null || running.signalCode !== null) return;
     running.kill('SIGKILL');
     await once(running, 'exit');
   };
-  process.once('exit', () => running.kill('SIGKILL'));
   await waitForPort(running, port);
   return {
     port,

@@ -17,17 +17,24 @@ export interface RedisChoice {
   /** Writes every change to disk, so that it survives a restart. */
   readonly durable?: true;
   readonly policy?: string;
+  readonly program?: 'redis-server' | 'valkey-server';
+  readonly args?: readonly string[];
 }
 
 /** Starts a server that keeps its files in a folder of its own. */
-export async function startRedis({ durable, policy = 'noeviction' }: RedisChoice = {}): Promise<RedisServer> {
+export async function startRedis({
+  durable,
+  policy = 'noeviction',
+  program = 'redis-server',
+  args = [],
+}: RedisChoice = {}): Promise<RedisServer> {
   const port = await freePort();
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-redis-'));
   const bind = ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--save', ''];
   const keep = ['--appendonly', durable === true ? 'yes' : 'no', '--maxmemory-policy', policy];
   const server = await startServer({
-    file: requireProgram('redis-server'),
-    args: [...bind, ...keep],
+    file: requireProgram(program),
+    args: [...bind, ...keep, ...args],
     port,
   });
   const url = new URL(`redis://127.0.0.1:${port}`);

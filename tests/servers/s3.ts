@@ -8,7 +8,7 @@ import { openS3Store } from '../../pipeline/store/s3.ts';
 import { freePort, type Program, requireProgram, type Server, startServer } from './program.ts';
 
 export interface S3Server extends Server {
-  readonly service: S3Service;
+  readonly service: Extract<S3Service, { accessKey: string }>;
   /** What a process needs in its environment to find it. */
   readonly environment: Readonly<Record<string, string>>;
   /** Where it keeps its objects. */
@@ -52,6 +52,7 @@ async function minio(port: number, folder: string): Promise<Program> {
     env: {
       MINIO_ROOT_USER: accessKey,
       MINIO_ROOT_PASSWORD: secretKey,
+      MINIO_KMS_SECRET_KEY: `tests:${Buffer.alloc(32).toString('base64')}`,
       MINIO_BROWSER: 'off',
       MINIO_UPDATE: 'off',
       MINIO_CALLHOME_ENABLE: 'off',

@@ -13,7 +13,7 @@ import { ocrLanguage } from '../../../pipeline/ocr/languages.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
 import { describeSandbox } from '../../../pipeline/sandbox/sandbox.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
-import { probeStore } from '../../../pipeline/store/probe.ts';
+import { probeConcurrentWrites, probeStore } from '../../../pipeline/store/probe.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import { addExamples } from '../examples.ts';
 import { ocrEngineOption } from '../ocr-options.ts';
@@ -109,7 +109,7 @@ async function ofQueue(): Promise<Finding[]> {
   return [
     await findingOf('queue', async () => {
       await demandFitRedis(redis);
-      return `${redis.host} is reachable and does not evict jobs`;
+      return `${redis.host} is reachable, writable and does not evict jobs`;
     }),
   ];
 }
@@ -150,9 +150,14 @@ function ofNativeOcr(required: boolean): Finding {
   }
 }
 
+async function checkBucket(address: string): Promise<string> {
+  const store = await openStore(address, { create: false });
+  await probeConcurrentWrites(store);
+  return `${store.place} is reachable and enforces conditional writes`;
+}
+
 async function ofStore(folder: string): Promise<Finding[]> {
-  if (isS3Address(folder))
-    return [await findingOf('store', async () => `${(await openStore(folder, { create: false })).place} is reachable`)];
+  if (isS3Address(folder)) return [await findingOf('store', () => checkBucket(folder))];
   const place = await nearestFolder(folder);
   try {
     const free = await freeSpace(place);
