@@ -1,5 +1,5 @@
 // Consumes jobs from the queues and runs them in the local worker pool.
-import { type Job, UnrecoverableError, WaitingError, Worker } from 'bullmq';
+import { type Job, UnrecoverableError, WaitingError, type Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import type { Build } from '../config/build.ts';
 import { doneEvent } from '../run/batch.ts';
@@ -8,11 +8,13 @@ import type { RunLog } from '../run/run-log.ts';
 import type { Store } from '../store/store.ts';
 import { settleFault } from '../workers/document.ts';
 import type { WorkerPool } from '../workers/pool.ts';
+import { BackoffWorker } from './backoff-worker.ts';
 import { type JobData, type JobResult, jobData, prefixOf, type QueueName, taskOf } from './jobs.ts';
 import { queueLimits } from './limits.ts';
 import { type OutageWatch, watchForOutage } from './outage.ts';
 import type { Queues } from './queues.ts';
 import { connectRedis } from './redis.ts';
+import { describeRedisError, isReplyError } from './redis-errors.ts';
 
 export interface ConsumerOptions {
   readonly redis: URL;
@@ -30,6 +32,7 @@ export interface ConsumerOptions {
 export type ConsumerEvent =
   | { readonly kind: 'done'; readonly queue: QueueName; readonly data: JobData; readonly result: Result }
   | { readonly kind: 'failed'; readonly data: JobData; readonly fault: Fault }
+  | { readonly kind: 'trouble'; readonly message: string }
   | { readonly kind: 'store'; readonly state: 'away' | 'back' };
 
 export interface Consumer {
@@ -72,7 +75,7 @@ export function openConsumer(options: ConsumerOptions): Consumer {
 
 function openWorker(queue: QueueName, connection: Redis, context: ConsumerContext): Worker<JobData, JobResult> {
   const { store, build, pool } = context;
-  const worker = new Worker<JobData, JobResult>(
+  const worker = new BackoffWorker<JobData, JobResult>(
     queue,
     (job, token, signal) => processJob(queue, job, token, signal, context),
     {
@@ -84,8 +87,11 @@ function openWorker(queue: QueueName, connection: Redis, context: ConsumerContex
       maxStalledCount: queueLimits.stalls,
     },
   );
-  // Connection errors recover by themselves or cost a lock. Jobs report their own errors.
-  worker.on('error', () => undefined);
+  // The heartbeat reports connection errors, and jobs report their own.
+  worker.on('error', (error) => {
+    if (isReplyError(error))
+      context.onEvent({ kind: 'trouble', message: `Writing to the queue failed: ${describeRedisError(error)}.` });
+  });
   worker.on('lockRenewalFailed', (ids) => {
     for (const id of ids) worker.cancelJob(id);
   });

@@ -44,6 +44,8 @@ export interface QueueIntake extends Admitter {
   depth(): Promise<Readonly<Record<QueueName, QueueDepth>>>;
   /** Workers at work. */
   workers(): Promise<number>;
+  /** Rejects if the queue server refuses writes. A local queue has no such check. */
+  checkWritable?(): Promise<void>;
   /** Hears what all workers do from now on. */
   watch(listener: (event: WatchEvent) => void): Watch;
   close(): Promise<void>;
@@ -79,6 +81,7 @@ export async function openIntake({ store, redis, configuration, offer, command }
     batch: (batch) => statusOfBatch(store, batch),
     depth: queues.depth,
     workers: queues.workers,
+    checkWritable: queues.checkWritable,
     watch: (listener) => openWatch(address, listener),
     async close() {
       await logs.close();

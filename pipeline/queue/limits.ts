@@ -28,6 +28,10 @@ export const queueLimits = {
   sweepMilliseconds: 5 * 60_000,
   /** Milliseconds between two looks of a worker whether it is time to sweep. */
   sweepLookMilliseconds: 15_000,
+  /** Milliseconds between a worker's heartbeats; a dead worker stops counting about when its jobs are taken over. */
+  heartbeatMilliseconds: 5_000,
+  /** Milliseconds before a worker logs the same error again. */
+  repeatErrorMilliseconds: 60_000,
   /** Milliseconds after which a command to Redis is given up. */
   commandMilliseconds: 5_000,
   /** Events that Redis keeps for those who watch. */

@@ -38,7 +38,7 @@ export function openMonitor(
   const watches: Watch[] = [];
   const discover = async (): Promise<void> => {
     const match = `${prefixOf(place, pipelineVersion)}-*${metaSuffix}`;
-    const pages: string[][] = await queueAnswer('Listing the queues', () =>
+    const pages: string[][] = await queueAnswer(connection, 'Listing the queues', () =>
       connection.scanStream({ match, count: scanCount }).toArray(),
     );
     for (const key of pages.flat()) {

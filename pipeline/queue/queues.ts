@@ -1,8 +1,9 @@
 // The four queues of a store and version: documents in, ranges of pages out and back, how much is waiting.
 import { FlowProducer, Queue } from 'bullmq';
+import { type Heartbeat, openHeartbeat } from './heartbeat.ts';
 import { type JobData, jobIdOf, optionsOf, pagesJobIdOf, prefixOf, type QueueName, queueNames } from './jobs.ts';
 import { queueLimits } from './limits.ts';
-import { connectRedis, queueAnswer } from './redis.ts';
+import { checkWritable, connectRedis, queueAnswer } from './redis.ts';
 
 /** Jobs of one queue by their state. */
 export interface QueueDepth {
@@ -24,6 +25,9 @@ export interface Queues {
   depth(): Promise<Readonly<Record<QueueName, QueueDepth>>>;
   /** Workers that serve a queue just now. */
   workers(): Promise<number>;
+  readonly heartbeat: Heartbeat;
+  /** Rejects if the server refuses writes, as a replica or a full server does. */
+  checkWritable(): Promise<void>;
   /** Lets jobs that wait for another try begin at once. */
   hasten(): Promise<void>;
   /** True for the first who asks within `milliseconds`. */
@@ -49,8 +53,9 @@ export function openQueues({ redis, place, version, patient }: QueuesOptions): Q
   // Each call tells its own failure.
   for (const queue of queues.values()) queue.on('error', () => undefined);
   flows.on('error', () => undefined);
+  const heartbeat = openHeartbeat(connection, prefix);
   const ask = <Answer>(what: string, work: () => Promise<Answer>): Promise<Answer> =>
-    patient ? work() : queueAnswer(what, work);
+    patient ? work() : queueAnswer(connection, what, work);
   return {
     async add(name, documents) {
       const jobs = documents.map((data) => ({
@@ -98,7 +103,9 @@ export function openQueues({ redis, place, version, patient }: QueuesOptions): Q
       const of = (name: QueueName): QueueDepth => depths.get(name) ?? none;
       return { read: of('read'), ocr: of('ocr'), extract: of('extract'), emit: of('emit') };
     },
-    workers: () => ask('Counting workers', async () => (await queues.get('read')?.getWorkersCount()) ?? 0),
+    workers: heartbeat.count,
+    heartbeat,
+    checkWritable: () => checkWritable(connection),
     hasten: async () => void (await Promise.all([...queues.values()].map((queue) => queue.promoteJobs()))),
     async takeTurn(name, milliseconds) {
       return (

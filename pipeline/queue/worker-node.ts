@@ -13,10 +13,7 @@ import { openQueues } from './queues.ts';
 import { demandFitRedis } from './redis.ts';
 import { type Swept, sweep } from './sweep.ts';
 
-export type WorkerNodeEvent =
-  | ConsumerEvent
-  | { readonly kind: 'swept'; readonly swept: Swept }
-  | { readonly kind: 'trouble'; readonly message: string };
+export type WorkerNodeEvent = ConsumerEvent | { readonly kind: 'swept'; readonly swept: Swept };
 
 export interface WorkerNodeOptions {
   /** Address of the store. */
@@ -35,7 +32,8 @@ export interface WorkerNode {
 
 /** Rejects if the store or the queue is unavailable, or if Redis is configured to evict keys. */
 export async function openWorkerNode(options: WorkerNodeOptions): Promise<WorkerNode> {
-  const { redis, configuration, jobs, stages, onEvent } = options;
+  const { redis, configuration, jobs, stages } = options;
+  const onEvent = withoutRepeatedErrors(options.onEvent);
   await demandFitRedis(redis);
   const store = await openStore(options.store, { create: true });
   const build = buildWith(configuration);
@@ -46,15 +44,17 @@ export async function openWorkerNode(options: WorkerNodeOptions): Promise<Worker
   const settings = { store: options.store, configuration, ocrProcesses };
   const pool = openWorkerPool({ size: jobs, settings, signal: new AbortController().signal });
   const consumer = openConsumer({ redis, store, build, stages, pool, queues, log, onEvent });
-  const sweeping = periodically(async () => {
+  const heartbeat = periodically(queueLimits.heartbeatMilliseconds, onEvent, queues.heartbeat.send);
+  const sweeping = periodically(queueLimits.sweepLookMilliseconds, onEvent, async () => {
     if (!(await queues.takeTurn('sweep', queueLimits.sweepMilliseconds))) return;
     onEvent({ kind: 'swept', swept: await sweep(store, build, queues) });
-  }, onEvent);
+  });
   const started = performance.now();
   return {
     async close() {
       sweeping.close();
-      await consumer.close(queueLimits.graceMilliseconds);
+      heartbeat.close();
+      await Promise.all([queues.heartbeat.stop(), consumer.close(queueLimits.graceMilliseconds)]);
       await pool.close();
       log.write({ event: 'ended', interrupted: false, seconds: (performance.now() - started) / 1000 });
       // An unavailable store must not block the shutdown.
@@ -64,8 +64,25 @@ export async function openWorkerNode(options: WorkerNodeOptions): Promise<Worker
   };
 }
 
+/** During an outage every command fails in the same way. */
+function withoutRepeatedErrors(onEvent: WorkerNodeOptions['onEvent']): WorkerNodeOptions['onEvent'] {
+  const recent = new Set<string>();
+  return (event) => {
+    if (event.kind === 'trouble') {
+      if (recent.has(event.message)) return;
+      recent.add(event.message);
+      setTimeout(() => recent.delete(event.message), queueLimits.repeatErrorMilliseconds).unref();
+    }
+    onEvent(event);
+  };
+}
+
 /** Runs `work` on a timer, without overlap. Errors are reported, and the next tick tries again. */
-function periodically(work: () => Promise<void>, onEvent: WorkerNodeOptions['onEvent']): { close(): void } {
+function periodically(
+  milliseconds: number,
+  onEvent: WorkerNodeOptions['onEvent'],
+  work: () => Promise<void>,
+): { close(): void } {
   let busy = false;
   const tick = (): void => {
     if (busy) return;
@@ -76,7 +93,7 @@ function periodically(work: () => Promise<void>, onEvent: WorkerNodeOptions['onE
         busy = false;
       });
   };
-  const timer = setInterval(tick, queueLimits.sweepLookMilliseconds);
+  const timer = setInterval(tick, milliseconds);
   tick();
   return { close: () => clearInterval(timer) };
 }

@@ -88,7 +88,7 @@ function untilStopped(): Promise<void> {
 /** With `--json` every word is a line for a program; in words, only what a person may want to act on. */
 function show(word: WorkerNodeEvent, { json, quiet }: { json: boolean; quiet: boolean }): void {
   if (json) notice(JSON.stringify({ time: new Date().toISOString(), ...shortened(word) }));
-  else if (!quiet || word.kind === 'store') {
+  else if (!quiet || word.kind === 'store' || word.kind === 'trouble') {
     const line = lineOf(word);
     if (line !== null) notice(line);
   }

@@ -36,7 +36,7 @@ const nobody = '0'.repeat(64);
 async function answers({ store, intake, closing }: Premises): Promise<boolean> {
   if (closing.aborted) return false;
   try {
-    await Promise.all([store.stat(keys.original(nobody)), intake.depth()]);
+    await Promise.all([store.stat(keys.original(nobody)), intake.depth(), intake.checkWritable?.()]);
     return true;
   } catch (error) {
     if (error instanceof MinutebookError) return false;
