@@ -96,21 +96,6 @@ export const presigned = z.strictObject({
 export const uploadPath = z.strictObject({ upload: z.uuid() });
 export const uploadName = z.strictObject({ name: z.string().min(1).max(longestName) });
 
-/** A notice of S3, as MinIO and AWS send it: what else stands in it is passed over. */
-export const bucketNotice = z.object({
-  Records: z
-    .array(
-      z.object({
-        eventName: z.string().max(longestName),
-        s3: z.object({
-          bucket: z.object({ name: z.string().max(longestName) }),
-          object: z.object({ key: z.string().max(4_096).describe('URL-encoded') }),
-        }),
-      }),
-    )
-    .max(1_000),
-});
-
 const passed = z.strictObject({ result: z.literal('passed-over'), name: z.string(), reason: z.string() });
 export const noticeAnswer = z.strictObject({
   documents: z.array(z.discriminatedUnion('result', [receipt, refused, passed])),

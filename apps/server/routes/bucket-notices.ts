@@ -1,15 +1,22 @@
-// Notices of a bucket, as MinIO and AWS send them, into documents of the queue.
-import { MinutebookError } from '../../../pipeline/errors.ts';
+// Imports the objects that S3 event notifications announce.
+
 import { otherwise } from '../answers.ts';
 import type { App, Premises } from '../app.ts';
-import { bucketNotice, type NoticeVerdict, noticeAnswer } from '../messages.ts';
+import { type NoticeVerdict, noticeAnswer } from '../messages.ts';
 import type { Room } from '../room.ts';
+import { eventsOf, type S3Event, s3Notification } from '../s3-events.ts';
 import { take } from '../taking.ts';
 
-/** Both `s3:ObjectCreated:Put` (MinIO) and `ObjectCreated:Put` (AWS). */
-const created = /^(?:s3:)?ObjectCreated:/;
-
 export function addBucketNotices(app: App, premises: Premises, room: Room): void {
+  app.register(async (scope) => {
+    // SNS sends JSON as text/plain.
+    scope.removeContentTypeParser('text/plain');
+    scope.addContentTypeParser('text/plain', { parseAs: 'string' }, scope.getDefaultJsonParser('error', 'error'));
+    addRoute(scope.withTypeProvider(), premises, room);
+  });
+}
+
+function addRoute(app: App, premises: Premises, room: Room): void {
   app.post(
     '/v1/events/s3',
     {
@@ -17,41 +24,53 @@ export function addBucketNotices(app: App, premises: Premises, room: Room): void
       schema: {
         summary: 'Receive an S3 event notification',
         description: 'Responds once all new objects are stored and queued. Resend the notification after a 503.',
-        body: bucketNotice,
+        body: s3Notification,
         response: { 200: noticeAnswer, ...otherwise },
       },
     },
     async ({ body, log }, reply) => {
-      const leave = await room.enter();
+      const events = eventsOf(body);
+      const leave = events.some(({ kind }) => kind === 'created') ? await room.enter() : null;
       try {
         const documents: NoticeVerdict[] = [];
-        for (const { eventName, s3 } of body.Records) {
-          const verdict = await follow(premises, eventName, s3.bucket.name, keyIn(s3.object.key));
+        for (const event of events) {
+          const verdict = await handleEvent(premises, event);
           documents.push(verdict);
           if (verdict.result === 'taken') log.info({ document: verdict.id, result: verdict.result }, 'notice');
+          else {
+            const reason = verdict.result === 'refused' ? verdict.problem.code : verdict.reason;
+            log.warn({ ...logFields(event), result: verdict.result, reason }, 'S3 event ignored');
+          }
         }
         return await reply.code(200).send({ documents });
       } finally {
-        leave();
+        leave?.();
       }
     },
   );
 }
 
-async function follow({ intake, bucket }: Premises, event: string, from: string, key: string): Promise<NoticeVerdict> {
-  const name = key.split('/').at(-1) ?? key;
-  const pass = (reason: string): NoticeVerdict => ({ result: 'passed-over', name, reason });
-  if (!created.test(event)) return pass('The event is not an object creation.');
-  if (bucket?.leadsTo(from, key) !== true) return pass('The object is outside the --take-from location.');
-  const pieces = await bucket.open(from, key);
-  return pieces === null ? pass('The object no longer exists.') : take(intake, pieces, name);
+async function handleEvent({ intake, bucket }: Premises, event: S3Event): Promise<NoticeVerdict> {
+  if (event.kind === 'ignored') return ignored(event.reason, event.key);
+  const keys = event.keys.filter((key) => bucket?.leadsTo(event.bucket, key));
+  if (keys.length === 0) return ignored('The object is outside the --take-from location.', event.keys[0]);
+  for (const key of keys) {
+    const content = await bucket?.open(event.bucket, key);
+    if (content) return take(intake, content, nameOf(key));
+  }
+  return ignored('The object no longer exists.', keys[0]);
 }
 
-/** Keys come as in a form: percent signs, and `+` for a space. */
-function keyIn(encoded: string): string {
-  try {
-    return decodeURIComponent(encoded.replaceAll('+', ' '));
-  } catch (error) {
-    throw new MinutebookError('bad_args', 'The key of an object is not URL-encoded.', { cause: error });
-  }
+function ignored(reason: string, key = ''): NoticeVerdict {
+  return { result: 'passed-over', name: nameOf(key), reason };
+}
+
+function nameOf(key: string): string {
+  return key.split('/').at(-1) ?? key;
+}
+
+function logFields(event: S3Event): object {
+  return event.kind === 'created'
+    ? { bucket: event.bucket, object: event.keys[0] }
+    : { object: event.key, ...event.details };
 }

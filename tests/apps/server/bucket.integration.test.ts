@@ -24,6 +24,9 @@ describe('a bucket', () => {
     await client.makeBucket('scans');
     for (const [key, content] of [
       ['new/a b+ø.pdf', pdf],
+      ['new/a b ø.pdf', 'another object'],
+      ['new/100% final.pdf', pdf],
+      ['new/c+d.pdf', pdf],
       ['new/note.txt', 'hello'],
       ['old/c.pdf', pdf],
     ] as const)
@@ -51,6 +54,7 @@ describe('a bucket', () => {
     ['refuses what is no PDF', notice('scans', 'new/note.txt'), { result: 'refused', problem: { code: 'not_pdf' } }],
     ['passes over what is not there', notice('scans', 'new/none.pdf'), { result: 'passed-over' }],
     ['passes over other places', notice('scans', 'old/c.pdf'), { result: 'passed-over' }],
+    ['passes over a path out of the prefix', notice('scans', 'new/../old/c.pdf'), { result: 'passed-over' }],
     ['passes over other buckets', notice('minutes', `store/originals/${id}.pdf`), { result: 'passed-over' }],
     [
       'passes over what was removed',
@@ -61,9 +65,25 @@ describe('a bucket', () => {
     expect(await tell(body)).toMatchObject({ status: 200, answer: { documents: [verdict] } });
   });
 
+  const unencoded = { bucket: { name: 'scans' }, object: { key: 'new/a b+ø.pdf' } };
+  it.each([
+    ['EventBridge', { source: 'aws.s3', 'detail-type': 'Object Created', detail: unencoded }],
+    [
+      'SNS',
+      { Type: 'Notification', Message: JSON.stringify(notice('scans', 'new/a+b%2B%C3%B8.pdf', 'ObjectCreated:Put')) },
+    ],
+    [
+      'Versity',
+      { Records: [{ eventName: 's3:ObjectCreated:Put', s3: { ...unencoded, configurationId: 'webhook-global' } }] },
+    ],
+    ['a sender that does not encode %', notice('scans', 'new/100% final.pdf')],
+    ['a sender that does not encode +', notice('scans', 'new/c+d.pdf')],
+  ])('imports on an event from %s', async (_, body) => {
+    expect(await tell(body)).toMatchObject({ status: 200, answer: { documents: [{ result: 'taken', id }] } });
+  });
+
   it('refuses a notice that has another shape', async () => {
     expect(await tell({ Records: [{ eventName: 1 }] })).toMatchObject({ status: 400, answer: { code: 'bad_args' } });
-    expect(await tell(notice('scans', 'new/%zz'))).toMatchObject({ status: 400, answer: { code: 'bad_args' } });
   });
 
   it('gives an address to put a document to, and takes it from there once', async () => {
