@@ -91,7 +91,13 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     retry: 'backoff',
     exitCode: 10,
     httpStatus: 503,
-    advice: 'Check that the queue server is running, then try again.',
+    advice: 'Check the queue server and MINUTEBOOK_REDIS_URL, then try again.',
+  },
+  index_unavailable: {
+    retry: never,
+    exitCode: 10,
+    httpStatus: 503,
+    advice: 'Check the search engine, then run the command again to resume.',
   },
   disk_full: {
     retry: 'backoff',

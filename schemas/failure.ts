@@ -16,6 +16,7 @@ export const errorCode = z.enum([
   'store_unavailable',
   'store_corrupt',
   'queue_unavailable',
+  'index_unavailable',
   'disk_full',
   'model_failed',
   'nondeterministic',

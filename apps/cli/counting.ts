@@ -17,7 +17,13 @@ export function startCounting(total: number, { quiet }: Pick<Settings, 'quiet'>,
   if (quiet || total < 2) return { add: () => undefined, end: () => undefined };
   const counting = process.stderr.isTTY ? countingBar(total) : countingLines(total);
   signal.addEventListener('abort', counting.end);
-  return counting;
+  return {
+    add: counting.add,
+    end() {
+      signal.removeEventListener('abort', counting.end);
+      counting.end();
+    },
+  };
 }
 
 function countingBar(total: number): Counting {

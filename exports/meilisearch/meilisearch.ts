@@ -1,10 +1,10 @@
-// Items into documents of Meilisearch, with the settings of their index.
+// Writes items as Meilisearch documents, with index settings.
 import type { ExportFormat } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
 import { type FeedTarget, feedWriter } from '../search/feed.ts';
 
-/** The body of `PATCH /indexes/items/settings`. Fields that are searched: what weighs most stands first. */
+/** The body of `PATCH /indexes/items/settings`. Searchable fields are in order of weight. */
 export const settings = {
   searchableAttributes: [
     'title',
@@ -42,14 +42,12 @@ export const settings = {
     'mentionedPlaces',
   ],
   sortableAttributes: ['date', 'order'],
-  /** Meilisearch finds languages by itself; naming those we have keeps it from guessing others. */
-  localizedAttributes: [
-    {
-      attributePatterns: ['*'],
-      locales: ['dan', 'nob', 'swe', 'fin', 'deu', 'nld', 'fra', 'spa', 'por', 'eng'],
-    },
-  ],
-} as const;
+};
+
+/** Restricts language detection to the supported languages. Before 1.10, Meilisearch rejects settings that include this. */
+export const localizedAttributes = [
+  { attributePatterns: ['*'], locales: ['dan', 'nob', 'swe', 'fin', 'deu', 'nld', 'fra', 'spa', 'por', 'eng'] },
+];
 
 export const meilisearch: ExportFormat = {
   name: 'meilisearch',
@@ -57,6 +55,7 @@ export const meilisearch: ExportFormat = {
   publicByDefault: true,
   async open(folder) {
     await folder.put('settings.json', `${JSON.stringify(settings, null, 2)}\n`);
+    await folder.put('localized-attributes.json', `${JSON.stringify(localizedAttributes, null, 2)}\n`);
     return feedWriter(meilisearchTarget(folder));
   },
 };

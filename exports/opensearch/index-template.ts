@@ -76,15 +76,16 @@ function stemmedFields(): object {
  * described are refused (`strict`), so that no text is ever taken for a number or a date.
  */
 export function indexTemplate(): object {
+  return { index_patterns: [`${indexName}*`], template: indexDefinition() };
+}
+
+export function indexDefinition(): { settings: object; mappings: object } {
   return {
-    index_patterns: [`${indexName}*`],
-    template: {
-      settings: {
-        analysis: {
-          analyzer: { folded: { type: 'custom', tokenizer: 'standard', filter: ['lowercase', 'asciifolding'] } },
-        },
+    settings: {
+      analysis: {
+        analyzer: { folded: { type: 'custom', tokenizer: 'standard', filter: ['lowercase', 'asciifolding'] } },
       },
-      mappings: { dynamic: 'strict', properties: { ...fields, stemmed: stemmedFields() } },
     },
+    mappings: { dynamic: 'strict', properties: { ...fields, stemmed: stemmedFields() } },
   };
 }

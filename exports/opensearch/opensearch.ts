@@ -1,4 +1,4 @@
-// Items into bulk requests of Elasticsearch and OpenSearch, with the template of their index.
+// Writes items as bulk requests for OpenSearch and Elasticsearch, with an index template.
 import type { ExportFormat } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
@@ -19,13 +19,19 @@ export const opensearch: ExportFormat = {
 /** Each action is a line, followed by its document: https://docs.opensearch.org/latest/api-reference/document-apis/bulk/ */
 function bulkTarget(folder: OutFolder): FeedTarget {
   const parts = openParts(folder, 'bulk', 'ndjson');
-  const action = (verb: 'index' | 'delete', id: string): string =>
-    `${JSON.stringify({ [verb]: { _index: indexName, _id: id } })}\n`;
   return {
-    index: (document) => parts.write(`${action('index', document.id)}${JSON.stringify(stemmed(document))}\n`),
-    delete: (id) => parts.write(action('delete', id)),
+    index: (document) => parts.write(indexAction(document, indexName)),
+    delete: (id) => parts.write(deleteAction(id, indexName)),
     finish: parts.finish,
   };
+}
+
+export function indexAction(document: SearchDocument, index: string): string {
+  return `${JSON.stringify({ index: { _index: index, _id: document.id } })}\n${JSON.stringify(stemmed(document))}\n`;
+}
+
+export function deleteAction(id: string, index: string): string {
+  return `${JSON.stringify({ delete: { _index: index, _id: id } })}\n`;
 }
 
 function stemmed(document: SearchDocument): object {

@@ -1,4 +1,4 @@
-// Entries into numbered files of bounded size, each of which can be sent to a server as it is.
+// Writes entries to numbered files of bounded size, each of which can be sent to a server as it is.
 import { exportLimits } from '../limits.ts';
 import type { OutFolder } from './out-folder.ts';
 import type { TextFile } from './text-file.ts';
@@ -12,7 +12,7 @@ export interface Parts {
 /** Digits of the number of a part. */
 const numberDigits = 5;
 
-/** An empty export has one empty part, so that scripts need not look whether there is one. */
+/** An empty export has no part, because search engines reject an empty request. */
 export function openParts(folder: OutFolder, name: string, extension: string): Parts {
   let number = 0;
   let part: TextFile | null = null;
@@ -29,7 +29,7 @@ export function openParts(folder: OutFolder, name: string, extension: string): P
       await file.write(entry);
     },
     async finish() {
-      await (part ?? (await next())).close();
+      await part?.close();
     },
   };
 }

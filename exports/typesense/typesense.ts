@@ -1,4 +1,4 @@
-// Items into documents of Typesense, with the schema of their collection.
+// Writes items as Typesense documents, with the collection schema.
 import type { ExportFormat } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
@@ -71,9 +71,20 @@ function typesenseTarget(folder: OutFolder): FeedTarget {
     delete: async (id) => void gone.push(id),
     async finish() {
       await documents.finish();
-      if (gone.length > 0) await folder.put('deleted.ndjson', gone.map((id) => `${JSON.stringify({ id })}\n`).join(''));
+      if (gone.length === 0) return;
+      await folder.put('delete-filters.txt', deleteFilters(gone).join(''));
+      await folder.put('deleted.ndjson', gone.map((id) => `${JSON.stringify({ id })}\n`).join(''));
     },
   };
+}
+
+/** Typesense limits a query string to 4,000 characters, and an encoded id takes up to 75. */
+const idsPerFilter = 50;
+
+/** One line per call of `DELETE /collections/items/documents?filter_by=…`. */
+function deleteFilters(ids: readonly string[]): string[] {
+  const groups = Map.groupBy(ids, (_, index) => Math.floor(index / idsPerFilter));
+  return Array.from(groups.values(), (group) => `id:[${group.join(',')}]\n`);
 }
 
 /** An optional field is left out, never null. */

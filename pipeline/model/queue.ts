@@ -1,7 +1,8 @@
 // The cluster's queue of documents for the model, with one request rate for all workers.
-import { DelayedError, type Job, Queue, Worker } from 'bullmq';
+import { DelayedError, type Job, Queue } from 'bullmq';
 import * as z from 'zod';
 import { openRebuilder } from '../inputs/rebuild.ts';
+import { BackoffWorker } from '../queue/backoff-worker.ts';
 import { jobData, optionsOf, prefixOf, priorities } from '../queue/jobs.ts';
 import { connectRedis, demandFitRedis, queueAnswer } from '../queue/redis.ts';
 import { openStore } from '../store/address.ts';
@@ -31,7 +32,7 @@ export async function enqueueForModel(redis: URL, store: Store, ids: readonly st
       const jobs = ids
         .slice(from, from + jobsPerCommand)
         .map((id) => ({ name: queueName, data: { id }, opts: optionsOf(`m-${id}`, 'bulk') }));
-      await queueAnswer('Adding to the queue', () => queue.addBulk(jobs));
+      await queueAnswer(connection, 'Adding to the queue', () => queue.addBulk(jobs));
     }
   } finally {
     await queue.close();
@@ -81,7 +82,7 @@ export async function openModelWorker(options: ModelWorkerOptions): Promise<{ cl
     throw new Error(`The model queue pauses for ${pauseAfterFailure / 1000} seconds.`);
   };
   const limiter = { max: 1, duration: Math.ceil(60_000 / options.requestsPerMinute) };
-  const worker = new Worker(queueName, run, { ...shared, concurrency: options.jobs, limiter })
+  const worker = new BackoffWorker(queueName, run, { ...shared, concurrency: options.jobs, limiter })
     .on('error', ({ message }) => options.onError(message))
     .on('failed', (_job, { message }) => options.onError(message));
   return {

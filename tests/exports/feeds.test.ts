@@ -124,6 +124,7 @@ describe('what changed since a cursor', () => {
     const meilisearch = await exported(store, 'meilisearch', { onlyPublic: true, since: cursor });
     expect(JSON.parse(meilisearch.text('deleted.json'))).toEqual(expect.arrayContaining(expected));
     const typesense = await exported(store, 'typesense', { onlyPublic: true, since: cursor });
+    expect(typesense.text('delete-filters.txt')).toBe(`id:[${JSON.parse(meilisearch.text('deleted.json'))}]\n`);
     expect(typesense.text('deleted.ndjson')).toContain(JSON.stringify({ id: expected[0] }));
     expect(typesense.text('documents-00001.jsonl').trim().split('\n')).toHaveLength(1);
   });
@@ -141,7 +142,7 @@ describe('what changed since a cursor', () => {
     const { store } = await altered();
     const first = await exported(store, 'opensearch', { onlyPublic: true });
     const next = await exported(store, 'opensearch', { onlyPublic: true, since: first.summary.cursor });
-    expect(next.text('bulk-00001.ndjson')).toBe('');
+    expect([...next.files.keys()].sort()).toEqual(['export.json', 'index-template.json']);
     expect(next.summary).toMatchObject({ documents: 0, removed: 0, cursor: first.summary.cursor });
   });
 });

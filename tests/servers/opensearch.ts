@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { freePort, isRoot, requireProgram, startServer } from './program.ts';
 
-export interface OpenSearchServer {
+export interface SearchServer {
   readonly url: string;
   /** Stops the server and removes its files. */
   close(): Promise<void>;
@@ -14,7 +14,7 @@ export interface OpenSearchServer {
 /** OpenSearch must not run as root. */
 const nobody = { uid: 65534, gid: 65534 };
 
-export async function startOpenSearch(): Promise<OpenSearchServer> {
+export async function startOpenSearch(): Promise<SearchServer> {
   const program = requireProgram('opensearch');
   const home = writableCopy(path.join(fs.realpathSync(program), '..', '..'));
   const port = await freePort();

@@ -104,6 +104,7 @@ describe('data from a newer release', () => {
       person: ['A'],
       profiles: ['list'],
       corrections: ['list'],
+      push: ['--to', 'opensearch', '--url', `http://127.0.0.1:${await freePort()}`],
       export: ['--to', 'csv', '--out', path.join(newFolder(), 'export')],
       serve: ['--keys', accessKey().file, '--port', String(await freePort())],
     };

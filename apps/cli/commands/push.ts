@@ -1,0 +1,116 @@
+// `minutebook push`: keeps a search index in sync with the store.
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { openChangeFeed } from '../../../exports/changes/feed.ts';
+import { indexName } from '../../../exports/opensearch/index-template.ts';
+import { type Engine, engines } from '../../../exports/push/engines.ts';
+import { followChanges } from '../../../exports/push/follow.ts';
+import { pushLimits } from '../../../exports/push/limits.ts';
+import { type PushOrder, type PushSummary, pushChanges } from '../../../exports/push/push.ts';
+import { withBackoff } from '../../../exports/push/retry.ts';
+import { keepHeapSmall } from '../../../exports/small-heap.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { openStore } from '../../../pipeline/store/address.ts';
+import { startCounting } from '../counting.ts';
+import { addExamples } from '../examples.ts';
+import { listenForInterruption } from '../interruption.ts';
+import { storeOption } from '../options.ts';
+import { type Settings, settingsOf } from '../settings.ts';
+import { counted, notice, oneLine, print } from '../terminal.ts';
+
+interface PushOptions {
+  readonly store: string;
+  readonly to: Engine;
+  readonly url: string;
+  readonly index: string;
+  readonly interval: number;
+  readonly follow?: true;
+  readonly all?: true;
+  readonly reset?: true;
+}
+
+const credentialVariables =
+  'MINUTEBOOK_OPENSEARCH_USER and MINUTEBOOK_OPENSEARCH_PASSWORD, or MINUTEBOOK_MEILISEARCH_KEY';
+
+export function addPush(program: Command): void {
+  const command = program
+    .command('push')
+    .summary('keep an OpenSearch or Meilisearch index in sync')
+    .description(
+      'Creates the index and sends the items that were added, changed or removed since the last push. ' +
+        'Only the public part of each record is sent unless --all is given. Repeat the command to resume after an ' +
+        `interruption. Credentials come from ${credentialVariables}.`,
+    )
+    .addOption(storeOption())
+    .addOption(new Option('--to <engine>', 'search engine').choices(Object.keys(engines)).makeOptionMandatory())
+    .requiredOption('--url <url>', 'address of the search engine')
+    .option('--index <name>', 'name of the index', parseIndex, indexName)
+    .option('--follow', 'keep running and send new changes')
+    .option('--interval <seconds>', 'time between checks with --follow', parseInterval, 10)
+    .option('--all', 'include closed items, closed attachments and unmasked text')
+    .option('--reset', 'delete the index first')
+    .action(push);
+  addExamples(command, [
+    ['push --to opensearch --url http://localhost:9200', 'updates the index from ./minutes-store'],
+    ['push --to meilisearch --url http://localhost:7700 --follow', 'keeps it up to date until Ctrl-C'],
+  ]);
+}
+
+/** Valid in both engines, and never a pattern that --reset would expand. */
+function parseIndex(text: string): string {
+  if (/^[a-z0-9][a-z0-9_-]{0,99}$/.test(text)) return text;
+  throw new InvalidArgumentError('Use up to 100 lowercase letters, digits, - and _, starting with a letter or digit.');
+}
+
+function parseInterval(text: string): number {
+  if (Number(text) >= 0.1 && Number(text) <= 86_400) return Number(text);
+  throw new InvalidArgumentError('It must be a number of seconds from 0.1 to 86400.');
+}
+
+/** Not an option parser, because commander would print a password in the value. */
+function parseUrl(text: string): URL {
+  const url = URL.parse(text);
+  if (url === null || !['http:', 'https:'].includes(url.protocol))
+    throw new MinutebookError('bad_args', '--url must start with http:// or https://.');
+  if (url.username === '' && url.password === '') return url;
+  throw new MinutebookError('bad_args', `Other users can see a password in --url. Set ${credentialVariables}.`);
+}
+
+async function push(options: PushOptions, command: Command): Promise<void> {
+  const settings = settingsOf(command);
+  const address = { url: parseUrl(options.url), index: options.index, environment: process.env };
+  const store = await openStore(options.store, { create: false });
+  const openIndex = await engines[options.to]();
+  keepHeapSmall();
+  const { signal, exitCode } = listenForInterruption();
+  const onRetry = (message: string): void =>
+    notice(settings.json ? JSON.stringify({ kind: 'retry', message }) : `${oneLine(message)} Retrying.`);
+  const onPush = (summary: PushSummary): void => report(summary, settings);
+  const policy = { ...pushLimits.retry, signal, ...(options.follow && { retries: Number.POSITIVE_INFINITY }) };
+  const order: PushOrder = {
+    store,
+    feed: openChangeFeed(store),
+    index: openIndex(address, withBackoff(policy, onRetry)),
+    onlyPublic: !options.all,
+    reset: options.reset ?? false,
+    signal,
+    startProgress: (changes) => startCounting(changes, settings, signal),
+  };
+  try {
+    if (options.follow) await followChanges(order, { intervalMilliseconds: options.interval * 1000, onPush, onRetry });
+    else onPush(await pushChanges(order));
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    // A signal is the normal end of --follow.
+    process.exitCode = options.follow ? 0 : exitCode();
+  }
+}
+
+function report(summary: PushSummary, { json, quiet }: Settings): void {
+  const { index, documents, upserted, deleted } = summary;
+  const changes = `${counted(documents, 'document')} changed, ${counted(upserted, 'item')} sent, ${deleted.toLocaleString('en')} deleted or withheld`;
+  if (json) print(JSON.stringify(summary));
+  else if (!quiet)
+    print(
+      `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}.`,
+    );
+}

@@ -1,0 +1,40 @@
+// Groups updates into requests of bounded size.
+import type { Batch, SearchIndex } from './search-index.ts';
+import type { Update } from './updates.ts';
+
+export interface CursorBatch extends Batch {
+  /** The last change that this batch completes. A large document spans several batches. */
+  readonly cursor: string | null;
+}
+
+/** Bytes of a bulk delete action with a typical index name. */
+const deletionBytes = 128;
+
+export async function* batchesOf(
+  updates: AsyncIterable<Update>,
+  encode: SearchIndex['encode'],
+  maxBytes: number,
+): AsyncIterable<CursorBatch> {
+  const upserts: string[] = [];
+  const deletions: string[] = [];
+  let cursor: string | null = null;
+  let bytes = 0;
+  const take = (): CursorBatch => {
+    bytes = 0;
+    return { upserts: upserts.splice(0), deletions: deletions.splice(0), cursor };
+  };
+  for await (const update of updates) {
+    for (const id of update.deletions) {
+      if (bytes >= maxBytes) yield take();
+      deletions.push(id);
+      bytes += deletionBytes;
+    }
+    for (const line of update.upserts.map(encode)) {
+      if (bytes >= maxBytes) yield take();
+      upserts.push(line);
+      bytes += Buffer.byteLength(line);
+    }
+    cursor = update.cursor;
+  }
+  yield take();
+}

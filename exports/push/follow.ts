@@ -1,0 +1,26 @@
+// Repeats a push until it is aborted.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { type PushOrder, type PushSummary, pushChanges } from './push.ts';
+
+export interface FollowOptions {
+  readonly intervalMilliseconds: number;
+  /** Called after the first push, and after each that found changes. */
+  onPush(summary: PushSummary): void;
+  onRetry(message: string): void;
+}
+
+/** Waits through an outage of the store. Rejects when the order's signal is aborted, or on a permanent error. */
+export async function followChanges(order: PushOrder, options: FollowOptions): Promise<never> {
+  options.onPush(await pushChanges(order));
+  for (;;) {
+    await sleep(options.intervalMilliseconds, undefined, { signal: order.signal });
+    try {
+      const summary = await pushChanges({ ...order, reset: false });
+      if (summary.documents > 0) options.onPush(summary);
+    } catch (error) {
+      if (!(error instanceof MinutebookError) || error.row.retry !== 'backoff') throw error;
+      options.onRetry(error.message);
+    }
+  }
+}

@@ -1,0 +1,14 @@
+// Sizes and timeouts of `push`, with their reasons.
+
+export const pushLimits = {
+  /** Bytes per request: few round trips, and well below the 10 MB that small hosted OpenSearch nodes accept. */
+  batchBytes: 4 * 2 ** 20,
+  /** Batches sent but not confirmed. Meilisearch indexes queued batches together, which is faster than one by one. */
+  unconfirmedBatches: 64,
+  /** Milliseconds per request; a busy node can take a minute over a bulk request. */
+  requestTimeout: 120_000,
+  /** Waits of 0.5 to 8 s, each up to doubled at random: 15 to 30 s in all, enough for a restart. */
+  retry: { retries: 5, minTimeout: 500, maxTimeout: 30_000, randomize: true },
+  /** Milliseconds between checks of a Meilisearch task. */
+  taskPollInterval: 100,
+} as const;

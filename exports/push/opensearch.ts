@@ -1,0 +1,96 @@
+// An OpenSearch index as the target of `push`. The state is in the `_meta` field of its mapping.
+import { Client, errors } from '@opensearch-project/opensearch';
+import * as z from 'zod';
+import { indexDefinition } from '../opensearch/index-template.ts';
+import { deleteAction, indexAction } from '../opensearch/opensearch.ts';
+import { pushLimits } from './limits.ts';
+import { type Attempt, isTransientStatus, type RequestFailure } from './retry.ts';
+import type { IndexAddress, IndexInfo, SearchIndex } from './search-index.ts';
+
+const description = z.object({
+  settings: z.object({ index: z.object({ uuid: z.string() }) }),
+  mappings: z.object({ _meta: z.object({ minutebook: z.unknown().optional() }).optional() }),
+});
+const itemResult = z.object({
+  _id: z.string(),
+  status: z.number(),
+  error: z.object({ type: z.string(), reason: z.string().nullish() }).optional(),
+});
+const bulkResponse = z.object({ items: z.array(z.record(z.string(), itemResult)) });
+
+export function openIndex({ url, index, environment }: IndexAddress, attempt: Attempt): SearchIndex {
+  const { MINUTEBOOK_OPENSEARCH_USER: username, MINUTEBOOK_OPENSEARCH_PASSWORD: password = '' } = environment;
+  const client = new Client({
+    node: url.href,
+    maxRetries: 0,
+    requestTimeout: pushLimits.requestTimeout,
+    ...(username && { auth: { username, password } }),
+  });
+  const call = <Result>(request: () => Promise<Result>): Promise<Result> =>
+    attempt(request, (error) => explain(error, url));
+  return {
+    name: index,
+    open: () => call(() => describeOrCreate(client, index)),
+    async isEmpty() {
+      await call(() => client.indices.refresh({ index }));
+      return (await call(() => client.count({ index }))).body.count === 0;
+    },
+    configure: async () =>
+      void (await call(() => client.indices.putMapping({ index, body: indexDefinition().mappings }))),
+    drop: async () => void (await call(() => client.indices.delete({ index, ignore_unavailable: true }))),
+    encode: (document) => indexAction(document, index),
+    async send({ upserts, deletions }) {
+      const bulk: Bulk = { actions: [...deletions.map((id) => deleteAction(id, index)), ...upserts], rejections: [] };
+      await call(() => sendBulk(client, bulk));
+      return async () => bulk.rejections;
+    },
+    async saveState(state) {
+      await call(() => client.indices.putMapping({ index, body: { _meta: { minutebook: state } } }));
+    },
+    refresh: async () => void (await call(() => client.indices.refresh({ index }))),
+  };
+}
+
+async function describeOrCreate(client: Client, index: string): Promise<IndexInfo> {
+  if (!(await client.indices.exists({ index })).body) await client.indices.create({ index, body: indexDefinition() });
+  // If `index` is an alias, the response has the name of its target.
+  const { settings, mappings } = description.parse(Object.values((await client.indices.get({ index })).body)[0]);
+  return { identity: settings.index.uuid, state: mappings._meta?.minutebook };
+}
+
+interface Bulk {
+  /** Those still to be sent. */
+  actions: readonly string[];
+  readonly rejections: string[];
+}
+
+/** A bulk request gets status 200 even if items fail. Throws if some are worth retrying, and keeps only those. */
+async function sendBulk(client: Client, bulk: Bulk): Promise<void> {
+  if (bulk.actions.length === 0) return;
+  // `client.bulk` is typed for objects, and these actions are already serialised.
+  const { body } = await client.transport.request({
+    method: 'POST',
+    path: '/_bulk',
+    querystring: { filter_path: 'items.*._id,items.*.status,items.*.error' },
+    bulkBody: bulk.actions.join(''),
+  });
+  const results = bulkResponse.parse(body).items.flatMap((item) => Object.values(item));
+  for (const { _id, status, error } of results)
+    if (error && !isTransientStatus(status)) bulk.rejections.push(`${_id}: ${error.reason ?? error.type}`);
+  bulk.actions = bulk.actions.filter((_, position) => isTransientStatus(results[position]?.status ?? null));
+  const deferred = results.find(({ status }) => isTransientStatus(status))?.error;
+  if (bulk.actions.length > 0) throw new Error(deferred?.reason ?? deferred?.type ?? 'incomplete bulk response');
+}
+
+function explain(error: Error, { host }: URL): RequestFailure {
+  if (error instanceof z.ZodError) return { status: 200, message: `${host} does not respond like OpenSearch.` };
+  const status = error instanceof errors.ResponseError ? error.statusCode : null;
+  const reason =
+    status === 401 || status === 403
+      ? 'access denied; check MINUTEBOOK_OPENSEARCH_USER, MINUTEBOOK_OPENSEARCH_PASSWORD and the permissions of that user'
+      : error.message.slice(0, 500);
+  return {
+    status,
+    message: `OpenSearch at ${host} ${status === null ? 'is unavailable' : `responded with ${status}`}: ${reason}.`,
+  };
+}

@@ -1,0 +1,67 @@
+// Brings a search index up to date with a store. See docs/push.md.
+import type { Store } from '../../pipeline/store/store.ts';
+import type { ChangeFeed } from '../changes/feed.ts';
+import { batchesOf } from './batches.ts';
+import { type Delivered, deliver } from './delivery.ts';
+import { pushLimits } from './limits.ts';
+import type { SearchIndex } from './search-index.ts';
+import { resumeState } from './state.ts';
+import { pendingChanges, type Update, updatesOf } from './updates.ts';
+
+interface Progress {
+  add(): void;
+  end(): void;
+}
+
+export interface PushOrder {
+  readonly store: Store;
+  readonly feed: ChangeFeed;
+  readonly index: SearchIndex;
+  readonly onlyPublic: boolean;
+  /** Deletes the index first. */
+  readonly reset?: boolean;
+  readonly batchBytes?: number;
+  readonly signal?: AbortSignal;
+  readonly startProgress?: (changes: number) => Progress;
+}
+
+export interface PushSummary extends Delivered {
+  readonly index: string;
+  readonly public: boolean;
+  /** Documents that were new, changed or removed. */
+  readonly documents: number;
+  readonly cursor: string;
+}
+
+/** Can be killed at any point: the next push repeats what was not confirmed, which is harmless. */
+export async function pushChanges(order: PushOrder): Promise<PushSummary> {
+  const { store, feed, index, onlyPublic, batchBytes = pushLimits.batchBytes } = order;
+  const head = await feed.head();
+  if (order.reset) await index.drop();
+  const state = await resumeState(index, head, onlyPublic);
+  const changes = state.cursor === head ? [] : await pendingChanges(feed, state.cursor);
+  const progress = order.startProgress?.(changes.length);
+  const updates = observed(updatesOf(store, changes, onlyPublic), progress, order.signal);
+  const delivered = await deliver(index, batchesOf(updates, index.encode, batchBytes), state).finally(progress?.end);
+  if (changes.length > 0) await index.refresh?.();
+  const documents = new Set(changes.map(({ document }) => document)).size;
+  return {
+    index: index.name,
+    public: onlyPublic,
+    documents,
+    ...delivered,
+    cursor: changes.at(-1)?.cursor ?? state.cursor,
+  };
+}
+
+async function* observed(
+  updates: AsyncIterable<Update>,
+  progress?: Progress,
+  signal?: AbortSignal,
+): AsyncIterable<Update> {
+  for await (const update of updates) {
+    signal?.throwIfAborted();
+    yield update;
+    progress?.add();
+  }
+}

@@ -1,0 +1,56 @@
+// Decides where a push resumes. The state is saved in the search engine, so it is lost and restored with the index.
+import * as z from 'zod';
+import { catalogueVersion } from '../../catalogue/version.ts';
+import packageFile from '../../package.json' with { type: 'json' };
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { SearchIndex } from './search-index.ts';
+
+const format = 1;
+
+const pushState = z.object({
+  format: z.literal(format),
+  /** See `IndexInfo.identity`. */
+  identity: z.string(),
+  /** Of the rules that produced the search documents. */
+  version: z.string(),
+  public: z.boolean(),
+  /** All changes up to this one are in the index. */
+  cursor: z.string(),
+});
+export type PushState = z.infer<typeof pushState>;
+
+const newerState = z.object({ format: z.number().gt(format) });
+
+const partsOf = (cursor: string): { feed: string; number: number } => {
+  const [feed = '', number = ''] = cursor.split('-');
+  return { feed, number: Number(number) };
+};
+
+/** Prepares the index. `head` is the store's latest cursor. Throws `bad_args` if the index holds other data. */
+export async function resumeState(index: SearchIndex, head: string, onlyPublic: boolean): Promise<PushState> {
+  const { identity, state } = await index.open();
+  if (newerState.safeParse(state).success)
+    throw new MinutebookError('upgrade_required', `A newer minutebook wrote the index ${index.name}.`);
+  const { data } = pushState.safeParse(state);
+  const saved = data?.identity === identity ? data : null;
+  const conflict = saved === null ? 'has documents that push did not write' : conflictOf(saved, head, onlyPublic);
+  if (conflict !== null && (saved !== null || !(await index.isEmpty())))
+    throw new MinutebookError(
+      'bad_args',
+      `The index ${index.name} ${conflict}. Choose another with --index, or delete and refill it with --reset.`,
+    );
+  const version = `${packageFile.version}-${catalogueVersion(true)}`;
+  if (saved?.version === version && saved.public === onlyPublic) return saved;
+  // Replaying the whole feed rewrites every item and deletes those that are now withheld.
+  const start: PushState = { format, identity, version, public: onlyPublic, cursor: `${partsOf(head).feed}-0` };
+  await index.configure();
+  await index.saveState(start);
+  return start;
+}
+
+function conflictOf(saved: PushState, head: string, onlyPublic: boolean): string | null {
+  const [index, store] = [partsOf(saved.cursor), partsOf(head)];
+  if (index.feed !== store.feed) return 'follows another store';
+  if (index.number > store.number) return 'is ahead of this store, which may be an older copy';
+  return saved.public && !onlyPublic ? 'is public, and --all would add closed items to it' : null;
+}

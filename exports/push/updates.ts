@@ -1,0 +1,65 @@
+// Converts the change feed to upserts and deletions of search documents, in feed order.
+import { readPublicView } from '../../pipeline/public/view.ts';
+import { documentState, readRecord, readVersion } from '../../pipeline/records/repository.ts';
+import type { Store } from '../../pipeline/store/store.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Change } from '../changes/entry.ts';
+import type { ChangeFeed } from '../changes/feed.ts';
+import { type SearchDocument, searchDocument, searchId } from '../search/item-document.ts';
+
+/** Without item hashes, which would take most of the memory. */
+export type PendingChange = Omit<Change, 'changed'>;
+
+export interface Update {
+  readonly cursor: string;
+  readonly upserts: readonly SearchDocument[];
+  readonly deletions: readonly string[];
+}
+
+export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<PendingChange[]> {
+  return Array.fromAsync(feed.eachSince(cursor), ({ changed: _, ...change }) => change);
+}
+
+/**
+ * Only the last change of a document sends items, so text that was since closed or removed never appears. Earlier
+ * changes still send their deletions, because a push may resume after any of them.
+ */
+export async function* updatesOf(
+  store: Store,
+  changes: readonly PendingChange[],
+  onlyPublic: boolean,
+): AsyncIterable<Update> {
+  const lastChanges = new Map(changes.map((change) => [change.document, change]));
+  for (const change of changes) {
+    const last = lastChanges.get(change.document) ?? change;
+    // Items are numbered from 1, so deletions need no record.
+    const items = new Set(Array.from({ length: last.items }, (_, index) => `i${index + 1}`));
+    const record = change === last ? await visibleRecord(store, change, onlyPublic) : null;
+    const withheld = change === last ? items.difference(new Set(record?.items.map(({ id }) => id))) : [];
+    const gone = [...change.removed.filter((id) => !items.has(id)), ...withheld];
+    yield {
+      cursor: change.cursor,
+      upserts: record?.items.map((item) => searchDocument(record, item)) ?? [],
+      deletions: gone.map((id) => searchId(change.document, id)),
+    };
+  }
+}
+
+async function visibleRecord(store: Store, change: PendingChange, onlyPublic: boolean): Promise<MinutesRecord | null> {
+  const found = await recordOf(store, change);
+  if (found === null) return null;
+  return onlyPublic ? (await readPublicView(store, found.record, found.version)).record : found.record;
+}
+
+async function recordOf(
+  store: Store,
+  { document, version, sha256 }: PendingChange,
+): Promise<{ record: MinutesRecord; version: string } | null> {
+  if (version === null) return null;
+  const named = await readVersion(store, document, version);
+  if (named !== null) return { record: named.record, version };
+  // The feed does not report a new version with the same content, and the old one may have been deleted since.
+  const { record: current } = await documentState(store, document);
+  const loaded = await readRecord(store, current);
+  return current && loaded?.contentHash() === sha256 ? { record: loaded.record, version: current.version } : null;
+}

@@ -1,0 +1,176 @@
+// Exports and `push` against real search engines. All tests that need one are here, so that each starts once.
+import fs from 'node:fs';
+import path from 'node:path';
+import { PDFDocument } from '@cantoo/pdf-lib';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { openChangeFeed } from '../../../exports/changes/feed.ts';
+import { engines } from '../../../exports/push/engines.ts';
+import { pushChanges } from '../../../exports/push/push.ts';
+import { withBackoff } from '../../../exports/push/retry.ts';
+import { openStore } from '../../../pipeline/store/address.ts';
+import type { Store } from '../../../pipeline/store/store.ts';
+import { end, fillFolder, start } from '../../apps/command.ts';
+import { sha256 } from '../../pipeline/samples.ts';
+import { until } from '../../servers/cluster.ts';
+import { type MockRequest, startMock } from '../../servers/mock.ts';
+import { byId, callEngine, indexContent, postExport, searchEnvironment, startEngine } from '../../servers/search.ts';
+import { emptyFolder, exported, removeFolders } from '../exporting.ts';
+import { inventedRecord, item, keep, storeOf } from '../invented.ts';
+
+afterAll(removeFolders);
+
+const plain = { issues: [], attendanceChanges: [] };
+const isUpload = ({ body }: MockRequest): boolean => body.includes('"pageStart":') && body.endsWith('\n');
+
+async function volumeOf(...goldens: string[]): Promise<Uint8Array> {
+  const volume = await PDFDocument.create();
+  for (const name of goldens) {
+    const part = await PDFDocument.load(
+      fs.readFileSync(new URL(`../../../fixtures/golden/${name}/source.pdf`, import.meta.url)),
+    );
+    for (const page of await volume.copyPages(part, part.getPageIndices())) volume.addPage(page);
+  }
+  return volume.save();
+}
+
+describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
+  let url: string;
+  beforeAll(async () => {
+    const server = await startEngine[engine]();
+    url = server.url;
+    return server.close;
+  });
+
+  const open = async (index: string, at = url) =>
+    (await engines[engine]())(
+      { url: new URL(at), index, environment: searchEnvironment },
+      withBackoff({ retries: 3, minTimeout: 1 }, () => undefined),
+    );
+  const order = async (store: Store, index: string, at = url) => ({
+    store,
+    feed: openChangeFeed(store),
+    index: await open(index, at),
+    onlyPublic: true,
+  });
+
+  /** Returns the number of items. */
+  async function expectFullExport(store: Store, index: string, onlyPublic = true): Promise<number> {
+    const { text } = await exported(store, engine, { onlyPublic });
+    const lines = text(engine === 'opensearch' ? 'bulk-00001.ndjson' : 'documents-00001.ndjson')
+      .trim()
+      .split('\n');
+    const documents = lines.map((line) => JSON.parse(line)).filter(({ id }) => id);
+    expect(await indexContent(engine, url, index)).toEqual(byId(documents));
+    return documents.length;
+  }
+
+  async function forward({ method, url: { pathname, search }, headers, body }: MockRequest) {
+    const { authorization = '', 'content-type': type = 'application/json' } = headers;
+    const response = await fetch(url + pathname + search, {
+      method,
+      body: body || null,
+      headers: { authorization, 'content-type': type },
+    });
+    return { status: response.status, body: await response.text(), headers: { 'content-type': 'application/json' } };
+  }
+
+  it('accepts the exported files, and push replaces them only with --reset', async () => {
+    const store = await storeOf([
+      inventedRecord('full'),
+      inventedRecord('dansk', { ...plain, language: 'da', items: [item('i1', 'Kloakeringen i byen')] }),
+      inventedRecord('hostile', { ...plain, items: [item('i1', '<script>"}\n{"delete":{}}')] }),
+    ]);
+    const search = async () =>
+      engine === 'opensearch'
+        ? (await callEngine('GET', `${url}/minutebook-items/_search?q=stemmed.da:kloakering`)).hits.hits
+        : (await callEngine('GET', `${url}/indexes/minutebook-items/search?q=kloakering&filter=language=da`)).hits;
+    await postExport(engine, url, (await exported(store, engine)).folder);
+    expect(await expectFullExport(store, 'minutebook-items', false)).toBe(5);
+    expect(await search()).toHaveLength(1);
+    const push = await order(store, 'minutebook-items');
+    await expect(pushChanges(push)).rejects.toThrow(/did not write.*--reset/);
+    await pushChanges({ ...push, reset: true });
+    await expectFullExport(store, 'minutebook-items');
+    expect(await search()).toHaveLength(1);
+  });
+
+  it('equals a full export after imports, a re-extraction, a removal and kill -9', async () => {
+    const folder = emptyFolder();
+    const run = async (...args: string[]) => {
+      const { code, stdout, stderr } = await end(start(args, folder, searchEnvironment));
+      expect(code, stderr).toBe(0);
+      return stdout;
+    };
+    const push = ['push', '--to', engine, '--index', 'lifecycle', '--json', '--url'];
+    await fillFolder(path.join(folder, 'in'), 2);
+    fs.writeFileSync(path.join(folder, 'in', 'volume.pdf'), await volumeOf('en-parish', 'us-board'));
+    await run('import', 'in', '--jobs', '1');
+    const store = await openStore(path.join(folder, 'minutes-store'), { create: false });
+    expect(JSON.parse(await run(...push, url))).toMatchObject({ documents: 4 });
+    await expectFullExport(store, 'lifecycle');
+
+    await run('reextract', '--apply', '--jobs', '1', '--no-split');
+    await fillFolder(path.join(folder, 'more'), 3);
+    await run('import', 'more/002.pdf');
+    // Killed when the engine has the items and the cursor is not yet saved.
+    const proxy = await startMock(async (request) => {
+      const response = await forward(request);
+      if (isUpload(request)) killed.kill('SIGKILL');
+      return response;
+    });
+    const killed = start([...push, proxy.url], folder, searchEnvironment);
+    expect((await end(killed)).signal).toBe('SIGKILL');
+    await run('remove', sha256(fs.readFileSync(path.join(folder, 'more/002.pdf'))), '--yes');
+
+    const following = start([...push, url, '--follow', '--interval', '0.2'], folder, searchEnvironment);
+    onTestFinished(() => void following.kill('SIGKILL'));
+    const summaries: { deleted: number }[] = [];
+    following.stdout.on('data', (line) => summaries.push(JSON.parse(line)));
+    await until(() => summaries.length === 1);
+    expect(summaries[0]?.deleted).toBeGreaterThan(3);
+    const before = await expectFullExport(store, 'lifecycle');
+    await run('remove', sha256(fs.readFileSync(path.join(folder, 'in/000.pdf'))), '--yes');
+    await until(() => summaries.length === 2);
+    expect(await expectFullExport(store, 'lifecycle')).toBe(before - 3);
+    following.kill('SIGTERM');
+    expect((await end(following)).code).toBe(0);
+    expect(JSON.parse(await run(...push, url))).toMatchObject({ documents: 0, public: true });
+  });
+
+  it('deletes items that become closed or vanish, and refills a deleted index', async () => {
+    const store = await storeOf([inventedRecord('a')]);
+    const push = await order(store, 'closing');
+    await pushChanges(push);
+    const items = [item('i1', 'Staff', { public: false }), item('i2', 'Roads')];
+    await keep(store, inventedRecord('a', { ...plain, items }), '0.0.1-later');
+    await pushChanges(push);
+    expect(await expectFullExport(store, 'closing')).toBe(1);
+    await push.index.drop();
+    await pushChanges({ ...push, onlyPublic: false });
+    expect(await expectFullExport(store, 'closing', false)).toBe(2);
+  });
+
+  it('backs off while the engine is overloaded or behind a failing proxy', async () => {
+    const store = await storeOf([inventedRecord('a')]);
+    const failures = [
+      { status: 429, body: {} },
+      { status: 502, body: '<html>Bad Gateway</html>' },
+    ];
+    const proxy = await startMock((request) => (isUpload(request) && failures.pop()) || forward(request));
+    await pushChanges(await order(store, 'overloaded', proxy.url));
+    expect(failures).toEqual([]);
+    await expectFullExport(store, 'overloaded');
+  });
+
+  it('reports an item that is rejected after a 2xx response, and sends it again next time', async () => {
+    const store = await storeOf([inventedRecord('a')]);
+    const push = { ...(await order(store, 'rejecting')), batchBytes: 1 };
+    // OpenSearch rejects the date, and Meilisearch the id.
+    const encode: typeof push.index.encode = (one) =>
+      push.index.encode(one.item === 'i1' ? { ...one, id: 'bad id', date: 'x' } : one);
+    await expect(pushChanges({ ...push, index: { ...push.index, encode } })).rejects.toThrow(/rejected.*bad id/);
+    expect(Object.keys(await indexContent(engine, url, 'rejecting'))).toHaveLength(2);
+    await pushChanges(push);
+    expect(await expectFullExport(store, 'rejecting')).toBe(3);
+  });
+});

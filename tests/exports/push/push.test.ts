@@ -1,0 +1,168 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { openChangeFeed } from '../../../exports/changes/feed.ts';
+import { type Engine, engines } from '../../../exports/push/engines.ts';
+import { followChanges } from '../../../exports/push/follow.ts';
+import { pushChanges } from '../../../exports/push/push.ts';
+import { withBackoff } from '../../../exports/push/retry.ts';
+import type { SearchIndex } from '../../../exports/push/search-index.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { keys } from '../../../pipeline/store/keys.ts';
+import { startMock } from '../../servers/mock.ts';
+import { idOf, inventedRecord, item, keep, storeOf, version } from '../invented.ts';
+
+/** A record whose items are open or closed. */
+function recordOf(name: string, open: readonly boolean[], title = 'Roads') {
+  const items = open.map((isOpen, index) => item(`i${index + 1}`, title, { public: isOpen }));
+  return inventedRecord(name, { language: 'da', items, issues: [], attendanceChanges: [] });
+}
+
+/** An index in memory that fails after `writesLeft` writes. */
+async function setUp(...records: ReturnType<typeof recordOf>[]) {
+  const engine = { titles: new Map<string, string>(), state: {}, writesLeft: Number.POSITIVE_INFINITY };
+  const write = () => {
+    if (engine.writesLeft-- <= 0) throw new Error('killed');
+  };
+  const index: SearchIndex = {
+    name: 'test',
+    open: async () => ({ identity: 'one', state: engine.state }),
+    isEmpty: async () => engine.titles.size === 0,
+    configure: async () => write(),
+    drop: async () => engine.titles.clear(),
+    encode: (document) => JSON.stringify(document),
+    async send({ upserts, deletions }) {
+      write();
+      for (const { id, title } of upserts.map((line) => JSON.parse(line))) engine.titles.set(id, title);
+      for (const id of deletions) engine.titles.delete(id);
+      return async () => [];
+    },
+    async saveState(state) {
+      write();
+      engine.state = state;
+    },
+  };
+  const store = await storeOf(records);
+  return { engine, store, order: { store, index, feed: openChangeFeed(store), onlyPublic: true, batchBytes: 1 } };
+}
+
+describe('push', () => {
+  it('converges after any sequence of changes, erasures and interruptions', async () => {
+    const step = fc.record({
+      name: fc.constantFrom('a', 'b'),
+      open: fc.option(fc.array(fc.boolean(), { maxLength: 4 })),
+      writes: fc.nat(6),
+    });
+    const converges = fc.asyncProperty(fc.array(step, { maxLength: 8 }), async (steps) => {
+      const { engine, store, order } = await setUp();
+      const expected = new Map<string, [string, string][]>();
+      for (const [number, { name, open, writes }] of steps.entries()) {
+        for await (const { key } of store.list(`records/${idOf(name)}/`)) await store.delete(key);
+        if (open) await keep(store, recordOf(name, open, `v${number}`), `0.0.${number}-test`);
+        expected.set(
+          name,
+          (open ?? []).flatMap((isOpen, at): [string, string][] =>
+            isOpen ? [[`${idOf(name)}_i${at + 1}`, `v${number}`]] : [],
+          ),
+        );
+        engine.writesLeft = writes;
+        await pushChanges(order).catch((error) => expect(error.message).toBe('killed'));
+      }
+      engine.writesLeft = Number.POSITIVE_INFINITY;
+      await pushChanges(order);
+      expect(engine.titles).toEqual(new Map([...expected.values()].flat()));
+    });
+    await fc.assert(converges, { seed: 1, numRuns: 50 });
+  });
+
+  it('resumes after the last confirmed document', async () => {
+    const { engine, order } = await setUp(...['a', 'b', 'c'].map((name) => recordOf(name, [true])));
+    engine.writesLeft = 5;
+    await expect(pushChanges(order)).rejects.toThrow('killed');
+    engine.writesLeft = 99;
+    expect((await pushChanges(order)).documents).toBe(2);
+  });
+
+  it('never sends an item that was closed later, and survives the loss of an identical older version', async () => {
+    const { store, order } = await setUp(recordOf('a', [true, true]), recordOf('b', [true]));
+    await order.feed.head();
+    for (const record of [recordOf('a', [true, false]), recordOf('b', [true])])
+      await keep(store, record, '0.0.1-later');
+    await store.delete(keys.record(idOf('b'), version));
+    expect(await pushChanges(order)).toMatchObject({ upserted: 2, deleted: 1 });
+  });
+
+  it('makes a full index public, but not the reverse', async () => {
+    const { engine, order } = await setUp(recordOf('a', [true, false]));
+    await pushChanges({ ...order, onlyPublic: false });
+    await pushChanges(order);
+    await expect(pushChanges({ ...order, onlyPublic: false })).rejects.toThrow(/is public/);
+    expect(engine.titles.size).toBe(1);
+  });
+
+  it('resends everything after an upgrade, and refuses another store or a newer state', async () => {
+    const { engine, order } = await setUp(recordOf('a', [true]));
+    await pushChanges(order);
+    engine.state = { ...engine.state, version: 'older' };
+    expect((await pushChanges(order)).upserted).toBe(1);
+    await expect(pushChanges({ ...(await setUp()).order, index: order.index })).rejects.toThrow(/another store/);
+    engine.state = { format: 2 };
+    await expect(pushChanges(order)).rejects.toMatchObject({ code: 'upgrade_required' });
+  });
+
+  it('follows through an outage of the store', async () => {
+    const { store, order } = await setUp();
+    const stop = new AbortController();
+    const events: unknown[] = [];
+    const head = async () => {
+      if (events.length !== 1) return order.feed.head();
+      await keep(store, recordOf('a', [true]));
+      throw new MinutebookError('store_unavailable', 'down');
+    };
+    const following = followChanges(
+      { ...order, feed: { ...order.feed, head }, signal: stop.signal },
+      {
+        intervalMilliseconds: 1,
+        onRetry: (message) => events.push(message),
+        onPush: ({ upserted }) => events.push(upserted) === 3 && stop.abort(),
+      },
+    );
+    await expect(following).rejects.toThrow(/abort/);
+    expect(events).toEqual([0, 'down', 1]);
+  });
+});
+
+describe('the clients', () => {
+  const environment = {
+    MINUTEBOOK_OPENSEARCH_USER: 'a',
+    MINUTEBOOK_OPENSEARCH_PASSWORD: 'b',
+    MINUTEBOOK_MEILISEARCH_KEY: 'c',
+  };
+  const open = async (engine: Engine, url: string) =>
+    (await engines[engine]())(
+      { url: new URL(url), index: 'test', environment },
+      withBackoff({ retries: 2, minTimeout: 1 }, () => undefined),
+    );
+
+  it.each([
+    ['opensearch', `Basic ${btoa('a:b')}`],
+    ['meilisearch', 'Bearer c'],
+  ] as const)('send credentials to %s, and do not retry when they are wrong', async (engine, authorization) => {
+    const { url, requests } = await startMock(() => ({ status: 401, body: {} }));
+    await expect((await open(engine, url)).open()).rejects.toThrow(`MINUTEBOOK_${engine.toUpperCase()}_`);
+    expect(requests).toMatchObject([{ headers: { authorization } }]);
+  });
+
+  it.each(['opensearch', 'meilisearch'] as const)('say when the server is not %s', async (engine) => {
+    const { url } = await startMock(() => ({ body: '<html>Welcome</html>' }));
+    await expect((await open(engine, url)).open()).rejects.toThrow(/does not respond like/);
+  });
+
+  it('resend only the bulk items that OpenSearch deferred', async () => {
+    const done = { index: { _id: 'a', status: 201 } };
+    const responses = [[done, { index: { _id: 'b', status: 429, error: { type: 'rejected' } } }], [done]];
+    const { url, requests } = await startMock(() => ({ body: { items: responses.shift() } }));
+    const confirm = await (await open('opensearch', url)).send({ upserts: ['a\n', 'b\n'], deletions: [] });
+    expect(await confirm()).toEqual([]);
+    expect(requests.map(({ body }) => body)).toEqual(['a\nb\n', 'b\n']);
+  });
+});
