@@ -37,13 +37,14 @@ services:
     image: valkey/valkey:8.1.11-alpine
     restart: unless-stopped
     # Jobs are never evicted (noeviction), and survive a restart (append-only file, at most a second is lost; a sweep
-    # finds the rest).
+    # finds the rest). The image's entrypoint gives /data to the user valkey and drops root, but only for a command
+    # that starts with valkey-server, so it is called again.
     command:
       - sh
       - -c
       - >-
-        exec valkey-server --requirepass "$$REDIS_PASSWORD" --maxmemory-policy noeviction --appendonly yes
-        --appendfsync everysec --save "" --dir /data
+        exec docker-entrypoint.sh valkey-server --requirepass "$$REDIS_PASSWORD" --maxmemory-policy noeviction
+        --appendonly yes --appendfsync everysec --save "" --dir /data
     environment:
       REDIS_PASSWORD: ${REDIS_PASSWORD:?set it in .env}
       REDISCLI_AUTH: ${REDIS_PASSWORD:?set it in .env}
