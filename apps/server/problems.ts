@@ -16,6 +16,7 @@ const refusalCodes = [
   'not_found',
   'not_ready',
   'too_slow',
+  'bad_range',
   'too_often',
   'indexing',
   'full',

@@ -15,6 +15,7 @@ export const refusalTable = {
   not_found: { httpStatus: 404, advice: 'See /openapi.json for the routes, and use the ids from the upload response.' },
   not_ready: { httpStatus: 404, advice: 'Try again later. GET /v1/documents/{id} shows the status of the document.' },
   too_slow: { httpStatus: 408, advice: 'Retry over a faster connection, or split the upload.' },
+  bad_range: { httpStatus: 416, advice: 'Ask for a range inside the file.' },
   too_often: { httpStatus: 429, advice: 'Retry after the time in the Retry-After header.' },
   indexing: { httpStatus: 503, advice: 'Try again in a moment.' },
   full: { httpStatus: 503, advice: 'Repeat the request after the time in the Retry-After header.' },

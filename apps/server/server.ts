@@ -25,6 +25,7 @@ import { addCorrections } from './routes/corrections.ts';
 import { addDocuments } from './routes/documents.ts';
 import { addMetadataRoutes } from './routes/metadata.ts';
 import { addHealth, addMetricsRoute } from './routes/operation.ts';
+import { addPages } from './routes/pages.ts';
 import { addPresigned } from './routes/presigned.ts';
 import { addRemoval } from './routes/removal.ts';
 import { reviewAppRoutes } from './routes/review-app.ts';
@@ -94,6 +95,7 @@ export async function buildServer({ premises, board, logLevel, loopbackOnly }: S
     addBucketNotices(inner, premises, room);
     addDocuments(inner, premises);
     addMetadataRoutes(inner, premises);
+    addPages(inner, premises.store);
     addRemoval(inner, premises);
     addCorrections(inner, premises);
     addArchiveRoutes(inner, premises);

@@ -11,6 +11,7 @@ import { keys } from '../../../pipeline/store/keys.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import { content, otherwise } from '../answers.ts';
 import type { App, PlainApp, Premises } from '../app.ts';
+import { requestedRange } from '../byte-range.ts';
 import { isPublicRequest } from '../gate.ts';
 import { documentPath, documentStanding } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
@@ -106,17 +107,33 @@ async function reasonWithout({ intake, limits }: Premises, id: string): Promise<
 function addOriginal(app: PlainApp, { store }: Premises): void {
   const type = 'application/pdf';
   const summary = 'The original PDF, as an attachment';
-  const response = { 200: content(type, z.string(), summary), ...otherwise };
+  const partial = content(type, z.string(), 'The bytes that the Range header asks for');
+  const response = { 200: content(type, z.string(), summary), 206: partial, ...otherwise };
   app.get(
     '/v1/documents/:id/original',
     { config: { scope: 'read' }, schema: { summary, params: documentPath, response } },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
       const document = await documentState(store, id);
-      const name = (await nameInResult(store, document)) ?? `${id}.pdf`;
-      const pieces = await store.open(keys.original(document.fileId));
+      const size = document.originalSize;
+      if (size === null) throw noDocument();
+      const range = requestedRange(request.headers.range, size);
+      if (range === 'unsatisfiable') {
+        reply.header('content-range', `bytes */${size}`);
+        throw new Refusal('bad_range', `The file has ${size} bytes.`);
+      }
+      // A viewer asks for many ranges, which need no file name and so no record.
+      const name = (range ? null : await nameInResult(store, document)) ?? `${id}.pdf`;
+      const pieces = await store.open(keys.original(document.fileId), range);
       if (pieces === null) throw noDocument();
+      // The whole file has no Content-Length, so that a checksum failure at its end still breaks off the download.
+      if (range)
+        reply.code(206).headers({
+          'content-range': `bytes ${range.start}-${range.end}/${size}`,
+          'content-length': range.end - range.start + 1,
+        });
       return reply
+        .header('accept-ranges', 'bytes')
         .header('content-disposition', contentDisposition(fileName(name)))
         .type(type)
         .send(Readable.from(pieces));

@@ -1,0 +1,70 @@
+// Routes for a document's text layer, and for the other meetings of its file.
+import * as z from 'zod';
+import { documentState, listedMeetings } from '../../../pipeline/records/repository.ts';
+import type { Store } from '../../../pipeline/store/store.ts';
+import { textLayerReader } from '../../../pipeline/text-layer/reader.ts';
+import { fileMeetings, pageIndex, pageWords } from '../../../schemas/text-layer.ts';
+import { otherwise } from '../answers.ts';
+import type { App } from '../app.ts';
+import { documentPath } from '../messages.ts';
+import { Refusal } from '../refusals.ts';
+
+export function addPages(app: App, store: Store): void {
+  const readLayer = textLayerReader(store);
+  app.get(
+    '/v1/documents/:id/pages',
+    {
+      config: { scope: 'read' },
+      schema: {
+        summary: 'The canonical text of a document, with the lines of each page',
+        params: documentPath,
+        response: { 200: pageIndex, ...otherwise },
+      },
+    },
+    async ({ params }, reply) => {
+      const layer = await readLayer(params.id);
+      if (layer === null) throw noRecord();
+      return reply.code(200).send(layer.index);
+    },
+  );
+  app.get(
+    '/v1/documents/:id/pages/:page',
+    {
+      config: { scope: 'read' },
+      schema: {
+        summary: 'The words of a page, with their boxes and text offsets',
+        params: documentPath.extend({ page: z.coerce.number().int().positive() }),
+        response: { 200: pageWords, ...otherwise },
+      },
+    },
+    async ({ params }, reply) => {
+      const layer = await readLayer(params.id);
+      if (layer === null) throw noRecord();
+      const words = layer.wordsOn(params.page);
+      if (words === null) throw new Refusal('not_found', `The document has no page ${params.page}.`);
+      return reply.code(200).send(words);
+    },
+  );
+  app.get(
+    '/v1/documents/:id/meetings',
+    {
+      config: { scope: 'read' },
+      schema: {
+        summary: 'All meetings in the same file as a document',
+        params: documentPath,
+        response: { 200: fileMeetings, ...otherwise },
+      },
+    },
+    async ({ params }, reply) => {
+      const listed = await listedMeetings(store, await documentState(store, params.id));
+      if (listed.length === 0) throw noRecord();
+      return reply
+        .code(200)
+        .send({ meetings: listed.map(({ id, range }) => ({ id, firstPage: range?.from.page ?? 1 })) });
+    },
+  );
+}
+
+function noRecord(): Refusal {
+  return new Refusal('not_found', 'There is no record with this id.');
+}

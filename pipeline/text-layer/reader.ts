@@ -1,0 +1,29 @@
+// Loads the text layers of stored meetings, and keeps the most recently used ones in memory.
+import { layOut } from '../../extractors/layout/lay-out.ts';
+import { readMeeting } from '../inputs/meeting-pages.ts';
+import { documentState, listedMeetings } from '../records/repository.ts';
+import { baseVersion } from '../records/versions.ts';
+import type { Store } from '../store/store.ts';
+import { type TextLayer, textLayerOf } from './text-layer.ts';
+
+/** One for each of a few concurrent reviewers. */
+const maxCachedLayers = 8;
+
+/** The reader resolves to null for a document without a record. */
+export function textLayerReader(store: Store): (id: string) => Promise<TextLayer | null> {
+  const cache = new Map<string, Promise<TextLayer>>();
+  return async (id) => {
+    const document = await documentState(store, id);
+    if (document.record === null) return null;
+    const meeting = (await listedMeetings(store, document)).find((listed) => listed.id === id);
+    // Corrections and profiles change the record's version, but not the text.
+    const key = JSON.stringify([id, baseVersion(document.record.version), meeting?.range]);
+    const layer =
+      cache.get(key) ?? readMeeting(store, id).then(({ pages, range }) => textLayerOf(layOut(pages), range));
+    cache.delete(key);
+    cache.set(key, layer);
+    for (const oldest of [...cache.keys()].slice(0, -maxCachedLayers)) cache.delete(oldest);
+    layer.catch(() => cache.delete(key));
+    return layer;
+  };
+}
