@@ -1,0 +1,59 @@
+// Buttons that run a command and show its key.
+import { type ComponentProps, type ReactNode, use } from 'react';
+import { useMessages } from '../../frame/language.tsx';
+import { Button } from '../../ui/button.tsx';
+import { commandLabels } from '../messages/commands.ts';
+import { CommandContext } from './commands.ts';
+import { type CommandName, keysOf } from './keys.ts';
+
+interface CommandButtonProps extends ComponentProps<typeof Button> {
+  readonly name: CommandName;
+  /** Shown instead of the label. */
+  readonly symbol?: string;
+}
+
+export function CommandButton({ name, symbol, ...rest }: CommandButtonProps): ReactNode {
+  const label = useMessages(commandLabels)[name];
+  const run = use(CommandContext)[name];
+  const [key = ''] = keysOf[name];
+  return (
+    <Button
+      aria-keyshortcuts={key}
+      disabled={!run}
+      onClick={run || undefined}
+      // The focus stays in the pages or the list, so the arrow keys keep working after a click.
+      onMouseDown={(event) => event.preventDefault()}
+      {...(symbol && { variant: 'quiet', 'aria-label': label, title: `${label} (${key})` })}
+      {...rest}
+    >
+      {symbol ?? label}
+      {!symbol && <kbd aria-hidden>{key.replace('Shift+', '⇧')}</kbd>}
+    </Button>
+  );
+}
+
+/** Leaves out the commands that do not apply. */
+export function CommandRow({
+  names,
+  quiet = false,
+}: {
+  readonly names: readonly CommandName[];
+  readonly quiet?: boolean;
+}): ReactNode {
+  const commands = use(CommandContext);
+  return (
+    <div className="command-row">
+      {names
+        .filter((name) => commands[name])
+        .map((name) => (
+          <CommandButton
+            key={name}
+            name={name}
+            small
+            variant={quiet ? 'quiet' : 'default'}
+            className={`kind-${name}`}
+          />
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+// Collects the commands that the user's key allows, and binds them to the keyboard.
+import { createContext, useEffect, useEffectEvent } from 'react';
+import { useCan } from '../../frame/session.ts';
+import type { Workspace } from '../workspace.ts';
+import { correctionCommands } from './corrections.ts';
+import { type Commands, commandFor } from './keys.ts';
+import { navigationCommands, pageCommands } from './navigation.ts';
+
+export const CommandContext = createContext<Commands>({});
+
+export function useCommands(workspace: Workspace): Commands {
+  const corrections = useCan('review') ? correctionCommands(workspace) : {};
+  const commands = { ...navigationCommands(workspace), ...(useCan('read') && pageCommands(workspace)), ...corrections };
+  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
+    const name = isForControl(event) ? undefined : commandFor(event);
+    const run = name && commands[name];
+    if (!run) return;
+    event.preventDefault();
+    // A key that is held down must not delete one fact after another.
+    if (!(event.repeat && name in corrections)) run();
+  });
+  useEffect(() => {
+    addEventListener('keydown', onKeyDown);
+    return () => removeEventListener('keydown', onKeyDown);
+  }, []);
+  return commands;
+}
+
+function isForControl({ target, key, defaultPrevented }: KeyboardEvent): boolean {
+  const controls = `form, input, select, dialog, .app-header${key === 'Enter' ? ', a, button' : ''}`;
+  return defaultPrevented || (target instanceof Element && target.closest(controls) !== null);
+}

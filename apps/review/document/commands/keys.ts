@@ -1,0 +1,57 @@
+// The commands of the document page with their keys, grouped as in the shortcut overview.
+
+export const keyGroups = {
+  navigate: {
+    nextFact: ['J'],
+    previousFact: ['K'],
+    nextCheck: ['N'],
+    previousCheck: ['Shift+N'],
+    nextMeeting: ['Shift+J'],
+    previousMeeting: ['Shift+K'],
+    copyLink: ['L'],
+    help: ['?'],
+  },
+  view: { zoomIn: ['+', '='], zoomOut: ['-'], fitWidth: ['0'], rotate: ['Shift+T'] },
+  select: { selectText: ['T'], find: ['F', 'Ctrl+F'], sentence: ['.'], paragraph: ['P'], leaveText: ['Esc'] },
+  add: { heading: ['H'], decision: ['D'], vote: ['V'], attendee: ['A'], attachment: ['B'] },
+  fields: {
+    organization: ['1'],
+    body: ['2'],
+    date: ['3'],
+    startTime: ['4'],
+    endTime: ['5'],
+    location: ['6'],
+    number: ['7'],
+  },
+  correct: {
+    edit: ['E', 'Enter'],
+    delete: ['X', 'Delete'],
+    merge: ['M'],
+    split: ['S'],
+    close: ['C'],
+    open: ['O'],
+    undo: ['U', 'Ctrl+Z'],
+    review: ['R'],
+  },
+  boundaries: { newMeeting: ['Shift+B'], moveStart: ['Shift+S'], moveEnd: ['Shift+E'], joinPrevious: ['Shift+M'] },
+} as const;
+
+export type KeyGroup = keyof typeof keyGroups;
+export type CommandName = { [Group in KeyGroup]: keyof (typeof keyGroups)[Group] }[KeyGroup];
+
+/** A command that does not apply at the moment has no function. */
+export type Commands = { readonly [Name in CommandName]?: (() => unknown) | false | null | undefined };
+
+export const keysOf: Readonly<Record<CommandName, readonly string[]>> = Object.assign({}, ...Object.values(keyGroups));
+
+export function commandsIn(group: KeyGroup): CommandName[] {
+  return Object.keys(keyGroups[group]) as CommandName[];
+}
+
+export function commandFor({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): CommandName | undefined {
+  if (altKey) return undefined;
+  // Whether digits and symbols need Shift depends on the keyboard layout.
+  const name = /^[a-z]$/i.test(key) ? `${shiftKey ? 'Shift+' : ''}${key.toUpperCase()}` : key.replace('Escape', 'Esc');
+  const pressed = ctrlKey || metaKey ? `Ctrl+${name}` : name;
+  return (Object.keys(keysOf) as CommandName[]).find((command) => keysOf[command].includes(pressed));
+}

@@ -1,0 +1,74 @@
+// What is selected on the document page: a fact or a span of text. The address bar always links to it.
+import { useEffect, useState } from 'react';
+import type { Span } from '../../../extractors/text/span.ts';
+import type { Box } from '../../../schemas/pages.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { Fact } from './facts/facts.ts';
+import { linkTarget, linkTo } from './links.ts';
+import { type Selection, selectionOf, spanOf } from './pages/selection.ts';
+
+export type ScrollTarget = { readonly page: number; readonly box?: Box } | { readonly span: Span };
+
+interface CursorState {
+  readonly key: string | undefined;
+  readonly selection: Selection | null;
+}
+
+export interface Cursor {
+  readonly fact: Fact | undefined;
+  readonly selection: Selection | null;
+  readonly span: Span | null;
+  /** A new object for each request to scroll. */
+  readonly target: ScrollTarget | null;
+  selectFact(fact: Fact | undefined, options?: { scroll: boolean }): void;
+  selectText(selection: Selection, options?: { scroll: boolean }): void;
+  /** Selects the result of an edit, unless the user has selected something else in the meantime. */
+  follow(fact: Fact | undefined): void;
+  scrollTo(target: ScrollTarget): void;
+}
+
+/** Browsers limit how often the address may change. */
+const addressDelayMilliseconds = 200;
+
+export function useCursor({ id, extraction }: MinutesRecord, facts: readonly Fact[]): Cursor {
+  const [linked] = useState(() => linkTarget(location.search, facts));
+  const [state, setState] = useState<CursorState>({
+    key: linked.fact?.key,
+    selection: linked.span && selectionOf(linked.span),
+  });
+  const [target, scrollTo] = useState<ScrollTarget | null>(
+    linked.span ? { span: linked.span } : (linked.fact?.evidence[0] ?? null),
+  );
+  // Moving a meeting boundary changes the text, and with it the meaning of all offsets.
+  const [textSha256, setTextSha256] = useState(extraction.textSha256);
+  if (textSha256 !== extraction.textSha256) {
+    setTextSha256(extraction.textSha256);
+    setState({ key: undefined, selection: null });
+    scrollTo(null);
+  }
+  const fact = facts.find(({ key }) => key === state.key);
+  const span = state.selection && spanOf(state.selection);
+  const link = linkTo(id, { fact, span });
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      if (location.pathname.endsWith(id)) history.replaceState(history.state, '', link);
+    }, addressDelayMilliseconds);
+    return () => clearTimeout(timer);
+  }, [id, link]);
+  return {
+    fact,
+    selection: state.selection,
+    span,
+    target,
+    scrollTo,
+    selectFact(next, { scroll } = { scroll: true }) {
+      setState({ key: next?.key, selection: null });
+      if (scroll && next?.evidence[0]) scrollTo({ ...next.evidence[0] });
+    },
+    selectText(selection, { scroll } = { scroll: true }) {
+      setState({ key: undefined, selection });
+      if (scroll) scrollTo({ span: selection.head });
+    },
+    follow: (next) => setState((current) => (current === state ? { key: next?.key, selection: null } : current)),
+  };
+}

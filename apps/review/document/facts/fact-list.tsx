@@ -1,0 +1,110 @@
+// The list of facts. Only the rows near the viewport are rendered.
+import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
+import { type KeyboardEvent, type ReactNode, use, useCallback, useEffect, useEffectEvent, useRef } from 'react';
+import { useMessages } from '../../frame/language.tsx';
+import { CommandContext } from '../commands/commands.ts';
+import { stepFact } from '../commands/navigation.ts';
+import { factMessages } from '../messages/facts.ts';
+import { messages } from '../messages/page.ts';
+import { useWorkspace } from '../workspace.ts';
+import { FactRow } from './fact-row.tsx';
+import { isPassage, passageOf } from './facts.ts';
+
+export function FactList(): ReactNode {
+  const t = useMessages(messages);
+  const { groups } = useMessages(factMessages);
+  const workspace = useWorkspace();
+  const { listed, cursor, listRef, withheld, view, tab } = workspace;
+  const { edit } = use(CommandContext);
+  const selected = cursor.fact ? listed.indexOf(cursor.fact) : -1;
+  const virtualizer = useVirtualizer({
+    count: listed.length,
+    getScrollElement: () => listRef.current,
+    getItemKey: useCallback((index: number) => listed[index]?.key ?? index, [listed]),
+    // Screen readers need the selected row even when it is scrolled away.
+    rangeExtractor: (range) =>
+      [...new Set([...defaultRangeExtractor(range), Math.max(0, selected)])].sort((a, b) => a - b),
+    estimateSize: () => 36,
+    overscan: 40,
+    paddingEnd: 12,
+    scrollPaddingStart: 60,
+    scrollPaddingEnd: 120,
+    useFlushSync: false,
+  });
+  const height = virtualizer.scrollRect?.height;
+  useEffect(() => {
+    if (selected >= 0 && height) virtualizer.scrollToIndex(selected);
+  }, [selected, height, virtualizer]);
+  useFollowPages((index) => virtualizer.scrollToIndex(index, { align: 'start' }));
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'ArrowDown' || event.key === 'ArrowUp') stepFact(workspace, event.key === 'ArrowDown' ? 1 : -1);
+    else if (event.key === 'Home' || event.key === 'End') cursor.selectFact(listed.at(event.key === 'Home' ? 0 : -1));
+    else return;
+    event.preventDefault();
+  };
+  return (
+    <div
+      ref={listRef}
+      className="fact-list"
+      role="listbox"
+      tabIndex={0}
+      aria-label={t.tabs[tab]}
+      aria-activedescendant={cursor.fact?.key}
+      onKeyDown={onKeyDown}
+    >
+      <div style={{ height: virtualizer.getTotalSize() }}>
+        {virtualizer.getVirtualItems().map(({ index, start }) => {
+          const fact = listed[index];
+          if (!fact) return null;
+          const passage = isPassage(fact) || fact.kind === 'vote' ? passageOf(fact) : null;
+          const reason = withheld.get(fact.item?.id ?? '');
+          return (
+            <div key={fact.key} ref={virtualizer.measureElement} data-index={index} style={{ top: start }}>
+              {fact.group !== listed[index - 1]?.group && <div className="fact-group">{groups[fact.group]}</div>}
+              {/* biome-ignore lint/a11y/useFocusableInteractive lint/a11y/useKeyWithClickEvents: the list has the focus and the keys */}
+              <div
+                id={fact.key}
+                role="option"
+                aria-selected={index === selected}
+                aria-posinset={index + 1}
+                aria-setsize={listed.length}
+                className={`fact kind-${fact.kind} ${reason ? 'withheld' : ''}`}
+                style={{ paddingLeft: 16 * Math.min(4, fact.item?.level ?? 1) }}
+                onClick={() => cursor.selectFact(fact)}
+                onDoubleClick={edit || undefined}
+              >
+                <FactRow
+                  fact={fact}
+                  reason={reason}
+                  quote={passage ? view.text?.text.slice(passage.start, passage.end) : undefined}
+                />
+              </div>
+            </div>
+          );
+        })}
+      </div>
+    </div>
+  );
+}
+
+/** Keeps the list at the current page while the user scrolls the pages, but not when selecting a fact scrolled them. */
+function useFollowPages(scrollToRow: (index: number) => void): void {
+  const { listed, cursor, view } = useWorkspace();
+  const { scrollRef, currentPage } = view;
+  const leftBehind = useRef<string | undefined>(undefined);
+  const selected = cursor.fact?.key;
+  useEffect(() => {
+    const pages = scrollRef.current;
+    const onWheel = (): void => {
+      leftBehind.current = selected;
+    };
+    leftBehind.current = undefined;
+    pages?.addEventListener('wheel', onWheel, { passive: true });
+    return () => pages?.removeEventListener('wheel', onWheel);
+  }, [scrollRef, selected]);
+  const follow = useEffectEvent((page: number) => {
+    const index = page === view.pages[0]?.number ? 0 : listed.findIndex(({ item }) => item && item.pageEnd >= page);
+    if (index >= 0 && leftBehind.current === selected) scrollToRow(index);
+  });
+  useEffect(() => follow(currentPage), [currentPage]);
+}

@@ -1,0 +1,84 @@
+// The content of one row in the list of facts.
+import { memo, type ReactNode } from 'react';
+import type { Reason } from '../../../../extractors/access/withheld.ts';
+import { useFormat } from '../../frame/format.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { Badge } from '../../ui/badge.tsx';
+import { TermBadge } from '../../ui/term.tsx';
+import { factMessages } from '../messages/facts.ts';
+import { issueTitles } from '../messages/issues.ts';
+import { type Fact, isUncertain, sourceOf } from './facts.ts';
+import { useValueNames } from './value-names.ts';
+
+interface FactRowProps {
+  readonly fact: Fact;
+  /** Why its item is withheld from the public. */
+  readonly reason: Reason | undefined;
+  /** Its printed text, for facts that have none of their own. */
+  readonly quote: string | undefined;
+}
+
+export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode => {
+  const t = useMessages(factMessages);
+  const titles = useMessages(issueTitles);
+  const format = useFormat();
+  const { nameOf } = useValueNames();
+  const { kind, issue, values = {}, confidence = 1 } = fact;
+  if (issue)
+    return (
+      <span className={`fact-text fact-issue ${issue.severity}`}>
+        <strong>{titles[issue.code] ?? issue.message}</strong> {quote}
+      </span>
+    );
+  const source = sourceOf(fact);
+  const isClosed = kind === 'heading' ? reason !== undefined : fact.isClosed;
+  return (
+    <>
+      {kind !== 'heading' && (
+        <span className="fact-label">{values.status ? nameOf('status', values.status) : t.kinds[kind]}</span>
+      )}
+      <span className="fact-text">
+        <FactText fact={fact} quote={quote} />
+      </span>
+      {isClosed && <Badge tone="danger">{reason === 'possibly-closed' ? t.possiblyClosed : t.closed}</Badge>}
+      {source !== null && source !== 'rules' && (
+        <small
+          className={`fact-source ${source}`}
+          role="img"
+          aria-label={t.sources[source]}
+          title={`${t.source}: ${t.sources[source]}`}
+        >
+          {source === 'correction' ? '✓' : t.sources[source]}
+        </small>
+      )}
+      {isUncertain(fact) && (
+        <Badge tone="warning" title={t.lowConfidence}>
+          {format.percent(confidence)}
+        </Badge>
+      )}
+    </>
+  );
+});
+
+function FactText({ fact: { kind, text, values = {} }, quote }: Omit<FactRowProps, 'reason'>): ReactNode {
+  const t = useMessages(factMessages);
+  const format = useFormat();
+  const { nameOf, describe } = useValueNames();
+  const { outcome, number, role, party, caseNumber, result, yes, no, abstain } = values;
+  if (kind === 'vote')
+    return (
+      <>
+        {result && <TermBadge kind="result" value={result} />} {describe({ yes, no, abstain }) || quote || text}
+      </>
+    );
+  if (text === '') return <i className="muted">{t.notFound}</i>;
+  if (kind === 'date' || kind === 'previousMeeting' || kind === 'nextMeeting') return format.date(text);
+  const notes = [role && role !== 'member' && role !== 'unknown' && nameOf('role', role), party, caseNumber];
+  return (
+    <>
+      {outcome && <TermBadge kind="outcome" value={outcome} />}{' '}
+      {number && <span className="fact-number">{number}</span>} {text}{' '}
+      <small className="muted">{notes.filter(Boolean).join(' · ')}</small>
+    </>
+  );
+}

@@ -1,0 +1,197 @@
+// Flattens a record into one list of facts and issues, in the order in which they are shown.
+import type { Span } from '../../../../extractors/text/span.ts';
+import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
+import type { FactRole, FactValues } from '../../../../schemas/correction.ts';
+import type { Evidence } from '../../../../schemas/evidence.ts';
+import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
+
+export const meetingFields = ['organization', 'body', 'date', 'startTime', 'endTime', 'location', 'number'] as const;
+const derivedFields = ['title', 'previousMeeting', 'nextMeeting'] as const;
+
+export type FactKind =
+  | FactRole
+  | (typeof derivedFields)[number]
+  | 'change'
+  | 'history'
+  | 'referral'
+  | 'action'
+  | 'issue';
+export type Group = 'issues' | 'meeting' | 'attendance' | 'items' | 'attachments' | 'notes';
+
+interface Entry {
+  readonly kind: FactKind;
+  /** JSON Pointer into the record. */
+  readonly pointer: string;
+  readonly text: string;
+  readonly evidence: readonly Evidence[];
+  readonly confidence?: number | undefined;
+  readonly typed?: readonly string[] | undefined;
+  /** Only for facts that can be corrected. */
+  readonly values?: FactValues;
+  readonly item?: Item;
+  readonly isClosed?: boolean;
+  readonly issue?: Issue;
+}
+
+export interface Fact extends Entry {
+  /** Unlike the pointer, it stays the same when other facts are added or deleted. */
+  readonly key: string;
+  readonly group: Group;
+}
+
+/** Below this, more than three in ten facts are wrong. */
+const lowConfidence = 0.7;
+
+const passageCodes: readonly IssueCode[] = ['DECISION_UNEXPLAINED', 'VOTE_UNEXPLAINED', 'TEXT_UNASSIGNED'];
+
+export function factsOf(record: MinutesRecord): Fact[] {
+  const groups: [Group, Entry[]][] = [
+    ['meeting', meetingEntries(record)],
+    ['attendance', attendanceEntries(record)],
+    ['items', record.items.flatMap(itemEntries)],
+    ['attachments', attachmentEntries(record.attachments, '')],
+  ];
+  const entries = groups.flatMap(([group, list]) => list.map((entry) => ({ ...entry, group })));
+  const seen = new Map<string, number>();
+  return withIssues(entries, record.issues).map((entry) => {
+    const name = `${entry.issue?.code ?? entry.kind}-${entry.group === 'meeting' ? '' : startOf(entry)}`;
+    seen.set(name, (seen.get(name) ?? 0) + 1);
+    return { ...entry, key: `${name}-${seen.get(name)}` };
+  });
+}
+
+function meetingEntries({ meeting }: MinutesRecord): Entry[] {
+  const entry = (kind: (typeof meetingFields | typeof derivedFields)[number]): Entry => ({
+    kind,
+    pointer: `/meeting/${kind}`,
+    text: meeting[kind] ?? '',
+    evidence: meeting.evidence[kind] ?? [],
+    confidence: meeting.confidence[kind],
+    typed: meeting.typed?.includes(kind) ? ['value'] : [],
+  });
+  return [
+    ...meetingFields.map((kind) => ({ ...entry(kind), values: { value: meeting[kind] ?? '' } })),
+    ...derivedFields.filter((kind) => meeting[kind] !== null).map(entry),
+  ];
+}
+
+function attendanceEntries({ attendance, attendanceChanges }: MinutesRecord): Entry[] {
+  return [
+    ...entriesOf('attendee', '/attendance', attendance, ({ name, party, status, role }) => ({
+      text: name,
+      values: { status, role, name, party },
+    })),
+    ...entriesOf('change', '/attendanceChanges', attendanceChanges, ({ verbatim }) => ({ text: verbatim })),
+  ];
+}
+
+function itemEntries(item: Item, index: number): Entry[] {
+  const { title, number, level, caseNumber, evidence, confidence, typed } = item;
+  const pointer = `/items/${index}`;
+  const values = { title, number, level, caseNumber };
+  const quoted = ({ text }: { text: string }): { text: string } => ({ text });
+  const parts = [
+    ...entriesOf('decision', `${pointer}/decisions`, item.decisions, ({ outcome, number, text }) => ({
+      text,
+      values: { outcome, number, text },
+    })),
+    ...entriesOf('vote', `${pointer}/votes`, item.votes, describeVote),
+    ...attachmentEntries(item.attachments, pointer),
+    ...entriesOf('history', `${pointer}/history`, item.history, quoted),
+    ...entriesOf('referral', `${pointer}/referrals`, item.referrals, quoted),
+    ...entriesOf('action', `${pointer}/actions`, item.actions, quoted),
+  ].sort((a, b) => startOf(a) - startOf(b));
+  return [
+    { kind: 'heading', pointer, text: title, values, evidence, confidence, typed, item },
+    ...parts.map((part) => ({ ...part, item })),
+  ];
+}
+
+function describeVote({ result, counts, mover, seconder, ballots, motion, resultVerbatim }: Vote): Description {
+  return {
+    text: resultVerbatim ?? motion ?? '',
+    values: { ...counts, result, mover, seconder, ballots: ballots.map(({ name, option }) => ({ name, option })) },
+  };
+}
+
+function attachmentEntries(attachments: readonly Attachment[], owner: string): Entry[] {
+  return entriesOf('attachment', `${owner}/attachments`, attachments, ({ name, number, reference, ...rest }) => ({
+    text: name,
+    values: { name, number, reference },
+    isClosed: rest.public === false,
+  }));
+}
+
+type Description = Pick<Entry, 'text' | 'values' | 'isClosed'>;
+
+function entriesOf<Value extends Pick<Entry, 'evidence' | 'confidence' | 'typed'>>(
+  kind: FactKind,
+  pointer: string,
+  list: readonly Value[],
+  describe: (value: Value) => Description,
+): Entry[] {
+  return list.map((value, index) => {
+    const { evidence, confidence, typed } = value;
+    return { kind, pointer: `${pointer}/${index}`, evidence, confidence, typed, ...describe(value) };
+  });
+}
+
+type Grouped = Omit<Fact, 'key'>;
+
+/** An issue follows the fact that it is about. Those about the whole document come first, or last if only for information. */
+function withIssues(entries: readonly Grouped[], issues: readonly Issue[]): Grouped[] {
+  const placed = issues.map((issue, index) => {
+    const { evidence, path, severity } = issue;
+    const entry: Entry = { kind: 'issue', pointer: `/issues/${index}`, text: issue.message, evidence, issue };
+    const owner = isPassage(entry)
+      ? entries.findLast((other) => other.item && Math.max(startOf(other), startOf(other.item)) <= startOf(entry))
+      : factAt(entries, path);
+    const group = owner?.group ?? (severity === 'info' ? 'notes' : 'issues');
+    return { after: owner ?? group, entry: { ...entry, group, ...(owner?.item && { item: owner.item }) } };
+  });
+  const byOwner = Map.groupBy(placed, ({ after }) => after);
+  const at = (owner: Grouped | Group): Grouped[] => (byOwner.get(owner) ?? []).map(({ entry }) => entry);
+  return [...at('issues'), ...entries.flatMap((entry) => [entry, ...at(entry)]), ...at('notes')];
+}
+
+/** The innermost fact that contains what a pointer names. */
+export function factAt<Found extends Entry>(facts: readonly Found[], pointer: string): Found | undefined {
+  return facts.findLast((fact) => pointer === fact.pointer || pointer.startsWith(`${fact.pointer}/`));
+}
+
+function startOf({ evidence }: Pick<Entry, 'evidence'>): number {
+  return evidence[0]?.start ?? -1;
+}
+
+/** The first continuous passage of a fact's evidence. */
+export function passageOf({ evidence: [first, ...rest] }: Entry): Span | null {
+  if (!first) return null;
+  const end = rest.reduce((last, next) => (Math.abs(next.start - last) <= 1 ? next.end : last), first.end);
+  return { start: first.start, end };
+}
+
+/** Text that no fact explains. */
+export function isPassage({ issue }: Entry): boolean {
+  return issue !== undefined && passageCodes.includes(issue.code);
+}
+
+export function isUncertain({ confidence = 1 }: Entry): boolean {
+  return confidence < lowConfidence;
+}
+
+export function needsCheck(fact: Entry): boolean {
+  return fact.issue
+    ? fact.issue.severity !== 'info' || isPassage(fact)
+    : isUncertain(fact) && fact.values !== undefined;
+}
+
+export type Source = 'correction' | 'model' | 'profile' | 'metadata' | 'rules';
+
+/** Null for an issue or an empty field. */
+export function sourceOf({ evidence, typed, text, issue }: Entry): Source | null {
+  if (issue) return null;
+  if (typed?.length) return 'correction';
+  if (evidence.length === 0) return text === '' ? null : 'metadata';
+  const sources = ['correction', 'model', 'profile', 'metadata'] as const;
+  return sources.find((source) => evidence.some(({ rule }) => rule.startsWith(source))) ?? 'rules';
+}

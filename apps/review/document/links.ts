@@ -1,0 +1,28 @@
+// Reads and writes links to a fact (?fact=), an item (?item=) or a span of text (?start=&end=).
+import type { Span } from '../../../extractors/text/span.ts';
+import { type Fact, factAt } from './facts/facts.ts';
+import { overlaps } from './pages/geometry.ts';
+
+export interface LinkTarget {
+  readonly fact: Fact | undefined;
+  readonly span: Span | null;
+}
+
+export function linkTo(id: string, { fact, span }: LinkTarget): string {
+  if (span) return `/documents/${id}?start=${span.start}&end=${span.end}`;
+  return fact ? `/documents/${id}?fact=${fact.pointer}` : `/documents/${id}`;
+}
+
+export function linkTarget(search: string, facts: readonly Fact[]): LinkTarget {
+  const query = new URLSearchParams(search);
+  const [start = -1, end = -1] = ['start', 'end'].map((name) => Number.parseInt(query.get(name) ?? '', 10));
+  const span = start >= 0 && end > start ? { start, end } : null;
+  const isLinked = ({ evidence }: Pick<Fact, 'evidence'>): boolean =>
+    evidence.some((entry) => span && overlaps(entry, span));
+  const fact =
+    factAt(facts, query.get('fact') ?? '') ??
+    facts.find((each) => !each.issue && isLinked(each)) ??
+    facts.find(({ item }) => item?.id === query.get('item')) ??
+    facts.find(({ item }) => item?.sections.some(isLinked));
+  return { fact, span };
+}

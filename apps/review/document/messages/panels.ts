@@ -1,0 +1,76 @@
+// Messages of the History and Details tabs.
+import { defineMessages } from '../../frame/language.tsx';
+
+export const historyMessages = defineMessages({
+  en: {
+    empty: 'No corrections yet',
+    undo: 'Undo',
+    undone: 'Undone',
+    unanchored: 'Text not found',
+    unanchoredHint: 'It is kept, but not applied. Make the correction again, then undo this one.',
+    operations: {
+      add: 'Added',
+      set: 'Changed',
+      delete: 'Deleted',
+      close: 'Marked closed',
+      open: 'Marked open',
+      'add-boundary': 'Added a meeting boundary',
+      'remove-boundary': 'Removed a meeting boundary',
+      undo: 'Undid',
+      review: 'Marked reviewed',
+    },
+  },
+  da: {
+    empty: 'Ingen rettelser endnu',
+    undo: 'Fortryd',
+    undone: 'Fortrudt',
+    unanchored: 'Teksten findes ikke',
+    unanchoredHint: 'Rettelsen er gemt, men bruges ikke. Lav den igen, og fortryd så denne.',
+    operations: {
+      add: 'Tilføjet',
+      set: 'Ændret',
+      delete: 'Slettet',
+      close: 'Markeret som lukket',
+      open: 'Markeret som åbent',
+      'add-boundary': 'Mødegrænse tilføjet',
+      'remove-boundary': 'Mødegrænse fjernet',
+      undo: 'Fortrød',
+      review: 'Markeret som gennemgået',
+    },
+  },
+});
+
+export const detailMessages = defineMessages({
+  en: {
+    supplied: 'Supplied metadata',
+    shelfMark: 'Shelf mark',
+    sourceUrl: 'Source',
+    access: 'Access',
+    document: 'Document',
+    file: 'File',
+    pages: 'Pages',
+    ocrPages: 'Pages read by OCR',
+    language: 'Language',
+    quality: 'Estimated quality',
+    version: 'Version',
+    original: 'Download the PDF',
+    record: 'Download the record (JSON)',
+    meetings: 'Meetings in this file',
+  },
+  da: {
+    supplied: 'Leverede metadata',
+    shelfMark: 'Arkivsignatur',
+    sourceUrl: 'Kilde',
+    access: 'Adgang',
+    document: 'Dokument',
+    file: 'Fil',
+    pages: 'Sider',
+    ocrPages: 'Sider læst med OCR',
+    language: 'Sprog',
+    quality: 'Anslået kvalitet',
+    version: 'Version',
+    original: 'Hent PDF-filen',
+    record: 'Hent udtrækket (JSON)',
+    meetings: 'Møder i denne fil',
+  },
+});

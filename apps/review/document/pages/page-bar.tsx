@@ -1,0 +1,98 @@
+// The bar above the pages: page number, zoom, and finding text.
+import { type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
+import { useFormat } from '../../frame/format.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { Badge } from '../../ui/badge.tsx';
+import { Button } from '../../ui/button.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
+import { messages } from '../messages/page.ts';
+import { useWorkspace } from '../workspace.ts';
+import { occurrences, selectionOf } from './selection.ts';
+
+export function PageBar(): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const { record, view, cursor } = useWorkspace();
+  const { pages, currentPage, index } = view;
+  const ocrConfidence = pages.find(({ number }) => number === currentPage)?.ocrConfidence ?? null;
+  const goToPage = ({ key, currentTarget }: KeyboardEvent<HTMLInputElement>): void => {
+    if (key !== 'Enter') return;
+    const page = (pages.find(({ number }) => number >= Number(currentTarget.value)) ?? pages.at(-1))?.number ?? 1;
+    currentTarget.value = String(page);
+    cursor.scrollTo({ page });
+    view.scrollRef.current?.focus();
+  };
+  return (
+    <>
+      <div className="page-bar row">
+        <label className="row">
+          {t.page}
+          <input
+            key={currentPage}
+            className="page-number"
+            inputMode="numeric"
+            defaultValue={currentPage}
+            onKeyDown={goToPage}
+          />
+        </label>
+        <span className="muted">{t.of(record.file.pageCount)}</span>
+        <span>
+          <CommandButton name="zoomOut" symbol="−" />
+          <CommandButton name="fitWidth" symbol={format.percent(view.zoom)} />
+          <CommandButton name="zoomIn" symbol="+" />
+          <CommandButton name="rotate" symbol="↻" />
+        </span>
+        {ocrConfidence !== null && <Badge>OCR {format.percent(ocrConfidence)}</Badge>}
+        <Find />
+      </div>
+      {index.data && !view.text && <p className="notice warning">{t.outdated}</p>}
+      {index.error && (
+        <p className="notice danger row spread" role="alert">
+          {t.textFailed} {index.error.message}
+          <Button small onClick={() => index.refetch()}>
+            {t.retry}
+          </Button>
+        </p>
+      )}
+    </>
+  );
+}
+
+function Find(): ReactNode {
+  const t = useMessages(messages);
+  const { view, cursor } = useWorkspace();
+  const [phrase, setPhrase] = useState('');
+  const text = view.text?.text ?? '';
+  const matches = useMemo(() => occurrences(text, phrase), [text, phrase]);
+  const offset = cursor.span?.start ?? -1;
+  const search = (next: string): void => {
+    setPhrase(next);
+    const [first] = occurrences(text, next);
+    if (first) cursor.selectText(selectionOf(first));
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape') view.scrollRef.current?.focus();
+    if (event.key !== 'Enter') return;
+    const next = event.shiftKey
+      ? (matches.findLast(({ start }) => start < offset) ?? matches.at(-1))
+      : (matches.find(({ start }) => start > offset) ?? matches[0]);
+    if (next) cursor.selectText(selectionOf(next));
+  };
+  return (
+    <span className="find row">
+      <small className="muted" aria-live="polite">
+        {view.index.isPending && t.loadingText}
+        {phrase.trim() && t.matches(matches.findIndex(({ start }) => start === offset) + 1, matches.length)}
+      </small>
+      <input
+        ref={view.findRef}
+        aria-label={t.find}
+        placeholder={`${t.find} (F)`}
+        disabled={!view.text}
+        value={phrase}
+        onChange={({ target }) => search(target.value)}
+        onKeyDown={onKeyDown}
+      />
+    </span>
+  );
+}

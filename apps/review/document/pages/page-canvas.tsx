@@ -1,0 +1,59 @@
+// Draws one page of a PDF. After a zoom, the old image stays until the new one is complete.
+import type { PDFDocumentProxy } from 'pdfjs-dist';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { useMessages } from '../../frame/language.tsx';
+import { messages } from '../messages/page.ts';
+
+interface Drawing {
+  readonly pdf: PDFDocumentProxy;
+  readonly number: number;
+  /** Clockwise degrees. Replaces the PDF's own rotation, because OCR may have turned the page. */
+  readonly rotation: number;
+  /** CSS pixels. */
+  readonly width: number;
+}
+
+/** The largest canvas that all browsers allow. */
+const maxCanvasPixels = 2 ** 24;
+
+export function PageCanvas({ pdf, number, rotation, width, onDrawn }: Drawing & { onDrawn(): void }): ReactNode {
+  const t = useMessages(messages);
+  const ref = useRef<HTMLDivElement>(null);
+  const [hasFailed, setFailed] = useState(false);
+  useEffect(() => {
+    const abort = new AbortController();
+    const show = (canvas: HTMLCanvasElement | null): void => {
+      if (abort.signal.aborted) return;
+      if (canvas) ref.current?.replaceChildren(canvas);
+      setFailed(canvas === null);
+      onDrawn();
+    };
+    draw({ pdf, number, rotation, width }, abort.signal).then(show, () => show(null));
+    return () => abort.abort();
+  }, [pdf, number, rotation, width, onDrawn]);
+  return (
+    <>
+      <div ref={ref} className="page-canvas" />
+      {hasFailed && <p className="notice danger">{t.pageFailed}</p>}
+    </>
+  );
+}
+
+async function draw({ pdf, number, rotation, width }: Drawing, signal: AbortSignal): Promise<HTMLCanvasElement> {
+  const page = await pdf.getPage(number);
+  signal.throwIfAborted();
+  const size = page.getViewport({ scale: 1, rotation });
+  const scale = Math.min(
+    (width * devicePixelRatio) / size.width,
+    Math.sqrt(maxCanvasPixels / size.width / size.height),
+  );
+  const viewport = page.getViewport({ scale, rotation });
+  const canvas = document.createElement('canvas');
+  canvas.width = Math.round(viewport.width);
+  canvas.height = Math.round(viewport.height);
+  const task = page.render({ canvas, viewport });
+  signal.addEventListener('abort', () => task.cancel());
+  // Decoded scans would otherwise stay in memory for every page that was visited.
+  await task.promise.finally(() => page.cleanup());
+  return canvas;
+}

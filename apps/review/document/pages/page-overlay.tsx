@@ -1,0 +1,160 @@
+// The layer over a page: highlights, the selection, and invisible words for screen readers. Its unit is the point.
+import { memo, type PointerEvent, type ReactNode, type RefObject, useMemo, useRef } from 'react';
+import type { Span } from '../../../../extractors/text/span.ts';
+import type { Box } from '../../../../schemas/pages.ts';
+import type { LayerWord } from '../../../../schemas/text-layer.ts';
+import { type Fact, isPassage, isUncertain } from '../facts/facts.ts';
+import { usePageWords } from '../queries.ts';
+import { useWorkspace } from '../workspace.ts';
+import { gapTo, lineBoxes, nearestWord, type Point, type WordLines } from './geometry.ts';
+import { type ShownPage, shownSize } from './page-view.ts';
+import { selectionOf, unitAt } from './selection.ts';
+
+/** Where the mouse button went down. All pages share it, so that a selection can cross them. */
+export interface Drag extends Point {
+  readonly anchor: Span;
+  hasMoved: boolean;
+}
+
+interface Mark {
+  readonly fact: Fact;
+  readonly boxes: readonly Box[];
+}
+
+/** Points around the words of a highlight. */
+const padding = 0.5;
+/** A shorter movement, in pixels, is a click. */
+const minDragDistance = 4;
+const noLines: WordLines = [];
+
+export function PageOverlay({
+  page,
+  drag,
+}: {
+  readonly page: ShownPage;
+  readonly drag: RefObject<Drag | null>;
+}): ReactNode {
+  const { record, facts, cursor, view, tab, setTab } = useWorkspace();
+  const words = usePageWords(record, page.number, view.text !== null).data;
+  const lines = words?.textSha256 === record.extraction.textSha256 ? words.lines : noLines;
+  const marks = useMemo(() => marksOn(page.number, facts, lines), [page.number, facts, lines]);
+  const shown = marks.filter(({ fact }) => !fact.issue || isPassage(fact));
+  const frame = useRef<SVGGElement>(null);
+  const pointOf = ({ clientX, clientY }: { clientX: number; clientY: number }): Point =>
+    new DOMPoint(clientX, clientY).matrixTransform(frame.current?.getScreenCTM()?.inverse());
+
+  const press = (event: PointerEvent): void => {
+    const word = nearestWord(lines, pointOf(event));
+    const anchor = (event.shiftKey && cursor.selection?.anchor) || word;
+    if (event.button !== 0 || !anchor) return;
+    drag.current = { anchor, x: event.clientX, y: event.clientY, hasMoved: event.shiftKey };
+    move(event);
+  };
+  const move = (event: PointerEvent): void => {
+    const from = drag.current;
+    if (from === null || event.buttons !== 1 || event.pointerType === 'touch') return;
+    from.hasMoved ||= Math.hypot(event.clientX - from.x, event.clientY - from.y) >= minDragDistance;
+    const head = from.hasMoved && nearestWord(lines, pointOf(event));
+    if (head) cursor.selectText({ anchor: from.anchor, head }, { scroll: false });
+  };
+  const click = (point: Point, count: number): void => {
+    if (drag.current?.hasMoved) return;
+    const isHit = (box: Box): boolean => Math.max(...gapTo(box, point)) <= padding;
+    const hits = shown
+      .filter(({ boxes }) => boxes.some(isHit))
+      .map(({ fact }) => fact)
+      .reverse();
+    const word = nearestWord(lines, point);
+    if (word && view.text && isHit(word.box) && (count > 1 || hits.length === 0)) {
+      const span = unitAt(view.text, count > 2 ? 'paragraph' : 'word', word.start);
+      cursor.selectText(selectionOf(span), { scroll: false });
+    } else {
+      // Further clicks go through the facts that overlap here.
+      cursor.selectFact(hits[hits.findIndex(({ key }) => key === cursor.fact?.key) + 1] ?? hits[0], { scroll: false });
+      if (hits.length > 0 && tab !== 'check') setTab('facts');
+    }
+  };
+
+  const [width, height] = shownSize(page);
+  const turn = `translate(${width / 2} ${height / 2}) rotate(${page.turn}) translate(${-page.width / 2} ${-page.height / 2})`;
+  return (
+    <svg
+      className="page-overlay"
+      role="none"
+      viewBox={`0 0 ${width} ${height}`}
+      preserveAspectRatio="none"
+      onPointerDown={press}
+      onPointerMove={move}
+      onClick={(event) => click(pointOf(event), event.detail)}
+    >
+      <g ref={frame} transform={turn}>
+        {shown.map(({ fact, boxes }) => (
+          <Boxes
+            key={fact.key}
+            boxes={boxes}
+            className={`mark kind-${fact.kind} ${isUncertain(fact) ? 'uncertain' : ''}`}
+          />
+        ))}
+        {cursor.span ? (
+          <Boxes className="text-selection" boxes={lineBoxes(lines, cursor.span)} />
+        ) : (
+          <Boxes className="highlight" boxes={marks.find(({ fact }) => fact === cursor.fact)?.boxes ?? []} />
+        )}
+        <Words lines={lines} />
+      </g>
+    </svg>
+  );
+}
+
+/** Evidence can have one box around many lines; once the words are loaded, each line gets its own. */
+function marksOn(page: number, facts: readonly Fact[], lines: WordLines): Mark[] {
+  const marks = facts.flatMap((fact) => {
+    const boxes = fact.evidence
+      .filter((entry) => entry.page === page)
+      .flatMap((entry) => {
+        const found = lineBoxes(lines, entry);
+        return found.length > 0 ? found : [entry.box];
+      });
+    return boxes.length > 0 ? [{ fact, boxes: [...new Map(boxes.map((box) => [String(box), box])).values()] }] : [];
+  });
+  // A short fact inside a longer one is drawn on top of it.
+  const areaOf = ({ boxes }: Mark): number => boxes.reduce((sum, [, , width, height]) => sum + width * height, 0);
+  return marks.sort((a, b) => areaOf(b) - areaOf(a));
+}
+
+function Boxes({ boxes, className }: { readonly boxes: readonly Box[]; readonly className: string }): ReactNode {
+  return (
+    <g className={className}>
+      {boxes.map(([x, y, width, height]) => (
+        <rect
+          key={`${x} ${y} ${width} ${height}`}
+          x={x - padding}
+          y={y - padding}
+          width={width + 2 * padding}
+          height={height + 2 * padding}
+          rx={1.5}
+        />
+      ))}
+    </g>
+  );
+}
+
+const Words = memo(
+  ({ lines }: { readonly lines: WordLines }): ReactNode => <g className="words">{lines.flat().map(wordElement)}</g>,
+);
+
+function wordElement({ text, start, box: [left, top, width, height], turned }: LayerWord): ReactNode {
+  const [length, size] = (turned ?? 0) % 180 === 0 ? [width, height] : [height, width];
+  const transform = `translate(${left + width / 2} ${top + height / 2}) rotate(${turned ?? 0})`;
+  return (
+    <text
+      key={start}
+      transform={transform}
+      fontSize={Math.round(0.8 * size)}
+      textLength={length}
+      lengthAdjust="spacingAndGlyphs"
+    >
+      {`${text} `}
+    </text>
+  );
+}

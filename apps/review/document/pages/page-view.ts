@@ -1,0 +1,74 @@
+// The state of the page viewer: zoom, rotation, and the text of the pages.
+import type { UseQueryResult } from '@tanstack/react-query';
+import { type RefObject, useCallback, useMemo, useRef, useState } from 'react';
+import { quarterTurn, type Turn } from '../../../../extractors/layout/geometry/rotation.ts';
+import type { Extraction, MinutesRecord } from '../../../../schemas/record.ts';
+import type { IndexedPage, PageIndex } from '../../../../schemas/text-layer.ts';
+import { useCan } from '../../frame/session.ts';
+import { usePageIndex } from '../queries.ts';
+import { type IndexedText, indexedText } from './selection.ts';
+
+/** Boxes refer to the page at its `rotation`. It is shown turned by a further `turn`. */
+export type ShownPage = Extraction['pages'][number] & Pick<IndexedPage, 'turn' | 'before' | 'after'>;
+
+export interface PageView {
+  readonly pages: readonly ShownPage[];
+  readonly index: UseQueryResult<PageIndex>;
+  /** Null while it loads, and if the offsets of the record refer to another text. */
+  readonly text: IndexedText | null;
+  /** 1 fits the width. */
+  readonly zoom: number;
+  readonly scrollRef: RefObject<HTMLElement | null>;
+  readonly findRef: RefObject<HTMLInputElement | null>;
+  readonly currentPage: number;
+  setCurrentPage(page: number): void;
+  setZoom(zoom: number): void;
+  rotate(): void;
+  /** Reports that a page has been drawn, or cannot be. */
+  onDrawn(): void;
+}
+
+/** The server needs a while to load the text of a longer file, which would hold up the first page. */
+const maxPagesLoadedAtOnce = 50;
+
+const [minZoom, maxZoom] = [0.4, 4];
+
+export function usePageView(record: MinutesRecord, needsText: boolean): PageView {
+  const { extraction, file } = record;
+  const [isDrawn, setDrawn] = useState(false);
+  const [zoom, setZoom] = useState(1);
+  const [turn, setTurn] = useState<Turn>(0);
+  const [currentPage, setCurrentPage] = useState(extraction.pages[0]?.number ?? 1);
+  const index = usePageIndex(
+    record,
+    useCan('read') && (isDrawn || needsText || file.pageCount <= maxPagesLoadedAtOnce),
+  );
+  const current = index.data?.textSha256 === extraction.textSha256 ? index.data : null;
+  const pages = useMemo(() => {
+    const indexed = new Map(current?.pages.map((page) => [page.number, page]));
+    return extraction.pages.map((page) => {
+      const { turn: upright = 0, before = [], after = [] } = indexed.get(page.number) ?? {};
+      // A page that could not be read may have no size; it is shown as A4.
+      const size = { width: page.width || 595, height: page.height || 842 };
+      return { ...page, ...size, before, after, turn: quarterTurn(upright + turn) };
+    });
+  }, [extraction.pages, current, turn]);
+  return {
+    pages,
+    index,
+    text: useMemo(() => current && indexedText(current), [current]),
+    zoom,
+    scrollRef: useRef(null),
+    findRef: useRef(null),
+    currentPage,
+    setCurrentPage,
+    setZoom: (next) => setZoom(Math.min(maxZoom, Math.max(minZoom, next))),
+    rotate: () => setTurn(quarterTurn(turn + 90)),
+    onDrawn: useCallback(() => setDrawn(true), []),
+  };
+}
+
+/** Width and height in points, after the turn. */
+export function shownSize({ width, height, turn }: ShownPage): [number, number] {
+  return turn % 180 === 0 ? [width, height] : [height, width];
+}

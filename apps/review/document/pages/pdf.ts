@@ -1,0 +1,60 @@
+// Opens an original with pdf.js. Only its canvas renderer is used, so a PDF's scripts, forms and links stay inert.
+import type { PDFDocumentProxy } from 'pdfjs-dist';
+import workerUrl from 'pdfjs-dist/legacy/build/pdf.worker.min.mjs?url';
+import { useEffect, useState } from 'react';
+import type { FileFacts } from '../../../../schemas/record.ts';
+import { request } from '../../frame/api.ts';
+
+/** Up to this size, one request is faster than many ranges. */
+const maxWholeBytes = 8 * 2 ** 20;
+
+/** Larger than an A2 sheet at 600 dpi. */
+const maxImagePixels = 150e6;
+
+/** The file that was opened last stays open, because the meetings of a volume are read one after another. */
+let opened: { readonly id: string; readonly pdf: Promise<PDFDocumentProxy>; readonly abort: AbortController } | null =
+  null;
+
+async function load(id: string, size: number, abort: AbortController): Promise<PDFDocumentProxy> {
+  // The legacy build also runs in browsers that are a few years old.
+  const { getDocument, GlobalWorkerOptions, PDFDataRangeTransport } = await import('pdfjs-dist/legacy/build/pdf.mjs');
+  abort.signal.throwIfAborted();
+  GlobalWorkerOptions.workerSrc = workerUrl;
+  const url = `/v1/documents/${id}/original`;
+  const range = new PDFDataRangeTransport(size, null);
+  range.requestDataRange = (begin, end) => {
+    request(url, { headers: { range: `bytes=${begin}-${end - 1}` }, signal: abort.signal })
+      .then(async (response) => range.onDataRange(begin, new Uint8Array(await response.arrayBuffer())))
+      .catch((error: unknown) => abort.abort(error));
+  };
+  const task = getDocument({
+    ...(size > maxWholeBytes ? { range, disableStream: true, disableAutoFetch: true } : { url }),
+    cMapUrl: '/pdfjs/cmaps/',
+    iccUrl: '/pdfjs/iccs/',
+    standardFontDataUrl: '/pdfjs/standard_fonts/',
+    wasmUrl: '/pdfjs/wasm/',
+    enableXfa: false,
+    maxImageSize: maxImagePixels,
+    verbosity: 0,
+  });
+  abort.signal.addEventListener('abort', () => void task.destroy().catch(() => undefined));
+  return task.promise;
+}
+
+/** Null while it loads. A range that fails later also turns it into an error. */
+export function usePdf({ sha256: id, size }: FileFacts): PDFDocumentProxy | Error | null {
+  const [result, setResult] = useState<PDFDocumentProxy | Error | null>(null);
+  useEffect(() => {
+    if (opened?.id !== id || opened.abort.signal.aborted) {
+      opened?.abort.abort();
+      const abort = new AbortController();
+      opened = { id, abort, pdf: load(id, size, abort) };
+    }
+    const { pdf, abort } = opened;
+    const fail = (): void => setResult(new Error(String(abort.signal.reason)));
+    abort.signal.addEventListener('abort', fail);
+    pdf.then(setResult, (error: unknown) => abort.abort(error));
+    return () => abort.signal.removeEventListener('abort', fail);
+  }, [id, size]);
+  return result;
+}

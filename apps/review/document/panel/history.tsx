@@ -1,0 +1,69 @@
+// The corrections of a document, newest first.
+import type { ReactNode } from 'react';
+import type { CorrectionEntry } from '../../../../schemas/correction.ts';
+import { useFormat } from '../../frame/format.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { useCan } from '../../frame/session.ts';
+import { Badge } from '../../ui/badge.tsx';
+import { Button } from '../../ui/button.tsx';
+import { EmptyState } from '../../ui/states.tsx';
+import { useValueNames } from '../facts/value-names.ts';
+import { factMessages } from '../messages/facts.ts';
+import { messages } from '../messages/page.ts';
+import { historyMessages } from '../messages/panels.ts';
+import { useWorkspace } from '../workspace.ts';
+
+export function History(): ReactNode {
+  const t = useMessages(historyMessages);
+  const { corrections } = useWorkspace().state;
+  if (corrections.length === 0) return <EmptyState title={t.empty} />;
+  return (
+    <ol className="correction-history plain-list">
+      {corrections.toReversed().map((entry) => (
+        <Entry key={entry.number} {...entry} />
+      ))}
+    </ol>
+  );
+}
+
+function Entry({ number, author, time, state, changes }: CorrectionEntry): ReactNode {
+  const t = useMessages(historyMessages);
+  const format = useFormat();
+  const { editor } = useWorkspace();
+  const canUndo = useCan('review') && state !== 'undone' && changes.every(({ op }) => op !== 'undo');
+  return (
+    <li className={state}>
+      <div className="row">
+        <small className="muted">
+          #{number} · {author} · {format.dateTime(time)}
+        </small>
+        {state !== 'applied' && <Badge tone={state === 'undone' ? 'neutral' : 'warning'}>{t[state]}</Badge>}
+        {canUndo && (
+          <Button small aria-label={`${t.undo} #${number}`} onClick={() => editor.save({ op: 'undo', number })}>
+            {t.undo}
+          </Button>
+        )}
+      </div>
+      {changes.map((change) => (
+        <Change key={JSON.stringify(change)} change={change} />
+      ))}
+      {state === 'unanchored' && <p className="notice warning">{t.unanchoredHint}</p>}
+    </li>
+  );
+}
+
+function Change({ change }: { readonly change: CorrectionEntry['changes'][number] }): ReactNode {
+  const { operations } = useMessages(historyMessages);
+  const { kinds } = useMessages(factMessages);
+  const { onPage } = useMessages(messages);
+  const { describe } = useValueNames();
+  const { op, role, page, quote, values, number } = change;
+  return (
+    <div>
+      <strong>{operations[op]}</strong>{' '}
+      {[number && `#${number}`, role && kinds[role].toLowerCase(), page && onPage(page)].filter(Boolean).join(', ')}
+      {quote && <q className="fact-text muted">{quote}</q>}
+      {values && <p>{describe(values, '–')}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,98 @@
+// The panel beside the pages: its tabs, notices about corrections, and the inspector.
+import type { KeyboardEvent, ReactNode } from 'react';
+import { ApiError } from '../../frame/api.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { useCan } from '../../frame/session.ts';
+import { Badge } from '../../ui/badge.tsx';
+import { Button } from '../../ui/button.tsx';
+import { EmptyState } from '../../ui/states.tsx';
+import { isConflict } from '../editing/editor.ts';
+import { FactList } from '../facts/fact-list.tsx';
+import { needsCheck } from '../facts/facts.ts';
+import { messages } from '../messages/page.ts';
+import { type Tab, useWorkspace } from '../workspace.ts';
+import { Details } from './details.tsx';
+import { History } from './history.tsx';
+import { Inspector } from './inspector.tsx';
+
+export function Panel(): ReactNode {
+  const t = useMessages(messages);
+  const { tab, listed } = useWorkspace();
+  const isList = tab === 'facts' || tab === 'check';
+  return (
+    <div className="fact-panel">
+      <Tabs />
+      <div key={tab} role="tabpanel" aria-labelledby={`tab-${tab}`} tabIndex={isList ? undefined : 0}>
+        {isList && listed.length > 0 && <FactList />}
+        {isList && listed.length === 0 && <EmptyState title={t.nothingToCheck}>{t.nothingToCheckHint}</EmptyState>}
+        {tab === 'history' && <History />}
+        {tab === 'details' && <Details />}
+      </div>
+      <Notices />
+      <Inspector />
+    </div>
+  );
+}
+
+function Tabs(): ReactNode {
+  const t = useMessages(messages);
+  const { tab, setTab, facts, state } = useWorkspace();
+  const tabs: Tab[] = useCan('read') ? ['facts', 'check', 'history', 'details'] : ['facts', 'details'];
+  const counts = { facts: 0, check: facts.filter(needsCheck).length, history: state.corrections.length, details: 0 };
+  const onKeyDown = ({ key }: KeyboardEvent): void => {
+    if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
+    const next = tabs.at((tabs.indexOf(tab) + (key === 'ArrowLeft' ? -1 : 1)) % tabs.length) ?? tab;
+    setTab(next);
+    document.getElementById(`tab-${next}`)?.focus();
+  };
+  return (
+    <div role="tablist" onKeyDown={onKeyDown}>
+      {tabs.map((name) => (
+        <button
+          key={name}
+          id={`tab-${name}`}
+          type="button"
+          role="tab"
+          aria-selected={name === tab}
+          tabIndex={name === tab ? 0 : -1}
+          onClick={() => setTab(name)}
+        >
+          {t.tabs[name]}{' '}
+          {counts[name] > 0 && <Badge tone={name === 'check' ? 'warning' : 'neutral'}>{counts[name]}</Badge>}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function Notices(): ReactNode {
+  const t = useMessages(messages);
+  const { editor, state, tab, setTab } = useWorkspace();
+  const unanchored = state.corrections.filter((entry) => entry.state === 'unanchored').length;
+  const reasonFor = (error: Error): string => {
+    if (isConflict(error)) return t.conflict;
+    return error instanceof ApiError && error.status === 0 ? t.unreachable : error.message;
+  };
+  return (
+    <>
+      {unanchored > 0 && tab !== 'history' && (
+        <div className="notice warning">
+          <p>{t.unanchored(unanchored)}</p>
+          <Button small onClick={() => setTab('history')}>
+            {t.show}
+          </Button>
+        </div>
+      )}
+      {editor.error && (
+        <div className="notice danger" role="alert">
+          <p>
+            <strong>{t.notSaved}</strong> {reasonFor(editor.error)}
+          </p>
+          <Button small onClick={editor.dismissError}>
+            {t.dismiss}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,67 @@
+// The API requests of the document page.
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import type { CorrectionState } from '../../../schemas/correction.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { FileMeetings, PageIndex, PageWords } from '../../../schemas/text-layer.ts';
+import { ApiError, api } from '../frame/api.ts';
+import { useCan } from '../frame/session.ts';
+
+const pollMilliseconds = 2_000;
+
+export function documentKey(id: string): readonly string[] {
+  return ['document', id];
+}
+
+export function isNotReady(error: Error | null): boolean {
+  return error instanceof ApiError && error.code === 'not_ready';
+}
+
+/** Never refreshed in the background, so that an edit always names the revision that the user saw. */
+export function useDocument(id: string): UseQueryResult<CorrectionState> {
+  const canRead = useCan('read');
+  return useQuery({
+    queryKey: documentKey(id),
+    queryFn: () => (canRead ? correctionState(id) : recordState(id)),
+    staleTime: Infinity,
+    gcTime: 0,
+    refetchInterval: ({ state }) => isNotReady(state.error) && pollMilliseconds,
+  });
+}
+
+async function correctionState(id: string): Promise<CorrectionState> {
+  const url = `/v1/documents/${id}/corrections`;
+  return api<CorrectionState>(url).catch(async (error: unknown) => {
+    if (!(error instanceof ApiError && error.status === 404)) throw error;
+    // The error of the record route says whether the document is unknown, failed or still being processed.
+    await recordState(id);
+    return api<CorrectionState>(url);
+  });
+}
+
+async function recordState(id: string): Promise<CorrectionState> {
+  const record = await api<MinutesRecord>(`/v1/documents/${id}/record`);
+  return { id, record, revision: '', status: record.review?.status ?? 'unreviewed', undoable: null, corrections: [] };
+}
+
+export function usePageIndex(record: MinutesRecord, enabled: boolean): UseQueryResult<PageIndex> {
+  return useTextQuery(record, 'pages', enabled);
+}
+
+export function usePageWords(record: MinutesRecord, page: number, enabled: boolean): UseQueryResult<PageWords> {
+  return useTextQuery(record, `pages/${page}`, enabled);
+}
+
+export function useMeetings(record: MinutesRecord): UseQueryResult<FileMeetings> {
+  return useTextQuery(record, 'meetings', useCan('read') && record.file.part !== undefined);
+}
+
+/** For responses that corrections of facts do not change. */
+function useTextQuery<Data>({ id, extraction }: MinutesRecord, path: string, enabled: boolean): UseQueryResult<Data> {
+  return useQuery({
+    queryKey: ['text', id, extraction.textSha256, path],
+    queryFn: ({ signal }) => api<Data>(`/v1/documents/${id}/${path}`, { signal }),
+    staleTime: Infinity,
+    gcTime: 0,
+    enabled,
+  });
+}

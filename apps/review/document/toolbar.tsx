@@ -1,0 +1,75 @@
+// The title and status of a document, and the actions on the whole of it.
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { useCan } from '../frame/session.ts';
+import { useTitle } from '../frame/title.ts';
+import { Badge } from '../ui/badge.tsx';
+import { TermBadge } from '../ui/term.tsx';
+import { CommandButton } from './commands/command-button.tsx';
+import { factMessages } from './messages/facts.ts';
+import { messages } from './messages/page.ts';
+import { useWorkspace } from './workspace.ts';
+
+export function Toolbar(): ReactNode {
+  const t = useMessages(messages);
+  const { closed } = useMessages(factMessages);
+  const format = useFormat();
+  const { record, state, meetings } = useWorkspace();
+  const { meeting, file, supplied, closures } = record;
+  const canReview = useCan('review');
+  const title = joined(meeting.body ?? meeting.title ?? file.name, meeting.date && format.date(meeting.date));
+  useTitle(title);
+  return (
+    <div className="document-toolbar">
+      <div className="document-title">
+        <h1 className="truncate">{title}</h1>
+        <p className="truncate muted">{joined(meeting.organization, supplied?.shelfMark, file.name)}</p>
+      </div>
+      {state.status !== 'reviewed' && <TermBadge kind="grade" value={record.extraction.grade} />}
+      {state.status !== 'unreviewed' && (
+        <Badge tone={state.status === 'reviewed' ? 'success' : 'info'}>{t[state.status]}</Badge>
+      )}
+      {(supplied?.restricted || closures?.some(({ scope }) => scope === 'document')) && (
+        <Badge tone="danger">{closed}</Badge>
+      )}
+      {meetings.length > 1 && (
+        <span>
+          <CommandButton name="previousMeeting" symbol="←" />
+          {t.meetingOf(meetings.findIndex(({ id }) => id === record.id) + 1, meetings.length)}
+          <CommandButton name="nextMeeting" symbol="→" />
+        </span>
+      )}
+      <div className="document-actions row">
+        {canReview && <ReviewActions />}
+        <CommandButton name="help" symbol="?" variant="default" />
+      </div>
+    </div>
+  );
+}
+
+function ReviewActions(): ReactNode {
+  const t = useMessages(messages);
+  const { state, editor } = useWorkspace();
+  return (
+    <>
+      <small className="save-status muted" role="status">
+        {editor.isSaving && t.saving}
+        {editor.isSaved && t.saved}
+      </small>
+      <CommandButton name="undo" />
+      {state.status === 'reviewed' ? (
+        <Link className="button primary" href={`/teach?document=${state.id}`}>
+          {t.learn}
+        </Link>
+      ) : (
+        <CommandButton name="review" variant="primary" />
+      )}
+    </>
+  );
+}
+
+function joined(...parts: readonly (string | null | undefined)[]): string {
+  return parts.filter(Boolean).join(' · ');
+}

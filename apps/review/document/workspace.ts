@@ -1,0 +1,82 @@
+// The state that the parts of the document page share.
+import { createContext, type RefObject, use, useMemo, useRef, useState } from 'react';
+import { type Reason, withheldItems } from '../../../extractors/access/withheld.ts';
+import type { CorrectionState } from '../../../schemas/correction.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { FileMeetings } from '../../../schemas/text-layer.ts';
+import { useCan } from '../frame/session.ts';
+import { type Cursor, useCursor } from './cursor.ts';
+import { type Editor, useEditor } from './editing/editor.ts';
+import { type Fact, factsOf, needsCheck } from './facts/facts.ts';
+import { type PageView, usePageView } from './pages/page-view.ts';
+import { useMeetings } from './queries.ts';
+
+export type Tab = 'facts' | 'check' | 'history' | 'details';
+
+export interface Workspace {
+  readonly state: CorrectionState;
+  readonly record: MinutesRecord;
+  readonly facts: readonly Fact[];
+  /** Those in the current tab. */
+  readonly listed: readonly Fact[];
+  /** The items that the public view withholds, by id. */
+  readonly withheld: ReadonlyMap<string, Reason>;
+  /** Empty unless the file has several. */
+  readonly meetings: FileMeetings['meetings'];
+  readonly cursor: Cursor;
+  readonly editor: Editor;
+  readonly view: PageView;
+  readonly listRef: RefObject<HTMLDivElement | null>;
+  readonly tab: Tab;
+  setTab(tab: Tab): void;
+  /** The key of the fact whose form is open. */
+  readonly editing: string | null;
+  setEditing(key: string | null): void;
+  readonly isHelpOpen: boolean;
+  setHelpOpen(isOpen: boolean): void;
+  readonly copiedLink: string | null;
+  setCopiedLink(link: string): void;
+}
+
+export const WorkspaceContext = createContext<Workspace | null>(null);
+
+export function useWorkspace(): Workspace {
+  const workspace = use(WorkspaceContext);
+  if (workspace === null) throw new Error('useWorkspace needs a WorkspaceContext.');
+  return workspace;
+}
+
+export function useWorkspaceState(state: CorrectionState): Workspace {
+  const { record } = state;
+  const canReview = useCan('review');
+  const facts = useMemo(
+    () => factsOf(record).filter(({ group, text }) => canReview || group !== 'meeting' || text !== ''),
+    [record, canReview],
+  );
+  const cursor = useCursor(record, facts);
+  const [tab, setTab] = useState<Tab>('facts');
+  const [editing, setEditing] = useState<string | null>(null);
+  const [isHelpOpen, setHelpOpen] = useState(false);
+  const [copiedLink, setCopiedLink] = useState<string | null>(null);
+  if (editing !== null && editing !== cursor.fact?.key) setEditing(null);
+  return {
+    state,
+    record,
+    facts,
+    listed: tab === 'check' ? facts.filter((fact) => needsCheck(fact) || fact === cursor.fact) : facts,
+    withheld: useMemo(() => withheldItems(record, record.closures ?? []), [record]),
+    meetings: useMeetings(record).data?.meetings ?? [],
+    cursor,
+    editor: useEditor(state),
+    view: usePageView(record, cursor.span !== null),
+    listRef: useRef(null),
+    tab,
+    setTab,
+    editing,
+    setEditing,
+    isHelpOpen,
+    setHelpOpen,
+    copiedLink,
+    setCopiedLink,
+  };
+}
