@@ -39,8 +39,8 @@ export const readLimits: ReadLimits = {
   fileBytes: gibibyte,
   // A year of a large council bound in one file has about 5,000.
   pages: 10_000,
-  // Two thousand full pages of print.
-  characters: 5_000_000,
+  // A volume of 2,000 densely printed pages.
+  characters: 8_000_000,
   // A page of small print has 10,000; ten such laid over each other are no page any more.
   pageCharacters: 100_000,
   // The finest table has about 3,000 rules; a page with more drawings than this is a map or a plan.
@@ -55,8 +55,8 @@ export const readLimits: ReadLimits = {
   // Twice what the largest document of the corpus takes; scans of 0.8 GB still fit.
   memoryBytes: gibibyte,
   heapMebibytes: 512,
-  // Five million characters take about 35 MB, and a parent should not grow by more than 50 MB for one document.
-  outputBytes: 48 * mebibyte,
+  // A million characters take about 7 MB.
+  outputBytes: 80 * mebibyte,
   // 100,000 characters and 20,000 drawings of each kind take about 4 MB.
   lineBytes: 8 * mebibyte,
 };

@@ -10,7 +10,7 @@ export const workerLimits: WorkerLimits = {
   // For all stages of one document; each OCR page restarts the clock. Reading may take 120 s twice, with its retry, so
   // only a hang reaches this.
   documentSeconds: 600,
-  // The largest document that reading accepts (5 million characters) has about 0.5 GB of page models.
+  // Page models take about 0.1 GB per million characters, and reading accepts 8 million.
   heapMegabytes: 1_536,
   // For a graceful shutdown, before the worker is killed.
   closeSeconds: 5,

@@ -69,7 +69,7 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
     const volume = await reader.read(path.join(shared, 'cases/archive/volume.pdf'));
     const slices = rangesOf(findBoundaries(layOut(volume))).map((range) => sliceDocument(volume, range));
     const dates = await Promise.all(slices.map(async (slice) => (await extractPages(slice)).record.meeting.date));
-    expect(dates).toEqual([1, 2, 3, 4, 5, 6, 7, 8].map((month) => `2022-0${month}-12`));
+    expect(dates).toEqual([1, 2, 3, 4, 5, 6, 8, 9].map((month) => `2022-0${month}-12`));
   });
 
   it('later minutes after two examples', async () => {

@@ -1,3 +1,4 @@
+// Synthetic minutes for building volumes, and the slices and records of a volume.
 import { rangesOf } from '../../../evaluation/volumes.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { findBoundaries } from '../../../extractors/split/boundaries.ts';
