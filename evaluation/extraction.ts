@@ -6,6 +6,7 @@ import type { ModelSettings } from '../pipeline/model/settings.ts';
 import type { ProfileOffer } from '../pipeline/profiles/offer.ts';
 import { eachFile, type Outcome } from '../pipeline/run/entries.ts';
 import { extractPages } from '../pipeline/run/extract-pages.ts';
+import type { Result } from '../pipeline/run/result.ts';
 import { runDocuments } from '../pipeline/run/run.ts';
 import { listSources } from '../pipeline/run/sources.ts';
 import { type MinutesRecord, minutesRecord } from '../schemas/record.ts';
@@ -19,7 +20,7 @@ export interface Extraction {
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** Called once for each document, as soon as it is done. */
-  onOutcome(outcome: Outcome): void;
+  onOutcome(outcome: Outcome, result: Result | null): void;
 }
 
 /**
@@ -71,7 +72,7 @@ async function extractFiles(golds: readonly GoldDocument[], extraction: Extracti
     entries: (intake) => eachFile(sources, intake),
     onOutcome(outcome, result) {
       if (result?.delivered) records.set(outcome.source.path, minutesRecord.parse(JSON.parse(result.delivered.json)));
-      extraction.onOutcome(outcome);
+      extraction.onOutcome(outcome, result);
     },
   });
   if (stop !== null) throw new MinutebookError(stop.code, stop.message);

@@ -6,6 +6,8 @@ import { profileOfOutcome, profileUsage, type Report, reportOn } from '../../pip
 import { type RunOptions, type RunResult, runDocuments } from '../../pipeline/run/run.ts';
 import type { Skipped, Source } from '../../pipeline/run/sources.ts';
 import { openStore } from '../../pipeline/store/address.ts';
+import { showModelIssues } from './assist/other-commands.ts';
+import { type AssistReport, exitCodeOfAssist, showAssistReport } from './assist/report.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { checkReportFile, rowsOfRun, writeReport } from './intake/file-report.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
@@ -16,13 +18,15 @@ import { notice, print, printJson } from './terminal.ts';
 import { failuresText, reportText, skippedText, unmatchedNotice } from './views/report-view.ts';
 
 export interface ReportedRun
-  extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'offer' | 'split' | 'total' | 'entries'> {
+  extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'offer' | 'split' | 'model' | 'total' | 'entries'> {
   readonly settings: Settings;
   readonly skipped: readonly Skipped[];
   readonly aid?: FindingAid | undefined;
   /** For `--report`. */
   readonly report?: { readonly file: string; readonly sources: readonly Source[] } | undefined;
   readonly strict: boolean;
+  /** For `import --model`. Runs after the last document. */
+  readonly assist?: ((outcomes: RunResult['outcomes'], signal: AbortSignal) => Promise<AssistReport>) | undefined;
   /** Takes each outcome before it counts as done; then the results themselves are on standard output or in files. */
   readonly deliver?: RunOptions['onOutcome'];
   /** Standard output carries the results themselves: the report goes to standard error, in words. */
@@ -35,17 +39,22 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   await checkReportFile(run.report?.file);
   const interruption = listenForInterruption();
   const progress = startProgress(total, settings, interruption.signal);
+  let modelCode = 0;
   const end = await runDocuments({
     ...run,
     jobs: settings.jobs,
     signal: interruption.signal,
     async onOutcome(outcome, result) {
       await run.deliver?.(outcome, result);
+      if (run.model) modelCode = Math.max(modelCode, showModelIssues(result));
       progress.add(outcome);
     },
   }).finally(progress.end);
   const profiles = end.hadProfiles && { profiles: profileUsage(end.outcomes.map(profileOfOutcome)) };
-  show(end, { ...reportOn(end.outcomes, total), ...profiles }, run);
+  const assist = end.stop === null ? await run.assist?.(end.outcomes, interruption.signal) : undefined;
+  show(end, { ...reportOn(end.outcomes, total), ...profiles, ...(assist && { assist }) }, run);
+  if (assist && !settings.json) showAssistReport(assist, settings);
+  if (assist) modelCode = exitCodeOfAssist(assist);
   showWarnings(run.aid?.report());
   if (run.report) {
     const store = run.store === null || end.stop !== null ? null : await openStore(run.store, { create: false });
@@ -53,7 +62,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   }
   if (end.stop !== null) tell(end.stop, settings.json);
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
-  return interruption.exitCode() ?? stopCode ?? exitCodeOf(end.outcomes, strict);
+  return interruption.exitCode() ?? stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, strict));
 }
 
 /** A single document beside its result has no report: the result, or what was wrong, says all. */

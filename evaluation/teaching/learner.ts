@@ -95,7 +95,7 @@ async function propose(
   return { profile, preview };
 }
 
-function isAffected(member: Member, name: string, profile: Profile | undefined): boolean {
+export function isAffected(member: Member, name: string, profile: Profile | undefined): boolean {
   if (member.profile === name || profile === undefined) return member.profile === name;
   const { template } = profile;
   return template === undefined || templateSimilarity(member.fingerprint, template) >= template.minSimilarity;

@@ -47,6 +47,9 @@ export interface Templates {
 export interface Member extends ReviewCandidate, Omit<ReviewDocument, 'original'> {
   readonly fileId: string;
   readonly status: ReviewStatus;
+  /** What became of a language model's answer, if there is one. */
+  readonly model: 'applied' | 'rejected' | null;
+  readonly hasClosedText: boolean;
   readonly organization: string | null;
   readonly body: string | null;
   readonly profile: string | null;
@@ -129,6 +132,12 @@ async function readMember(store: Store, ref: RecordRef): Promise<Member | null> 
     id,
     fileId: file.sha256,
     status: record.review?.status ?? 'unreviewed',
+    model: extraction.model
+      ? 'applied'
+      : record.issues.some(({ code }) => code === 'MODEL_REJECTED')
+        ? 'rejected'
+        : null,
+    hasClosedText: Boolean(record.supplied?.restricted || record.closures?.length),
     name: file.name,
     date: meeting.date,
     organization: meeting.organization,

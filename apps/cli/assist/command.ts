@@ -8,14 +8,15 @@ import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../ca
 import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { settingsOf } from '../settings.ts';
-import { counted, notice, print, printJson } from '../terminal.ts';
+import { counted, print, printJson } from '../terminal.ts';
 import { addModelOptions, budgetOption, requireModel } from './options.ts';
-import { exitCodeOfAssist, problemLines, summaryText } from './report.ts';
-import { modeOf, type RunContext, type RunOptions, runAssist } from './run.ts';
+import { exitCodeOfAssist, showAssistReport } from './report.ts';
+import type { RunContext, RunOptions } from './run.ts';
 
 interface AssistOptions extends CatalogueOptions, RunOptions {
   readonly all?: true;
   readonly where?: string;
+  readonly teach?: true;
   readonly enqueue?: true;
 }
 
@@ -38,6 +39,7 @@ export function addAssist(program: Command): void {
     )
     .addOption(new Option('--all', 'select every document').conflicts('where'))
     .option('--where <condition>', 'select documents by an SQL condition, as in reextract')
+    .option('--teach', 'send up to three minutes per template, and learn profiles for the others')
     .addOption(modeOption('--dry-run', 'estimate the tokens and send nothing'))
     .addOption(modeOption('--requests <file>', 'write the requests as an OpenAI Batch file and send nothing'))
     .addOption(modeOption('--responses <file...>', 'apply OpenAI Batch results', 'where', 'maxTokens'))
@@ -56,12 +58,14 @@ export function addAssist(program: Command): void {
   addExamples(command, [
     ['assist --model NAME --dry-run', 'estimates the tokens for the doubtful documents'],
     ['assist --model NAME --model-url http://localhost:8080/v1', 'sends them to a local server'],
+    ['assist --model NAME --teach', 'learns a profile for each template that has none'],
     ['assist --model NAME --all --requests requests.jsonl', 'writes a batch file for all documents'],
     ['assist --responses results.jsonl', 'applies the results of that batch'],
   ]);
 }
 
 async function assist(options: AssistOptions, command: Command): Promise<void> {
+  const { modeOf, runAssist } = await import('./run.ts');
   // Before the selection, which takes a while in a large store.
   if (modeOf(options) === 'endpoint' && !options.enqueue) requireModel(options);
   const settings = settingsOf(command);
@@ -73,16 +77,20 @@ async function assist(options: AssistOptions, command: Command): Promise<void> {
       ? null
       : new Set(await documentsWhere(await catalogueFile(options, command), options.where, signal));
   const doubtful = !(ids || options.all || options.revert);
-  const selected = options.responses ? [] : await selectDocuments(store, { ids, doubtful });
+  const selected = options.responses || options.teach ? [] : await selectDocuments(store, { ids, doubtful });
   if (options.enqueue) return enqueue(selected, context);
 
-  const report = await runAssist(selected, options, context);
-  if (settings.json) printJson(report);
-  else {
-    if (!settings.quiet) print(summaryText(report));
-    for (const line of problemLines(report)) notice(line);
+  try {
+    const report = options.teach
+      ? await (await import('./teach.ts')).runTeaching(ids, options, context)
+      : await runAssist(selected, options, context);
+    if (settings.json) printJson(report);
+    else showAssistReport(report, settings);
+    process.exitCode = exitCode() ?? exitCodeOfAssist(report);
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    process.exitCode = exitCode();
   }
-  process.exitCode = exitCode() ?? exitCodeOfAssist(report);
 }
 
 async function enqueue(ids: readonly string[], { store, settings }: RunContext): Promise<void> {

@@ -1,11 +1,13 @@
 // The report of an `assist` run: its counts, its text and its exit code.
 
+import type { Taught } from '../../../evaluation/teaching/from-model.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
 import type { Assisted } from '../../../pipeline/model/assist.ts';
 import type { Usage } from '../../../pipeline/model/budget.ts';
 import type { AssistStop } from '../../../pipeline/model/run.ts';
 import { assistStatus } from '../../../schemas/model.ts';
-import { counted, oneLine } from '../terminal.ts';
+import type { Settings } from '../settings.ts';
+import { counted, notice, oneLine, print } from '../terminal.ts';
 
 export type Mode = 'endpoint' | 'dry-run' | 'requests' | 'responses' | 'revert';
 
@@ -20,6 +22,7 @@ export interface AssistReport {
   /** The first few. Each record has its own issue. */
   readonly problems: Assisted[];
   readonly stop: AssistStop;
+  readonly taught?: Pick<Taught, 'profiles'> & { readonly rebuilt: number };
 }
 
 export const maxListed = 20;
@@ -50,23 +53,34 @@ export function addResult(report: AssistReport, result: Assisted): void {
   if (result.message && report.problems.length < maxListed) report.problems.push(result);
 }
 
-export function problemLines({ problems, stop }: AssistReport): string[] {
+export function showAssistReport(report: AssistReport, { quiet }: Settings): void {
+  if (!quiet) print(summaryText(report));
+  for (const line of problemLines(report)) notice(line);
+}
+
+function problemLines({ problems, stop }: AssistReport): string[] {
   const lines = problems.map(({ id, name = '', message }) =>
     oneLine(`${id.slice(0, 12)} ${name}: ${message}`, Infinity),
   );
   return stop ? [...lines, stopMessages[stop]] : lines;
 }
 
-export function summaryText(report: AssistReport): string {
-  const { selected, documents, droppedPointers, skippedLines } = report;
+function summaryText(report: AssistReport): string {
+  const { selected, documents, droppedPointers, skippedLines, taught } = report;
   return [
-    `${counted(selected, 'document')} selected for the model`,
+    `Model assistance: ${counted(selected, 'document')}`,
     ...assistStatus.options.map(
       (status) => documents[status] && `${String(documents[status]).padStart(6)} ${statusLabels[status]}`,
     ),
     usageText(report),
     droppedPointers && `Dropped ${counted(droppedPointers, 'pointer')} that did not match the text.`,
     skippedLines && `Skipped ${counted(skippedLines, 'line')}.`,
+    ...(taught?.profiles ?? []).map(
+      ({ name, examples }) => `Learned the profile "${oneLine(name)}" from ${counted(examples, 'example')}.`,
+    ),
+    taught?.profiles.length === 0 &&
+      'No new profile: a template needs three documents, two usable answers and no profile yet.',
+    taught?.rebuilt && `Updated ${counted(taught.rebuilt, 'record')} with profiles.`,
   ]
     .filter(Boolean)
     .join('\n');

@@ -1,7 +1,6 @@
 // The part of `minutebook work` that serves the model queue.
 import { type Command, Option } from 'commander';
 import { demandRedis } from '../../../pipeline/config/services.ts';
-import { openModelWorker } from '../../../pipeline/model/queue.ts';
 import { type ModelSettings, modelDefaults } from '../../../pipeline/model/settings.ts';
 import type { Settings } from '../settings.ts';
 import { notice, oneLine } from '../terminal.ts';
@@ -28,6 +27,7 @@ export async function startModelWork(
     if (json) notice(JSON.stringify({ time: new Date().toISOString(), kind: 'model', ...event }));
     else if (event.message && !quiet) notice(oneLine(`${event.name ?? 'model'}: ${event.message}`, Infinity));
   };
+  const { openModelWorker } = await import('../../../pipeline/model/queue.ts');
   return openModelWorker({
     redis: await demandRedis(),
     address: options.store,

@@ -12,6 +12,9 @@ import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Outcome } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome } from '../../../pipeline/run/report.ts';
+import type { Result } from '../../../pipeline/run/result.ts';
+import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
+import { showModelIssues } from '../assist/other-commands.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { withLabelledPages } from '../labelled-pages.ts';
@@ -21,7 +24,7 @@ import { type Settings, settingsOf } from '../settings.ts';
 import { notice, print, printable, printJson } from '../terminal.ts';
 import { unmatchedNotice } from '../views/report-view.ts';
 
-interface EvaluateOptions extends ProfileOptions {
+interface EvaluateOptions extends ModelOptions, ProfileOptions {
   readonly gold: string;
   readonly out?: string;
   readonly only?: string;
@@ -61,6 +64,7 @@ export function addEvaluate(program: Command): void {
         .conflicts(['out', 'profile', 'forceProfile', 'leaveOut', 'verbose']),
     )
     .action(async (options: EvaluateOptions, self: Command) => evaluateGold(options, settingsOf(self)));
+  addModelOptions(command, 'send every document to this model');
   addExamples(command, [
     ['evaluate --gold labelled/', 'extracts the PDFs next to the gold files and scores the records'],
     ['evaluate --gold labelled/ --out records/ --verbose', 'scores existing records and lists every error'],
@@ -75,6 +79,8 @@ function countFrom(text: string): number {
 }
 
 async function evaluateGold(options: EvaluateOptions, settings: Settings): Promise<void> {
+  if (options.model !== undefined && (options.out ?? options.learn) !== undefined)
+    throw new MinutebookError('bad_args', '--model cannot be used with --out or --learn.');
   const golds = await readGold(options.gold, options.only);
   if (options.learn !== undefined) return evaluateSeries(seriesOf(golds, options.learn), options, settings);
   if (options.out !== undefined) return show(await evaluate(golds, await recordsIn(options.out)), options, settings);
@@ -107,15 +113,17 @@ async function extract(
   { signal }: Interruption,
 ): Promise<RecordFinder> {
   const offer = await readOffer(options);
+  const model = optionalModel(options);
   const progress = startProgress(golds.length, settings, signal);
   const configuration = { ocr: options.ocr, limits: {} };
   let unmatched = 0;
-  const onOutcome = (outcome: Outcome): void => {
+  const onOutcome = (outcome: Outcome, result: Result | null): void => {
+    if (model) process.exitCode = showModelIssues(result) || process.exitCode;
     if (offer && profileOfOutcome(outcome) === null) unmatched += 1;
     progress.add(outcome);
   };
   const { jobs } = settings;
-  const find = await extractGold(golds, { configuration, offer, jobs, signal, onOutcome }).finally(progress.end);
+  const find = await extractGold(golds, { configuration, offer, model, jobs, signal, onOutcome }).finally(progress.end);
   if (unmatched > 0 && !settings.quiet) notice(unmatchedNotice(unmatched));
   return find;
 }

@@ -7,6 +7,7 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
 import { eachFile } from '../../../pipeline/run/entries.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
+import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
 import { toFolder, toStandardOutput } from '../delivery.ts';
 import { addExamples } from '../examples.ts';
 import { reportOption } from '../intake/file-report.ts';
@@ -18,7 +19,7 @@ import { forceProfileOption, type ProfileOptions, profileOption, readOffer } fro
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
 
-interface ExtractOptions extends OcrOptions, ProfileOptions, MetadataOptions {
+interface ExtractOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions {
   readonly report?: string;
   readonly out?: string;
   readonly text?: true;
@@ -50,6 +51,7 @@ export function addExtract(program: Command): void {
     .addOption(limitOption())
     .addOption(strictOption())
     .action(extractPaths);
+  addModelOptions(command, 'send every document to this model');
   addExamples(command, [
     ['extract minutes.pdf', 'prints the record of one PDF'],
     ['extract minutes/ --out records/', 'writes a record for every PDF under minutes/'],
@@ -70,6 +72,7 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
     store: null,
     configuration,
     split: options.split,
+    model: optionalModel(options),
     offer: await readOffer(options),
     settings: settingsOf(command),
     total: sources.length,

@@ -6,6 +6,8 @@ import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
+import { addModelOptions, budgetOption, type ModelOptions, optionalModel } from '../assist/options.ts';
+import { assistImported } from '../assist/other-commands.ts';
 import { addExamples } from '../examples.ts';
 import { reportOption } from '../intake/file-report.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../intake/metadata-options.ts';
@@ -16,9 +18,10 @@ import { forceProfileOption, type ProfileOptions, profileOption, readOffer } fro
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
 
-interface ImportOptions extends OcrOptions, ProfileOptions, MetadataOptions {
+interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions {
   readonly report?: string;
   readonly store: string;
+  readonly maxTokens?: number;
   readonly strict?: true;
 }
 
@@ -46,6 +49,7 @@ export function addImport(program: Command): void {
     .addOption(limitOption())
     .addOption(strictOption())
     .action(importPaths);
+  addModelOptions(command, 'then send the documents graded fair or poor to this model', budgetOption());
   addExamples(command, [
     ['import minutes/', 'imports every PDF under minutes/ into ./minutes-store'],
     [
@@ -62,22 +66,25 @@ export function addImport(program: Command): void {
 }
 
 async function importPaths(paths: string[], options: ImportOptions, command: Command): Promise<void> {
+  const model = optionalModel(options);
+  const settings = settingsOf(command);
   const offer = await readOffer(options);
   const aid = await openFindingAid(options);
-  const { place } = await openStore(options.store, { create: true });
-  const { sources, skipped } = await listSources(paths, isS3Address(options.store) ? null : place);
+  const store = await openStore(options.store, { create: true });
+  const { sources, skipped } = await listSources(paths, isS3Address(options.store) ? null : store.place);
   const configuration = configurationOf(options);
   process.exitCode = await runAndReport({
     command: 'import',
     store: options.store,
     configuration,
     offer,
-    settings: settingsOf(command),
+    settings,
     total: sources.length,
     entries: (intake) => eachNewContent(sources, intake, { aid, skipped }),
     skipped,
     aid,
     report: options.report === undefined ? undefined : { file: options.report, sources },
+    assist: model && ((outcomes, signal) => assistImported(outcomes, options, { store, settings, signal })),
     strict: options.strict ?? false,
     besideResults: false,
   });

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { noMetadata } from '../../../extractors/metadata/state.ts';
 import { saveCorrection } from '../../../pipeline/corrections/save.ts';
+import { appendInput } from '../../../pipeline/inputs/repository.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
 import { answerTo, archiveOf, decisionsOf, minutes, missed, pointerTo } from './samples.ts';
 
@@ -30,6 +32,14 @@ describe('a request', () => {
     });
     await assist();
     expect(sent[0]).not.toMatch(/pond|Hands/);
+  });
+
+  it('is not made for a document with a supplied restriction', async () => {
+    const { store, id, assist, sent } = await archiveOf(minutes());
+    const data = { ...noMetadata, values: { access: '75 years', restricted: true } };
+    await appendInput(store, id, () => ({ kind: 'metadata', at: null, data }));
+    expect((await assist()).status).toBe('withheld');
+    expect(sent).toEqual([]);
   });
 
   it('is not made for a closed document', async () => {
