@@ -1,6 +1,7 @@
 // The append-only sequence of a file's inputs: metadata, corrections, meeting boundaries and model answers.
 
 import { type DocumentInput, documentInput, type NewInput } from '../../schemas/input.ts';
+import { checkCorrection } from '../corrections/format.ts';
 import { inputNumber, padded } from '../records/history.ts';
 import { parseStored } from '../store/json.ts';
 import { keys } from '../store/keys.ts';
@@ -16,6 +17,7 @@ export async function readInputs(store: Store, fileId: string): Promise<Document
     const bytes = number > 0 ? await store.get(key) : null;
     if (bytes !== null) inputs.push({ number, ...parseStored(documentInput, bytes, key) });
   }
+  for (const input of inputs) checkCorrection(input, fileId);
   return inputs;
 }
 

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { compareRecord } from '../../../evaluation/comparison.ts';
 import { overall } from '../../../evaluation/tally.ts';
+import { openArchive } from '../../../index.ts';
 import { goldOf } from '../../../pipeline/corrections/gold.ts';
 import { correctionState, type Edit } from '../../../schemas/correction.ts';
 import { learningJob, reviewQueue } from '../../../schemas/teaching.ts';
@@ -152,6 +153,15 @@ it('adds, moves, removes and restores a boundary without opening closed text', a
     record: { review: { unanchored: [] } },
   });
   expect((await stateOf(id)).status).not.toBe('reviewed');
+});
+
+it('corrects through the library', async () => {
+  const archive = await openArchive(site.store);
+  const { id, revision } = await archive.corrections(guild[3] ?? '');
+  const edits: Edit[] = [{ op: 'close', fact: 'i1' }];
+  expect((await archive.correct(id, edits, { revision })).record.items[0]?.public).toBe(false);
+  await expect(archive.correct(id, edits, { revision })).rejects.toMatchObject({ code: 'conflict' });
+  await archive.close();
 });
 
 it('does the same from the command line, and passes corrections on', async () => {
