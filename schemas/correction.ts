@@ -135,7 +135,7 @@ export type Change = z.infer<typeof change>;
 const signed = z.strictObject({
   formatVersion: z.literal(correctionVersion),
   author: z.string(),
-  time: z.iso.datetime(),
+  time: z.string().describe('ISO 8601, UTC'),
 });
 
 /** The data of an input of kind `correction`. */

@@ -8,6 +8,7 @@ import { correctionRequest, correctionState } from '../../../schemas/correction.
 import { goldRecord } from '../../../schemas/gold.ts';
 import { otherwise } from '../answers.ts';
 import type { App, Premises } from '../app.ts';
+import { authorOf } from '../gate.ts';
 import { documentPath } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
 
@@ -37,10 +38,11 @@ export function addCorrections(app: App, premises: Premises): void {
         response,
       },
     },
-    async ({ params, body, accessKey }) => {
+    async (request) => {
+      const { params, body } = request;
       await requireRecord(premises, params.id);
       // A client may name the person who uses a shared key, but cannot sign as another key.
-      const signer = accessKey?.author ?? '';
+      const signer = authorOf(request);
       const author = body.author === undefined || body.author === signer ? signer : `${body.author} (${signer})`;
       return saveCorrection(premises, params.id, { ...body, author });
     },
