@@ -1,4 +1,5 @@
 // The commands that take --model, against a scripted endpoint and a real Redis.
+import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -10,6 +11,7 @@ import { keysIn, meetingsIn } from '../pipeline/volumes/samples.ts';
 import { completion, startScriptedModel } from '../servers/model.ts';
 import { startRedis } from '../servers/redis.ts';
 import { end, makePdf, start } from './command.ts';
+import { axeFindings, launchBrowser, openTab } from './review/browser.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-assist-'));
 const at = (name: string) => path.join(folder, name);
@@ -109,4 +111,29 @@ it('works through the queue at the given rate', async () => {
   expect((small.received.at(-1)?.time ?? 0) - started).toBeGreaterThan(11 * 400);
   worker.kill();
   expect((await ended).code).toBe(0);
+});
+
+it('offers the model in the review app', async () => {
+  const browser = await launchBrowser();
+  onTestFinished(() => browser.close());
+  const server = launch('review --model m --no-open --port 0');
+  const [link] = await once(server.stdout, 'data');
+  const ended = end(server);
+  onTestFinished(async () => {
+    server.kill();
+    await ended;
+  });
+  await using tab = await openTab(browser, String(link).trim());
+  const { page } = tab;
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await page.goto(`/documents/${(await meetingsIn(await store()))[0]?.id}`);
+  await press('Ask the model');
+  expect(model.received).toEqual([]);
+  await press('Send');
+  await page.getByText('The facts have been updated').waitFor();
+  expect(await improved()).toHaveLength(1);
+  expect(await axeFindings(page)).toEqual([]);
+  await press('Remove the answer');
+  await page.getByText('The answer has been removed').waitFor();
+  expect(await improved()).toEqual([]);
 });

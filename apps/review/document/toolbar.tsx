@@ -1,4 +1,5 @@
 // The title and status of a document, and the actions on the whole of it.
+
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { useFormat } from '../frame/format.ts';
@@ -7,6 +8,7 @@ import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { Badge } from '../ui/badge.tsx';
 import { TermBadge } from '../ui/term.tsx';
+import { AskModel } from './ask-model.tsx';
 import { CommandButton } from './commands/command-button.tsx';
 import { factMessages } from './messages/facts.ts';
 import { messages } from './messages/page.ts';
@@ -58,6 +60,7 @@ function ReviewActions(): ReactNode {
         {editor.isSaving && t.saving}
         {editor.isSaved && t.saved}
       </small>
+      {state.status !== 'reviewed' && <AskModel key={state.id} />}
       <CommandButton name="undo" />
       {state.status === 'reviewed' ? (
         <Link className="button primary" href={`/teach?document=${state.id}`}>

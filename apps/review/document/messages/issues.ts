@@ -41,6 +41,9 @@ export const issueTitles = defineMessages<Partial<Record<IssueCode, string>>>({
     REVIEW_OUTDATED: 'Text was added after the review',
     EVIDENCE_MISMATCH: 'The fact does not match the page',
     TEXT_UNASSIGNED: 'Text outside all items',
+    MODEL_FAILED: 'The model gave no usable answer',
+    MODEL_REJECTED: "The model's answer was not used",
+    MODEL_STALE: "The model's answer is out of date",
   },
   da: {
     PAGE_FAILED: 'En side kunne ikke læses',
@@ -79,5 +82,8 @@ export const issueTitles = defineMessages<Partial<Record<IssueCode, string>>>({
     REVIEW_OUTDATED: 'Der er kommet tekst til efter gennemgangen',
     EVIDENCE_MISMATCH: 'Oplysningen passer ikke med siden',
     TEXT_UNASSIGNED: 'Tekst uden for punkterne',
+    MODEL_FAILED: 'Modellen gav ikke et brugbart svar',
+    MODEL_REJECTED: 'Modellens svar blev ikke brugt',
+    MODEL_STALE: 'Modellens svar er forældet',
   },
 });
