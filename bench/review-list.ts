@@ -89,7 +89,9 @@ const browser = resources.use(await launchBrowser());
 const subjects: Subject[] = [];
 for (const size of sizes) {
   const app = resources.use(await serverOver(size, path.join(folder.path, `${size}.sqlite`)));
-  const { page } = resources.use(await openTab(browser, `${await app.listen({ host: '127.0.0.1' })}/#key=${key}`));
+  const { page } = resources.use(
+    await openTab(browser, `${await app.listen({ host: '127.0.0.1', port: 0 })}/#key=${key}`),
+  );
   subjects.push({ app, page });
 }
 console.log(`Median of ${runs} alternating runs, in milliseconds, for ${sizes.join(' and ')} documents`);

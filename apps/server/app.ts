@@ -1,4 +1,4 @@
-// What a Fastify server of ours is: one whose requests and answers are checked by zod schemas.
+// The types of the server, and the dependencies of its routes.
 
 import type {
   FastifyBaseLogger,
@@ -29,7 +29,7 @@ export type App = FastifyInstance<
   ZodTypeProvider
 >;
 
-/** The same for routes that answer with bytes as they lie in the store: their types are for people who read the document. */
+/** For routes that send stored bytes, whose schemas only document them. */
 export type PlainApp = FastifyInstance<
   RawServerDefault,
   RawRequestDefaultExpression,
@@ -41,7 +41,7 @@ export type PlainApp = FastifyInstance<
 /** What a server needs of the intake: that of a cluster, or that of this machine alone. */
 export type ServerIntake = Omit<QueueIntake, 'acceptFile'>;
 
-/** All that the routes of a server work with. */
+/** The dependencies of the routes. */
 export interface Premises {
   readonly intake: ServerIntake;
   readonly store: Store;
@@ -53,9 +53,9 @@ export interface Premises {
   readonly model?: ModelSettings | undefined;
   readonly feed: ChangeFeed;
   readonly news: News;
-  /** Null where no bucket is named from which documents may be taken. */
+  /** Null without --take-from. */
   readonly bucket: BucketDoor | null;
   readonly limits: ServerLimits;
-  /** Aborted when the server begins to close: what is open for long ends then. */
+  /** Aborted at shutdown, to end long-lived responses. */
   readonly closing: AbortSignal;
 }

@@ -1,4 +1,4 @@
-// Errors of all kinds into answers of RFC 9457 (application/problem+json), by the tables of errors and refusals.
+// Converts errors to RFC 9457 responses (application/problem+json).
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { hasZodFastifySchemaValidationErrors } from 'fastify-type-provider-zod';
 import * as z from 'zod';
@@ -38,13 +38,13 @@ export type Problem = z.infer<typeof problem>;
 
 export const problemType = 'application/problem+json';
 
-/** What the table says to people at a terminal, for those who speak HTTP. */
+/** Replaces advice that is written for the command line. */
 const advice: Partial<Record<ErrorCode, string>> = {
   bad_args: 'See /openapi.json for the request format.',
   internal: 'This is a bug in minutebook. Please report it with the time and the request.',
 };
 
-/** The row of a code, whichever table it stands in. */
+/** Looks a code up in both error tables. */
 function rowOf(code: ProblemCode): { readonly httpStatus: number; readonly advice: string } {
   const known = errorCode.safeParse(code);
   if (known.success) {
@@ -65,11 +65,11 @@ export function problemFor(code: ProblemCode, detail: string): Problem {
 interface Trouble {
   readonly problem: Problem;
   readonly retryAfterSeconds: number | null;
-  /** Our own mistake: to be logged with its stack. */
+  /** An internal error, which is logged with its stack. */
   readonly ours: boolean;
 }
 
-/** What an error means for who asked. Our own mistakes are told without their message: it may hold anything. */
+/** The message of an internal error is withheld, because it may contain anything. */
 function troubleOf(error: unknown, limits: ServerLimits): Trouble {
   if (error instanceof Refusal)
     return { problem: problemFor(error.code, error.message), retryAfterSeconds: error.retryAfterSeconds, ours: false };
@@ -95,7 +95,7 @@ function fromFastify(error: unknown): { code: ErrorCode; message: string } | nul
   return { code: statusCode === 413 ? 'limit' : 'bad_args', message };
 }
 
-/** Answers a request that cannot be done, and logs what is our own mistake. */
+/** Sends the error response, and logs internal errors. */
 export function answerError(
   error: unknown,
   request: FastifyRequest,
@@ -104,7 +104,7 @@ export function answerError(
 ): FastifyReply {
   const trouble = troubleOf(error, limits);
   if (trouble.ours) request.log.error({ err: error, code: trouble.problem.code }, 'failed');
-  // What is refused before its end has bytes on their way: then the connection cannot be used again.
+  // The rest of the body is still in transit, so the connection cannot be reused.
   if (request.raw.complete === false) {
     reply.header('connection', 'close');
     reply.raw.once('finish', () => request.raw.socket.destroySoon());

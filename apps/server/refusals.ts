@@ -1,7 +1,7 @@
-// What only a server can say no to: codes beside those of `pipeline/errors.ts`, each with its HTTP status and advice.
+// Error codes that only the server uses, each with its HTTP status and advice.
 //
-// Everything about documents, stores and queues has a row in the one table of errors. These here are about keys, rates and
-// addresses, which the command line does not know; no exit code and no failure in a store ever has one of them.
+// Errors of documents, stores and queues are in `pipeline/errors.ts`.
+// The codes here have no exit code and never appear in a stored failure.
 
 interface RefusalRow {
   readonly httpStatus: number;
@@ -23,7 +23,7 @@ export const refusalTable = {
 
 export type RefusalCode = keyof typeof refusalTable;
 
-/** A request that is turned away by the door itself. */
+/** A request that the server itself rejects. */
 export class Refusal extends Error {
   override readonly name = 'Refusal';
   readonly code: RefusalCode;

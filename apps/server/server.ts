@@ -1,4 +1,4 @@
-// Premises into a server that answers on them: gate, routes, errors, logs and headers in one place.
+// Builds the HTTP server: auth hook, routes, errors, logs and headers.
 
 import { randomUUID } from 'node:crypto';
 import multipart from '@fastify/multipart';
@@ -45,7 +45,7 @@ export interface ServerOptions {
 /** How often Node looks for requests that take too long, in milliseconds. */
 const lookEvery = 1_000;
 
-/** Nothing that is answered may run, be framed, or be guessed to be something else. */
+/** API responses may not be executed, framed, sniffed or cached. The review app has its own policy. */
 const headers = {
   'x-content-type-options': 'nosniff',
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; sandbox",
@@ -57,7 +57,7 @@ const headers = {
 export async function buildServer({ premises, board, logLevel, loopbackOnly }: ServerOptions): Promise<App> {
   const { limits } = premises;
   const app: App = fastify({
-    // Logs go where everything goes that is no result.
+    // Standard output is reserved for results.
     logger: { level: logLevel, stream: process.stderr, base: null },
     logController: new LogController({ disableRequestLogging: true }),
     genReqId: () => randomUUID(),
@@ -110,7 +110,7 @@ export async function buildServer({ premises, board, logLevel, loopbackOnly }: S
   return app;
 }
 
-/** What is logged of a request: neither its key nor anything it carries. */
+/** The log entry of a request, without its key or content. */
 function lineOf(request: FastifyRequest, reply: FastifyReply) {
   return {
     method: request.method,
@@ -123,7 +123,7 @@ function lineOf(request: FastifyRequest, reply: FastifyReply) {
   };
 }
 
-/** What workers tell of a document, so that its way can be followed in one log. */
+/** The log entry of a worker's event, so that one log traces a document. */
 function wordOf(event: WatchEvent) {
   if (event.kind === 'failed') return { document: event.id, queue: event.queue, code: event.code };
   const { id, status, pages, passages } = event.result;

@@ -7,7 +7,7 @@ export const grade = z.enum(['excellent', 'good', 'fair', 'poor']);
 const review = z.enum(['unreviewed', 'corrected', 'reviewed']);
 
 export const documentsQuery = z.strictObject({
-  q: typedText.optional().describe('words in the file name, body, organization or date'),
+  q: typedText.optional().describe('words in the file path, shelf mark, body, organization or date'),
   body: typedText.optional().describe('id of a body, or `none`'),
   year: z
     .string()
@@ -28,6 +28,9 @@ export type DocumentsQuery = z.infer<typeof documentsQuery>;
 const listedDocument = z.object({
   id: z.string(),
   name: z.string(),
+  path: optionalText.describe('within the imported folder or ZIP file'),
+  shelfMark: optionalText,
+  restricted: z.boolean().describe('true if supplied metadata withholds it from the public'),
   organization: optionalText,
   body: optionalText,
   date: optionalText,
@@ -47,6 +50,7 @@ export type DocumentPage = z.infer<typeof documentPage>;
 
 /** Must match the expression in `browseIndices`. */
 const date = "coalesce(m.date, '')";
+const searched = 'd.name, d.path, d.shelf_mark, m.body, m.organization, b.name, b.organization, m.date';
 
 /** Only documents with a record are listed, so the public catalogue does not reveal withheld ones. */
 export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): DocumentPage {
@@ -57,6 +61,7 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): Docum
     .prepare(
       `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization, coalesce(b.name, m.body) AS body,
           m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, d.first_page AS firstPage, d.pages,
+          d.path, d.shelf_mark AS shelfMark, d.restricted,
           (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
           (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues
         FROM meetings m INDEXED BY ${query.body ? 'meetings_by_body_and_date' : 'meetings_by_date'}
@@ -65,7 +70,9 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): Docum
         ORDER BY ${date} ${direction}, m.id ${direction} LIMIT ?`,
     )
     .all(...conditions.flatMap(([, ...values]) => values), query.limit + 1);
-  const documents = rows.slice(0, query.limit).map((row) => listedDocument.parse(row));
+  const documents = rows
+    .slice(0, query.limit)
+    .map((row) => listedDocument.parse({ ...row, restricted: row.restricted === 1 }));
   const last = rows.length > query.limit ? documents.at(-1) : undefined;
   return { documents, next: last ? `${last.date ?? ''}_${last.id}` : null };
 }
@@ -84,6 +91,6 @@ function conditionsOf({ q, body, year, grade, review, order, cursor }: Documents
   if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);
   if (grade) conditions.push(['d.grade = ?', grade]);
   if (review) conditions.push(['d.review = ?', review]);
-  if (q) conditions.push(["has_words(concat_ws(' ', d.name, m.body, m.organization, b.name, b.organization, m.date))"]);
+  if (q) conditions.push([`has_words(concat_ws(' ', ${searched}))`]);
   return conditions;
 }

@@ -116,9 +116,10 @@ function DocumentRow({ row }: { readonly row: ListedDocument }): ReactNode {
           {row.body ?? t.noBody} <small className="muted">{row.organization !== row.body && row.organization}</small>
         </Link>
       </td>
-      <td className="truncate" title={row.name}>
+      <td className="truncate" title={row.path ?? row.name}>
         <Link href={href} className="muted" tabIndex={-1}>
-          {row.name} {row.firstPage > 1 && <small>{t.fromPage(row.firstPage)}</small>}
+          {row.name} {row.shelfMark && <small>{row.shelfMark}</small>}{' '}
+          {row.firstPage > 1 && <small>{t.fromPage(row.firstPage)}</small>}
         </Link>
       </td>
       <td className="numeric">{format.number(row.pages)}</td>
@@ -129,6 +130,7 @@ function DocumentRow({ row }: { readonly row: ListedDocument }): ReactNode {
           <TermBadge kind="grade" value={row.grade} />
           {row.review && row.review !== 'unreviewed' && <Badge tone="info">{t.reviews[row.review]}</Badge>}
           {row.status === 'partly-read' && <Badge tone="warning">{t.partlyRead}</Badge>}
+          {row.restricted && <Badge tone="warning">{t.restricted}</Badge>}
           {row.supersededBy && <Badge>{t.superseded}</Badge>}
         </div>
       </td>

@@ -32,7 +32,7 @@ export function ErrorState({ error, onRetry }: { readonly error: Error; onRetry?
     <div className="state" role="alert">
       <h2>{title}</h2>
       <p>{detail}</p>
-      {onRetry && <Button onClick={() => onRetry()}>{t.retry}</Button>}
+      {onRetry && title !== t.invalid && <Button onClick={() => onRetry()}>{t.retry}</Button>}
     </div>
   );
 }
@@ -43,7 +43,7 @@ function explanationOf(error: Error, t: typeof messages.en): readonly string[] {
   if (error.code === 'no_scope') return t.forbidden;
   if (error.code === 'not_found') return t.missing;
   // The advice for a malformed request is meant for programmers.
-  return [t.failed, error.code === 'bad_args' ? error.message : `${error.message} ${error.advice ?? ''}`];
+  return error.code === 'bad_args' ? [t.invalid, error.message] : [t.failed, `${error.message} ${error.advice ?? ''}`];
 }
 
 interface QueryStateProps<Data> {

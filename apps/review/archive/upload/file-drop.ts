@@ -32,8 +32,11 @@ export function useFileDrop(onFiles: (files: readonly File[]) => void): boolean 
 async function filesIn(entry: FileSystemEntry): Promise<File[]> {
   if (systemFile.test(entry.name)) return [];
   try {
-    if (entry.isFile)
-      return [await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject))];
+    if (entry.isFile) {
+      const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
+      // The server stores the relative path with the document.
+      return [new File([file], entry.fullPath.slice(1))];
+    }
     const reader = (entry as FileSystemDirectoryEntry).createReader();
     const files: File[][] = [];
     // Each call gives at most 100 entries.

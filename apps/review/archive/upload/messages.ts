@@ -8,7 +8,7 @@ export const messages = defineMessages({
     drop: 'Drop to add to the archive',
     uploads: 'Uploads',
     finished: (done: number, total: number) => `${done} of ${total} finished`,
-    others: (n: number) => `and ${n} more`,
+    others: (n: number) => `Show ${n} more`,
     clear: 'Clear finished',
     retry: 'Retry',
     stages: {
@@ -19,6 +19,7 @@ export const messages = defineMessages({
       read: 'Done',
       'partly-read': 'Partly read',
       failed: 'Failed',
+      skipped: 'Skipped',
     },
   },
   da: {
@@ -27,7 +28,7 @@ export const messages = defineMessages({
     drop: 'Slip for at føje til arkivet',
     uploads: 'Uploads',
     finished: (done, total) => `${done} af ${total} færdige`,
-    others: (n) => `og ${n} mere`,
+    others: (n) => `Vis ${n} mere`,
     clear: 'Ryd færdige',
     retry: 'Prøv igen',
     stages: {
@@ -38,6 +39,7 @@ export const messages = defineMessages({
       read: 'Færdig',
       'partly-read': 'Delvist læst',
       failed: 'Fejl',
+      skipped: 'Sprunget over',
     },
   },
 });

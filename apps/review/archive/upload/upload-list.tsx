@@ -1,5 +1,5 @@
 // The progress of each uploaded file.
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';
@@ -18,20 +18,21 @@ const tones: Readonly<Record<Upload['stage'], Tone>> = {
   sending: 'info',
   queued: 'neutral',
   waiting: 'neutral',
+  skipped: 'neutral',
   read: 'success',
 };
 
-/** Failures are listed even beyond this. */
 const maxRows = 6;
 
 export function UploadList(): ReactNode {
   const t = useMessages(messages);
   const uploads = useUploads();
+  const [showsAll, setShowsAll] = useState(false);
   if (uploads.length === 0) return null;
   const finished = uploads.filter(isFinished).length;
   const shown = Object.keys(tones)
     .flatMap((stage) => uploads.filter((upload) => upload.stage === stage))
-    .filter(({ stage }, index) => index < maxRows || stage === 'failed');
+    .slice(0, showsAll ? undefined : maxRows);
   return (
     <section className="card stack uploads" aria-label={t.uploads}>
       <div className="row">
@@ -46,7 +47,11 @@ export function UploadList(): ReactNode {
           <UploadRow key={upload.key} upload={upload} />
         ))}
       </ul>
-      {shown.length < uploads.length && <small className="muted">{t.others(uploads.length - shown.length)}</small>}
+      {shown.length < uploads.length && (
+        <Button small variant="quiet" onClick={() => setShowsAll(true)}>
+          {t.others(uploads.length - shown.length)}
+        </Button>
+      )}
     </section>
   );
 }

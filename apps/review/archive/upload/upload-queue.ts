@@ -9,7 +9,7 @@ import { sendFile } from './send-file.ts';
 export interface Upload {
   readonly key: number;
   readonly name: string;
-  readonly stage: 'waiting' | 'sending' | 'queued' | 'working' | 'read' | 'partly-read' | 'failed';
+  readonly stage: 'waiting' | 'sending' | 'queued' | 'working' | 'read' | 'partly-read' | 'failed' | 'skipped';
   /** Share of the bytes that are sent. */
   readonly sent?: number;
   readonly document?: string;
@@ -36,7 +36,7 @@ export function useUploads(): readonly Upload[] {
 }
 
 export function isFinished({ stage }: Upload): boolean {
-  return stage === 'read' || stage === 'partly-read' || stage === 'failed';
+  return ['read', 'partly-read', 'failed', 'skipped'].includes(stage);
 }
 
 export function clearFinished(): void {
@@ -70,6 +70,8 @@ async function send(upload: Upload, file: File): Promise<void> {
         ? { ...newUpload(verdict.name), stage: 'queued', document: verdict.id }
         : { ...newUpload(verdict.name), stage: 'failed', problem: verdict.problem },
   );
+  for (const { path, reason } of result.skipped ?? [])
+    documents.push({ ...newUpload(path), stage: 'skipped', problem: { detail: reason } });
   replace(upload, documents);
   for (const document of documents) if (!isFinished(document)) void polling.add(() => follow(document));
 }

@@ -1,0 +1,166 @@
+// The archive, search, person and case pages in Chromium, and what each kind of key may see.
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { parse } from 'csv-parse/sync';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { serveReview } from '../../../apps/server/review.ts';
+import { javascript } from '../../../fixtures/hostile/active.ts';
+import { userPassword } from '../../../fixtures/hostile/locked.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { openStore } from '../../../pipeline/store/address.ts';
+import { linkedRecords } from '../../catalogue/archive.ts';
+import { keep } from '../../catalogue/invented.ts';
+import { makePdf, minutesLines } from '../command.ts';
+import { openSite } from '../server/site.ts';
+import { axeFindings, launchBrowser, openTab } from './browser.ts';
+
+const markup = '<img src=x onerror=alert(1)>';
+const browser = await launchBrowser();
+const site = await openSite({ redis: null });
+afterAll(() => Promise.all([browser.close(), site.close()]));
+
+async function expectAccessible(page: Page, text: string): Promise<void> {
+  await page.getByText(text).first().waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  expect(await page.locator('img[src=x]').count()).toBe(0);
+}
+
+async function drop(page: Page, files: Record<string, Uint8Array>): Promise<void> {
+  const dataTransfer = await page.evaluateHandle(
+    (entries) => {
+      const transfer = new DataTransfer();
+      for (const { name, bytes } of entries) transfer.items.add(new File([new Uint8Array(bytes)], name));
+      return transfer;
+    },
+    Object.entries(files).map(([name, bytes]) => ({ name, bytes: [...bytes] })),
+  );
+  await page.dispatchEvent('main', 'drop', { dataTransfer });
+}
+
+it('takes a new user from a missing store and a busy port to a search result', async () => {
+  const store = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-review-')), 'store');
+  const port = Number(new URL(site.url).port);
+  const server = await serveReview({
+    store,
+    port,
+    portFallback: true,
+    configuration: defaultConfiguration,
+    jobs: 1,
+    author: markup,
+  });
+  onTestFinished(() => server.close().then(() => fs.rmSync(path.dirname(store), { recursive: true })));
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  await expectAccessible(page, 'The archive is empty');
+  expect(page.url()).not.toContain(server.key);
+
+  const lines = minutesLines(1).with(7, `RESOLVED: that the gazebo ${markup} be painted.`);
+  await drop(page, {
+    [`=${markup}.pdf`]: await makePdf([{ lines }]),
+    'script.pdf': javascript(),
+    'locked.pdf': await userPassword(),
+    'notes.txt': Buffer.from('notes'),
+  });
+  await page.getByRole('cell', { name: markup }).waitFor();
+  await expectAccessible(page, '4 of 4 finished');
+  await page.getByRole('button', { name: '1 failed' }).click();
+  await page.getByRole('button', { name: 'Retry' }).click();
+  await expectAccessible(page, '2 attempts');
+  expect(await page.getByRole('dialog').textContent()).toContain('without a password');
+  await page.keyboard.press('Escape');
+
+  // Written behind the server's back, as another process would.
+  for (const record of linkedRecords) await keep(await openStore(store, { create: false }), record);
+  await page.getByText('6 documents').waitFor();
+  await page.getByRole('link', { name: 'script.pdf' }).first().click();
+  await page.locator('canvas').first().waitFor();
+
+  await page.getByRole('link', { name: 'Search', exact: true }).click();
+  await page.getByRole('searchbox').fill('gazebo');
+  await page.keyboard.press('Enter');
+  await page.locator('mark').waitFor();
+  await expectAccessible(page, `gazebo ${markup}`);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Download CSV').click()]);
+  expect(parse(fs.readFileSync(await download.path()), { bom: true, columns: true })).toMatchObject([
+    { outcomes: 'adopted', file: `'=${markup}.pdf` },
+  ]);
+  for (const key of ['/', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await page.locator('canvas').first().waitFor();
+  expect(new URL(page.url()).searchParams.get('fact')).toBe('/items/1/decisions/0');
+
+  await page.getByRole('button', { name: 'Dansk' }).click();
+  await page.goto('/search?q=05.04.00-P20-3-23');
+  await page.getByRole('link', { name: /^Sag .{1,40}cykelsti/i }).click();
+  await expectAccessible(page, '3 dagsordenspunkter');
+  await page.getByRole('link', { name: 'Personer' }).click();
+  await expectAccessible(page, 'Carl Dam');
+  await page.getByText('Carl Dam').first().click();
+  await expectAccessible(page, 'Fremmøde');
+});
+
+describe('under serve', () => {
+  const secrets = /SECRET\d|Fiktivsen|grievance|sygemeldt|\b0\d\.?01\.?90\D{0,3}000\d\b/i;
+  const text = async (scope: 'read' | 'public', url: string) =>
+    (await site.ask(url, { key: site.key(scope) })).bytes.toString();
+  const json = async (scope: 'read' | 'public', url: string) => JSON.parse(await text(scope, url));
+
+  beforeAll(async () => {
+    const folder = path.join(import.meta.dirname, '../../../fixtures/public');
+    const body = new FormData();
+    for (const name of fs.readdirSync(folder)) body.append('files', await fs.openAsBlob(path.join(folder, name)), name);
+    const { batch } = Object(
+      (await site.ask('/v1/documents', { key: site.key('write'), method: 'POST', body })).json(),
+    );
+    const headers = { authorization: `Bearer ${site.key('read')}` };
+    await (await fetch(`${site.url}/v1/batches/${batch}/events`, { headers })).text();
+  });
+
+  it('gives a public key no closed text on any list route, and no original', async () => {
+    const { results } = await json('read', '/v1/search?limit=200');
+    expect(JSON.stringify(results)).toMatch(secrets);
+    const urls = ['/v1/documents', '/v1/search?limit=200', '/v1/search.csv', '/v1/search/facets', '/v1/people'];
+    for (const { item, caseId } of results)
+      urls.push(`/v1/search/similar?item=${item}`, `/v1/case?id=${encodeURIComponent(caseId)}`);
+    for (const { id } of (await json('read', '/v1/people')).people)
+      urls.push(`/v1/person?id=${encodeURIComponent(id)}`);
+    for (const url of urls) expect(await text('public', url), url).not.toMatch(secrets);
+    expect(await text('public', '/v1/search.csv')).toContain('Playground');
+    expect(await json('public', '/v1/search/facets?q=secret*')).toMatchObject({ total: 0, keyword: [] });
+    expect(await json('read', '/v1/overview')).toMatchObject({ documents: 6 });
+    expect(await json('public', '/v1/overview')).toMatchObject({ documents: 5, waiting: 0 });
+    const closed = [
+      '/v1/failures',
+      ...['original', 'text', 'corrections'].map((part) => `/v1/documents/${results[0].document}/${part}`),
+    ];
+    for (const url of closed) expect(await json('public', url), url).toMatchObject({ code: 'no_scope' });
+  });
+
+  it('lets only a review key correct, and withdraws a closed item from the public at once', async () => {
+    const [{ document, item }] = (await json('public', '/v1/search?q=playground')).results;
+    const url = `/v1/documents/${document}/corrections`;
+    const body = { revision: (await json('read', url)).revision, edits: [{ op: 'close', fact: item.split('.')[1] }] };
+    for (const scope of ['read', 'public', 'write'] as const)
+      expect((await site.ask(url, { key: site.key(scope), method: 'POST', body })).status).toBe(403);
+    expect((await site.ask(url, { key: site.key('review'), method: 'POST', body })).status).toBeLessThan(300);
+    expect(await text('public', '/v1/search?q=playground')).not.toContain(item);
+  });
+
+  it('signs a public key in and out, under a strict content security policy', async () => {
+    const policy = (await fetch(site.url)).headers.get('content-security-policy');
+    expect(policy).toContain("default-src 'none'");
+    expect(policy).not.toMatch(/'unsafe-|\*|http/);
+    await using tab = await openTab(browser, `${site.url}/#key=expired`);
+    const { page } = tab;
+    await page.getByLabel('API key').fill('wrong');
+    await page.keyboard.press('Enter');
+    await expectAccessible(page, 'This key is not valid');
+    await page.getByLabel('API key').fill(site.key('public'));
+    await page.keyboard.press('Enter');
+    await page.getByText('5 documents').waitFor();
+    expect(await page.textContent('body')).not.toMatch(/Upload|Teach/);
+    await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.getByLabel('API key').waitFor();
+  });
+});
