@@ -1,6 +1,6 @@
 // Compares `minutebook push` with posting the exported files, each into a fresh server. Needs Linux, `npm run build` and .ci/servers.
 //
-//   node bench/push.ts [--items 200000] [--to opensearch] [--to meilisearch]
+//   node bench/push.ts [--items 200000] [--to opensearch] [--to meilisearch] [--push-only]
 //
 // Both are timed until the items are searchable. Writing the change journal, which `export` needs too, is timed apart.
 import { execFile } from 'node:child_process';
@@ -20,6 +20,7 @@ import { itemsPerRecord, recordOf } from './synthetic-records.ts';
 const { values } = parseArgs({
   options: {
     items: { type: 'string', default: '200000' },
+    'push-only': { type: 'boolean' },
     to: { type: 'string', multiple: true, default: ['opensearch', 'meilisearch'] },
   },
 });
@@ -76,9 +77,10 @@ async function onFreshServer(engine: Engine, label: string, run: (url: string) =
 await fillStore();
 await timed('change journal', () => minutebook('changes', '--limit', '1'));
 for (const engine of z.array(z.enum(['opensearch', 'meilisearch'])).parse(values.to)) {
+  const pushed = await onFreshServer(engine, 'push', (url) => minutebook('push', '--to', engine, '--url', url));
+  if (values['push-only']) continue;
   const out = path.join(scratch.path, 'export');
   await timed(`${engine} export`, () => minutebook('export', '--to', engine, '--out', out));
   const posted = await onFreshServer(engine, 'post', (url) => postExport(engine, url, out));
-  const pushed = await onFreshServer(engine, 'push', (url) => minutebook('push', '--to', engine, '--url', url));
   console.log(`push runs at ${(posted / pushed).toFixed(2)} times the rate of posting`);
 }

@@ -3,12 +3,14 @@
 export const pushLimits = {
   /** Bytes per request: few round trips, and well below the 10 MB that small hosted OpenSearch nodes accept. */
   batchBytes: 4 * 2 ** 20,
+  /** Records read at once, which hides the latency of the store. */
+  concurrentReads: 4,
   /** Batches sent but not confirmed. Meilisearch indexes queued batches together, which is faster than one by one. */
   unconfirmedBatches: 64,
   /** Milliseconds per request; a busy node can take a minute over a bulk request. */
   requestTimeout: 120_000,
   /** Waits of 0.5 to 8 s, each up to doubled at random: 15 to 30 s in all, enough for a restart. */
   retry: { retries: 5, minTimeout: 500, maxTimeout: 30_000, randomize: true },
-  /** Milliseconds between checks of a Meilisearch task. */
-  taskPollInterval: 100,
+  /** Milliseconds between checks of a Meilisearch task. The wait doubles, so a small task is confirmed quickly. */
+  taskPoll: { first: 25, max: 500 },
 } as const;

@@ -22,11 +22,11 @@ export function openIndex({ url, index: name, environment }: IndexAddress, attem
     attempt(request, (error) => explain(error, url));
   /** Writes are only queued. Each check is its own attempt, so that the wait survives a restart and can be aborted. */
   const errorsOf = async ({ taskUid }: EnqueuedTask): Promise<string[]> => {
-    for (;;) {
+    for (let wait: number = pushLimits.taskPoll.first; ; wait *= 2) {
       const { status, error } = await call(() => client.tasks.getTask(taskUid));
       if (status === 'succeeded' || error?.code === 'index_already_exists') return [];
       if (status !== 'enqueued' && status !== 'processing') return [`task ${taskUid}: ${error?.message ?? status}`];
-      await sleep(pushLimits.taskPollInterval);
+      await sleep(Math.min(wait, pushLimits.taskPoll.max));
     }
   };
   const complete = async (request: () => Promise<EnqueuedTask | null>): Promise<void> => {
@@ -79,7 +79,10 @@ function explain(error: Error, { host }: URL): RequestFailure {
     return { status: null, message: `Meilisearch at ${host} ${describeNetworkError(error)}.` };
   // The client throws a SyntaxError for a proxy's HTML error page, which is worth a retry.
   if (!(error instanceof MeilisearchApiError))
-    return { status: error instanceof SyntaxError ? null : 200, message: `${host} does not respond like Meilisearch.` };
+    return {
+      status: error instanceof SyntaxError ? null : 200,
+      message: `${host} does not respond like Meilisearch. Check --to and --url.`,
+    };
   const { status } = error.response;
   const advice = status === 401 || status === 403 ? ' Check MINUTEBOOK_MEILISEARCH_KEY and its permissions.' : '';
   return { status, message: `Meilisearch at ${host} responded with ${status}: ${error.message}${advice}` };

@@ -83,8 +83,10 @@ async function sendBulk(client: Client, bulk: Bulk): Promise<void> {
 }
 
 function explain(error: Error, { host }: URL): RequestFailure {
-  if (error instanceof z.ZodError) return { status: 200, message: `${host} does not respond like OpenSearch.` };
   const status = error instanceof errors.ResponseError ? error.statusCode : null;
+  const isUnknownRoute = error instanceof errors.ResponseError && status === 404 && !error.body?.error?.type;
+  if (error instanceof z.ZodError || isUnknownRoute)
+    return { status: 404, message: `${host} does not respond like OpenSearch. Check --to and --url.` };
   const reason =
     status === 401 || status === 403
       ? 'access denied; check MINUTEBOOK_OPENSEARCH_USER, MINUTEBOOK_OPENSEARCH_PASSWORD and the permissions of that user'

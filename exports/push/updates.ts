@@ -1,4 +1,5 @@
 // Converts the change feed to upserts and deletions of search documents, in feed order.
+import { Readable } from 'node:stream';
 import { readPublicView } from '../../pipeline/public/view.ts';
 import { documentState, readRecord, readVersion } from '../../pipeline/records/repository.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -6,6 +7,7 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { type SearchDocument, searchDocument, searchId } from '../search/item-document.ts';
+import { pushLimits } from './limits.ts';
 
 /** Without item hashes, which would take most of the memory. */
 export type PendingChange = Omit<Change, 'changed'>;
@@ -24,25 +26,22 @@ export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<Pendin
  * Only the last change of a document sends items, so text that was since closed or removed never appears. Earlier
  * changes still send their deletions, because a push may resume after any of them.
  */
-export async function* updatesOf(
-  store: Store,
-  changes: readonly PendingChange[],
-  onlyPublic: boolean,
-): AsyncIterable<Update> {
+export function updatesOf(store: Store, changes: readonly PendingChange[], onlyPublic: boolean): AsyncIterable<Update> {
   const lastChanges = new Map(changes.map((change) => [change.document, change]));
-  for (const change of changes) {
+  const updateOf = async (change: PendingChange): Promise<Update> => {
     const last = lastChanges.get(change.document) ?? change;
     // Items are numbered from 1, so deletions need no record.
     const items = new Set(Array.from({ length: last.items }, (_, index) => `i${index + 1}`));
     const record = change === last ? await visibleRecord(store, change, onlyPublic) : null;
     const withheld = change === last ? items.difference(new Set(record?.items.map(({ id }) => id))) : [];
     const gone = [...change.removed.filter((id) => !items.has(id)), ...withheld];
-    yield {
+    return {
       cursor: change.cursor,
       upserts: record?.items.map((item) => searchDocument(record, item)) ?? [],
       deletions: gone.map((id) => searchId(change.document, id)),
     };
-  }
+  };
+  return Readable.from(changes).map(updateOf, { concurrency: pushLimits.concurrentReads });
 }
 
 async function visibleRecord(store: Store, change: PendingChange, onlyPublic: boolean): Promise<MinutesRecord | null> {

@@ -35,8 +35,11 @@ export async function* listObjects(
   } while (listing !== null);
 }
 
-/** Lists `prefix`, because HeadBucket needs permission for the whole bucket and its errors name no cause. */
+/** Falls back to listing `prefix`, because HeadBucket needs permission for the whole bucket and its errors name no cause. */
 export async function bucketExists(requests: S3Requests, bucket: string, prefix: string): Promise<boolean> {
+  // A listing alone is not enough: older MinIO lists a missing bucket as empty.
+  const exists = await requests.client.bucketExists(bucket).catch(() => null);
+  if (exists !== null) return exists;
   try {
     await listObjects(requests, bucket, prefix).next();
     return true;

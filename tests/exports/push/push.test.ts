@@ -91,6 +91,15 @@ describe('push', () => {
     expect(await pushChanges(order)).toMatchObject({ upserted: 2, deleted: 1 });
   });
 
+  it('stops at a damaged record without moving the cursor past it', async () => {
+    const records = ['a', 'b', 'c'].map((name) => recordOf(name, [true]));
+    const { engine, store, order } = await setUp(...records);
+    const get = async (key: string) => (key.includes(idOf('b')) ? Buffer.from('{') : store.get(key));
+    await expect(pushChanges({ ...order, store: { ...store, get } })).rejects.toMatchObject({ code: 'store_corrupt' });
+    await pushChanges(order);
+    expect(engine.titles.size).toBe(3);
+  });
+
   it('makes a full index public, but not the reverse', async () => {
     const { engine, order } = await setUp(recordOf('a', [true, false]));
     await pushChanges({ ...order, onlyPublic: false });

@@ -8,7 +8,7 @@ import { type MockRequest, type MockResponse, startMock } from '../../servers/mo
 
 const failure = (status: number, code: string) => ({ status, body: `<Error><Code>${code}</Code></Error>` });
 const accepted = ({ headers }: MockRequest) => ({
-  headers: { 'x-amz-checksum-sha256': headers['x-amz-checksum-sha256'] },
+  headers: { 'x-amz-checksum-sha256': headers['x-amz-checksum-sha256'] ?? '' },
 });
 
 function listing(keys: readonly string[], more = false) {
@@ -53,6 +53,10 @@ it('distinguishes a missing object from a forbidden one when both give 403', asy
   );
   expect([await store.get('text/a'), await store.stat('text/a')]).toEqual([null, null]);
   await expect(store.get('text/ab')).rejects.toThrow(/does not allow/);
+});
+
+it('finds that a bucket is missing although it can be listed', async () => {
+  await expect(open(() => ({ status: 404 }))).rejects.toThrow(/There is no bucket/);
 });
 
 it('checks the ETag of an unencrypted copy', async () => {
