@@ -3,7 +3,10 @@ import * as z from 'zod';
 
 export const position = z.strictObject({
   page: z.int().positive().describe('1-based page of the PDF'),
-  side: z.int().nonnegative().describe('1 for the right half of a scanned spread, otherwise 0'),
+  side: z
+    .int()
+    .nonnegative()
+    .describe('0, or 1 for the right half of a spread; 2 and 3 for sideways text on the same page'),
   y: z.number().min(0).max(1).describe('distance from the top of the upright page, as a share of its height'),
 });
 export type Position = z.infer<typeof position>;

@@ -7,12 +7,12 @@ import { parseStored } from '../store/json.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 
-const inputKey = (fileId: string, number: number): string => keys.history(fileId, `input.${padded(number)}.json`);
+const inputKey = (fileId: string, number: number): string => `${keys.inputs(fileId)}${padded(number)}.json`;
 
 /** Oldest first. Throws `store_corrupt` if one is damaged. */
 export async function readInputs(store: Store, fileId: string): Promise<DocumentInput[]> {
   const inputs: DocumentInput[] = [];
-  for await (const { key } of store.list(keys.history(fileId, 'input.'))) {
+  for await (const { key } of store.list(keys.inputs(fileId))) {
     const number = inputNumber(key);
     const bytes = number > 0 ? await store.get(key) : null;
     if (bytes !== null) inputs.push({ number, ...parseStored(documentInput, bytes, key) });

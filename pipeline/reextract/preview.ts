@@ -41,7 +41,7 @@ export async function openPreview(store: Store): Promise<Preview> {
       await copy(store, preview, keys.original(id));
       const { pin } = await readHistory(store, id);
       if (pin !== null) await appendPin(preview, { id, history: parseHistory([]) }, pin.kind, pin.profile);
-      for await (const { key } of store.list(keys.history(id, 'input.'))) await copy(store, preview, key);
+      for await (const { key } of store.list(keys.inputs(id))) await copy(store, preview, key);
       for (const folder of cacheFolders)
         for await (const { key } of store.list(`${folder}/${id}/`)) await copy(store, preview, key);
     },

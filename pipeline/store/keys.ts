@@ -22,6 +22,8 @@ export const keys = {
   failure: (id: string, version: string, attemptsBefore = 0) =>
     `failures/${id}/${version}${attemptsBefore > 0 ? `_${attemptsBefore}` : ''}.json`,
   history: (id: string, entry: string) => `history/${id}/${entry}`,
+  /** The common prefix of a file's stored inputs. */
+  inputs: (id: string) => `history/${id}/input.`,
   /** Made by one machine, written as record and text by another, and then removed. */
   staged: (id: string, version: string) => `staged/${id}/${version}.json.gz`,
   /** Pages that are not for keeping, from one machine to the next; removed when the document is extracted. */

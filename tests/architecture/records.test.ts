@@ -21,14 +21,17 @@ describe('outside pipeline/records', () => {
     expect(matching(parsesResult, /\bStore\b|\bopenStore\b|\bstore\./)).toEqual([]);
   });
 
-  it('only the known readers of originals, caches, logs, profiles and the journal read objects', () => {
+  it('only the known readers of originals, caches, logs, inputs, profiles and the journal read objects', () => {
     expect(matching(readsStore)).toEqual([
       'apps/cli/corrections/reports.ts',
       'apps/server/routes/documents.ts',
       'catalogue/links/edits/repository.ts',
       'exports/changes/journal.ts',
+      'pipeline/inputs/repository.ts',
+      'pipeline/inputs/stored-options.ts',
       'pipeline/model/repository.ts',
       'pipeline/profiles/repository.ts',
+      'pipeline/removal/plan.ts',
       'pipeline/run/run-log.ts',
       'pipeline/sources/stored-path.ts',
       'pipeline/stages/intake.ts',
