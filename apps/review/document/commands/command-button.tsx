@@ -23,7 +23,7 @@ export function CommandButton({ name, symbol, ...rest }: CommandButtonProps): Re
       onClick={run || undefined}
       // The focus stays in the pages or the list, so the arrow keys keep working after a click.
       onMouseDown={(event) => event.preventDefault()}
-      {...(symbol && { variant: 'quiet', 'aria-label': label, title: `${label} (${key})` })}
+      {...(symbol && { variant: 'quiet', 'aria-label': `${label} ${symbol}`, title: `${label} (${key})` })}
       {...rest}
     >
       {symbol ?? label}

@@ -1,5 +1,5 @@
 // Collects the commands that the user's key allows, and binds them to the keyboard.
-import { createContext, useEffect, useEffectEvent } from 'react';
+import { createContext, useEffect, useEffectEvent, useRef } from 'react';
 import { useCan } from '../../frame/session.ts';
 import type { Workspace } from '../workspace.ts';
 import { correctionCommands } from './corrections.ts';
@@ -11,10 +11,19 @@ export const CommandContext = createContext<Commands>({});
 export function useCommands(workspace: Workspace): Commands {
   const corrections = useCan('review') ? correctionCommands(workspace) : {};
   const commands = { ...navigationCommands(workspace), ...(useCan('read') && pageCommands(workspace)), ...corrections };
+  const { isSaving } = workspace.editor;
+  // A fact that is still being added has no form yet. Keys that are meant for the form must not run as commands.
+  const awaitsForm = useRef(false);
+  useEffect(() => {
+    if (isSaving || !awaitsForm.current) return;
+    awaitsForm.current = false;
+    if (commands.edit) commands.edit();
+  });
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
     const name = isForControl(event) ? undefined : commandFor(event);
     const run = name && commands[name];
-    if (!run) return;
+    awaitsForm.current ||= name === 'edit' && !run && isSaving;
+    if (!run || awaitsForm.current) return;
     event.preventDefault();
     // A key that is held down must not delete one fact after another.
     if (!(event.repeat && name in corrections)) run();

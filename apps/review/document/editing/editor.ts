@@ -1,6 +1,6 @@
 // Saves edits one after another, and reloads the document if someone else has changed it.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { CorrectionState, Edit } from '../../../../schemas/correction.ts';
 import type { MinutesRecord } from '../../../../schemas/record.ts';
@@ -70,6 +70,11 @@ export function useEditor(state: CorrectionState): Editor {
       setError(failure);
     },
   });
+  useEffect(() => {
+    const warn = (event: Event): void => event.preventDefault();
+    if (isPending) addEventListener('beforeunload', warn);
+    return () => removeEventListener('beforeunload', warn);
+  }, [isPending]);
   return {
     isSaving: isPending,
     isSaved: isSuccess,

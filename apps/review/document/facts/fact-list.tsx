@@ -14,7 +14,7 @@ export function FactList(): ReactNode {
   const t = useMessages(messages);
   const { groups } = useMessages(factMessages);
   const workspace = useWorkspace();
-  const { listed, cursor, listRef, withheld, view, tab } = workspace;
+  const { listed, cursor, listRef, withheld, view, tab, editing } = workspace;
   const { edit } = use(CommandContext);
   const selected = cursor.fact ? listed.indexOf(cursor.fact) : -1;
   const virtualizer = useVirtualizer({
@@ -32,9 +32,13 @@ export function FactList(): ReactNode {
     useFlushSync: false,
   });
   const height = virtualizer.scrollRect?.height;
+  // A row must stay under the pointer, or the second click of a double click would hit another.
+  const clicked = useRef(-1);
   useEffect(() => {
-    if (selected >= 0 && height) virtualizer.scrollToIndex(selected);
-  }, [selected, height, virtualizer]);
+    if (selected < 0 || !height || (selected === clicked.current && editing === null)) return;
+    clicked.current = -1;
+    virtualizer.scrollToIndex(selected);
+  }, [selected, height, editing, virtualizer]);
   useFollowPages((index) => virtualizer.scrollToIndex(index, { align: 'start' }));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowDown' || event.key === 'ArrowUp') stepFact(workspace, event.key === 'ArrowDown' ? 1 : -1);
@@ -70,7 +74,10 @@ export function FactList(): ReactNode {
                 aria-setsize={listed.length}
                 className={`fact kind-${fact.kind} ${reason ? 'withheld' : ''}`}
                 style={{ paddingLeft: 16 * Math.min(4, fact.item?.level ?? 1) }}
-                onClick={() => cursor.selectFact(fact)}
+                onClick={() => {
+                  clicked.current = index;
+                  cursor.selectFact(fact);
+                }}
                 onDoubleClick={edit || undefined}
               >
                 <FactRow

@@ -21,8 +21,8 @@ interface Mark {
   readonly boxes: readonly Box[];
 }
 
-/** Points around the words of a highlight. */
-const padding = 0.5;
+/** Points around a highlight. The boxes of a text layer include the line spacing; those from OCR are tight. */
+const paddings = { text: 0.5, ocr: 1.5 };
 /** A shorter movement, in pixels, is a click. */
 const minDragDistance = 4;
 const noLines: WordLines = [];
@@ -39,6 +39,7 @@ export function PageOverlay({
   const lines = words?.textSha256 === record.extraction.textSha256 ? words.lines : noLines;
   const marks = useMemo(() => marksOn(page.number, facts, lines), [page.number, facts, lines]);
   const shown = marks.filter(({ fact }) => !fact.issue || isPassage(fact));
+  const padding = page.ocrConfidence === null ? paddings.text : paddings.ocr;
   const frame = useRef<SVGGElement>(null);
   const pointOf = ({ clientX, clientY }: { clientX: number; clientY: number }): Point =>
     new DOMPoint(clientX, clientY).matrixTransform(frame.current?.getScreenCTM()?.inverse());
@@ -90,15 +91,20 @@ export function PageOverlay({
       <g ref={frame} transform={turn}>
         {shown.map(({ fact, boxes }) => (
           <Boxes
+            padding={padding}
             key={fact.key}
             boxes={boxes}
             className={`mark kind-${fact.kind} ${isUncertain(fact) ? 'uncertain' : ''}`}
           />
         ))}
         {cursor.span ? (
-          <Boxes className="text-selection" boxes={lineBoxes(lines, cursor.span)} />
+          <Boxes padding={padding} className="text-selection" boxes={lineBoxes(lines, cursor.span)} />
         ) : (
-          <Boxes className="highlight" boxes={marks.find(({ fact }) => fact === cursor.fact)?.boxes ?? []} />
+          <Boxes
+            padding={padding}
+            className="highlight"
+            boxes={marks.find(({ fact }) => fact === cursor.fact)?.boxes ?? []}
+          />
         )}
         <Words lines={lines} />
       </g>
@@ -122,7 +128,13 @@ function marksOn(page: number, facts: readonly Fact[], lines: WordLines): Mark[]
   return marks.sort((a, b) => areaOf(b) - areaOf(a));
 }
 
-function Boxes({ boxes, className }: { readonly boxes: readonly Box[]; readonly className: string }): ReactNode {
+interface BoxesProps {
+  readonly boxes: readonly Box[];
+  readonly padding: number;
+  readonly className: string;
+}
+
+function Boxes({ boxes, padding, className }: BoxesProps): ReactNode {
   return (
     <g className={className}>
       {boxes.map(([x, y, width, height]) => (
