@@ -1,6 +1,6 @@
 // The commands that move around a document without changing it.
 import { navigate } from 'wouter/use-browser-location';
-import { type Fact, needsCheck } from '../facts/facts.ts';
+import { type Fact, isPassage, needsCheck } from '../facts/facts.ts';
 import { linkTo } from '../links.ts';
 import { type Direction, spanOf, type Unit, unitAt } from '../pages/selection.ts';
 import { startingSelection } from '../pages/text-keys.ts';
@@ -71,7 +71,10 @@ export function stepFact(workspace: Workspace, direction: Direction, isWanted = 
 
 function factBeforeSelection({ listed, cursor: { span } }: Workspace): Fact | undefined {
   const startOf = ({ evidence }: Fact): number => evidence[0]?.start ?? Infinity;
-  return listed.filter((fact) => span && startOf(fact) <= span.start).sort((a, b) => startOf(b) - startOf(a))[0];
+  return listed
+    .filter((fact) => span && (!fact.issue || isPassage(fact)) && startOf(fact) <= span.start)
+    .sort((a, b) => startOf(a) - startOf(b))
+    .at(-1);
 }
 
 /** The link to the previous or next meeting of the file. */

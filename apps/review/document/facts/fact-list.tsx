@@ -60,7 +60,8 @@ export function FactList(): ReactNode {
         {virtualizer.getVirtualItems().map(({ index, start }) => {
           const fact = listed[index];
           if (!fact) return null;
-          const passage = isPassage(fact) || fact.kind === 'vote' ? passageOf(fact) : null;
+          const isQuoted = isPassage(fact) || fact.kind === 'vote' || fact.group === 'issues' || fact.group === 'notes';
+          const passage = isQuoted ? passageOf(fact) : null;
           const reason = withheld.get(fact.item?.id ?? '');
           return (
             <div key={fact.key} ref={virtualizer.measureElement} data-index={index} style={{ top: start }}>

@@ -65,6 +65,7 @@ function Find(): ReactNode {
   const text = view.text?.text ?? '';
   const matches = useMemo(() => occurrences(text, phrase), [text, phrase]);
   const offset = cursor.span?.start ?? -1;
+  const position = matches.findIndex(({ start }) => start === offset) + 1;
   const search = (next: string): void => {
     setPhrase(next);
     const [first] = occurrences(text, next);
@@ -82,7 +83,7 @@ function Find(): ReactNode {
     <span className="find row">
       <small className="muted" aria-live="polite">
         {view.index.isPending && t.loadingText}
-        {phrase.trim() && t.matches(matches.findIndex(({ start }) => start === offset) + 1, matches.length)}
+        {phrase.trim() && (position > 0 || matches.length === 0) && t.matches(position, matches.length)}
       </small>
       <input
         ref={view.findRef}

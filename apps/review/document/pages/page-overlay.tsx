@@ -55,7 +55,10 @@ export function PageOverlay({
     const from = drag.current;
     if (from === null || event.buttons !== 1 || event.pointerType === 'touch') return;
     from.hasMoved ||= Math.hypot(event.clientX - from.x, event.clientY - from.y) >= minDragDistance;
-    const head = from.hasMoved && nearestWord(lines, pointOf(event));
+    // Running headers and footers follow the body in the text, so reaching one would select all later pages.
+    const isInBody = ({ start }: Span): boolean => start < (view.text?.bodyEnd ?? 0);
+    const reachable = lines.filter(([first]) => first && isInBody(first) === isInBody(from.anchor));
+    const head = from.hasMoved && nearestWord(reachable, pointOf(event));
     if (head) cursor.selectText({ anchor: from.anchor, head }, { scroll: false });
   };
   const click = (point: Point, count: number): void => {

@@ -10,6 +10,8 @@ export interface Selection {
 
 export interface IndexedText {
   readonly text: string;
+  /** Running headers and footers come after this offset. */
+  readonly bodyEnd: number;
   /** By offset. */
   readonly lines: readonly (Span & { readonly page: number })[];
 }
@@ -21,7 +23,11 @@ const sentences = new Intl.Segmenter('en', { granularity: 'sentence' });
 
 export function indexedText({ text, pages }: PageIndex): IndexedText {
   const lines = pages.flatMap(({ number, lines }) => lines.map(([start, end]) => ({ start, end, page: number })));
-  return { text, lines: lines.sort((a, b) => a.start - b.start) };
+  return {
+    text,
+    bodyEnd: text.includes('\f') ? text.indexOf('\f') : text.length,
+    lines: lines.sort((a, b) => a.start - b.start),
+  };
 }
 
 export function selectionOf(span: Span): Selection {
