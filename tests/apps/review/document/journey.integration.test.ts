@@ -1,0 +1,80 @@
+import { hash } from 'node:crypto';
+import { mkdtempDisposable } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import type { GoldItem } from '../../../../schemas/gold.ts';
+import type { Item } from '../../../../schemas/record.ts';
+import { guildMinutes } from '../../../evaluation/learning/guild-minutes.ts';
+import { launchBrowser, openTab, startReview } from '../browser.ts';
+import { correct, highlightedText, pagesShown, press, recordOf, selectText } from './driver.ts';
+import { textPdf } from './pdfs.ts';
+
+const outline = (items: readonly (Item | GoldItem)[] = []) =>
+  items.map(({ title, decisions = [] }) => [title, ...decisions.map(({ text, outcome }) => `${outcome}: ${text}`)]);
+
+async function review(page: Page, items: readonly GoldItem[]): Promise<void> {
+  const misread = page.locator('.fact.kind-heading');
+  while ((await misread.count()) > 0) {
+    await misread.first().click();
+    await correct(page, 'x');
+  }
+  for (const { title, decisions = [] } of items) {
+    await selectText(page, title);
+    await correct(page, 'h');
+    for (const { text, outcome } of decisions) {
+      await selectText(page, text);
+      await correct(page, 'd');
+      await press(page, 'e');
+      await page.getByLabel('Outcome').selectOption(outcome);
+      await correct(page, 'Enter');
+    }
+  }
+  await correct(page, 'r');
+}
+
+it('uploads four misread minutes, learns from two corrected ones, and finds a decision in the others', async () => {
+  const files = await Array.fromAsync([0, 1, 2, 3].map(guildMinutes), async ({ pages, gold }) => {
+    const buffer = Buffer.from(await textPdf(pages));
+    return {
+      name: gold.file,
+      mimeType: 'application/pdf',
+      buffer,
+      id: hash('sha256', buffer),
+      items: gold.items ?? [],
+    };
+  });
+  await using folder = await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-'));
+  await using cleanup = new AsyncDisposableStack();
+  const server = cleanup.adopt(await startReview(folder.path), (started) => started.close());
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  const linkTo = (id: string) => page.locator(`table a[href="/documents/${id}"]`).first();
+
+  await page.locator('input[type=file]').first().setInputFiles(files);
+  for (const { id } of files) {
+    await linkTo(id).waitFor();
+    expect((await recordOf(server, id)).items.flatMap(({ decisions }) => decisions)).toEqual([]);
+  }
+
+  for (const { id, items } of files.slice(0, 2)) {
+    await page.getByRole('link', { name: 'Archive', exact: true }).click();
+    await linkTo(id).click();
+    await pagesShown(page);
+    await review(page, items);
+  }
+
+  await page.getByRole('link', { name: 'Learn from this' }).click();
+  await page.getByRole('button', { name: 'Apply to 2 documents' }).click();
+  await page.getByText(/^Applied\./).waitFor();
+  for (const { id, items } of files) expect(outline((await recordOf(server, id)).items)).toEqual(outline(items));
+
+  await page.getByRole('link', { name: 'Search', exact: true }).click();
+  await page.getByRole('searchbox').first().fill('pontoon February');
+  await press(page, 'Enter');
+  await page.locator(`.search-snippet[href*="${files[3]?.id}"][href*="decisions"]`).click();
+  await expect.poll(() => highlightedText(page), { timeout: 60_000 }).toBe(files[3]?.items[4]?.decisions?.[0]?.text);
+  expect(await page.locator('.inspector').textContent()).toContain('page 3 · Source: Profile');
+});
