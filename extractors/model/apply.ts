@@ -9,7 +9,7 @@ import { readAnswer } from './reading.ts';
 
 export type Attempt = Exclude<ModelInput, { type: 'revert' }>;
 
-export const failureMessages: Readonly<Record<ModelFailure, string>> = {
+const failureMessages: Readonly<Record<ModelFailure, string>> = {
   unreachable: 'The endpoint could not be reached. Check --model-url and that the server is running.',
   timeout: 'The model did not answer in time. Raise --model-timeout, or lower --chunk-size or --jobs.',
   'rate-limited': 'The endpoint kept limiting the rate. Check your quota, or lower --jobs.',

@@ -11,7 +11,7 @@ import { textKey } from '../annotations/quotes.ts';
 import { factSpan, overlap } from '../annotations/spans.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { type Span, sliceOf } from '../text/span.ts';
-import type { Pointers } from './pointers.ts';
+import { crossesHeading, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';
 
 export interface PlacedAnswer {
@@ -64,7 +64,8 @@ export function attendeeAnnotations(parts: readonly PlacedAnswer[], facts: Minut
         const name = textKey(sliceOf(facts.segmented.layout.text, span));
         const ruled = known.get(name);
         const place = fromModel(ruled ? factSpan(ruled) : span, ruled?.status === status);
-        if (name.length > maxLength.name || !/\p{L}/u.test(name)) pointers.counted(null);
+        if (name.length > maxLength.name || !/\p{L}/u.test(name) || crossesHeading(span, facts.segmented))
+          pointers.counted(null);
         else if (!people.has(name)) people.set(name, { ...place, role: 'attendee', status, office });
       }
   return [...people.values()];

@@ -13,7 +13,7 @@ import { byStart, disjoint, factSpan, hull, overlap, spanSimilarity, spansIn } f
 import type { MinutesFacts } from '../facts/facts.ts';
 import type { NamedVote } from '../facts/votes/ballots.ts';
 import { type Span, sliceOf } from '../text/span.ts';
-import { findWords, type Pointers } from './pointers.ts';
+import { crossesHeading, findWords, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';
 
 /** Span similarity from which the rules found the same decision. */
@@ -40,6 +40,7 @@ export function decisionOf(
 export function attachmentOf(pointer: string, facts: MinutesFacts, pointers: Pointers): AttachmentAnnotation | null {
   const span = pointers.resolve(pointer);
   if (!span) return null;
+  if (crossesHeading(span, facts.segmented)) return pointers.counted<never>(null);
   const name = textKey(sliceOf(facts.segmented.layout.text, span));
   const ruled = [facts, ...facts.items]
     .flatMap(({ attachments }) => attachments)

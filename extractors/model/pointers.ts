@@ -1,9 +1,11 @@
 // Resolves a model's pointers to spans of the canonical text.
 //
 //   12     12-14     12|Ada Finch     12-14|It was agreed|by next May
+
 import { findQuote, tokenize, tokensOf } from '../annotations/quotes.ts';
 import { spansIn } from '../annotations/spans.ts';
 import type { Layout } from '../layout/model.ts';
+import type { Segmented } from '../segment/model.ts';
 import type { Span } from '../text/span.ts';
 
 /** A block of a request, where it is now. Null if it is no longer found. */
@@ -46,6 +48,11 @@ function spanOf(pointer: string, layout: Layout, blocks: readonly PlacedBlock[])
   const minEnd = Math.max(last.start + 1, opening === '' ? 0 : head.end);
   const tail = closing === '' ? whole : findWords(layout, whole, closing).find(({ end }) => end >= minEnd);
   return tail && { start: head.start, end: tail.end };
+}
+
+/** The public view judges a name by its first line, so a name must not run on into another item. */
+export function crossesHeading({ start, end }: Span, { items }: Segmented): boolean {
+  return items.some(({ heading }) => start < heading.start && heading.start < end);
 }
 
 /** The best matches of a quote within a span, in printed order. */

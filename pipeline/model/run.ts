@@ -1,5 +1,7 @@
 // Selects the documents to assist, and works through them a few at a time.
+
 import { Readable } from 'node:stream';
+import type { MinutesRecord } from '../../schemas/record.ts';
 import { MinutebookError } from '../errors.ts';
 import { currentRecords, type RecordRef, readRecord } from '../records/repository.ts';
 import { isTransient } from '../run/result.ts';
@@ -12,9 +14,20 @@ import { isEndpointFailure } from './reply.ts';
 export interface Selection {
   /** Null for the whole store. */
   readonly ids: ReadonlySet<string> | null;
-  /** Only records graded fair or poor that nobody has reviewed, and those whose answer is stale. */
-  readonly doubtful: boolean;
+  readonly filter: keyof typeof filters;
 }
+
+/** A review outranks any answer, so reviewed documents are never worth sending. */
+const isUnreviewed = ({ review }: MinutesRecord): boolean => review?.status !== 'reviewed';
+
+const filters = {
+  unreviewed: isUnreviewed,
+  doubtful: (record) =>
+    isUnreviewed(record) &&
+    (['fair', 'poor'].includes(record.extraction.grade) || record.issues.some(({ code }) => code === 'MODEL_STALE')),
+  assisted: ({ extraction, issues }) =>
+    extraction.model !== undefined || issues.some(({ code }) => code.startsWith('MODEL_')),
+} satisfies Record<string, (record: MinutesRecord) => boolean>;
 
 /** Hides the latency of S3. */
 const concurrentReads = 8;
@@ -22,19 +35,14 @@ const concurrentReads = 8;
 const maxEndpointFailures = 3;
 
 /** Lowest estimated quality first, so that a budget is spent where it gains most. */
-export async function selectDocuments(store: Store, { ids, doubtful }: Selection): Promise<string[]> {
+export async function selectDocuments(store: Store, { ids, filter }: Selection): Promise<string[]> {
   const rate = async (ref: RecordRef): Promise<{ id: string; quality: number }[]> => {
     const loaded = ids && !ids.has(ref.id) ? null : await orCorruption(readRecord(store, ref));
     if (loaded === null) return [];
     // Selected, so that the run reports the damage.
     if (loaded instanceof Error) return [{ id: ref.id, quality: 0 }];
-    const {
-      extraction: { grade, quality = 0 },
-      review,
-      issues,
-    } = loaded.record;
-    const isDoubtful = grade === 'fair' || grade === 'poor' || issues.some(({ code }) => code === 'MODEL_STALE');
-    return !doubtful || (isDoubtful && review?.status !== 'reviewed') ? [{ id: ref.id, quality }] : [];
+    const { record } = loaded;
+    return filters[filter](record) ? [{ id: ref.id, quality: record.extraction.quality ?? 0 }] : [];
   };
   const rated = await Readable.from(currentRecords(store)).flatMap(rate, { concurrency: concurrentReads }).toArray();
   return rated.sort((a, b) => a.quality - b.quality).map(({ id }) => id);

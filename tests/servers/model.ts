@@ -57,11 +57,14 @@ export async function startLlama(contextTokens: number) {
   if (!fs.existsSync(model))
     throw new Error(`${model} is missing. Run .ci/servers to install llama.cpp and the model.`);
   const port = await freePort();
-  // Threads wait for each other by spinning, which is very slow on a busy machine.
-  const options = `--host 127.0.0.1 --port ${port} --ctx-size ${contextTokens} --parallel 1 --threads 1 --flash-attn off --offline`;
+  // This build has no instructions for 16-bit floats.
+  const speed = '--threads 2 --flash-attn off --cache-type-k f32 --cache-type-v f32';
+  const options = `--host 127.0.0.1 --port ${port} --ctx-size ${contextTokens} --parallel 1 --offline ${speed}`;
   const { kill } = await startServer({
     file: path.join(folder, 'bin', 'llama-server'),
     args: ['--model', model, ...options.split(' ')],
+    // Threads that spin while they wait are very slow on a busy machine.
+    env: { OMP_WAIT_POLICY: 'passive' },
     port,
   });
   const url = `http://127.0.0.1:${port}/v1`;

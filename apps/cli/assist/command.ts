@@ -37,7 +37,7 @@ export function addAssist(program: Command): void {
         'with the facts that it points at. Closed items and ID numbers are withheld. Answers are stored, so repeating ' +
         'the command resumes. There is no default endpoint; a key is read from MINUTEBOOK_MODEL_KEY.',
     )
-    .addOption(new Option('--all', 'select every document').conflicts('where'))
+    .addOption(new Option('--all', 'select every document that is not reviewed').conflicts('where'))
     .option('--where <condition>', 'select documents by an SQL condition, as in reextract')
     .option('--teach', 'send up to three minutes per template, and learn profiles for the others')
     .addOption(modeOption('--dry-run', 'estimate the tokens and send nothing'))
@@ -76,8 +76,8 @@ async function assist(options: AssistOptions, command: Command): Promise<void> {
     options.where === undefined
       ? null
       : new Set(await documentsWhere(await catalogueFile(options, command), options.where, signal));
-  const doubtful = !(ids || options.all || options.revert);
-  const selected = options.responses || options.teach ? [] : await selectDocuments(store, { ids, doubtful });
+  const filter = options.revert ? 'assisted' : ids || options.all ? 'unreviewed' : 'doubtful';
+  const selected = options.responses || options.teach ? [] : await selectDocuments(store, { ids, filter });
   if (options.enqueue) return enqueue(selected, context);
 
   try {

@@ -20,7 +20,7 @@ export async function assistImported(
   for await (const { id, fileId } of listDocuments(context.store)) if (files.has(fileId)) ids.add(id);
   // It loads the extractors, which an import otherwise leaves to its workers.
   const { runAssist } = await import('./run.ts');
-  return runAssist(await selectDocuments(context.store, { ids, doubtful: true }), options, context);
+  return runAssist(await selectDocuments(context.store, { ids, filter: 'doubtful' }), options, context);
 }
 
 /** Prints why an answer was not used in a delivered record, and gives the exit code for that. */

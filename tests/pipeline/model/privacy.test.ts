@@ -57,6 +57,28 @@ describe('the model cannot', () => {
     expect(JSON.stringify(publicView(await record()))).not.toContain('gardener');
   });
 
+  it('move closed text into an open item, by a new heading or a long pointer', async () => {
+    const archive = await archiveOf(minutes());
+    await saveCorrection(archive, archive.id, { author: 'A', edits: [{ op: 'close', fact: 'i2' }] });
+    const moving = (text: string) => {
+      const answer = answerTo(text);
+      const long = ['RESOLVED', missed].map((words) => pointerTo(text, words)?.split('|')[0]).join('-');
+      answer.items[0]?.decisions.push({ text: [long], outcome: 'adopted' });
+      answer.items[0]?.attachments.push(long);
+      answer.items.splice(2, 0, {
+        title: pointerTo(text, 'Hands went up'),
+        number: null,
+        level: 1,
+        decisions: [],
+        votes: [],
+        attachments: [],
+      });
+      return answer;
+    };
+    expect((await archive.assist(moving, { sendConfidential: true })).status).toBe('applied');
+    expect(JSON.stringify(publicView(await archive.record()))).not.toMatch(/railing|Hands|keen/);
+  });
+
   it('point across withheld text', async () => {
     const { assist, record } = await archiveOf(withClosed);
     const across = (text: string) =>
