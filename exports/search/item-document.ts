@@ -44,9 +44,9 @@ export interface SearchDocument {
   readonly pageStart: number;
   readonly pageEnd: number;
   readonly file: string;
-  readonly path?: string;
-  readonly shelfMark?: string;
-  readonly sourceUrl?: string;
+  readonly path: string;
+  readonly shelfMark: string | null;
+  readonly sourceUrl: string | null;
 }
 
 /** The id of an item in a search engine. */
@@ -97,9 +97,9 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
     pageStart: item.pageStart,
     pageEnd: item.pageEnd,
     file: record.file.name,
-    ...(record.file.path && { path: record.file.path }),
-    ...(record.supplied?.shelfMark && { shelfMark: record.supplied.shelfMark }),
-    ...(record.supplied?.sourceUrl && { sourceUrl: record.supplied.sourceUrl }),
+    path: record.file.path ?? record.file.name,
+    shelfMark: record.supplied?.shelfMark ?? null,
+    sourceUrl: record.supplied?.sourceUrl ?? null,
   };
 }
 

@@ -1,7 +1,9 @@
 // The commands of a cluster as a user gives them, over a bucket and a queue.
+
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { zipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openRequests } from '../../pipeline/store/s3-requests.ts';
 import { until } from '../servers/cluster.ts';
@@ -55,9 +57,18 @@ describe('the commands of a cluster', () => {
       await client.putObject('scans', `2024/${name}`, fs.readFileSync(path.join(minutes, name)));
     await client.putObject('scans', '2024/readme.txt', 'no PDF');
     await client.putObject('scans', '2024/4. møde, bilag.pdf', fs.readFileSync(path.join(minutes, '002.pdf')));
+    await client.putObject('scans', '2024/no extension', fs.readFileSync(path.join(minutes, '003.pdf')));
+    const zip = zipSync({ 'a.pdf': fs.readFileSync(path.join(minutes, '004.pdf')) });
+    await client.putObject('scans', '2024/more.zip', Buffer.from(zip));
     const { stdout } = await run('enqueue', 's3://scans/2024/', '--json', '--quiet');
     // At the door of an upload its first bytes are looked at.
-    expect(JSON.parse(stdout)).toMatchObject({ queued: 0, known: 3, failed: 0, refused: 1 });
+    expect(JSON.parse(stdout)).toMatchObject({
+      queued: 0,
+      known: 5,
+      failed: 0,
+      refused: 1,
+      skipped: [{ path: 's3://scans/2024/readme.txt' }],
+    });
   });
 
   it('show the pulse until they are stopped', async () => {

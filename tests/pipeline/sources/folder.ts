@@ -1,3 +1,4 @@
+// Temporary input folders and sample scans.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
