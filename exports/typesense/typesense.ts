@@ -48,6 +48,8 @@ export const collectionSchema = {
     { name: 'pageStart', type: 'int32' },
     { name: 'pageEnd', type: 'int32' },
     words('file'),
+    value('path'),
+    value('sourceUrl'),
   ],
   default_sorting_field: 'order',
 } as const;

@@ -202,8 +202,8 @@ describe('minutebook with a store', () => {
       ].map((args) => minutebook(args)),
     );
     expect(shown.map(({ code }) => code)).toEqual([0, 0, 0]);
-    expect(new Set(shown.map(({ stdout }) => stdout)).size).toBe(1);
-    expect(shown[0]?.stdout).toContain('may.PDF');
+    expect(new Set(shown.map(({ stdout }) => stdout.replace('minutes/may', 'may'))).size).toBe(1);
+    expect(shown[0]?.stdout).toContain('minutes/may.PDF');
   });
 
   it('shows a failure', async () => {

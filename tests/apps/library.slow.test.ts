@@ -33,7 +33,7 @@ describe('extract', () => {
 
   it.each([
     ['not_pdf', /PDF/, Buffer.from('<html>'), {}],
-    ['bad_args', /ENOENT/, 'missing.pdf', {}],
+    ['bad_args', /no file.*missing.pdf/, 'missing.pdf', {}],
     ['bad_args', /path/, 42, {}],
     ['bad_args', /options\.ocr/, pdf, { ocr: true }],
     ['bad_args', /"language"/, pdf, { language: 'da' }],
