@@ -6,12 +6,12 @@ import { packageRoot } from '../../pipeline/config/installation.ts';
 import { launchBrowser, openTab, startReview } from '../../tests/apps/review/browser.ts';
 import { openDocument, recordOf, upload } from '../../tests/apps/review/document/driver.ts';
 
-const sample = await readFile(path.join(packageRoot, 'fixtures', 'golden', 'en-parish', 'source.pdf'));
+const sample = await readFile(path.join(packageRoot, 'fixtures', 'golden', 'en-council-rollcall', 'source.pdf'));
 await using folder = await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-'));
 const server = await startReview(folder.path);
 try {
   const { id, items } = await recordOf(server, await upload(server, sample));
-  const item = items.findIndex(({ decisions, votes }) => decisions.length > 0 && votes.length > 0);
+  const item = items.findIndex(({ attachments, votes }) => attachments.length > 0 && votes.length > 0);
   await using browser = await launchBrowser();
   await using tab = await openTab(browser, server.url);
   await openDocument(tab.page, `${id}?fact=/items/${item}/decisions/0`);

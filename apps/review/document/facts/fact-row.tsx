@@ -7,7 +7,7 @@ import { Badge } from '../../ui/badge.tsx';
 import { TermBadge } from '../../ui/term.tsx';
 import { factMessages } from '../messages/facts.ts';
 import { issueTitles } from '../messages/issues.ts';
-import { type Fact, isUncertain, sourceOf } from './facts.ts';
+import { type Fact, isUncertain, needsCheck, sourceOf } from './facts.ts';
 import { useValueNames } from './value-names.ts';
 
 interface FactRowProps {
@@ -26,7 +26,7 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
   const { kind, issue, values = {}, confidence = 1 } = fact;
   if (issue)
     return (
-      <span className={`fact-text fact-issue ${issue.severity}`}>
+      <span className={`fact-text fact-issue ${needsCheck(fact) ? issue.severity : 'note'}`}>
         <strong>{titles[issue.code] ?? issue.message}</strong> {quote}
       </span>
     );

@@ -7,7 +7,7 @@ export const historyMessages = defineMessages({
     undo: 'Undo',
     undone: 'Undone',
     unanchored: 'Text not found',
-    unanchoredHint: 'It is kept, but not applied. Make the correction again, then undo this one.',
+    unanchoredHint: 'It is kept, but does not apply to the missing text. Undo it and make it again.',
     operations: {
       add: 'Added',
       set: 'Changed',
@@ -25,7 +25,7 @@ export const historyMessages = defineMessages({
     undo: 'Fortryd',
     undone: 'Fortrudt',
     unanchored: 'Teksten findes ikke',
-    unanchoredHint: 'Rettelsen er gemt, men bruges ikke. Lav den igen, og fortryd så denne.',
+    unanchoredHint: 'Rettelsen er gemt, men gælder ikke for den manglende tekst. Fortryd den, og lav den igen.',
     operations: {
       add: 'Tilføjet',
       set: 'Ændret',

@@ -80,15 +80,18 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
           {origin.filter(Boolean).join(' · ')}
         </small>
       </p>
-      {issue ? <p lang="en">{issue.message}</p> : <p>{describe(details) || fact.text}</p>}
-      {kind === 'heading' && fact.item?.closedReason && <q>{fact.item.closedReason}</q>}
-      {!canRead &&
-        kind === 'heading' &&
-        fact.item?.sections.map(({ heading, text, evidence: [first] }) => (
-          <p key={first?.start}>
-            <strong>{heading}</strong> {text}
-          </p>
-        ))}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
+      <div className="fact-details" tabIndex={0}>
+        {issue ? <p lang="en">{issue.message}</p> : <p>{describe(details) || fact.text}</p>}
+        {kind === 'heading' && fact.item?.closedReason && <q>{fact.item.closedReason}</q>}
+        {!canRead &&
+          kind === 'heading' &&
+          fact.item?.sections.map(({ heading, text, evidence: [first] }) => (
+            <p key={first?.start}>
+              <strong>{heading}</strong> {text}
+            </p>
+          ))}
+      </div>
       <CommandRow names={['decision', 'vote', 'edit', 'delete', 'merge', 'close', 'open', 'copyLink']} />
     </>
   );
