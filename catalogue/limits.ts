@@ -1,7 +1,7 @@
 // Resource limits of the catalogue.
 
 export const limits = {
-  /** Milliseconds to wait for another writer; a rebuild from 10,000 records takes about half a minute. */
+  /** Milliseconds to wait for another writer. A rebuild writes a new file and holds no lock. */
   busyMilliseconds: 60_000,
   /** Records that are fetched at a time: a folder needs two, a store over the network more. */
   concurrentReads: 8,
