@@ -23,18 +23,16 @@ export function addQueryRoute<Query, Result>(
   route: QueryRoute<Query, Result>,
 ): void {
   const { url, summary, query, response, hasPublicView, run } = route;
-  app
-    .withTypeProvider()
-    .get(
-      url,
-      {
-        config: { scope: 'read', hasPublicView },
-        schema: { summary, querystring: query, response: { 200: response, ...otherwise } },
-      },
-      async (request) => {
-        const result = await catalogue.read(isPublicRequest(request), (db) => run(db, query.parse(request.query)));
-        if (result === null) throw new Refusal('not_found', 'Nothing in the catalogue has this id.');
-        return result;
-      },
-    );
+  app.withTypeProvider().get(
+    url,
+    {
+      config: { scope: 'read', hasPublicView },
+      schema: { summary, querystring: query, response: { 200: response, ...otherwise } },
+    },
+    async (request) => {
+      const result = await catalogue.read(isPublicRequest(request), (db) => run(db, query.parse(request.query)));
+      if (result === null) throw new Refusal('not_found', 'Nothing in the catalogue has this id.');
+      return result;
+    },
+  );
 }
