@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { FactSummary } from '../../../schemas/correction.ts';
 import type { Preview } from '../../../schemas/teaching.ts';
+import { factMessages } from '../document/messages/facts.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Badge } from '../ui/badge.tsx';
@@ -54,6 +55,7 @@ function Facts({ title, facts }: { readonly title: string; readonly facts: reado
 function Fact({ fact: { role, values } }: { readonly fact: FactSummary }): ReactNode {
   const t = useMessages(messages);
   const term = useTerm();
+  const { kinds } = useMessages(factMessages);
   const { title, text, name, value, number, outcome, result, status } = values;
   const label = [number, title ?? text ?? name ?? value].filter(Boolean).join(' ');
   const counts = (['yes', 'no', 'abstain'] as const).map(
@@ -74,7 +76,7 @@ function Fact({ fact: { role, values } }: { readonly fact: FactSummary }): React
     .join(' · ');
   return (
     <li>
-      <span className="muted teach-role">{(values.level ?? 1) > 1 ? t.subItem : t.roles[role]}</span>
+      <span className="muted teach-role">{(values.level ?? 1) > 1 ? t.subItem : kinds[role]}</span>
       {role === 'heading' ? <strong>{parts}</strong> : <span>{parts}</span>}
       <span className="teach-aside">
         {outcome && <TermBadge kind="outcome" value={outcome} />}
