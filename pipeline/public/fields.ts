@@ -18,12 +18,14 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
     omitted: 'review',
   },
   file: {
-    copied: 'size sha256 mediaType pageCount part createdAt encrypted',
+    copied: 'size sha256 mediaType pageCount createdAt encrypted',
+    nested: 'part',
     text: 'name',
     cleared: 'title author creator producer attachmentsEmbedded',
     omitted: 'path',
   },
   supplied: { copied: 'date restricted', text: 'organization body shelfMark sourceUrl access', omitted: 'extra' },
+  part: { copied: 'firstPage lastPage' },
   extraction: {
     copied: 'pipelineVersion configHash textSha256 quality grade',
     nested: 'coverage pages',
