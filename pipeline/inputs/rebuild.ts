@@ -10,6 +10,7 @@ import { type DocumentState, documentState } from '../records/repository.ts';
 import { requestRetry } from '../records/requests.ts';
 import { doneEvent } from '../run/batch.ts';
 import { openRunLog } from '../run/run-log.ts';
+import type { Original } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { checkFormat } from '../store/format.ts';
 import type { Store } from '../store/store.ts';
@@ -23,6 +24,8 @@ export interface Rebuilder {
    * `override` replaces those options.
    */
   rebuild(id: string, override?: Configuration): Promise<void>;
+  /** Prepares a worker in the background for a `rebuild` that is likely to follow. Changes no record. */
+  warmUp?(id: string): void;
   close(): Promise<void>;
 }
 
@@ -40,23 +43,43 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
   const log = openRunLog(store);
   const poolFor = (version: string, configuration: Configuration): WorkerPool => {
     const settings = { store: address, configuration, ocrProcesses: 1 };
-    if (pools.size === 0) log.write({ event: 'started', command: 'update', version, jobs, documents: 0 });
     const pool = pools.get(version) ?? openWorkerPool({ size: jobs, settings, signal: closing.signal });
     pools.set(version, pool);
     return pool;
   };
+  let hasStarted = false;
+  let warming: { readonly id: string; readonly done: Promise<void> } | null = null;
+  const warmUp = async (id: string): Promise<void> => {
+    const file = await storedFile(store, id);
+    const configuration = await optionsOfVersion(store, file.record?.version);
+    const { version } = describeBuild(stageLabels, configuration);
+    // An older record may have no usable caches.
+    if (!file.records.has(version)) return;
+    const task = { original: originalOf(file, ''), attemptsBefore: 0, deliver: false, changedOnly: true, warmUp: true };
+    await poolFor(version, configuration).run(task);
+  };
   return {
+    warmUp(id) {
+      const finish = (): void => {
+        warming = null;
+      };
+      warming ??= { id, done: warmUp(id).then(finish, finish) };
+    },
     async rebuild(id, override) {
       const file = await storedFile(store, id);
-      if (pools.size === 0) await checkFormat(store, { mark: true });
+      if (!hasStarted) await checkFormat(store, { mark: true });
       const configuration =
         override ?? (await optionsOfVersion(store, file.pending ?? (file.record ?? file.failure)?.version));
       const { version } = describeBuild(stageLabels, configuration);
       const requested = await requestRetry(store, file.id, version);
       if (requested.status === 'known' && (await hasProfile(store, id))) return;
       const name = (await nameInResult(store, file)) ?? (await documentDescriber(store)(file)).name;
+      if (!hasStarted) log.write({ event: 'started', command: 'update', version, jobs, documents: 0 });
+      hasStarted = true;
+      // Waiting for that worker is quicker than starting another.
+      if (warming?.id === id) await warming.done;
       const result = await poolFor(version, configuration).run({
-        original: { path: '', name, sha256: file.id, size: file.originalSize ?? 0, stored: true },
+        original: originalOf(file, name),
         attemptsBefore: requested.status === 'needed' ? requested.attemptsBefore : 0,
         deliver: false,
         changedOnly: true,
@@ -74,6 +97,10 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
       await Promise.all([...pools.values()].map((pool) => pool.close()));
     },
   };
+}
+
+function originalOf({ id, originalSize }: DocumentState, name: string): Original {
+  return { path: '', name, sha256: id, size: originalSize ?? 0, stored: true };
 }
 
 async function storedFile(store: Store, id: string): Promise<DocumentState> {

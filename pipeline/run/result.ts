@@ -12,6 +12,8 @@ export interface Task extends DocumentOptions {
   readonly deliver: boolean;
   /** The part of the pipeline to run; by default all of it. */
   readonly part?: Part;
+  /** Extracts without storing a result, so that the worker has its code compiled and the file loaded. */
+  readonly warmUp?: boolean;
 }
 
 /** The stages that one cluster job runs. Their output is stored for the next job. */

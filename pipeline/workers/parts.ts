@@ -35,6 +35,7 @@ type Enter = (stage: string) => void;
 
 /** Runs the whole pipeline, or the part that the task names. Never rejects. */
 export async function processTask(task: Task, context: Omit<Context, 'note'>): Promise<Result> {
+  if (task.warmUp) return runTask(task, context, warmUp);
   const result = await (task.part ? processPart(task, task.part, context) : processDocument(task, pipeline, context));
   try {
     if (result.status === 'stopped' || !(await discardIfRemoved(context.store, task.original.sha256))) return result;
@@ -43,6 +44,13 @@ export async function processTask(task: Task, context: Omit<Context, 'note'>): P
   }
   const fault: Fault = { code: 'bad_args', message: 'The document has been removed.', stage: 'emit' };
   return { ...failedWith(fault), failure: describeFailure(context.build, task, fault) };
+}
+
+/** The empty offer keeps profile assignments out of the store. Errors are left for the real run to report. */
+async function warmUp(original: Original, context: Context, enter: Enter): Promise<Success> {
+  await extraction.run(original, { ...context, offer: { profiles: [], force: false } }, enter).catch(() => undefined);
+  await discardIfRemoved(context.store, original.sha256);
+  return partDone;
 }
 
 /** Runs one part. Never rejects: whatever happens is in the result. */

@@ -24,7 +24,11 @@ export function addCorrections(app: App, premises: Premises): void {
         response,
       },
     },
-    async ({ params }) => (await meetingOf(premises, params.id)).state,
+    async ({ params, accessKey }) => {
+      const { state } = await meetingOf(premises, params.id);
+      if (accessKey?.scopes.has('review')) premises.rebuilder.warmUp?.(params.id);
+      return state;
+    },
   );
   app.post(
     '/v1/documents/:id/corrections',

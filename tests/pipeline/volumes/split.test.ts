@@ -82,6 +82,14 @@ describe('a volume', () => {
     expect((await feed.since(cursor)).changes.map(({ op }) => op)).toEqual(['upsert', 'upsert', 'upsert']);
   });
 
+  it('is unchanged by the warm-up of a worker, even if a new profile matches', async () => {
+    await addProfiles(store, [clubProfile]);
+    const before = await keysIn(store);
+    const { passages } = await runFile(store, volume, { changedOnly: true, warmUp: true });
+    expect(passages.at(-1)?.stage).toBe('validate');
+    expect(await keysIn(store)).toEqual(before);
+  });
+
   it('applies a profile to each meeting', async () => {
     await addProfiles(store, [clubProfile]);
     await offerToDocument(store, volume.id, version, { profiles: [clubProfile], force: false });
