@@ -1,12 +1,14 @@
 // Turns an item of a model's answer into a heading annotation.
+
 import type { AnsweredItem } from '../../schemas/model.ts';
 import type { HeadingAnnotation } from '../annotations/annotation.ts';
 import { textKey, withPunctuation } from '../annotations/quotes.ts';
-import { headingSpan, indexAfter, overlap } from '../annotations/spans.ts';
+import { headingSpan, hull, indexAfter, overlap } from '../annotations/spans.ts';
 import type { Layout } from '../layout/model.ts';
 import type { Segmented } from '../segment/model.ts';
+import { sentencesIn } from '../text/sentences.ts';
 import { type Span, sliceOf } from '../text/span.ts';
-import { findWords, type Pointers } from './pointers.ts';
+import { crossesHeading, findWords, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';
 
 /** Characters between a number and its title: room for a case number. */
@@ -14,11 +16,8 @@ const numberReach = 80;
 /** Characters before a number that are taken for the word for item. */
 const maxKeywordLength = 16;
 
-export function headingOf(
-  item: AnsweredItem,
-  { layout, items }: Segmented,
-  pointers: Pointers,
-): HeadingAnnotation | null {
+export function headingOf(item: AnsweredItem, segmented: Segmented, pointers: Pointers): HeadingAnnotation | null {
+  const { layout, items } = segmented;
   const pointed = item.title === null ? null : pointers.resolve(item.title);
   if (!pointed) return null;
   const ruled = items.find(({ heading }) => overlap(heading, pointed) > 0);
@@ -35,7 +34,19 @@ export function headingOf(
   const start = Math.min((title ?? pointed).start, number?.start ?? Infinity);
   const blockStart = layout.blocks[indexAfter(layout.blocks, start)]?.start ?? start;
   const from = start - blockStart <= maxKeywordLength ? Math.min(start, blockStart) : start;
-  return pointed.start < layout.bodyEnd ? { ...fromModel(title ?? pointed), ...common, from } : null;
+  return pointed.start < layout.bodyEnd
+    ? { ...fromModel(title ?? openingSentence(pointed, segmented) ?? pointed), ...common, from }
+    : null;
+}
+
+/** The title of an item whose heading is only a number. Undefined if the next heading follows at once. */
+function openingSentence(heading: Span, segmented: Segmented): Span | undefined {
+  const { layout, lexicon } = segmented;
+  const next = layout.blocks[indexAfter(layout.blocks, heading.end + 1)];
+  const rest = next && titleIn(layout.text, { start: Math.max(next.start, heading.end), end: next.end }, null);
+  const [sentence] = rest ? sentencesIn(layout.text, rest, lexicon) : [];
+  const isText = sentence && !/\d/u.test(layout.text.slice(sentence.start, sentence.start + maxKeywordLength));
+  return isText && !crossesHeading(hull([heading, sentence]), segmented) ? sentence : undefined;
 }
 
 function numberNear(title: Span, number: string, layout: Layout): Span | undefined {

@@ -26,8 +26,8 @@ const { $schema: _dialect, ...schema } = z.toJSONSchema(modelAnswer);
 const defaultParameters = { temperature: 0, max_completion_tokens: 12_000 };
 
 /** See docs/assist.md for how these were measured. */
-const bytesPerToken = { instructions: 4, document: 3.2 } as const;
-const outputPerDocumentToken = 0.35;
+const bytesPerToken = { instructions: 4, document: 3.4 } as const;
+const outputPerDocumentToken = 0.33;
 
 const digest = (value: object): string => hash('sha256', sortedJson(value)).slice(0, 32);
 

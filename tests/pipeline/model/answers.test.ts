@@ -5,7 +5,7 @@ import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import type { ModelAnswer } from '../../../schemas/model.ts';
 import { club } from '../profiles/samples.ts';
 import { fileOf, keysIn, meetingsIn } from '../volumes/samples.ts';
-import { answerTo, archiveOf, decisionsOf, factsOf, minutes, missed, modelIssues } from './samples.ts';
+import { answerTo, archiveOf, decisionsOf, factsOf, minutes, missed, modelIssues, pointerTo } from './samples.ts';
 
 const replacing =
   (from: string | RegExp, to: string) =>
@@ -57,6 +57,27 @@ describe('an answer', () => {
     expect((await archive.assist(answer)).status).toBe('rejected');
     expect(factsOf(await archive.record())).toEqual(before);
     expect(modelIssues(await archive.record())).toEqual(['MODEL_REJECTED']);
+  });
+
+  it('titles an item that has only a number with its first sentence', async () => {
+    const archive = await archiveOf(minutes(2031, 'Q7:', 'A walker asked for a bench. Nobody knew where.'));
+    await archive.assist((text) => {
+      const answer = answerTo(text);
+      answer.items.push({
+        title: pointerTo(text, 'Q7'),
+        number: 'Q7',
+        level: 2,
+        decisions: [],
+        votes: [],
+        attachments: [],
+      });
+      return answer;
+    });
+    expect((await archive.record()).items.at(-1)).toMatchObject({
+      number: 'Q7',
+      parent: 'i3',
+      title: 'A walker asked for a bench.',
+    });
   });
 
   it('stays when a later model does worse', async () => {
