@@ -1,8 +1,9 @@
 // Scores the model answers in a store against gold, and the profiles that they teach. See docs/assist.md.
 //
-//   node evaluation/assist-run.ts --gold DIR --store STORE [--subset FOLDER,FOLDER]
+//   node evaluation/assist-run.ts --gold DIR --store STORE
 //
 // The store must hold all labelled PDFs, imported with --no-split. DIR has one folder per organisation.
+
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
@@ -15,6 +16,7 @@ import { profileVersion } from '../schemas/profile.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import { compareRecord } from './comparison.ts';
 import { type GoldDocument, readGold } from './gold-set.ts';
+import { isHeldOut } from './held-out.ts';
 import { type Example, exampleOf } from './learning/example.ts';
 import { learnProfile } from './learning/learn.ts';
 import { f1, overall, overallGroups, sum } from './tally.ts';
@@ -95,15 +97,11 @@ function report(title: string, results: readonly Result[]): void {
 }
 
 const text = { type: 'string' } as const;
-const { gold, store: address, subset } = parseArgs({ options: { gold: text, store: text, subset: text } }).values;
-if (!gold || !address)
-  throw new Error('Usage: node evaluation/assist-run.ts --gold DIR --store STORE [--subset FOLDER,FOLDER]');
+const { gold, store: address } = parseArgs({ options: { gold: text, store: text } }).values;
+if (!gold || !address) throw new Error('Usage: node evaluation/assist-run.ts --gold DIR --store STORE');
 const store = await openStore(address, { create: false });
 const folders = Map.groupBy(await readGold(gold), ({ folder }) => folder).values();
 const results = (await Array.fromAsync(folders, (golds) => resultsOf(store, golds))).flat();
 report('All folders', results);
-if (subset)
-  report(
-    'Subset',
-    results.filter(({ folder }) => subset.split(',').includes(folder)),
-  );
+const heldOut = results.filter(({ folder }) => isHeldOut(folder));
+if (heldOut.length > 0) report('Validation set', heldOut);
