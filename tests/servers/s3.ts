@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { S3Service } from '../../pipeline/config/services.ts';
-import { openRequests } from '../../pipeline/store/s3-requests.ts';
+import { openS3Store } from '../../pipeline/store/s3.ts';
 import { freePort, type Program, requireProgram, type Server, startServer } from './program.ts';
 
 export interface S3Server extends Server {
@@ -77,12 +77,10 @@ async function seaweedfs(port: number, folder: string): Promise<Program> {
 
 const programs = { minio, seaweedfs };
 
-/** A server accepts connections before it works. No object is written: SeaweedFS would stall the next bucket's first write. */
+/** A server takes connections before it can do anything. */
 async function isReady(service: S3Service): Promise<void> {
-  for (let tries = 0; tries < 600; tries += 1) {
-    const opened = await openRequests(service)
-      .client.makeBucket(`ready-${tries}`)
-      .catch(() => null);
+  for (let tries = 0; tries < 100; tries += 1) {
+    const opened = await openS3Store('s3://ready', service, { create: true }).catch(() => null);
     if (opened !== null) return;
     await sleep(100);
   }
