@@ -6,6 +6,7 @@ import type { Minutes } from '../../extractors/making.ts';
 import { findBoundaries } from '../../extractors/split/boundaries.ts';
 import { sliceDocument } from '../../extractors/split/slice.ts';
 import type { MeetingRange } from '../../schemas/input.ts';
+import type { PageModel } from '../../schemas/pages.ts';
 import { type PlannedMeeting, planMeetings } from '../inputs/plan.ts';
 import { readInputs } from '../inputs/repository.ts';
 import { hasCurrentProfile } from '../profiles/assignment.ts';
@@ -51,7 +52,8 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
 
 /** Running headers and columns are found per meeting, as in a separate file. The layout of the volume is not kept. */
 function sliceLayouts({ info, pdfPages }: Layout): Split['layoutOf'] {
-  const document = { info, pages: [...pdfPages] };
+  // Not a copy: `sliceDocument` caches by this array, which a series of corrections reuses.
+  const document = { info, pages: pdfPages as PageModel[] };
   return (range) => layOut(range === null ? document : sliceDocument(document, range));
 }
 
