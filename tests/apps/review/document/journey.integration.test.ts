@@ -74,7 +74,7 @@ it('uploads four misread minutes, learns from two corrected ones, and finds a de
   await page.getByRole('link', { name: 'Search', exact: true }).click();
   await page.getByRole('searchbox').first().fill('pontoon February');
   await press(page, 'Enter');
-  await page.locator(`.search-snippet[href*="${files[3]?.id}"][href*="decisions"]`).click();
+  await page.locator(`.search-snippet[href*="${files[3]?.id}"][href*="decisions"]:has(mark)`).click();
   await expect.poll(() => highlightedText(page), { timeout: 60_000 }).toBe(files[3]?.items[4]?.decisions?.[0]?.text);
   expect(await page.locator('.inspector').textContent()).toContain('page 3 · Source: Profile');
 });
