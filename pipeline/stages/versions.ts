@@ -9,12 +9,12 @@ const versions = {
   read: `5 pdfjs ${pdfjs.version}`,
   judge: '1',
   recognise: `6 ${engineVersion}`,
-  'lay out': '8',
+  'lay out': '9',
   split: '1',
-  segment: '9',
+  segment: '10',
   extract: '9',
-  annotate: '1',
-  validate: '4',
+  annotate: '2',
+  validate: '5',
   emit: '1',
 };
 
