@@ -38,14 +38,14 @@ function stampsOf(layout: Layout): Stamp[] {
   const { slice } = layout.info;
   // After a volume's cover and index, the meeting's own first page counts as the first.
   const opening = slice?.indexPages.length ? layout.blocks[0]?.lines[0]?.page : undefined;
-  const cover = (slice?.cover ?? []).map((text) => ({ text, page: null, span: { start: 0, end: 0 }, isNote: false }));
+  const outside = [...(slice?.cover ?? []).map((text) => ({ text, page: null })), ...(slice?.sharedStamps ?? [])];
   const own = layout.furniture.map(({ kind, line: { text, page, words } }) => ({
     text,
     page: layout.origins[page === opening && kind !== 'footnote' && kind !== 'struck' ? 0 : page - 1]?.page ?? page,
     span: { start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 },
     isNote: kind === 'footnote' || kind === 'struck',
   }));
-  return [...own, ...cover];
+  return [...own, ...outside.map((stamp) => ({ ...stamp, span: { start: 0, end: 0 }, isNote: false }))];
 }
 
 function scan(source: Source): { found: Finding[]; open: ReadonlySet<string> } {

@@ -95,6 +95,12 @@ export interface PageOrigin {
   readonly slope: number;
 }
 
+export interface PageStamp {
+  readonly text: string;
+  /** The number of the PDF page. */
+  readonly page: number;
+}
+
 export interface SliceInfo extends DocumentInfo {
   /** Set if the pages are one meeting of a volume. */
   readonly slice?: {
@@ -105,6 +111,8 @@ export interface SliceInfo extends DocumentInfo {
     readonly indexPages: readonly PageOrigin[];
     /** The lines of the volume's cover, where a confidentiality marking applies to every meeting. */
     readonly cover: readonly string[];
+    /** The furniture of pages shared with other meetings, including what was cut off. */
+    readonly sharedStamps: readonly PageStamp[];
     /** Pages of this meeting beyond the page limit. */
     readonly unreadPages: number;
   };

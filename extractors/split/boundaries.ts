@@ -3,6 +3,7 @@ import type { Position } from '../../schemas/input.ts';
 import type { Layout, Line } from '../layout/model.ts';
 import { datesIn, isAttendance, isClosing, isIndex, isProse, isTitle, itemNumber, mentions, timeIn } from './cues.ts';
 import { isEarlierAndCited, isEnclosure } from './enclosures.ts';
+import { isNextEntry } from './entries.ts';
 import { firstHeader, type Header, headerAt, keyOf } from './headers.ts';
 import { boundaryAbove } from './position.ts';
 import { foldedText, type RowText, rowTextOf, wordsOf } from './rows.ts';
@@ -56,10 +57,10 @@ function findHeaders(text: RowText): Header[] {
     if (!signals) continue;
     const isEnclosed = enclosed?.dates.includes(header.dates[0] ?? '') || isEnclosure(text, header, signals, earlier);
     const isFirst = headers.length === 1;
-    if (
+    const followsNoMeeting =
       !hasProceedings(text, current.title, header.from) ||
-      (isFirst && !signals.repeatsTemplate && !isEnclosed && isPreface(text, current, header))
-    ) {
+      (isFirst && !signals.repeatsTemplate && !isEnclosed && isPreface(text, current, header));
+    if (followsNoMeeting && !isNextEntry(text, header, earlier)) {
       if (!isFirst) continue;
       headers.pop();
     } else if (isEnclosed) {
@@ -80,7 +81,8 @@ function startSignals(text: RowText, header: Header, current: Header, earlier: r
   if (kind === 'undated' && !(header.opensPage && hasKnownTemplate(text, header, earlier))) return null;
   if (kind === 'sameDay' && !isSecondSitting(text, header, current)) return null;
   const signals = signalsOf(text, header, earlier, kind === 'newDate');
-  if (scoreOf(signals) < t.score[kind] || !isPlausible(signals, kind)) return null;
+  const isStrong = scoreOf(signals) >= t.score[kind] && isPlausible(signals, kind);
+  if (!isStrong && !isNextEntry(text, header, earlier)) return null;
   if (kind === 'newDate' && returnsToCurrent(text, header, current)) return null;
   return isAgendaOrIndex(text, header, signals) ? null : signals;
 }

@@ -1,10 +1,12 @@
 // What a row says about the start or the end of a meeting.
 import { labelOf } from '../facts/attendance/chunks/labels.ts';
 import { meetingBooks } from '../facts/meeting/meeting-lexicon.ts';
+import { slashedDates } from '../facts/meeting/printed-dates.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { numberMark } from '../segment/numbering/marks.ts';
-import { findDates } from '../text/dates.ts';
+import { findDates, type PrintedDate } from '../text/dates.ts';
 import { fold } from '../text/folding.ts';
+import { overlaps, withOldDates } from '../text/old-dates.ts';
 import { findPhrases, hasPhrase, phraseBook, startsWithPhrase } from '../text/phrase.ts';
 import { blankParts } from '../text/signs.ts';
 import { foldedText, type TextRow } from './rows.ts';
@@ -50,12 +52,29 @@ export function isProse(row: TextRow): boolean {
 /** `Minutes of the Harbour Board`, `Annual General Meeting`, or the start of "At a meeting of the Board held on …". */
 export function isTitle(row: TextRow, below: TextRow | undefined, lexicon: Lexicon): boolean {
   const { folded, printed, lines } = row;
-  if (/^(?:\p{Ll}{2,30}[ ,.]|[•●▪])/u.test(printed) || !mentions('titles', folded, lexicon)) return false;
+  if (/^(?:\p{Ll}{2,30}[ ,.]|[•●▪])/u.test(printed)) return false;
   const books = meetingBooks(lexicon);
+  // "On 4 May 1923 was held an ordinary" names its meeting in the next row.
+  const isWrapped = row.mayHaveYear && !printed.endsWith('.') && hasPhrase(books.held, folded);
+  if (!mentions('titles', isWrapped ? `${folded} ${below?.folded ?? ''}` : folded, lexicon)) return false;
   if (itemNumber(row, lexicon) !== null || hasPhrase(books.next, folded) || isClosing(row, lexicon)) return false;
   if (isEmphasised(row) || startsWithPhrase(matchers(lexicon).minutes, folded)) return true;
   if (!isProse(row) && blankParts(printed) <= t.titleWords * lines.length) return true;
-  return hasPhrase(books.held, `${folded} ${below?.folded ?? ''}`);
+  return hasPhrase(books.held, `${folded} ${below?.folded ?? ''}`) || isDatedTitle(row, lexicon);
+}
+
+/** A typed heading may end in a full stop: `Bestyrelsesmøde den 4. maj 1948 hos formanden.` */
+function isDatedTitle({ folded, printed }: TextRow, lexicon: Lexicon): boolean {
+  const name = blankParts(printed) <= t.titleWords && startsWithPhrase(matchers(lexicon).titles, folded);
+  if (!name) return false;
+  const [date] = printedDates(folded, lexicon);
+  return date !== undefined && blankParts(folded.slice(name.end, date.start).trim()) <= 1;
+}
+
+/** The word by which a title names its minutes, meeting or body. */
+export function titleNoun({ folded }: TextRow, lexicon: Lexicon): string {
+  const [name] = findPhrases(matchers(lexicon).titles, folded);
+  return name ? (folded.slice(name.start, name.end).split(' ').at(-1) ?? '') : '';
 }
 
 /** The number of a top-level item. Neither `3. maj 2021` nor `12. Sitzung des Rates` has one. */
@@ -98,12 +117,23 @@ export function isAppendixLabel({ folded, lines }: TextRow, lexicon: Lexicon): b
   });
 }
 
+/** Includes the forms of old minute books: `Aar 1923 den 10. januar`, `10/1 1961`, `10/1-81`. */
+function printedDates(folded: string, lexicon: Lexicon): PrintedDate[] {
+  const plain = withOldDates(folded, findDates(folded, lexicon.calendar), lexicon);
+  const slashed = slashedDates(folded).filter(
+    (date) =>
+      /^\d{1,2}\/\d{1,2}(?: ?-| \d{4})/u.test(folded.slice(date.start, date.end)) &&
+      !plain.some((other) => overlaps(other, date)),
+  );
+  return [...plain, ...slashed].sort((a, b) => a.start - b.start);
+}
+
 /** ISO dates in printed order, without those of the next meeting. */
 export function datesIn(rows: readonly TextRow[], lexicon: Lexicon): string[] {
   const text = foldedText(rows);
   const isNext = (start: number): boolean =>
     hasPhrase(meetingBooks(lexicon).next, text.slice(Math.max(0, start - 40), start));
-  return findDates(text, lexicon.calendar).flatMap(({ iso, start }) => (iso === null || isNext(start) ? [] : [iso]));
+  return printedDates(text, lexicon).flatMap(({ iso, start }) => (iso === null || isNext(start) ? [] : [iso]));
 }
 
 /** The digits of the first time of day. */

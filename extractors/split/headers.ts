@@ -36,8 +36,12 @@ export function headerAt(text: RowText, title: number, after: number, earlier: r
     return null;
   const from = letterheadStart(text, title, earlier);
   const isKnown = isKnownTitle(text, row, earlier);
-  const isRepeatedBefore = (end: number): boolean =>
-    rows.slice(title + 1, Math.min(title + t.headerRows, end)).some((own) => isKnownTitle(text, own, earlier));
+  const isRepeatedBefore = (end: number): boolean => {
+    const below = rows.slice(title + 1, Math.min(title + t.headerRows, end));
+    const at = below.findIndex((own) => isKnownTitle(text, own, earlier));
+    // A short meeting may fit between the two titles.
+    return at >= 0 && !below.slice(0, at).some(isProse);
+  };
   const opensPage = isHigh && !rows.slice(row.pageStart, from).some((own) => isBodyText(text, own));
   if ((opensPage ? row.pageStart : from) <= after) return null;
   if (opensPage)

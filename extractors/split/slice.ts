@@ -13,7 +13,7 @@ const cache = new WeakMap<readonly PageModel[], Volume>();
 export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange): ReadDocument {
   const volume = cache.get(pages) ?? volumeOf({ info, pages });
   cache.set(pages, volume);
-  const { byPage, indexPages, cover } = volume;
+  const { byPage, indexPages, cover, stampsOn } = volume;
   const { from, to } = range;
   const parts = pages
     .filter(({ number }) => number >= from.page && number <= (to?.page ?? Infinity))
@@ -22,12 +22,13 @@ export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange
       const origins = all.filter((origin) => overlaps(origin, range));
       if (origins.length === 0) return [];
       const isWhole = all.every((origin) => [0, Infinity].every((y) => isInRange(positionOn(origin, y), range)));
-      return [{ origins, page: isWhole ? page : cropPage(page, all, range) }];
+      return [{ origins, isWhole, page: isWhole ? page : cropPage(page, all, range) }];
     });
   const lastPage = Math.min(info.pageCount, to === null ? Infinity : to.page - 1);
   const unreadPages = Math.max(0, lastPage - Math.max(pages.at(-1)?.number ?? 0, from.page - 1));
   const origins = parts.flatMap((part) => part.origins);
-  const sliced: SliceInfo = { ...info, slice: { from, unreadPages, origins, indexPages, cover } };
+  const sharedStamps = parts.flatMap(({ page, isWhole }) => (isWhole ? [] : stampsOn(page.number)));
+  const sliced: SliceInfo = { ...info, slice: { from, unreadPages, origins, indexPages, cover, sharedStamps } };
   return { info: sliced, pages: parts.map(({ page }) => page) };
 }
 

@@ -34,6 +34,10 @@ export const splitThresholds = {
   searchRows: 600,
   /** Pages at either end of a volume that are searched for its cover and index. */
   indexPages: 12,
+  /** Pages that are compared to find the running headers of a shared page. */
+  stampPages: 8,
+  /** Capitalised words that count as signatures: two full names. */
+  signatureWords: 4,
   /** Characters of text from which the language is detected. */
   languageSample: 20_000,
   /** The evidence that a header needs: see signals.ts. */

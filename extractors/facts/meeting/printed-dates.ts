@@ -156,11 +156,18 @@ const shortForms = {
   glued: /(?<![\d\p{L}])(\d{1,2})(\p{L}{3})(\d{2})(?![\d\p{L}])/gu,
 } as const;
 
+/** `28/2 2022`, `28/2-22` */
+export function slashedDates(folded: string): PrintedDate[] {
+  return Array.from(folded.matchAll(shortForms.slashed), (m) => short(m, m[3], Number(m[2]), Number(m[1]))).filter(
+    (date) => date !== null,
+  );
+}
+
 function shortDates(folded: string, lexicon: Lexicon): (PrintedDate & { short: boolean })[] {
   const found: (PrintedDate | null)[] = [
     ...Array.from(folded.matchAll(shortForms.eightDigits), (m) => short(m, m[1], Number(m[2]), Number(m[3]))),
     ...Array.from(folded.matchAll(shortForms.sixDigits), (m) => short(m, m[1], Number(m[2]), Number(m[3]))),
-    ...Array.from(folded.matchAll(shortForms.slashed), (m) => short(m, m[3], Number(m[2]), Number(m[1]))),
+    ...slashedDates(folded),
     ...Array.from(folded.matchAll(shortForms.glued), (m) =>
       short(m, m[3], lexicon.calendar.months.get(m[2] ?? '') ?? 0, Number(m[1])),
     ),

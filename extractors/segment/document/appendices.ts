@@ -32,12 +32,25 @@ const endings = perLexicon(({ language }: Lexicon) => phraseBook([[true, languag
 export function appendedFrom(layout: Layout, folded: string, lexicon: Lexicon, headings: Headings): number {
   const { open, decisive } = headings;
   const at = layout.blocks.findIndex((block, i) => {
-    if (i < (decisive.at(-1) ?? 0) || !opensAppendix({ layout, folded, lexicon }, i)) return false;
+    if (!opensAppendix({ layout, folded, lexicon }, i)) return false;
+    if (followsClosing({ layout, folded, lexicon }, headings, i)) return true;
+    if (i < (decisive.at(-1) ?? 0)) return false;
     if (!isAppendixLabel(folded, lexicon, block) && numberingContinues(open, i)) return false;
     return !hasPhrase(endings(lexicon), folded.slice(block.end, layout.bodyEnd));
   });
   const restart = clausesFrom({ layout, folded, lexicon }, headings);
   return Math.min(restart, at < 0 ? afterMeetingEnd(layout, folded, lexicon, headings) : at);
+}
+
+/** After the closing of the meeting, an appendix may have decisions and a closing of its own: it is other minutes. */
+function followsClosing(
+  { layout, folded, lexicon }: SourceText,
+  { open, furtherHeads }: Headings,
+  at: number,
+): boolean {
+  const last = open.findLast((one) => one.at < at && one.mark);
+  if (!last || numberingContinues(open, at) || furtherHeads.length > 0) return false;
+  return hasPhrase(endings(lexicon), folded.slice(layout.blocks[last.at]?.start, layout.blocks[at]?.start));
 }
 
 /** The title above a numbering that starts again at 1 after the last item, and below which nothing is decided. */
