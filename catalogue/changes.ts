@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Store } from '../pipeline/store/store.ts';
+import { filterTextWriter } from './browse/text-filter.ts';
 import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
@@ -103,6 +104,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
   const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
   const writeSignature = signatureWriter(db);
+  const writeFilterText = filterTextWriter(db);
   return (inputs, { record, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
@@ -110,6 +112,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
     const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
     fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
     if (record !== undefined && rows === found) writeSignature(record);
+    writeFilterText(rows);
     indexItems(index, rows);
   };
 }

@@ -1,6 +1,6 @@
 // Opens the catalogue's SQLite database and defines its tables.
 import { DatabaseSync } from 'node:sqlite';
-import { browseIndices } from './browse/indices.ts';
+import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { limits } from './limits.ts';
 import { signatureDefinitions } from './links/signature.ts';
 import { searchDefinitions } from './search/definitions.ts';
@@ -75,7 +75,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
   for (const statement of metadataTables) db.exec(statement);
   for (const table of tables) db.exec(definitionOf(table));
   for (const { name, sql } of views) db.exec(`CREATE VIEW ${name} AS ${sql}`);
-  for (const statement of [...searchDefinitions, ...signatureDefinitions]) db.exec(statement);
+  for (const statement of [...searchDefinitions, ...signatureDefinitions, filterTextTable]) db.exec(statement);
   db.prepare('INSERT INTO catalogue_info VALUES (?, ?)').run('version', catalogueVersion(isPublic));
   const note = db.prepare('INSERT INTO column_notes VALUES (?, ?, ?)');
   for (const table of tables) for (const [column, text] of notesOf(table)) note.run(table.name, column, text);

@@ -1,6 +1,6 @@
 // The version of the catalogue's schema and rules. A file with another version is rebuilt.
 import { createHash } from 'node:crypto';
-import { browseIndices } from './browse/indices.ts';
+import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { tables } from './tables/tables.ts';
 import { views } from './tables/views.ts';
@@ -15,7 +15,9 @@ const publicRules = '1';
 export function catalogueVersion(isPublic = false): string {
   const definitions = tables.flatMap((table) => [definitionOf(table), ...indicesOf(table)]);
   return createHash('sha256')
-    .update(JSON.stringify([rules, definitions, browseIndices, views, ...(isPublic ? [publicRules] : [])]))
+    .update(
+      JSON.stringify([rules, definitions, browseIndices, filterTextTable, views, ...(isPublic ? [publicRules] : [])]),
+    )
     .digest('hex')
     .slice(0, 16);
 }

@@ -1,7 +1,8 @@
 // Lists documents by meeting date, a page at a time.
-import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
+import { optionalText, pageSize, typedText } from './parameters.ts';
+import { type Condition, textConditions } from './text-filter.ts';
 
 export const grade = z.enum(['excellent', 'good', 'fair', 'poor']);
 const review = z.enum(['unreviewed', 'corrected', 'reviewed']);
@@ -48,15 +49,26 @@ export type ListedDocument = z.infer<typeof listedDocument>;
 export const documentPage = z.object({ documents: z.array(listedDocument), next: optionalText });
 export type DocumentPage = z.infer<typeof documentPage>;
 
-/** Must match the expression in `browseIndices`. */
-const date = "coalesce(m.date, '')";
-const searched = 'd.name, d.path, d.shelf_mark, m.body, m.organization, b.name, b.organization, m.date';
+/** The tables to read, and the columns by which the first of them is sorted. */
+interface Scan {
+  readonly tables: string;
+  readonly date: string;
+  readonly id: string;
+}
+
+function scanFor({ q, body }: DocumentsQuery): Scan {
+  if (q && !body) return { tables: 'filter_texts t CROSS JOIN meetings m ON m.id = t.id', date: 't.date', id: 't.id' };
+  const meetings = `meetings m INDEXED BY ${body ? 'meetings_by_body_and_date' : 'meetings_by_date'}`;
+  const tables = q ? `${meetings} CROSS JOIN filter_texts t ON t.id = m.id` : meetings;
+  // The date must match the expression in `browseIndices`.
+  return { tables, date: "coalesce(m.date, '')", id: 'm.id' };
+}
 
 /** Only documents with a record are listed, so the public catalogue does not reveal withheld ones. */
 export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): DocumentPage {
-  const conditions = conditionsOf(query);
+  const scan = scanFor(query);
+  const conditions = [...conditionsOf(query, scan), ...(query.q ? textConditions(db, query.q) : [])];
   const direction = query.order === 'newest' ? 'DESC' : 'ASC';
-  db.function('has_words', wordMatcher(query.q ?? ''));
   const rows = db
     .prepare(
       `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization, coalesce(b.name, m.body) AS body,
@@ -64,10 +76,10 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): Docum
           d.path, d.shelf_mark AS shelfMark, d.restricted,
           (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
           (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues
-        FROM meetings m INDEXED BY ${query.body ? 'meetings_by_body_and_date' : 'meetings_by_date'}
+        FROM ${scan.tables}
         CROSS JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id
         WHERE ${conditions.map(([sql]) => sql).join(' AND ') || 'true'}
-        ORDER BY ${date} ${direction}, m.id ${direction} LIMIT ?`,
+        ORDER BY ${scan.date} ${direction}, ${scan.id} ${direction} LIMIT ?`,
     )
     .all(...conditions.flatMap(([, ...values]) => values), query.limit + 1);
   const documents = rows
@@ -77,20 +89,17 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): Docum
   return { documents, next: last ? `${last.date ?? ''}_${last.id}` : null };
 }
 
-type Condition = [sql: string, ...values: SQLInputValue[]];
-
-function conditionsOf({ q, body, year, grade, review, order, cursor }: DocumentsQuery): Condition[] {
+function conditionsOf({ body, year, grade, review, order, cursor }: DocumentsQuery, { date, id }: Scan): Condition[] {
   const conditions: Condition[] = [];
   if (cursor) {
-    const [day = '', id = ''] = cursor.split('_');
+    const [day = '', last = ''] = cursor.split('_');
     const after = order === 'newest' ? '<' : '>';
     // SQLite does not seek in an expression index for a row value alone.
-    conditions.push([`${date} ${after}= ? AND (${date}, m.id) ${after} (?, ?)`, day, day, id]);
+    conditions.push([`${date} ${after}= ? AND (${date}, ${id}) ${after} (?, ?)`, day, day, last]);
   }
   if (body) conditions.push(['m.body_id IS ?', body === 'none' ? null : body]);
   if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);
   if (grade) conditions.push(['d.grade = ?', grade]);
   if (review) conditions.push(['d.review = ?', review]);
-  if (q) conditions.push([`has_words(concat_ws(' ', ${searched}))`]);
   return conditions;
 }

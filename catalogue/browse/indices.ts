@@ -1,5 +1,10 @@
 // Indices that make a page of the document list equally fast in any size of archive.
 
+/** See text-filter.ts. */
+export const filterTextTable = `CREATE TABLE filter_texts (date TEXT NOT NULL,
+  id TEXT NOT NULL UNIQUE REFERENCES documents(id) ON DELETE CASCADE, text TEXT NOT NULL,
+  PRIMARY KEY (date, id)) STRICT, WITHOUT ROWID`;
+
 export const browseIndices: readonly string[] = [
   "CREATE INDEX meetings_by_date ON meetings(coalesce(date, ''), id)",
   "CREATE INDEX meetings_by_body_and_date ON meetings(body_id, coalesce(date, ''), id)",

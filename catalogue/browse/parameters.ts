@@ -6,12 +6,13 @@ export const optionalText = z.string().nullable();
 
 export const pageSize = (standard: number) => z.coerce.number().int().min(1).max(200).default(standard);
 
+export const foldCase = (text: string): string => text.normalize('NFC').toLowerCase();
+
 /** Returns a test for texts that contain every typed word, in any case. */
 export function wordMatcher(typed: string): (text: unknown) => number {
-  const fold = (text: string): string => text.normalize('NFC').toLowerCase();
-  const words = fold(typed).split(/\s/);
+  const words = foldCase(typed).split(/\s/);
   return (text) => {
-    const folded = fold(String(text));
+    const folded = foldCase(String(text));
     return Number(words.every((word) => folded.includes(word)));
   };
 }

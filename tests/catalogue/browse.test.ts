@@ -66,6 +66,15 @@ describe('the document list', () => {
     expect(dates).toEqual(order === 'oldest' ? oldestFirst : oldestFirst.toReversed());
   });
 
+  it('pages a text filter, and finds the resolved name of a body', async () => {
+    using db = await opened();
+    const list = (query: object) => listDocumentPage(db, documentsQuery.parse(query));
+    const { next: cursor } = list({ limit: 2 });
+    expect(list({ q: '.PDF', cursor })).toEqual(list({ cursor }));
+    for (const { id: body, name } of overviewOf(db, false).bodies)
+      expect(list({ q: name ?? '', body })).toEqual(list({ body }));
+  });
+
   it('filters by typed words, and by each cell of the chart', async () => {
     using db = await opened();
     const ids = (query: object) => listDocumentPage(db, documentsQuery.parse(query)).documents.map(({ id }) => id);
