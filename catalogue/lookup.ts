@@ -20,12 +20,13 @@ export function onlyMatch<Match extends { readonly id: string }>(
   throw new MinutebookError('bad_args', `More than one ${what} matches ${JSON.stringify(typed)}. Use an id: ${listed}`);
 }
 
-/** The documents with this file name or id prefix. Tables print prefixes with an ellipsis. */
+/** The documents with this file name, end of a path or id prefix. Tables print prefixes with an ellipsis. */
 export function documentsNamed(db: DatabaseSync, typed: string): { id: string }[] {
   const prefix = /^([0-9a-f]{4,64})…?$/.exec(typed.toLowerCase())?.[1] ?? null;
   return db
-    .prepare('SELECT id FROM documents JOIN meetings USING (id) WHERE name = ? OR instr(id, ?) = 1 ORDER BY id')
-    .all(typed, prefix)
+    .prepare(`SELECT id FROM documents JOIN meetings USING (id)
+        WHERE name = ?1 OR instr(id, ?2) = 1 OR substr('/' || path, -length(?3)) = ?3 ORDER BY id`)
+    .all(typed, prefix, `/${typed.replaceAll('\\', '/')}`)
     .map(({ id }) => ({ id: String(id) }));
 }
 

@@ -4,6 +4,7 @@ import type { Failure } from '../../schemas/failure.ts';
 import type { MinutebookError } from '../errors.ts';
 import { type FailureGroup, failureGroups, type NamedSummary, type Quality, qualityOf } from '../run/report.ts';
 import { runEvents } from '../run/run-log.ts';
+import { readStoredPath } from '../sources/stored-path.ts';
 import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import { listDocuments, type RecordRef, readFailure, readRecord } from './repository.ts';
@@ -48,7 +49,7 @@ export async function statusOf(store: Store, ours: string): Promise<StoreStatus>
     if (record === null) {
       const found = await readFailure(store, failure);
       if (found === null) counts.unfinished += 1;
-      else failures.push({ code: found.code, message: found.message, name: found.file.name });
+      else failures.push({ code: found.code, message: found.message, name: await pathOf(store, found) });
       continue;
     }
     versions.set(record.version, (versions.get(record.version) ?? 0) + 1);
@@ -75,6 +76,8 @@ export async function statusOf(store: Store, ours: string): Promise<StoreStatus>
 
 export interface CurrentFailure {
   readonly failure: Failure;
+  /** Within the imported folder; the file name if that is unknown. */
+  readonly path: string;
   /** True if an earlier record of the document is still served. */
   readonly hasRecord: boolean;
 }
@@ -83,8 +86,12 @@ export interface CurrentFailure {
 export async function* currentFailures(store: Store): AsyncIterable<CurrentFailure> {
   for await (const document of listDocuments(store)) {
     const failure = await readFailure(store, document.failure);
-    if (failure !== null) yield { failure, hasRecord: document.record !== null };
+    if (failure !== null) yield { failure, path: await pathOf(store, failure), hasRecord: document.record !== null };
   }
+}
+
+async function pathOf(store: Store, { id, file }: Failure): Promise<string> {
+  return (await readStoredPath(store, id)) ?? file.name;
 }
 
 export interface Logs {

@@ -6,6 +6,7 @@ import { listProfiles, type ProfileRef, readStoredProfile } from '../profiles/re
 import { nameInResult } from '../records/backlog.ts';
 import { documentState, findDocument, meetingsOf } from '../records/repository.ts';
 import { baseVersion } from '../records/versions.ts';
+import { readStoredPath } from '../sources/stored-path.ts';
 import { orCorruption } from '../store/faults.ts';
 import { parseStored } from '../store/json.ts';
 import { keys } from '../store/keys.ts';
@@ -16,7 +17,7 @@ const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 
 export const removalPlan = z.object({
   file: sha256.describe('SHA-256 of the PDF'),
-  name: z.string().nullable(),
+  name: z.string().nullable().describe('its path within the imported folder, or its file name'),
   documents: z.array(sha256).describe('the ids of its meetings'),
   objects: z.int().describe('number of stored objects'),
   bytes: z.int(),
@@ -36,7 +37,7 @@ export async function planRemoval(store: Store, prefix: string): Promise<Removal
   const objects = await objectsOfFile(store, file.id);
   return {
     file: file.id,
-    name: await nameInResult(store, file),
+    name: (await readStoredPath(store, file.id)) ?? (await nameInResult(store, file)),
     documents: meetings.map(({ id }) => id),
     objects: objects.length,
     bytes: objects.reduce((sum, { size }) => sum + size, 0),

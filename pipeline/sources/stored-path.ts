@@ -15,8 +15,13 @@ export async function storePath(store: Store, { sha256, relative }: Original): P
 }
 
 /** The path is only a label, so a damaged one does not fail the document. */
-export async function withStoredPath(store: Store, original: Original): Promise<Original> {
-  const key = keys.sourcePath(original.sha256);
+export async function readStoredPath(store: Store, fileId: string): Promise<string | null> {
+  const key = keys.sourcePath(fileId);
   const stored = await orCorruption(store.get(key).then((bytes) => bytes && parseStored(storedPath, bytes, key)));
-  return stored === null || stored instanceof Error ? original : { ...original, relative: stored.path };
+  return stored === null || stored instanceof Error ? null : stored.path;
+}
+
+export async function withStoredPath(store: Store, original: Original): Promise<Original> {
+  const relative = await readStoredPath(store, original.sha256);
+  return relative === null ? original : { ...original, relative };
 }

@@ -48,6 +48,9 @@ it('a killed import and a killed removal are finished by a rerun', async () => {
   expect(meetings.map(({ date }) => date)).toEqual(days);
   expect((await json('reextract', '--no-split')).changes.meeting.removed).toBe(count - 1);
 
+  const refused = await minutebook(['metadata', '--id', meetings[3]?.id ?? '', '--set', 'body=Board'], cwd);
+  expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('every meeting of the volume') });
+
   const remove = ['remove', meetings[3]?.id.slice(0, 12) ?? '', '--whole-file'];
   const before = hashesBelow(store);
   expect((await json(...remove, '--dry-run')).files).toMatchObject([

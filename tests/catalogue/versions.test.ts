@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { otherVersions } from '../../catalogue/links/other-versions.ts';
+import { documentsNamed } from '../../catalogue/lookup.ts';
 import { search } from '../../catalogue/search/search.ts';
 import { statisticsOf } from '../../catalogue/statistics.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -27,6 +29,19 @@ async function counted(...records: MinutesRecord[]) {
 }
 
 describe('versions of a meeting', () => {
+  it('are found from any of them, and by path', async () => {
+    const records = ['a', 'b', 'c'].map((name) =>
+      minutes(name, { file: { ...minutes(name).file, path: `1974/${name}/x.pdf` } }),
+    );
+    const ids = records.map(({ id }) => id);
+    reading(await catalogueOf(...records), (db) => {
+      for (const own of ids)
+        expect(otherVersions(db, [own]).map(({ id }) => id)).toEqual(ids.filter((id) => id !== own));
+      expect(otherVersions(db, ids)).toEqual([]);
+      expect(documentsNamed(db, 'b\\x.pdf')).toEqual([{ id: ids[1] }]);
+    });
+  });
+
   it('count once in search, statistics and views', async () => {
     const approved = minutes('approved', { approvalStatus: 'approved' });
     const file = await catalogueOf(minutes('draft', { approvalStatus: 'draft' }), approved, minutes('resaved'));

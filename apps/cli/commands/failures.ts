@@ -51,8 +51,8 @@ function failuresByCode(failures: readonly CurrentFailure[]): string {
   return [...Map.groupBy(failures, ({ failure }) => failure.code)]
     .map(([code, group]) => {
       const lines = group.map(
-        ({ failure: { id, file, message, attempts }, hasRecord }) =>
-          `  ${pc.cyan(id.slice(0, shownDigits))}  ${oneLine(file.name, 50)}: ${oneLine(message)} ${pc.dim(`(${counted(attempts, 'attempt')}${hasRecord ? '; an earlier record is still served' : ''})`)}`,
+        ({ failure: { id, message, attempts }, path, hasRecord }) =>
+          `  ${pc.cyan(id.slice(0, shownDigits))}  ${oneLine(path, 300)}: ${oneLine(message)} ${pc.dim(`(${counted(attempts, 'attempt')}${hasRecord ? '; an earlier record is still served' : ''})`)}`,
       );
       return [
         `${pc.red(code)} · ${counted(group.length, 'document')}. ${pc.dim(errorTable[code].advice)}`,

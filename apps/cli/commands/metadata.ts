@@ -8,12 +8,16 @@ import { type MetadataUpdate, storedFiles, updateMetadata } from '../../../pipel
 import { type Cell, strictValues } from '../../../pipeline/metadata/values.ts';
 import { findResult } from '../../../pipeline/records/repository.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { Supplied } from '../../../schemas/supplied.ts';
 import { addExamples } from '../examples.ts';
 import { dateOrderOption, metadataText, pathPatternOption, showWarnings } from '../intake/metadata-options.ts';
+import { cataloguedVersions, warnOfVersion } from '../intake/other-versions.ts';
 import { storeOption } from '../options.ts';
 import { type Settings, settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
 import { suppliedLines } from '../views/record-view.ts';
+import { shownDigits } from '../views/report-view.ts';
 
 interface Options extends MetadataOptions {
   readonly store: string;
@@ -64,16 +68,32 @@ async function supplyMetadata(metadata: string | undefined, options: Options, co
   if (aid === undefined) throw new MinutebookError('bad_args', 'Give a sheet, --path-pattern, or --id with --set.');
   const store = await openStore(options.store, { create: false });
   const only = id === undefined ? null : await findResult(store, id);
+  if (only?.type === 'minutes' && only.file.part) checkVolume(only, values);
   const fileId = only?.type === 'minutes' ? only.file.sha256 : only?.id;
   const files = (await storedFiles(store)).filter((file) => only === null || file.id === fileId);
   const { jobs } = settings;
   const rebuilder = openRebuilder({ store, address: options.store, jobs });
   const update = await updateMetadata(aid, files, { ...options, store, rebuilder, jobs }).finally(rebuilder.close);
   show(update, options, settings);
+  const restricted = update.changed.flatMap((file) => (file.supplied.restricted ? [file.id] : []));
+  for (const version of await cataloguedVersions(store, restricted))
+    if (!version.restricted) warnOfVersion(version, 'restricted');
   process.exitCode = Math.max(
     update.matched === 0 ? 1 : 0,
     ...update.failed.map(({ code }) => errorTable[code].exitCode),
   );
+}
+
+/** Metadata belongs to the file, which a user who names one of its meetings may not expect. */
+function checkVolume({ id, file }: MinutesRecord, { body, date }: Supplied = {}): void {
+  const scope = `Metadata applies to every meeting of the volume ${oneLine(file.path ?? file.name, 300)}.`;
+  const advice = 'To change one meeting, correct it in `minutebook review`.';
+  if (id !== file.sha256 && (body ?? date) !== undefined)
+    throw new MinutebookError(
+      'bad_args',
+      `${scope} ${advice} To change all, use --id ${file.sha256.slice(0, shownDigits)}.`,
+    );
+  notice(`${pc.yellow('warning')} ${scope} ${advice}`);
 }
 
 function show(update: MetadataUpdate, { dryRun }: Options, { json, quiet }: Settings): void {

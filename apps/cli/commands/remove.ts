@@ -9,6 +9,7 @@ import { openStore } from '../../../pipeline/store/address.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
+import { cataloguedVersions, warnOfVersion } from '../intake/other-versions.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
@@ -52,6 +53,8 @@ async function remove(ids: string[], options: RemoveOptions, command: Command): 
   const store = await openStore(options.store, { create: false });
   const plans = await plansFor(store, ids);
   const listing = plans.map((plan) => planText(plan, options)).join('\n');
+  const fileIds = plans.map(({ file }) => file);
+  for (const version of await cataloguedVersions(store, fileIds, options.catalogue)) warnOfVersion(version, 'removed');
   const asks = !dryRun && !yes && plans.length > 0 && process.stdin.isTTY;
   if (asks && !(await confirm(listing))) throw new MinutebookError('bad_args', 'Cancelled. Nothing was removed.');
   if (!dryRun) await removeFiles(store, plans, { ...options, wholeFile: options.wholeFile || asks });
@@ -77,7 +80,7 @@ function planText({ file, name, documents, objects, profiles }: RemovalPlan, { k
   const contents = `${counted(documents.length, 'meeting')}, ${counted(objects, 'object')}`;
   const fate = keepProfiles ? 'kept' : 'erased too, unless you add --keep-profiles';
   return [
-    `${pc.cyan(file.slice(0, shownDigits))}  ${oneLine(name ?? '')}  ${contents}`,
+    `${pc.cyan(file.slice(0, shownDigits))}  ${oneLine(name ?? '', 300)}  ${contents}`,
     ...profiles.map((profile) => `  profile ${oneLine(profile.name)} was learned from it: ${fate}`),
   ].join('\n');
 }

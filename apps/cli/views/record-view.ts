@@ -44,7 +44,10 @@ function aboutText({ documentKind, approvalStatus, language, file, extraction, i
   const pages = counted(all, 'page') + (without > 0 ? ` (${without} without text)` : '');
   const profile = extraction.profile ? [`profile ${oneLine(extraction.profile.name, 40)}`] : [];
   const facts = [documentKind, ...approval, language, pages, `grade ${grade}`, ...profile, id.slice(0, shownDigits)];
-  return `${pc.dim(oneLine(file.path ?? file.name, 300))}\n${pc.dim(facts.join(' · '))}`;
+  const range = file.part
+    ? ` · one meeting of several, p. ${[...new Set([file.part.firstPage, file.part.lastPage])].join('–')}`
+    : '';
+  return `${pc.dim(oneLine(file.path ?? file.name, 300) + range)}\n${pc.dim(facts.join(' · '))}`;
 }
 
 export function suppliedLines({

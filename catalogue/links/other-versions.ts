@@ -1,0 +1,20 @@
+// Finds the versions of a file's meetings that are in other files.
+import type { DatabaseSync } from 'node:sqlite';
+
+export interface OtherVersion {
+  readonly id: string;
+  readonly path: string;
+  readonly restricted: boolean;
+}
+
+export function otherVersions(db: DatabaseSync, fileIds: readonly string[]): OtherVersion[] {
+  return db
+    .prepare(
+      `WITH files AS (SELECT value FROM json_each(?)),
+        preferred AS (SELECT coalesce(superseded_by, id) FROM documents JOIN meetings USING (id) WHERE file_id IN files)
+      SELECT id, coalesce(path, name) AS path, restricted FROM meetings JOIN documents USING (id)
+        WHERE (id IN preferred OR superseded_by IN preferred) AND file_id NOT IN files ORDER BY 2, 1`,
+    )
+    .all(JSON.stringify(fileIds))
+    .map(({ id, path, restricted }) => ({ id: String(id), path: String(path), restricted: restricted === 1 }));
+}
