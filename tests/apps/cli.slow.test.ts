@@ -26,7 +26,10 @@ let first: Buffer;
 let second: Buffer;
 
 beforeAll(async () => {
-  first = await makePdf([{ lines: minutesLines(1) }, { lines: minutesLines(2) }]);
+  first = await makePdf([
+    { lines: minutesLines(1) },
+    { lines: ['4. Footpaths', 'RESOLVED: that the stile be repaired.'] },
+  ]);
   second = await makePdf([{ lines: minutesLines(3) }]);
   write('minutes/2024/june.pdf', first);
   write('minutes/may.PDF', second);

@@ -40,7 +40,9 @@ describe('the help', () => {
 
   it.each(commands)('of %s gives examples whose options it has', (name) => {
     const command = program.commands.find((candidate) => candidate.name() === name);
-    const known = [...(command?.options ?? []), ...program.options].map(({ long }) => long);
+    const known = [program, command, ...(command?.commands ?? [])]
+      .flatMap((each) => each?.options ?? [])
+      .map(({ long }) => long);
     const examples = sectionOf(`minutebook ${name}`).matchAll(/^ {2}\$ minutebook (.*)$/gm);
     const used = [...examples].flatMap(([, line = '']) => [...(line.split(' | ')[0] ?? '').matchAll(/--[a-z-]+/g)]);
     expect(used.map(([option]) => option).filter((option) => !known.includes(option))).toEqual([]);
