@@ -1,4 +1,4 @@
-// Four test projects, selected by file name; see docs/testing.md.
+// The test projects, selected by file name; see docs/testing.md.
 import { defineConfig } from 'vitest/config';
 
 const slow = 'tests/**/*.slow.test.ts';
@@ -8,6 +8,12 @@ const integration = 'tests/**/*.integration.test.ts';
 const parallel = [
   'tests/{architecture,evaluation,extractors,package}/**/*.integration.test.ts',
   'tests/**/{corpus,stress,validators}.integration.test.ts',
+];
+
+/** Integration tests that run dist/ or start servers, but depend on no lease or timeout. */
+const endToEnd = [
+  'tests/{upgrade,apps/review,exports/push}/**/*.integration.test.ts',
+  'tests/**/{archives,assist,llama,native,profiles,s3,s3-access}.integration.test.ts',
 ];
 
 /** Milliseconds. These only end a test that hangs, so they allow for a busy machine. */
@@ -36,7 +42,7 @@ export default defineConfig({
         test: {
           name: 'integration',
           include: [integration],
-          exclude: parallel,
+          exclude: [...parallel, ...endToEnd],
           // Each file starts its own servers and workers, and some depend on leases and timeouts.
           maxWorkers: 1,
           sequence: { groupOrder: 1 },
@@ -45,10 +51,19 @@ export default defineConfig({
       },
       {
         test: {
+          name: 'integration-e2e',
+          include: endToEnd,
+          maxWorkers: 2,
+          sequence: { groupOrder: 2 },
+          ...longTimeouts,
+        },
+      },
+      {
+        test: {
           name: 'integration-parallel',
           include: parallel,
           maxWorkers: 2,
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 3 },
           ...longTimeouts,
         },
       },

@@ -70,7 +70,13 @@ afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
 
 it('packs compiled code and declarations, and no sources or tests', async () => {
   const files = (await run(scratch, 'tar', '-tzf', sources.tarball)).trim().split('\n');
-  expect(files).toEqual(expect.arrayContaining(['package/dist/index.js', 'package/dist/types/index.d.ts']));
+  expect(files).toEqual(
+    expect.arrayContaining([
+      'package/dist/index.js',
+      'package/dist/review/index.html',
+      'package/dist/types/index.d.ts',
+    ]),
+  );
   expect(files.filter((file) => /(?<!\.d)\.ts$|\/tests\//.test(file))).toEqual([]);
 });
 
