@@ -53,6 +53,7 @@ export default defineConfig({
         test: {
           name: 'integration-e2e',
           include: endToEnd,
+          globalSetup: 'tests/apps/review/global-setup.ts',
           maxWorkers: 2,
           sequence: { groupOrder: 2 },
           ...longTimeouts,

@@ -12,14 +12,14 @@ export function startReview(store: string): Promise<ReviewServer> {
   return serveReview({ store, configuration: defaultConfiguration, jobs: 1, port: 0, author: 'Test Reviewer' });
 }
 
-/** Builds the app and starts `chromium` from PATH. It can reach loopback only. */
+/** Starts `chromium` from PATH. It can reach loopback only. Outside the tests, builds the app first. */
 export async function launchBrowser(): Promise<Browser> {
   const executablePath = (process.env.PATH ?? '')
     .split(path.delimiter)
     .map((folder) => path.join(folder, 'chromium'))
     .find(existsSync);
   if (executablePath === undefined) throw new Error('The browser tests need `chromium` on PATH.');
-  await bundleApp();
+  if (!process.env.VITEST) await bundleApp();
   return chromium.launch({
     executablePath,
     args: [
