@@ -10,7 +10,7 @@ import { textOrNull } from './values.ts';
 export const signatureDefinitions: readonly string[] = [
   `CREATE TABLE link_signatures (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE, language TEXT NOT NULL,
     members TEXT NOT NULL, supplied_organization INTEGER NOT NULL, supplied_body INTEGER NOT NULL, extract_key TEXT,
-    scanned INTEGER NOT NULL) STRICT`,
+    scanned INTEGER NOT NULL, volume TEXT) STRICT`,
   `CREATE TABLE link_templates (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE,
     wording BLOB NOT NULL, names BLOB NOT NULL) STRICT`,
 ];
@@ -26,6 +26,8 @@ export interface Signature {
   /** Equal for single-item documents with the same header from the same software. */
   readonly extractKey: string | null;
   readonly isScan: boolean;
+  /** The id of its file, if that holds several meetings. */
+  readonly volume: string | null;
   /** Folded full names, without staff and guests. */
   members(): ReadonlySet<string>;
   template(): Fingerprint;
@@ -38,7 +40,7 @@ const openingLength = 120;
 const maxWording = 400;
 
 export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => void {
-  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?)');
+  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?, ?)');
   const template = db.prepare('INSERT INTO link_templates VALUES (?, ?, ?)');
   return (record) => {
     const { id, language, meeting, attendance, items, supplied } = record;
@@ -53,6 +55,7 @@ export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => vo
       supplied?.body ? 1 : 0,
       extractKey(record),
       Number(record.extraction.coverage.textPages === 0),
+      record.file.part ? record.file.sha256 : null,
     );
     // From the record, not the canonical text, so that a public catalogue holds no hashes of closed text.
     const text = [
@@ -86,7 +89,7 @@ export function readSignatures(db: DatabaseSync): Signature[] {
     return { wording: hashesOf(row?.wording), names: hashesOf(row?.names) };
   });
   const rows = db.prepare(
-    `SELECT id, date, organization, body, language, supplied_organization, supplied_body, extract_key, scanned
+    `SELECT id, date, organization, body, language, supplied_organization, supplied_body, extract_key, scanned, volume
       FROM meetings JOIN link_signatures ON meeting = id ORDER BY date, id`,
   );
   return rows.all().map((row) => ({
@@ -98,6 +101,7 @@ export function readSignatures(db: DatabaseSync): Signature[] {
     supplied: { organization: row.supplied_organization === 1, body: row.supplied_body === 1 },
     extractKey: textOrNull(row.extract_key),
     isScan: row.scanned === 1,
+    volume: textOrNull(row.volume),
     members: () => membersOf(String(row.id)),
     template: () => templateOf(String(row.id)),
   }));

@@ -31,6 +31,13 @@ async function bodiesOf(...meetings: Partial<Said>[]) {
 }
 
 describe('body resolution', () => {
+  it('gives the meetings of a volume its only organization', async () => {
+    const file = { ...inventedRecord({ name: 'book' }).file, part: { firstPage: 1, lastPage: 1 } };
+    const bound = (...names: string[]) => bodiesOf(...names.map((name) => named(name, { more: { file } })));
+    expect(await bound('/Board', 'Elm/Board', '/Council')).toEqual(['elm/board', 'elm/board', 'elm/council']);
+    expect(new Set(await bound('/Board', '/Board', 'Elm/Board', 'Oak/Board')).size).toBe(3);
+  });
+
   it.each([
     ['da', 'Klitby Kommune/Byrådet', 'KLITBY KOMMUNE/Klitby Byråd', {}],
     ['da', 'Elm/Bestyrelsen', 'Elm/Ekstraordinært bestyrelsesmøde', {}],

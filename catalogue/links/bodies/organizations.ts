@@ -20,8 +20,22 @@ export const hasOrganization = (meeting: Signature): boolean => keyOf(meeting) !
 
 export function groupOrganizations(meetings: readonly Signature[], reasons: Reasons): Signature[][] {
   const groups = [...Map.groupBy(meetings, (meeting) => keyOf(meeting) || meeting.id).values()];
-  const matches = [...candidatePairs(groups).flatMap(matchOf), ...shortenedNames(groups)];
+  const matches = [...candidatePairs(groups).flatMap(matchOf), ...shortenedNames(groups), ...boundTogether(meetings)];
   return mergeGroups(groups, matches, { nameOf, conflicts }, reasons);
+}
+
+/** A minute book rarely repeats whose it is. If it names several organizations, the other meetings join none of them. */
+function boundTogether(meetings: readonly Signature[]): Match[] {
+  const volumes = Map.groupBy(meetings, ({ volume }) => volume);
+  volumes.delete(null);
+  return [...volumes.values()].flatMap((bound) => {
+    const named = bound.filter(hasOrganization);
+    const unnamed = bound.filter((meeting) => !hasOrganization(meeting));
+    const anchor = new Set(named.map(keyOf)).size === 1 ? named[0] : unnamed[0];
+    return anchor
+      ? unnamed.map((meeting): Match => ({ pair: [anchor, meeting], strength: 0, reason: 'same volume' }))
+      : [];
+  });
 }
 
 /** "Elm Creek" and "Elm Creek Association" need only a body in common, because members and templates change over decades. */
