@@ -14,7 +14,7 @@ import { lineNumbers } from './line-numbers.ts';
 import { lineOf } from './lines.ts';
 import { captionParts } from './margin-captions.ts';
 import { numbersItems, withMarginNotes } from './margin-notes.ts';
-import type { Block, CellPlace, Furniture, FurnitureKind, Layout, Line, PrintColumn } from './model.ts';
+import type { Block, CellPlace, Furniture, FurnitureKind, Layout, Line, PageStamp, PrintColumn } from './model.ts';
 import { goesOnOverBreak, paragraphsOf, rightEdgeOf } from './paragraphs.ts';
 import { type PrintPart, printColumns } from './print-columns.ts';
 import { type Region, regionsOf } from './regions.ts';
@@ -34,6 +34,7 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
   const found = findBlocks(
     pages,
     perPage((page) => without(visibleOn(page), wordsIn(overlays[page.number - 1] ?? []))),
+    logical.origins.map((origin) => info.slice?.sharedStamps.filter(({ page }) => page === origin.page) ?? []),
   );
   const { blocks: kept, furniture } = withoutStruck(pages, found.blocks, [...found.furniture, ...overlays.flat()]);
   const blocks = partedAtHeads(pages, withoutFillers(pages, kept));
@@ -60,6 +61,7 @@ function indexLines(page: PageModel, words: readonly Word[]): Furniture[] {
 function findBlocks(
   pages: readonly PageModel[],
   wordsOn: (page: PageModel) => readonly Word[],
+  stamps: readonly (readonly PageStamp[])[],
 ): Pick<Layout, 'blocks' | 'furniture'> {
   const numbers = lineNumbers(pages, wordsOn);
   const textWords = perPage((page) => without(wordsOn(page), numbers.get(page.number)));
@@ -74,7 +76,7 @@ function findBlocks(
     rowParts(page, printed.get(page.number) ?? [besideOf(uprightWords(page), sides.get(page.number))]),
   );
   const pageRows = pages.map((page, i) => allRows(page, pageParts[i] ?? []));
-  const kinds = findFurniture(pageRows);
+  const kinds = new Map([...volumeFurniture(pageRows, stamps), ...findFurniture(pageRows)]);
   const furniture: Furniture[] = [];
   const filled: Block[] = [];
   let tables = 0;
@@ -106,6 +108,28 @@ function findBlocks(
     }
   });
   return { blocks: filled, furniture };
+}
+
+/**
+ * Parts of two pages cannot show that a line is running. Only the outermost rows count, and never the meeting's first,
+ * because formulaic minutes also repeat their titles and items from page to page.
+ */
+function volumeFurniture(
+  pages: readonly PageRows[],
+  stamps: readonly (readonly PageStamp[])[],
+): [Line, FurnitureKind][] {
+  return pages.flatMap(({ rows }, i) => {
+    const running = stamps[i]?.filter(({ kind }) => kind === 'page-number' || kind === 'running-line') ?? [];
+    const outermost = rows.filter((_, at) => (at === 0 ? i > 0 : at === rows.length - 1));
+    return outermost
+      .flatMap(({ lines }) => lines)
+      .flatMap((line): [Line, FurnitureKind][] => {
+        const stamp = running.find(
+          ({ text, baseline }) => line.text === text && Math.abs(line.baseline - baseline) < line.size / 2,
+        );
+        return stamp ? [[line, stamp.kind]] : [];
+      });
+  });
 }
 
 /** Several rules ask for the same words of a page. */

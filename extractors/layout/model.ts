@@ -96,6 +96,8 @@ export interface PageOrigin {
 }
 
 export interface PageStamp {
+  readonly kind: FurnitureKind;
+  readonly baseline: number;
   readonly text: string;
   /** The number of the PDF page. */
   readonly page: number;
@@ -111,7 +113,7 @@ export interface SliceInfo extends DocumentInfo {
     readonly indexPages: readonly PageOrigin[];
     /** The lines of the volume's cover, where a confidentiality marking applies to every meeting. */
     readonly cover: readonly string[];
-    /** The furniture of pages shared with other meetings, including what was cut off. */
+    /** If it shares a page with another meeting: the volume's furniture on its pages, including what was cut off. */
     readonly sharedStamps: readonly PageStamp[];
     /** Pages of this meeting beyond the page limit. */
     readonly unreadPages: number;

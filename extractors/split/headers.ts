@@ -7,7 +7,17 @@
 //   1. Apologies
 import { meetingBooks } from '../facts/meeting/meeting-lexicon.ts';
 import { hasPhrase } from '../text/phrase.ts';
-import { datesIn, isAttendance, isClosing, isEmphasised, isProse, isTitle, itemNumber, mentions } from './cues.ts';
+import {
+  datesIn,
+  isAppendixLabel,
+  isAttendance,
+  isClosing,
+  isEmphasised,
+  isProse,
+  isTitle,
+  itemNumber,
+  mentions,
+} from './cues.ts';
 import { frontMatterEnd } from './front-matter.ts';
 import { foldedText, gapAbove, type RowText, type TextRow, wordsOf } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
@@ -34,6 +44,7 @@ export function headerAt(text: RowText, title: number, after: number, earlier: r
   if (!isHigh && !(standsOut(rows, title) && mayBeDated(rows, title))) return null;
   if (!isTitle(row, rows[title + 1], lexicon) && !(title === row.pageStart && isKnownTitle(text, row, earlier)))
     return null;
+  if (isVolumeHeading(text, title)) return null;
   const from = letterheadStart(text, title, earlier);
   const isKnown = isKnownTitle(text, row, earlier);
   const isRepeatedBefore = (end: number): boolean => {
@@ -42,7 +53,12 @@ export function headerAt(text: RowText, title: number, after: number, earlier: r
     // A short meeting may fit between the two titles.
     return at >= 0 && !below.slice(0, at).some(isProse);
   };
-  const opensPage = isHigh && !rows.slice(row.pageStart, from).some((own) => isBodyText(text, own));
+  // Where meetings are typed continuously, even bare names above a known title end the previous one.
+  const isContinuous = isKnown && earlier.some((header) => !header.opensPage);
+  const endsPrevious = (own: TextRow): boolean =>
+    isBodyText(text, own) ||
+    (isContinuous && !own.isRunning && keyOf(text, own) !== '' && !isAppendixLabel(own, lexicon));
+  const opensPage = isHigh && !rows.slice(row.pageStart, from).some(endsPrevious);
   if ((opensPage ? row.pageStart : from) <= after) return null;
   if (opensPage)
     return isKnown || !isRepeatedBefore(row.pageEnd) ? headerOf(text, row.pageStart, title, row.pageEnd) : null;
@@ -58,10 +74,24 @@ export function firstHeader(text: RowText): Header {
   const from = frontMatterEnd(text);
   const limit = rows[from]?.pageEnd ?? 0;
   const top = rows.slice(from, Math.min(limit, from + t.letterheadRows + 1));
-  const title = top.findIndex((row, at) => isTitle(row, top[at + 1], lexicon));
+  const title = top.findIndex((row, at) => isTitle(row, top[at + 1], lexicon) && !isVolumeHeading(text, from + at));
   const isInHeader =
     title > 0 && !top.slice(0, title).some((row) => isBodyText(text, row) || isAttendance(row, lexicon));
   return headerOf(text, from, isInHeader ? from + title : from, limit);
+}
+
+/** An undated running header, with the title of a meeting below it. */
+function isVolumeHeading({ rows, lexicon }: RowText, at: number): boolean {
+  const row = rows[at];
+  if (!row?.isRunning) return false;
+  const below = rows.slice(at + 1, Math.min(at + t.headerRows, row.pageEnd));
+  const title = below.findIndex(
+    (own, i) =>
+      isTitle(own, below[i + 1], lexicon) &&
+      (mentions('minutes', own.folded, lexicon) || datesIn([own], lexicon).length > 0),
+  );
+  if (title < 0 || datesIn([row, ...below.slice(0, title)], lexicon).length > 0) return false;
+  return !below.slice(0, title).some((own) => isAttendance(own, lexicon));
 }
 
 function headerOf(text: RowText, from: number, title: number, limit: number): Header {

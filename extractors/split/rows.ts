@@ -15,6 +15,8 @@ export interface TextRow {
   readonly printed: string;
   readonly folded: string;
   readonly mayHaveYear: boolean;
+  /** It is a running header or footer, or a page number. */
+  readonly isRunning: boolean;
   /** Indices of the first row of its logical page and of the next page. */
   readonly pageStart: number;
   readonly pageEnd: number;
@@ -36,6 +38,7 @@ export function rowTextOf({ text, blocks, furniture }: Layout): RowText {
   const all = [...blocks.flatMap(({ lines }) => lines), ...running.map(({ line }) => line)];
   all.sort((a, b) => a.page - b.page || a.baseline - b.baseline);
   const thousands = Object.entries(lexicon.language.general.numberWords).filter(([, value]) => value === 1000);
+  const runningLines = new Set(running.map(({ line }) => line));
   const rows: TextRow[] = [];
   for (const page of Map.groupBy(all, (line) => line.page).values()) {
     const groups = groupByBaseline(page);
@@ -47,7 +50,8 @@ export function rowTextOf({ text, blocks, furniture }: Layout): RowText {
       const printed = texts[i] ?? '';
       const own = folded.slice(offset, offset + printed.length);
       const mayHaveYear = year.test(own) || thousands.some(([word]) => own.includes(word));
-      rows.push({ lines, printed, folded: own, mayHaveYear, pageStart, pageEnd });
+      const isRunning = lines.every((line) => runningLines.has(line));
+      rows.push({ lines, printed, folded: own, mayHaveYear, isRunning, pageStart, pageEnd });
       offset += printed.length + 1;
     }
   }

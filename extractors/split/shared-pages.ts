@@ -21,5 +21,10 @@ export function stampReader(
 function stampsIn({ furniture, origins }: Layout): PageStamp[] {
   return furniture
     .filter(({ kind }) => kind !== 'footnote' && kind !== 'struck')
-    .map(({ line }) => ({ text: line.text, page: origins[line.page - 1]?.page ?? line.page }));
+    .map(({ kind, line }) => ({
+      kind,
+      text: line.text,
+      baseline: line.baseline,
+      page: origins[line.page - 1]?.page ?? line.page,
+    }));
 }

@@ -27,7 +27,7 @@ export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange
   const lastPage = Math.min(info.pageCount, to === null ? Infinity : to.page - 1);
   const unreadPages = Math.max(0, lastPage - Math.max(pages.at(-1)?.number ?? 0, from.page - 1));
   const origins = parts.flatMap((part) => part.origins);
-  const sharedStamps = parts.flatMap(({ page, isWhole }) => (isWhole ? [] : stampsOn(page.number)));
+  const sharedStamps = parts.every(({ isWhole }) => isWhole) ? [] : parts.flatMap(({ page }) => stampsOn(page.number));
   const sliced: SliceInfo = { ...info, slice: { from, unreadPages, origins, indexPages, cover, sharedStamps } };
   return { info: sliced, pages: parts.map(({ page }) => page) };
 }

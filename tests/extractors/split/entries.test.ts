@@ -45,6 +45,14 @@ describe('a minute book', () => {
     expect(records.flatMap(({ items }) => items.map((item) => item.public))).toEqual(Array(12).fill(false));
   });
 
+  it('keeps its running header out of titles and items', async () => {
+    const lines = [1, 2, 3, 4, 5].flatMap((day) => meeting(`${day} May 1987`));
+    const pages = [0, 29, 58].map((at) => ['Minute Book of the Council', '', '', ...lines.slice(at, at + 29)]);
+    const records = await recordsOf(documentOf(...pages));
+    expect(records.map(({ items }) => items.flatMap(({ decisions }) => decisions).length)).toEqual([2, 2, 2, 2, 2]);
+    expect(JSON.stringify(records.map(({ items }) => items))).not.toContain('Minute Book');
+  });
+
   it('takes no decisions from minutes in an appendix', async () => {
     const records = await recordsOf(documentOf(meeting('4 May 1987'), ['!Appendix A', '', ...meeting('6 April 1987')]));
     expect(records.flatMap(({ items }) => items.map(({ decisions }) => decisions.length))).toEqual([1, 1]);
