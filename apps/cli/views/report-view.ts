@@ -108,5 +108,9 @@ export function lookFirstText(documents: readonly NamedSummary[]): string {
     ({ id, name, summary }) =>
       `    ${pc.cyan(id.slice(0, shownDigits))}  ${summary.grade.padEnd(9)}  ${oneLine(name, 50)}  ${pc.dim(summary.codes.join(' '))}`,
   );
+  if (documents.some(({ summary }) => summary.meetings !== undefined))
+    lines.push(
+      pc.dim('    A volume has the grade of its worst meeting. minutebook status names the meetings to review.'),
+    );
   return ['\nreview these first (minutebook show ID)', ...lines].join('\n');
 }
