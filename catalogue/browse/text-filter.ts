@@ -5,6 +5,9 @@ import { foldCase } from './parameters.ts';
 
 export type Condition = [sql: string, ...values: SQLInputValue[]];
 
+/** A word that names the body of this many meetings soon fills a page, so listing them all would cost more. */
+const maxListed = 5_000;
+
 export function filterTextWriter(db: DatabaseSync): (rows: DocumentRows) => void {
   const insert = db.prepare('INSERT INTO filter_texts VALUES (?, ?, ?)');
   return ({ documents: [document], meetings: [meeting] }) => {
@@ -21,17 +24,22 @@ export function filterTextWriter(db: DatabaseSync): (rows: DocumentRows) => void
   };
 }
 
-/** Conditions on `filter_texts t`. The names of resolved bodies are looked up now, because any import can change them. */
+/** Conditions on `filter_texts t` and `meetings m`. Resolved names are looked up now, since imports change them. */
 export function textConditions(db: DatabaseSync, typed: string): Condition[] {
   const bodies = db
     .prepare("SELECT id, concat_ws(' ', name, organization) AS text FROM bodies")
     .all()
     .map(({ id, text }) => ({ id, text: foldCase(String(text)) }));
-  const ofBodies = 'SELECT id FROM meetings WHERE body_id IN (SELECT value FROM json_each(?))';
+  const given = '(SELECT value FROM json_each(?))';
+  const meetings = db.prepare(
+    `SELECT id FROM meetings INDEXED BY meetings_by_body_and_date WHERE body_id IN ${given} LIMIT ${maxListed}`,
+  );
   return [...new Set(foldCase(typed).split(/\s/))].map((word) => {
-    const named = bodies.filter(({ text }) => text.includes(word)).map(({ id }) => id);
-    return named.length === 0
-      ? ['instr(t.text, ?)', word]
-      : [`(instr(t.text, ?) OR t.id IN (${ofBodies}))`, word, JSON.stringify(named)];
+    const named = JSON.stringify(bodies.filter(({ text }) => text.includes(word)).map(({ id }) => id));
+    const ids = meetings.all(named).map(({ id }) => id);
+    if (ids.length === 0) return ['instr(t.text, ?)', word];
+    return ids.length < maxListed
+      ? [`(instr(t.text, ?) OR t.id IN ${given})`, word, JSON.stringify(ids)]
+      : [`(instr(t.text, ?) OR m.body_id IN ${given})`, word, named];
   });
 }
