@@ -11,7 +11,7 @@ import { readSnapshot } from '../catalogue/live/snapshot.ts';
 import { updateCatalogue } from '../catalogue/update.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import { launchBrowser, openTab } from '../tests/apps/review/browser.ts';
-import { granted, premises } from '../tests/apps/server/premises.ts';
+import { granted, testContext } from '../tests/apps/server/context.ts';
 import { inventedRecord, item } from '../tests/catalogue/invented.ts';
 import { inventedArchive, itemsPerMeeting } from './invented-archive.ts';
 
@@ -37,7 +37,7 @@ function meeting(seed: number): MinutesRecord {
 
 async function serverOver(size: number, file: string): Promise<App> {
   await updateCatalogue({ store: inventedArchive(size * itemsPerMeeting, meeting), file });
-  const base = premises(known);
+  const base = testContext(known);
   const catalogue: LiveCatalogue = {
     ...base.catalogue,
     status: async () => ({ revision: null, progress: null, error: null }),
@@ -47,7 +47,7 @@ async function serverOver(size: number, file: string): Promise<App> {
       return found.result;
     },
   };
-  return buildServer({ premises: { ...base, catalogue }, board: null, logLevel: 'silent' });
+  return buildServer({ context: { ...base, catalogue }, board: null, logLevel: 'silent' });
 }
 
 interface Subject {

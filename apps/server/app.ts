@@ -42,7 +42,7 @@ export type PlainApp = FastifyInstance<
 export type ServerIntake = Omit<QueueIntake, 'acceptFile'>;
 
 /** The dependencies of the routes. */
-export interface Premises {
+export interface ServerContext {
   readonly intake: ServerIntake;
   readonly store: Store;
   readonly configuration: Configuration;

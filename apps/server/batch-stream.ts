@@ -3,7 +3,7 @@ import type { BatchStatus } from '../../pipeline/queue/batch.ts';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
 import { eventsOfRun } from '../../pipeline/run/run-log.ts';
 import type { Store } from '../../pipeline/store/store.ts';
-import type { Premises } from './app.ts';
+import type { ServerContext } from './app.ts';
 import { openEar } from './ear.ts';
 import type { BatchEvent } from './messages.ts';
 
@@ -13,8 +13,8 @@ const heartbeat = ': still here\n\n';
  * Tells the standing, then each document of the batch as it is done, and ends when all are, or when the server closes. The
  * store is asked again when all should be done, and from time to time, because an event of the queue may get lost.
  */
-export async function* batchStream(premises: Premises, batch: string): AsyncIterable<string> {
-  const { intake, store, news, limits, closing } = premises;
+export async function* batchStream(context: ServerContext, batch: string): AsyncIterable<string> {
+  const { intake, store, news, limits, closing } = context;
   using ear = openEar(news, closing);
   let members = await membersOf(store, batch);
   let standing = await intake.batch(batch);

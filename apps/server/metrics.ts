@@ -1,7 +1,7 @@
 // What the queue and this server do into metrics for Prometheus.
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
-import type { Premises } from './app.ts';
+import type { ServerContext } from './app.ts';
 
 /** Seconds: from the fastest stage to the longest a document may take. */
 const stageBuckets = [0.01, 0.05, 0.1, 0.5, 1, 5, 20, 60, 120, 600];
@@ -15,7 +15,7 @@ export interface Metrics {
 }
 
 /** Starts to count. What workers do counts from the start of this server on, whichever server took the document. */
-export function openMetrics({ intake, news }: Pick<Premises, 'intake' | 'news'>): Metrics {
+export function openMetrics({ intake, news }: Pick<ServerContext, 'intake' | 'news'>): Metrics {
   const registry = new Registry();
   collectDefaultMetrics({ register: registry });
   const work = workMetrics(registry);

@@ -5,12 +5,12 @@ import multipart from '@fastify/multipart';
 import fastify, { type FastifyReply, type FastifyRequest, LogController } from 'fastify';
 import { serializerCompiler, validatorCompiler, type ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
-import type { App, Premises } from './app.ts';
+import type { App, ServerContext } from './app.ts';
 import { requireLoopbackHost } from './auth/browser.ts';
+import { addAuthHook } from './auth/hook.ts';
 import { addBoard, type BoardAddress } from './board.ts';
 import { addArchiveRoutes } from './catalogue/archive-routes.ts';
 import { addSearchRoutes } from './catalogue/search-routes.ts';
-import { addGate } from './gate.ts';
 import { documentPath } from './messages.ts';
 import { openMetrics } from './metrics.ts';
 import { addOpenApi } from './openapi.ts';
@@ -34,7 +34,7 @@ import { addUploads } from './routes/uploads.ts';
 import { addTeaching } from './teaching/routes.ts';
 
 export interface ServerOptions {
-  readonly premises: Premises;
+  readonly context: ServerContext;
   /** Null where there is no queue to be shown. */
   readonly board: BoardAddress | null;
   readonly logLevel: 'info' | 'warn' | 'silent';
@@ -54,8 +54,8 @@ const headers = {
 };
 
 /** Builds the server; it listens to nothing yet. */
-export async function buildServer({ premises, board, logLevel, loopbackOnly }: ServerOptions): Promise<App> {
-  const { limits } = premises;
+export async function buildServer({ context, board, logLevel, loopbackOnly }: ServerOptions): Promise<App> {
+  const { limits } = context;
   const app: App = fastify({
     // Standard output is reserved for results.
     logger: { level: logLevel, stream: process.stderr, base: null },
@@ -70,40 +70,40 @@ export async function buildServer({ premises, board, logLevel, loopbackOnly }: S
   app.setSerializerCompiler(serializerCompiler);
   app.addHook('onRequest', async (_request, reply) => void reply.headers(headers));
   if (loopbackOnly) app.addHook('onRequest', requireLoopbackHost);
-  const metrics = openMetrics(premises);
-  const room = openRoom(premises.intake, limits);
+  const metrics = openMetrics(context);
+  const room = openRoom(context.intake, limits);
   app.addHook('onResponse', async (request, reply) => {
     const { url = 'none' } = request.routeOptions;
     metrics.request(url, request.method, reply.statusCode, reply.elapsedTime / 1000);
     request.log.info(lineOf(request, reply), 'request');
   });
-  premises.news.listen((event) => app.log.info(wordOf(event), 'work'));
+  context.news.listen((event) => app.log.info(wordOf(event), 'work'));
   app.setErrorHandler((error, request, reply) => answerError(error, request, reply, limits));
   app.setNotFoundHandler((request, reply) =>
     answerError(new Refusal('not_found', 'There is no such route.'), request, reply, limits),
   );
   await addOpenApi(app);
-  addHealth(app, premises);
+  addHealth(app, context);
   await app.register(reviewAppRoutes);
   await app.register(async (gated) => {
     const inner: App = gated.withTypeProvider<ZodTypeProvider>();
     await inner.register(multipart, { throwFileSizeLimit: false });
-    await addGate(inner, premises.keys, limits);
-    addSessionRoutes(inner, premises);
-    addUploads(inner, premises, room);
-    addPresigned(inner, premises, room);
-    addBucketNotices(inner, premises, room);
-    addDocuments(inner, premises);
-    addMetadataRoutes(inner, premises);
-    addPages(inner, premises.store);
-    addRemoval(inner, premises);
-    addCorrections(inner, premises);
-    addArchiveRoutes(inner, premises);
-    addSearchRoutes(inner, premises);
-    addAssistRoutes(inner, premises);
-    addTeaching(inner, premises);
-    addBatches(inner, premises);
-    addChangeRoute(inner, premises);
+    await addAuthHook(inner, context.keys, limits);
+    addSessionRoutes(inner, context);
+    addUploads(inner, context, room);
+    addPresigned(inner, context, room);
+    addBucketNotices(inner, context, room);
+    addDocuments(inner, context);
+    addMetadataRoutes(inner, context);
+    addPages(inner, context.store);
+    addRemoval(inner, context);
+    addCorrections(inner, context);
+    addArchiveRoutes(inner, context);
+    addSearchRoutes(inner, context);
+    addAssistRoutes(inner, context);
+    addTeaching(inner, context);
+    addBatches(inner, context);
+    addChangeRoute(inner, context);
     addMetricsRoute(inner.withTypeProvider(), metrics);
     if (board !== null) await addBoard(inner, board);
   });

@@ -67,7 +67,7 @@ export async function serve(options: ServingOptions): Promise<Serving> {
   const catalogue = openLiveCatalogue(store, options.store, options.catalogue ?? null);
   news.listen((event) => catalogue.changed(event.kind === 'failed' ? event.id : event.result.id, { background: true }));
   const rebuilder = reportingTo(catalogue, openRebuilder({ store, address: options.store, jobs: options.jobs }));
-  const premises = {
+  const context = {
     intake,
     store,
     catalogue,
@@ -83,7 +83,7 @@ export async function serve(options: ServingOptions): Promise<Serving> {
   };
   const board = redis === null ? null : { redis, place: store.place, version };
   const app: App = await buildServer({
-    premises,
+    context,
     board,
     logLevel: options.logLevel,
     loopbackOnly: options.loopbackOnly,

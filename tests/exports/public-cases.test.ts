@@ -10,7 +10,7 @@ import { exportFormats } from '../../exports/formats.ts';
 import { openReaderPool } from '../../pipeline/pdf/pool.ts';
 import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
-import { granted, premises } from '../apps/server/premises.ts';
+import { granted, testContext } from '../apps/server/context.ts';
 import { reading, testFolder } from '../catalogue/archive.ts';
 import { everyWord, exported, removeFolders } from './exporting.ts';
 import { idOf, storeOf } from './invented.ts';
@@ -65,8 +65,8 @@ describe.each([
 
   it('is all that a public API key can read', async () => {
     const [store, visitor, clerk] = [await newStore(), await granted('public'), await granted('public', 'read')];
-    const parts = { ...premises([...visitor.known, ...clerk.known]), store, feed: openChangeFeed(store) };
-    const app = await buildServer({ premises: parts, board: null, logLevel: 'silent' });
+    const parts = { ...testContext([...visitor.known, ...clerk.known]), store, feed: openChangeFeed(store) };
+    const app = await buildServer({ context: parts, board: null, logLevel: 'silent' });
     onTestFinished(() => app.close());
     const get = (url: string, { key } = visitor) => app.inject({ url, headers: { authorization: `Bearer ${key}` } });
     for (const { id, file } of records) {

@@ -5,8 +5,8 @@ import { failurePage, failuresQuery, listFailures } from '../../../catalogue/bro
 import { type Overview, overview, overviewOf } from '../../../catalogue/browse/overview.ts';
 import { documentState } from '../../../pipeline/records/repository.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
-import { isPublicRequest } from '../gate.ts';
+import type { App, ServerContext } from '../app.ts';
+import { isPublicRequest } from '../auth/hook.ts';
 import { documentPath } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
 import { catalogueStatus } from './live-catalogue.ts';
@@ -14,8 +14,8 @@ import { addQueryRoute } from './query-route.ts';
 
 const config = { scope: 'read', hasPublicView: true } as const;
 
-export function addArchiveRoutes(app: App, premises: Premises): void {
-  const { catalogue } = premises;
+export function addArchiveRoutes(app: App, context: ServerContext): void {
+  const { catalogue } = context;
   addQueryRoute(app, catalogue, {
     url: '/v1/documents',
     summary: 'List documents by meeting date',
@@ -42,12 +42,12 @@ export function addArchiveRoutes(app: App, premises: Premises): void {
     },
     async (request, reply) => reply.code(200).send(await catalogue.status(isPublicRequest(request))),
   );
-  addOverview(app, premises);
-  addRetry(app, premises);
+  addOverview(app, context);
+  addRetry(app, context);
 }
 
 /** Counting takes longer in a larger archive, so the result is cached until the catalogue changes. */
-function addOverview(app: App, { catalogue }: Premises): void {
+function addOverview(app: App, { catalogue }: ServerContext): void {
   const cache = new Map<boolean, { readonly revision: string | null; readonly counts: Overview }>();
   const schema = {
     summary: 'Count documents, and meetings per body and year',
@@ -64,7 +64,7 @@ function addOverview(app: App, { catalogue }: Premises): void {
   });
 }
 
-function addRetry(app: App, { store, rebuilder, configuration }: Premises): void {
+function addRetry(app: App, { store, rebuilder, configuration }: ServerContext): void {
   const schema = {
     summary: 'Process a failed document again',
     description: "Uses the server's options and limits. Responds when it is done, with the error if it failed again.",

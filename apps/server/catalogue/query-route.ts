@@ -3,7 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import type * as z from 'zod';
 import { otherwise } from '../answers.ts';
 import type { App } from '../app.ts';
-import { isPublicRequest } from '../gate.ts';
+import { isPublicRequest } from '../auth/hook.ts';
 import { Refusal } from '../refusals.ts';
 import type { LiveCatalogue } from './live-catalogue.ts';
 

@@ -11,15 +11,15 @@ import { resultPage, resultsOf, resultsQuery } from '../../../catalogue/browse/r
 import { listSimilar, similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
 import { csvLine } from '../../../exports/csv/csv.ts';
 import { content, otherwise } from '../answers.ts';
-import type { App, PlainApp, Premises } from '../app.ts';
-import { isPublicRequest } from '../gate.ts';
+import type { App, PlainApp, ServerContext } from '../app.ts';
+import { isPublicRequest } from '../auth/hook.ts';
 import type { LiveCatalogue } from './live-catalogue.ts';
 import { addQueryRoute } from './query-route.ts';
 
 /** These ids contain slashes, which many proxies reject or decode in a path. */
 const byId = z.strictObject({ id: typedText });
 
-export function addSearchRoutes(app: App, { catalogue }: Premises): void {
+export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
   addQueryRoute(app, catalogue, {
     url: '/v1/search',
     summary: 'Search agenda items',

@@ -5,7 +5,7 @@ import { type Assisted, assistDocument, revertDocument } from '../../../pipeline
 import { type ModelClient, openClient } from '../../../pipeline/model/client.ts';
 import { assistResult, configuredModel } from '../../../schemas/model.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
+import type { App, ServerContext } from '../app.ts';
 import { documentPath } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
 import { requireRecord } from './corrections.ts';
@@ -13,9 +13,9 @@ import { requireRecord } from './corrections.ts';
 /** Documents with the model at a time. Bulk work belongs to `minutebook assist`. */
 const concurrency = 2;
 
-export function addAssistRoutes(app: App, premises: Premises): void {
-  const { store, rebuilder, model } = premises;
-  const assist = assistant(premises);
+export function addAssistRoutes(app: App, context: ServerContext): void {
+  const { store, rebuilder, model } = context;
+  const assist = assistant(context);
   const config = { scope: 'review' } as const;
   const schema = { params: documentPath, response: { 200: assistResult, ...otherwise } };
   app.get(
@@ -45,7 +45,7 @@ export function addAssistRoutes(app: App, premises: Premises): void {
       },
     },
     async ({ params: { id } }) => {
-      await requireRecord(premises, id);
+      await requireRecord(context, id);
       const { status, message = null } = await assist(id);
       if (status === 'failed') throw new MinutebookError('model_failed', message ?? '');
       return { status, message };
@@ -55,14 +55,14 @@ export function addAssistRoutes(app: App, premises: Premises): void {
     '/v1/documents/:id/assist',
     { config, schema: { ...schema, summary: "Take the model's answers out of a record" } },
     async ({ params: { id } }) => {
-      await requireRecord(premises, id);
+      await requireRecord(context, id);
       return { status: (await revertDocument(id, store, rebuilder)).status, message: null };
     },
   );
 }
 
 /** A repeated request joins the running one, so that it is not paid for twice. */
-function assistant({ store, rebuilder, model, closing }: Premises): (id: string) => Promise<Assisted> {
+function assistant({ store, rebuilder, model, closing }: ServerContext): (id: string) => Promise<Assisted> {
   const queue = new PQueue({ concurrency });
   const running = new Map<string, Promise<Assisted>>();
   let opened: Promise<ModelClient> | undefined;

@@ -3,12 +3,12 @@ import { Readable } from 'node:stream';
 import * as z from 'zod';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { content, otherwise } from '../answers.ts';
-import type { App, PlainApp, Premises } from '../app.ts';
+import type { App, PlainApp, ServerContext } from '../app.ts';
 import { batchStream } from '../batch-stream.ts';
 import { batchPath, batchStanding } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
 
-export function addBatches(app: App, premises: Premises): void {
+export function addBatches(app: App, context: ServerContext): void {
   app.get(
     '/v1/batches/:id',
     {
@@ -20,14 +20,14 @@ export function addBatches(app: App, premises: Premises): void {
       },
     },
     async ({ params: { id } }, reply) => {
-      await demandBatch(premises, id);
-      return reply.code(200).send(await premises.intake.batch(id));
+      await demandBatch(context, id);
+      return reply.code(200).send(await context.intake.batch(id));
     },
   );
-  addEvents(app.withTypeProvider(), premises);
+  addEvents(app.withTypeProvider(), context);
 }
 
-function addEvents(app: PlainApp, premises: Premises): void {
+function addEvents(app: PlainApp, context: ServerContext): void {
   let open = 0;
   const summary = 'Stream batch progress as server-sent events';
   const description =
@@ -39,11 +39,11 @@ function addEvents(app: PlainApp, premises: Premises): void {
     { config: { scope: 'read' }, schema: { summary, description, params: batchPath, response } },
     async (request, reply) => {
       const { id } = batchPath.parse(request.params);
-      await demandBatch(premises, id);
-      if (open >= premises.limits.streamsAtOnce)
-        throw new Refusal('full', 'Too many event streams are open.', premises.limits.retryAfterSeconds);
+      await demandBatch(context, id);
+      if (open >= context.limits.streamsAtOnce)
+        throw new Refusal('full', 'Too many event streams are open.', context.limits.retryAfterSeconds);
       open += 1;
-      const stream = Readable.from(batchStream(premises, id));
+      const stream = Readable.from(batchStream(context, id));
       stream.once('close', () => {
         open -= 1;
       });
@@ -52,6 +52,6 @@ function addEvents(app: PlainApp, premises: Premises): void {
   );
 }
 
-async function demandBatch({ store }: Premises, id: string): Promise<void> {
+async function demandBatch({ store }: ServerContext, id: string): Promise<void> {
   if ((await store.stat(keys.run(id))) === null) throw new Refusal('not_found', 'There is no such batch.');
 }

@@ -1,22 +1,22 @@
 // Imports the objects that S3 event notifications announce.
 
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
+import type { App, ServerContext } from '../app.ts';
 import { type NoticeVerdict, noticeAnswer } from '../messages.ts';
 import type { Room } from '../room.ts';
 import { eventsOf, type S3Event, s3Notification } from '../s3-events.ts';
 import { take } from '../taking.ts';
 
-export function addBucketNotices(app: App, premises: Premises, room: Room): void {
+export function addBucketNotices(app: App, context: ServerContext, room: Room): void {
   app.register(async (scope) => {
     // SNS sends JSON as text/plain.
     scope.removeContentTypeParser('text/plain');
     scope.addContentTypeParser('text/plain', { parseAs: 'string' }, scope.getDefaultJsonParser('error', 'error'));
-    addRoute(scope.withTypeProvider(), premises, room);
+    addRoute(scope.withTypeProvider(), context, room);
   });
 }
 
-function addRoute(app: App, premises: Premises, room: Room): void {
+function addRoute(app: App, context: ServerContext, room: Room): void {
   app.post(
     '/v1/events/s3',
     {
@@ -34,7 +34,7 @@ function addRoute(app: App, premises: Premises, room: Room): void {
       try {
         const documents: NoticeVerdict[] = [];
         for (const event of events) {
-          const verdict = await handleEvent(premises, event);
+          const verdict = await handleEvent(context, event);
           documents.push(verdict);
           if (verdict.result === 'taken') log.info({ document: verdict.id, result: verdict.result }, 'notice');
           else {
@@ -50,7 +50,7 @@ function addRoute(app: App, premises: Premises, room: Room): void {
   );
 }
 
-async function handleEvent({ intake, bucket }: Premises, event: S3Event): Promise<NoticeVerdict> {
+async function handleEvent({ intake, bucket }: ServerContext, event: S3Event): Promise<NoticeVerdict> {
   if (event.kind === 'ignored') return ignored(event.reason, event.key);
   const keys = event.keys.filter((key) => bucket?.leadsTo(event.bucket, key));
   if (keys.length === 0) return ignored('The object is outside the --take-from location.', event.keys[0]);

@@ -1,11 +1,11 @@
 // The route of the change feed.
 import { publicChanges } from '../../../exports/changes/public-changes.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
-import { isPublicRequest } from '../gate.ts';
+import type { App, ServerContext } from '../app.ts';
+import { isPublicRequest } from '../auth/hook.ts';
 import { changePage, changesQuery } from '../messages.ts';
 
-export function addChangeRoute(app: App, { feed, store }: Premises): void {
+export function addChangeRoute(app: App, { feed, store }: ServerContext): void {
   app.get(
     '/v1/changes',
     {

@@ -7,12 +7,12 @@ import { documentState } from '../../../pipeline/records/repository.ts';
 import { correctionRequest, correctionState } from '../../../schemas/correction.ts';
 import { goldRecord } from '../../../schemas/gold.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
-import { authorOf } from '../gate.ts';
+import type { App, ServerContext } from '../app.ts';
+import { authorOf } from '../auth/hook.ts';
 import { documentPath } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
 
-export function addCorrections(app: App, premises: Premises): void {
+export function addCorrections(app: App, context: ServerContext): void {
   const response = { 200: correctionState, ...otherwise };
   app.get(
     '/v1/documents/:id/corrections',
@@ -25,8 +25,8 @@ export function addCorrections(app: App, premises: Premises): void {
       },
     },
     async ({ params, accessKey }) => {
-      const { state } = await meetingOf(premises, params.id);
-      if (accessKey?.scopes.has('review')) premises.rebuilder.warmUp?.(params.id);
+      const { state } = await meetingOf(context, params.id);
+      if (accessKey?.scopes.has('review')) context.rebuilder.warmUp?.(params.id);
       return state;
     },
   );
@@ -44,11 +44,11 @@ export function addCorrections(app: App, premises: Premises): void {
     },
     async (request) => {
       const { params, body } = request;
-      await requireRecord(premises, params.id);
+      await requireRecord(context, params.id);
       // A client may name the person who uses a shared key, but cannot sign as another key.
       const signer = authorOf(request);
       const author = body.author === undefined || body.author === signer ? signer : `${body.author} (${signer})`;
-      return saveCorrection(premises, params.id, { ...body, author });
+      return saveCorrection(context, params.id, { ...body, author });
     },
   );
   app.get(
@@ -62,19 +62,19 @@ export function addCorrections(app: App, premises: Premises): void {
       },
     },
     async ({ params }) => {
-      const { state, range } = await meetingOf(premises, params.id);
+      const { state, range } = await meetingOf(context, params.id);
       if (state.status !== 'reviewed') throw new MinutebookError('conflict', 'Mark the document as reviewed first.');
       return goldOf(state.record, range);
     },
   );
 }
 
-async function meetingOf(premises: Premises, id: string): Promise<CorrectedMeeting> {
-  await requireRecord(premises, id);
-  return readCorrections(premises.store, id);
+async function meetingOf(context: ServerContext, id: string): Promise<CorrectedMeeting> {
+  await requireRecord(context, id);
+  return readCorrections(context.store, id);
 }
 
-export async function requireRecord({ store }: Premises, id: string): Promise<void> {
+export async function requireRecord({ store }: ServerContext, id: string): Promise<void> {
   if ((await documentState(store, id)).record === null)
     throw new Refusal('not_found', 'There is no record of this document.');
 }

@@ -10,38 +10,38 @@ import { documentState, type LoadedRecord, readRecord, readText } from '../../..
 import { keys } from '../../../pipeline/store/keys.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import { content, otherwise } from '../answers.ts';
-import type { App, PlainApp, Premises } from '../app.ts';
+import type { App, PlainApp, ServerContext } from '../app.ts';
+import { isPublicRequest } from '../auth/hook.ts';
 import { requestedRange } from '../byte-range.ts';
-import { isPublicRequest } from '../gate.ts';
 import { documentPath, documentStanding } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
 
-export function addDocuments(app: App, premises: Premises): void {
-  addStatus(app, premises);
+export function addDocuments(app: App, context: ServerContext): void {
+  addStatus(app, context);
   const plain: PlainApp = app.withTypeProvider();
-  addResult(plain, premises, {
+  addResult(plain, context, {
     url: '/v1/documents/:id/record',
     summary: 'The minutes record of a document, or its public view for a key with the scope public',
     type: 'application/json',
     schema: minutesRecord,
     body: async (loaded) => loaded.json(),
     async publicBody(loaded, version) {
-      const { record } = await readPublicView(premises.store, loaded.record, version);
+      const { record } = await readPublicView(context.store, loaded.record, version);
       if (record === null) throw noDocument();
       return Buffer.from(JSON.stringify(record));
     },
   });
-  addResult(plain, premises, {
+  addResult(plain, context, {
     url: '/v1/documents/:id/text',
     summary: 'The canonical text that the evidence in the record refers to',
     type: 'text/plain',
     schema: z.string(),
-    body: ({ record }, version) => readText(premises.store, record, version),
+    body: ({ record }, version) => readText(context.store, record, version),
   });
-  addOriginal(plain, premises);
+  addOriginal(plain, context);
 }
 
-function addStatus(app: App, { intake }: Premises): void {
+function addStatus(app: App, { intake }: ServerContext): void {
   app.get(
     '/v1/documents/:id',
     {
@@ -73,7 +73,7 @@ interface ResultRoute {
 /** Serves from the current record, whichever version produced it. */
 function addResult(
   app: PlainApp,
-  premises: Premises,
+  context: ServerContext,
   { url, summary, type, schema, body, publicBody }: ResultRoute,
 ): void {
   const response = { 200: content(type, schema, summary), ...otherwise };
@@ -85,11 +85,11 @@ function addResult(
     },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
-      const { record } = await documentState(premises.store, id);
-      const loaded = await readRecord(premises.store, record);
+      const { record } = await documentState(context.store, id);
+      const loaded = await readRecord(context.store, record);
       const isPublic = publicBody !== undefined && isPublicRequest(request);
       // A failure message may name the file.
-      if (record === null || loaded === null) throw isPublic ? noDocument() : await reasonWithout(premises, id);
+      if (record === null || loaded === null) throw isPublic ? noDocument() : await reasonWithout(context, id);
       const bytes = await (isPublic ? publicBody : body)(loaded, record.version);
       return reply.type(`${type}; charset=utf-8`).send(Buffer.from(bytes));
     },
@@ -97,14 +97,14 @@ function addResult(
 }
 
 /** Why a document has no result: it is unknown, it failed (with the code it failed with), or it is not read yet. */
-async function reasonWithout({ intake, limits }: Premises, id: string): Promise<Error> {
+async function reasonWithout({ intake, limits }: ServerContext, id: string): Promise<Error> {
   const standing = await intake.standing(id);
   if (standing === null) return noDocument();
   if (standing.status === 'failed') return new MinutebookError(standing.failure.code, standing.failure.message);
   return new Refusal('not_ready', 'The document has not been read yet.', limits.retryAfterSeconds);
 }
 
-function addOriginal(app: PlainApp, { store }: Premises): void {
+function addOriginal(app: PlainApp, { store }: ServerContext): void {
   const type = 'application/pdf';
   const summary = 'The original PDF, as an attachment';
   const partial = content(type, z.string(), 'The bytes that the Range header asks for');

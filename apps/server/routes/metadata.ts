@@ -12,7 +12,7 @@ import { documentState } from '../../../pipeline/records/repository.ts';
 import { errorCode } from '../../../schemas/failure.ts';
 import { type Supplied, supplied } from '../../../schemas/supplied.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
+import type { App, ServerContext } from '../app.ts';
 import { documentPath, metadataReport } from '../messages.ts';
 import { openPace, type Pace } from '../pace.ts';
 import { Refusal } from '../refusals.ts';
@@ -48,9 +48,9 @@ const updateAnswer = metadataReport.extend({
 /** Metadata can lift a restriction, so an upload key is not enough. */
 const config = { scope: 'review' } as const;
 
-export function addMetadataRoutes(app: App, premises: Premises): void {
-  addSheetRoute(app, premises);
-  const { store, rebuilder } = premises;
+export function addMetadataRoutes(app: App, context: ServerContext): void {
+  addSheetRoute(app, context);
+  const { store, rebuilder } = context;
   for (const [method, verb] of [
     ['PATCH', 'Add to'],
     ['PUT', 'Replace'],
@@ -74,7 +74,7 @@ export function addMetadataRoutes(app: App, premises: Premises): void {
     });
 }
 
-function addSheetRoute(app: App, { store, rebuilder, limits }: Premises): void {
+function addSheetRoute(app: App, { store, rebuilder, limits }: ServerContext): void {
   app.post(
     '/v1/metadata',
     {

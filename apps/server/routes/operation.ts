@@ -3,14 +3,14 @@ import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { content, otherwise } from '../answers.ts';
-import type { App, PlainApp, Premises } from '../app.ts';
+import type { App, PlainApp, ServerContext } from '../app.ts';
 import { health } from '../messages.ts';
 import type { Metrics } from '../metrics.ts';
 
 /** For everybody, without a key: a yes or no that tells nothing else. */
-export function addHealth(app: App, premises: Premises): void {
-  const seconds = premises.limits.depthSeconds;
-  const isReady = remembered(seconds, () => answers(premises));
+export function addHealth(app: App, context: ServerContext): void {
+  const seconds = context.limits.depthSeconds;
+  const isReady = remembered(seconds, () => answers(context));
   app.get(
     '/healthz',
     { schema: { summary: 'Check liveness', security: [], response: { 200: health } } },
@@ -33,7 +33,7 @@ export function addHealth(app: App, premises: Premises): void {
 /** Of no document: looked up to see whether the store answers. */
 const nobody = '0'.repeat(64);
 
-async function answers({ store, intake, closing }: Premises): Promise<boolean> {
+async function answers({ store, intake, closing }: ServerContext): Promise<boolean> {
   if (closing.aborted) return false;
   try {
     await Promise.all([store.stat(keys.original(nobody)), intake.depth(), intake.checkWritable?.()]);

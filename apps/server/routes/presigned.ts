@@ -1,7 +1,7 @@
 // Orders for an upload past this server into addresses of the S3 server, and what was put there into documents.
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
+import type { App, ServerContext } from '../app.ts';
 import type { BucketDoor } from '../bucket-door.ts';
 import { presigned, receipt, uploadName, uploadPath } from '../messages.ts';
 import { sendTrouble } from '../problems.ts';
@@ -9,7 +9,7 @@ import { Refusal } from '../refusals.ts';
 import type { Room } from '../room.ts';
 import { take } from '../taking.ts';
 
-export function addPresigned(app: App, { intake, bucket }: Premises, room: Room): void {
+export function addPresigned(app: App, { intake, bucket }: ServerContext, room: Room): void {
   app.post(
     '/v1/uploads',
     {

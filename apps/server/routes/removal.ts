@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { removeFiles } from '../../../exports/removal.ts';
 import { planRemoval, removalPlan } from '../../../pipeline/removal/plan.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
+import type { App, ServerContext } from '../app.ts';
 import { documentPath } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
 
@@ -16,7 +16,7 @@ const removalQuery = z.strictObject({
   keepProfiles: flag.describe('keep the profiles that were learned from it'),
 });
 
-export function addRemoval(app: App, { store, catalogue }: Premises): void {
+export function addRemoval(app: App, { store, catalogue }: ServerContext): void {
   app.delete(
     '/v1/documents/:id',
     {

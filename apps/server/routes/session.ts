@@ -2,14 +2,14 @@
 import * as z from 'zod';
 import { type AccessKey, findKey, secretIn } from '../access-keys.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
+import type { App, ServerContext } from '../app.ts';
 import { requireSameOrigin, sessionCookieName } from '../auth/browser.ts';
+import { requireScope } from '../auth/hook.ts';
 import { type Session, session } from '../auth/session-schema.ts';
-import { requireScope } from '../gate.ts';
 
 const cookie = { path: '/v1', httpOnly: true, sameSite: 'strict' } as const;
 
-export function addSessionRoutes(app: App, { keys }: Premises): void {
+export function addSessionRoutes(app: App, { keys }: ServerContext): void {
   const response = { 200: session, ...otherwise };
   const config = { anonymous: true };
   app.get(

@@ -18,7 +18,7 @@ import { labelOf } from '../../../pipeline/queue/upload.ts';
 import { isAbsoluteAnywhere, pathSegments, type Skipped } from '../../../pipeline/sources/source.ts';
 import { oneLine } from '../../cli/terminal.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
+import type { App, ServerContext } from '../app.ts';
 import { uploadAnswer, type Verdict } from '../messages.ts';
 import { openPace, type Pace } from '../pace.ts';
 import { problemFor, sendTrouble } from '../problems.ts';
@@ -31,7 +31,7 @@ const files = metadataParts.extend({
 
 const maxPathLength = 1_000;
 
-export function addUploads(app: App, premises: Premises, room: Room): void {
+export function addUploads(app: App, context: ServerContext, room: Room): void {
   app.post(
     '/v1/documents',
     {
@@ -51,7 +51,7 @@ export function addUploads(app: App, premises: Premises, room: Room): void {
     async (request, reply) => {
       const leave = await room.enter();
       try {
-        const answer = await takeAll(request, premises);
+        const answer = await takeAll(request, context);
         const [first, second] = answer.documents;
         if (first === undefined) throw new MinutebookError('bad_args', 'The upload contains no file.');
         if (first.result === 'taken' || second !== undefined) return await reply.code(202).send(answer);
@@ -64,7 +64,7 @@ export function addUploads(app: App, premises: Premises, room: Room): void {
 }
 
 interface Upload {
-  readonly premises: Premises;
+  readonly context: ServerContext;
   readonly log: FastifyRequest['log'];
   readonly pace: Pace;
   readonly batch: string;
@@ -74,12 +74,12 @@ interface Upload {
   aid?: FindingAid | undefined;
 }
 
-async function takeAll(request: FastifyRequest, premises: Premises): Promise<z.infer<typeof uploadAnswer>> {
-  const { intake, limits } = premises;
+async function takeAll(request: FastifyRequest, context: ServerContext): Promise<z.infer<typeof uploadAnswer>> {
+  const { intake, limits } = context;
   const parts = request.parts({ preservePath: true, limits: { files: limits.filesPerUpload, fileSize: Infinity } });
   const batch = await intake.openBatch(0);
   const upload: Upload = {
-    premises,
+    context,
     log: request.log,
     pace: openPace(limits),
     batch,
@@ -109,7 +109,7 @@ async function takeParts(parts: AsyncIterable<Multipart>, upload: Upload): Promi
 
 /** Files that came before their metadata may have a record already. */
 async function supplyLate(options: MetadataOptions, upload: Upload): Promise<void> {
-  const { store, rebuilder } = upload.premises;
+  const { store, rebuilder } = upload.context;
   upload.aid = await openFindingAid(options);
   upload.aid?.match(upload.accepted);
   for (const file of upload.accepted)
@@ -118,10 +118,10 @@ async function supplyLate(options: MetadataOptions, upload: Upload): Promise<voi
 
 /** The bytes of a rejected file are read to their end, because the next file comes after them. */
 async function takeFile({ filename, file }: MultipartFile, upload: Upload): Promise<void> {
-  const { pace, premises } = upload;
+  const { pace, context } = upload;
   const path = relativePath(filename ?? '');
   const arrival = { path, relative: path, open: () => pace.pieces(file) };
-  const zip = { folder: path.includes('/') ? path : '', maxBytes: premises.limits.uploadBytes };
+  const zip = { folder: path.includes('/') ? path : '', maxBytes: context.limits.uploadBytes };
   if (isStreamedZip(arrival))
     await withStreamedZip(arrival, zip, (sources, skipped) => acceptAll(sources, skipped, upload));
   else await acceptAll([arrival], [], upload);
@@ -138,14 +138,14 @@ function relativePath(filename: string): string {
 }
 
 async function acceptAll(arrivals: readonly Arrival[], skipped: readonly Skipped[], upload: Upload): Promise<void> {
-  const { premises, batch, aid } = upload;
+  const { context, batch, aid } = upload;
   for (const file of skipped) upload.skipped.push(file);
   aid?.match(arrivals);
   for (const arrival of arrivals) {
     const name = labelOf(arrival.path);
-    const result = await acceptArrival(premises.intake, arrival, {
+    const result = await acceptArrival(context.intake, arrival, {
       // A whole archive should not delay single uploads.
-      priority: arrivals.length > premises.limits.filesPerUpload ? 'bulk' : 'interactive',
+      priority: arrivals.length > context.limits.filesPerUpload ? 'bulk' : 'interactive',
       batch,
       supply: (store, id) => supplyAtIntake(store, aid, arrival, id),
     }).catch(asValue);

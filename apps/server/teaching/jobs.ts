@@ -6,7 +6,7 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { findProfile, replaceProfile, rollBackProfile } from '../../../pipeline/profiles/repository.ts';
 import { faultOf } from '../../../pipeline/run/result.ts';
 import type { LearningJob } from '../../../schemas/teaching.ts';
-import type { Premises } from '../app.ts';
+import type { ServerContext } from '../app.ts';
 import { Refusal } from '../refusals.ts';
 
 /** Older jobs are forgotten once they have finished. */
@@ -17,11 +17,11 @@ const isRebuilding = ({ state }: LearningJob): boolean => state === 'applying' |
 export class LearningJobs {
   private readonly jobs = new Map<string, LearningJob>();
   private readonly proposals = new WeakMap<LearningJob, Proposal>();
-  private readonly premises: Premises;
+  private readonly context: ServerContext;
   private readonly learner: Learner;
 
-  constructor(premises: Premises, learner: Learner) {
-    this.premises = premises;
+  constructor(context: ServerContext, learner: Learner) {
+    this.context = context;
     this.learner = learner;
   }
 
@@ -49,13 +49,13 @@ export class LearningJobs {
     const proposal = this.proposals.get(job);
     if (job.state !== 'ready' || !proposal)
       throw new MinutebookError('conflict', `This job is ${job.state}, so it cannot be applied.`);
-    await replaceProfile(this.premises.store, proposal.profile, proposal.preview.replaces);
+    await replaceProfile(this.context.store, proposal.profile, proposal.preview.replaces);
     job.state = 'applying';
     return this.rebuild(job, 'applied', proposal.profile.name);
   }
 
   async rollBack(hash: string): Promise<LearningJob> {
-    const { store } = this.premises;
+    const { store } = this.context;
     const profile = await findProfile(store, hash);
     await rollBackProfile(store, profile);
     return this.rebuild(this.add('rolling-back'), 'rolled-back', profile.name);
@@ -71,7 +71,7 @@ export class LearningJobs {
 
   /** One document at a time, so that a correction never waits behind more than one. */
   private rebuild(job: LearningJob, end: LearningJob['state'], name: string): LearningJob {
-    const { rebuilder, closing: signal } = this.premises;
+    const { rebuilder, closing: signal } = this.context;
     return this.run(job, end, async (onProgress) => {
       job.failures = await rebuildAll(rebuilder, await this.learner.affected(name), { jobs: 1, signal, onProgress });
     });

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { learningJob, reviewQueue } from '../../../schemas/teaching.ts';
 import { otherwise } from '../answers.ts';
-import type { App, Premises } from '../app.ts';
+import type { App, ServerContext } from '../app.ts';
 import { documentPath } from '../messages.ts';
 import { LearningJobs } from './jobs.ts';
 import { openLearnerProcess } from './learner-process.ts';
@@ -12,9 +12,9 @@ const config = { scope: 'review' } as const;
 const params = z.object({ id: z.string().max(100) });
 const started = { 202: learningJob, ...otherwise };
 
-export function addTeaching(app: App, premises: Premises): void {
-  const learner = openLearnerProcess(premises.store.place, premises.closing);
-  const jobs = new LearningJobs(premises, learner);
+export function addTeaching(app: App, context: ServerContext): void {
+  const learner = openLearnerProcess(context.store.place, context.closing);
+  const jobs = new LearningJobs(context, learner);
   const readQueue = queueReader(learner);
   app.get(
     '/v1/review-queue',

@@ -5,7 +5,7 @@ import type { App } from '../../../apps/server/app.ts';
 import { buildServer } from '../../../apps/server/server.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { sampleRecord, sha256 } from '../../pipeline/samples.ts';
-import { granted, premises } from './premises.ts';
+import { granted, testContext } from './context.ts';
 
 const original = { sha256: sha256('minutes'), name: 'minutes.pdf', size: 7 };
 
@@ -49,13 +49,13 @@ describe('the gate', () => {
   let app: App | null = null;
   afterEach(() => app?.close());
 
-  const openWith = async (scope: Scope, limits: Parameters<typeof premises>[1] = {}) => {
+  const openWith = async (scope: Scope, limits: Parameters<typeof testContext>[1] = {}) => {
     const { key, known } = await granted(scope);
-    const ground = premises(known, limits);
+    const ground = testContext(known, limits);
     const { version } = ground.intake.build;
     const record = Buffer.from(JSON.stringify(sampleRecord(original)));
     await ground.store.putIfAbsent(keys.record(original.sha256, version), record);
-    app = await buildServer({ premises: ground, board: null, logLevel: 'silent' });
+    app = await buildServer({ context: ground, board: null, logLevel: 'silent' });
     const opened = app;
     return (authorization = `Bearer ${key}`) =>
       opened.inject({ url: `/v1/documents/${original.sha256}/record`, headers: { authorization } });

@@ -2,14 +2,14 @@ import { expect, it, onTestFinished } from 'vitest';
 import { buildServer } from '../../../apps/server/server.ts';
 import { answerTo, archiveOf, decisionsOf, minutes, missed, settings } from '../../pipeline/model/samples.ts';
 import { completion, startScriptedModel } from '../../servers/model.ts';
-import { granted, premises } from './premises.ts';
+import { granted, testContext } from './context.ts';
 
 async function siteWith(url?: string) {
   const { store, rebuilder, id, record } = await archiveOf(minutes());
   const [reviewer, reader] = [await granted('review'), await granted('read', 'write')];
   const model = url ? { request: settings, endpoint: { url, timeoutSeconds: 50 } } : undefined;
   const app = await buildServer({
-    premises: { ...premises([...reviewer.known, ...reader.known]), store, rebuilder, model },
+    context: { ...testContext([...reviewer.known, ...reader.known]), store, rebuilder, model },
     board: null,
     logLevel: 'silent',
   });

@@ -4,14 +4,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
 import type { App } from '../../../apps/server/app.ts';
 import { buildServer } from '../../../apps/server/server.ts';
-import { premises } from './premises.ts';
+import { testContext } from './context.ts';
 
 describe('the OpenAPI document', () => {
   let app: App;
   let document: Record<string, unknown>;
 
   beforeAll(async () => {
-    app = await buildServer({ premises: premises(), board: null, logLevel: 'silent' });
+    app = await buildServer({ context: testContext(), board: null, logLevel: 'silent' });
     document = z.record(z.string(), z.unknown()).parse((await app.inject('/openapi.json')).json());
   });
   afterAll(() => app.close());

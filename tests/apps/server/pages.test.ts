@@ -9,16 +9,16 @@ import { textLayerOf } from '../../../pipeline/text-layer/text-layer.ts';
 import { pageIndex, pageWords } from '../../../schemas/text-layer.ts';
 import { documentOf } from '../../extractors/typeset.ts';
 import { importFile, meetingsIn, volume } from '../../pipeline/volumes/samples.ts';
-import { granted, premises } from './premises.ts';
+import { granted, testContext } from './context.ts';
 
 const [reader, visitor] = [await granted('read'), await granted('public')];
-const site = premises([...reader.known, ...visitor.known]);
+const site = testContext([...reader.known, ...visitor.known]);
 const add = [2, 3].map((page) => ({ page, side: 0, y: 0 }));
 await appendInput(site.store, volume.id, () => ({ kind: 'boundary', at: null, data: { add, remove: [] } }));
 await importFile(site.store, volume, resolveConfiguration({ split: false }));
 const meetings = await meetingsIn(site.store);
 const second = meetings[1] ?? expect.fail('The volume was not split.');
-const app = await buildServer({ premises: site, board: null, logLevel: 'silent' });
+const app = await buildServer({ context: site, board: null, logLevel: 'silent' });
 afterAll(() => app.close());
 
 const get = (path: string, headers = {}, id = second.id) =>

@@ -6,7 +6,7 @@ import { buildServer } from '../../../apps/server/server.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
 import { openFolderStore } from '../../../pipeline/store/folder.ts';
 import { importFile, meetingsIn, single } from '../../pipeline/volumes/samples.ts';
-import { granted, premises } from './premises.ts';
+import { granted, testContext } from './context.ts';
 
 it("DELETE needs an admin key, has a dry run, and purges the server's catalogue", async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-delete-'));
@@ -16,9 +16,9 @@ it("DELETE needs an admin key, has a dry run, and purges the server's catalogue"
   await importFile(store, single);
   await updateCatalogue({ store, file });
   const [admin, writer] = [await granted('admin'), await granted('read', 'write', 'review')];
-  const base = premises([...admin.known, ...writer.known]);
+  const base = testContext([...admin.known, ...writer.known]);
   const catalogue = { ...base.catalogue, file: () => file };
-  const app = await buildServer({ premises: { ...base, store, catalogue }, board: null, logLevel: 'silent' });
+  const app = await buildServer({ context: { ...base, store, catalogue }, board: null, logLevel: 'silent' });
   onTestFinished(() => app.close());
   const url = `${await app.listen({ host: '127.0.0.1', port: 0 })}/v1/documents/${single.id}`;
   const remove = (query = '', { key } = admin) =>

@@ -1,14 +1,14 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { buildServer } from '../../../apps/server/server.ts';
 import { startMock } from '../../servers/mock.ts';
-import { granted, premises } from './premises.ts';
+import { granted, testContext } from './context.ts';
 
 /** Posts as SNS does, and returns the response with what was logged. */
 async function post(body: unknown) {
   const log = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => log.mockRestore());
   const { key, known } = await granted('events');
-  const app = await buildServer({ premises: premises(known), board: null, logLevel: 'warn' });
+  const app = await buildServer({ context: testContext(known), board: null, logLevel: 'warn' });
   const response = await app.inject({
     method: 'POST',
     url: '/v1/events/s3',

@@ -2,13 +2,13 @@
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { configuredKeys, newKey } from '../../../apps/server/access-keys.ts';
 import { buildServer } from '../../../apps/server/server.ts';
-import { premises } from './premises.ts';
+import { testContext } from './context.ts';
 
 const reviewer = newKey(['review', 'write'], 'Åse Holm');
 const uploader = newKey(['write'], '');
 const keys = await configuredKeys(undefined, { MINUTEBOOK_API_KEYS: `${reviewer.line}\r\n${uploader.line}` });
 const open = (limits = {}, loopbackOnly = false) =>
-  buildServer({ premises: premises(keys, limits), board: null, logLevel: 'silent', loopbackOnly });
+  buildServer({ context: testContext(keys, limits), board: null, logLevel: 'silent', loopbackOnly });
 const app = await open();
 afterAll(() => app.close());
 

@@ -1,6 +1,6 @@
-// Premises for a server without a queue: it is away, and all that needs it says so. Its store is in memory.
+// A server context with a store in memory. Whatever needs the queue reports that it is unavailable.
 import { type AccessKey, configuredKeys, newKey, type Scope } from '../../../apps/server/access-keys.ts';
-import type { Premises } from '../../../apps/server/app.ts';
+import type { ServerContext } from '../../../apps/server/app.ts';
 import { type ServerLimits, serverLimits } from '../../../apps/server/limits.ts';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
@@ -12,7 +12,7 @@ const away = async (): Promise<never> => {
   throw new MinutebookError('queue_unavailable', 'There is no queue in this test.');
 };
 
-export function premises(keys: readonly AccessKey[] = [], limits: Partial<ServerLimits> = {}): Premises {
+export function testContext(keys: readonly AccessKey[] = [], limits: Partial<ServerLimits> = {}): ServerContext {
   const build = buildWith(defaultConfiguration);
   const store = openMemoryStore();
   const queue = {

@@ -2,12 +2,12 @@
 import cookie from '@fastify/cookie';
 import rateLimit from '@fastify/rate-limit';
 import type { FastifyContextConfig, FastifyRequest } from 'fastify';
-import { type AccessKey, findKey, type Scope, secretIn } from './access-keys.ts';
-import type { App } from './app.ts';
-import { requireSameOrigin, sessionCookieName } from './auth/browser.ts';
-import type { ServerLimits } from './limits.ts';
-import { answerError } from './problems.ts';
-import { Refusal } from './refusals.ts';
+import { type AccessKey, findKey, type Scope, secretIn } from '../access-keys.ts';
+import type { App } from '../app.ts';
+import type { ServerLimits } from '../limits.ts';
+import { answerError } from '../problems.ts';
+import { Refusal } from '../refusals.ts';
+import { requireSameOrigin, sessionCookieName } from './browser.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -26,7 +26,7 @@ declare module 'fastify' {
 }
 
 /** Protects all routes that are added to `app` afterwards. */
-export async function addGate(app: App, keys: readonly AccessKey[], limits: ServerLimits): Promise<void> {
+export async function addAuthHook(app: App, keys: readonly AccessKey[], limits: ServerLimits): Promise<void> {
   app.decorateRequest('accessKey', null);
   app.decorateRequest('hasSession', false);
   await app.register(cookie);
