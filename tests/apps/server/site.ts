@@ -21,7 +21,7 @@ export interface Site {
 
 export interface Asking {
   readonly key?: string;
-  readonly method?: 'GET' | 'POST' | 'PUT';
+  readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly body?: FormData | object;
 }
 
@@ -53,8 +53,6 @@ const grants: readonly (readonly Scope[])[] = [
   ['events'],
   ['metrics'],
   ['admin'],
-  ['public'],
-  ['review'],
 ];
 
 export async function openSite({ redis, limits = {}, store, takeFrom, fileBytes }: SiteChoice): Promise<Site> {

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import type { GoldItem } from '../../../../schemas/gold.ts';
 import type { Item } from '../../../../schemas/record.ts';
 import { guildMinutes } from '../../../evaluation/learning/guild-minutes.ts';
-import { launchBrowser, openTab, startReview } from '../browser.ts';
+import { axeFindings, launchBrowser, openTab, startReview } from '../browser.ts';
 import { correct, highlightedText, pagesShown, press, recordOf, selectText } from './driver.ts';
 import { textPdf } from './pdfs.ts';
 
@@ -67,7 +67,10 @@ it('uploads four misread minutes, learns from two corrected ones, and finds a de
   }
 
   await page.getByRole('link', { name: 'Learn from this' }).click();
-  await page.getByRole('button', { name: 'Apply to 2 documents' }).click();
+  const apply = page.getByRole('button', { name: 'Apply to 2 documents' });
+  await apply.waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  await apply.click();
   await page.getByText(/^Applied\./).waitFor();
   for (const { id, items } of files) expect(outline((await recordOf(server, id)).items)).toEqual(outline(items));
 
