@@ -37,6 +37,8 @@ export interface ExportSettings {
   readonly baseUrl: string;
   /** IANA name of the zone of the printed times. Default: UTC. */
   readonly timeZone?: string | undefined;
+  /** Leaves out the fields that an OpenSearch index of an earlier release rejects. */
+  readonly olderIndex?: boolean;
 }
 
 export interface ExportFormat {

@@ -1,33 +1,37 @@
 // Writes items as bulk requests for OpenSearch and Elasticsearch, with an index template.
+
 import type { ExportFormat } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
 import { type FeedTarget, feedWriter } from '../search/feed.ts';
 import type { SearchDocument } from '../search/item-document.ts';
 import { indexName, indexTemplate, languageAnalyzers } from './index-template.ts';
+import { newFields } from './older-index.ts';
 
 export const opensearch: ExportFormat = {
   name: 'opensearch',
   summary: 'OpenSearch and Elasticsearch bulk requests, with an index template',
   publicByDefault: true,
-  async open(folder) {
+  async open(folder, { olderIndex = false }) {
     await folder.put('index-template.json', `${JSON.stringify(indexTemplate(), null, 2)}\n`);
-    return feedWriter(bulkTarget(folder));
+    return feedWriter(bulkTarget(folder, olderIndex));
   },
 };
 
 /** Each action is a line, followed by its document: https://docs.opensearch.org/latest/api-reference/document-apis/bulk/ */
-function bulkTarget(folder: OutFolder): FeedTarget {
+function bulkTarget(folder: OutFolder, olderIndex: boolean): FeedTarget {
   const parts = openParts(folder, 'bulk', 'ndjson');
   return {
-    index: (document) => parts.write(indexAction(document, indexName)),
+    index: (document) => parts.write(indexAction(document, indexName, olderIndex)),
     delete: (id) => parts.write(deleteAction(id, indexName)),
     finish: parts.finish,
   };
 }
 
-export function indexAction(document: SearchDocument, index: string): string {
-  return `${JSON.stringify({ index: { _index: index, _id: document.id } })}\n${JSON.stringify(stemmed(document))}\n`;
+export function indexAction(document: SearchDocument, index: string, olderIndex = false): string {
+  const omitNew = (name: string, value: unknown): unknown => (newFields.has(name) ? undefined : value);
+  const source = JSON.stringify(stemmed(document), olderIndex ? omitNew : undefined);
+  return `${JSON.stringify({ index: { _index: index, _id: document.id } })}\n${source}\n`;
 }
 
 export function deleteAction(id: string, index: string): string {

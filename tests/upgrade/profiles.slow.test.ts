@@ -21,6 +21,24 @@ it('serves a store of 0.2.0, and still selects and forces its learned profile', 
   expect(changes).toHaveLength(2);
   expect(changes).toContainEqual(expect.objectContaining({ op: 'upsert', document: ids.scan }));
 
+  const bulk = async (...flags: string[]) => {
+    const out = newFolder();
+    await json('export', '--to', 'opensearch', '--since', cursor, '--out', out, ...flags);
+    return JSON.parse(fs.readFileSync(path.join(out, 'bulk-00001.ndjson'), 'utf8').split('\n')[1] ?? '');
+  };
+  const {
+    keywords,
+    mentionedPeople,
+    mentionedOrganizations,
+    mentionedPlaces,
+    path: _,
+    shelfMark,
+    sourceUrl,
+    ...older
+  } = await bulk('--new-fields');
+  expect(keywords).toBeInstanceOf(Array);
+  expect(await bulk()).toEqual(older);
+
   // Another limit gives a new version, so everything is extracted again even by the release that wrote the store.
   const again = await json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999');
   expect(again).toMatchObject({ documents: 3, failed: 0 });

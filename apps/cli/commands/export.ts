@@ -6,6 +6,7 @@ import { parseFilter } from '../../../catalogue/filter.ts';
 import { offsetFormat } from '../../../exports/date-time.ts';
 import { type ExportSummary, exportStore } from '../../../exports/export.ts';
 import { exportFormats } from '../../../exports/formats.ts';
+import { mayHaveOlderIndex } from '../../../exports/opensearch/older-index.ts';
 import { countDocuments, type Selection } from '../../../exports/selection/documents.ts';
 import { keepHeapSmall } from '../../../exports/small-heap.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -30,6 +31,7 @@ const exportOptions = z.object({
   since: z.string().optional(),
   baseUrl: z.string(),
   timeZone: z.string().optional(),
+  newFields: z.boolean().default(false),
   public: z.boolean().default(false),
   all: z.boolean().default(false),
 });
@@ -52,6 +54,7 @@ export function addExport(program: Command): void {
     .option('--until <date>', 'only meetings in or before this year, month or day')
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
+    .option('--new-fields', 'with --since: the OpenSearch index of an upgraded store has the current mapping')
     .option('--base-url <url>', 'URL prefix of OParl object ids', addressFrom, unknownAddress)
     .option('--time-zone <name>', 'time zone of the meetings, for OParl and Popolo (default: UTC)', timeZoneFrom)
     .addOption(new Option('--public', 'only the public part of each record').conflicts('all'))
@@ -90,12 +93,16 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   const selection = selectionFrom(options, format.publicByDefault);
   if (['oparl', 'popolo'].includes(format.name) && !options.timeZone && !settings.quiet && !settings.json)
     notice('Printed times are exported as UTC. Give their zone with --time-zone, such as Europe/Copenhagen.');
+  const isIndexUpdate = format.name === 'opensearch' && selection.since !== null;
+  const olderIndex = isIndexUpdate && !options.newFields && (await mayHaveOlderIndex(store));
+  if (olderIndex && !settings.quiet && !settings.json)
+    notice('Facets and metadata are left out for an older index. Update its mapping, then add --new-fields.');
   keepHeapSmall();
   const interruption = listenForInterruption();
   const { signal } = interruption;
   const counting = startCounting(await countDocuments(store, selection), settings, signal);
   try {
-    const target = { out: options.out, settings: { baseUrl: options.baseUrl, timeZone: options.timeZone } };
+    const target = { out: options.out, settings: { baseUrl: options.baseUrl, timeZone: options.timeZone, olderIndex } };
     const order = {
       store,
       format,

@@ -1,0 +1,21 @@
+// Keeps incremental exports acceptable to an index whose strict mapping comes from a release before 0.3.0.
+import { isNewer } from '../../pipeline/records/versions.ts';
+import type { Store } from '../../pipeline/store/store.ts';
+import { entriesAfter } from '../changes/journal.ts';
+import type { SearchDocument } from '../search/item-document.ts';
+
+export const newFields: ReadonlySet<string> = new Set<keyof SearchDocument>([
+  'keywords',
+  'mentionedPeople',
+  'mentionedOrganizations',
+  'mentionedPlaces',
+  'path',
+  'shelfMark',
+  'sourceUrl',
+]);
+
+/** Every export writes the journal, so its first record shows whether such a release can have filled an index. */
+export async function mayHaveOlderIndex(store: Store): Promise<boolean> {
+  for await (const { entry } of entriesAfter(store, 0)) return isNewer('0.3.0', entry.version ?? '');
+  return false;
+}
