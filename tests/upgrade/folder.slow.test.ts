@@ -25,7 +25,7 @@ describe('a folder store written by 0.1.0', () => {
     }
     expect(hashesBelow(cli.store)).toMatchObject(hashesBelow(frozen, (file) => file !== 'catalogue.sqlite'));
     expect(hashesBelow(path.join(cli.store, 'ocr'))).toEqual(hashesBelow(path.join(frozen, 'ocr')));
-    expect(fs.readdirSync(path.join(cli.store, 'format'))).toEqual(['2.json']);
+    expect(fs.readdirSync(path.join(cli.store, 'format'))).toEqual(['3.json']);
   });
 
   it('detects edited records, old and new, and following the advice repairs them', async () => {
