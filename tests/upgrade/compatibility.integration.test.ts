@@ -97,6 +97,7 @@ describe('data from a newer release', () => {
       enqueue: [pdfOf(ids.late)],
       assist: ['--model', 'any', '--dry-run'],
       show: [ids.late],
+      remove: [ids.late],
       search: ['bench'],
       similar: [ids.late],
       query: ['SELECT 1'],
