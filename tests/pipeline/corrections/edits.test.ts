@@ -11,7 +11,7 @@ describe('an edit', () => {
   it('changes only what it names, and marks typed values', async () => {
     const { original, correct } = await openMeeting();
     const record = await correct(
-      { op: 'set', fact: '/items/0/decisions/0', values: { text: 'Mend the seat.' } },
+      { op: 'set', fact: '/items/0/decisions/0', values: { text: 'Repair the seat.' } },
       { op: 'set', fact: 'i1.v1', values: { abstain: 0 } },
       { op: 'set', fact: '/meeting/date', values: { value: '2024-03-13' } },
     );

@@ -21,7 +21,7 @@ const lines = [
   'The pond is full of weed, and the ducks have left it.',
   'Green light for the dredging on 3 April 2024.',
   'then came the footpath',
-  'Resolved that the footpath be mended.',
+  'Resolved that the footpath be repaired.',
   '!3. Salary of the clerk',
   'Resolved that the press and public be excluded from the meeting.',
   'Resolved that the salary be raised to 900 pounds.',
