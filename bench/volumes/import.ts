@@ -1,6 +1,6 @@
 // Time and peak memory of `minutebook import` on synthetic volumes with ten full pages per meeting (Linux).
 //
-//   npm run build && npx node bench/volumes.ts [PAGES…]
+//   npm run build && npx node bench/volumes/import.ts [PAGES…]
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -8,8 +8,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import PDFDocument from 'pdfkit';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { childCpuSeconds, childMemory } from './child-processes.ts';
+import { packageRoot } from '../../pipeline/config/installation.ts';
+import { childCpuSeconds, childMemory } from '../child-processes.ts';
 
 const pagesPerMeeting = 10;
 const itemsPerPage = 3;

@@ -1,11 +1,11 @@
 // Measures splitting on labelled minutes, with each subfolder joined into one volume.
 //
-//   npx node bench/volume-accuracy.ts FOLDER
-import { type GoldDocument, readGold } from '../evaluation/gold-set.ts';
-import { isHeldOut } from '../evaluation/held-out.ts';
-import { openPageReader } from '../evaluation/read-pages.ts';
-import { evaluateVolumes } from '../evaluation/volumes.ts';
-import { defaultConfiguration } from '../pipeline/config/configuration.ts';
+//   npx node bench/volumes/accuracy.ts FOLDER
+import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
+import { isHeldOut } from '../../evaluation/held-out.ts';
+import { openPageReader } from '../../evaluation/read-pages.ts';
+import { evaluateVolumes } from '../../evaluation/volumes.ts';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 
 const [folder] = process.argv.slice(2);
 if (folder === undefined) throw new Error('Name a folder of PDFs with gold records.');

@@ -1,4 +1,4 @@
-// Times opening and correcting a 10-page meeting, alone and in a volume: node bench/review-document.ts [MEETINGS] [RUNS]
+// Times opening and correcting a 10-page meeting, alone and in a volume: node bench/review/document.ts [MEETINGS] [RUNS]
 // It runs the built package, so run `npm run build` first.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,12 +8,12 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { documentState, listedMeetings } from '../pipeline/records/repository.ts';
-import { openFolderStore } from '../pipeline/store/folder.ts';
-import { launchBrowser, openTab } from '../tests/apps/review/browser.ts';
-import { upload } from '../tests/apps/review/document/driver.ts';
-import { clubMinutes, textPdf } from '../tests/apps/review/document/pdfs.ts';
+import { packageRoot } from '../../pipeline/config/installation.ts';
+import { documentState, listedMeetings } from '../../pipeline/records/repository.ts';
+import { openFolderStore } from '../../pipeline/store/folder.ts';
+import { launchBrowser, openTab } from '../../tests/apps/review/browser.ts';
+import { upload } from '../../tests/apps/review/document/driver.ts';
+import { clubMinutes, textPdf } from '../../tests/apps/review/document/pdfs.ts';
 
 const [meetings = 100, runs = 3] = process.argv.slice(2).map(Number);
 const pagesPerMeeting = 10;

@@ -1,19 +1,19 @@
-// Times the archive page and its routes over 1,000 and 100,000 synthetic documents: node bench/review-list.ts [SIZE...]
+// Times the archive page and its routes over 1,000 and 100,000 synthetic documents: node bench/review/list.ts [SIZE...]
 // The records are generated on demand, so the server reads a finished catalogue and runs no indexer.
 import { mkdtempDisposable } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import type { App } from '../apps/server/app.ts';
-import type { LiveCatalogue } from '../apps/server/catalogue/live-catalogue.ts';
-import { buildServer } from '../apps/server/server.ts';
-import { readSnapshot } from '../catalogue/live/snapshot.ts';
-import { updateCatalogue } from '../catalogue/update.ts';
-import type { MinutesRecord } from '../schemas/record.ts';
-import { launchBrowser, openTab } from '../tests/apps/review/browser.ts';
-import { granted, testContext } from '../tests/apps/server/context.ts';
-import { inventedRecord, item } from '../tests/catalogue/invented.ts';
-import { inventedArchive, itemsPerMeeting } from './invented-archive.ts';
+import type { App } from '../../apps/server/app.ts';
+import type { LiveCatalogue } from '../../apps/server/catalogue/live-catalogue.ts';
+import { buildServer } from '../../apps/server/server.ts';
+import { readSnapshot } from '../../catalogue/live/snapshot.ts';
+import { updateCatalogue } from '../../catalogue/update.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { launchBrowser, openTab } from '../../tests/apps/review/browser.ts';
+import { granted, testContext } from '../../tests/apps/server/context.ts';
+import { inventedRecord, item } from '../../tests/catalogue/invented.ts';
+import { inventedArchive, itemsPerMeeting } from '../invented-archive.ts';
 
 const sizes = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [1_000, 100_000];
 const runs = 9;
