@@ -8,24 +8,19 @@ import { laterMeetings } from '../split/boundaries.ts';
 import { fold } from '../text/folding.ts';
 import { withModernSpelling } from '../text/old-spelling.ts';
 import { blankParts } from '../text/signs.ts';
-import { sliceOf } from '../text/span.ts';
 import { announcedCandidates } from './document/agenda-entries.ts';
 import { appendedFrom } from './document/appendices.ts';
 import { documentKindOf } from './document/kind.ts';
 import { detectLanguage } from './document/language.ts';
-import { isMinutesTitle, meetingHeads } from './document/meeting-headers.ts';
 import { fixOcrErrors } from './document/ocr-correction.ts';
-import { tailStart, withoutAfterword } from './document/tail.ts';
+import { tailStart } from './document/tail.ts';
 import { bodyDays } from './headings/body-dates.ts';
 import { candidatesOf } from './headings/candidates.ts';
-import { headsPeople, isHeadLabel, leadsSentence, withoutRowHeads } from './headings/header-labels.ts';
 import type { Candidate, Heading } from './headings/heading.ts';
-import { initialsOfPeople } from './headings/initials.ts';
 import { restatedHeadings, sessionDividers } from './headings/item-references.ts';
 import { numberedPeople } from './headings/numbered-people.ts';
 import { listedAttachments, repeatedHeadings } from './headings/repeated-headings.ts';
-import { rosterDetector } from './headings/rosters.ts';
-import { numberedMotions, votesAsHeadings } from './headings/vote-lines.ts';
+import { votesAsHeadings } from './headings/vote-lines.ts';
 import { itemsUnder } from './items.ts';
 import type { ItemSegment, Segmented } from './model.ts';
 import { withNumbersBelow } from './numbering/numbers-below.ts';
@@ -57,9 +52,8 @@ export function segment(
   const decisive = decisiveBlocks(layout, folded, lexicon);
   const appended = appendedFrom(layout, folded, lexicon, { open, furtherHeads, decisive });
   const source = { layout, folded, lexicon };
-  const { headings: chosen, margin } = outlineOf({
+  const { headings: outline, margin } = outlineOf({
     source,
-    end: Math.min(appended, layout.blocks.length),
     candidates: withOcrAlternatives(
       layout,
       open.filter(({ at }) => at < appended),
@@ -67,12 +61,7 @@ export function segment(
     titles: [...titles],
     blockCount: layout.blocks.length,
     labelled,
-    opensRoster: rosterDetector(layout, lexicon),
-    rolls: new Set(open.filter((candidate) => headsRoll(layout, folded, lexicon, candidate))),
-    decisive,
-    motions: numberedMotions(folded, lexicon, open),
   });
-  const outline = withoutAfterword(source, chosen);
   const tail = Math.min(
     tailStart(layout, folded, lexicon, outline.at(-1)?.candidate.at ?? 0, appended),
     layout.blocks[appended]?.start ?? layout.bodyEnd,
@@ -113,16 +102,6 @@ function laterMeetingBlocks(layout: Layout): Block[] {
   );
 }
 
-function headsRoll(
-  { text, blocks }: Layout,
-  folded: string,
-  lexicon: Lexicon,
-  { at, mark, title }: Candidate,
-): boolean {
-  if (mark || !headsPeople(folded.slice(title.start, title.end), lexicon)) return false;
-  return !leadsSentence(text.slice(title.end, blocks[at]?.end));
-}
-
 type ColumnRoles = ReturnType<typeof columnRoles>;
 
 interface OpenCandidates {
@@ -147,17 +126,10 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
   const days = bodyDays(layout, folded, lexicon);
   const isOfDay = ({ at }: Candidate) => layout.blocks.slice(at, at + 1).some((block) => days.has(block));
   const labels = new Set(all.filter((own) => isOfDay(own) || isLabel(layout, folded, lexicon, own)));
-  const titles = titleLines(layout, folded, lexicon, all);
-  const titlesOfMinutes = meetingHeads(layout, folded, lexicon, days);
-  const heads = new Set(
-    all.filter(({ at }) => layout.blocks.slice(at, at + 1).some((block) => titlesOfMinutes.has(block))),
-  );
-  const textAt = firstTextAt(layout);
-  const ofHead = new Set(all.filter((candidate) => isOfHead(layout, folded, lexicon, textAt, candidate)));
-  const named = withoutRowHeads(all, ofHead, votes);
+  const titles = titleLines(layout, all);
   const listed = listedAttachments(layout, folded, lexicon, all);
   const told = inTextColumns(layout, columns, all);
-  const people = numberedPeople(layout, folded, lexicon, all).union(initialsOfPeople(layout.text, folded, all));
+  const people = numberedPeople(layout, folded, lexicon, all);
   const restated = restatedHeadings(folded, all, decisiveBlocks(layout, folded, lexicon));
   const dropped = [
     restated,
@@ -165,8 +137,6 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
     announced,
     labels,
     titles,
-    heads,
-    named,
     votes,
     listed,
     told,
@@ -210,33 +180,12 @@ function isLabel(layout: Layout, folded: string, lexicon: Lexicon, candidate: Ca
   );
 }
 
-/** `Date: 4 May`, `Clerk: A. Holm`: a label of the head with a short value, unless it is also a ritual title. */
-function isOfHead(layout: Layout, folded: string, lexicon: Lexicon, textAt: number, candidate: Candidate): boolean {
-  const block = layout.blocks[candidate.at];
-  if (candidate.mark || !block) return false;
-  const [, office, name] = /^([^:]{3,60}?)\s?(:\s\p{Lu}.{2,80})$/u.exec(sliceOf(layout.text, candidate.title)) ?? [];
-  if (office && name && isHeadLabel(fold(office), name, lexicon)) return true;
-  if (candidate.standardTitle) return false;
-  const behind = layout.text.slice(candidate.title.end, Math.max(candidate.title.end, block.end));
-  if (candidate.at < textAt && candidate.runIn && /^\s?:/u.test(behind))
-    return behind.split(' ').length <= t.fieldWords;
-  if (behind.split(' ').length > t.headValueWords) return false;
-  return isHeadLabel(folded.slice(candidate.title.start, candidate.title.end), behind, lexicon);
-}
-
 /** The lines of the title: plain candidates above the first text, number or ritual heading. */
-function titleLines(
-  layout: Layout,
-  folded: string,
-  lexicon: Lexicon,
-  candidates: readonly Candidate[],
-): Set<Candidate> {
+function titleLines(layout: Layout, candidates: readonly Candidate[]): Set<Candidate> {
   const opening =
     candidates.find((candidate) => candidate.mark || candidate.standardTitle || candidate.runIn)?.at ?? Infinity;
   const end = Math.min(opening, firstTextAt(layout));
-  const isTitle = ({ at, mark, title, runIn }: Candidate) =>
-    !mark && at <= t.titleBlocks && isMinutesTitle(folded.slice(title.start, title.end + 1), lexicon, at, runIn);
-  return new Set(candidates.filter((candidate) => candidate.at < end || isTitle(candidate)));
+  return new Set(candidates.filter((candidate) => candidate.at < end));
 }
 
 /** Index of the first block of more words than a title line has. */

@@ -45,8 +45,6 @@ export const segmentThresholds = {
   proseWords: 25,
   /** Titles of at most so many words are short. */
   shortTitle: 14,
-  /** Entries of a list are set in by more (points) than a heading that is printed a little askew. */
-  clauseIndentPt: 8,
   /** A heading set in further than this (points, not centred) is more likely an entry of a list. */
   deepIndentPt: 30,
   /** White above a heading in em of its size: more than the first is wide, less than the second is none. */
@@ -66,8 +64,6 @@ export const segmentThresholds = {
   leadWords: 6,
   /** … and at least so many words behind it: "Chair: Anna Holm" is a name, not a heading. */
   leadText: 6,
-  /** Share of words in small letters from which on they are a sentence: between names there are "and" and "of". */
-  smallWords: 0.6,
   /** Capitals of a lead in capitals: fewer are names and initials. */
   capitalsLead: 10,
   /** A row of leads has at least so many members. */
@@ -78,10 +74,6 @@ export const segmentThresholds = {
   loneItemLabels: 2,
   /** A paragraph of business has at least so many words. */
   businessWords: 5,
-  /** The date of a title of minutes is within this many blocks. */
-  meetingHeadDate: 4,
-  /** Neither is longer (characters). */
-  meetingHeadLength: 160,
   /** Blocks by which the entries of a printed agenda may lie apart where a further group begins. */
   groupHeadBlocks: 3,
   /** Characters of a line with a body and a day, and words in it before the noun of the body. */
@@ -101,8 +93,6 @@ export const segmentThresholds = {
   measuredSize: 0.15,
   /** So many numbers, each by one above the one before, tell that the last digit of all of them is a misread sign. */
   signSteps: 3,
-  /** The value behind a label of the head has at most so many words: behind more it is the text of an item. */
-  headValueWords: 15,
   /** Entries of an agenda of which at least this share come again below announce items; below its own head fewer will do. */
   repeatedEntries: 0.6,
   /** Two titles under one number that share at least this share of their words are the same. */
@@ -113,10 +103,6 @@ export const segmentThresholds = {
   /** Cells that begin this close (points) to a column's head stand below it; a head row has at most so many blocks. */
   columnPt: 4,
   headCells: 8,
-  /** A field of the head above the first text: so many words behind its colon at most. */
-  fieldWords: 9,
-  /** The paper's own title stands among its first blocks. */
-  titleBlocks: 6,
   /** A title zone ends at the first block of more words. */
   titleLineWords: 16,
   /** How many candidates back a chain may skip: bounds the search on long documents. */
@@ -154,35 +140,21 @@ export const segmentThresholds = {
   letterTitle: 120,
   /** More than this share of the numbers below styled headings are plain sentences: then they number paragraphs. */
   paragraphShare: 0.5,
-  /** … unless more than this share of them put a motion each … */
-  motionShare: 0.6,
-  /** … or more than this share of the sentences have a text of their own below: requests and what became of them. */
-  answeredShare: 0.75,
   /** At least this share of the entries of a list have text of their own: then they are sub-items (of sentences, more). */
   textedShare: 0.5,
   /** … and so many of all entries of their form in the document: else they are lists, a few of which happen to go on. */
   textedForm: 0.4,
-  /** Short titles numbered anew under several top headings: more than this share has text of its own, else they are lists. */
-  spreadForm: 0.6,
   /** Styled numbers of a form of their own below one heading, where others have sub-items of another form. */
   rowBelow: 2,
-  /** Rows that begin with the number of a file, below headings without numbers: fewer may be references. */
-  fileRows: 3,
   /** A chain with fewer points is no chain: a lone "1." in a text scores less. */
   chainFloor: 2,
   /** Headings whose left edges differ by less (points) are set alike. */
   sameIndentPt: 9,
   /** A line in a column of print is centred when it is set in, and its middle off, by more and less than this (points). */
   columnCentredPt: 5,
-  /** Words of a line of a heading that is set in a margin. */
-  narrowWords: 5,
   /** Capitals: at least so many letters, and more than this share of them are. */
   capitalLetters: 3,
   capitalShare: 0.85,
-  /** Words of a line of a list of people. */
-  rosterWords: 8,
-  /** Baselines (points) closer than this are of one row. */
-  rowPt: 3,
   /** No heading is set in small print (points), and that much smaller than the text (share). */
   smallPrintPt: 7.5,
   smallHeading: 0.8,

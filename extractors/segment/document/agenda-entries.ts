@@ -33,12 +33,7 @@ export function announcedCandidates(
       (numbered && repeated >= run.length * t.repeatedEntries) ||
       (headed && repeated >= 2 && repeated >= run.length * t.headedEntries)
     )
-      for (const entry of [
-        ...run,
-        ...headsAbove(layout, folded, lexicon, candidates, run),
-        ...groupsBelow(folded, candidates, last),
-      ])
-        announced.add(entry);
+      for (const entry of [...run, ...groupsBelow(folded, candidates, last)]) announced.add(entry);
   }
   return announced;
 }
@@ -96,22 +91,6 @@ const longestTail = 60;
 function agendaHeadBefore(layout: Layout, folded: string, lexicon: Lexicon, run: readonly Candidate[]): boolean {
   const at = run[0]?.at ?? 0;
   return layout.blocks.slice(Math.max(0, at - 3), at).some((block) => isAgendaHead(folded, lexicon, block));
-}
-
-/** The agenda's own headings, directly above its entries. */
-function headsAbove(
-  layout: Layout,
-  folded: string,
-  lexicon: Lexicon,
-  candidates: readonly Candidate[],
-  run: readonly Candidate[],
-): Candidate[] {
-  const at = run[0]?.at ?? 0;
-  return candidates.filter((candidate) => {
-    const block = layout.blocks[candidate.at];
-    const above = !candidate.mark && candidate.at < at && candidate.at >= at - 3;
-    return above && block !== undefined && isAgendaHead(folded, lexicon, block);
-  });
 }
 
 /** A short block that names an agenda. */

@@ -2,8 +2,6 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import { hasPhrase, phraseBook, startsWithPhrase } from '../../text/phrase.ts';
-import type { Heading } from '../headings/heading.ts';
-import type { SourceText } from '../model.ts';
 import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
@@ -47,21 +45,6 @@ export function tailStart(
 
 /** "The meeting closed at 9 pm.": an attachment list after it belongs to the whole document. */
 const endings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
-
-/** Drops sub-headings below the sentence that closes the last item: signatures, action lists and the like. */
-export function withoutAfterword(
-  { layout, folded, lexicon }: SourceText,
-  headings: readonly Heading[],
-): readonly Heading[] {
-  const last = headings.findLast(({ level }) => level === 1);
-  if (!last || last === headings.at(-1)) return headings;
-  const end = layout.blocks.findLastIndex(
-    (block, at) => at >= last.candidate.at && hasPhrase(endings(lexicon), folded.slice(block.start, block.end)),
-  );
-  return end < 0
-    ? headings
-    : headings.filter(({ candidate: { at, mark } }) => at <= end || (mark?.value.length ?? 0) > 1);
-}
 
 /** `______________` or `…………` for a signature. */
 function isSignatureLine(layout: Layout, block: Block): boolean {

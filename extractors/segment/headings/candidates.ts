@@ -1,15 +1,7 @@
 // Finds and scores item heading candidates.
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import {
-  type Block,
-  firstLine,
-  type Layout,
-  type Line,
-  lastLine,
-  type PrintColumn,
-  right,
-} from '../../layout/model.ts';
+import { type Block, firstLine, type Layout, type Line, lastLine, type PrintColumn } from '../../layout/model.ts';
 import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import { casedLetters } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
@@ -18,7 +10,6 @@ import { learnedMarks } from '../numbering/learned-marks.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
 import { withLoneNumber } from '../numbering/numbers-below.ts';
 import { misreadRoman, withMarkRepaired } from '../numbering/ocr-alternatives.ts';
-import { rowThresholds as rows } from '../outline/row-thresholds.ts';
 import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { besideLabels, labelledTitles } from '../titles/labelled-titles.ts';
@@ -93,19 +84,18 @@ function candidateAt(
   const block = layout.blocks[at];
   if (!block || isSubjectCode(firstLine(block).text)) return null;
   const printed = layout.text.slice(block.start, block.end);
-  const read =
+  const mark =
     learned.mark ??
     misreadRoman(block) ??
     numberMark(withMarkRepaired(block, folded.slice(block.start, block.end)), lexicon, printed);
-  const mark = read && !namesDocument(read, printed) ? read : null;
-  const own = mark ? afterMark(layout, block, mark) : afterBullet(folded, block);
+  const own = mark ? afterMark(layout, block, mark) : block.start;
   const titledAt = mark ? titleBlock(layout, folded, lexicon, at, { ...mark, end: own - block.start }) : at;
   const titled = titledAt === null ? undefined : layout.blocks[titledAt];
   if (titledAt === null || !titled) return null;
-  const start = titledAt === at ? own : afterLabel(folded, titled);
+  const start = titledAt === at ? own : titled.start;
   const title = titleSpan(layout, folded, lexicon, titled, start, mark !== null);
   if (!title) return null;
-  const style = styleOf(titled, layout, title.span, body, layout.blocks[titledAt - 1]);
+  const style = styleOf(titled, layout, title.span, body);
   if (!mark && !title.runIn && !isStyled(style, body)) return null;
   const candidate = {
     at,
@@ -113,7 +103,7 @@ function candidateAt(
     mark,
     number: mark ? { start: block.start + mark.numberStart, end: block.start + mark.numberEnd } : null,
     title: title.span,
-    heading: { start: mark ? rowStart(layout, folded, at) : block.start, end: title.span.end },
+    heading: { start: block.start, end: title.span.end },
     style: titledAt === at ? style : { ...style, indent: firstLine(block).box[0] - (block.print?.shift ?? 0) },
     runIn: title.runIn,
     standardTitle:
@@ -124,29 +114,6 @@ function candidateAt(
   if (score === null) return null;
   const stopped = isSentenceTitle(layout, folded, lexicon, title.span, titledAt + 1);
   return { ...candidate, score, prose: isNumberedProse(candidate, context), stopped };
-}
-
-/**
- * `Motion no. 19/2018, of the mayor: asks for …`: a word, a number and a comma name a document, and all of it
- * is the title.
- */
-function namesDocument({ word, end }: NumberMark, printed: string): boolean {
-  return word !== '' && /^\s?,/u.test(printed.slice(end, end + 2));
-}
-
-/** `Subject  2. The lease`: the heading begins with the label in the cells before its number. */
-function rowStart({ blocks }: Layout, folded: string, at: number): number {
-  const block = blocks[at];
-  if (!block?.cell) return block?.start ?? 0;
-  let start = block.start;
-  for (let i = at - 1; i >= 0; i--) {
-    const before = blocks[i];
-    const isBeside = before?.cell?.table === block.cell.table && before.cell.row === block.cell.row;
-    if (!before || !isBeside || before.cell.column >= block.cell.column) break;
-    if (!/^\p{L}{2,14}:?$/u.test(folded.slice(before.start, before.end))) break;
-    start = before.start;
-  }
-  return start;
 }
 
 /** `Item 3 — Title`, `3. PC 22-061 Title`: the title starts after a dash, a file number or the number repeated. */
@@ -161,22 +128,8 @@ function afterMark({ text }: Layout, block: Block, mark: NumberMark): number {
   );
 }
 
-/** `Decision 12` above `Subject: The lease`: where the title begins, after a one-word label. */
-function afterLabel(folded: string, block: Block): number {
-  const label = /^\p{L}{2,12}\s?:\s{1,3}(?=\S)/u.exec(folded.slice(block.start, Math.min(block.end, block.start + 30)));
-  return block.start + (label?.[0].length ?? 0);
-}
-
-/** `● **The lease**`: a bold heading starts after a large bullet. Small bullets mark list entries. */
-function afterBullet(folded: string, block: Block): number {
-  const beginning = folded.slice(block.start, Math.min(block.end, block.start + 8));
-  const bullet = firstLine(block).bold ? /^[●■►➤❖◆]\s{1,4}(?=\S)/u.exec(beginning) : null;
-  return block.start + (bullet?.[0].length ?? 0);
-}
-
-function styleOf(block: Block, layout: Layout, title: Span, body: BodyStyle, above: Block | undefined): HeadingStyle {
+function styleOf(block: Block, layout: Layout, title: Span, body: BodyStyle): HeadingStyle {
   const line = firstLine(block);
-  const inner = above !== undefined && beginsInside(line, lastLine(above));
   const text = layout.text.slice(title.start, title.end);
   const { letters, capitals } = casedLetters(text);
   const titleWords = line.words.filter((placed) => placed.end > title.start && placed.start < title.end);
@@ -185,31 +138,16 @@ function styleOf(block: Block, layout: Layout, title: Span, body: BodyStyle, abo
   const middle = line.box[0] + line.box[2] / 2;
   return {
     bold: block.caption === true || (allBold && !body.bold),
-    caps: (letters >= t.capitalLetters && capitals > t.capitalShare * letters) || opensInCapitals(block, titleWords),
+    caps: letters >= t.capitalLetters && capitals > t.capitalShare * letters,
     underlined: line.underlined || (line.underlinedLead > 0 && line.underlinedLead >= titleWords.length),
     measured: line.source === 'ocr',
     size: Math.round(sizeBeside(line, body) * 2) / 2,
-    indent: inner ? body.left : line.box[0] - (block.print?.shift ?? 0),
-    centred: inner
-      ? false
-      : block.print
-        ? line.box[0] > block.print.from + t.columnCentredPt &&
-          Math.abs(middle - middleOf(block.print)) < t.columnCentredPt
-        : line.box[0] > body.left + 25 && Math.abs(middle - body.width / 2) < 12,
+    indent: line.box[0] - (block.print?.shift ?? 0),
+    centred: block.print
+      ? line.box[0] > block.print.from + t.columnCentredPt &&
+        Math.abs(middle - middleOf(block.print)) < t.columnCentredPt
+      : line.box[0] > body.left + 25 && Math.abs(middle - body.width / 2) < 12,
   };
-}
-
-/** `… thanked all. **REPORTS.**`: a heading inside a line of text, whose indent is meaningless. */
-function beginsInside(line: Line, above: Line): boolean {
-  const gap = line.box[0] - right(above.box);
-  return line.page === above.page && line.baseline === above.baseline && gap >= 0 && gap < rows.blankEm * line.size;
-}
-
-/** `OLD BUSINESS` above `Skate park hours`, one narrow heading: its first line determines its style. */
-function opensInCapitals({ lines }: Block, words: Line['words']): boolean {
-  if (lines.length < 2 || lines.some((line) => line.words.length > t.narrowWords)) return false;
-  const text = words.map(({ word }) => word.text).join(' ');
-  return /\p{Lu}{3}/u.test(text) && text === text.toUpperCase();
 }
 
 function middleOf({ from, to }: PrintColumn): number {

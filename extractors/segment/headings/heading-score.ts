@@ -1,17 +1,14 @@
 // Scores how likely a candidate is to be an item heading.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout, lastLine } from '../../layout/model.ts';
+import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import { blankParts, partCount } from '../../text/signs.ts';
-import { labelRole } from '../sections/labels.ts';
 import { isAloneInRow } from '../tables/lone-cells.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
 import { resultMatcher } from '../titles/results.ts';
 import { opensClause } from '../titles/sentence-titles.ts';
 import { isDoublyStyled } from '../titles/titles.ts';
-import { isDate } from './date-lines.ts';
 import { type BodyStyle, type HeadingStyle, isWorded, type UnscoredHeading } from './heading.ts';
-import { namesAgendaItem } from './item-references.ts';
 
 const nonItemMatcher = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.never]]));
 
@@ -44,7 +41,7 @@ function plainScore(candidate: UnscoredHeading, context: HeadingContext): number
   const isLarge = style.size > context.body.size * t.biggerSize;
   const isStandalone = standardTitle || isLarge || context.block.caption === true;
   if (!isStandalone && startsWithPhrase(resultMatcher(context.lexicon), title) !== null) return null;
-  if (opensEntry(printedTitle(candidate, context)) || (runIn && runsOn(candidate, context))) return null;
+  if (opensEntry(printedTitle(candidate, context))) return null;
   if (isSmall(style.size, context.body)) return null;
   const styled = styleScore(style, context.body);
   if (styled < 1) return runIn && !context.block.cell ? points.lead : null;
@@ -52,7 +49,7 @@ function plainScore(candidate: UnscoredHeading, context: HeadingContext): number
   const isSentence =
     /[.!?]$/u.test(title) && !(words <= t.stoppedLead && (runIn || (style.underlined && title.endsWith('.'))));
   if (!standardTitle && (isCell || isSentence)) return null;
-  if (/[,;]$/u.test(title) || isAmongRows(candidate, context)) return null;
+  if (/[,;]$/u.test(title)) return null;
   return (
     styled +
     (standardTitle ? points.standardTitle : 0) +
@@ -61,40 +58,22 @@ function plainScore(candidate: UnscoredHeading, context: HeadingContext): number
   );
 }
 
-/** An uppercase line tightly between table rows is a row without a value. */
-function isAmongRows({ at, blocks, style }: UnscoredHeading, { layout, block }: HeadingContext): boolean {
-  const [above, below] = [layout.blocks[at - 1], layout.blocks[at + blocks]];
-  if (style.bold || style.underlined || block.cell || !above?.cell || !below?.cell) return false;
-  const line = firstLine(block);
-  const pitches = [line.baseline - lastLine(above).baseline, firstLine(below).baseline - line.baseline];
-  return pitches.every((pitch) => pitch > 0 && pitch < t.noGapEm * line.size);
-}
-
 /** `▪ Trips`, `o Holm asks …`, `(absent)`, `and the harbour`: an entry of a list or the middle of a sentence. */
 function opensEntry(title: string): boolean {
   return /^[\p{Ll}\p{S}•▪‣◦·*–—(\p{Co}]/u.test(title) || /^[-–—]\s/u.test(title);
-}
-
-/** `**In April** we wrote to the council`: the sentence continues after the bold words. */
-function runsOn({ title }: UnscoredHeading, { layout }: HeadingContext): boolean {
-  return /^\s{0,2}[\p{Ll},]/u.test(layout.text.slice(title.end, title.end + 4));
 }
 
 function numberedScore(candidate: UnscoredHeading, context: HeadingContext): number | null {
   const title = titleOf(candidate, context);
   if (!/\p{L}{2}/u.test(title) || isReference(candidate, context) || isCount(candidate, context)) return null;
   if (opensClause(context.layout, title, context.lexicon, candidate.at)) return null;
-  if (saysNone(title, context.lexicon) || isDate(candidate, context) || isSmallPrint(candidate, context)) return null;
+  if (isSmallPrint(candidate, context)) return null;
   if (candidate.mark?.word !== '' && /^[,;]/u.test(title)) return null;
   if (candidate.mark?.close === '' && candidate.mark.word === '' && /^\([^()]{1,80}\)?$/u.test(title)) return null;
-  if (candidate.mark?.word === '' && opensMotion(title, context.lexicon)) return null;
-  if (candidate.mark?.word === '' && candidate.mark.close === '' && isDecisionLabel(title, context.lexicon))
-    return null;
   const styled = styleScore(candidate.style, context.body);
-  if (styled < 1 && isClause(candidate, context)) return null;
   const words = partCount(title);
   const features: [boolean, number][] = [
-    [isItemMark(candidate) || namesAgendaItem(title, context.lexicon), points.itemWord],
+    [isItemMark(candidate), points.itemWord],
     [candidate.standardTitle, points.standardTitle],
     [isNever(title, context.lexicon), points.never],
     [candidate.blocks > 1, points.loneNumber],
@@ -106,11 +85,6 @@ function numberedScore(candidate: UnscoredHeading, context: HeadingContext): num
   ];
   const sum = features.reduce((total, [holds, value]) => total + (holds ? value : 0), 0);
   return points.numbered + Math.min(styled, points.maxStyle) + sum + gapScore(candidate, context);
-}
-
-/** `11` beside `Decision:`: votes counted in the margin. */
-function isDecisionLabel(title: string, lexicon: Lexicon): boolean {
-  return labelRole(title.replace(/[\s:]{1,3}$/u, ''), lexicon) === 'decision';
 }
 
 /** `Punkt 3`, `§ 42`, `42 §`: the marker explicitly denotes an item. */
@@ -129,26 +103,6 @@ function numeralFeatures(candidate: UnscoredHeading, context: HeadingContext, st
     [arabic && styled < 1 && isProse(candidate, context), points.prose],
     [(arabic || mark?.numeral === 'roman') && styled < 1 && mark?.close === '' && mark.word === '', points.bareNumber],
   ];
-}
-
-/**
- * `The chair proposes,` / `1. that the plan be approved`: a lowercase list entry, indented or continuing a
- * sentence.
- */
-function isClause({ at, mark, title, style }: UnscoredHeading, { layout, body }: HeadingContext): boolean {
-  if (mark?.word !== '' || !/^\p{Ll}/u.test(layout.text.slice(title.start, title.start + 2))) return false;
-  const above = layout.blocks[at - 1];
-  const continues = above !== undefined && /[,:;]$/u.test(layout.text.slice(above.start, above.end));
-  return continues || style.indent > body.left + t.clauseIndentPt;
-}
-
-/**
- * `1. **Att** stämman beviljar ansvarsfrihet`, `2. That the plan be adopted`: a point of a motion or decision. `3) Holm
- * seconded the motion that` leads to one.
- */
-function opensMotion(title: string, { language }: Lexicon): boolean {
-  const [first, last] = [/^\p{L}{2,6}(?![\p{L}-])/u.exec(title), /(?<![\p{L}-])\p{L}{2,6}$/u.exec(title.slice(-8))];
-  return [first, last].some((word) => word !== null && language.general.that.includes(word[0]));
 }
 
 function isSmall(size: number, body: BodyStyle): boolean {
@@ -176,12 +130,6 @@ export function isNever(title: string, lexicon: Lexicon): boolean {
   const found = startsWithPhrase(nonItemMatcher(lexicon), title);
   if (!found) return false;
   return found.phrase.endsWith('…') || found.end >= title.replace(/[\s:.]{1,9}$/u, '').length - 1;
-}
-
-/** `A. None`: an empty list entry. */
-function saysNone(title: string, { language }: Lexicon): boolean {
-  const said = title.replace(/[\s.]{1,9}$/u, '');
-  return language.general.none.some((none) => none === said);
 }
 
 /** A numbered paragraph rather than a heading: many words, most of them after the title or in one long sentence. */

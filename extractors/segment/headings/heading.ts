@@ -62,24 +62,14 @@ export interface Heading {
 
 export interface OutlineInput {
   readonly source: SourceText;
-  /** Index of the first block of the appendices, or the number of blocks. */
-  readonly end: number;
   /** In reading order, section labels and title lines left out. */
   readonly candidates: readonly Candidate[];
   /** Number of body blocks, to weigh how much of the document a chain spans. */
   readonly blockCount: number;
   /** Plain headings at the very top: title lines, of which the last may head the first items. */
   readonly titles: readonly Candidate[];
-  /** Whether a list of people, one a line, begins at a block, by its index. */
-  readonly opensRoster: (at: number) => boolean;
-  /** Unnumbered headings that may instead introduce an attendance list. */
-  readonly rolls: ReadonlySet<Candidate>;
   /** True where the document's plain headings are mostly section labels. */
   readonly labelled: boolean;
-  /** Numbered sentences that each put a motion, and so are separate items whatever their wording. */
-  readonly motions: ReadonlySet<Candidate>;
-  /** Indices of the blocks that label a decision or recommendation: numbers below them are its points. */
-  readonly decisive: readonly number[];
 }
 
 /** "Fees 2022" has six letters in ten characters, a case number hardly any. */

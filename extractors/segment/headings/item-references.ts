@@ -1,30 +1,18 @@
 // Detects lines that refer to an item or to a part of the agenda.
 //
-//   Como segundo punto del orden del día, se aprueba …     ← opens the second item
 //   Decision
 //   Agenda item 3: The harbour                             ← repeats the heading above
 //   Part 2 – closed session                                ← a divider
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, hasPhrase, phraseBook } from '../../text/phrase.ts';
+import { findPhrases, phraseBook } from '../../text/phrase.ts';
 import { recurs } from '../document/agenda-entries.ts';
 import type { SourceText } from '../model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import type { Candidate } from './heading.ts';
 
 const matchers = perLexicon(({ language: { items } }: Lexicon) => ({
-  ordinals: phraseBook([[true, items.ordinals.map((row) => `(${row.join('|')}) ${items.words[0]}`)]]),
   access: phraseBook([[true, [...items.open, ...items.closed].filter((phrase) => phrase.includes(' '))]]),
 }));
-
-/** Characters at the start of a paragraph in which it names its item. */
-const openingChars = 40;
-
-/** The folded text opens with an ordinal and the word for an item. */
-export function namesAgendaItem(folded: string, lexicon: Lexicon): boolean {
-  return (
-    lexicon.language.items.ordinals.length > 0 && hasPhrase(matchers(lexicon).ordinals, folded.slice(0, openingChars))
-  );
-}
 
 /** Keyword headings that repeat an earlier one: below a decision label (`labels` are block indices), or as the very next heading. */
 export function restatedHeadings(

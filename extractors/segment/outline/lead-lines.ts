@@ -6,7 +6,6 @@
 //   8. The site of the ambulances
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
-import { findDates } from '../../text/dates.ts';
 import { findPhrases, phraseBook } from '../../text/phrase.ts';
 import type { Heading } from '../headings/heading.ts';
 import { namesSession } from '../headings/item-references.ts';
@@ -25,16 +24,11 @@ export function leadStarts(
 ): readonly number[] {
   const numbered = headings.filter(({ candidate }) => isNumber(layout, layout.blocks[candidate.at - 1])).length;
   const numbersAreAbove = numbered >= t.numbersAboveShare * headings.length;
-  const beside = headings.map((heading) => labelBeside(layout, folded, heading));
-  return headings.map(({ candidate }, i) => {
+  return headings.map(({ candidate }) => {
     let start = candidate.heading.start;
-    const label = beside[i];
-    if (label && beside.filter((other) => other?.printed === label.printed).length > 1) return label.start;
     for (const block of layout.blocks.slice(Math.max(0, candidate.at - t.leadBlocks), candidate.at).toReversed()) {
       const leads =
-        (numbersAreAbove && isNumber(layout, block)) ||
-        namesSession(folded.slice(block.start, block.end), lexicon) ||
-        isHeadOfExcerpt(folded, lexicon, block, layout.blocks);
+        (numbersAreAbove && isNumber(layout, block)) || namesSession(folded.slice(block.start, block.end), lexicon);
       if (!leads) break;
       start = Math.min(start, block.start);
     }
@@ -42,37 +36,9 @@ export function leadStarts(
   });
 }
 
-/** `Subject | 3. The harbour`: the label left of a heading. If it repeats, it is a form label. */
-function labelBeside(
-  { blocks }: Layout,
-  folded: string,
-  { candidate }: Heading,
-): { start: number; printed: string } | null {
-  const [label, own] = [blocks[candidate.at - 1], blocks[candidate.at]];
-  if (!label?.cell || label.cell.table !== own?.cell?.table || label.cell.row !== own.cell?.row) return null;
-  const printed = folded.slice(label.start, label.end).trim();
-  return label.lines.length === 1 && /\p{L}/u.test(printed) ? { start: label.start, printed } : null;
-}
-
 function isNumber({ text }: Layout, block: Block | undefined): boolean {
   const printed = block ? text.slice(block.start, block.end).trim() : '';
   return caseNumber.test(printed) && /[./_-]/u.test(printed);
-}
-
-/** `Municipal board      § 114      02.10.2023`: cells of one row that name the body, the number and the date. */
-function isHeadOfExcerpt(folded: string, lexicon: Lexicon, { cell }: Block, blocks: readonly Block[]): boolean {
-  if (!cell) return false;
-  const row = blocks.filter(({ cell: other }) => other?.table === cell.table && other.row === cell.row);
-  const printed = row
-    .map(({ start, end }) => folded.slice(start, end))
-    .join(' ')
-    .trim();
-  if (row.length < 2 || printed.length > t.excerptHeadChars || !/\d/u.test(printed)) return false;
-  const day = findDates(printed, lexicon.calendar)[0];
-  const name = findPhrases(bodies(lexicon), printed).find(({ start }) => start === 0);
-  if (!day || !name) return false;
-  const rest = printed.slice(name.end, day.start) + printed.slice(day.end);
-  return /^\s{0,6}§{1,2}\s?\d{1,4}\s{0,6}$/u.test(rest);
 }
 
 /** True where a folded text begins with the name of a body. */

@@ -4,12 +4,9 @@ import type { Candidate, Heading, OutlineInput } from '../headings/heading.ts';
 import { withDisplaced } from '../numbering/displaced.ts';
 import { withMissingNumbers } from '../numbering/missing-numbers.ts';
 import { confidencesOf } from './confidence.ts';
-import { paragraphsAmong } from './paragraphs.ts';
-import { partHeads } from './part-headings.ts';
 import { proposalsOf } from './proposals.ts';
 import { selectionThresholds } from './row-thresholds.ts';
 import { type Selection, selectOutline } from './selection.ts';
-import { withSiblings } from './sibling-headings.ts';
 import { subHeadings } from './sub-items.ts';
 import { colonHeading } from './unstyled-headings.ts';
 
@@ -26,16 +23,10 @@ export function outlineOf(input: OutlineInput): Outline {
   const selection = selectOutline(proposalsOf(numbered, plain, input), input);
   if (!selection || isProse(selection, input)) return { headings: [], margin: 0 };
   const { proposal, margin } = selection;
-  const chosen = proposal.nested
-    ? proposal.members
-    : withSiblings(withMissingNumbers(withDisplaced(proposal.members, numbered), plain), plain, input);
-  const { top, paragraphs } = withoutParagraphs(chosen, numbered, input);
-  const parts = partHeads(top, plain);
-  const first = parts[0]?.at ?? Infinity;
+  const top = proposal.nested ? proposal.members : withMissingNumbers(withDisplaced(proposal.members, numbered), plain);
   const levels = [
-    ...parts.map((candidate) => ({ candidate, level: 1 })),
-    ...top.map((candidate) => ({ candidate, level: candidate.at > first ? 2 : levelWithin(candidate, top) })),
-    ...subHeadings(top, without(input, [...parts, ...paragraphs])).map((candidate) => ({ candidate, level: 2 })),
+    ...top.map((candidate) => ({ candidate, level: levelWithin(candidate, top) })),
+    ...subHeadings(top, input).map((candidate) => ({ candidate, level: 2 })),
   ].sort((a, b) => a.candidate.at - b.candidate.at || a.level - b.level);
   const confidences = confidencesOf(levels, numbered, margin < 1 ? 1 / (1 - margin) : null);
   return { headings: levels.map((heading, i) => ({ ...heading, confidence: confidences[i] ?? 0 })), margin };
@@ -49,18 +40,6 @@ function isProse({ proposal, value }: Selection, { source }: OutlineInput): bool
     members.some(({ standardTitle }) => standardTitle) &&
     members.every(({ at }) => colonHeading(source, at))
   );
-}
-
-function without(input: OutlineInput, taken: readonly Candidate[]): OutlineInput {
-  if (taken.length === 0) return input;
-  return { ...input, candidates: input.candidates.filter((candidate) => !taken.includes(candidate)) };
-}
-
-/** The headings of a chain without the numbers of paragraphs below them, and all such paragraphs. */
-function withoutParagraphs(chosen: readonly Candidate[], numbered: readonly Candidate[], { motions }: OutlineInput) {
-  const heads = chosen.filter((candidate) => levelWithin(candidate, chosen) === 1);
-  const paragraphs = paragraphsAmong(heads, numbered, motions);
-  return { top: chosen.filter((candidate) => !paragraphs.has(candidate)), paragraphs };
 }
 
 function levelWithin(candidate: Candidate, top: readonly Candidate[]): number {

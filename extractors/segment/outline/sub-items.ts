@@ -11,21 +11,17 @@ import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { bestChain, isStyled, type Restart } from '../numbering/chain.ts';
 import { withFileNumbers } from '../numbering/numbering.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { pointsOf } from './points.ts';
-import { withoutChapters } from './quoted-documents.ts';
-import { bulletSubs, plainSubs } from './unnumbered-sub-items.ts';
+import { plainSubs } from './unnumbered-sub-items.ts';
 
 /** Given the top headings, returns the sub-item headings between them. */
 export function subHeadings(top: readonly Candidate[], input: OutlineInput): Candidate[] {
   const first = top[0];
   if (!first) return [];
   const taken = new Set(top.map((candidate) => candidate.at));
-  const between = input.candidates.filter((candidate) => candidate.at > first.at && !taken.has(candidate.at));
-  const inside = withoutChapters(top, between);
-  const points = pointsOf(top, inside, input.decisive);
+  const inside = input.candidates.filter((candidate) => candidate.at > first.at && !taken.has(candidate.at));
   const numbered = numberedSubs(
     top,
-    inside.filter((candidate) => candidate.mark && !points.has(candidate)),
+    inside.filter((candidate) => candidate.mark),
     input.blockCount,
   );
   const busy = new Set(numbered.map((candidate) => candidate.at));
@@ -35,7 +31,7 @@ export function subHeadings(top: readonly Candidate[], input: OutlineInput): Can
     inside.filter((candidate) => !candidate.mark && !busy.has(candidate.at)),
     input,
   );
-  return [...numbered, ...plain, ...bulletSubs(top, [...numbered, ...plain], input)];
+  return [...numbered, ...plain];
 }
 
 function parentOf(top: readonly Candidate[], candidate: Candidate): Candidate | undefined {
@@ -51,16 +47,12 @@ function higherOf(top: readonly Candidate[], { at, mark }: Candidate): Candidate
 function numberedSubs(top: readonly Candidate[], inside: readonly Candidate[], blockCount: number): Candidate[] {
   const extending = inside.filter((candidate) => extendsParent(higherOf(top, candidate), candidate));
   if (extending.length > 0) return extending;
-  const files = inside.filter(isFileRow);
-  if (files.length >= t.fileRows) return files;
   const restarts = (a: Candidate, b: Candidate) => (parentOf(top, a) === parentOf(top, b) ? null : 0);
   const withText = groupsWithText(top, inside, blockCount);
-  const spread = spreadTitles(top, inside, blockCount);
   const places = new Set(inside.map(({ at }) => at));
   const sections = new Set<Candidate | undefined>(top.filter(({ at, blocks }) => places.has(at + blocks)));
-  const eligible = inside.filter(
-    (candidate) =>
-      spread.has(candidate) || isHeadingLike(top, candidate, withText, sections.has(parentOf(top, candidate))),
+  const eligible = inside.filter((candidate) =>
+    isHeadingLike(top, candidate, withText, sections.has(parentOf(top, candidate))),
   );
   const chain = bestChain(eligible, restarts, blockCount);
   if (chain.score < t.chainFloor * 0.5) return [];
@@ -94,15 +86,6 @@ function subsElsewhere(
   const { members, score } = bestChain(open, restarts, blockCount);
   if (members.length < t.rowBelow || score < t.chainFloor) return [];
   return [...members, ...subsElsewhere(top, members, open, restarts, blockCount)];
-}
-
-/**
- * `20-0113  ⇥  An ordinance …`, `(22-365) The lease`: the number of a file in a cell of its own or in brackets, whatever the
- * order of the numbers.
- */
-function isFileRow({ mark, blocks }: Candidate): boolean {
-  if (mark?.numeral !== 'compound' || mark.word !== '' || !mark.text.includes('-')) return false;
-  return mark.close === ')' || (mark.close === '' && blocks > 1);
 }
 
 /**
@@ -161,20 +144,6 @@ function isBelow({ mark, style }: Candidate, { mark: next, style: below }: Candi
 function areSentences(group: readonly Candidate[]): boolean {
   const stopped = group.filter((candidate) => candidate.stopped && candidate.mark?.numeral === 'letter').length;
   return group.length > 1 && stopped > t.paragraphShare * group.length;
-}
-
-/** Short titles numbered from 1 under several top headings, most of them with text of their own. */
-function spreadTitles(top: readonly Candidate[], inside: readonly Candidate[], blockCount: number): Set<Candidate> {
-  const marked = new Set([...top, ...inside].map(({ at }) => at));
-  const entries = inside.filter(({ mark }) => mark?.numeral === 'arabic' && mark.word === '' && mark.close !== '');
-  const forms = Map.groupBy(entries, ({ mark }) => mark?.close);
-  const isSpread = (all: readonly Candidate[]) => {
-    const heads = new Set(all.filter(({ mark }) => mark?.value[0] === 1).map((one) => parentOf(top, one)));
-    const withText = all.filter(({ at, blocks }) => at + blocks < blockCount && !marked.has(at + blocks));
-    const titled = all.every(({ prose, stopped }) => !prose && !stopped);
-    return titled && heads.size > 1 && withText.length > t.spreadForm * all.length;
-  };
-  return new Set([...forms.values()].filter(isSpread).flat());
 }
 
 /**

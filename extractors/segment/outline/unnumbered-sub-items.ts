@@ -1,9 +1,8 @@
-// Finds sub-items without numbers: a series of lines in one style, or bulleted titles.
+// Finds sub-items without numbers: a series of lines in one style.
 import { type Family, familiesOf } from '../headings/families.ts';
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
 import { rowThresholds as rows } from './row-thresholds.ts';
-import { bulletHeadings, bulletLength, distinct } from './unstyled-headings.ts';
 
 /**
  * Plain headings below the top ones: at least two that look alike, unless the document's plain headings are labels. Where
@@ -24,8 +23,7 @@ export function plainSubs(
       members.length >= 2 &&
       !(styled && members.every(({ score }) => score <= headingPoints.lead)) &&
       weaker(members, top) &&
-      !mostlyUnder(members, heads) &&
-      !mostlyOver(members, input.opensRoster),
+      !mostlyUnder(members, heads),
   );
   const [best] = families;
   if (!best || (top.every(({ mark }) => mark !== null) && introduceLists(best.members, input))) return [];
@@ -53,38 +51,10 @@ function mostlyUnder(members: readonly Candidate[], heads: ReadonlySet<number>):
   return under > members.length / 2 && members.length - under < rows.subsFurtherDown;
 }
 
-/** Lines that mostly precede names ("Members", "Substitutes") are list labels. */
-function mostlyOver(members: readonly Candidate[], opensRoster: OutlineInput['opensRoster']): boolean {
-  return members.filter(({ at, blocks, runIn }) => !runIn && opensRoster(at + blocks)).length > members.length / 2;
-}
-
 /** Sub-headings are set no larger than the headings above them. */
 function weaker(members: readonly Candidate[], top: readonly Candidate[]): boolean {
   const size = Math.max(...top.map((candidate) => candidate.style.size));
   return members.every((member) => member.style.size <= size + 0.6);
-}
-
-/** Bulleted titles, each with its text, that make up an item without other sub-items. Recurring ones are labels. */
-export function bulletSubs(
-  top: readonly Candidate[],
-  found: readonly Candidate[],
-  { source, end }: OutlineInput,
-): Candidate[] {
-  const bulleted = top.flatMap((parent, i) => {
-    const [from, to] = [parent.at + parent.blocks, top[i + 1]?.at ?? end];
-    const first = source.layout.blocks[from];
-    if (
-      !first ||
-      (parent.mark?.value.length ?? 1) > 1 ||
-      bulletLength(first) === 0 ||
-      found.some(({ at }) => at > parent.at && at < to)
-    )
-      return [];
-    const bullets = bulletHeadings(source, from, to);
-    const titles = bullets.filter(({ standardTitle, style, runIn }) => !runIn && (standardTitle || style.bold));
-    return titles.length >= Math.max(2, bullets.length / 2) ? bullets : [];
-  });
-  return distinct(source, bulleted).length === bulleted.length ? bulleted : [];
 }
 
 /** `Incoming:`, `Outgoing:` on lines of their own label the lists of a numbered item. */

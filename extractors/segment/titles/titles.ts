@@ -89,7 +89,7 @@ function labelledLine(layout: Layout, folded: string, lexicon: Lexicon, block: B
  * or colon, then a sentence. Returns the length of the lead, or null. Inside a heading in bold neither is a
  * separator.
  */
-export function plainLead(text: string, whole: Span): number | null {
+function plainLead(text: string, whole: Span): number | null {
   const printed = text.slice(whole.start, Math.min(whole.end, whole.start + 300));
   const found = /^(\p{Lu}[^.:–—\n]{2,60}?)(?:\s?[–—]\s?|:\s|\s[-~]\s?|-\s)(?=\S)/u.exec(printed);
   if (!found?.[1] || partCount(found[1]) > t.leadWords || endsInBrackets(found[1])) return null;

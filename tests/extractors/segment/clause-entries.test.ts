@@ -38,22 +38,4 @@ describe('numbered clauses in small letters belong to the item they stand in', (
   ])('%s', (_, indent, above) => {
     expect(itemsIn(indent, above)).toEqual(['Havnen', 'Skolerne', 'Vej']);
   });
-
-  it('in capitals too, where they begin with the word that opens a motion', () => {
-    const item = (number: number, title: string) => [
-      `!${number}. ${title}`,
-      'Styrelsen berättade om arbetet och vad det kostar under året.',
-      '',
-      '!Beslut',
-      '!1. Att',
-      '   stämman antar planen.',
-      '!2. Att',
-      '   styrelsen ansvarar för arbetet.',
-      '',
-    ];
-    const { items, layout } = segment(
-      layOut(documentOf([...item(1, 'Hamnen'), ...item(2, 'Bryggan'), ...item(3, 'Vägen')])),
-    );
-    expect(items.map(({ title }) => sliceOf(layout.text, title))).toEqual(['Hamnen', 'Bryggan', 'Vägen']);
-  });
 });

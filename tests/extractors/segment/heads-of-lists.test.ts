@@ -14,15 +14,6 @@ const itemsOf = (...lines: readonly string[]) => {
 const item = (title: string) => [`!${title}`, 'The members heard the clerk of the town.', ''];
 
 describe('headings set as those of items', () => {
-  it('are none where several in a row tell who was there', () => {
-    const roll = ['In the chair', 'Apologies', 'Observers'].flatMap((title) => [`!${title}`, 'Anna Holm', '']);
-    expect(itemsOf(...roll, ...item('The harbour'), ...item('The school'), ...item('The pier'))).toEqual([
-      'The harbour',
-      'The school',
-      'The pier',
-    ]);
-  });
-
   it('are items where the first tells that the meeting was opened', () => {
     const roll = ['CONVENE: The meeting was called to order at seven in the hall.', '', '!ROLL CALL:', 'Anna Holm', ''];
     const minutes = ['!MINUTES:', 'The minutes of May were approved.', ''];

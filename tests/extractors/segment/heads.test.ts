@@ -1,15 +1,12 @@
 // Lines that look like headings and are none, and the single case whose labels stand in a column.
 import { describe, expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { candidatesOf } from '../../../extractors/segment/headings/candidates.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
 import { sliceOf } from '../../../extractors/text/span.ts';
 import type { PageModel, ReadDocument } from '../../../schemas/pages.ts';
-import { danishText, segmentedText } from '../segmented-text.ts';
 import { documentOf } from '../typeset.ts';
 
 const prose = 'Formanden fortalte om arbejdet i året og om de planer, der er for havnen og for klubhuset.';
-const swedish = 'Ordföranden berättade om arbetet under året och om de planer som finns för hamnen och för huset.';
 
 function itemsOf(document: ReadDocument): string[] {
   const segmented = segment(layOut(document));
@@ -18,16 +15,6 @@ function itemsOf(document: ReadDocument): string[] {
 }
 
 describe('heads of lists', () => {
-  it('of people are no sub-items', () => {
-    const list = (head: string) => [`!${head}`, 'Anna Holm   Omval 1 år', 'Bo Ek   Nyval 2 år', ''];
-    const lines = ['!1. Val av styrelse', swedish, '', ...list('Ordinarie ledamöter'), ...list('Suppleanter')];
-    expect(itemsOf(documentOf([...lines, '!2. Hamnen', swedish, '', '!3. Avslutande', swedish]))).toEqual([
-      '1 1 Val av styrelse',
-      '1 2 Hamnen',
-      '1 3 Avslutande',
-    ]);
-  });
-
   it('in letters are no sub-items where most letters of the paper have no text', () => {
     const list = ['   a. der er 50 medlemmer', '   b. der er to både'];
     const texted = ['   a. Ved brand: klubben er dækket af den forsikring, som den har.', ''];
@@ -165,20 +152,4 @@ it('`Minutes` above a sentence with the day of the last meeting is an item, not 
     english,
   ];
   expect(itemsOf(documentOf(lines))).toContain('1 - Minutes');
-});
-
-describe('a number beside a label of decisions', () => {
-  it('counts votes and heads nothing', () => {
-    const { layout, folded, lexicon } = segmentedText([
-      ...danishText,
-      '',
-      '!9           Beslutning:',
-      'Godkendt.',
-      '',
-      '!9           Havnen',
-      ...danishText,
-    ]);
-    const titles = candidatesOf(layout, folded, lexicon).map(({ title }) => sliceOf(layout.text, title));
-    expect(titles).toEqual(['Havnen']);
-  });
 });

@@ -13,27 +13,6 @@ const itemsOf = (lines: readonly string[]) => {
 };
 
 describe('numbers below a heading', () => {
-  it('before plain sentences are those of its paragraphs', () => {
-    const paragraphs = (n: number) => [
-      `${n}.1 The chair welcomed everyone.`,
-      '',
-      `${n}.2 The director presented the report on the harbour.`,
-      '',
-    ];
-    expect(
-      itemsOf([
-        prose,
-        '',
-        '!1 Welcome',
-        ...paragraphs(1),
-        '!2 Harbour',
-        ...paragraphs(2),
-        '!3 School',
-        ...paragraphs(3),
-      ]),
-    ).toEqual(['1 1 Welcome', '1 2 Harbour', '1 3 School']);
-  });
-
   it('before motions, each with its mover, are those of its parts', () => {
     const motions = (n: number) =>
       ['received the report.', 'bought the boat.'].flatMap((what, i) => [
@@ -75,31 +54,6 @@ describe('numbers below a heading', () => {
 });
 
 describe('numbered sentences below the items', () => {
-  it('are their text, and titles among them sub-items', () => {
-    const lines = [
-      prose,
-      '',
-      '1. Minutes',
-      '1.1 Minutes of the meeting held in June',
-      '1.1.1 The clerk was not aware of any changes to the minutes.',
-      '1.1.2 The board agreed that the minutes were a true record.',
-      '2. Harbour',
-      '2.1 The director said that the mole would be mended in May.',
-      '2.2 The board asked for a report on the costs of the work.',
-      '3. School',
-      '3.1 It was noted that the roof of the school was leaking again.',
-      '4. Closing',
-      prose,
-    ];
-    expect(itemsOf(lines.flatMap((line) => [line, '']))).toEqual([
-      '1 1 Minutes',
-      '2 1.1 Minutes of the meeting held in June',
-      '1 2 Harbour',
-      '1 3 School',
-      '1 4 Closing',
-    ]);
-  });
-
   it('are sub-items where each has its own answer below', () => {
     const requests = [
       '2.1 The club on the harbour has asked for a licence to sell beer.',

@@ -5,25 +5,6 @@ const headed = (...lines: readonly string[]) =>
   segmentedText([...englishText, '', ...lines]).items.map(({ number, level }) => [number, level]);
 
 describe('items below the headings of an agenda', () => {
-  it('are short titles numbered anew below each heading, with text of their own', () => {
-    expect(
-      headed(
-        ...['!I. Call to Order', 'The mayor called the meeting to order.', ''],
-        ...['!II. Public Hearings', '', '1. Ordinance on Fences', 'The planner told of the fences.', ''],
-        ...['!III. New Business', '', '1. Purchase of a Plow', 'The old one is worn.', ''],
-        ...['2. Lease of the Mill', 'The lease ends in May.', '', '!IV. Adjournment', 'The meeting ended.'],
-      ),
-    ).toEqual([
-      ['I', 1],
-      ['II', 1],
-      ['1', 2],
-      ['III', 1],
-      ['1', 2],
-      ['2', 2],
-      ['IV', 1],
-    ]);
-  });
-
   it('are no entries of lists, which have no text between them', () => {
     expect(
       headed(

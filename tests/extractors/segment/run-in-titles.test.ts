@@ -57,35 +57,4 @@ describe('a title with its text on the same line', () => {
       '- NEW ROADS',
     ]);
   });
-
-  it('may stand beside the time of day', () => {
-    const line = (time: string, text: string) => [
-      `${time.padEnd(10)}${text}`,
-      `${''.padEnd(10)}all of it in June.`,
-      '',
-    ];
-    expect(
-      itemsOf(
-        ...line('8:40', 'ROADS – Bo Ek told the board of the works on the mole, and of'),
-        ...line('9:15', 'LIGHTS – Ann Holm told the board that the lamps were lit, and'),
-        ...line('10:05', 'WATER – Carl Lund told the board that the pump had been mended'),
-      ),
-    ).toEqual(['- ROADS', '- LIGHTS', '- WATER']);
-  });
-
-  it('may stand beside the time of day above further paragraphs of the cell', () => {
-    const below = (text: string) => `${''.padEnd(10)}${text}`;
-    const line = (time: string, text: string) => [`${time.padEnd(10)}${text}`, below('all of it in June.'), ''];
-    expect(
-      itemsOf(
-        ...line('8:40', 'ROADS – Bo Ek told the board of the works on the mole, and of'),
-        `${'9:15'.padEnd(10)}CLERK – Ann Holm brought the following to the board:`,
-        below('• A bill for the lamps of the harbour, which was signed'),
-        below('• A bill for the pump, which was signed'),
-        '',
-        ...line('10:05', 'WATER – Carl Lund told the board that the pump had been mended'),
-        ...line('10:20', 'LIGHTS – Ann Holm told the board that the lamps were lit, and'),
-      ),
-    ).toEqual(['- ROADS', '- CLERK', '- WATER', '- LIGHTS']);
-  });
 });

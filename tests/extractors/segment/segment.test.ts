@@ -91,25 +91,6 @@ describe('a printed number', () => {
       '1 2 Harbour (2021-0000101)',
     ]);
   });
-
-  it('of a decision’s points is no item', () => {
-    const points = ['!Beslutning', 'Ad 1: Anbefales.', 'Ad 2: Udsat.', ''];
-    expect(
-      itemsOf([
-        ...danishText,
-        '!7. Havnen',
-        ...danishText,
-        '',
-        ...points,
-        '!8. Skolen',
-        ...danishText,
-        '',
-        ...points,
-        '!9. Eventuelt',
-        ...danishText,
-      ]),
-    ).toEqual(['1 7 Havnen', '1 8 Skolen', '1 9 Eventuelt']);
-  });
 });
 
 describe('an agenda in groups', () => {

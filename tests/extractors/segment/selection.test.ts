@@ -13,61 +13,11 @@ const things = ['Paint', 'Ropes', 'Buoys', 'Ladders', 'Lamps', 'Signs', 'Chains'
 const expected = ['Harbour: adopted', 'School', 'Mooring fees: rejected'];
 
 describe('the outline that explains the decisions', () => {
-  it.each([
-    ['a list', things.map((thing, i) => `${i + 1}. ${thing}`)],
-    ['table rows', things.map((thing, i) => `${i + 1}      ${thing.padEnd(20)}${i + 1}20.00      Quay Stores`)],
-    [
-      'numbered paragraphs',
-      things.flatMap((thing, i) => [`${i + 1}. ${thing} will be needed before the start of the season.`, '']),
-    ],
-  ])('wins over %s inside an item', (_, lines) => {
-    expect(
-      outline(page(...english, '!Harbour', carried, '!School', talk, lines.join('\n'), '!Mooring fees', failed)),
-    ).toEqual(expected);
-  });
-
   it('does not follow an indented list that continues its numbers', () => {
     const list = things.map((thing, i) => `      ${i + 1}. ${thing}`).join('\n');
     expect(
       outline(page(...english, '!1. Harbour', list, carried, '!2. School', talk, '!3. Mooring fees', failed)),
     ).toEqual(expected.map((item, i) => `${i + 1} ${item}`));
-  });
-
-  it('wins over a longer agenda in other words', () => {
-    const agenda = things.map((thing, i) => `${i + 1}. ${thing}`).join('\n');
-    expect(outline(page(...english, agenda, '!Harbour', carried, '!School', talk, '!Mooring fees', failed))).toEqual(
-      expected,
-    );
-  });
-
-  it.each([
-    ['nested bullets', (title: string, text: string) => `• ${title}\n    ◦ ${text}`],
-    ['bullets above text', (title: string, text: string) => `- ${title}\n\n${text}`],
-    ['bold bullets', (title: string, text: string) => `!• ${title}\n  ${text}`],
-    ['bullets with run-in titles', (title: string, text: string) => `• ${title}: ${text}`],
-    ['table rows', (title: string, text: string) => `${title.padEnd(20)}${text}`],
-    ['unstyled lines', (title: string, text: string) => `${title}\n${text}`],
-  ])('may consist of %s', (_, item) => {
-    expect(
-      outline(
-        page(
-          ...english,
-          item('Harbour', carried),
-          item('School', talk),
-          item('Mooring fees', failed),
-          item('Other business', talk),
-        ),
-      ),
-    ).toEqual([...expected, 'Other business']);
-  });
-
-  it('includes a first heading directly below the header fields', () => {
-    const head = ['!Minutes of the Board', 'Date: 3 May 2021', 'Present: Ann Holm, Bo Ek'];
-    expect(
-      outline(
-        page(...head, '!Harbour', carried, '!School', `${talk}\n${talk}`, '!Mooring fees', failed, '!Ferry', talk),
-      ),
-    ).toEqual([...expected, 'Ferry']);
   });
 
   it('has a smaller margin where another outline is plausible', () => {
@@ -78,11 +28,11 @@ describe('the outline that explains the decisions', () => {
       carried,
       '!2. School',
       talk,
-      '!ROADS',
+      '!Roads',
       failed,
-      '!PARKS',
+      '!Parks',
       talk,
-      '!FERRY',
+      '!Ferry',
       talk,
     );
     expect(segmentedText(clear).outlineMargin).toBe(1);

@@ -16,13 +16,6 @@ describe('a heading that begins with a month', () => {
     const items = titles.flatMap((title, i) => [`!${i + 1}. ${title}`, text]);
     expect(outline(page(...head, ...items))).toEqual(titles.map((title, i) => `${i + 1} ${title}`));
   });
-
-  it.each(['3. Juni 2021', '3. Juni um 19:00 Uhr im Rathaus'])('is a date in "%s"', (date) => {
-    expect(numbers(page(...german, '!1. Wege', 'Es gab keine Fragen.', '!2. Nächste Sitzung', `!${date}`))).toEqual([
-      '1',
-      '2',
-    ]);
-  });
 });
 
 describe('appended pages', () => {

@@ -62,23 +62,4 @@ describe('sub-items', () => {
       ...['1 3 Eventuelt', '2 a Nøglerne'],
     ]);
   });
-
-  it('are none where they count right below the label of a decision', () => {
-    const lines = (label: string) => [
-      ...['!§ 21 Ny bro', 'Broen er gammel.', '', label, '!1. Der bygges en ny bro af træ', ''],
-      ...['!2. Formanden underskriver aftalen om broen', '', '!§ 22 Nyt skur', 'Det blev godkendt.', ''],
-      ...['!§ 23 Eventuelt', 'Der var intet.'],
-    ];
-    expect(itemsOf(lines('!Beslutning:'))).toEqual(['1 21 Ny bro', '1 22 Nyt skur', '1 23 Eventuelt']);
-  });
-
-  it('stand below heads of parts that hold a colon', () => {
-    const part = (title: string, from: number) => [
-      ...[`!TEMA: ${title}`, '', `${from}. Budgettet`, 'Det blev godkendt.', ''],
-      ...[`${from + 1}. Havnen`, 'Den blev drøftet.', ''],
-    ];
-    const items = itemsOf([...part('ØKONOMI', 1), ...part('MILJØ', 3), ...part('KULTUR', 5)]);
-    expect(items.slice(0, 3)).toEqual(['1 null TEMA: ØKONOMI', '2 1 Budgettet', '2 2 Havnen']);
-    expect(items.length).toBe(9);
-  });
 });

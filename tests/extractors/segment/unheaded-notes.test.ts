@@ -26,15 +26,4 @@ describe('notes without headings', () => {
     );
     expect(items.slice(-4)).toEqual(['Fire report', 'Old business', 'New business', 'Announcements']);
   });
-
-  it('have as items the outermost of their nested bullets', () => {
-    const matters = ['The harbour', 'The school - plans for the hall', 'Roads'];
-    const said = [
-      '   o Ek - when will the mole be mended, and who is to pay for the work that was done there?',
-      '      • Holm - in the spring',
-      '   o Lund showed the plan to all who were there.',
-    ];
-    const lines = matters.flatMap((matter) => [`• ${matter}`, ...said]);
-    expect(itemsOf('Notes of the liaison group', '', ...lines)).toEqual(matters);
-  });
 });

@@ -37,26 +37,6 @@ describe('what was decided, in capitals between numbered items', () => {
   });
 });
 
-describe('motions set as the headings they stand under', () => {
-  const heads = ['CALL TO ORDER', 'TREASURER’S REPORT', 'OLD BUSINESS', 'PUBLIC COMMENT', 'ADJOURNMENT'];
-  const motion = ['!MOTION TO ACCEPT THE GIFT OF A BENCH – A. LUND', '', '!SECONDED: B. EK', '', '!UNANIMOUS', ''];
-  const under = (head: string) => [`!${head}`, ...wrapped(report), '', ...(head.endsWith('BUSINESS') ? motion : [])];
-  const { layout, items } = segmentedText(heads.flatMap(under));
-
-  it('are no headings, nor is how they went', () =>
-    expect(items.map(({ title }) => layout.text.slice(title.start, title.end))).toEqual(heads));
-});
-
-describe('letters that are the initials of people', () => {
-  const heads = ['Harbour', 'Library', 'School', 'Parks'];
-  const said = ['!A. LUND', '', 'We met on the 5th, and the pier was mended.', '', '!B. HOLM', '', 'I saw it too.', ''];
-  const lines = heads.flatMap((head) => [`!${head}`, 'The plan was shown by A. Lund and B. Holm.', '', ...said]);
-  const { layout, items } = segmentedText([...englishText, '', ...lines]);
-
-  it('number no items', () =>
-    expect(items.map(({ title }) => layout.text.slice(title.start, title.end))).toEqual(heads));
-});
-
 describe('the numbers of a vote, one a line in capitals', () => {
   it('are no headings', () => {
     const heads = ['Havnen', 'Huset', 'Haven'];

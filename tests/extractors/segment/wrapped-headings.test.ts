@@ -34,22 +34,4 @@ describe('A heading in French minutes', () => {
       '3 Questions diverses',
     ]);
   });
-
-  it('is not the number and day of an act in a list', () => {
-    expect(
-      itemsIn(
-        'Procès-verbal de la séance du conseil municipal',
-        '',
-        '!1. Décisions du maire',
-        '',
-        ...prose,
-        'n° 2031-03 du 19 février : remplacement de la chaudière ;',
-        'n° 2031-04 du 1er mars : concession au cimetière.',
-        '',
-        '!2. Questions diverses',
-        '',
-        ...prose,
-      ),
-    ).toEqual(['1 Décisions du maire', '2 Questions diverses']);
-  });
 });
