@@ -23,9 +23,7 @@ import { listedAttachments, repeatedHeadings } from './headings/repeated-heading
 import { votesAsHeadings } from './headings/vote-lines.ts';
 import { itemsUnder } from './items.ts';
 import type { ItemSegment, Segmented } from './model.ts';
-import { withNumbersBelow } from './numbering/numbers-below.ts';
 import { withOcrAlternatives } from './numbering/ocr-alternatives.ts';
-import { withStreetNumbers } from './numbering/street-numbers.ts';
 import { leadStarts } from './outline/lead-lines.ts';
 import { outlineOf } from './outline/outline.ts';
 import { unheadedItems } from './outline/unheaded-items.ts';
@@ -33,8 +31,6 @@ import { labelRole, sectionLabel } from './sections/labels.ts';
 import { columnRoles } from './tables/column-roles.ts';
 import { withDocketNumbers } from './tables/docket-rows.ts';
 import { segmentThresholds as t } from './thresholds.ts';
-import { withAgendaTitles } from './titles/agenda-titles.ts';
-import { withWholeTitles } from './titles/full-titles.ts';
 
 /** Segments a layout with the knowledge of its language, one of `known`, which is told from its small words. Pure. */
 export function segment(
@@ -66,12 +62,7 @@ export function segment(
     tailStart(layout, folded, lexicon, outline.at(-1)?.candidate.at ?? 0, appended),
     layout.blocks[appended]?.start ?? layout.bodyEnd,
   );
-  const headings = withWholeTitles(
-    layout,
-    folded,
-    lexicon,
-    outline.filter(({ candidate }) => candidate.heading.start < tail),
-  );
+  const headings = outline.filter(({ candidate }) => candidate.heading.start < tail);
   const items = headings.length
     ? itemsOf(layout, folded, lexicon, headings, tail, days, columns)
     : unheadedItems(layout, folded, lexicon, tail);
@@ -117,11 +108,8 @@ interface OpenCandidates {
 
 /** All that looks like a heading, without what is known to be none of an item. */
 function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, columns: ColumnRoles): OpenCandidates {
-  const headings = withAgendaTitles(layout, folded, lexicon, candidatesOf(layout, folded, lexicon));
-  const found = withStreetNumbers(layout, headings);
-  const docketed = withDocketNumbers(layout, folded, lexicon, found);
-  const votes = votesAsHeadings(folded, lexicon, docketed);
-  const all = withNumbersBelow(docketed, (own) => votes.has(own) || isLabel(layout, folded, lexicon, own));
+  const all = withDocketNumbers(layout, folded, lexicon, candidatesOf(layout, folded, lexicon));
+  const votes = votesAsHeadings(folded, lexicon, all);
   const announced = announcedCandidates(layout, folded, lexicon, all);
   const days = bodyDays(layout, folded, lexicon);
   const isOfDay = ({ at }: Candidate) => layout.blocks.slice(at, at + 1).some((block) => days.has(block));

@@ -1,23 +1,14 @@
 // The numbers that segmentation rests on, each with its reason. Scores add up; one point is about one good sign.
 
 export const segmentThresholds = {
-  /** At least this share of a row of headings has its text below, not behind the title: then their lines are whole titles. */
-  aloneShare: 0.7,
-  /** Lines of a heading's block in which a label may end the title. */
-  titleLines: 6,
   /** Fewer pairs or entries make no row of them. */
   minParts: 3,
-  /** Numbers stand below their headings where at least this share of them does. */
-  belowShare: 0.7,
   /** Points by which the head of a part is larger than the numbered headings. */
   partSizePt: 0.9,
   /** Lines above a heading that may lead to it: the name of a part and the number of the case. */
   leadBlocks: 4,
   /** Characters of a row that names body, number and day above an item. */
   excerptHeadChars: 90,
-  /** Bare numbers before titles may be those of houses when the highest is at least this, and none is so little above another. */
-  streetNumber: 60,
-  streetStep: 5,
   /** Cells of a row that tells where an item was handled: its number, the body, the day. */
   docketCells: 3,
   /** Characters of the number in it: `PS 029/2016`. */
@@ -89,8 +80,6 @@ export const segmentThresholds = {
   legiblePage: 0.75,
   /** Recognised lines whose sizes differ by this share are of one size: capitals and small letters are measured so exactly. */
   scannedSize: 0.18,
-  /** Headings of one look differ by at most this share of their size where it was measured on an image. */
-  measuredSize: 0.15,
   /** So many numbers, each by one above the one before, tell that the last digit of all of them is a misread sign. */
   signSteps: 3,
   /** Entries of an agenda of which at least this share come again below announce items; below its own head fewer will do. */
@@ -115,11 +104,6 @@ export const segmentThresholds = {
   numberedFavour: 1.3,
   /** A chain that never begins anew is taken for this share of the weight of one that does. */
   straightShare: 0.7,
-  /** A chain that begins at 1 again by slips counts where the straight one has less than this share of its weight. */
-  accidentalShare: 0.5,
-  /** Numbers after the items belong to an annex where more than the first share of them, and less than the second of the items, are paragraphs. */
-  annexProse: 0.5,
-  itemProse: 0.25,
   /** More than this share of a chain has no style: then styled headings above its numbers are the items, … */
   unstyledShare: 0.5,
   /** … unless more than this share of the numbers have titles that minutes in general have, and more than the headings, … */
@@ -217,12 +201,8 @@ export const stepPoints = {
   hugeGap: -4.5,
   /** The same number again under styled headings: lists that begin anew in every item. */
   repeated: -0.9,
-  /** Points from which an unstyled heading may be out of order. */
-  strong: 2.8,
   /** From a numbering with a word to one without, at its 1 (the word itself costs as well). */
   otherWord: 0.5,
-  /** A styled numbering that begins again at 1 with no heading above. */
-  accidentalRestart: -1.4,
   /** Numbers that run over the year are now and then printed out of order: so far back, above so high a number. */
   backwardLimit: -3,
   highNumber: 30,

@@ -54,7 +54,7 @@ function groupsBelow(folded: string, candidates: readonly Candidate[], end: Cand
 }
 
 /** Runs of candidates of one form with nothing between them. */
-export function entryRuns(folded: string, candidates: readonly Candidate[]): Candidate[][] {
+function entryRuns(folded: string, candidates: readonly Candidate[]): Candidate[][] {
   const runs: Candidate[][] = [];
   for (const candidate of candidates) {
     const run = runs.at(-1);

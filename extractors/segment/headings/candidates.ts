@@ -5,14 +5,10 @@ import { type Block, firstLine, type Layout, type Line, lastLine, type PrintColu
 import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import { casedLetters } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
-import { leadWords } from '../numbering/learned-keywords.ts';
-import { learnedMarks } from '../numbering/learned-marks.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
-import { withLoneNumber } from '../numbering/numbers-below.ts';
 import { misreadRoman, withMarkRepaired } from '../numbering/ocr-alternatives.ts';
 import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { besideLabels, labelledTitles } from '../titles/labelled-titles.ts';
 import { isSentenceTitle } from '../titles/sentence-titles.ts';
 import { isSubjectCode, titleBlock } from '../titles/title-block.ts';
 import { titleSpan } from '../titles/titles.ts';
@@ -25,22 +21,18 @@ const standardTitleMatcher = perLexicon(({ language }: Lexicon) => phraseBook(la
 /** Given the laid-out document, returns its heading candidates in reading order. */
 export function candidatesOf(layout: Layout, folded: string, lexicon: Lexicon): Candidate[] {
   const bodies = bodyStyles(layout);
-  const marks = new Map([...leadWords(layout, folded, lexicon), ...learnedMarks(layout, folded, lexicon)]);
-  const led = labelledTitles(layout);
   const found: Candidate[] = [];
   let taken = -1;
   layout.blocks.forEach((block, at) => {
     if (block.contents || at <= taken || isIllegible(layout, block)) return;
-    const learned = { mark: marks.get(block), led: led.has(block) };
-    const candidate = candidateAt(layout, folded, lexicon, bodies(firstLine(block).page), at, learned);
-    const above = found.at(-1);
-    if (above && !candidate) found[found.length - 1] = withLoneNumber({ layout, folded, lexicon }, above, at);
+    const candidate = candidateAt(layout, folded, lexicon, bodies(firstLine(block).page), at);
     if (!candidate) return;
+    const above = found.at(-1);
     if (above && isSecondLine(layout, above, candidate)) found[found.length - 1] = joined(above, candidate);
     else found.push(candidate);
     taken = at + candidate.blocks - 1;
   });
-  return led.size > 0 ? besideLabels(found, ({ at }) => led.has(layout.blocks[at])) : found;
+  return found;
 }
 
 /** Pages with very low OCR confidence, such as drawings or handwriting, yield no headings. */
@@ -73,21 +65,12 @@ function joined(above: Candidate, below: Candidate): Candidate {
   };
 }
 
-function candidateAt(
-  layout: Layout,
-  folded: string,
-  lexicon: Lexicon,
-  body: BodyStyle,
-  at: number,
-  learned: { readonly mark: NumberMark | undefined; readonly led: boolean },
-): Candidate | null {
+function candidateAt(layout: Layout, folded: string, lexicon: Lexicon, body: BodyStyle, at: number): Candidate | null {
   const block = layout.blocks[at];
   if (!block || isSubjectCode(firstLine(block).text)) return null;
   const printed = layout.text.slice(block.start, block.end);
   const mark =
-    learned.mark ??
-    misreadRoman(block) ??
-    numberMark(withMarkRepaired(block, folded.slice(block.start, block.end)), lexicon, printed);
+    misreadRoman(block) ?? numberMark(withMarkRepaired(block, folded.slice(block.start, block.end)), lexicon, printed);
   const own = mark ? afterMark(layout, block, mark) : block.start;
   const titledAt = mark ? titleBlock(layout, folded, lexicon, at, { ...mark, end: own - block.start }) : at;
   const titled = titledAt === null ? undefined : layout.blocks[titledAt];
@@ -109,7 +92,7 @@ function candidateAt(
     standardTitle:
       startsWithPhrase(standardTitleMatcher(lexicon), folded.slice(title.span.start, title.span.end)) !== null,
   };
-  const context = { layout, folded, lexicon, body, block: titled, led: learned.led };
+  const context = { layout, folded, lexicon, body, block: titled };
   const score = headingScore(candidate, context);
   if (score === null) return null;
   const stopped = isSentenceTitle(layout, folded, lexicon, title.span, titledAt + 1);

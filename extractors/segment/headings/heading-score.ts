@@ -6,7 +6,6 @@ import { blankParts, partCount } from '../../text/signs.ts';
 import { isAloneInRow } from '../tables/lone-cells.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
 import { resultMatcher } from '../titles/results.ts';
-import { opensClause } from '../titles/sentence-titles.ts';
 import { isDoublyStyled } from '../titles/titles.ts';
 import { type BodyStyle, type HeadingStyle, isWorded, type UnscoredHeading } from './heading.ts';
 
@@ -19,8 +18,6 @@ export interface HeadingContext {
   readonly body: BodyStyle;
   /** The block that holds the title. */
   readonly block: Block;
-  /** It follows a label that all headings share. */
-  readonly led: boolean;
 }
 
 /** Sums the feature scores; null if it cannot be a heading. */
@@ -45,7 +42,7 @@ function plainScore(candidate: UnscoredHeading, context: HeadingContext): number
   if (isSmall(style.size, context.body)) return null;
   const styled = styleScore(style, context.body);
   if (styled < 1) return runIn && !context.block.cell ? points.lead : null;
-  const isCell = !context.led && !isAloneInRow(context.layout, candidate.at);
+  const isCell = !isAloneInRow(context.layout, candidate.at);
   const isSentence =
     /[.!?]$/u.test(title) && !(words <= t.stoppedLead && (runIn || (style.underlined && title.endsWith('.'))));
   if (!standardTitle && (isCell || isSentence)) return null;
@@ -66,7 +63,6 @@ function opensEntry(title: string): boolean {
 function numberedScore(candidate: UnscoredHeading, context: HeadingContext): number | null {
   const title = titleOf(candidate, context);
   if (!/\p{L}{2}/u.test(title) || isReference(candidate, context) || isCount(candidate, context)) return null;
-  if (opensClause(context.layout, title, context.lexicon, candidate.at)) return null;
   if (isSmallPrint(candidate, context)) return null;
   if (candidate.mark?.word !== '' && /^[,;]/u.test(title)) return null;
   if (candidate.mark?.close === '' && candidate.mark.word === '' && /^\([^()]{1,80}\)?$/u.test(title)) return null;

@@ -32,12 +32,10 @@ export function bestChain(candidates: readonly Candidate[], mayRestart: Restart,
     let score = candidate.score + firstScore(candidate);
     let before = -1;
     let from = candidate.at;
-    const entryAbove = listEntryAbove(candidates[i - 1], candidate);
     for (let k = i - 1; k >= 0 && k >= i - t.chainWindow; k--) {
       const earlier = candidates[k];
       const sofar = best[k];
       if (!earlier || !sofar) continue;
-      if (entryAbove && similarity(earlier, candidate) < listSimilarity) continue;
       const through = sofar.score + candidate.score + stepScore(earlier, candidate, mayRestart);
       if (through > score) [score, before, from] = [through, k, sofar.from];
     }
@@ -47,19 +45,6 @@ export function bestChain(candidates: readonly Candidate[], mayRestart: Restart,
   const last = best.reduce((at, _, i) => (weightAt(i) > weightAt(at) ? i : at), 0);
   return { members: walkBack(candidates, best, last), score: best[last]?.score ?? 0 };
 }
-
-/** An entry in the middle of a list continues that list, not headings of another style that it happens to fit. */
-function listEntryAbove(above: Candidate | undefined, entry: Candidate): boolean {
-  if (!above || above.at + above.blocks !== entry.at || similarity(above, entry) < 0) return false;
-  return (
-    entry.mark?.value.length === 1 &&
-    above.mark?.value.length === 1 &&
-    above.mark.value[0] === (entry.mark.value[0] ?? 0) - 1
-  );
-}
-
-/** More than one difference of style separates a list from the headings. */
-const listSimilarity = -1;
 
 /** The score, weighted by the share of the document between the first and last member. */
 function reach(step: Step | undefined, last: Candidate | undefined, blockCount: number): number {
@@ -136,12 +121,6 @@ function succession(a: Candidate, b: Candidate, mayRestart: Restart): number {
 /** `U 2` → `1`: the items with their own keyword have ended. */
 function isOtherWord({ mark: a }: Candidate, { mark: b }: Candidate): boolean {
   return a?.word !== '' && b?.word === '';
-}
-
-/** An accidental restart at 1 by a word processor: both headings are styled identically. */
-export function accidentalRestart(a: Candidate, b: Candidate): number | null {
-  const plain = a.mark?.value.length === 1 && b.mark?.value.length === 1;
-  return plain && similarity(a, b) === 0 && isStyled(a) && isStyled(b) ? points.accidentalRestart : null;
 }
 
 /** `7` → `7.1` and `7.3` → `8` are steps of an outline. */

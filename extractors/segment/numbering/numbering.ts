@@ -1,8 +1,8 @@
-// Chooses the item numbering: continuous, restarting under headings, or restarting by mistake.
+// Chooses the item numbering: continuous, or restarting under headings.
 
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { accidentalRestart, bestChain, type Chain, isStyled, type Restart, similarity } from './chain.ts';
+import { bestChain, type Chain, type Restart, similarity } from './chain.ts';
 
 export interface Numbering {
   readonly chain: Chain;
@@ -20,50 +20,19 @@ export function numbering(numbered: readonly Candidate[], plain: readonly Candid
   const underHeads: Restart = (a, b) =>
     similarity(a, b) > t.restartSimilarity && headBetween(a, b) ? t.restartCost : null;
   const weightOf = ({ members, score }: Chain) => weight(members, score, input);
-  const [continuous, restarting, accidental] = [() => null, underHeads, accidentalRestart].map((restart) =>
-    bestChain(numbered, restart, input.blockCount),
-  );
-  if (!continuous || !restarting || !accidental) return { chain: { members: [], score: 0 }, restarts: [] };
+  const continuous = bestChain(numbered, () => null, input.blockCount);
+  const restarting = bestChain(numbered, underHeads, input.blockCount);
   const isList = holdsRestart(continuous, restarting) || !headsAreAlike(restarting, [...input.titles, ...plain]);
-  const runsOn = weightOf(continuous) < t.straightShare * weightOf(restarting) && !isAnnexed(continuous, restarting);
+  const runsOn = weightOf(continuous) < t.straightShare * weightOf(restarting);
   if (runsOn || (restartsOf(restarting).length > 0 && !isList))
     return { chain: restarting, restarts: restartsOf(restarting) };
-  return {
-    chain: weightOf(continuous) < t.accidentalShare * weightOf(accidental) ? accidental : continuous,
-    restarts: [],
-  };
-}
-
-/** Adds the headings whose numbers are of the same form but out of their order: `DL-056-13`, `DL-066-13`, `DL-057-13`. */
-export function withFileNumbers(members: readonly Candidate[], candidates: readonly Candidate[]): Candidate[] {
-  const filed = members.filter(({ mark }) => mark?.numeral === 'compound');
-  if (filed.length < t.readingSample) return [...members];
-  const formOf = ({ mark }: Candidate) => mark?.text.replaceAll(/\d{1,4}/gu, '0') ?? '';
-  const forms = new Set(filed.map(formOf));
-  const isPeer = (candidate: Candidate) =>
-    candidate.mark?.numeral === 'compound' &&
-    isStyled(candidate) &&
-    forms.has(formOf(candidate)) &&
-    filed.some((member) => similarity(member, candidate) === 0);
-  const strays = candidates.filter((candidate) => !members.includes(candidate) && isPeer(candidate));
-  return [...members, ...strays].sort((x, y) => x.at - y.at);
+  return { chain: continuous, restarts: [] };
 }
 
 /** A numbering restarts between two members of the continuous chain: it is a list inside an item. */
 function holdsRestart(continuous: Chain, restarting: Chain): boolean {
   const last = continuous.members.at(-1)?.at ?? 0;
   return restartsOf(restarting).some(({ at }) => at < last);
-}
-
-/** Where titles are numbered first and paragraphs after them, as in a report annexed, the titles are the items. */
-function isAnnexed(continuous: Chain, restarting: Chain): boolean {
-  const last = continuous.members.at(-1)?.at ?? 0;
-  const after = restarting.members.filter(({ at }) => at > last);
-  return proseShare(after) > t.annexProse && proseShare(continuous.members) < t.itemProse;
-}
-
-function proseShare(members: readonly Candidate[]): number {
-  return members.filter(({ prose }) => prose).length / Math.max(1, members.length);
 }
 
 /** Each start of the numbering has a heading directly above it, all of one style. */

@@ -1,8 +1,6 @@
 // Builds the outline of a meeting: which candidates are items, and at which level.
 
 import type { Candidate, Heading, OutlineInput } from '../headings/heading.ts';
-import { withDisplaced } from '../numbering/displaced.ts';
-import { withMissingNumbers } from '../numbering/missing-numbers.ts';
 import { confidencesOf } from './confidence.ts';
 import { proposalsOf } from './proposals.ts';
 import { selectionThresholds } from './row-thresholds.ts';
@@ -23,7 +21,7 @@ export function outlineOf(input: OutlineInput): Outline {
   const selection = selectOutline(proposalsOf(numbered, plain, input), input);
   if (!selection || isProse(selection, input)) return { headings: [], margin: 0 };
   const { proposal, margin } = selection;
-  const top = proposal.nested ? proposal.members : withMissingNumbers(withDisplaced(proposal.members, numbered), plain);
+  const top = proposal.members;
   const levels = [
     ...top.map((candidate) => ({ candidate, level: levelWithin(candidate, top) })),
     ...subHeadings(top, input).map((candidate) => ({ candidate, level: 2 })),

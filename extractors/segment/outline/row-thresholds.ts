@@ -1,14 +1,6 @@
 // Thresholds for series of headings.
 
 export const rowThresholds = {
-  /** Minimum length of a series in a learned number format. */
-  learnedRow: 3,
-  /** Minimum share of its steps that increase by one. */
-  learnedSteps: 0.6,
-  /** Share of the document that a series with a learned keyword must span; shorter ones are lists. */
-  leadReach: 0.3,
-  /** Distinct titles after one label that make it the template's item keyword. */
-  labelledTitles: 4,
   /** This many same-style lines after body text are sub-headings, however many others directly follow a heading. */
   subsFurtherDown: 3,
 } as const;

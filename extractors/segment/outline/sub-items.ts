@@ -9,7 +9,6 @@
 
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { bestChain, isStyled, type Restart } from '../numbering/chain.ts';
-import { withFileNumbers } from '../numbering/numbering.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { plainSubs } from './unnumbered-sub-items.ts';
 
@@ -59,10 +58,7 @@ function numberedSubs(top: readonly Candidate[], inside: readonly Candidate[], b
   const [only, ...more] = chain.members;
   if (only && more.length === 0 && isStray(top, only))
     return only.blocks > 1 ? [] : [{ ...only, mark: null, number: null, title: only.heading }];
-  return [
-    ...withFileNumbers(chain.members, eligible),
-    ...subsElsewhere(top, chain.members, eligible, restarts, blockCount),
-  ];
+  return [...chain.members, ...subsElsewhere(top, chain.members, eligible, restarts, blockCount)];
 }
 
 /**

@@ -3,7 +3,6 @@ import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
 import { blankParts } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
-import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 /** Short function words only: longer ones ("møte") may end a title. */
@@ -13,12 +12,6 @@ const functionWords = perLexicon(
 
 /** Characters examined at the end of a title, to avoid scanning all of it. */
 const tailLength = 13;
-
-/** `1. Att  ⇥  the report be noted`: a function word in one cell, the clause that it opens in the next. */
-export function opensClause({ blocks }: Layout, title: string, lexicon: Lexicon, at: number): boolean {
-  const [block, next] = [blocks[at], blocks[at + 1]];
-  return block !== undefined && next !== undefined && functionWords(lexicon).has(title) && sameRow(block, next);
-}
 
 /**
  * `The chair welcomed everyone.`, `It was noted that:`, `The plan was sent to the  ⇥  AH`: ends as a sentence does, or in

@@ -8,7 +8,6 @@ import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import { isWorded } from '../headings/heading.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
-import { sectionLabel } from '../sections/labels.ts';
 import { isAloneInRow, sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { isAccessPrefix } from './titles.ts';
@@ -56,7 +55,6 @@ function titleAfter(layout: Layout, folded: string, lexicon: Lexicon, at: number
     if (block.cell && !beside && !leaves) return null;
     const text = folded.slice(candidate.start, candidate.end);
     if (mark.word !== '' && filingPlanNumber.test(text)) continue;
-    if (!beside && isRecurringLabel(layout, folded, lexicon, candidate)) return null;
     const own = numberMark(text, lexicon);
     // Beside `Item 3:` the title may itself start with a number: `1. supplement`, `Proposal A for the square`.
     if (own && !(beside && (mark.word !== '' ? own.word !== mark.word : own.word === '' && own.close === '')))
@@ -65,12 +63,6 @@ function titleAfter(layout: Layout, folded: string, lexicon: Lexicon, at: number
     if (leaves) return null;
   }
   return null;
-}
-
-/** `Background` below a lone number is not its title if other items have that section too. */
-function isRecurringLabel(layout: Layout, folded: string, lexicon: Lexicon, block: Block): boolean {
-  if (sectionLabel(layout, folded, lexicon, block)?.bodyStart !== block.end) return false;
-  return layout.blocks.filter((other) => firstLine(other).text === firstLine(block).text).length >= t.repeatedTitles;
 }
 
 /** `00.01.00-P35-1-19`: a case number that opens with a subject code of the Danish KLE filing plan. */

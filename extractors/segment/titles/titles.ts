@@ -11,9 +11,7 @@ import { phrasePattern } from '../../text/phrase-pattern.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { blankParts, partCount } from '../../text/signs.ts';
 import { type Span, trimmed } from '../../text/span.ts';
-import { labelRole } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { closingResult } from './results.ts';
 
 export interface Title {
   readonly span: Span;
@@ -32,10 +30,6 @@ export function titleSpan(
 ): Title | null {
   const whole = trimmed(layout.text, { start, end: block.end });
   if (whole.end - whole.start < 2) return null;
-  const empty = emptyPlace(layout.text, folded, lexicon, whole);
-  if (empty !== null) return { span: closed(layout.text, whole.start, empty), runIn: false };
-  const label = numbered ? labelledLine(layout, folded, lexicon, block, whole.start) : null;
-  if (label !== null) return { span: closed(layout.text, whole.start, label), runIn: true };
   const lead = leadEnd(layout, block, whole.start);
   const accessible =
     lead === null || !isAccessPrefix(folded.slice(whole.start, lead).replace(/[\s:]{1,3}$/u, ''), lexicon);
@@ -53,35 +47,7 @@ export function titleSpan(
       : null;
   if (styles.some((style) => isStyledThroughout(layout, block, style)))
     return { span: closed(layout.text, whole.start, whole.end), runIn: false };
-  return numberedTitle(layout, folded, lexicon, whole);
-}
-
-/** Characters: a long title plus one word, and a minimum that rules out a single letter before a colon. */
-const longestEmptyPlace = 100;
-const shortestTitle = 3;
-
-/** `ANNOUNCEMENTS: None`, `Old business — none.`: returns the offset of the separator before the word for none. */
-function emptyPlace(text: string, folded: string, lexicon: Lexicon, { start, end }: Span): number | null {
-  if (end - start > longestEmptyPlace) return null;
-  const after = /\s?[:–—]\s([^:–—]{2,20})$/u.exec(text.slice(start, end));
-  if (!after?.[1] || after.index < shortestTitle) return null;
-  const said = folded.slice(end - after[1].length, end).replace(/\.$/u, '');
-  return lexicon.language.general.none.includes(said) ? start + after.index : null;
-}
-
-/**
- * `7. WINTER READINESS` with `Attachments: Report.pdf` on the next line, or `**Facts:** The pump …` with its label set
- * apart by style: where the line of the label begins.
- */
-function labelledLine(layout: Layout, folded: string, lexicon: Lexicon, block: Block, from: number): number | null {
-  for (const { words, boldLead, underlinedLead } of block.lines.slice(1, t.titleLines)) {
-    const start = words[0]?.start ?? 0;
-    const colon = folded.slice(start, Math.min(block.end, start + 40)).search(/:(?:\s|$)/u);
-    if (start <= from + 2 || colon < 0 || !/^\p{Lu}/u.test(layout.text.slice(start, start + 2))) continue;
-    const role = labelRole(folded.slice(start, start + colon), lexicon);
-    if (role === 'attachments' || (role !== null && boldLead + underlinedLead > 0)) return start;
-  }
-  return null;
+  return numberedTitle(layout, lexicon, whole);
 }
 
 /**
@@ -170,7 +136,7 @@ export function isAccessPrefix(folded: string, lexicon: Lexicon): boolean {
 }
 
 /** A title that ends at a colon or with its first sentence, when it is short and more text follows. */
-function numberedTitle(layout: Layout, folded: string, lexicon: Lexicon, whole: Span): Title {
+function numberedTitle(layout: Layout, lexicon: Lexicon, whole: Span): Title {
   const { text } = layout;
   const colon = text.slice(whole.start, whole.start + 90).search(/:\s/u);
   const sentences = sentencesIn(text, whole, lexicon);
@@ -190,8 +156,6 @@ function numberedTitle(layout: Layout, folded: string, lexicon: Lexicon, whole: 
   const lead = first ? dashLead(text.slice(first.start, first.end)) : null;
   if (lead !== null) return { span: { start: whole.start, end: whole.start + lead }, runIn: true };
   if (first && sentences.length > 1 && sentenceWords <= t.headingWords) return { span: first, runIn: true };
-  const result = closingResult(folded, sentences, lexicon);
-  if (result !== null) return { span: closed(text, whole.start, result.start), runIn: true };
   return { span: closed(text, whole.start, whole.end), runIn: false };
 }
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { extractFacts } from '../../../extractors/facts/facts.ts';
 import { sliceOf } from '../../../extractors/text/span.ts';
 import { danishText, segmentedText } from '../segmented-text.ts';
 
@@ -22,24 +21,9 @@ describe('numbers below an agenda', () => {
     ['3', 'Valg til bestyrelsen', text[2]],
   ];
 
-  it('have its titles where they have none of their own', () => {
-    expect(itemsOf(...text.flatMap((sentence, i) => [`Ad ${i + 1}: ${sentence}`, '']))).toEqual(items);
-    expect(itemsOf(...text.flatMap((sentence, i) => [`Punkt ${i + 1}:`, '', sentence, '']))).toEqual(items);
-  });
-
   it('have their own where the agenda is repeated', () => {
     const heads = ['Ad 1. Valg af dirigent', 'Ad 2. Regnskabet for foreningen', 'Ad 3. Valg til bestyrelsen'];
     const lines = heads.flatMap((head, i) => [`!${head}`, text[i] ?? '', '']);
     expect(itemsOf(...lines)).toEqual(items);
-  });
-
-  it('show where their titles are printed', () => {
-    const lines = text.flatMap((sentence, i) => [`Punkt ${i + 1}:`, '', sentence, '']);
-    const segmented = segmentedText([...danishText, '', 'Dagsorden:', ...agenda, ...lines]);
-    const [first] = extractFacts(segmented).items;
-    expect(first?.evidence.map((span) => sliceOf(segmented.layout.text, span))).toEqual([
-      'Punkt 1:',
-      'Valg af dirigent',
-    ]);
   });
 });

@@ -15,21 +15,6 @@ const titlesIn = (document: ReadDocument) => {
 const item = (heading: string) => [heading, prose, ''];
 
 describe('The title of a numbered heading', () => {
-  it('is its whole line where the text stands below, colon or not', () => {
-    const lines = [
-      ...item('1. Welcome of the new members'),
-      ...item('2. Vote: Annual report 2031 (Ann, 10 mins)'),
-      ...item('3. Vote: Budget for the new kitchen (Bo, 5 mins)'),
-      ...item('4. Discuss: Summer party'),
-    ];
-    expect(titlesIn(documentOf(lines))).toEqual([
-      '1 Welcome of the new members',
-      '2 Vote: Annual report 2031 (Ann, 10 mins)',
-      '3 Vote: Budget for the new kitchen (Bo, 5 mins)',
-      '4 Discuss: Summer party',
-    ]);
-  });
-
   it('ends at the colon where the text of the others stands behind it, too', () => {
     const lines = ['1. Roll call: Holm, Lund, Ek', '', '2. Minutes: Those of May', '', '3. Next meeting: June', ''];
     expect(titlesIn(documentOf([prose, '', ...lines]))).toEqual(['1 Roll call', '2 Minutes', '3 Next meeting']);
@@ -53,17 +38,6 @@ describe('The title of a numbered heading', () => {
       '2 PA31/05512 – Mill House, Church Road: Erection of a detached garage. Mr Holm',
     );
   });
-
-  it('ends before a line that begins with the label of a section in bold', () => {
-    const facts = ['Sachverhalt: Die Pumpe ist nicht mehr zu reparieren und wird', 'durch eine neue ersetzt.', ''];
-    const titles = [
-      '1 Freiwillige Feuerwehr der Gemeinde, Ankauf einer Pumpe.',
-      '2 Bau der neuen Halle am Hafen, Vergabe der Arbeiten daran.',
-      '3 Wahl des Ausschusses für den Hafen und seines Vorsitzes.',
-    ];
-    const lines = titles.flatMap((title) => [`!${title.replace(' ', '. ')}`, ...facts]);
-    expect(titlesIn(bold(documentOf(lines), ({ text }) => text === 'Sachverhalt:'))).toEqual(titles);
-  });
 });
 
 /** The document with a printed line below each of the words. */
@@ -76,14 +50,5 @@ function underlined(document: ReadDocument, isMeant: (word: Word) => boolean): R
     });
     return { ...page, rules };
   });
-  return { ...document, pages };
-}
-
-/** The document with some words in bold. */
-function bold(document: ReadDocument, isMeant: (word: Word) => boolean): ReadDocument {
-  const pages = document.pages.map((page) => ({
-    ...page,
-    words: page.words.map((word) => (isMeant(word) ? { ...word, style: 1 } : word)),
-  }));
   return { ...document, pages };
 }

@@ -14,21 +14,6 @@ const itemsOf = (lines: readonly string[]) => {
 const titles = ['The harbour', 'The school', 'The pier', 'The lamps'];
 
 describe('a word before numbers that rise', () => {
-  it('numbers the items, whichever it is', () => {
-    const lines = titles.flatMap((title, i) => [`!GESCHICK ${i + 1}°: ${title}`, prose, '']);
-    expect(itemsOf(lines)).toEqual(titles.map((title, i) => `1 ${i + 1} ${title}`));
-  });
-
-  it('may stand above the title, in Roman numerals', () => {
-    const lines = titles.flatMap((title, i) => [`!CHAPTER ${['I', 'II', 'III', 'IV'][i]}`, '', `!${title}`, prose, '']);
-    expect(itemsOf(lines)).toEqual(titles.map((title, i) => `1 ${['I', 'II', 'III', 'IV'][i]} ${title}`));
-  });
-
-  it('may be the letters of a body before the sign for items', () => {
-    const lines = titles.flatMap((title, i) => [`!Rf § ${i + 41}`, '', `!${title}`, prose, '']);
-    expect(itemsOf(lines)).toEqual(titles.map((title, i) => `1 ${i + 41} ${title}`));
-  });
-
   it('numbers none where it begins anew: the articles of one resolution after the other', () => {
     const articles = ['!Article 1: The lease', prose, '', '!Article 2: The costs', prose, ''];
     const items = itemsOf(titles.flatMap((title, i) => [`!${i + 1}. ${title}`, prose, '', ...articles]));

@@ -20,14 +20,6 @@ const itemsOf = (document: ReadDocument) => {
   return items.map(({ level, number, title }) => `${level} ${number ?? '-'} ${sliceOf(layout.text, title)}`);
 };
 
-/** Words of a page set in another size (points). */
-function resized(document: ReadDocument, number: number, size: number): ReadDocument {
-  const pages = document.pages.map((page) =>
-    page.number === number ? { ...page, styles: page.styles.map((style) => ({ ...style, size })) } : page,
-  );
-  return { ...document, pages };
-}
-
 describe('a heading without its number', () => {
   const between = (...headings: string[]) =>
     itemsOf(
@@ -40,38 +32,6 @@ describe('a heading without its number', () => {
       ]),
     );
 
-  it('is an item where it is set as the others and as many are missing', () =>
-    expect(between('!Voting list', '!3. Agenda')).toEqual([
-      '1 1 Roll call',
-      '1 - Voting list',
-      '1 3 Agenda',
-      '1 4 Accounts',
-      '1 5 Next meeting',
-    ]));
-
-  it('may look a little smaller, as measured on a scan', () => {
-    const document = documentOf(
-      [...opening, ...item('!1. Roll call'), ...item('!2. Agenda')],
-      ['!Voting list', prose, ''],
-      [...item('!4. Accounts'), ...item('!5. Next meeting')],
-    );
-    const large = (factor: number) => (style: { size: number; bold: boolean }) => ({
-      ...style,
-      size: style.bold ? factor * style.size : style.size,
-    });
-    const pages = document.pages.map((page, i) => ({
-      ...page,
-      styles: page.styles.map((style) => ({ ...style, ...large(i === 1 ? 1.55 : 1.75)(style) })),
-    }));
-    expect(itemsOf({ ...document, pages })).toEqual([
-      '1 1 Roll call',
-      '1 2 Agenda',
-      '1 - Voting list',
-      '1 4 Accounts',
-      '1 5 Next meeting',
-    ]);
-  });
-
   it('is a part of its item where no number is missing, or fewer than there are headings', () => {
     expect(
       between('!2. Voting list', '!Discussion of it', '!3. Agenda').filter((line) => line.startsWith('1 ')),
@@ -79,30 +39,6 @@ describe('a heading without its number', () => {
     expect(
       between('!Voting list', '!Discussion of it', '!Costs of it').filter((line) => line.startsWith('1 ')),
     ).toHaveLength(3);
-  });
-});
-
-describe('minutes before an annex in smaller letters', () => {
-  it('have the items: their lines are not large for that, nor are the numbered paragraphs of the annex items', () => {
-    const minutes = [
-      ...item('1) Election of a chair', 'Bo Ek was elected.'),
-      ...item('2) Report of the chair', 'There were no questions.'),
-      ...item('3) Accounts', 'The accounts were approved.'),
-      ...item('4) Any other business', 'The hedge is too high.'),
-    ];
-    const paragraph = (n: number) => [
-      `${n}. In May the board wrote to the town about the lamps of the road, and was told`,
-      'that they would be seen to in the course of the year, as they were.',
-      '',
-    ];
-    const annex = ['!THE ROAD ASSOCIATION', '', ...[1, 2, 3, 4, 5, 6, 7].flatMap(paragraph)];
-    const document = resized(documentOf([...opening, ...minutes], annex), 1, 12);
-    expect(itemsOf(recognised(document))).toEqual([
-      '1 1 Election of a chair',
-      '1 2 Report of the chair',
-      '1 3 Accounts',
-      '1 4 Any other business',
-    ]);
   });
 });
 

@@ -15,15 +15,6 @@ describe('numbers that stand below their headings, beside the text', () => {
     '!THE NEW LIBRARY',
   ];
 
-  it('are those of the headings, whatever stands behind a dash', () => {
-    const lines = heads.flatMap((head, i) => [
-      `!           ${head.slice(1)}`,
-      `PL4${i}/22    The members were told of the matter by the clerk and had no questions.`,
-      '',
-    ]);
-    expect(itemsOf(...lines)).toEqual(heads.map((head, i) => `PL4${i}/22 ${head.slice(1)}`));
-  });
-
   it('number the paragraphs of a text where most stand below none', () => {
     const numbered = (i: number) => `4${i}.  The members were told of the matter by the clerk and had no questions.`;
     const lines = heads.flatMap((head, i) => [head, ...[1, 2, 3].map((k) => numbered(3 * i + k)), '']);

@@ -10,12 +10,6 @@ const itemsOf = (...lines: readonly string[]) => {
 
 describe('bare numbers that do not count on', () => {
   const [text = ''] = englishText;
-  const headings = ['1140 HARBOUR DRIVE - SIGN CODE', '27 MILL TERRACE - ROOM ADDITION', '602 PIER LANE - FENCE'];
-
-  it('are those of houses: they belong to the titles', () => {
-    const lines = headings.flatMap((heading) => [`!${heading}`, '', text, '']);
-    expect(itemsOf(...englishText, '', ...lines)).toEqual(headings.map((heading) => `- ${heading}`));
-  });
 
   it('number items where one follows upon another', () => {
     const lines = ['61 HARBOUR DRIVE', '62 MILL TERRACE', '63 PIER LANE'].flatMap((heading) => [

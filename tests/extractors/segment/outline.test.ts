@@ -87,19 +87,6 @@ describe('a numbering', () => {
     expect(itemsOf(titles.flatMap((title) => item(`!1. ${title}`)))).toEqual(titles.map((title) => `1 1 ${title}`));
   });
 
-  it('may have two items the other way round', () => {
-    const wide = (number: number, title: string) => item(`!Item ${number} ${title}`);
-    expect(
-      itemsOf([
-        ...wide(1, 'Roll call'),
-        ...wide(2, 'The harbour'),
-        ...wide(4, 'The school'),
-        ...wide(3, 'The road'),
-        ...wide(5, 'Next meeting'),
-      ]),
-    ).toEqual(['1 1 Roll call', '1 2 The harbour', '1 4 The school', '1 3 The road', '1 5 Next meeting']);
-  });
-
   it('is read where a scanner took its marks for letters', () => {
     expect(
       itemsOf([
@@ -109,29 +96,6 @@ describe('a numbering', () => {
         ...item('4. Next meeting'),
       ]),
     ).toEqual(['1 1 Election of a chair', '1 2 The accounts', '1 3 The harbour', '1 4 Next meeting']);
-  });
-
-  it('of file numbers below headings may be out of order', () => {
-    expect(
-      itemsOf([
-        ...opening,
-        ...item('!I. WORKS'),
-        ...item('!DL-055-07-13 - The harbour'),
-        ...item('!DL-066-07-13 - The school'),
-        ...item('!II. MONEY'),
-        ...item('!DL-057-07-13 - The budget'),
-        ...item('!DL-058-07-13 - The rent'),
-        ...item('!III. OTHER BUSINESS'),
-      ]),
-    ).toEqual([
-      '1 I WORKS',
-      '2 DL-055-07-13 The harbour',
-      '2 DL-066-07-13 The school',
-      '1 II MONEY',
-      '2 DL-057-07-13 The budget',
-      '2 DL-058-07-13 The rent',
-      '1 III OTHER BUSINESS',
-    ]);
   });
 
   it('may have a single part with a few letters, or in lower case, for a title', () => {

@@ -46,15 +46,4 @@ describe('a title with its text on the same line', () => {
       ),
     ).toEqual(['1 CALL TO ORDER', '2 HARBOUR LIGHTS', '3 ROADS', '4 THE SCHOOL']);
   });
-
-  it('ends before the word that says that there is nothing', () => {
-    const told = (title: string) => [`!${title}`, 'The members heard the clerk of the town.', ''];
-    const empty = ['!OLD BUSINESS — None', '', '!ANNOUNCEMENTS: None', ''];
-    expect(itemsOf(...told('HARBOUR LIGHTS'), ...empty, ...told('NEW ROADS'))).toEqual([
-      '- HARBOUR LIGHTS',
-      '- OLD BUSINESS',
-      '- ANNOUNCEMENTS',
-      '- NEW ROADS',
-    ]);
-  });
 });

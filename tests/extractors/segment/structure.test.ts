@@ -131,7 +131,7 @@ describe('municipal headings', () => {
     ['!#. 11/158# @', '11/15841'],
     ['!Nr. #  BR 3#/07. @', 'BR 341/07'],
     ['!Pkt. # @\nnotat.pdf\n\n!Pkt. #\n\n!@', null],
-    ['!@\n\nSag nr. #', null],
+
     ['!# Åben        @', null],
     ['!#.  #. @', null],
     ['!#@', null],
