@@ -5,11 +5,9 @@ import type { Segmented } from '../../segment/model.ts';
 import { fold } from '../../text/folding.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
 import { gather } from './collect-mentions.ts';
-import type { Mention } from './mentions.ts';
 import { isFormOfAddress } from './offices/roles.ts';
 import { takeMovements } from './people/moves.ts';
-import { findPerson, type Person, peopleOf, settleChair } from './people/people.ts';
-import { nameKey } from './people/person-match.ts';
+import { type Person, peopleOf, settleChair } from './people/people.ts';
 import { changeOf, headMentions, movementsOf, remarkedMovements } from './sentences/changes.ts';
 import { type Participant, participationOf } from './sentences/participants.ts';
 
@@ -24,11 +22,10 @@ export interface AttendanceFacts {
 
 /** Pure. Status and role follow the labelling conventions of the gold records. */
 export function attendanceOf(segmented: Segmented): AttendanceFacts {
-  const { mentions: listed, passages, signers, spans } = gather(segmented);
+  const { mentions: listed, passages, spans } = gather(segmented);
   const { mentions, participants, inItems } = participationOf(segmented, listed, 11e9);
   const movements = [...remarkedMovements(mentions, segmented), ...movementsOf(segmented, passages)];
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
-  takeSignatures(people, signers);
   settleChair(people);
   const moves = takeMovements(people, movements);
   const ids = new Map(people.map((person, i) => [person, `p${i + 1}`]));
@@ -38,18 +35,6 @@ export function attendanceOf(segmented: Segmented): AttendanceFacts {
     statements: spans.filter((span) => !inItems.some(({ end }) => span.start < end && end <= span.end)),
     participants,
   };
-}
-
-/** A signature or letterhead gives an attendee an office that nobody else holds. */
-function takeSignatures(people: readonly Person[], signers: readonly Mention[]): void {
-  for (const signer of signers) {
-    const { person: name, roleInfo } = signer;
-    const person = findPerson(people, nameKey(name.name, name.initials), () => true);
-    if (!person) continue;
-    if (roleInfo.presiding) person.mentions.push(signer);
-    const taken = people.some(({ role }) => role === roleInfo.role);
-    if (!taken && person.role === 'member' && roleInfo.role !== 'member') person.role = roleInfo.role;
-  }
 }
 
 function recordOf(person: Person, ids: ReadonlyMap<Person, string>, { layout, lexicon }: Segmented): Attendance {

@@ -1,17 +1,13 @@
 // Runs all attendance rules and collects their mentions of people.
 
 import type { Segmented } from '../../segment/model.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Span } from '../../text/span.ts';
 import { type Chunk, chunksOf } from './chunks/chunks.ts';
-import { unstacked } from './chunks/label-stacks.ts';
 import { inReadingOrder } from './chunks/reading-order.ts';
 import { attendanceZone, type ZoneBlock } from './chunks/zone.ts';
 import { listedPeople } from './lists/lists.ts';
-import { markUnparsedLines } from './lists/unparsed-lines.ts';
 import type { Mention, Statements } from './mentions.ts';
-import { letterheadOf } from './offices/letterhead.ts';
 import { officeHolders } from './offices/office-holders.ts';
-import { signaturesOf } from './offices/signatures.ts';
 import { closingRollOf } from './sentences/closing-roll.ts';
 import { absencesInItems } from './sentences/item-absences.ts';
 import { statedPeople } from './sentences/statements.ts';
@@ -19,14 +15,11 @@ import { mentionOf, substitutedPeople } from './sentences/substitutions.ts';
 import { checkedPeople } from './tables/checkboxes.ts';
 import { gridPeople } from './tables/grids.ts';
 import { partyRows } from './tables/party-rows.ts';
-import { attendanceThresholds as t } from './thresholds.ts';
 
 export interface Gathering {
   readonly mentions: readonly Mention[];
   /** Spans of the zone that were searched for sentences. */
   readonly passages: readonly ZoneBlock[];
-  /** People printed with an office but no attendance status. */
-  readonly signers: readonly Mention[];
   readonly spans: readonly Span[];
 }
 
@@ -37,9 +30,7 @@ const firstListOf = {
   substitutions: 2e9,
   offices: 3e9,
   items: 4e9,
-  signatures: 5e9,
   closing: 6e9,
-  letterhead: 7e9,
   grids: 8e9,
   boxes: 9e9,
   parties: 10e9,
@@ -62,16 +53,9 @@ export function gather(segmented: Segmented): Gathering {
   const swapped = substitutedPeople(passages, segmented, firstListOf.substitutions);
   const away = absencesInItems(segmented, blocks, firstListOf.items);
   const closing = closingRollOf(segmented, firstListOf.closing);
-  const symbolMark = signaturesOf(segmented, blocks, firstListOf.signatures);
   const reported = [boxes, grids, parties, listed, stated];
   const lists = reported.flatMap(({ mentions }) => mentions);
   const spans = [...reported, swapped, away].flatMap((rule) => rule.spans);
-  const letterhead = letterheadOf(
-    open.filter((block) => !isWithin(block, spans)),
-    segmented,
-    firstListOf.letterhead,
-  );
-  const roster = lists.length === 0 ? letterhead.roster : [];
   return {
     passages,
     mentions: [
@@ -80,16 +64,11 @@ export function gather(segmented: Segmented): Gathering {
         substituteFor ? [mentionOf(substituteFor, null, firstListOf.substitutions)] : [],
       ),
       ...swapped.mentions.filter((mention) => !isListed(mention, lists)),
-      ...roster,
       ...officeHolders(passages, segmented, firstListOf.offices),
       ...away.mentions,
       ...closing.mentions,
-      ...symbolMark.holders,
     ],
-    signers: [...letterhead.signers, ...symbolMark.signers],
-    spans: [...spans, ...closing.spans, ...symbolMark.spans, ...(roster.length ? letterhead.spans : [])].sort(
-      (a, b) => a.start - b.start,
-    ),
+    spans: [...spans, ...closing.spans].sort((a, b) => a.start - b.start),
   };
 }
 
@@ -101,36 +80,12 @@ function listsOutside(reported: readonly Span[], chunks: readonly Chunk[], segme
     if (first === undefined) return [chunk];
     return first <= value.start + 2 ? [] : [{ ...chunk, value: { start: value.start, end: first } }];
   });
-  const ordered = unstacked(withoutDialogue(open, segmented.layout.text));
-  return listedPeople(markUnparsedLines(ordered, segmented), segmented, firstListOf.lists);
-}
-
-/** An office that repeatedly precedes a colon is a speaker, not a label. */
-function withoutDialogue(chunks: readonly Chunk[], text: string): Chunk[] {
-  const speaks = ({ label, labelSpan }: Chunk) =>
-    label?.kind === 'office' && labelSpan !== null && /:\s{0,3}$/u.test(sliceOf(text, labelSpan));
-  const offices = chunks.flatMap((chunk) =>
-    speaks(chunk) && chunk.label?.kind === 'office' ? [chunk.label.office] : [],
-  );
-  const spoken = offices.filter((office) => offices.filter((other) => other === office).length >= t.minSpeeches);
-  const isSpeech = (chunk: Chunk) => speaks(chunk) && spoken.length > 0;
-  return chunks.map((chunk, i) =>
-    isSpeech(chunk) && !isBareList(chunks[i - 1]) ? { ...chunk, label: { kind: 'stop' } } : chunk,
-  );
-}
-
-/** "ROLL CALL", and nothing after it: the clerk who speaks next calls the roll. */
-function isBareList(chunk: Chunk | undefined): boolean {
-  return chunk?.label?.kind === 'list' && chunk.value.end <= chunk.value.start + 1;
+  return listedPeople(open, segmented, firstListOf.lists);
 }
 
 /** A chunk's value as a span of its paragraph, so that sentences do not cross labels. */
 function passageOf({ zone, value }: Chunk): ZoneBlock {
   return { ...zone, start: value.start, end: value.end };
-}
-
-function isWithin(block: ZoneBlock, spans: readonly Span[]): boolean {
-  return spans.some((span) => span.start < block.end && span.end > block.start);
 }
 
 /** A substitute given in a remark after a listed name is not read again from the sentence. */

@@ -11,8 +11,6 @@ export const attendanceThresholds = {
   labelWords: 9,
   /** Left-edge tolerance for entries of one list, in points. */
   entryAlignPt: 14,
-  /** Tolerance for centred lines, in points: a space or bracket may shift the centre. */
-  centredPt: 3,
   /** Points that the first entry may start right of its label when printed below it. */
   entryIndentPt: 110,
   /** Maximum gap between list entries, in ems; more starts a new part of the page. */
@@ -31,12 +29,8 @@ export const attendanceThresholds = {
   otherColumnPt: 42,
   /** Maximum words in a group heading: "Student Council". */
   groupHeadWords: 5,
-  /** Maximum words in an entry of a grouped list; more is a paragraph. */
-  groupEntryWords: 16,
   /** Words of a paragraph inside a list of people: more is text that ends it. */
   listWords: 80,
-  /** Chunks from the first group of a roster without a label to those who are absent. */
-  rosterChunks: 60,
   /** Maximum words in a column header: "Name", "Represents". */
   columnHeadWords: 3,
   /** Characters between the words of a statement and a name that still belong together. */
@@ -55,10 +49,6 @@ export const attendanceThresholds = {
   partyCharacters: 16,
   /** Minimum names in a "roll call" list; a single name may be a speaker. */
   minRollCallNames: 2,
-  /** An office that precedes a colon this often is a speaker in a transcript. */
-  minSpeeches: 3,
-  /** Lines of people, one a line, that make a roster without a label. */
-  minRosterLines: 3,
   /** Minimum "Name, association" lines; two may be a wrapped list of names. */
   minAffiliated: 3,
   /** Minimum "Surname, Given name" cells to assume inverted names. */
@@ -71,8 +61,6 @@ export const attendanceThresholds = {
   brokenWordShare: 0.1,
   /** Rows of a table with marks that make it a grid of attendance. */
   minGridRows: 3,
-  /** Maximum gap between a grid's header and first row, in ems: one line. */
-  gridHeadGapEm: 2,
   /** Share of the items with a statement of absence that must name a person to call it absence from the meeting. */
   absentFromMost: 0.6,
   /** Minimum name length for edit distance 1; in shorter names one edit makes another name. */
@@ -81,8 +69,6 @@ export const attendanceThresholds = {
   changeReach: 220,
   /** Items that one sentence can say were missed: "punkt 12-15"; more is a year or a number of something else. */
   longestItemRange: 40,
-  /** Maximum blocks in a row of signatures: the first signer's office follows the last name. */
-  signaturesInRow: 4,
   /** Characters of a short paragraph "Referent: X" outside the opening. */
   officeLineCharacters: 90,
 } as const;
@@ -97,8 +83,6 @@ export const attendanceConfidence = {
   sentence: 0.85,
   /** Elected or officiating, but not listed. */
   task: 0.8,
-  /** Named in the header without an attendance label. */
-  letterhead: 0.6,
   /** Named only in a statement of absence inside an item. */
   item: 0.7,
   /** Penalty for contradictory statements. */

@@ -90,23 +90,6 @@ describe('lists under labels', () => {
     expect(people.toSorted()).toEqual([...members, 'Bo Ek present guest', 'Dan Friis present guest'].sort());
   });
 
-  it('may all come after all their labels', () => {
-    expect(
-      peopleIn(
-        'Referat',
-        'Mødedato:',
-        'Mødested:',
-        'Til stede:',
-        'Fraværende:',
-        '3. maj 2019',
-        'Byrådssalen',
-        'Anna Holm, Bo Ek',
-        'Carla Dam',
-        ...danishItems,
-      ),
-    ).toEqual(['Anna Holm present member', 'Bo Ek present member', 'Carla Dam absent member']);
-  });
-
   it('have groups inside, which are no people', () => {
     expect(
       peopleIn(

@@ -1,34 +1,9 @@
 // People in columns below a centred label, places behind names, and lines that go on with the person above.
 import { describe, expect, it } from 'vitest';
-import { englishItems, factsOf, peopleIn } from './cases.ts';
+import { factsOf } from './cases.ts';
 
 const german = 'Die Verwaltung hat über die Arbeiten am Hafen und die Kosten berichtet, die damit verbunden sind.';
 const germanItems = ['', 'Punkt 1: Genehmigung des Protokolls', german, '', 'Punkt 2: Hafen', german];
-
-describe('a centred label', () => {
-  it('has people in columns below it, left and right of it', () => {
-    expect(
-      peopleIn(
-        'Minutes of a meeting of the council at which there were present',
-        '',
-        '                       Councillors',
-        '',
-        '                   Ann Holm (Chairman)',
-        '     Bo Ek                              Ida Lund',
-        '     Dan Gram                           Eva Friis',
-        '     Carla Dam',
-        ...englishItems,
-      ).map((line) => line.split(' ').slice(0, 3).join(' ')),
-    ).toEqual([
-      'Ann Holm present',
-      'Bo Ek present',
-      'Ida Lund present',
-      'Dan Gram present',
-      'Eva Friis present',
-      'Carla Dam present',
-    ]);
-  });
-});
 
 describe('names with the place they come from, in two columns', () => {
   const facts = factsOf([

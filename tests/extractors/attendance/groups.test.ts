@@ -34,27 +34,6 @@ describe('groups inside a list', () => {
     ]);
   });
 
-  it('may have nobody there, and a name with a colon in it', () => {
-    const lines = ['Tilstede', 'Bådfolket', '• Anna Holm', 'SEJL', '• Ikke repræsenteret.', 'Klubben', '• Bo Ek'];
-    expect(
-      peopleIn(
-        'Referat fra møte i utvalget',
-        '',
-        ...lines,
-        'P:HAV',
-        '• Carla Dam',
-        'FU',
-        '• Dan Friis',
-        ...danishItems,
-      ),
-    ).toEqual([
-      'Anna Holm present member',
-      'Bo Ek present member',
-      'Carla Dam present member',
-      'Dan Friis present member',
-    ]);
-  });
-
   it('end an absence that was told for the group before', () => {
     expect(
       peopleIn(
@@ -74,44 +53,6 @@ describe('groups inside a list', () => {
       'Carla Dam absent member',
       'Dan Friis present member',
       'Ida Lund present member',
-    ]);
-  });
-});
-
-describe('lists without a label of their own', () => {
-  it('begin behind a sentence that ends in a colon', () => {
-    expect(
-      peopleIn(
-        'Minutes of the general meeting',
-        '',
-        'At seven the chair opened the meeting, with the attendance of the following members:',
-        '- Anna Holm',
-        '- Bo Ek',
-        '- Ida Lund',
-        ...englishItems,
-      ),
-    ).toEqual(['Anna Holm present member', 'Bo Ek present member', 'Ida Lund present member']);
-  });
-
-  it('are groups above those who sent apologies', () => {
-    expect(
-      peopleIn(
-        'Referat af møde i udvalget',
-        '',
-        'Ledelsen:',
-        'Anna Holm, formand',
-        'Bo Ek',
-        'Medarbejderne:',
-        'Ida Lund',
-        'Afbud:',
-        'Carla Dam',
-        ...danishItems,
-      ),
-    ).toEqual([
-      'Anna Holm present chair',
-      'Bo Ek present member',
-      'Ida Lund present member',
-      'Carla Dam excused member',
     ]);
   });
 });

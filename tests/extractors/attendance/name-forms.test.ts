@@ -41,7 +41,6 @@ describe('list markers and unparsed entries lose nobody', () => {
     ['en', 'Anna Holm, Karl D?hl, Peter Lund, Ida Berg'],
     ['da', 'Anna Holm, ???, Peter Lund og Ida Berg'],
     ['da', '\nAnna Holm\nKarl D?hl\nPeter Lund\nIda Berg'],
-    ['en', '\nAnna Holm\n[illegible]\nPeter Lund\nIda Berg'],
   ])('%s: %s', async (code, list) => {
     const { attendance } = await recordOf(code, list, '');
     expect(attendance.map(({ name }) => name)).toEqual(['Anna Holm', 'Peter Lund', 'Ida Berg']);

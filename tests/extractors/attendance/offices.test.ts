@@ -33,26 +33,6 @@ describe('offices of the meeting', () => {
   });
 });
 
-describe('offices beside a signature', () => {
-  it('stand below each of the names in one row', () => {
-    const signed = ['', '', 'Anna Holm                        Bo Ek', 'Referent                         Formand'];
-    expect(peopleIn('Referat af møde', 'Til stede: Bo Ek, Anna Holm, Ida Dam', ...danishItems, ...signed)).toEqual([
-      'Bo Ek present chair',
-      'Anna Holm present secretary',
-      'Ida Dam present member',
-    ]);
-  });
-
-  it('may stand before the name, at the end of a line of its own', () => {
-    const signed = ['', '', 'Chairman:                        Anna Holm'];
-    expect(peopleIn('Parish Council', 'Present: Bo Ek, Anna Holm, Ida Dam', ...englishItems, ...signed)).toEqual([
-      'Bo Ek present member',
-      'Anna Holm present chair',
-      'Ida Dam present member',
-    ]);
-  });
-});
-
 describe('apologies told of several at once', () => {
   it('are those of all who were away', () => {
     expect(

@@ -143,32 +143,9 @@ describe('officers of the meeting', () => {
       'Carla Dam present secretary',
     ]);
   });
-
-  it('are told by the signatures of those who were there', () => {
-    const lines = [
-      'Board Meeting',
-      'Present: Holm, Ek and Dam',
-      ...englishItems,
-      '',
-      'The meeting was closed.',
-      '',
-      'Kevin Dam, Town Clerk',
-    ];
-    expect(peopleIn(...lines)).toEqual(['Holm present member', 'Ek present member', 'Dam present secretary']);
-  });
 });
 
 describe('a list that a label announces', () => {
-  it('ends with "and", and a sentence about someone else may follow', () => {
-    const lines = ['Members in attendance were:', 'Holm, Ek and Lund, Trustee Dam absent. There was a quorum present.'];
-    expect(peopleIn('Board of Trustees Meeting', '', ...lines, ...englishItems)).toEqual([
-      'Holm present member',
-      'Ek present member',
-      'Lund present member',
-      'Dam absent member',
-    ]);
-  });
-
   it('is none of those present where it names candidates', () => {
     const lines = ['Valg af bestyrelsesmedlemmer og suppleanter:', 'Anna Holm, Skovvej 2', 'Bo Ek, Skovvej 4'];
     expect(peopleIn('Referat af generalforsamling', '', ...lines, ...danishItems)).toEqual([]);

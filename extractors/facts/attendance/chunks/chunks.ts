@@ -20,10 +20,6 @@ export interface Chunk {
   readonly value: Span;
   /** An office printed before the person in a cell of its own. */
   readonly office?: Span | null;
-  /** A column header row follows this label, so the other cells of a row describe its person. */
-  readonly headed?: boolean;
-  /** An entry between two names that does not parse; the list continues after it. */
-  readonly unparsed?: boolean;
   readonly page: number;
   /** Points: left and right edge and baseline of the chunk's first line. */
   readonly left: number;
@@ -85,22 +81,9 @@ function cutsOf(zone: ZoneBlock, segmented: Segmented): Cut[] {
   const lines = zone.block.lines.flatMap((line) => line.words[0]?.start ?? []).filter((start) => start > zone.start);
   const free = new Set([zone.start, ...sentences]);
   const starts = [...new Set([...free, ...lines])].sort((a, b) => a - b);
-  const cuts = starts.flatMap((start) =>
+  return starts.flatMap((start) =>
     nestedCuts(start, zone, segmented).filter(({ label }) => free.has(start) || label !== null),
   );
-  const closing = closingLabel(zone, segmented);
-  return closing && !cuts.some(({ labelEnd }) => labelEnd >= closing.labelEnd) ? [...cuts, closing] : cuts;
-}
-
-/** "…, the meeting is opened with the attendance of the following members:" above a list: the last clause is its label. */
-function closingLabel(zone: ZoneBlock, { layout, folded, lexicon }: Segmented): Cut | null {
-  const end = trimmed(layout.text, zone).end;
-  if (layout.text[end - 1] !== ':' || !zone.expected) return null;
-  const reach = Math.max(zone.start, end - t.labelCharacters);
-  const clause = /(?:^|[,.;]\s)([^,.;:]{3,90}):$/u.exec(folded.slice(reach, end))?.[1];
-  const label = clause === undefined ? null : labelOf(clause, lexicon, true);
-  const start = end - 1 - (clause?.length ?? 0);
-  return label?.kind === 'list' ? { start, labelEnd: end, valueStart: end, label } : null;
 }
 
 /** `ROLL CALL: Present: …`: a label may be followed by another. */

@@ -1,10 +1,9 @@
 // Decides from its position whether a chunk is the next list entry, a cell beside one, or unrelated.
 //
-//   Present:   Councilmembers   Holm, Ek        label, group, entries in one row
-//              Lund and Dam                     below the group: the list goes on
+//   Present:   Ann Holm     Chair        an entry, and a cell beside it
+//              Bo Ek                     below the entry: the list goes on
 import type { Line } from '../../../layout/model.ts';
 import type { NameSpan } from '../../../text/names/names.ts';
-import type { Span } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 import { linesOf } from './entries.ts';
@@ -14,8 +13,6 @@ export interface OpenList extends ListMeaning {
   readonly chunk: Chunk;
   /** Points; left edge of the entries, null before the first. */
   entryLeft: number | null;
-  /** Points; the middle on which label and entries are centred, null where they are not. */
-  middle: number | null;
   page: number;
   baseline: number;
   readonly entries: ListEntry[];
@@ -24,8 +21,6 @@ export interface OpenList extends ListMeaning {
   /** The entries are inline, so the list ends with the paragraph unless that is incomplete. */
   inline: boolean;
   brokenOff: boolean;
-  /** The last name, where its line breaks inside it. */
-  cut: Span | null;
   /** A header row ("Name", "Title") precedes the entries, so the other cells of a row describe its person. */
   headed: boolean;
   /** Left edge of the "Substitute" column. */
@@ -39,7 +34,6 @@ export function isNextEntry(list: OpenList, chunk: Chunk, before: Chunk | undefi
   const near = (left: number) => Math.abs(chunk.left - left) < t.entryAlignPt;
   if (list.inline && !list.brokenOff && list.entries.length > 0 && !isBelowInTable(list, chunk)) return false;
   if (list.entries.length > 0 && chunk.bold && !list.chunk.bold) return false;
-  if (isBesideTall(list, chunk)) return true;
   if (chunk.page !== list.page) {
     const aligned = list.entryLeft !== null && near(list.entryLeft);
     return chunk.page === list.page + 1 && (list.brokenOff || aligned);
@@ -48,7 +42,7 @@ export function isNextEntry(list: OpenList, chunk: Chunk, before: Chunk | undefi
   if (isSameRow(chunk, list.baseline))
     return chunk.left > list.chunk.left || (list.entryLeft !== null && near(list.entryLeft));
   if (down < 0 || down > t.entryGapEm * chunk.size) return false;
-  if (list.middle !== null || (list.brokenOff && near(list.chunk.blockLeft))) return true;
+  if (list.brokenOff && near(list.chunk.blockLeft)) return true;
   if (list.entryLeft !== null) return near(list.entryLeft);
   return isUnderLabel(list, chunk, before);
 }
@@ -58,22 +52,6 @@ function isBelowInTable({ last, entryLeft }: OpenList, chunk: Chunk): boolean {
   const table = last?.zone.block.cell?.table;
   const isRow = table !== undefined && chunk.zone.block.cell?.table === table && entryLeft !== null;
   return isRow && Math.abs(chunk.left - entryLeft) < t.entryAlignPt;
-}
-
-/**
- * Whether a chunk is beside any line of a multi-line cell.
- *
- *   Mr Holm (until 4 pm)      Dr Lund
- *   Ms Ek                     Mr Dam
- */
-export function isBesideTall({ last, page }: OpenList, chunk: Chunk): boolean {
-  const cell = last?.zone.block.cell;
-  const { cell: other, lines } = chunk.zone.block;
-  if (!last || !cell || !other || page !== chunk.page || lines.length > 1 || other.table !== cell.table) return false;
-  const bottom = last.zone.block.lines.at(-1)?.baseline ?? last.baseline;
-  const within =
-    chunk.baseline > last.baseline - t.sameRowEm * chunk.size && chunk.baseline < bottom + t.sameRowEm * chunk.size;
-  return within && other.column === cell.column + 1;
 }
 
 /** `Present:  Cllr Ek (Chair)` / `Councillors Holm, Lund`: a line set right below, where the label begins. */
@@ -90,20 +68,6 @@ function isUnderLabel(list: OpenList, chunk: Chunk, before: Chunk | undefined): 
   const midLine = list.chunk.left > list.chunk.blockLeft + t.entryAlignPt;
   if (list.chunk === before && (!chunk.zone.block.cell || midLine)) return true;
   return chunk.left > list.chunk.blockLeft - t.entryAlignPt && chunk.left < list.chunk.left + t.entryIndentPt;
-}
-
-/**
- * The common centre of a centred label and its first entry. Later entries may then be anywhere, even in
- * columns.
- *
- *            Councillors
- *       Ann Holm (Chairman)
- *   Bo Ek              Ida Lund
- */
-export function middleOf({ chunk: label }: OpenList, chunk: Chunk): number | null {
-  const middle = (chunk.left + chunk.right) / 2;
-  const isCentred = Math.abs(middle - (label.left + label.right) / 2) < t.centredPt;
-  return isCentred && Math.abs(chunk.left - label.left) > t.entryAlignPt / 2 && isBare(label) ? middle : null;
 }
 
 /** In the row of the last entry. */
@@ -125,14 +89,6 @@ export function isColumnHead(list: OpenList, chunk: Chunk): boolean {
     words <= t.columnHeadWords &&
     chunk.page === list.page
   );
-}
-
-/** `Present:  Councilmembers  Holm,  Ek`: in the row of a label, the group of those listed. */
-export function isGroupCell(list: OpenList, chunk: Chunk): boolean {
-  const { label, zone, page } = chunk;
-  const isGroup = label?.kind === 'list' && (label.of === 'roster' || label.status === 'same');
-  const inRow = list.page === page && isSameRow(chunk, list.chunk.baseline);
-  return isGroup && inRow && zone.block.cell !== null && list.entries.length === 0 && isBare(chunk);
 }
 
 /**

@@ -33,8 +33,8 @@ export function groupsOfLists(chunks: readonly Chunk[], segmented: Segmented): r
   return chunks.map((chunk, i) => {
     const before = chunks[i - 1];
     const near = before !== undefined && isNear(chunk, before);
-    const isGroup = near && !chunk.zone.heading && isHead(chunk, before, chunks[i + 1], segmented, around.grouped);
-    const list = around.bare ?? around.list ?? (isGroup && opensAttendance(chunks, i, segmented) ? roster : null);
+    const isGroup = near && !chunk.zone.heading && isHead(chunk, before, chunks[i + 1], segmented);
+    const list = around.bare ?? around.list;
     if (!isGroup || !list || (list.of === 'roster' && isOffice(chunk, segmented))) {
       passBy(around, chunk, near, segmented);
       return chunk;
@@ -45,28 +45,6 @@ export function groupsOfLists(chunks: readonly Chunk[], segmented: Segmented): r
     return { ...chunk, label: list, labelSpan: labelSpan ?? trimmed(segmented.layout.text, value), value: alone };
   });
 }
-
-const roster: ListLabel = { kind: 'list', status: 'present', of: 'roster' };
-
-/**
- * An unlabelled group in the header is present if a list of absentees follows.
- *
- *   Management:    Ann Holm, chair
- *   Employees:     Bo Ek
- *   Apologies:     Ida Lund
- */
-function opensAttendance(chunks: readonly Chunk[], at: number, { layout }: Segmented): boolean {
-  const { zone, labelSpan, value } = chunks[at] ?? {};
-  const printed = sliceOf(layout.text, labelSpan ?? value ?? { start: 0, end: 0 });
-  if (!zone || zone.item !== null || !printed.endsWith(':')) return false;
-  const ahead = chunks.slice(at + 1, at + t.rosterChunks).findIndex(({ label }) => isAbsence(label));
-  return (
-    ahead >= 0 && chunks.slice(at, at + ahead).every((chunk, i, run) => i === 0 || isNear(chunk, run[i - 1] ?? chunk))
-  );
-}
-
-const isAbsence = (label: Label | null): boolean =>
-  label?.kind === 'list' && (label.status === 'absent' || label.status === 'excused');
 
 function passBy(around: Around, { label, value }: Chunk, near: boolean, { layout, lexicon }: Segmented): void {
   const isBare = value.end <= value.start + 1;
@@ -94,7 +72,7 @@ function isNear(chunk: Chunk, before: Chunk): boolean {
   return chunk.page !== before.page || down < t.entryGapEm * chunk.size;
 }
 
-function isHead(chunk: Chunk, before: Chunk, next: Chunk | undefined, segmented: Segmented, grouped: boolean): boolean {
+function isHead(chunk: Chunk, before: Chunk, next: Chunk | undefined, segmented: Segmented): boolean {
   const { label, labelSpan, value } = chunk;
   const { layout, folded, lexicon } = segmented;
   const isKnown = label?.kind === 'list' && label.status === 'same';
@@ -103,15 +81,7 @@ function isHead(chunk: Chunk, before: Chunk, next: Chunk | undefined, segmented:
   if (partCount(sliceOf(layout.text, head)) > t.groupHeadWords) return false;
   if (labelSpan && !isKnown && labelOf(folded.slice(head.start, head.end), lexicon, false) !== null) return false;
   if (labelSpan && value.end > value.start + 1) return areOnlyPeople(listParts(layout.text, value, lexicon));
-  return (
-    next !== undefined &&
-    (isAbove(chunk, head, before, next, segmented) || (grouped && isEmpty(chunk, next, segmented)))
-  );
-}
-
-/** `Sailors` / `• Not represented.`: a group among others, with a remark in place of names. */
-function isEmpty(chunk: Chunk, next: Chunk, { layout: { text } }: Segmented): boolean {
-  return !isBulleted(sliceOf(text, chunk.value)) && next.label === null && isRemark(sliceOf(text, next.value));
+  return next !== undefined && isAbove(chunk, head, before, next, segmented);
 }
 
 const isRemark = (printed: string): boolean => isBulleted(printed) && partCount(printed) <= t.groupHeadWords;

@@ -8,7 +8,6 @@ import type { RemarkMeaning } from '../../../languages/attendance-words.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
 import type { ListPart, NameSpan } from '../../../text/names/names.ts';
-import { partCount } from '../../../text/signs.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import { areNames, breaksOff, type ListText, partsOf, peopleOf } from '../chunks/chunk-parts.ts';
 import type { Chunk } from '../chunks/chunks.ts';
@@ -18,22 +17,17 @@ import { officesBefore } from '../tables/titled-rows.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 import { isAffiliation } from './affiliation-cells.ts';
 import { affiliatedChunks, isParty } from './affiliations.ts';
-import { endsEntry } from './entries.ts';
-import { groupsHeaded } from './group-headings.ts';
 import {
   isBesideEntry,
-  isBesideTall,
   isCellOf,
   isColumnHead,
   isElsewhere,
-  isGroupCell,
   isNextEntry,
   isOnNextLine,
   isRunOn,
   isSameRow,
   leftAt,
   lineOf,
-  middleOf,
   type OpenList,
   spreadCells,
 } from './list-geometry.ts';
@@ -41,7 +35,6 @@ import { groupsOfLists } from './list-groups.ts';
 import { type ListEntry, listMentions, withoutLetters } from './list-mentions.ts';
 import { entryAbove } from './notes-below.ts';
 import { remarksIn, statusWith } from './remarks.ts';
-import { joinLines, splitNameAt } from './split-names.ts';
 import { surnameFirstChunks } from './surname-first.ts';
 
 /** Parser state. */
@@ -58,7 +51,7 @@ interface ParserState extends ListText {
 export function listedPeople(chunks: readonly Chunk[], segmented: Segmented, firstList: number): Statements {
   const { layout, lexicon } = segmented;
   const { text } = layout;
-  const headed = groupsHeaded(groupsOfLists(officesBefore(chunks, segmented), segmented), segmented);
+  const headed = groupsOfLists(officesBefore(chunks, segmented), segmented);
   const affiliated = affiliatedChunks(headed, segmented);
   const inverted = surnameFirstChunks(headed, segmented);
   const state = { lists: [], spans: [], open: [], before: undefined, next: firstList };
@@ -80,14 +73,13 @@ function take(parser: ParserState, chunk: Chunk): void {
   const opensItem = chunk.zone.heading && chunk.value.start === chunk.zone.start;
   const above = list && entryAbove(list, chunk, parser.text);
   if (list?.headed && isColumnHead(list, chunk) && isHeadOfSubstitutes(parser, chunk)) list.substituteLeft = chunk.left;
-  else if (list && label && isGroupCell(list, chunk)) list.entryLeft ??= chunk.left;
   else if (list && above) continueEntry(list, above, chunk);
   else if (list && label && isCellOf(list, chunk, parser.text))
     list.entries.at(-1)?.titles.push(chunk.labelSpan ?? chunk.value);
   else if (label?.kind === 'stop') parser.open = parser.open.filter((other) => isInOtherColumn(other, chunk));
   else if (label?.kind === 'office' && isSpeaker(parser, chunk)) continueList(parser, chunk);
   else if (label) begin(parser, chunk);
-  else if (opensItem && !isMistakenHeading(parser, chunk)) parser.open = [];
+  else if (opensItem) parser.open = [];
   else continueList(parser, chunk);
 }
 
@@ -107,16 +99,6 @@ function isSpeaker(parser: ParserState, chunk: Chunk): boolean {
   return isWaiting && peopleOf(partsOf(parser, chunk)).length >= t.minRollCallNames;
 }
 
-/** A line of an indented list that was taken for the heading of an item: one person, with a title, under the others. */
-function isMistakenHeading(parser: ParserState, chunk: Chunk): boolean {
-  const list = parser.open.at(-1);
-  if (list && isOnNextLine(list, chunk) && areNames(parser, chunk)) return true;
-  if (!list || list.entryLeft === null || list.entryLeft < list.chunk.left + t.entryAlignPt) return false;
-  const [first, ...more] = partsOf(parser, chunk);
-  const isEntry = first?.kind === 'person' && more.length === 0 && first.person.titles.length > 0;
-  return isEntry && isNextEntry(list, chunk, parser.before);
-}
-
 function begin(parser: ParserState, chunk: Chunk): void {
   const list = listOf(parser, chunk);
   const { before } = parser;
@@ -133,34 +115,18 @@ function begin(parser: ParserState, chunk: Chunk): void {
 function listOf(parser: ParserState, chunk: Chunk): OpenList | null {
   const { label, page, baseline } = chunk;
   const parent = parser.open.at(-1);
-  const place = { id: parser.next++, chunk, entryLeft: null, middle: null, page, baseline, entries: [], last: null };
+  const place = { id: parser.next++, chunk, entryLeft: null, page, baseline, entries: [], last: null };
   const state = {
     inline: false,
     brokenOff: false,
-    cut: null,
-    headed: chunk.headed ?? false,
+    headed: false,
     substituteLeft: null,
     cells: [],
   };
   if (label?.kind === 'office') return { ...place, ...state, status: 'present', of: 'people', office: label.office };
   if (label?.kind !== 'list') return null;
-  const isGroup = label.status === 'same' || (label.of === 'roster' && isWaitingForGroups(parser, parent));
-  const status = label.status === 'same' || (isGroup && parent) ? parent?.status : label.status;
+  const status = label.status === 'same' ? parent?.status : label.status;
   return status ? { ...place, ...state, status: narrowed(parser, chunk, status), of: label.of, office: null } : null;
-}
-
-/**
- * `Present:` / `Members: Ann Holm, Bo Ek`: a group label inherits the status of an empty label before it. It
- * inherits absence only if others are already listed as present.
- *
- *   Absent:    Carla Dam, for whom Ida Lund sat
- *   Members:   Ann Holm, Bo Ek, Carla Dam          ← the whole body
- */
-function isWaitingForGroups({ lists, before }: ParserState, parent: OpenList | undefined): boolean {
-  if (!parent || parent.entries.length > 0) return false;
-  const isPresent = ({ status }: OpenList) => status !== 'absent' && status !== 'excused';
-  const isAnyoneThere = lists.some((list) => list.entries.length > 0 && isPresent(list));
-  return isPresent(parent) || (before === parent.chunk && isAnyoneThere);
 }
 
 /** "Also present for portions of the meeting": the label itself may state partial attendance. */
@@ -179,28 +145,12 @@ function continueList(parser: ParserState, chunk: Chunk): void {
       isNextEntry(candidate, chunk, parser.before) || (isOnNextLine(candidate, chunk) && areNames(parser, chunk)),
   );
   if (list && fill(parser, list, chunk, false)) return;
-  if (list && (chunk.unparsed || isGroupWithoutNames(parser, list, chunk))) {
-    [list.entryLeft, list.page, list.baseline] = [chunk.left, chunk.page, chunk.baseline];
-    return;
-  }
   if (!list || parser.open.at(-1) === list) parser.open = parser.open.filter((other) => isElsewhere(other, chunk));
-}
-
-/**
- * `Present:   Shareholders as in the list of votes` / `Ann Holm, chair`: an unnamed group precedes the named
- * people.
- */
-function isGroupWithoutNames({ text }: ParserState, list: OpenList, { value, zone }: Chunk): boolean {
-  const isLine = list.office === null && zone.block.lines.length === 1 && !zone.heading;
-  const isWhole = /^\p{Lu}/u.test(sliceOf(text, value)) && endsEntry(text, trimmed(text, value));
-  return list.entries.length === 0 && isLine && isWhole && partCount(sliceOf(text, value)) <= t.groupEntryWords;
 }
 
 /** Adds a chunk's people to a list; false where the chunk is not a list. `own`: the chunk has the list's label. */
 function fill(parser: ParserState, list: OpenList, chunk: Chunk, own: boolean): boolean {
-  const whole = own ? null : acrossLines(parser, list, chunk);
-  if (whole) list.entries.pop();
-  const parts = whole ?? partsOf(parser, chunk);
+  const parts = partsOf(parser, chunk);
   const end = parts.findIndex((part) => part.kind === 'other');
   const people = peopleOf(end < 0 ? parts : parts.slice(0, end));
   const isAbout = list.headed || isParty(people) || isAffiliation(parser, list, chunk, people);
@@ -225,24 +175,8 @@ function isCellBeside(list: OpenList, { zone, ...chunk }: Chunk): boolean {
   return (zone.block.cell?.column ?? 0) > 0 && zone.block.lines.length === 1 && isBesideEntry(list, { zone, ...chunk });
 }
 
-/** The parts of a chunk whose first name began on the line above; null where they do not. */
-function acrossLines(parser: ParserState, list: OpenList, chunk: Chunk): readonly ListPart[] | null {
-  const { cut } = list;
-  if (!cut || cut.end > chunk.value.start || isOtherColumn(parser.before, chunk)) return null;
-  const value = { start: cut.start, end: chunk.value.end };
-  const parts = partsOf({ ...parser, text: joinLines(parser.text, cut, chunk) }, { ...chunk, value });
-  const [first] = parts;
-  return first?.kind === 'person' && first.person.nameSpan.end > chunk.value.start ? parts : null;
-}
-
-function isOtherColumn(before: Chunk | undefined, { zone: { block } }: Chunk): boolean {
-  const [one, other] = [before?.zone.block.cell, block.cell];
-  return one != null && other !== null && one.table === other.table && one.column !== other.column;
-}
-
 function add(parser: ParserState, list: OpenList, chunk: Chunk, people: readonly NameSpan[], own: boolean): void {
   const lastLine = chunk.zone.block.lines.at(-1);
-  if (!own && list.entries.length === 0) list.middle = middleOf(list, chunk);
   list.entryLeft ??= own ? leftAt(chunk, people[0]?.span.start ?? chunk.value.start) : chunk.left;
   list.entries.push(
     ...people.map((person) => {
@@ -250,12 +184,11 @@ function add(parser: ParserState, list: OpenList, chunk: Chunk, people: readonly
       return { person, titles: chunk.office ? [chunk.office] : [], left: chunk.left, baseline, substitute: null };
     }),
   );
-  if (!list.last || !isBesideTall(list, chunk)) list.last = chunk;
+  list.last = chunk;
   list.page = lastLine?.page ?? chunk.page;
   list.baseline = lastLine?.baseline ?? chunk.baseline;
   list.inline = isRunOn(people, chunk);
-  list.cut = list.inline ? splitNameAt(list.entries, chunk, parser.text) : null;
-  list.brokenOff = list.cut !== null || breaksOff(parser, chunk);
+  list.brokenOff = breaksOff(parser, chunk);
   const start = (own ? chunk.labelSpan?.start : undefined) ?? chunk.value.start;
   parser.spans.push(trimmed(parser.text, { start, end: chunk.value.end }));
 }

@@ -30,7 +30,7 @@ const addressOf = perLexicon(({ language }) => phraseBook([[null, language.atten
 const wordsOf = perLexicon(({ language }) => phraseBook(language.attendance.titleWords));
 
 /** Fast pre-check: false if the folded text cannot name an office. */
-export function mayNameOffice(folded: string, lexicon: Lexicon): boolean {
+function mayNameOffice(folded: string, lexicon: Lexicon): boolean {
   return mayPass(filterOf(lexicon), wordKeys(folded));
 }
 

@@ -94,12 +94,7 @@ function fullness({ person, rule }: Mention): number {
   return person.name.length + (namingRules.has(rule) ? 1000 : 0);
 }
 
-const namingRules: ReadonlySet<string> = new Set([
-  'attendance-list',
-  'attendance-sentence',
-  'attendance-grid',
-  'letterhead',
-]);
+const namingRules: ReadonlySet<string> = new Set(['attendance-list', 'attendance-sentence', 'attendance-grid']);
 
 /** Links each substitute to the absent person, who then counts as substituted rather than excused. */
 function settleSubstitutes(people: readonly Person[]): void {

@@ -72,10 +72,7 @@ function peopleIn(sentence: Span, segmented: Segmented, firstList: number): Ment
   for (const match of findCues(matcherOf(lexicon), folded, sentence)) {
     const region = freeRegion(match, taken, layout.text);
     if (!region) continue;
-    const beside = peopleBeside(layout.text, region, match.side, lexicon);
-    const isAbsence = match.side === 'right' && match.meaning.status !== 'present';
-    const named =
-      isAbsence && isAfterColon(layout.text, sentence) ? afterLastAnd(layout.text, beside, lexicon) : beside;
+    const named = peopleBeside(layout.text, region, match.side, lexicon);
     const [first, last] = [named[0], named.at(-1)];
     if (!first || !last) continue;
     taken.push({ start: Math.min(first.span.start, cueStart(match)), end: Math.max(last.span.end, cueEnd(match)) });
@@ -91,15 +88,6 @@ function peopleIn(sentence: Span, segmented: Segmented, firstList: number): Ment
 /** Text after a label: a list, possibly followed by a sentence. */
 const isAfterColon = (text: string, { start }: Span): boolean =>
   /:\s{1,3}$/u.test(text.slice(Math.max(0, start - 4), start));
-
-/** "Members present were: Holm, Ek and Lund, Trustee Dam absent.": the "and" ends the list of those present. */
-function afterLastAnd(text: string, people: readonly NameSpan[], lexicon: Lexicon): readonly NameSpan[] {
-  const between = people.map(({ span }, i) => text.slice(people[i - 1]?.span.end ?? span.start, span.start).trim());
-  const last = between.findLastIndex((words) =>
-    lexicon.language.general.and.some((and) => and === words.toLowerCase()),
-  );
-  return last > 0 && /^[,;]$/u.test(between[last + 1] ?? '') ? people.slice(last + 1) : people;
-}
 
 /** The sentence from its first matched person; earlier names belong to a list. */
 function afterList({ person }: Mention, sentence: Span): Span {

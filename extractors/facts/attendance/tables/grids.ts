@@ -18,9 +18,8 @@ import type { Mention } from '../mentions.ts';
 import { officesIn, roleInfoOf } from '../offices/roles.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
-import { type Column, columnHeads, headsAbove } from './grid-headers.ts';
+import { type Column, columnHeads } from './grid-headers.ts';
 import { markIn, markWithRemark, officeAfterMark } from './grid-marks.ts';
-import { stackedRows } from './stacked-rows.ts';
 
 export interface Grids {
   readonly mentions: readonly Mention[];
@@ -36,9 +35,7 @@ export function gridPeople(zone: readonly ZoneBlock[], segmented: Segmented, fir
     ({ block }) => block.cell?.table ?? -1,
   );
   const rows = [...tables.values()].flatMap((table) => {
-    const marked = markedRows(table, zone, segmented);
-    const stacked = marked.length > 0 ? [] : stackedPeople(table, zone, segmented);
-    if (stacked.length > 0) return stacked;
+    const marked = markedRows(table, segmented);
     return marked.length > 0 ? marked : partyRows(table, segmented);
   });
   const answers = answeredRoll(zone, segmented);
@@ -53,18 +50,6 @@ export function gridPeople(zone: readonly ZoneBlock[], segmented: Segmented, fir
   };
 }
 
-/** People one below the other in a cell, their marks in the next: read line by line. */
-function stackedPeople(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], segmented: Segmented): Marked[] {
-  return stackedRows(table, segmented)
-    .flatMap((lines) => markedRows(lines, zone, segmented))
-    .map((marked) => ({
-      ...marked,
-      blocks: table
-        .filter(({ start, end }) => start < marked.span.end && end > marked.span.start)
-        .map(({ block }) => block),
-    }));
-}
-
 interface Marked {
   readonly person: NameSpan;
   readonly status: AttendanceStatus;
@@ -77,11 +62,10 @@ interface Marked {
 }
 
 /** Rows of a table whose header names statuses ("Present", "Absent"), or whose cells are marks in most rows. */
-function markedRows(table: readonly ZoneBlock[], zone: readonly ZoneBlock[], segmented: Segmented): Marked[] {
+function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[] {
   const rows = [...Map.groupBy(table, ({ block }) => block.cell?.row ?? -1).values()];
   const heads = rows.slice(0, 2).find((row) => columnHeads(row, segmented).length > 0) ?? [];
-  const printed = columnHeads(heads, segmented);
-  const columns = printed.length > 0 ? printed : headsAbove(table, zone, segmented);
+  const columns = columnHeads(heads, segmented);
   const grid: Grid = { columns, nameLeft: nameLeftOf(table, segmented) };
   let of: ListOf | undefined;
   const marked = rows

@@ -10,7 +10,6 @@ import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { isSameRow } from '../lists/list-geometry.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
-import { withoutTableHeads } from './table-headers.ts';
 
 interface Row {
   readonly first: number;
@@ -22,8 +21,7 @@ interface Row {
 }
 
 /** Attaches the office cell of each such row to the person after it. */
-export function officesBefore(printed: readonly Chunk[], segmented: Segmented): readonly Chunk[] {
-  const chunks = withoutTableHeads(printed, segmented);
+export function officesBefore(chunks: readonly Chunk[], segmented: Segmented): readonly Chunk[] {
   const rows = rowsOf(chunks, segmented);
   if (rows.filter(({ known }) => known).length < t.minTitledRows) return chunks;
   const listed = rows.filter((row, i) => isListed(chunks, rows, i, row, segmented));
