@@ -78,8 +78,6 @@ export interface MeetingWords {
   readonly numbers: readonly string[];
   /** Nouns in the names of bodies and organisations. */
   readonly names: readonly (readonly [NameRole, readonly string[]])[];
-  /** Nouns of places that govern themselves, from the widest to the narrowest: "province of", "town of". */
-  readonly territories: readonly string[];
   /** Words that belong to a body's name when they stand before its noun: "planning", "library". */
   readonly topics: readonly string[];
   /** Words that follow a body's noun inside its name: "committee on X", "udvalget for X". */

@@ -32,10 +32,7 @@ export function mentionsIn(segmented: Segmented, item: Pick<ItemSegment, 'title'
     const plain = findPhrases(books.attached, text).filter((found) => isPlain(books, text, found));
     const match = longest([...plain, ...bracketed(books, text)]);
     if (!match || isNegated(books, text, match.start)) return [];
-    const numbered = titledBehind(segmented, { start: sentence.start + match.start, end: sentence.end })
-      ? []
-      : numberedIn(segmented, sentence, plain);
-    return numbered.length > 0 ? numbered : mentionOf(segmented, sentence, own[i - 1], match);
+    return mentionOf(segmented, sentence, own[i - 1], match);
   });
 }
 
@@ -43,17 +40,6 @@ export function mentionsIn(segmented: Segmented, item: Pick<ItemSegment, 'title'
 function regionOf({ title, body }: Pick<ItemSegment, 'title' | 'body'>): Span {
   const isApart = body.start - title.end > t.entryChars;
   return { start: isApart ? body.start : title.start, end: Math.max(title.end, body.end) };
-}
-
-/** `The answer is attached (appendix 2)`, `(appendix 2 and appendix 3)`: each by its number. */
-function numberedIn(segmented: Segmented, { start }: Span, plain: readonly Match[]): Mention[] {
-  const names = plain
-    .filter(({ meaning }) => meaning === 'mention')
-    .map((match) => withoutLead(segmented, { start: start + match.start, end: start + match.end }));
-  const longer = names.toSorted((a, b) => a.start - b.start || b.end - a.end);
-  return longer
-    .filter((name, i) => name.start >= (longer[i - 1]?.end ?? 0))
-    .flatMap((name) => named(segmented, name, true));
 }
 
 function longest<T>(matches: readonly PhraseMatch<T>[]): PhraseMatch<T> | undefined {
@@ -102,8 +88,6 @@ type Match = PhraseMatch<'behind' | 'before' | 'pointer' | 'mention'>;
 function mentionOf(segmented: Segmented, sentence: Span, before: Span | undefined, match: Match): Mention[] {
   const start = sentence.start + match.start;
   const end = sentence.start + match.end;
-  const titled = titledBehind(segmented, { start, end: sentence.end });
-  if (titled) return named(segmented, titled, false);
   const numbered = match.meaning === 'mention' ? null : numberedAs(segmented, { start, end: sentence.end }, end);
   if (numbered) return [{ name: numbered, vague: true }];
   if (match.meaning === 'mention') return named(segmented, withoutLead(segmented, { start, end }), true);
@@ -120,17 +104,6 @@ function mentionOf(segmented: Segmented, sentence: Span, before: Span | undefine
   const found = named(segmented, inFront, false);
   if (found.length > 0 || !before || start - sentence.start > 3) return found;
   return named(segmented, nameBefore(segmented, before, true), false);
-}
-
-/** `… er vedhæftet som bilag 1: Takstblad 2023`: the name stands behind the number. */
-function titledBehind({ folded, layout, lexicon }: Segmented, span: Span): Span | null {
-  const [noun] = findPhrases(attachmentBooks(lexicon).nouns, folded.slice(span.start, span.end));
-  const from = span.start + (noun?.end ?? 0);
-  const number = noun && /^\s?[\p{L}\d.]{1,5}\s?:\s(?=\p{Lu})/u.exec(layout.text.slice(from, span.end));
-  if (!number) return null;
-  const start = from + number[0].length;
-  const stop = layout.text.slice(start, span.end).search(/[.;,()]/u);
-  return { start, end: stop < 0 ? span.end : start + stop };
 }
 
 /** `… is attached to these minutes as Appendix A`: the minutes call it by its number. */

@@ -42,16 +42,7 @@ export function attachmentsOf(segmented: Segmented, embedded: readonly string[] 
     else
       document.push(...listed(segmented, [list], 'a', embedded).map((own) => ({ ...own, appended: appendix.pages })));
   }
-  const cited =
-    document.length + overview.length > 0 ? [] : mentioned(segmented, citedInHead(segmented), 'a', embedded);
-  return givenToItems(segmented, items, withoutKnown([...document, ...withoutKnown(cited, known)], new Set()));
-}
-
-/** `Present: see appendix A`: cited by number above the items, outside the agenda. */
-function citedInHead(segmented: Segmented): Mention[] {
-  const { head, announced } = segmented;
-  const body = { start: head.start, end: Math.min(head.end, ...announced.map(({ start }) => start)) };
-  return mentionsIn(segmented, { title: body, body }).filter(({ vague }) => vague);
+  return givenToItems(segmented, items, withoutKnown(document, new Set()));
 }
 
 /** An overview names each paper with its number: the word and number are no part of the name. */

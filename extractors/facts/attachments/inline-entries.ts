@@ -9,8 +9,6 @@ import { attachmentThresholds as t } from './thresholds.ts';
  */
 export function partsOf(segmented: Segmented, label: Span, entry: Span): Span[] {
   const { text } = segmented.layout;
-  const repeated = atRepeatedNoun(text, entry);
-  if (repeated.length > 1) return repeated;
   const inLine = !text.slice(label.end, entry.start).includes('\n');
   if (!inLine) return [entry];
   const parts: Span[] = [];
@@ -21,7 +19,7 @@ export function partsOf(segmented: Segmented, label: Span, entry: Span): Span[] 
     parts.push(trimmed(text, { start, end: entry.start + sign.index }));
     start = entry.start + sign.index + 1;
   }
-  const printed = [...parts, trimmed(text, { start, end: entry.end })].flatMap((part) => enumerated(text, part));
+  const printed = [...parts, trimmed(text, { start, end: entry.end })];
   const fewest = isPlural(segmented, label) ? 2 : t.fewestByCommas;
   return printed.length === 1 ? printed.flatMap((part) => partedByCommas(text, part, fewest)) : printed;
 }
@@ -50,29 +48,4 @@ function partedByCommas(text: string, whole: Span, fewest: number): Span[] {
     /^["”«]?\p{Lu}(?:[^.]|(?<=\d|\s\p{Ll}{2})\.){2,80}$/u.test(text.slice(start, end)),
   );
   return parts.length >= fewest && isEach ? parts : [whole];
-}
-
-/** `1. Voters 2. Accounts 3. Report`, and `Accounts, Budget and Report` where each part begins with a capital. */
-function enumerated(text: string, part: Span): Span[] {
-  const printed = text.slice(part.start, part.end);
-  const numbers = Array.from(printed.matchAll(/(?:^|(?<=\s))(\d{1,2})[.)]\s(?=[\p{Lu}\d"”])/gu));
-  const counts =
-    numbers.length > 1 && numbers[0]?.index === 0 && numbers.every((match, i) => Number(match[1]) === i + 1);
-  if (!counts) return [part];
-  return numbers.map((match, i) =>
-    trimmed(text, {
-      start: part.start + match.index,
-      end: part.start + (numbers[i + 1]?.index ?? printed.length),
-    }),
-  );
-}
-
-/** `Bilag 2.1: Accounts. Bilag 2.2: Audit report`: the opening word recurs with another number. */
-function atRepeatedNoun(text: string, { start, end }: Span): Span[] {
-  const labels = [...text.slice(start, end).matchAll(/(^|[.,;]\s)(\p{Lu}\p{L}{3,12})\s\d[\d.]{0,5}:\s/gu)];
-  if (labels[0]?.index !== 0 || labels.some((label) => label[2] !== labels[0]?.[2])) return [];
-  return labels.map((label, i) => ({
-    start: start + label.index + (label[1]?.length ?? 0),
-    end: start + (labels[i + 1]?.index ?? end - start),
-  }));
 }

@@ -1,13 +1,11 @@
-// The head's lines → its labelled fields: "Mødested: Byrådssalen", in cells, on lines, or labels first and values later.
+// The head's lines → its labelled fields: "Mødested: Byrådssalen", in cells or on lines.
 //
 //   Dato:  3. maj 2024      Sted:  Rådhuset      ← several on a line
 //   Mødested     Byrådssalen                     ← cells of a row
-//   Date:        March 9, 2021                   ← a column of labels, then a column of values
-//   Time:        22:00
 import type { HeadLabel } from '../../languages/meeting-words.ts';
 import type { Block, Layout } from '../../layout/model.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, startsWithPhrase } from '../../text/phrase.ts';
+import { findPhrases } from '../../text/phrase.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 import type { HeadZone } from './head-zone.ts';
 import { meetingBooks } from './meeting-lexicon.ts';
@@ -31,8 +29,7 @@ interface FoundLabel {
 export function headFieldsOf(segmented: Segmented, zone: HeadZone): HeadField[] {
   const blocks = blocksOf(segmented.layout, zone);
   const labels = blocks.flatMap((block) => labelsIn(segmented, block));
-  const fields = labels.map((label, i) => fieldOf(segmented, label, labels[i + 1]));
-  return withLaterValues(segmented, blocks, fields, labels);
+  return labels.map((label, i) => fieldOf(segmented, label, labels[i + 1]));
 }
 
 function blocksOf({ blocks }: Layout, zone: HeadZone): Block[] {
@@ -95,20 +92,9 @@ function fieldOf(segmented: Segmented, label: FoundLabel, next: FoundLabel | und
   const { text } = segmented.layout;
   const blockEnd = Math.min(label.block.end, next?.span.start ?? Infinity, label.span.end + t.valueChars);
   const own = trimmed(text, { start: label.span.end, end: Math.max(label.span.end, blockEnd) });
-  const value = own.start < own.end ? own : (belowInCell(segmented, label) ?? nextCell(segmented, label, next));
+  const value = own.start < own.end ? own : nextCell(segmented, label, next);
   const colon = /^:\s{0,3}/u.exec(text.slice(value.start, value.end))?.[0].length ?? 0;
   return { label: label.label, labelSpan: label.span, value: { start: value.start + colon, end: value.end } };
-}
-
-/** `Møtedato:` with `Tirsdag 7. mars` on the next line of the same cell. */
-function belowInCell({ layout, lexicon, folded }: Segmented, { block }: FoundLabel): Span | null {
-  const below = layout.blocks[layout.blocks.indexOf(block) + 1];
-  const { cell } = block;
-  const same =
-    cell?.table === below?.cell?.table && cell?.row === below?.cell?.row && cell?.column === below?.cell?.column;
-  if (!cell || !below || !same) return null;
-  if (startsWithPhrase(meetingBooks(lexicon).labels, folded.slice(below.start, below.end))) return null;
-  return { start: below.start, end: Math.min(below.end, below.start + t.valueChars) };
 }
 
 /** The cell right of the label's cell; its further paragraphs belong to the value. */
@@ -126,54 +112,4 @@ function nextCell({ layout }: Segmented, { block, span }: FoundLabel, next: Foun
   const first = right[0];
   const last = right.at(-1);
   return first && last ? { start: first.start, end: Math.min(last.end, first.start + t.valueChars) } : none;
-}
-
-/** Labels without values, directly followed by as many blocks as there are labels: paired in order. */
-function withLaterValues(
-  segmented: Segmented,
-  blocks: readonly Block[],
-  fields: HeadField[],
-  labels: readonly FoundLabel[],
-): HeadField[] {
-  const { text } = segmented.layout;
-  const result = [...fields];
-  let from = 0;
-  while (from < fields.length) {
-    let to = from;
-    while (to < fields.length && isEmpty(fields[to]) && adjacent(blocks, labels, from, to)) to++;
-    if (to === from) {
-      from++;
-      continue;
-    }
-    const lastBlock = labels[to - 1]?.block;
-    const values = lastBlock ? linesBehind(blocks, lastBlock, to - from, labels) : [];
-    values.forEach((value, i) => {
-      const field = fields[from + i];
-      if (field) result[from + i] = { ...field, value: trimmed(text, value) };
-    });
-    from = to;
-  }
-  return result;
-}
-
-function isEmpty(field: HeadField | undefined): boolean {
-  return field !== undefined && field.value.start === field.value.end;
-}
-
-function adjacent(blocks: readonly Block[], labels: readonly FoundLabel[], from: number, at: number): boolean {
-  const first = labels[from];
-  const label = labels[at];
-  if (!first || !label) return false;
-  return blocks.indexOf(label.block) - blocks.indexOf(first.block) <= at - from;
-}
-
-/** The next lines that hold no label of their own, one for each label. */
-function linesBehind(blocks: readonly Block[], block: Block, count: number, labels: readonly FoundLabel[]): Span[] {
-  const behind = blocks.slice(blocks.indexOf(block) + 1);
-  const spans: Span[] = [];
-  for (const next of behind) {
-    if (labels.some((label) => label.block === next) || spans.length >= count) break;
-    spans.push({ start: next.start, end: Math.min(next.end, next.start + t.valueChars) });
-  }
-  return spans.length === count ? spans : [];
 }

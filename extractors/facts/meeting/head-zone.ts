@@ -7,7 +7,7 @@
 //   Til stede: …                     ← ends the title block
 import type { Block, Line } from '../../layout/model.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, hasPhrase, startsWithPhrase } from '../../text/phrase.ts';
+import { hasPhrase, startsWithPhrase } from '../../text/phrase.ts';
 import { linesIn, type Span } from '../../text/span.ts';
 import { meetingBooks } from './meeting-lexicon.ts';
 import { meetingThresholds as t } from './thresholds.ts';
@@ -31,7 +31,7 @@ export interface HeadZone {
 
 /** Given the segmented document, returns the lines that may name the meeting. */
 export function headZoneOf(segmented: Segmented): HeadZone {
-  return { head: headLines(segmented), running: [...runningLines(segmented), ...registerLines(segmented)] };
+  return { head: headLines(segmented), running: runningLines(segmented) };
 }
 
 function headLines(segmented: Segmented): ZoneLine[] {
@@ -101,27 +101,4 @@ export function zoneLinesOf(segmented: Segmented, span: Span): ZoneLine[] {
     const part = { start: Math.max(full.start, span.start), end: Math.min(full.end, span.end) };
     return part.start < part.end ? [{ span: part, line, block: span.start, running: false, title: false }] : [];
   });
-}
-
-/**
- * `… ACTA DEL PLENO Número: 2025-0003 Fecha: …` in the margin: the stamp of an electronic register names the paper, its body
- * and number between words that are the register's own.
- */
-function registerLines({ layout, folded, lexicon }: Segmented): ZoneLine[] {
-  const { titleWords } = meetingBooks(lexicon);
-  const stamps = layout.furniture.flatMap(({ kind, line }, i): ZoneLine[] => {
-    const span = kind === 'margin' ? spanOfLine(line) : null;
-    const text = span ? folded.slice(span.start, span.end) : '';
-    const title = findPhrases(titleWords, text).find(({ meaning }) => meaning === 'title');
-    const label = title && /^([^:\d]{0,60})\s\p{L}{1,20}\.?:\s?(\d{1,4}[-/]\d{1,4})(?!\d)/u.exec(text.slice(title.end));
-    if (!span || !title || !label) return [];
-    const [printed, name = '', number = ''] = label;
-    const from = span.start + title.end;
-    const spans = [
-      { start: span.start + title.start, end: from + name.length },
-      { start: from + printed.length - number.length, end: from + printed.length },
-    ];
-    return spans.map((part) => ({ span: part, line, block: -1 - i, running: true, title: true }));
-  });
-  return stamps.slice(0, 2);
 }

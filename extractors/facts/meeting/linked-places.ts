@@ -58,7 +58,7 @@ function placeFrom(segmented: Segmented, span: Span, moments: readonly Span[]): 
 }
 
 /** True where the folded text names a body, not only its room or members. */
-export function namesBody(books: MeetingBooks, text: string): boolean {
+function namesBody(books: MeetingBooks, text: string): boolean {
   return findPhrases(books.names, text).some(
     (name) =>
       (name.meaning === 'body' || name.meaning === 'organ' || name.meaning === 'both') &&

@@ -3,7 +3,6 @@
 //   Next meeting: March 4, 2015          ← belongs to another meeting
 //   Approved by Board, January 7th       ← is the approval's
 //   MINUTES, Tuesday, 8 December 2014    ← is the meeting's
-import type { HeadLabel } from '../../languages/meeting-words.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { isoDate, weekdayOf } from '../../text/dates.ts';
 import { findPhrases, hasPhrase, type PhraseBook } from '../../text/phrase.ts';
@@ -13,7 +12,6 @@ import type { HeadField } from './head-fields.ts';
 import type { HeadZone, ZoneLine } from './head-zone.ts';
 import { meetingBooks } from './meeting-lexicon.ts';
 import { latestMeetingLine } from './meeting-lines.ts';
-import { clockTimesIn } from './meeting-times.ts';
 import type { Passage } from './passages.ts';
 import { type HeadDate, headDatesIn } from './printed-dates.ts';
 import { isSuperseded, replacementOf } from './rescheduling.ts';
@@ -35,14 +33,14 @@ export function meetingDateOf(
   fields: readonly HeadField[],
   passages: readonly Passage[],
 ): MeetingDate {
-  const claims = withoutLetterDate(segmented, zone, fields, [
+  const claims = [
     ...fieldClaims(segmented, fields),
     ...lineClaims(segmented, zone.head, fields),
     ...lineClaims(segmented, zone.running, fields),
     ...headingClaims(segmented),
     ...meetingLineClaims(segmented),
     ...sentenceClaims(segmented, passages),
-  ]);
+  ];
   const printed = claims.filter((claim) => !claim.rule.endsWith(yearInferred));
   const [first, second] = verdictsOf(printed.length > 0 ? printed : claims, (iso) => iso);
   const close =
@@ -67,31 +65,6 @@ function fieldClaims(segmented: Segmented, fields: readonly HeadField[]): Claim<
     return date ? claimOf(segmented, date, t.strength.label, 'date-label') : [];
   });
 }
-
-/**
- * `Dato: 31. oktober 2016` in the letterhead, `Onsdag den 26. oktober 2016 kl. 13.00` below the title: a day printed with
- * its hour is the meeting's, the label's day without one is the letter's.
- */
-function withoutLetterDate(
-  segmented: Segmented,
-  zone: HeadZone,
-  fields: readonly HeadField[],
-  claims: readonly Claim<string>[],
-): readonly Claim<string>[] {
-  if (fields.some(({ label }) => timeLabels.has(label))) return claims;
-  const timed = zone.head.flatMap(({ span, title }) => {
-    const [date, ...others] = title ? heldDatesIn(segmented, span, false) : [];
-    if (!date || others.length > 0 || claimedElsewhere(segmented, span, date, false)) return [];
-    return clockTimesIn(segmented, { start: date.span.end, end: span.end }).length > 0 ? [date.iso] : [];
-  });
-  if (timed.length === 0) return claims;
-  const letters = claims.filter(({ rule, value }) => rule === 'date-label' && !timed.includes(value));
-  return claims.map((claim) =>
-    letters.some(({ value }) => value === claim.value) ? { ...claim, strength: claim.strength * t.letterDate } : claim,
-  );
-}
-
-const timeLabels: ReadonlySet<HeadLabel> = new Set(['time', 'start', 'time-and-place']);
 
 /** Dates of the title block and the running lines, stronger the nearer they stand to the title. */
 function lineClaims(segmented: Segmented, lines: readonly ZoneLine[], fields: readonly HeadField[]): Claim<string>[] {

@@ -27,8 +27,6 @@ export interface MeetingBooks {
   readonly numbers: PhraseBook<'number'>;
   readonly names: PhraseBook<NameRole>;
   readonly attributes: PhraseBook<'attribute'>;
-  /** Their rank: the narrower a territory, the higher. */
-  readonly territories: PhraseBook<number>;
   readonly topics: ReadonlySet<string>;
   readonly complements: ReadonlySet<string>;
   readonly owners: ReadonlySet<string>;
@@ -70,7 +68,6 @@ export const meetingBooks = perLexicon((lexicon): MeetingBooks => {
     numbers: book('number', words.numbers),
     names: phraseBook(words.names),
     attributes: book('attribute', words.attributes),
-    territories: phraseBook(words.territories.map((phrase, rank) => [rank, [phrase]] as const)),
     topics: foldedSet(words.topics),
     complements: foldedSet(words.complements),
     owners: foldedSet(words.owners),

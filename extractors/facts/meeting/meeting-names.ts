@@ -5,14 +5,12 @@ import { type Span, sliceOf } from '../../text/span.ts';
 import { type Claim, together, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { type HeadZone, type ZoneLine, zoneLinesOf } from './head-zone.ts';
-import { letterheadNames } from './letterhead.ts';
 import { meetingBooks } from './meeting-lexicon.ts';
 import { latestMeetingLine } from './meeting-lines.ts';
 import { type NameReading, namesInChunk } from './name-readings.ts';
 import { nameChunksOf } from './name-tokens.ts';
 import type { Passage } from './passages.ts';
-import { inNominative, withOwnName } from './plain-names.ts';
-import { narrowest } from './territories.ts';
+import { inNominative } from './plain-names.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 export interface MeetingNames {
@@ -44,7 +42,7 @@ export function meetingNamesOf(
   const body = [...labelClaims(segmented, labelled, 'body'), ...claimsOf(segmented, readings, 'body')];
   const organization = [
     ...labelClaims(segmented, labelled, 'organization'),
-    ...narrowest(segmented.lexicon, claimsOf(segmented, readings, 'organization')),
+    ...claimsOf(segmented, readings, 'organization'),
   ];
   const places = fields.filter(({ label }) => label === 'place').map(({ value }) => value);
   const isVenue = ({ spans: [name] }: Claim<string>) =>
@@ -52,10 +50,10 @@ export function meetingNamesOf(
   const ranked = organization.map((claim) =>
     isVenue(claim) ? { ...claim, strength: claim.strength * t.venue } : claim,
   );
-  const names = settled(body, ranked.length > 0 ? ranked : letterheadNames(segmented, zone));
+  const names = settled(body, ranked);
   return {
     body: inNominative(names.body, segmented),
-    organization: withOwnName(inNominative(names.organization, segmented), segmented),
+    organization: inNominative(names.organization, segmented),
   };
 }
 

@@ -3,11 +3,9 @@
 //   Sted: Rådhuset, lokale 2                                             ← label
 //   … held in the Village Hall, Oakfield, on Tuesday, 5 March 2024       ← sentence
 //   Afholdt torsdag den 3. maj kl. 18.00 i fælleshuset                   ← behind date and time
-//   CITY HALL, 12 Main Street, Room 3                                    ← a line of its own
 import type { Segmented } from '../../segment/model.ts';
 import { findPhrases, hasPhrase } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
-import { addressLines } from './address-lines.ts';
 import { bestOf, type Claim, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { HeadZone } from './head-zone.ts';
@@ -29,7 +27,6 @@ export function meetingPlaceOf(
     ...fieldPlaces(segmented, fields),
     ...sentencePlaces(segmented, passages),
     ...datedLinePlaces(segmented, zone),
-    ...addressLines(segmented, zone),
   ];
   const free = claims.filter(
     ({ spans, rule }) =>

@@ -35,11 +35,7 @@ export function meetingTimesOf(
   fields: readonly HeadField[],
   passages: readonly Passage[],
 ): MeetingTimes {
-  const announced = [
-    ...fieldTimes(segmented, fields),
-    ...titleTimes(segmented, zone),
-    ...heldTimes(segmented, passages),
-  ];
+  const announced = [...fieldTimes(segmented, fields), ...titleTimes(segmented, zone)];
   const opened = openings(segmented, passages);
   const start = strongest([...opened, ...announced.filter((claim) => claim.rule !== 'time-end')]);
   const end = lastEnd(
@@ -181,25 +177,6 @@ function titleTimes(segmented: Segmented, zone: HeadZone): Claim<string>[] {
     const range =
       second && isRange(segmented, first, second) ? [claimOf(second, t.strength.nearTitle, 'time-end')] : [];
     return [claimOf(first, t.strength.nearTitle, 'time-title'), ...range];
-  });
-}
-
-/** `… held on Monday at 7.30 pm in the hall`: the first time after the verb, else before it. */
-function heldTimes(segmented: Segmented, passages: readonly Passage[]): Claim<string>[] {
-  const books = meetingBooks(segmented.lexicon);
-  return passages.flatMap(({ lead, span }) => {
-    if (!lead) return [];
-    const text = segmented.folded.slice(span.start, Math.min(span.end, span.start + 2 * t.titleBlockChars));
-    const [held] = findPhrases(books.held, text);
-    if (
-      !held ||
-      [books.next, books.previous, books.pauses, books.closed].some((book) => hasPhrase(book, text.slice(held.start)))
-    )
-      return [];
-    const after = clockTimesIn(segmented, { start: span.start + held.end, end: span.start + text.length });
-    const times =
-      after.length > 0 ? after : clockTimesIn(segmented, { start: span.start, end: span.start + held.start });
-    return times.slice(0, 1).map((time) => claimOf(time, t.strength.sentence * t.below, 'time-held'));
   });
 }
 

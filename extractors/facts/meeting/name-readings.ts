@@ -76,20 +76,11 @@ function opened(books: MeetingBooks, chunk: NameChunk, noun: NameNoun, taken: re
     return [
       {
         what: 'organization',
-        range: { from: noun.from, to: withForm(books, chunk, withPlace(chunk, to, limit, taken)) },
+        range: { from: noun.from, to: withForm(books, chunk, to) },
         certainty: 1,
       },
     ];
   return closedName(books, chunk, noun, taken);
-}
-
-/** `Universidad Autónoma de Madrid`: in the Romance languages a name continues with `de` and a place. */
-function withPlace(chunk: NameChunk, to: number, limit: number, taken: readonly Range[]): number {
-  const [link, place] = [chunk.tokens[to + 1], chunk.tokens[to + 2]];
-  if (link?.folded !== 'de' || !/^\p{Lu}/u.test(place?.text ?? '')) return to;
-  const number = chunk.tokens.findIndex(({ text }, i) => i > to && /^\d/u.test(text));
-  const end = forwards(chunk, to + 1, number < 0 ? limit : Math.min(limit, number - 1), taken);
-  return end > to + 1 ? end : to;
 }
 
 /** `X Kommune`, `X Association, Inc.`: the words before, back to the next link or name. */
@@ -138,18 +129,11 @@ function bodyName(books: MeetingBooks, chunk: NameChunk, noun: NameNoun, taken: 
     if (!first.capital && from === noun.from && !isTitleLine(first)) return [];
     return [{ what: 'body', range: { from, to }, certainty: plain }];
   }
-  return organName(books, chunk, noun, from, plain, taken);
+  return organName(books, chunk, noun, from, plain);
 }
 
-/** An organ's name holds its topics; other words before it, or behind a link, are the organisation. */
-function organName(
-  books: MeetingBooks,
-  chunk: NameChunk,
-  noun: NameNoun,
-  from: number,
-  certainty: number,
-  taken: readonly Range[],
-): Name[] {
+/** An organ's name holds its topics; other words before it are the organisation. */
+function organName(books: MeetingBooks, chunk: NameChunk, noun: NameNoun, from: number, certainty: number): Name[] {
   const topics = topicStart(books, chunk, noun, from);
   const body: Name = { what: 'body', range: { from: topics, to: noun.to }, certainty };
   if (topics < noun.from) return [{ ...body, range: { from, to: noun.to } }];
@@ -157,23 +141,7 @@ function organName(
     const range = trimmedRange(chunk, { from, to: topics - 1 });
     return [body, { what: 'organization', range, certainty: 0.75 * certainty }];
   }
-  return [body, ...owner(books, chunk, noun, taken)];
-}
-
-/** `Generalforsamling i Solbakken`, `Generalforsamling SOLBAKKEN`: a name right behind an organ, or behind a link. */
-function owner(books: MeetingBooks, chunk: NameChunk, noun: NameNoun, taken: readonly Range[]): Name[] {
-  const links: NameToken[] = [];
-  let at = noun.to;
-  for (let token = chunk.tokens[at + 1]; token?.kind === 'link'; token = chunk.tokens[at + 1]) {
-    links.push(token);
-    at++;
-  }
-  const start = chunk.tokens[at + 1];
-  const organ = chunk.tokens[noun.to];
-  if (!start?.capital || /^\d/u.test(start.text) || !organ) return [];
-  if (links.length === 0 ? start.line !== organ.line : !links.some((link) => books.owners.has(link.folded))) return [];
-  const to = forwards(chunk, at, chunk.tokens.length - 1, taken);
-  return to > at ? [{ what: 'organization', range: { from: at + 1, to }, certainty: t.strength.leftover }] : [];
+  return [body];
 }
 
 /** Where the words that belong to a noun begin: its topics ("public art commission"). */
@@ -229,21 +197,8 @@ function complement(books: MeetingBooks, chunk: NameChunk, noun: NameNoun, taken
   let at = noun.to + 1;
   while (chunk.tokens[at + 1]?.kind === 'link') at++;
   if (isTaken(taken, at + 1)) return noun.to;
-  const to = listEnd(chunk, forwards(chunk, at, chunk.tokens.length - 1, taken), taken);
+  const to = forwards(chunk, at, chunk.tokens.length - 1, taken);
   return to > at && !hasNoun(chunk, at + 1, to) ? to : noun.to;
-}
-
-/** `Ausschuss für Umwelt, Verkehr und Grün`: goes on over commas where a joining word ends the list. */
-function listEnd(chunk: NameChunk, first: number, taken: readonly Range[]): number {
-  let to = first;
-  while (chunk.tokens[to + 1]?.kind === 'comma') {
-    const next = forwards(chunk, to + 1, chunk.tokens.length - 1, taken);
-    if (next === to + 1) return first;
-    const joined = chunk.tokens.slice(to + 2, next).some((token) => token.kind === 'join');
-    to = next;
-    if (joined) return to;
-  }
-  return first;
 }
 
 function hasNoun(chunk: NameChunk, from: number, to: number): boolean {

@@ -1,8 +1,7 @@
 // The segmented document → the sentences that may say when and where the meeting was held, opened and closed.
-import type { Layout } from '../../layout/model.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { linesIn, type Span } from '../../text/span.ts';
+import type { Span } from '../../text/span.ts';
 import { type WordKeys, wordKeysWithin } from '../../text/word-keys.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
@@ -56,7 +55,7 @@ function sentences(
   const { layout, folded, lexicon } = segmented;
   const cut =
     place === 'opening' ? { start: span.start, end: Math.min(span.end, span.start + 2 * t.passageChars) } : span;
-  const spans = rejoined(segmented, sentencesIn(layout.text, cut, lexicon));
+  const spans = sentencesIn(layout.text, cut, lexicon);
   return spans.map((sentence, i) => ({
     span: sentence,
     keys: wordKeysWithin(folded, sentence.start, sentence.end),
@@ -64,53 +63,4 @@ function sentences(
     lead: lead === 'all' || (lead === 'first' && i === 0),
     after: spans[i + 1] ?? null,
   }));
-}
-
-/** Sentences that a ragged or centred line end has broken are put together again. */
-function rejoined(segmented: Segmented, spans: readonly Span[]): Span[] {
-  const whole: Span[] = [];
-  for (const span of spans) {
-    const before = whole.at(-1);
-    if (before && goesOn(segmented, before, span)) whole[whole.length - 1] = { start: before.start, end: span.end };
-    else whole.push(span);
-  }
-  return whole;
-}
-
-/** The line before is long, ends without a stop and has this one right below it, in the same type. */
-function goesOn({ layout }: Segmented, before: Span, span: Span): boolean {
-  if (
-    layout.text.slice(before.end, span.start) !== '\n' ||
-    /[.:;!?]$/u.test(layout.text.slice(before.start, before.end))
-  )
-    return false;
-  const above = linesIn(layout, { start: before.end - 1, end: before.end })[0];
-  const below = linesIn(layout, { start: span.start, end: span.start + 1 })[0];
-  if (
-    !above ||
-    !below ||
-    above.page !== below.page ||
-    above.bold !== below.bold ||
-    Math.abs(above.size - below.size) > 0.6
-  )
-    return false;
-  const gap = below.baseline - above.baseline;
-  return (
-    gap > 0 && gap < t.brokenLineEm * above.size && above.box[2] >= t.brokenLineWidth * widestOn(layout, above.page)
-  );
-}
-
-const knownWidths = new WeakMap<Layout, ReadonlyMap<number, number>>();
-
-/** Points of the widest line of a page. */
-function widestOn(layout: Layout, page: number): number {
-  const widths = knownWidths.get(layout) ?? widestLines(layout);
-  knownWidths.set(layout, widths);
-  return widths.get(page) ?? 0;
-}
-
-function widestLines({ lines }: Layout): ReadonlyMap<number, number> {
-  const widths = new Map<number, number>();
-  for (const { page, box } of lines) widths.set(page, Math.max(widths.get(page) ?? 0, box[2]));
-  return widths;
 }

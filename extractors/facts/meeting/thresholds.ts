@@ -10,10 +10,6 @@ export const meetingThresholds = {
   topLines: 6,
   /** Characters of an opening or closing passage of an item that may tell of the meeting's start or end. */
   passageChars: 2_500,
-  /** A sentence runs on over a line end only from a line at least this wide, as a share of the page's widest. */
-  brokenLineWidth: 0.7,
-  /** … and to a line at most this far below it, in font sizes. */
-  brokenLineEm: 1.6,
   /** Items from the top that may hold the call to order. */
   openingItems: 3,
   /** Items from the end that may hold the adjournment. */
@@ -36,8 +32,6 @@ export const meetingThresholds = {
   placeChars: 160,
   /** A block longer than this, in characters, is running text and no part of the title block. */
   titleBlockChars: 170,
-  /** A line of an address is at most this long, in characters. */
-  addressChars: 110,
   /** Places looked at in one sentence or title block. */
   placesInSentence: 3,
   /** Share of belief left for a place without any word for a place. */
@@ -64,22 +58,14 @@ export const meetingThresholds = {
     meetingLine: 0.6,
     certificate: 0.35,
     attribute: 0.3,
-    leftover: 0.45,
     inferredYear: 0.35,
   },
   /** Factor on an organisation named in the place field: it may only be the host. */
   venue: 0.4,
-  /** A letterhead is among the first lines, and has at most so many words. */
-  letterheadLines: 3,
-  letterheadWords: 5,
   /** Factor on a sentence that stands below the head: it may tell of other meetings. */
   below: 0.6,
   /** Factor on a date that a word such as "approved" claims for itself. */
   claimed: 0.08,
-  /** Factor on a province or state whose town is named in the title block, too: the letterhead goes from wide to narrow. */
-  widerTerritory: 0.4,
-  /** Factor on the date of a letterhead where another day is printed with its hour. */
-  letterDate: 0.4,
   /** Factor on a date whose printed weekday is not its weekday: misprints happen, stale dates too. */
   wrongWeekday: 0.8,
   /** A second date at least this strong, as a share of the first, is worth a person's look. */

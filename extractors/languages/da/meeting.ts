@@ -618,7 +618,6 @@ export const meeting = {
       ],
     ],
   ],
-  territories: ['region', 'kommune'],
   topics: [],
   complements: ['for', 'vedrørende', 'vedr.', 'om', 'på'],
   owners: ['i', 'for', 'af', 'hos'],

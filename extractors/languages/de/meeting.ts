@@ -851,11 +851,6 @@ export const meeting = {
       ],
     ],
   ],
-  territories: [
-    '(land|bundesland|freistaat|kanton|republik)',
-    '(landkreis|kreis|bezirk|regierungsbezirk)',
-    '(gemeinde|stadt|markt|marktgemeinde|stadtgemeinde|ortsgemeinde|einwohnergemeinde|politische gemeinde)',
-  ],
   topics: [],
   complements: ['für', 'zur', 'zum', 'über'],
   owners: ['der', 'des', 'von', 'vom', 'in', 'im', 'bei'],

@@ -737,11 +737,6 @@ export const meeting = {
       ],
     ],
   ],
-  territories: [
-    '(state|province|commonwealth) of',
-    'county of',
-    '(city|town|township|village|borough|municipality|rural municipality|parish|hamlet) of',
-  ],
   topics: [
     'planning',
     'zoning',

@@ -499,10 +499,6 @@ export const meeting = {
     ],
     ['closes', ['s.a.', 's.l.', 'sa', 'sl', 's.a.u.', 's. coop.', 's.l.u.', 'ong', 'a.c.', 's.c.', 'ltda.']],
   ],
-  territories: [
-    '(estado|provincia|departamento|región) (de|del)',
-    '(municipio|municipalidad|villa|ciudad|ayuntamiento) (de|del)',
-  ],
   topics: [],
   complements: ['para', 'sobre'],
   owners: ['de', 'del', 'en', 'por'],

@@ -469,7 +469,6 @@ export const meeting = {
       ],
     ],
   ],
-  territories: ['maakunta', '(kunta|kaupunki)'],
   topics: [],
   complements: [],
   owners: [],

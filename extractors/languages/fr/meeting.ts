@@ -652,10 +652,6 @@ export const meeting = {
       ],
     ],
   ],
-  territories: [
-    "(région|province|département|canton|arrondissement) (de|du|des|d'*)",
-    "(commune|ville|mairie|village|municipalité) (de|du|des|d'*)",
-  ],
   topics: [],
   complements: ['sur', 'pour'],
   owners: ['de', 'du', 'des', "d'", 'à', 'pour'],

@@ -663,7 +663,6 @@ export const meeting = {
       ],
     ],
   ],
-  territories: ['provincie', '(gemeente|stad)'],
   topics: [],
   complements: ['voor', 'inzake'],
   owners: ['van', 'der', 'des', 'te', 'bij', 'in'],

@@ -809,7 +809,6 @@ export const meeting = {
       ],
     ],
   ],
-  territories: ['(fylke|fylkeskommune)', '(kommune|herad)'],
   topics: [],
   complements: ['for', 'vedrørende', 'vedr.', 'om', 'mot'],
   owners: ['i', 'for', 'av', 'hos', 'ved', 'til'],

@@ -429,11 +429,6 @@ export const meeting = {
     ],
     ['closes', ['s.a.', 'lda', 'lda.', 'ltda', 'ltda.', 'e.m.', 'eim', 'crl', 'sa', 'ipss', 'e.p.e.', 'unipessoal']],
   ],
-  territories: [
-    '(estado|distrito|região) (de|do|da|dos|das)',
-    '(município|concelho|cidade|vila|prefeitura|prefeitura municipal) (de|do|da|dos|das)',
-    '(freguesia|união das freguesias|união de freguesias) (de|do|da|dos|das)',
-  ],
   topics: [],
   complements: ['para', 'sobre'],
   owners: ['de', 'da', 'do', 'dos', 'das'],

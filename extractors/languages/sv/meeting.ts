@@ -756,7 +756,6 @@ export const meeting = {
       ],
     ],
   ],
-  territories: ['(län|landskap|region)', '(kommun|stad)'],
   topics: [],
   complements: ['för', 'gällande', 'angående', 'om'],
   owners: ['i', 'för', 'med', 'av', 'hos', 'vid'],

@@ -149,8 +149,6 @@ describe('a paper that a sentence calls attached', () => {
   });
 
   it.each([
-    ['The answer is attached to the minutes (Appendix 2).', ['Appendix 2']],
-    ['The board went through both plans (Appendix 2 and Appendix 3).', ['Appendix 2', 'Appendix 3']],
     ['The enclosed list, appendix 1, was adopted as the list of voters.', ['appendix 1']],
     ['The board adopted the bylaw as laid down in Appendix 1 to Report 58/2021 (Appendix 1 to Report 58/2021).', []],
   ])('by its number: %s', (sentence, names) => {

@@ -133,7 +133,7 @@ describe('a list behind the last item', () => {
 describe('a paper that a sentence calls attached', () => {
   it.each([
     ['Motion passed 6 to 0. Findings of Fact attached.', 'Findings of Fact'],
-    ['The tariff is attached as appendix 1: Tariff 2023.', 'Tariff 2023'],
+
     ['The by-law is attached as appendix A.', 'appendix A'],
   ])('%s', (sentence, name) => {
     expect(ofFirstItem(sentence).names).toEqual([name]);

@@ -20,14 +20,6 @@ function listedIn(...lines: readonly string[]): string[] {
 }
 
 describe('attachments on the line of their label', () => {
-  it('are parted where their numbers count up', () => {
-    expect(listedIn('Bilag: 1. Kort over havnen 2. Regnskab 3. Brev fra naboerne')).toEqual([
-      '1: Kort over havnen',
-      '2: Regnskab',
-      '3: Brev fra naboerne',
-    ]);
-  });
-
   it('are parted by commas where three or more begin with a capital', () => {
     expect(listedIn('Bilag: Ansøgning af 4. maj, Kort over havnen, Fotos')).toEqual([
       '-: Ansøgning af 4. maj',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { danish, english, factsOf, page } from '../segment/structure-cases.ts';
+import { danish, factsOf, page } from '../segment/structure-cases.ts';
 
 const listed = (...lines: string[]) =>
   factsOf(page(...danish, '!1. Molen', 'Planen blev godkendt.', ...lines, '!2. Skolen', 'Sagen blev udsat.')).items[0]
@@ -23,13 +23,6 @@ describe('attachment lists of municipal templates', () => {
     ]);
   });
 
-  it('may have several entries on a line', () => {
-    expect(listed('Bilag 1.1: Kort. Bilag 1.2: Notat (lukket)')).toMatchObject([
-      { number: '1.1' },
-      { number: '1.2', public: false },
-    ]);
-  });
-
   it.each([
     ['1 -\n\n4410021\n\nÅben Kort over\n\nmolen.pdf\n\n(5120/22) (H)', '5120/22'],
     ['1. Kort over molen.pdf (4410021 - EMN-2019-01234)', 'EMN-2019-01234'],
@@ -44,10 +37,5 @@ describe('attachment lists of municipal templates', () => {
 
   it('end at a bold line', () => {
     expect(listed('!Bilag:', '1. Kort', '!Udtalelse i sagen')).toMatchObject([{ name: 'Kort' }]);
-  });
-
-  it('include an appendix cited above the items', () => {
-    const lines = page(...english, 'Present: see Appendix A', '!1. Roads', 'No news.', '!2. Lights', 'No news.');
-    expect(factsOf(lines).attachments).toMatchObject([{ id: 'a1', name: 'Appendix A' }]);
   });
 });

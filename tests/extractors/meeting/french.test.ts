@@ -13,17 +13,3 @@ it('the number that the law prescribes is no place: "réuni au nombre prescrit p
   const items = ['', '!1. Travaux', prose, '', '!2. Questions diverses', prose];
   expect(meetingOf(segmentedText([...opening, ...items])).meeting.location).toBe('salle de réunion de la mairie');
 });
-
-it('the town is the organisation, not the province and district printed above it', () => {
-  const head = [
-    'PROVINCE DE CHÊNE',
-    '',
-    'ARRONDISSEMENT DE GLAND',
-    '',
-    'COMMUNE DE VAUX',
-    '',
-    'Séance du 24 mars 2022',
-  ];
-  const items = ['', '!1. Travaux', prose, '', '!2. Questions diverses', prose];
-  expect(meetingOf(segmentedText([...head, ...items])).meeting.organization).toBe('COMMUNE DE VAUX');
-});

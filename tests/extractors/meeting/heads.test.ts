@@ -17,19 +17,6 @@ const danish = (...head: string[]) => meetingIn(danishText, head);
 const english = (...head: string[]) => meetingIn(englishText, head);
 
 describe('the day of a meeting', () => {
-  it('is the one printed with its hour, not the date of the letterhead', () => {
-    const meeting = danish(
-      'Det Naturfaglige Fakultet',
-      '',
-      'Dato: 31. oktober 2016',
-      '',
-      'Referat af møde i Akademisk Råd',
-      '',
-      'Onsdag den 26. oktober 2016 kl. 13.00-15.30',
-    );
-    expect(meeting).toMatchObject({ date: '2016-10-26', startTime: '13:00', endTime: '15:30' });
-  });
-
   it('is no time where its own hour follows: "Tirsdag 07.03 kl. 19.30"', () => {
     expect(danish('REFERAT 2017', '', 'Mødedato: Tirsdag 07.03 kl. 19.30')).toMatchObject({
       date: '2017-03-07',
@@ -115,35 +102,8 @@ describe('the number of a meeting', () => {
 });
 
 describe('the name of a body', () => {
-  it('is the one that the words for minutes introduce, with all its topics', () => {
-    const meeting = meetingIn(germanText, [
-      'Stadt Eichfeld',
-      'Fachbereich Zentrale Dienste, Rat und Bezirke',
-      '',
-      'NIEDERSCHRIFT',
-      'über die 19. Sitzung (17. TA)',
-      'des Ausschusses für Umwelt, Verkehr und Grün',
-      '',
-      '12. Mai 2014',
-    ]);
-    expect(meeting.body).toBe('Ausschusses für Umwelt, Verkehr und Grün');
-  });
-
   it('is no organisation where it only says where the meeting was held', () => {
     const meeting = english('The Oakfield Board of Education met on March 16, 2015 at the Oakfield High School.');
     expect(meeting.organization).not.toBe('Oakfield High School');
   });
-});
-
-it('the stamp of an electronic register in the margin names body and number', () => {
-  const stamp = 'Firmado | Página 1 de 3 ACTA DEL PLENO Número: 2025-0003 Fecha: 26/02/2025';
-  const spanish = [
-    'El alcalde informa de los trabajos que se han hecho en el puerto y de los que quedan para el año que viene.',
-    'Los concejales dan las gracias a todos los vecinos que han trabajado en la obra.',
-  ];
-  const printed = segmentedText(['!1. Informe', ...spanish, '', '!2. Ruegos', ...spanish, '', stamp]);
-  const line = printed.layout.lines.find(({ text }) => text.startsWith('Firmado'));
-  const furniture = line ? [{ kind: 'margin' as const, line }] : [];
-  const { meeting } = meetingOf({ ...printed, layout: { ...printed.layout, furniture } });
-  expect(meeting).toMatchObject({ body: 'PLENO', number: '2025-0003' });
 });

@@ -175,12 +175,6 @@ describe('the place of a meeting', () => {
     );
     expect(meeting.location).toBe('Village Hall, Oakfield');
   });
-
-  it('may be a means', () => {
-    expect(english('ACORNDB BOARD MEETING', '', 'Tuesday, 8 December 2015', '', 'Teleconference').location).toBe(
-      'Teleconference',
-    );
-  });
 });
 
 describe('the names of body and organisation', () => {

@@ -21,12 +21,3 @@ describe('the name of a body', () => {
     );
   });
 });
-
-describe('the name of an organisation', () => {
-  it('is its own, not only the word that opens it', () => {
-    const text = 'La junta acuerda que el Ayuntamiento de San Olmo pague las obras de la plaza y de los caminos.';
-    expect(meetingIn('Acta de la sesión celebrada por el Pleno de este Ayuntamiento', text).organization).toBe(
-      'Ayuntamiento de San Olmo',
-    );
-  });
-});

@@ -13,13 +13,10 @@ const en = ['!1. Roads', 'The plan was approved.', '!2. Adjournment'];
 describe('header fields', () => {
   it.each([
     [['!Sejlforening Klitby Strand', ...danish, ...da], { organization: 'Sejlforening Klitby Strand' }],
-    [['!Nordlys', ...danish, ...da], { organization: 'Nordlys' }],
+
     [['Nordlys Holm', ...danish, ...da], { organization: null }],
     [['!eSport e.V.', ...german, ...de], { organization: 'eSport e.V.' }],
-    [
-      [...danish, 'Møde nr.       : 4/2021\nSted           : Rådhuset', ...da],
-      { number: '4/2021', location: 'Rådhuset' },
-    ],
+
     [[...german, 'Beginn / Ende: 18:00 Uhr / 20:10 Uhr', ...de], { startTime: '18:00', endTime: '20:10' }],
     [[...danish, 'Mødet startede kl. 16.00 og sluttede kl. 18.05.', ...da], { startTime: '16:00', endTime: '18:05' }],
     [
