@@ -1,23 +1,14 @@
 // The numbers that segmentation rests on, each with its reason. Scores add up; one point is about one good sign.
 
 export const segmentThresholds = {
-  /** At least this share of a row of headings has its text below, not behind the title: then their lines are whole titles. */
-  aloneShare: 0.7,
-  /** Lines of a heading's block in which a label may end the title. */
-  titleLines: 6,
   /** Fewer pairs or entries make no row of them. */
   minParts: 3,
-  /** Numbers stand below their headings where at least this share of them does. */
-  belowShare: 0.7,
   /** Points by which the head of a part is larger than the numbered headings. */
   partSizePt: 0.9,
   /** Lines above a heading that may lead to it: the name of a part and the number of the case. */
   leadBlocks: 4,
   /** Characters of a row that names body, number and day above an item. */
   excerptHeadChars: 90,
-  /** Bare numbers before titles may be those of houses when the highest is at least this, and none is so little above another. */
-  streetNumber: 60,
-  streetStep: 5,
   /** Cells of a row that tells where an item was handled: its number, the body, the day. */
   docketCells: 3,
   /** Characters of the number in it: `PS 029/2016`. */
@@ -45,8 +36,6 @@ export const segmentThresholds = {
   proseWords: 25,
   /** Titles of at most so many words are short. */
   shortTitle: 14,
-  /** Entries of a list are set in by more (points) than a heading that is printed a little askew. */
-  clauseIndentPt: 8,
   /** A heading set in further than this (points, not centred) is more likely an entry of a list. */
   deepIndentPt: 30,
   /** White above a heading in em of its size: more than the first is wide, less than the second is none. */
@@ -66,8 +55,6 @@ export const segmentThresholds = {
   leadWords: 6,
   /** … and at least so many words behind it: "Chair: Anna Holm" is a name, not a heading. */
   leadText: 6,
-  /** Share of words in small letters from which on they are a sentence: between names there are "and" and "of". */
-  smallWords: 0.6,
   /** Capitals of a lead in capitals: fewer are names and initials. */
   capitalsLead: 10,
   /** A row of leads has at least so many members. */
@@ -78,10 +65,6 @@ export const segmentThresholds = {
   loneItemLabels: 2,
   /** A paragraph of business has at least so many words. */
   businessWords: 5,
-  /** The date of a title of minutes is within this many blocks. */
-  meetingHeadDate: 4,
-  /** Neither is longer (characters). */
-  meetingHeadLength: 160,
   /** Blocks by which the entries of a printed agenda may lie apart where a further group begins. */
   groupHeadBlocks: 3,
   /** Characters of a line with a body and a day, and words in it before the noun of the body. */
@@ -97,12 +80,8 @@ export const segmentThresholds = {
   legiblePage: 0.75,
   /** Recognised lines whose sizes differ by this share are of one size: capitals and small letters are measured so exactly. */
   scannedSize: 0.18,
-  /** Headings of one look differ by at most this share of their size where it was measured on an image. */
-  measuredSize: 0.15,
   /** So many numbers, each by one above the one before, tell that the last digit of all of them is a misread sign. */
   signSteps: 3,
-  /** The value behind a label of the head has at most so many words: behind more it is the text of an item. */
-  headValueWords: 15,
   /** Entries of an agenda of which at least this share come again below announce items; below its own head fewer will do. */
   repeatedEntries: 0.6,
   /** Two titles under one number that share at least this share of their words are the same. */
@@ -113,10 +92,6 @@ export const segmentThresholds = {
   /** Cells that begin this close (points) to a column's head stand below it; a head row has at most so many blocks. */
   columnPt: 4,
   headCells: 8,
-  /** A field of the head above the first text: so many words behind its colon at most. */
-  fieldWords: 9,
-  /** The paper's own title stands among its first blocks. */
-  titleBlocks: 6,
   /** A title zone ends at the first block of more words. */
   titleLineWords: 16,
   /** How many candidates back a chain may skip: bounds the search on long documents. */
@@ -129,11 +104,6 @@ export const segmentThresholds = {
   numberedFavour: 1.3,
   /** A chain that never begins anew is taken for this share of the weight of one that does. */
   straightShare: 0.7,
-  /** A chain that begins at 1 again by slips counts where the straight one has less than this share of its weight. */
-  accidentalShare: 0.5,
-  /** Numbers after the items belong to an annex where more than the first share of them, and less than the second of the items, are paragraphs. */
-  annexProse: 0.5,
-  itemProse: 0.25,
   /** More than this share of a chain has no style: then styled headings above its numbers are the items, … */
   unstyledShare: 0.5,
   /** … unless more than this share of the numbers have titles that minutes in general have, and more than the headings, … */
@@ -154,35 +124,21 @@ export const segmentThresholds = {
   letterTitle: 120,
   /** More than this share of the numbers below styled headings are plain sentences: then they number paragraphs. */
   paragraphShare: 0.5,
-  /** … unless more than this share of them put a motion each … */
-  motionShare: 0.6,
-  /** … or more than this share of the sentences have a text of their own below: requests and what became of them. */
-  answeredShare: 0.75,
   /** At least this share of the entries of a list have text of their own: then they are sub-items (of sentences, more). */
   textedShare: 0.5,
   /** … and so many of all entries of their form in the document: else they are lists, a few of which happen to go on. */
   textedForm: 0.4,
-  /** Short titles numbered anew under several top headings: more than this share has text of its own, else they are lists. */
-  spreadForm: 0.6,
   /** Styled numbers of a form of their own below one heading, where others have sub-items of another form. */
   rowBelow: 2,
-  /** Rows that begin with the number of a file, below headings without numbers: fewer may be references. */
-  fileRows: 3,
   /** A chain with fewer points is no chain: a lone "1." in a text scores less. */
   chainFloor: 2,
   /** Headings whose left edges differ by less (points) are set alike. */
   sameIndentPt: 9,
   /** A line in a column of print is centred when it is set in, and its middle off, by more and less than this (points). */
   columnCentredPt: 5,
-  /** Words of a line of a heading that is set in a margin. */
-  narrowWords: 5,
   /** Capitals: at least so many letters, and more than this share of them are. */
   capitalLetters: 3,
   capitalShare: 0.85,
-  /** Words of a line of a list of people. */
-  rosterWords: 8,
-  /** Baselines (points) closer than this are of one row. */
-  rowPt: 3,
   /** No heading is set in small print (points), and that much smaller than the text (share). */
   smallPrintPt: 7.5,
   smallHeading: 0.8,
@@ -245,12 +201,8 @@ export const stepPoints = {
   hugeGap: -4.5,
   /** The same number again under styled headings: lists that begin anew in every item. */
   repeated: -0.9,
-  /** Points from which an unstyled heading may be out of order. */
-  strong: 2.8,
   /** From a numbering with a word to one without, at its 1 (the word itself costs as well). */
   otherWord: 0.5,
-  /** A styled numbering that begins again at 1 with no heading above. */
-  accidentalRestart: -1.4,
   /** Numbers that run over the year are now and then printed out of order: so far back, above so high a number. */
   backwardLimit: -3,
   highNumber: 30,
