@@ -6,7 +6,7 @@ import type { DocumentReport, EvaluationReport } from './report.ts';
 import { f1, groups, overallGroups, precision, recall, type Tallies } from './tally.ts';
 
 /** Widths of columns, in characters. */
-const width = { group: 22, number: 6, language: 4 } as const;
+const width = { group: 23, number: 6, language: 4 } as const;
 
 /** A miss is cut after so many characters a side: enough to recognise the place in the paper. */
 const missLength = 200;

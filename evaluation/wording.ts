@@ -8,6 +8,8 @@ export const minSimilarity = {
   place: 0.6,
   /** Titles of items with the same number, and decisions as far as their outcome is asked. */
   loose: 0.5,
+  /** The share of the shorter of two decisions that lies in the other, from which a decision counts as found. */
+  found: 0.8,
 } as const;
 
 function fold(text: string): string {
@@ -32,6 +34,12 @@ export function tokenF1(one: string | null, other: string | null): number {
   const right = tokens(other);
   if (left.length === 0 || right.length === 0) return left.length === right.length ? 1 : 0;
   return (2 * shared(left, right)) / (left.length + right.length);
+}
+
+/** 0..1: the share of the shorter text's words that are in the other. */
+export function containment(one: string, other: string): number {
+  const [left, right] = [tokens(one), tokens(other)];
+  return shared(left, right) / Math.max(1, Math.min(left.length, right.length));
 }
 
 function shared(left: readonly string[], right: readonly string[]): number {

@@ -4,7 +4,7 @@ import type { Decision } from '../../schemas/record.ts';
 import type { Comparison } from '../findings.ts';
 import { pairUp } from '../pairing.ts';
 import { count } from '../tally.ts';
-import { minSimilarity, similarityFrom } from '../wording.ts';
+import { containment, minSimilarity, similarityFrom, tokenF1 } from '../wording.ts';
 
 interface Decisions {
   gold: readonly GoldDecision[];
@@ -21,6 +21,12 @@ export function compareDecisions({ tallies, misses, judged }: Comparison, { gold
   count(tallies.decisions, same.pairs.length, gold.length, got.length);
   count(tallies['decisions.soft'], loose.pairs.length, gold.length, got.length);
   count(tallies['decisions.outcome'], sameOutcome.length, gold.length, got.length);
+  const { pairs: found } = pairUp(gold, got, (one, other) =>
+    containment(one.text, other.text) >= minSimilarity.found ? tokenF1(one.text, other.text) : 0,
+  );
+  const rightOutcomes = found.filter((pair) => pair.gold.outcome === pair.got.outcome).length;
+  count(tallies['decisions.found'], found.length, gold.length, got.length);
+  count(tallies['decisions.found.outcome'], rightOutcomes, found.length, found.length);
 
   for (const pair of loose.pairs) {
     if (pair.gold.outcome === pair.got.outcome) continue;
