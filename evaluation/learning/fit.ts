@@ -1,5 +1,5 @@
 // Fits a linear model to samples, with a Gaussian prior around weights that follow the rules.
-import type { Row } from '../../extractors/profiles/models/linear.ts';
+import type { Row } from '../../extractors/sources/profile/models/linear.ts';
 import type { LinearModel } from '../../schemas/profile.ts';
 import type { Sample } from './losses.ts';
 import { minimize } from './minimize.ts';

@@ -1,7 +1,7 @@
 // Learns a profile, checks it by leaving examples out, and turns it off for every group of facts that it makes worse.
-import { applyProfile } from '../../extractors/profiles/apply.ts';
-import { fingerprintOf } from '../../extractors/profiles/template/fingerprint.ts';
-import { templateOf } from '../../extractors/profiles/template/template.ts';
+import { applyProfile } from '../../extractors/sources/profile/apply.ts';
+import { fingerprintOf } from '../../extractors/sources/profile/template/fingerprint.ts';
+import { templateOf } from '../../extractors/sources/profile/template/template.ts';
 import { type Profile, type ProfileGroup, profileGroup } from '../../schemas/profile.ts';
 import { compareRecord } from '../comparison.ts';
 import { f1, type Group, mean, overall, sum, type Tallies } from '../tally.ts';

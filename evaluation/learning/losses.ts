@@ -1,6 +1,6 @@
 // Training samples for the four kinds of model, each with its negative log-likelihood.
-import { marginalsOf, type UnitRange } from '../../extractors/profiles/models/chain.ts';
-import { type Candidate, type Row, softmax } from '../../extractors/profiles/models/linear.ts';
+import { marginalsOf, type UnitRange } from '../../extractors/sources/profile/models/chain.ts';
+import { type Candidate, type Row, softmax } from '../../extractors/sources/profile/models/linear.ts';
 
 export interface Sample {
   readonly rows: readonly Row[];

@@ -2,7 +2,7 @@
 import { textKey } from '../../extractors/annotations/quotes.ts';
 import { factSpan, headingSpan, overlap, spansIn } from '../../extractors/annotations/spans.ts';
 import { outcomeIn } from '../../extractors/facts/decisions/fields/outcome.ts';
-import { describedUnits } from '../../extractors/profiles/features/unit-features.ts';
+import { describedUnits } from '../../extractors/sources/profile/features/unit-features.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import { type LabelKind, labelKind, type Profile, profileLimits } from '../../schemas/profile.ts';
 import { type Outcome, outcome } from '../../schemas/record.ts';

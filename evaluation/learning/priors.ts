@@ -1,9 +1,9 @@
 // The weights that each model starts from, in log-odds. They reproduce the rules, so only examples cause a change.
 import { meetingFields, voteParts } from '../../extractors/annotations/annotation.ts';
-import { attachmentScopes } from '../../extractors/profiles/annotators/attachments.ts';
-import { levels } from '../../extractors/profiles/annotators/headings.ts';
-import { voteResults } from '../../extractors/profiles/annotators/votes.ts';
-import { chainOutputs } from '../../extractors/profiles/models/chain.ts';
+import { attachmentScopes } from '../../extractors/sources/profile/annotators/attachments.ts';
+import { levels } from '../../extractors/sources/profile/annotators/headings.ts';
+import { voteResults } from '../../extractors/sources/profile/annotators/votes.ts';
+import { chainOutputs } from '../../extractors/sources/profile/models/chain.ts';
 import { attendanceRole, attendanceStatus, outcome } from '../../schemas/record.ts';
 import type { Prior } from './fit.ts';
 

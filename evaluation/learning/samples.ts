@@ -9,14 +9,20 @@ import { withFields } from '../../extractors/annotations/fields.ts';
 import { textKey, tokensOf } from '../../extractors/annotations/quotes.ts';
 import { byStart, hull, indexAfter, spanSimilarity, spansIn } from '../../extractors/annotations/spans.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
-import { attachmentCandidates } from '../../extractors/profiles/annotators/attachments.ts';
-import { personCandidates, personRow } from '../../extractors/profiles/annotators/attendees.ts';
-import { decisionSequence, outcomeRow } from '../../extractors/profiles/annotators/decisions.ts';
-import { fieldOptions } from '../../extractors/profiles/annotators/fields.ts';
-import { headingSequence, levelRow } from '../../extractors/profiles/annotators/headings.ts';
-import { edgeOptions, rangeOf, type Sequence } from '../../extractors/profiles/annotators/ranges.ts';
-import { parseVote, partOf, partOptions, resultRow, voteSequence } from '../../extractors/profiles/annotators/votes.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
+import { attachmentCandidates } from '../../extractors/sources/profile/annotators/attachments.ts';
+import { personCandidates, personRow } from '../../extractors/sources/profile/annotators/attendees.ts';
+import { decisionSequence, outcomeRow } from '../../extractors/sources/profile/annotators/decisions.ts';
+import { fieldOptions } from '../../extractors/sources/profile/annotators/fields.ts';
+import { headingSequence, levelRow } from '../../extractors/sources/profile/annotators/headings.ts';
+import { edgeOptions, rangeOf, type Sequence } from '../../extractors/sources/profile/annotators/ranges.ts';
+import {
+  parseVote,
+  partOf,
+  partOptions,
+  resultRow,
+  voteSequence,
+} from '../../extractors/sources/profile/annotators/votes.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import type { Alignment } from '../alignment/align.ts';

@@ -1,5 +1,5 @@
 // Trains the lists and models of a profile on examples.
-import { withVocabulary } from '../../extractors/profiles/vocabulary.ts';
+import { withVocabulary } from '../../extractors/sources/profile/vocabulary.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import { alignGold } from '../alignment/align.ts';
 import type { Example } from './example.ts';

@@ -1,5 +1,5 @@
 // Chooses the minutes that a model should read for each template, and learns profiles from its answers.
-import { worthReviewing } from '../../extractors/profiles/template/review.ts';
+import { worthReviewing } from '../../extractors/sources/profile/template/review.ts';
 import { addProfiles, currentProfiles } from '../../pipeline/profiles/repository.ts';
 import { groupMembers, type Member, reviewSample } from '../../pipeline/profiles/templates.ts';
 import { currentRecords } from '../../pipeline/records/repository.ts';

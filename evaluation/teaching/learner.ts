@@ -1,5 +1,5 @@
 // The read-only, CPU-bound part of teaching a store: grouping by template, learning and previewing.
-import { templateSimilarity } from '../../extractors/profiles/template/template.ts';
+import { templateSimilarity } from '../../extractors/sources/profile/template/template.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { profileHash } from '../../pipeline/profiles/offer.ts';
 import { currentProfiles } from '../../pipeline/profiles/repository.ts';

@@ -1,6 +1,6 @@
 // Ranks templates by what a review would gain, and picks the documents to review in each.
-import { similarity } from '../../extractors/profiles/template/fingerprint.ts';
-import { worthReviewing } from '../../extractors/profiles/template/review.ts';
+import { similarity } from '../../extractors/sources/profile/template/fingerprint.ts';
+import { worthReviewing } from '../../extractors/sources/profile/template/review.ts';
 import { profileHash } from '../../pipeline/profiles/offer.ts';
 import { type Member, mostFrequent, reviewSample } from '../../pipeline/profiles/templates.ts';
 import type { Profile } from '../../schemas/profile.ts';

@@ -1,5 +1,5 @@
 // Learns a profile from stored documents whose records are taken to be right.
-import { selectProfile } from '../../extractors/profiles/template/selection.ts';
+import { selectProfile } from '../../extractors/sources/profile/template/selection.ts';
 import { goldOf } from '../../pipeline/corrections/gold.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { readMeeting } from '../../pipeline/inputs/meeting-pages.ts';

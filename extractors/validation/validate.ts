@@ -5,9 +5,9 @@ import { type Coverage, type MinutesRecord, type QualitySignals, schemaVersion }
 import { withClosures } from '../access/closures.ts';
 import { withInheritedClosures } from '../access/inherited.ts';
 import { type CalibrationTable, committedTable } from '../confidence.ts';
-import { withReview } from '../corrections/review.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import type { Build, Minutes, Original } from '../making.ts';
+import { withReview } from '../sources/corrections/review.ts';
 import { coverageOf } from './coverage.ts';
 import { evidenceIssues } from './evidence-checks.ts';
 import { withEstimates } from './grade.ts';

@@ -1,9 +1,9 @@
 // Checks edits against the current record and turns them into anchored changes.
 import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
 import { valuesIn } from '../../extractors/annotations/fields.ts';
-import { isMeetingField } from '../../extractors/corrections/locate.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import { segment } from '../../extractors/segment/segment.ts';
+import { isMeetingField } from '../../extractors/sources/corrections/locate.ts';
 import { positionAt, startOfFile } from '../../extractors/split/position.ts';
 import { namesIn } from '../../extractors/text/names/names.ts';
 import type { Span } from '../../extractors/text/span.ts';

@@ -1,5 +1,5 @@
 // The corrections of one meeting as users see them, including the edits of its boundaries.
-import { correctionLog } from '../../extractors/corrections/log.ts';
+import { correctionLog } from '../../extractors/sources/corrections/log.ts';
 import { comparePositions } from '../../extractors/split/position.ts';
 import {
   type BoundaryCorrection,

@@ -1,7 +1,7 @@
 // Anchors the facts of a record, so that a later extraction can find them again.
 import { anchorOf } from '../../extractors/annotations/anchor.ts';
-import { startOf } from '../../extractors/corrections/edit-list.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
+import { startOf } from '../../extractors/sources/corrections/edit-list.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { Anchor } from '../../schemas/anchor.ts';
 import type { Target } from '../../schemas/correction.ts';

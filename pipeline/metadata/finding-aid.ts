@@ -1,6 +1,6 @@
 // Combines a sheet, a path pattern and fixed values into the metadata of each file of a run.
 import { createReadStream } from 'node:fs';
-import { overlay, suppliedBy } from '../../extractors/metadata/state.ts';
+import { overlay, suppliedBy } from '../../extractors/sources/metadata/state.ts';
 import type { MetadataState, Supplied } from '../../schemas/supplied.ts';
 import { type DateOrder, dateOrderOf } from './dates.ts';
 import { type NamedFile, rowMatcher } from './matching.ts';

@@ -1,7 +1,7 @@
 // Stores metadata as an input of its file, unless the file has those values already.
 
 import { isDeepStrictEqual } from 'node:util';
-import { metadataIn, noMetadata, overlay, suppliedBy } from '../../extractors/metadata/state.ts';
+import { metadataIn, noMetadata, overlay, suppliedBy } from '../../extractors/sources/metadata/state.ts';
 import type { DocumentInput, NewInput } from '../../schemas/input.ts';
 import type { MetadataState, Supplied } from '../../schemas/supplied.ts';
 import { appendInput } from '../inputs/repository.ts';

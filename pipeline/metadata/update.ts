@@ -1,6 +1,6 @@
 // Supplies metadata for files that are in the store already, and rebuilds their records.
 import PQueue from 'p-queue';
-import { suppliedBy } from '../../extractors/metadata/state.ts';
+import { suppliedBy } from '../../extractors/sources/metadata/state.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Supplied } from '../../schemas/supplied.ts';
 import type { Rebuilder } from '../inputs/rebuild.ts';

@@ -1,5 +1,5 @@
 // Turns labelled values, from a row, a path or a request, into supplied metadata.
-import { overlay } from '../../extractors/metadata/state.ts';
+import { overlay } from '../../extractors/sources/metadata/state.ts';
 import type { Supplied } from '../../schemas/supplied.ts';
 import { MinutebookError } from '../errors.ts';
 import { type DateOrder, parseDate } from './dates.ts';

@@ -1,7 +1,7 @@
 // Assists one stored document: gets the replies that are missing, stores them as an input and rebuilds the record.
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { attemptsIn } from '../../extractors/model/apply.ts';
+import { attemptsIn } from '../../extractors/sources/model/apply.ts';
 import type { DocumentInput, NewInput } from '../../schemas/input.ts';
 import type { AssistResult, ModelFailure, ModelInput } from '../../schemas/model.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';

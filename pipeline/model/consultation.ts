@@ -1,9 +1,9 @@
 // Asks a model about one meeting, chunk by chunk, and gives the input that holds its answers.
 import { anchorOf } from '../../extractors/annotations/anchor.ts';
-import type { Attempt } from '../../extractors/model/apply.ts';
-import { promptBlocks } from '../../extractors/model/blocks.ts';
-import { type Chunk, chunksOf, splitChunk } from '../../extractors/model/chunks.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
+import type { Attempt } from '../../extractors/sources/model/apply.ts';
+import { promptBlocks } from '../../extractors/sources/model/blocks.ts';
+import { type Chunk, chunksOf, splitChunk } from '../../extractors/sources/model/chunks.ts';
 import { positionAt } from '../../extractors/split/position.ts';
 import type { NewInput } from '../../schemas/input.ts';
 import type { AnsweredPart } from '../../schemas/model.ts';

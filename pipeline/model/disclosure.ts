@@ -2,8 +2,8 @@
 
 import { withheldItems } from '../../extractors/access/withheld.ts';
 import { overlap } from '../../extractors/annotations/spans.ts';
-import type { Disclosure } from '../../extractors/model/blocks.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
+import type { Disclosure } from '../../extractors/sources/model/blocks.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { maskerFor } from '../public/masking.ts';

@@ -1,5 +1,5 @@
 // Asks the model from within the pipeline, for runs without a store. Nothing is kept.
-import { draftRecord } from '../../extractors/model/acceptance.ts';
+import { draftRecord } from '../../extractors/sources/model/acceptance.ts';
 import type { AskModel } from '../stages/stage.ts';
 import { openClient } from './client.ts';
 import { consult } from './consultation.ts';

@@ -1,8 +1,8 @@
 // Builds the chat completion request for a chunk of a document, and estimates its tokens.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { renderBlocks } from '../../extractors/model/blocks.ts';
-import type { Chunk } from '../../extractors/model/chunks.ts';
+import { renderBlocks } from '../../extractors/sources/model/blocks.ts';
+import type { Chunk } from '../../extractors/sources/model/chunks.ts';
 import { modelAnswer } from '../../schemas/model.ts';
 import { sortedJson } from '../config/build.ts';
 import { prompt, promptVersion } from './prompt.ts';

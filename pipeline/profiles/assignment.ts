@@ -1,6 +1,6 @@
 // Assigns one of a store's profiles to a document, or none.
 import { hash } from 'node:crypto';
-import { type Selection, selectProfile } from '../../extractors/profiles/template/selection.ts';
+import { type Selection, selectProfile } from '../../extractors/sources/profile/template/selection.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import { appendAssignment, appendPin, assignmentRank, type Pin, readHistory } from '../records/history.ts';
 import {

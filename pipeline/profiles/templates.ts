@@ -1,8 +1,8 @@
 // Groups the current records of a store by template. It reads records and texts only, and writes nothing.
 import { Readable } from 'node:stream';
-import { fingerprintOf } from '../../extractors/profiles/template/fingerprint.ts';
-import { startGrouping } from '../../extractors/profiles/template/grouping.ts';
-import { type ReviewCandidate, worthReviewing } from '../../extractors/profiles/template/review.ts';
+import { fingerprintOf } from '../../extractors/sources/profile/template/fingerprint.ts';
+import { startGrouping } from '../../extractors/sources/profile/template/grouping.ts';
+import { type ReviewCandidate, worthReviewing } from '../../extractors/sources/profile/template/review.ts';
 import type { Grade, ReviewStatus } from '../../schemas/record.ts';
 import { type RecordRef, readRecord, readText } from '../records/repository.ts';
 import { summarise } from '../records/summary.ts';

@@ -1,7 +1,7 @@
 // Works out what removing a document erases, without changing the store.
 import * as z from 'zod';
-import { fingerprintOf } from '../../extractors/profiles/template/fingerprint.ts';
-import { templateOf } from '../../extractors/profiles/template/template.ts';
+import { fingerprintOf } from '../../extractors/sources/profile/template/fingerprint.ts';
+import { templateOf } from '../../extractors/sources/profile/template/template.ts';
 import { listProfiles, type ProfileRef, readStoredProfile } from '../profiles/repository.ts';
 import { nameInResult } from '../records/backlog.ts';
 import { documentState, findDocument, meetingsOf } from '../records/repository.ts';

@@ -1,11 +1,11 @@
 // Stage: applies the profile of the meeting's template and its stored inputs to the facts of the rules.
 
-import { applyCorrections } from '../../extractors/corrections/apply.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
-import { applyMetadata } from '../../extractors/metadata/apply.ts';
-import { applyModel } from '../../extractors/model/apply.ts';
-import { applyProfile } from '../../extractors/profiles/apply.ts';
-import { selectProfile } from '../../extractors/profiles/template/selection.ts';
+import { applyCorrections } from '../../extractors/sources/corrections/apply.ts';
+import { applyMetadata } from '../../extractors/sources/metadata/apply.ts';
+import { applyModel } from '../../extractors/sources/model/apply.ts';
+import { applyProfile } from '../../extractors/sources/profile/apply.ts';
+import { selectProfile } from '../../extractors/sources/profile/template/selection.ts';
 import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
 import type { AppliedProfile } from '../../schemas/record.ts';
 import { assignProfile } from '../profiles/assignment.ts';

@@ -12,7 +12,7 @@ import { overall, sum, type Tallies } from '../../evaluation/tally.ts';
 import { evaluateVolumes, rangesOf } from '../../evaluation/volumes.ts';
 import { assemble } from '../../extractors/annotations/assemble.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
-import { selectProfile } from '../../extractors/profiles/template/selection.ts';
+import { selectProfile } from '../../extractors/sources/profile/template/selection.ts';
 import { findBoundaries } from '../../extractors/split/boundaries.ts';
 import { sliceDocument } from '../../extractors/split/slice.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';

@@ -1,7 +1,7 @@
 // The routes that supply metadata for stored documents, and the metadata parts of multipart requests.
 import type { Multipart } from '@fastify/multipart';
 import * as z from 'zod';
-import { metadataIn, suppliedBy } from '../../../extractors/metadata/state.ts';
+import { metadataIn, suppliedBy } from '../../../extractors/sources/metadata/state.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { readInputs } from '../../../pipeline/inputs/repository.ts';
 import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';

@@ -1,5 +1,5 @@
 // Compares the members and templates of two meetings.
-import { similarity } from '../../../extractors/profiles/template/fingerprint.ts';
+import { similarity } from '../../../extractors/sources/profile/template/fingerprint.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 

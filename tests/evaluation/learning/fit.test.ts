@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { binarySample, chainSample, choiceSamples, labelSample } from '../../../evaluation/learning/losses.ts';
 import { minimize } from '../../../evaluation/learning/minimize.ts';
-import { marginalsOf } from '../../../extractors/profiles/models/chain.ts';
+import { marginalsOf } from '../../../extractors/sources/profile/models/chain.ts';
 
 const options = [0, 1, 2].map((value) => ({ row: [], value }));
 const ranges = [

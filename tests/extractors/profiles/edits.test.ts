@@ -1,7 +1,7 @@
 // The editable lists of a profile work without any learned part.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyProfile } from '../../../extractors/profiles/apply.ts';
+import { applyProfile } from '../../../extractors/sources/profile/apply.ts';
 import { extractPages, extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import { type Profile, profile } from '../../../schemas/profile.ts';
 import { documentOf } from '../typeset.ts';

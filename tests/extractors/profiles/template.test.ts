@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { fingerprintOf, similarity } from '../../../extractors/profiles/template/fingerprint.ts';
-import { startGrouping } from '../../../extractors/profiles/template/grouping.ts';
-import { worthReviewing } from '../../../extractors/profiles/template/review.ts';
-import { selectProfile } from '../../../extractors/profiles/template/selection.ts';
-import { templateOf, templateSimilarity } from '../../../extractors/profiles/template/template.ts';
+import { fingerprintOf, similarity } from '../../../extractors/sources/profile/template/fingerprint.ts';
+import { startGrouping } from '../../../extractors/sources/profile/template/grouping.ts';
+import { worthReviewing } from '../../../extractors/sources/profile/template/review.ts';
+import { selectProfile } from '../../../extractors/sources/profile/template/selection.ts';
+import { templateOf, templateSimilarity } from '../../../extractors/sources/profile/template/template.ts';
 import { template } from '../../../schemas/template.ts';
 import {
   club,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { applyMetadata } from '../../../extractors/metadata/apply.ts';
-import { metadataIn, noMetadata, suppliedBy } from '../../../extractors/metadata/state.ts';
+import { applyMetadata } from '../../../extractors/sources/metadata/apply.ts';
+import { metadataIn, noMetadata, suppliedBy } from '../../../extractors/sources/metadata/state.ts';
 import { readInputs } from '../../../pipeline/inputs/repository.ts';
 import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
 import { supplyAtIntake } from '../../../pipeline/metadata/supply.ts';

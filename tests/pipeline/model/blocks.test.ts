@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { promptBlocks, renderBlocks } from '../../../extractors/model/blocks.ts';
-import { pointersInto } from '../../../extractors/model/pointers.ts';
+import { promptBlocks, renderBlocks } from '../../../extractors/sources/model/blocks.ts';
+import { pointersInto } from '../../../extractors/sources/model/pointers.ts';
 import { documentOf } from '../../extractors/typeset.ts';
 
 const row = (...cells: string[]) => cells.map((cell) => cell.padEnd(24)).join('');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { noMetadata } from '../../../extractors/metadata/state.ts';
+import { noMetadata } from '../../../extractors/sources/metadata/state.ts';
 import { saveCorrection } from '../../../pipeline/corrections/save.ts';
 import { appendInput } from '../../../pipeline/inputs/repository.ts';
 import { publicView } from '../../../pipeline/public/view.ts';

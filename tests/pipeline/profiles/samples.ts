@@ -1,7 +1,7 @@
 // Synthetic minutes of two organisations, and profiles for them.
 import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { fingerprintOf } from '../../../extractors/profiles/template/fingerprint.ts';
-import { templateOf } from '../../../extractors/profiles/template/template.ts';
+import { fingerprintOf } from '../../../extractors/sources/profile/template/fingerprint.ts';
+import { templateOf } from '../../../extractors/sources/profile/template/template.ts';
 import type { Profile } from '../../../schemas/profile.ts';
 import { documentOf } from '../../extractors/typeset.ts';
 

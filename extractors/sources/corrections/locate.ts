@@ -1,0 +1,80 @@
+// Resolves the anchors of corrections in the current text.
+import type { Change, FactRole, Target } from '../../../schemas/correction.ts';
+import type { MeetingRange } from '../../../schemas/input.ts';
+import { resolveAnchor } from '../../annotations/anchor.ts';
+import { type MeetingField, meetingFields } from '../../annotations/annotation.ts';
+import { isTextField } from '../../annotations/fields.ts';
+import { hull } from '../../annotations/spans.ts';
+import type { AccessChange } from '../../facts/facts.ts';
+import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
+import type { Layout } from '../../layout/model.ts';
+import { isInRange, positionAt } from '../../split/position.ts';
+import type { Span } from '../../text/span.ts';
+import type { Batch, LocatedChange } from './edit-list.ts';
+import type { LoggedCorrection } from './log.ts';
+
+export interface Located {
+  readonly batches: Batch[];
+  readonly access: AccessChange[];
+  /** What each review covers. */
+  readonly reviews: MeetingRange[];
+  /** The targets that were not found, each with the number of its correction. */
+  readonly lost: { readonly number: number; readonly target: Target }[];
+}
+
+export function locate(layout: Layout, corrections: readonly LoggedCorrection[]): Located {
+  let pending: LocatedChange[] = [];
+  const located: Located = { batches: [{ changes: pending }], access: [], reviews: [], lost: [] };
+  const passagesOf = (target: Target, number: number): Span[] | null => {
+    const passages = target.anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
+    if (passages.length === target.anchors.length) return passages;
+    located.lost.push({ number, target });
+    // Dates and times are public wherever they are printed, so they can do without evidence.
+    return isMeetingField(target.role) && !isTextField(target.role) ? [] : null;
+  };
+  const locateFact = (op: LocatedChange['op'], target: Target, number: number): LocatedChange[] => {
+    const passages = passagesOf(target, number);
+    return passages
+      ? [{ ...target, op, passages, under: target.under && lastOffset(resolveAnchor(layout, target.under)) }]
+      : [];
+  };
+  const addAccess = (op: AccessChange['op'], target: Target, number: number): void => {
+    const passages = passagesOf(target, number);
+    if (passages) located.access.push({ op, role: target.role, ...hull(passages) });
+    else if (op === 'close') located.access.push({ op, role: 'heading', ...pagesOf(layout, target) });
+  };
+  const add = (change: Change, number: number): void => {
+    if (change.op === 'review') {
+      const changes = change.facts.flatMap((target) => locateFact('keep', target, number));
+      pending = [];
+      located.batches.push(
+        { changes, covers: (offset) => isInRange(positionAt(layout, offset), change) },
+        { changes: pending },
+      );
+      located.reviews.push(change);
+      for (const target of change.closed) addAccess('close', target, number);
+    } else if (change.op === 'close' || change.op === 'open') addAccess(change.op, change, number);
+    else if (change.op !== 'undo') pending.push(...locateFact(change.op, change, number));
+  };
+  for (const { number, changes } of corrections) for (const change of changes) add(change, number);
+  return located;
+}
+
+export function isMeetingField(role: FactRole): role is MeetingField {
+  return meetingFields.some((field) => field === role);
+}
+
+function lastOffset(span: Span | null): number | undefined {
+  return span ? span.end - 1 : undefined;
+}
+
+/** Closed text that is not found must not become public, so all of its pages are closed instead. */
+function pagesOf(layout: Layout, { anchors }: Target): Span {
+  const [first = 0, last = 0] = [anchors[0]?.page, anchors.at(-1)?.last.page];
+  const lines = layout.blocks.flatMap((block) => block.lines);
+  return hull(
+    lines
+      .filter(({ page }) => pdfPageOf(layout, page) >= first && pdfPageOf(layout, page) <= last)
+      .flatMap(({ words }) => words),
+  );
+}

@@ -1,0 +1,19 @@
+// Reads the corrections among a meeting's inputs, and determines which are in force.
+import { type Correction, correction } from '../../../schemas/correction.ts';
+import type { DocumentInput } from '../../../schemas/input.ts';
+
+export interface LoggedCorrection extends Correction {
+  readonly number: number;
+  readonly undone: boolean;
+}
+
+/** Oldest first. Undoing an undo restores its correction. */
+export function correctionLog(inputs: readonly DocumentInput[]): LoggedCorrection[] {
+  const log = inputs
+    .filter(({ kind }) => kind === 'correction')
+    .map(({ number, data }) => ({ number, ...correction.parse(data) }));
+  const undone = new Set<number>();
+  for (const { number, changes } of log.toReversed())
+    for (const change of changes) if (change.op === 'undo' && !undone.has(number)) undone.add(change.number);
+  return log.map((entry) => ({ ...entry, undone: undone.has(entry.number) }));
+}

@@ -1,0 +1,42 @@
+// Reads and replaces the values that a correction can set on a fact.
+import type { FactRole, FactValues } from '../../../schemas/correction.ts';
+import type { Evidence } from '../../../schemas/evidence.ts';
+import type { Attachment, Attendance, Decision, Item, Vote } from '../../../schemas/record.ts';
+
+export const valuesOf = {
+  heading: ({ title, number, level, caseNumber }: Item): FactValues => ({ title, number, level, caseNumber }),
+  decision: ({ text, number, outcome }: Decision): FactValues => ({ text, number, outcome }),
+  vote: ({ counts, result, mover, seconder, ballots }: Vote): FactValues => ({
+    ...counts,
+    result,
+    mover,
+    seconder,
+    ballots: ballots.map(({ name, option }) => ({ name, option })),
+  }),
+  attendee: ({ name, party, status, role }: Attendance): FactValues => ({ name, party, status, role }),
+  attachment: ({ name, number, reference }: Attachment): FactValues => ({ name, number, reference }),
+};
+
+/** Those of the wanted values that differ from the current ones. */
+export function changedValues(current: FactValues, wanted: FactValues = {}): FactValues {
+  const known = new Map(Object.entries(current));
+  return Object.fromEntries(
+    Object.entries(wanted).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(known.get(key))),
+  );
+}
+
+export interface CorrectableFact {
+  readonly evidence: Evidence[];
+  readonly typed?: string[] | undefined;
+}
+
+/** Names the correction as the source of a fact, and lists the changed values in `typed`. */
+export function markCorrected<Fact extends CorrectableFact>(fact: Fact, role: FactRole, changed: object): Fact {
+  const typed = [...new Set([...(fact.typed ?? []), ...Object.keys(changed)])];
+  const evidence = fact.evidence.map((entry) => ({ ...entry, rule: `correction-${role}` }));
+  return { ...fact, evidence, ...(typed.length > 0 && { typed }) };
+}
+
+export function isCorrected({ evidence }: CorrectableFact): boolean {
+  return evidence.some(({ rule }) => rule.startsWith('correction-'));
+}

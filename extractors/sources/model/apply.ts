@@ -1,0 +1,56 @@
+// Applies the newest usable answer of a language model to the facts, and reports the newer ones that were not usable.
+import type { Issue, IssueCode } from '../../../schemas/codes.ts';
+import type { DocumentInput } from '../../../schemas/input.ts';
+import { type ModelFailure, type ModelInput, modelInput } from '../../../schemas/model.ts';
+import type { MinutesFacts } from '../../facts/facts.ts';
+import { issueOf } from '../../validation/issues.ts';
+import { objectionTo } from './acceptance.ts';
+import { readAnswer } from './reading.ts';
+
+export type Attempt = Exclude<ModelInput, { type: 'revert' }>;
+
+const failureMessages: Readonly<Record<ModelFailure, string>> = {
+  unreachable: 'The endpoint could not be reached. Check --model-url and that the server is running.',
+  timeout: 'The model did not answer in time. Raise --model-timeout, or lower --chunk-size or --jobs.',
+  'rate-limited': 'The endpoint kept limiting the rate. Check your quota, or lower --jobs.',
+  'http-error': 'The endpoint returned an error. Check the URL, the model name and MINUTEBOOK_MODEL_KEY.',
+  'context-overflow': "Even a short part does not fit the model's context. Give the model a larger context.",
+  truncated: 'The answer was cut off. Give the model a larger context or output limit.',
+  refused: 'The model refused to answer. Try another model.',
+  invalid: 'The answer does not follow the schema. Use a server that supports structured output.',
+};
+
+/** The answers and failures since the last revert, newest first. */
+export function attemptsIn(inputs: readonly DocumentInput[]): Attempt[] {
+  const all = inputs.filter(({ kind }) => kind === 'model').map(({ data }) => modelInput.parse(data));
+  return all
+    .slice(all.findLastIndex(({ type }) => type === 'revert') + 1)
+    .filter((input) => input.type !== 'revert')
+    .reverse();
+}
+
+export function applyModel(base: MinutesFacts, inputs: readonly DocumentInput[]): MinutesFacts {
+  const problems: Issue[] = [];
+  const reported = (facts: MinutesFacts): MinutesFacts =>
+    problems.length === 0 ? facts : { ...facts, issues: [...(base.issues ?? []), ...problems.slice(0, 1)] };
+  for (const attempt of attemptsIn(inputs)) {
+    const result = applyAttempt(base, attempt);
+    if ('segmented' in result) return reported(result);
+    problems.push(result);
+  }
+  return reported(base);
+}
+
+function applyAttempt(base: MinutesFacts, attempt: Attempt): MinutesFacts | Issue {
+  // A warning would lower the grade of a record whose facts have not changed.
+  const issue = (code: IssueCode, message: string): Issue => issueOf(code, 'info', '', message);
+  if (attempt.type === 'failure') return issue('MODEL_FAILED', failureMessages[attempt.reason]);
+  const { model: name, promptVersion, parts } = attempt;
+  const reading = readAnswer(base, parts);
+  if (!reading)
+    return issue('MODEL_STALE', `The text has changed since ${name} answered. Run minutebook assist again.`);
+  const objection = objectionTo(reading, base);
+  if (objection) return issue('MODEL_REJECTED', `The answer of ${name} was not used: ${objection}.`);
+  const { facts, anchored, dropped } = reading;
+  return { ...facts, model: { name, promptVersion, requests: parts.map(({ request }) => request), anchored, dropped } };
+}

@@ -1,0 +1,72 @@
+// Turns the meeting fields and the attendance of a model's answers into annotations.
+import type { ModelAnswer } from '../../../schemas/model.ts';
+import {
+  type Annotation,
+  type AttendeeAnnotation,
+  type MeetingField,
+  meetingFields,
+} from '../../annotations/annotation.ts';
+import { currentValue, isTextField, valuesIn } from '../../annotations/fields.ts';
+import { textKey } from '../../annotations/quotes.ts';
+import { factSpan, overlap } from '../../annotations/spans.ts';
+import type { MinutesFacts } from '../../facts/facts.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { crossesHeading, type Pointers } from './pointers.ts';
+import { fromModel } from './source.ts';
+
+export interface PlacedAnswer {
+  readonly answer: ModelAnswer;
+  readonly pointers: Pointers;
+}
+
+/** In characters. Anything longer is a paragraph that the model did not narrow down. */
+const maxLength = { name: 80, field: 250 } as const;
+/** Characters around a date or time that may be needed to parse it, such as "kl." or "pm". */
+const valueContext = 16;
+
+/** The first part that has a field wins, but the last for the end time. */
+export function fieldAnnotations(parts: readonly PlacedAnswer[], facts: MinutesFacts): Annotation[] {
+  return meetingFields.flatMap((field) => {
+    const found = parts.flatMap(({ answer: { meeting }, pointers }) => {
+      const span = meeting[field] === null ? null : pointers.resolve(meeting[field]);
+      return (span && (fieldAt(field, span, facts) ?? pointers.counted(null))) ?? [];
+    });
+    return found.at(field === 'endTime' ? -1 : 0) ?? [];
+  });
+}
+
+function fieldAt(role: MeetingField, span: Span, { meeting, segmented }: MinutesFacts): Annotation | null {
+  const current = currentValue(meeting, role);
+  if (isTextField(role)) {
+    if (current && textKey(current.value) === textKey(sliceOf(segmented.layout.text, span)))
+      return { ...fromModel(current, true), role };
+    return span.end - span.start <= maxLength.field ? { ...fromModel(span), role } : null;
+  }
+  // The rules settle the century, the order of day and month, and am or pm from the whole document.
+  if (current && overlap(current, span) > 0) return { ...fromModel(current, true), role };
+  const around = { start: Math.max(0, span.start - valueContext), end: span.end + valueContext };
+  const value = [around, span]
+    .map((range) => valuesIn(segmented, role, range).filter((each) => overlap(each, span) > 0))
+    .find((values) => values.length > 0)
+    ?.at(role === 'endTime' ? -1 : 0);
+  const readable =
+    value && [value, span, around].find((each) => valuesIn(segmented, role, each)[0]?.value === value.value);
+  return readable ? { ...fromModel(readable, value.value === current?.value), role } : null;
+}
+
+/** One per name. Where the rules have the person, their entry is kept for its party and title. */
+export function attendeeAnnotations(parts: readonly PlacedAnswer[], facts: MinutesFacts): AttendeeAnnotation[] {
+  const known = new Map(facts.attendance.map((person) => [textKey(person.name), person]));
+  const people = new Map<string, AttendeeAnnotation>();
+  for (const { answer, pointers } of parts)
+    for (const { status, role: office, names } of answer.attendance)
+      for (const span of names.flatMap((name) => pointers.resolve(name) ?? [])) {
+        const name = textKey(sliceOf(facts.segmented.layout.text, span));
+        const ruled = known.get(name);
+        const place = fromModel(ruled ? factSpan(ruled) : span, ruled?.status === status);
+        if (name.length > maxLength.name || !/\p{L}/u.test(name) || crossesHeading(span, facts.segmented))
+          pointers.counted(null);
+        else if (!people.has(name)) people.set(name, { ...place, role: 'attendee', status, office });
+      }
+  return [...people.values()];
+}

@@ -1,0 +1,109 @@
+// Turns the decisions, votes and attachments of a model's answer into annotations.
+import type { AnsweredItem, AnsweredVote } from '../../../schemas/model.ts';
+import {
+  type AttachmentAnnotation,
+  countedOptions,
+  type DecisionAnnotation,
+  type VoteAnnotation,
+  type VotePart,
+} from '../../annotations/annotation.ts';
+import { countAt, voteAt } from '../../annotations/parsed-facts.ts';
+import { textKey, tokensOf, withPunctuation } from '../../annotations/quotes.ts';
+import { byStart, disjoint, factSpan, hull, overlap, spanSimilarity, spansIn } from '../../annotations/spans.ts';
+import type { MinutesFacts } from '../../facts/facts.ts';
+import type { NamedVote } from '../../facts/votes/ballots.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { crossesHeading, findWords, type Pointers } from './pointers.ts';
+import { fromModel } from './source.ts';
+
+/** Span similarity from which the rules found the same decision. */
+const sameDecision = 0.75;
+
+export function decisionOf(
+  { text, outcome }: AnsweredItem['decisions'][number],
+  { segmented: { layout }, items }: MinutesFacts,
+  pointers: Pointers,
+): DecisionAnnotation | null {
+  const found = text.flatMap((pointer) => pointers.resolve(pointer) ?? []);
+  // Part of a decision could say the opposite of the whole.
+  if (found.length === 0 || found.length < text.length) return null;
+  const passages = disjoint(found.map((span) => withPunctuation(layout.text, span))).sort(byStart);
+  const span = hull(passages);
+  const ruled = items
+    .flatMap((item) => item.decisions)
+    .find((each) => spanSimilarity(factSpan(each), span) >= sameDecision);
+  if (ruled && textKey(ruled.text) === textKey(passages.map((each) => sliceOf(layout.text, each)).join(' ')))
+    return { ...fromModel(factSpan(ruled), true), role: 'decision', outcome };
+  return { ...fromModel(span, ruled !== undefined), role: 'decision', outcome, passages };
+}
+
+export function attachmentOf(pointer: string, facts: MinutesFacts, pointers: Pointers): AttachmentAnnotation | null {
+  const span = pointers.resolve(pointer);
+  if (!span) return null;
+  if (crossesHeading(span, facts.segmented)) return pointers.counted<never>(null);
+  const name = textKey(sliceOf(facts.segmented.layout.text, span));
+  const ruled = [facts, ...facts.items]
+    .flatMap(({ attachments }) => attachments)
+    .find((each) => overlap(factSpan(each), span) > 0 && textKey(each.name) === name);
+  return { ...fromModel(ruled ? factSpan(ruled) : span, ruled !== undefined), role: 'attachment' };
+}
+
+/** A count is used only if that number is printed in the vote's passage, and a voter only if the name is. */
+export function voteOf(vote: AnsweredVote, facts: MinutesFacts, pointers: Pointers): VoteAnnotation | null {
+  const span = pointers.resolve(vote.at);
+  if (!span) return null;
+  const ballots = ballotsIn(span, vote, facts, pointers);
+  const stated = countedOptions.filter((option) => typeof vote.counts?.[option] === 'number');
+  const ruled = facts.items
+    .flatMap(({ votes }) => votes)
+    .filter(({ evidence }) => evidence.some((entry) => overlap(entry, span) > 0))
+    .find(
+      ({ counts, ballots: named }) =>
+        named.length === ballots.length && stated.every((option) => counts[option] === vote.counts?.[option]),
+    );
+  const annotation: VoteAnnotation = {
+    ...fromModel(ruled ? factSpan(ruled) : span, ruled?.result === vote.result),
+    role: 'vote',
+    result: vote.result,
+    ...(ballots.length > 0 && { ballots }),
+  };
+  const parsed = ruled ?? voteAt(annotation, undefined, facts);
+  const parts: Partial<Record<VotePart, Span>> = {};
+  for (const option of stated.filter((each) => parsed.counts[each] !== vote.counts?.[each])) {
+    const printed = numbersIn(span, facts).filter((each) => countAt(facts.segmented, each) === vote.counts?.[option]);
+    const number = pointers.counted(firstUnused(printed, Object.values(parts)) ?? printed[0]);
+    if (number) parts[option] = number;
+  }
+  for (const part of ['mover', 'seconder'] as const) {
+    const name = vote[part] === null ? null : pointers.resolve(vote[part]);
+    if (name && sliceOf(facts.segmented.layout.text, name) !== parsed[part]) parts[part] = name;
+  }
+  return { ...annotation, parts };
+}
+
+/** Words and pairs of words, since "1 200" and "twenty-one" are two. */
+function numbersIn(span: Span, { segmented }: MinutesFacts): Span[] {
+  const tokens = spansIn(tokensOf(segmented.layout), span);
+  return [...tokens, ...tokens.slice(1).map((_, i) => hull(tokens.slice(i, i + 2)))];
+}
+
+function ballotsIn(span: Span, { voters }: AnsweredVote, { segmented }: MinutesFacts, pointers: Pointers): NamedVote[] {
+  const ballots: NamedVote[] = [];
+  for (const { option, names } of voters)
+    for (const quoted of names) {
+      // The mover is named before the roll call too.
+      const mentions = findWords(segmented.layout, span, quoted).toReversed();
+      const name = pointers.counted(
+        firstUnused(
+          mentions,
+          ballots.map((ballot) => ballot.name),
+        ),
+      );
+      if (name) ballots.push({ name, option, party: null, heads: 'one-if-known' });
+    }
+  return ballots.sort((a, b) => byStart(a.name, b.name));
+}
+
+function firstUnused(spans: readonly Span[], used: readonly Span[]): Span | undefined {
+  return spans.find((span) => !used.some((other) => overlap(span, other) > 0));
+}

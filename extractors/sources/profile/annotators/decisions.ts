@@ -1,0 +1,83 @@
+// Finds decisions and their outcomes with a profile's models.
+import { outcome } from '../../../../schemas/decision.ts';
+import type { DecisionAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
+import { maxLinkDistance, voteDistance } from '../../../annotations/item-facts.ts';
+import { factSpan, overlapIndex, spanSimilarity } from '../../../annotations/spans.ts';
+import { attachmentBooks } from '../../../facts/attachments/attachment-lexicon.ts';
+import { outcomeIn } from '../../../facts/decisions/fields/outcome.ts';
+import type { MinutesFacts } from '../../../facts/facts.ts';
+import type { Segmented } from '../../../segment/model.ts';
+import { hasPhrase } from '../../../text/phrase.ts';
+import type { Span } from '../../../text/span.ts';
+import { itemAt, titleWords } from '../features/context.ts';
+import { itemRows } from '../features/item-features.ts';
+import { decisionsAt } from '../features/rule-facts.ts';
+import { describedUnits, stemsIn, vocabularyOf } from '../features/unit-features.ts';
+import { classify, features, type Models, type Row } from '../models/linear.ts';
+import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
+
+export function annotateDecisions(facts: MinutesFacts, models: Models): DecisionAnnotation[] | null {
+  if (!models.decision) return null;
+  return findSpans(decisionSequence(facts), models.decision, models, 'decision').map((span) => ({
+    ...span,
+    role: 'decision',
+    source: 'profile',
+    outcome: classify(models['decision.outcome'], outcomeRow(facts, span), outcome.options) ?? 'unknown',
+  }));
+}
+
+/** The result decides the outcome: a decision whose votes were all lost is rejected, unless later words decide. */
+export function withLostVotes(
+  decisions: readonly DecisionAnnotation[],
+  votes: readonly VoteAnnotation[],
+  segmented: Segmented,
+): DecisionAnnotation[] {
+  if (!votes.some(({ result }) => result === 'fail')) return [...decisions];
+  return decisions.map((decision, i) => {
+    const end = Math.min(decisions[i + 1]?.start ?? Infinity, itemAt(segmented, decision.start)?.body.end ?? Infinity);
+    const own = votes.filter((vote) => vote.end > decision.start && vote.start < end);
+    const last = own.findLast((vote) => voteDistance(decision, vote) < maxLinkDistance);
+    if (!last || own.some(({ result }) => result !== 'fail')) return decision;
+    const later = last.end < decision.end && outcomeIn(segmented, [{ start: last.end, end: decision.end }]);
+    return later || decision.outcome === 'withdrawn' ? decision : { ...decision, outcome: 'rejected' };
+  });
+}
+
+export function decisionSequence(facts: MinutesFacts): Sequence {
+  const units = describedUnits(facts.segmented);
+  const decisions = facts.items.flatMap((item) => item.decisions);
+  const ruled = decisions.map(factSpan);
+  const verdicts = rangeFeatures('rule', units, ruled);
+  const votes = rangeFeatures(
+    'vote',
+    units,
+    facts.items.flatMap((item) => item.votes.map(factSpan)),
+  );
+  const rows = itemRows(facts).map((row, i) => {
+    const unit = units[i];
+    const opened = unit && verdicts[i]?.includes('rule first') && decisionsAt(facts, unit)[0]?.fact;
+    const kind = opened && `rule kind=${opened.evidence[0]?.rule}`;
+    return [features(...(verdicts[i] ?? []), ...(votes[i] ?? []), kind), ...row];
+  });
+  return { layout: facts.segmented.layout, units, rows, ruled: overlapIndex(ruled) };
+}
+
+export function isNegated({ folded, lexicon }: Segmented, { start, end }: Span): boolean {
+  return hasPhrase(attachmentBooks(lexicon).negations, folded.slice(start, end));
+}
+
+export function outcomeRow(facts: MinutesFacts, span: Span): Row {
+  const { segmented } = facts;
+  const { layout } = segmented;
+  const ruled = decisionsAt(facts, span).sort((a, b) => spanSimilarity(b, span) - spanSimilarity(a, span))[0]?.fact;
+  const stated = outcomeIn(segmented, [span]);
+  const verdict = features(
+    'bias',
+    `rule=${ruled?.outcome ?? stated?.outcome ?? 'unknown'}`,
+    `stated=${stated?.outcome}`,
+    !stated && isNegated(segmented, span) && 'negated',
+    ruled && stated?.outcome === 'adopted' && `overruled=${ruled.outcome}`,
+    stated && `phrase=${stemsIn(layout, stated.span).join(' ')}`,
+  );
+  return [verdict, vocabularyOf(stemsIn(layout, span)), titleWords(layout, itemAt(segmented, span.start))];
+}

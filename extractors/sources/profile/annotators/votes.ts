@@ -1,0 +1,116 @@
+// Finds votes with a profile's models, then their counts, mover, seconder and result.
+import type { Vote } from '../../../../schemas/record.ts';
+import {
+  type DecisionAnnotation,
+  type VoteAnnotation,
+  type VotePart,
+  voteParts,
+} from '../../../annotations/annotation.ts';
+import { voteDistance } from '../../../annotations/item-facts.ts';
+import { countAt, voteAt } from '../../../annotations/parsed-facts.ts';
+import { tokensOf } from '../../../annotations/quotes.ts';
+import { factSpan, hull, overlap, overlapIndex, sameSpan, spansIn } from '../../../annotations/spans.ts';
+import type { MinutesFacts } from '../../../facts/facts.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { itemAt, neighbours } from '../features/context.ts';
+import { itemRows } from '../features/item-features.ts';
+import { nameCandidates } from '../features/names.ts';
+import { votesAt } from '../features/rule-facts.ts';
+import { describedUnits, magnitude, stemsIn, vocabularyOf } from '../features/unit-features.ts';
+import { type Candidate, choose, classify, features, type Models, type Row } from '../models/linear.ts';
+import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
+
+export const voteResults = ['pass', 'fail', 'tied'] as const;
+
+/** Characters around a vote in which its mover, seconder and decision are looked for. */
+const reach = 400;
+
+export interface PartOption extends Candidate {
+  /** Null for the value that the parsers give. */
+  readonly span: Span | null;
+  readonly value: string | number | null;
+}
+
+export function annotateVotes(
+  facts: MinutesFacts,
+  decisions: readonly DecisionAnnotation[],
+  models: Models,
+): VoteAnnotation[] | null {
+  if (!models.vote) return null;
+  const sequence = voteSequence(facts, decisions);
+  const spans = findSpans(sequence, models.vote, models, 'vote');
+  return spans.map((span) => {
+    // The rules' vote has its ballots and motion, so it is kept if it is the same vote.
+    const ruled = sequence.ruled(span).find((vote) => spansIn(spans, vote).length === 1);
+    const plain: VoteAnnotation = { ...span, ...ruled, role: 'vote', source: 'profile' };
+    const parsed = parseVote(plain, facts);
+    const parts: Partial<Record<VotePart, Span>> = {};
+    for (const part of voteParts.filter((name) => models[`vote.${name}`])) {
+      const taken = Object.values(parts);
+      const options = partOptions(part, hull([span, plain]), parsed, facts);
+      const free = options.filter((option) => !taken.some((used) => option.span && overlap(used, option.span) > 0));
+      const best = choose(models[`vote.${part}`], free);
+      if (best?.span && best.value !== partOf(parsed, part)) parts[part] = best.span;
+    }
+    const result = classify(models['vote.result'], resultRow({ ...plain, parts }, decisions, facts), voteResults);
+    return { ...plain, parts, result: result ?? null };
+  });
+}
+
+export function voteSequence(facts: MinutesFacts, decisions: readonly Span[]): Sequence {
+  const units = describedUnits(facts.segmented);
+  const ruled = facts.items.flatMap((item) => item.votes.map(factSpan));
+  const verdicts = rangeFeatures('rule', units, ruled);
+  const decided = rangeFeatures('decision', units, decisions);
+  const rows = itemRows(facts).map((row, i) => [features(...(verdicts[i] ?? []), ...(decided[i] ?? [])), ...row]);
+  return { layout: facts.segmented.layout, units, rows, ruled: overlapIndex(ruled) };
+}
+
+export function parseVote(annotation: VoteAnnotation, facts: MinutesFacts): Vote {
+  const confirmed = votesAt(facts, annotation).find((vote) => sameSpan(vote, annotation))?.fact;
+  return voteAt(annotation, confirmed, facts);
+}
+
+export function partOf(vote: Vote, part: VotePart): PartOption['value'] {
+  return part === 'mover' || part === 'seconder' ? vote[part] : vote.counts[part];
+}
+
+/** The parsed value, and every number or name that could replace it. */
+export function partOptions(part: VotePart, vote: Span, parsed: Vote, facts: MinutesFacts): PartOption[] {
+  const value = partOf(parsed, part);
+  const others = part === 'mover' || part === 'seconder' ? nameOptions(vote, facts) : numberOptions(vote, facts);
+  return [{ span: null, value, row: [features(value === null ? 'no value' : 'rule value')] }, ...others];
+}
+
+function numberOptions(vote: Span, { segmented }: MinutesFacts): PartOption[] {
+  const { layout } = segmented;
+  return spansIn(tokensOf(layout), hull(spansIn(describedUnits(segmented), vote)))
+    .map((span) => ({ span, value: countAt(segmented, span) }))
+    .filter(({ value }) => value !== null)
+    .map((option, i, { length }) => ({
+      ...option,
+      row: [neighbours(layout, option.span), features(`index=${i}/${length}`)],
+    }));
+}
+
+function nameOptions(vote: Span, { segmented }: MinutesFacts): PartOption[] {
+  const { layout } = segmented;
+  const body = itemAt(segmented, vote.start)?.body ?? vote;
+  const range = { start: Math.max(body.start, vote.start - reach), end: Math.min(body.end, vote.end + reach) };
+  return nameCandidates(segmented, range).map((span) => ({
+    span,
+    value: sliceOf(layout.text, span),
+    row: [
+      neighbours(layout, span),
+      features(`later=${span.start >= vote.end}`, `distance=${magnitude(voteDistance(span, vote))}`),
+    ],
+  }));
+}
+
+export function resultRow(vote: VoteAnnotation, decisions: readonly DecisionAnnotation[], facts: MinutesFacts): Row {
+  const near = spansIn(decisions, { start: vote.start - reach, end: vote.end + reach / 2 });
+  const [decision] = near.sort((a, b) => voteDistance(a, vote) - voteDistance(b, vote));
+  const { result } = parseVote({ ...vote, result: null }, facts);
+  const words = vocabularyOf(stemsIn(facts.segmented.layout, vote));
+  return [features('bias', `rule=${result}`, `decision=${decision?.outcome}`), words];
+}

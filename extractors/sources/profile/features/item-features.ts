@@ -1,0 +1,64 @@
+// Describes each unit by its place in its item and the deciding or voting words that the language knows in it.
+import { overlap } from '../../../annotations/spans.ts';
+import { decisionMatchers } from '../../../facts/decisions/phrase-matchers.ts';
+import type { MinutesFacts } from '../../../facts/facts.ts';
+import { voteBooks } from '../../../facts/votes/books.ts';
+import type { Segmented } from '../../../segment/model.ts';
+import { firstPhrase, hasPhrase } from '../../../text/phrase.ts';
+import type { Span } from '../../../text/span.ts';
+import { wordKeysWithin } from '../../../text/word-keys.ts';
+import { features, type Row } from '../models/linear.ts';
+import { profileThresholds as t } from '../thresholds.ts';
+import { itemAt, titleWords, zoneOf } from './context.ts';
+import { describedUnits } from './unit-features.ts';
+
+const cache = new WeakMap<MinutesFacts, readonly Row[]>();
+
+/** The features that the decision and vote models share, one row per unit. */
+export function itemRows(facts: MinutesFacts): readonly Row[] {
+  const rows = cache.get(facts) ?? describe(facts);
+  cache.set(facts, rows);
+  return rows;
+}
+
+function describe({ segmented, items }: MinutesFacts): Row[] {
+  const units = describedUnits(segmented);
+  const owners = units.map(({ end }) => itemAt(segmented, end - 1));
+  const found = new Map(items.map((item) => [item.id, item]));
+  return units.map((unit, i) => {
+    const item = owners[i];
+    const { decisions = [], classification } = found.get(item?.id ?? '') ?? {};
+    const isHeading = item !== undefined && unit.start < item.heading.end;
+    const isLast = item !== owners[i + 1];
+    const words = knownWords(segmented, unit);
+    const structure = features(
+      'bias',
+      `boundary=${unit.boundary}`,
+      !item && `zone=${zoneOf(segmented, unit.start)}`,
+      item !== owners[i - 1] && 'item first',
+      isHeading && 'item heading',
+      item && !isHeading && (units[i - 1]?.start ?? 0) < item.heading.end && 'text first',
+      isLast && 'item last',
+      isLast && decisions.length === 0 && `undecided=${classification}`,
+      unit.stop === ':' && 'introduces',
+      ...(item?.sections ?? []).map(
+        ({ role, body, heading }) => heading && overlap(body, unit) > 0 && `section=${role}`,
+      ),
+      ...words,
+      decisions.length === 0 && words.includes('outcome words') && 'unexplained outcome',
+    );
+    const appearance = { ...unit.appearance, value: t.factAppearance };
+    return [structure, appearance, unit.wording, unit.vocabulary, titleWords(segmented.layout, item)];
+  });
+}
+
+function knownWords({ folded, lexicon }: Segmented, { start, end }: Span): string[] {
+  const keys = wordKeysWithin(folded, start, end);
+  const { outcomes } = decisionMatchers(lexicon);
+  const { results, majorities, held, motions } = voteBooks(lexicon);
+  const outcome = firstPhrase(outcomes, keys.folded, keys);
+  const known = Object.entries({ results, majorities, held, motions })
+    .filter(([, phrases]) => hasPhrase<unknown>(phrases, keys.folded, keys))
+    .map(([name]) => `known=${name}`);
+  return outcome ? [...known, 'outcome words', `outcome=${outcome.meaning}`] : known;
+}
