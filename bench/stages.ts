@@ -2,9 +2,9 @@
 //
 //   node bench/stages.ts FOLDER [ROUNDS]     (without FOLDER: the sample minutes of the project)
 import path from 'node:path';
-import { extractFacts } from '../extractors/facts/facts.ts';
 import { layOut } from '../extractors/layout/lay-out.ts';
 import { segment } from '../extractors/segment/segment.ts';
+import { extractFacts } from '../extractors/sources/rules/rules.ts';
 import { validate } from '../extractors/validation/validate.ts';
 import { openReaderPool } from '../pipeline/pdf/pool.ts';
 import { listSources } from '../pipeline/run/sources.ts';

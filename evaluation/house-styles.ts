@@ -1,10 +1,11 @@
 // Labelled documents → how well each house style is read by rules that lack what only it speaks for.
-import { extractFacts } from '../extractors/facts/facts.ts';
+
 import { lexicons } from '../extractors/languages/languages.ts';
 import { lexiconOf } from '../extractors/languages/lexicon.ts';
 import { layOut } from '../extractors/layout/lay-out.ts';
 import type { Layout } from '../extractors/layout/model.ts';
 import { segment } from '../extractors/segment/segment.ts';
+import { extractFacts } from '../extractors/sources/rules/rules.ts';
 import { fold } from '../extractors/text/folding.ts';
 import { validate } from '../extractors/validation/validate.ts';
 import type { GoldRecord } from '../schemas/gold.ts';

@@ -1,6 +1,7 @@
 // The order of the stages. The CLI, library, workers, golden tests and evaluation all run this one list.
 
 import { annotate } from './stages/annotate.ts';
+import { assemble } from './stages/assemble.ts';
 import { emit } from './stages/emit.ts';
 import { extract } from './stages/extract.ts';
 import { intake } from './stages/intake.ts';
@@ -20,7 +21,7 @@ export const reading = startWith(read).to(judge);
 export const pageReading = reading.to(recognise);
 
 const rules = startWith(segment).to(extract);
-const meeting = rules.to(annotate).to(validate);
+const meeting = rules.to(annotate).to(assemble).to(validate);
 
 /** From a stored PDF, taken as one meeting, to the facts that the rules find. */
 export const ruleExtraction = pageReading.to(layout).join(rules);

@@ -1,8 +1,9 @@
 // Aligns a gold record with its document: finds the span of each labelled fact.
 import { type Annotation, rejectOthers } from '../../extractors/annotations/annotation.ts';
-import { withHeadings } from '../../extractors/annotations/headings.ts';
-import { extractFacts, type MinutesFacts } from '../../extractors/facts/facts.ts';
-import type { Segmented } from '../../extractors/segment/model.ts';
+import { assemble } from '../../extractors/assemble/assemble.ts';
+import type { Draft } from '../../extractors/assemble/draft.ts';
+import { withSource } from '../../extractors/sources/contribution.ts';
+import { reread } from '../../extractors/sources/rules/reread.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import { alignAttendees, alignFields } from './header.ts';
 import { alignHeadings } from './headings.ts';
@@ -13,13 +14,14 @@ export interface Alignment {
   /** A fact that is not found on the page has none. Each labelled group rejects all other facts of its role. */
   readonly annotations: readonly Annotation[];
   /** What the rules find under the labelled headings. */
-  readonly facts: MinutesFacts;
+  readonly facts: Draft;
 }
 
-export function alignGold(gold: GoldRecord, segmented: Segmented): Alignment {
+export function alignGold(gold: GoldRecord, draft: Draft): Alignment {
+  const { segmented } = draft;
   const items = alignHeadings(gold.items ?? [], segmented);
   const headings = gold.items ? [rejectOthers('heading', 'correction'), ...items.map(({ heading }) => heading)] : [];
-  const facts = extractFacts(withHeadings(segmented, headings));
+  const facts = assemble(reread(segmented, withSource(draft, 'correction', headings)));
   const labelled = {
     attendee: gold.attendance,
     decision: gold.items?.some((item) => item.decisions),
@@ -40,4 +42,10 @@ export function alignGold(gold: GoldRecord, segmented: Segmented): Alignment {
     ...alignAttachments(gold.attachments ?? [], null, facts),
   ];
   return { annotations, facts };
+}
+
+/** The facts that the aligned labels give. */
+export function assembleAligned({ annotations, facts }: Alignment): Draft {
+  const others = annotations.filter((each) => (each.role === 'not-fact' ? each.rejects : each.role) !== 'heading');
+  return assemble(withSource(facts, 'correction', others));
 }

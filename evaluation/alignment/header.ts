@@ -6,9 +6,9 @@ import {
   meetingFields,
   rejectOthers,
 } from '../../extractors/annotations/annotation.ts';
-import { currentValue, isTextField, valuesIn } from '../../extractors/annotations/fields.ts';
 import { findQuote, tokensOf } from '../../extractors/annotations/quotes.ts';
 import { factSpan } from '../../extractors/annotations/spans.ts';
+import { currentValue, isTextField, valuesIn } from '../../extractors/assemble/field-values.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { GoldMeeting, GoldPerson } from '../../schemas/gold.ts';

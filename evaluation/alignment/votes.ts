@@ -1,9 +1,9 @@
 // Finds labelled votes. They have no text, so their counts, voting words and decisions locate them.
 import { countedOptions, type VoteAnnotation, type VotePart } from '../../extractors/annotations/annotation.ts';
-import { voteDistance } from '../../extractors/annotations/item-facts.ts';
-import { countAt } from '../../extractors/annotations/parsed-facts.ts';
 import { findQuote, type Token, tokensOf } from '../../extractors/annotations/quotes.ts';
 import { factSpan, hull, overlap, spansIn } from '../../extractors/annotations/spans.ts';
+import { voteDistance } from '../../extractors/assemble/placement.ts';
+import { countAt } from '../../extractors/assemble/vote-text.ts';
 import { statementsIn } from '../../extractors/facts/decisions/statements/text-statements.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import { sentencesIn } from '../../extractors/text/sentences.ts';

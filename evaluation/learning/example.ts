@@ -1,5 +1,5 @@
 // An example to learn from: a gold record aligned with its document.
-import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import type { Draft } from '../../extractors/assemble/draft.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import { type Alignment, alignGold } from '../alignment/align.ts';
 
@@ -9,12 +9,12 @@ export const maxExamples = 30;
 export interface Example {
   readonly gold: GoldRecord;
   /** What the rules find. */
-  readonly rules: MinutesFacts;
+  readonly rules: Draft;
   readonly alignment: Alignment;
 }
 
-export function exampleOf(gold: GoldRecord, rules: MinutesFacts): Example {
-  return { gold, rules, alignment: alignGold(gold, rules.segmented) };
+export function exampleOf(gold: GoldRecord, rules: Draft): Example {
+  return { gold, rules, alignment: alignGold(gold, rules) };
 }
 
 /** How many people, items, decisions and attachments are labelled, and how many of them were found in the document. */

@@ -1,5 +1,6 @@
 // Learns a profile, checks it by leaving examples out, and turns it off for every group of facts that it makes worse.
-import { applyProfile } from '../../extractors/sources/profile/apply.ts';
+import { assemble } from '../../extractors/assemble/assemble.ts';
+import { withProfile } from '../../extractors/sources/profile/apply.ts';
 import { fingerprintOf } from '../../extractors/sources/profile/template/fingerprint.ts';
 import { templateOf } from '../../extractors/sources/profile/template/template.ts';
 import { type Profile, type ProfileGroup, profileGroup } from '../../schemas/profile.ts';
@@ -71,7 +72,9 @@ function crossValidate(examples: readonly Example[], base: Profile): Tallies {
   return sum(
     folds.flatMap((heldOut) => {
       const profile = train(folds.length > 1 ? examples.filter((each) => !heldOut.includes(each)) : examples, base);
-      return heldOut.map(({ gold, rules }) => compareRecord(gold, applyProfile(rules, profile)).tallies);
+      return heldOut.map(
+        ({ gold, rules }) => compareRecord(gold, assemble(withProfile({ rules, tagged: [] }, profile))).tallies,
+      );
     }),
   );
 }

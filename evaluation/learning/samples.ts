@@ -5,9 +5,11 @@ import {
   meetingFields,
   voteParts,
 } from '../../extractors/annotations/annotation.ts';
-import { withFields } from '../../extractors/annotations/fields.ts';
 import { textKey, tokensOf } from '../../extractors/annotations/quotes.ts';
 import { byStart, hull, indexAfter, spanSimilarity, spansIn } from '../../extractors/annotations/spans.ts';
+import type { Draft } from '../../extractors/assemble/draft.ts';
+import { buildMeeting } from '../../extractors/assemble/meeting.ts';
+import { parseVote } from '../../extractors/assemble/votes.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import { attachmentCandidates } from '../../extractors/sources/profile/annotators/attachments.ts';
@@ -16,13 +18,7 @@ import { decisionSequence, outcomeRow } from '../../extractors/sources/profile/a
 import { fieldOptions } from '../../extractors/sources/profile/annotators/fields.ts';
 import { headingSequence, levelRow } from '../../extractors/sources/profile/annotators/headings.ts';
 import { edgeOptions, rangeOf, type Sequence } from '../../extractors/sources/profile/annotators/ranges.ts';
-import {
-  parseVote,
-  partOf,
-  partOptions,
-  resultRow,
-  voteSequence,
-} from '../../extractors/sources/profile/annotators/votes.ts';
+import { partOf, partOptions, resultRow, voteSequence } from '../../extractors/sources/profile/annotators/votes.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import type { Alignment } from '../alignment/align.ts';
@@ -150,8 +146,9 @@ function attachmentSamples(labelled: Of<'attachment'>, facts: MinutesFacts, name
   };
 }
 
-function fieldSamples(annotations: readonly Annotation[], facts: MinutesFacts, known: Partial<Profile>): Samples {
-  const { meeting } = withFields(facts, annotations);
+function fieldSamples(annotations: readonly Annotation[], facts: Draft, known: Partial<Profile>): Samples {
+  const all = [...facts.input.annotations, ...annotations];
+  const { meeting } = buildMeeting({ ...facts.input, annotations: all }, facts.segmented);
   const labelled = meetingFields.filter((field) => rejects(annotations, field) || withRole(annotations, field)[0]);
   return Object.fromEntries(
     labelled.map((field) => {

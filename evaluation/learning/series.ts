@@ -1,9 +1,8 @@
 // Measures learning: for each organisation, learns from its oldest minutes and scores the later ones.
-import { assemble } from '../../extractors/annotations/assemble.ts';
 import { extractPages, extractRuleFacts } from '../../pipeline/run/extract-pages.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { type Profile, profileVersion } from '../../schemas/profile.ts';
-import { alignGold } from '../alignment/align.ts';
+import { alignGold, assembleAligned } from '../alignment/align.ts';
 import { compareRecord } from '../comparison.ts';
 import type { GoldDocument } from '../gold-set.ts';
 import { overall, sum, type Tallies } from '../tally.ts';
@@ -77,7 +76,7 @@ async function scoreDocument(
   const rules = pages && (await extractRuleFacts(pages));
   const offer = { profiles: profile ? [profile] : [], force: false };
   const record = pages && (await extractPages(pages, undefined, undefined, offer)).record;
-  const assembled = rules && assemble(rules.segmented, alignGold(gold, rules.segmented).annotations);
+  const assembled = rules && assembleAligned(alignGold(gold, rules));
   return {
     documents: 1,
     matched: record?.extraction.profile ? 1 : 0,

@@ -12,12 +12,12 @@ import { samplesOf } from './samples.ts';
 export function train(examples: readonly Example[], base: Profile): Profile {
   const profile = { ...base, ...namesOf(examples, base), ...phrasesOf(examples, base) };
   const samples = examples.map((example) => {
-    const segmented = withVocabulary(example.rules.segmented, profile);
-    const alignment = segmented === example.rules.segmented ? example.alignment : alignGold(example.gold, segmented);
+    const rules = withVocabulary(example.rules, profile);
+    const alignment = rules === example.rules ? example.alignment : alignGold(example.gold, rules);
     // Like a new document, an example sees only the people, places and attachments of the others.
     const others = examples.filter((other) => other !== example);
     const { organizations, bodies } = profile;
-    return samplesOf(segmented, alignment, { ...namesOf(others, {}), organizations, bodies });
+    return samplesOf(rules.segmented, alignment, { ...namesOf(others, {}), organizations, bodies });
   });
   const models = Object.entries(priors).flatMap(([name, prior]) => {
     const lists = samples.map((each) => each[name]).filter((list) => list !== undefined);

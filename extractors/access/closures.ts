@@ -6,10 +6,10 @@ import { evidenceOf } from '../text/span.ts';
 import { type Finding, Findings } from './findings.ts';
 import { scanHeader, scanStamps } from './header-closures.ts';
 import { scanItem } from './item-closures.ts';
-import { type Source, type Stamp, sourceOf } from './source.ts';
+import { type Scanned, type Source, type Stamp, sourceOf } from './source.ts';
 
 /** Adds `closures` to a new record and sets `public` on the items that they cover. */
-export function withClosures(record: MinutesRecord, layout: Layout): MinutesRecord {
+export function withClosures<Record extends Scanned>(record: Record, layout: Layout): Record & { closures: Closure[] } {
   const { found, open } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout) });
   const closed = new Set(found.flatMap(({ items }) => items));
   const suspected = new Set(found.flatMap(({ suspectedItems }) => suspectedItems));

@@ -1,28 +1,18 @@
 // Determines what is closed after corrections. Text that was withheld before them stays so until a correction opens it.
 import type { Closure } from '../../schemas/closure.ts';
-import type { Attachment, Item, MinutesRecord, Review } from '../../schemas/record.ts';
+import type { Attachment, MinutesRecord, Review } from '../../schemas/record.ts';
 import { itemSpan, overlap } from '../annotations/spans.ts';
-import type { AccessChange, AppliedCorrections, MinutesFacts } from '../facts/facts.ts';
+import type { AccessChange, AppliedCorrections, EarlierAccess, MinutesFacts } from '../facts/facts.ts';
 import type { Span } from '../text/span.ts';
-import { withClosures } from './closures.ts';
-import { withInheritedClosures } from './inherited.ts';
-import { withheldItems } from './withheld.ts';
 
 /** `record` was made from `facts` and has its closures. Adds `review`. */
 export function withCorrectedAccess(
   record: MinutesRecord,
   facts: MinutesFacts,
-  { before, access, status, unanchored }: AppliedCorrections,
+  { access, status, unanchored }: AppliedCorrections,
+  earlier: EarlierAccess,
 ): MinutesRecord {
   const { layout } = facts.segmented;
-  const { meeting, attendance, items, attachments } = before;
-  const earlier = withInheritedClosures(
-    withClosures({ ...record, meeting, attendance, items, attachments }, layout),
-    before,
-  );
-  const wasWithheld = withheldItems(earlier, earlier.closures ?? []);
-  const spansOf = (test: (item: Item) => boolean): Span[] =>
-    earlier.items.flatMap((item, i) => (test(item) ? (before.segmented.items[i] ?? []) : [])).map(itemSpan);
   const replay = (start: readonly Span[], role: string, op: AccessChange['op']): Span[] =>
     replayed(
       start,
@@ -32,22 +22,12 @@ export function withCorrectedAccess(
   const idsIn = (spans: readonly Span[]): Set<string> =>
     new Set(facts.segmented.items.filter((item) => touches([itemSpan(item)], spans)).map(({ id }) => id));
 
-  const withheldText = replay(
-    spansOf(({ id }) => wasWithheld.has(id)),
-    'heading',
-    'close',
-  );
+  const withheldText = replay(earlier.withheld, 'heading', 'close');
   const withheld = idsIn(withheldText);
-  const closed = idsIn(
-    replay(
-      spansOf((item) => item.public === false),
-      'heading',
-      'close',
-    ),
-  );
+  const closed = idsIn(replay(earlier.closed, 'heading', 'close'));
   const opened = idsIn(replay([], 'heading', 'open')).difference(withheld);
   const closedFiles = replay(
-    attachmentsOf(earlier).flatMap((file) => (file.public === false ? file.evidence.slice(0, 1) : [])),
+    earlier.attachments.flatMap((file) => (file.public === false ? file.evidence.slice(0, 1) : [])),
     'attachment',
     'close',
   );
@@ -77,7 +57,9 @@ export function withCorrectedAccess(
       end,
     })),
     closedNames: [
-      ...namesIn(earlier, withheldText, closedFiles).difference(namesIn(corrected, withheldText, closedFiles)),
+      ...namesIn(earlier, withheldText, closedFiles).difference(
+        namesIn({ titles: corrected.items, attachments: attachmentsOf(corrected) }, withheldText, closedFiles),
+      ),
     ],
   };
   return { ...corrected, review };
@@ -124,10 +106,14 @@ function correctedClosures(
   ];
 }
 
-function namesIn(record: MinutesRecord, text: readonly Span[], files: readonly Span[]): Set<string> {
+function namesIn(
+  { titles, attachments }: Pick<EarlierAccess, 'titles' | 'attachments'>,
+  text: readonly Span[],
+  files: readonly Span[],
+): Set<string> {
   return new Set([
-    ...record.items.filter(({ evidence }) => touches(evidence, text)).map(({ title }) => title),
-    ...attachmentsOf(record)
+    ...titles.filter(({ evidence }) => touches(evidence, text)).map(({ title }) => title),
+    ...attachments
       .filter(({ evidence }) => touches(evidence, files))
       .flatMap(({ name, reference }) => [name, reference ?? name]),
   ]);

@@ -1,37 +1,44 @@
 // Carries closures over to another outline of the same text, so that changing the headings never opens anything.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Closure } from '../../schemas/closure.ts';
+import type { Item } from '../../schemas/record.ts';
 import { itemSpan, overlapIndex } from '../annotations/spans.ts';
-import type { MinutesFacts } from '../facts/facts.ts';
-import { withClosures } from './closures.ts';
+import type { MinutesFacts, PlacedClosure } from '../facts/facts.ts';
+import type { Span } from '../text/span.ts';
+import { withheldItems } from './withheld.ts';
 
-/** `record` was made from `facts` and has its own closures. Adds those that only the rules' outline shows. */
-export function withInheritedClosures(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
-  const { segmented, rules = facts.profile?.rules } = facts;
-  if (!rules) return record;
-  const { meeting, attendance, items, attachments, segmented: outline } = rules;
-  const before = withClosures({ ...record, meeting, attendance, items, attachments }, segmented.layout).closures ?? [];
-  const own = record.closures ?? [];
+/** `record` was made from `facts` and has its own closures. Adds those that only the drafts of lower sources show. */
+export function withInheritedClosures<Record extends { items: Item[]; closures: Closure[] }>(
+  record: Record,
+  { segmented, earlier }: MinutesFacts,
+): Record {
+  if (!earlier) return record;
+  const own = record.closures;
   const covered = new Set(own.flatMap((closure) => [...closure.items, ...closure.suspectedItems]));
   const itemsAt = overlapIndex(segmented.items.map((item) => ({ ...itemSpan(item), id: item.id })));
-  const uncovered = (ids: readonly string[]): string[] => {
-    const now = outline.items.filter(({ id }) => ids.includes(id)).flatMap((item) => itemsAt(itemSpan(item)));
-    return [...new Set(now.map(({ id }) => id)).difference(covered)];
-  };
-  const inherited = before
-    .map((closure) => ({
-      ...closure,
-      items: uncovered(closure.items),
-      suspectedItems: uncovered(closure.suspectedItems),
+  const idsIn = (spans: readonly Span[]): Set<string> => new Set(spans.flatMap(itemsAt).map(({ id }) => id));
+  const inherited = earlier.closures
+    .map(({ scope, closed, suspected, evidence }) => ({
+      scope,
+      items: [...idsIn(closed).difference(covered)],
+      suspectedItems: [...idsIn(suspected).difference(covered)],
+      evidence,
     }))
     .filter((closure) =>
       closure.scope === 'document'
         ? !own.some(({ scope }) => scope === 'document')
-        : closure.items.length + closure.suspectedItems.length > 0,
+        : closure.items.length + closure.suspectedItems.length > 0 || isAfterLastItem(closure, earlier.closures, own),
     );
-  const closed = new Set(inherited.flatMap((closure) => closure.items));
-  return {
-    ...record,
-    items: record.items.map((item) => (closed.has(item.id) ? { ...item, public: false } : item)),
-    closures: [...own, ...inherited],
-  };
+  const closures = [...own, ...inherited];
+  // An item may have been withheld only for its parent or its numbering.
+  const suspectedItems = [...idsIn(earlier.withheld).difference(withheldItems(record, closures))];
+  if (suspectedItems.length > 0) closures.push({ scope: 'item', items: [], suspectedItems, evidence: [] });
+  return { ...record, closures };
+}
+
+/** A closure without items covers what is appended to the minutes. */
+function isAfterLastItem({ evidence }: Closure, earlier: readonly PlacedClosure[], own: readonly Closure[]): boolean {
+  const wasEmpty = earlier.some(
+    (each) => each.evidence === evidence && each.closed.length + each.suspected.length === 0,
+  );
+  return wasEmpty && own.every(({ items, suspectedItems }) => items.length + suspectedItems.length > 0);
 }

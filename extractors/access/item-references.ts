@@ -10,7 +10,7 @@ import { accessPhrases } from './phrases.ts';
 const listEntry = / ?([,&-]|[\p{L}/°]{1,7}\.?)? ?(\d{1,4}(?:[./]\d{1,4})?[a-z]?)(?![\d\p{L}])/guy;
 
 /** Ids of the items that the text names by number. A section sign counts only at the start: later ones cite laws. */
-export function referencedItems(text: string, { items }: MinutesRecord): string[] {
+export function referencedItems(text: string, { items }: Pick<MinutesRecord, 'items' | 'language'>): string[] {
   const folded = fold(text);
   const starts = findPhrases(accessPhrases('itemWords'), folded).map(({ end }) => end);
   if (folded.startsWith('§')) starts.push(folded.startsWith('§§') ? 2 : 1);

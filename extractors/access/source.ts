@@ -21,8 +21,13 @@ export interface Stamp {
   readonly isNote?: boolean;
 }
 
+/** The parts of a record that are examined. */
+export interface Scanned extends Pick<MinutesRecord, 'language' | 'meeting' | 'attendance' | 'items'> {
+  readonly extraction: { readonly pages: readonly { readonly number: number }[] };
+}
+
 export interface Source {
-  readonly record: MinutesRecord;
+  readonly record: Scanned;
   readonly text: string;
   readonly header: Span;
   readonly items: readonly ItemText[];
@@ -30,7 +35,7 @@ export interface Source {
 }
 
 /** Without the canonical text, only the texts in the record are examined. */
-export function sourceOf(record: MinutesRecord, text: string | null): Source {
+export function sourceOf(record: Scanned, text: string | null): Source {
   if (text === null || record.items.some(({ evidence }) => evidence.length === 0)) return fromRecord(record);
   const bodyEnd = text.includes('\f') ? text.indexOf('\f') : text.length;
   const headings = record.items
@@ -54,7 +59,7 @@ function endOf(spans: readonly Span[]): number {
   return spans.reduce((last, { end }) => Math.max(last, end), 0);
 }
 
-function fromRecord(record: MinutesRecord): Source {
+function fromRecord(record: Scanned): Source {
   let text = '';
   const append = (lines: readonly (string | null)[]): Span => {
     const start = text.length;

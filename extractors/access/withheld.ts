@@ -5,7 +5,10 @@ import type { Item, MinutesRecord } from '../../schemas/record.ts';
 export type Reason = `closed-${Closure['scope'] | 'parent' | 'attachment'}` | 'possibly-closed';
 
 /** The reason for each withheld item, by id. */
-export function withheldItems({ items, review }: MinutesRecord, closures: readonly Closure[]): Map<string, Reason> {
+export function withheldItems(
+  { items, review }: Pick<MinutesRecord, 'items' | 'review'>,
+  closures: readonly Closure[],
+): Map<string, Reason> {
   const reasons = new Map<string, Reason>();
   let lastClosed: Item | null = null;
   for (const item of items) {

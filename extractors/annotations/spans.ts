@@ -1,5 +1,5 @@
 // Compares spans, and gives the span of each kind of fact.
-import type { ItemSegment } from '../segment/model.ts';
+import type { ItemSegment, Segmented } from '../segment/model.ts';
 import type { Span } from '../text/span.ts';
 
 export function overlap(a: Span, b: Span): number {
@@ -74,4 +74,28 @@ export function disjoint<T extends Span>(spans: readonly T[]): T[] {
   const kept: T[] = [];
   for (const span of spans) if (!kept.some((other) => overlap(other, span) > 0)) kept.push(span);
   return kept;
+}
+
+export const firstOffset = (spans: readonly Span[]): number => spans[0]?.start ?? 0;
+
+/** The characters that two lists of disjoint spans have in common. */
+export function sharedLength(one: readonly Span[], other: readonly Span[]): number {
+  return one.reduce((total, a) => other.reduce((sum, b) => sum + overlap(a, b), total), 0);
+}
+
+/** The index of the item that holds an offset; -1 in the header and the closing. */
+export function itemIndexAt(outline: Pick<Segmented, 'items' | 'tail'>, offset: number): number {
+  const { tail, items } = outline;
+  return offset < Math.max(tail.start, items.at(-1)?.body.end ?? 0) ? lastHeadingAt(outline, offset) : -1;
+}
+
+/** The index of the last item that starts at or before an offset; -1 if there is none. */
+export function lastHeadingAt({ items }: Pick<Segmented, 'items'>, offset: number): number {
+  return items.findLastIndex(({ heading }) => heading.start <= offset);
+}
+
+/** An offset that stays in an item if another source starts its heading a little later. */
+export function offsetIn(outline: Pick<Segmented, 'items'>, index: number): number {
+  const { start = 0, end = 0 } = outline.items[index]?.heading ?? {};
+  return lastHeadingAt(outline, end - 1) === index ? end - 1 : start;
 }

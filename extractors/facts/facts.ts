@@ -1,5 +1,6 @@
-// The segmented document → all its facts with their evidence.
+// Defines the facts of a meeting, from which its record is made.
 
+import type { Closure } from '../../schemas/closure.ts';
 import type { Issue } from '../../schemas/codes.ts';
 import type {
   AppliedModel,
@@ -13,26 +14,13 @@ import type {
   Review,
 } from '../../schemas/record.ts';
 import type { Supplied } from '../../schemas/supplied.ts';
-import type { ItemSegment, SectionSegment, Segmented } from '../segment/model.ts';
-import { pageAt } from '../segment/segment.ts';
-import { evidenceOf, pageEvidenceOf, type Span, sliceOf, startOf } from '../text/span.ts';
-import { type AttachmentFacts, attachmentsOf } from './attachments/attachments.ts';
-import { withEnclosureLines } from './attachments/enclosure-lines.ts';
-import { type AttendanceFacts, attendanceOf } from './attendance/attendance.ts';
-import { personFinder } from './attendance/people/person-finder.ts';
-import { quorumOf } from './attendance/sentences/quorum.ts';
+import type { Source } from '../annotations/annotation.ts';
+import type { Segmented } from '../segment/model.ts';
+import type { Span } from '../text/span.ts';
+import type { AttendanceFacts } from './attendance/attendance.ts';
 import type { FactContext } from './context.ts';
-import { decisionsOf } from './decisions/decisions.ts';
-import { handlingOf } from './handling/handling.ts';
-import { itemMetaOf } from './handling/item-meta.ts';
-import { approvalStatusOf, meetingOf } from './meeting/meeting.ts';
-import { withParentFacts } from './parent-facts.ts';
-import { withParticipants, withPresence } from './presence.ts';
-import { withUnheadedDecisions } from './unheaded-decisions.ts';
-import { withConsentVotes } from './votes/consent.ts';
-import { voteColumnsIn } from './votes/vote-columns.ts';
 
-export interface MinutesFacts {
+export interface MinutesFacts extends SourceNotes {
   readonly segmented: Segmented;
   readonly context: FactContext;
   readonly kind: DocumentKind;
@@ -47,17 +35,21 @@ export interface MinutesFacts {
   readonly dateAmbiguous: boolean;
   /** Spans of attendance statements, for coverage. */
   readonly statements: readonly Span[];
+}
+
+/** What the sources report besides their annotations. */
+export interface SourceNotes {
+  /** Overrules the kind that the outline suggests. */
+  readonly kind?: DocumentKind;
   readonly supplied?: Supplied;
   /** Raised while stored inputs were applied. */
   readonly issues?: readonly Issue[];
-  /** The facts of the rules alone, if stored inputs were applied. */
-  readonly rules?: MinutesFacts;
+  /** What the sources below the highest one had closed. */
+  readonly earlier?: EarlierAccess & { readonly below: Source };
   readonly model?: AppliedModel;
   /** Set if a profile was applied. */
   readonly profile?: {
-    /** The facts without it. */
-    readonly rules: MinutesFacts;
-    /** Share of the facts, 0..1, on which the profile and the rules disagree. */
+    /** Share of the facts, 0..1, on which the profile and the lower sources disagree. */
     readonly disagreement: number;
     /** The profile's leave-one-out F1, 0..1, if it has one. */
     readonly score: number | null;
@@ -66,8 +58,6 @@ export interface MinutesFacts {
 }
 
 export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'> {
-  /** The facts without them. */
-  readonly before: MinutesFacts;
   readonly access: readonly AccessChange[];
 }
 
@@ -77,88 +67,19 @@ export interface AccessChange extends Span {
   readonly role: string;
 }
 
-/** Reads all facts. Pure. */
-export function extractFacts(printed: Segmented): MinutesFacts {
-  const { meeting, dateAmbiguous } = meetingOf(printed);
-  const segmented = withEnclosureLines(withUnheadedDecisions(printed, meeting));
-  const { attendance, changes, statements, participants } = attendanceOf(segmented);
-  const context: FactContext = {
-    personId: personFinder(attendance),
-    attendanceStatements: statements,
-    meetingDate: meeting.date,
-    bodies: [meeting.body, meeting.organization].filter((name) => name !== null),
-    voteColumns: voteColumnsIn(segmented.layout, segmented.lexicon),
-  };
-  const attachments = attachmentsOf(segmented, segmented.layout.info.attachmentsEmbedded);
-  const items = withParentFacts(
-    segmented.items.map((item, index) => itemOf(segmented, item, index, attachments, context)),
-    (span) => startOf(segmented.layout, span),
-  );
-  const withRole = (role: Attendance['role']) => attendance.find((person) => person.role === role)?.id ?? null;
-  return {
-    segmented,
-    context,
-    kind: segmented.kind,
-    approvalStatus: approvalStatusOf(segmented),
-    meeting: { ...meeting, chair: withRole('chair'), secretary: withRole('secretary'), quorum: quorumOf(segmented) },
-    attendance,
-    changes,
-    participants,
-    items: withParticipants(
-      withPresence(withConsentVotes(items, segmented.lexicon), attendance, changes),
-      attendance,
-      participants,
-    ),
-    attachments: attachments.document,
-    dateAmbiguous,
-    statements,
-  };
+/** What a draft closed, in terms that hold for any outline. */
+export interface EarlierAccess {
+  readonly closures: readonly PlacedClosure[];
+  /** The items that were not public. */
+  readonly closed: readonly Span[];
+  /** Also those that were possibly closed. */
+  readonly withheld: readonly Span[];
+  /** Of all items and attachments, since a reviewer may close one and then replace it. */
+  readonly titles: readonly Pick<Item, 'title' | 'evidence'>[];
+  readonly attachments: readonly Pick<Attachment, 'name' | 'reference' | 'public' | 'evidence'>[];
 }
 
-function itemOf(
-  segmented: Segmented,
-  item: ItemSegment,
-  index: number,
-  attachments: AttachmentFacts,
-  context: FactContext,
-): Item {
-  const { layout } = segmented;
-  const isAgenda = segmented.kind === 'agenda';
-  const { decisions, votes } = isAgenda ? { decisions: [], votes: [] } : decisionsOf(item, segmented, context);
-  return {
-    id: item.id,
-    number: item.number,
-    order: index + 1,
-    level: item.level,
-    parent: item.parent,
-    title: sliceOf(layout.text, item.title),
-    ...itemMetaOf(item, segmented),
-    sections: item.sections.map((section) => sectionOf(segmented, section)),
-    decisions,
-    votes,
-    attachments: attachments.items.get(item.id) ?? [],
-    ...handlingOf(item, segmented, context.meetingDate),
-    recusals: [],
-    presentIds: null,
-    pageStart: pageAt(layout, item.heading.start),
-    pageEnd: pageAt(layout, Math.max(item.heading.start, item.body.end - 1)),
-    confidence: item.confidence,
-    evidence: headingEvidence(segmented, item),
-  };
-}
-
-/** Of the heading; where that is a number alone, also of its title, which stands in the agenda above. */
-function headingEvidence({ layout }: Segmented, { heading, title, rule }: ItemSegment): Item['evidence'] {
-  const inside = title.start >= heading.start && title.end <= heading.end;
-  return [heading, ...(inside ? [] : [title])].flatMap((span) => evidenceOf(layout, span, rule ?? 'item-chain'));
-}
-
-function sectionOf(segmented: Segmented, section: SectionSegment): Item['sections'][number] {
-  const { layout } = segmented;
-  return {
-    role: section.role,
-    heading: section.heading ? sliceOf(layout.text, section.heading).replace(/\s?:$/u, '') : null,
-    text: layout.text.slice(section.body.start, section.body.end),
-    evidence: pageEvidenceOf(layout, section.body, 'section'),
-  };
+export interface PlacedClosure extends Pick<Closure, 'scope' | 'evidence'> {
+  readonly closed: readonly Span[];
+  readonly suspected: readonly Span[];
 }

@@ -9,7 +9,7 @@
 //             A. Report of the committee
 //     Adopted Motion - see attached               ← set further left than A: item 19's
 import type { Evidence } from '../../schemas/evidence.ts';
-import type { Attachment, Decision, Item, Vote } from '../../schemas/record.ts';
+import type { Decision, Item } from '../../schemas/record.ts';
 import { fold } from '../text/folding.ts';
 
 /** Text that begins this much further left (points) than a sub-item's heading is not the sub-item's. */
@@ -18,42 +18,18 @@ const outdent = 40;
 /** Where evidence begins on its logical page. Its own box will not do: the PDF page may be turned or half of a spread. */
 type Locate = (evidence: Evidence) => Pick<Evidence, 'page' | 'box'>;
 
-interface Facts {
-  readonly decisions: readonly Decision[];
-  readonly votes: readonly Vote[];
-  readonly attachments: readonly Attachment[];
+/** The decisions and attachments that belong to the parent of the item in which they are printed. */
+export function factsOfParents(items: readonly Item[], locate: Locate): Set<object> {
+  return new Set(
+    items.flatMap((item) => {
+      const parent = items.find(({ id }) => id === item.parent);
+      return parent ? factsOfParent(item, parent, items, locate) : [];
+    }),
+  );
 }
 
-/** Moves such decisions with their votes, and attachments, to the parent; a moved vote applies to all its sub-items. */
-export function withParentFacts(items: readonly Item[], locate: Locate): Item[] {
-  const moved = new Map<string, Facts>();
-  const kept = items.map((item) => {
-    const parent = items.find(({ id }) => id === item.parent);
-    const isLast = items.findLast((other) => other.parent === item.parent) === item;
-    const taken = parent ? factsOfParent(item, parent, isLast, items, locate) : null;
-    if (!parent || !taken) return item;
-    const before = moved.get(parent.id);
-    moved.set(parent.id, before ? joined(before, taken) : taken);
-    return renumbered(item, without(item, taken));
-  });
-  return kept.map((item) => {
-    const taken = moved.get(item.id);
-    if (!taken) return item;
-    const entries = items.filter(({ parent }) => parent === item.id).map(({ id }) => id);
-    return renumbered(
-      item,
-      joined(item, { ...taken, votes: taken.votes.map((vote) => ({ ...vote, appliesTo: entries })) }),
-    );
-  });
-}
-
-function factsOfParent(
-  item: Item,
-  parent: Item,
-  isLast: boolean,
-  items: readonly Item[],
-  locate: Locate,
-): Facts | null {
+function factsOfParent(item: Item, parent: Item, items: readonly Item[], locate: Locate): object[] {
+  const isLast = items.findLast((other) => other.parent === item.parent) === item;
   // If several sub-items have such text, or it starts on the heading's line, it is the heading that is indented.
   const outdented = items.filter(
     (other) => other.parent === parent.id && other.decisions.some(({ evidence }) => isSetOut(evidence, other, locate)),
@@ -67,9 +43,7 @@ function factsOfParent(
       (isLast && (repeatsTitle || names(decision, parent, item))) ||
       (isOutdented && isSetOut(decision.evidence, item, locate)),
   );
-  const votes = item.votes.filter(({ id }) => decisions.some((decision) => decision.votes.includes(id)));
-  const attachments = item.attachments.filter(({ evidence }) => isSetOut(evidence, item, locate));
-  return decisions.length + attachments.length > 0 ? { decisions, votes, attachments } : null;
+  return [...decisions, ...item.attachments.filter(({ evidence }) => isSetOut(evidence, item, locate))];
 }
 
 function isSetOut(evidence: readonly Evidence[], item: Item, locate: Locate): boolean {
@@ -92,35 +66,4 @@ function names(decision: Decision, parent: Item, item: Item): boolean {
 
 function wordsOf(text: string): string {
   return ` ${fold(text).replaceAll(/[^\p{L}\p{N}]{1,9}/gu, ' ')} `;
-}
-
-function joined(a: Facts, b: Facts): Facts {
-  return {
-    decisions: [...a.decisions, ...b.decisions],
-    votes: [...a.votes, ...b.votes],
-    attachments: [...a.attachments, ...b.attachments],
-  };
-}
-
-function without(item: Item, taken: Facts): Facts {
-  return {
-    decisions: item.decisions.filter((decision) => !taken.decisions.includes(decision)),
-    votes: item.votes.filter((vote) => !taken.votes.includes(vote)),
-    attachments: item.attachments.filter((attachment) => !taken.attachments.includes(attachment)),
-  };
-}
-
-/** Ids count within the item they stand in. */
-function renumbered(item: Item, facts: Facts): Item {
-  const ids = new Map(facts.votes.map((vote, i) => [vote.id, `${item.id}.v${i + 1}`]));
-  return {
-    ...item,
-    decisions: facts.decisions.map((decision, i) => ({
-      ...decision,
-      id: `${item.id}.d${i + 1}`,
-      votes: decision.votes.flatMap((id) => ids.get(id) ?? []),
-    })),
-    votes: facts.votes.map((vote, i) => ({ ...vote, id: `${item.id}.v${i + 1}` })),
-    attachments: facts.attachments.map((attachment, i) => ({ ...attachment, id: `${item.id}.a${i + 1}` })),
-  };
 }

@@ -20,7 +20,7 @@ const confidence = 0.4;
 
 /** Head and tail keep their spans, because attendance and signatures are still read from them. */
 export function withUnheadedDecisions(segmented: Segmented, meeting: MeetingHead): Segmented {
-  if (segmented.isOutlineFinal || segmented.kind === 'agenda' || segmented.kind === 'other') return segmented;
+  if (segmented.kind === 'agenda' || segmented.kind === 'other') return segmented;
   const context: FactContext = {
     personId: () => null,
     attendanceStatements: [],
@@ -28,13 +28,20 @@ export function withUnheadedDecisions(segmented: Segmented, meeting: MeetingHead
     bodies: [meeting.body, meeting.organization].filter((name) => name !== null),
   };
   const above = headPassages(segmented).flatMap((blocks) => itemsIn(segmented, blocks, context, isStated));
+  return withStrayItems(segmented, above, itemsIn(segmented, lastPage(segmented), context, isFormal));
+}
+
+/** Adds items before and after the outline, and numbers all again. */
+export function withStrayItems(
+  segmented: Segmented,
+  above: readonly ItemSegment[],
+  below: readonly ItemSegment[],
+): Segmented {
+  if (above.length + below.length === 0) return segmented;
   // A postscript may continue a closed item, so it goes under the last item and is withheld with it.
   const last = segmented.items.at(-1);
-  const below = itemsIn(segmented, lastPage(segmented), context, isFormal).map((item) =>
-    last ? { ...item, level: 2, parent: last.parent ?? last.id } : item,
-  );
-  if (above.length + below.length === 0) return segmented;
-  const items = [...above, ...segmented.items, ...below];
+  const postscripts = below.map((item) => (last ? { ...item, level: 2, parent: last.parent ?? last.id } : item));
+  const items = [...above, ...segmented.items, ...postscripts];
   const ids = new Map(items.map(({ id }, i) => [id, `i${i + 1}`]));
   return {
     ...segmented,
@@ -112,7 +119,8 @@ function itemsIn(
   return items;
 }
 
-function itemOver(
+/** An item without a printed heading. Its id is set later. */
+export function itemOver(
   { layout, folded, lexicon }: Segmented,
   blocks: readonly Block[],
   body: Span,

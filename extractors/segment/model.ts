@@ -47,8 +47,6 @@ export interface Segmented {
   readonly items: readonly ItemSegment[];
   /** 0..1: the lead of the chosen outline; 0 if the runner-up is as good. Absent if the rules did not choose it. */
   readonly outlineMargin?: number;
-  /** A person has set the items, so extraction adds none. */
-  readonly isOutlineFinal?: boolean;
   /** Titles of further meetings in the same document; the record's meeting is the first. */
   readonly furtherHeads: readonly Block[];
   /** Behind the last item: closing sentence, signatures, certificates. */

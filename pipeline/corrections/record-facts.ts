@@ -1,6 +1,6 @@
 // Lists the facts of a record that a correction can name.
 import { meetingFields } from '../../extractors/annotations/annotation.ts';
-import { valuesOf } from '../../extractors/sources/corrections/values.ts';
+import { valuesOf } from '../../extractors/assemble/typed-values.ts';
 import type { FactRole, FactValues } from '../../schemas/correction.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';

@@ -1,7 +1,7 @@
 // Anchors the facts of a record, so that a later extraction can find them again.
 import { anchorOf } from '../../extractors/annotations/anchor.ts';
+import { firstOffset } from '../../extractors/annotations/spans.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
-import { startOf } from '../../extractors/sources/corrections/edit-list.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { Anchor } from '../../schemas/anchor.ts';
 import type { Target } from '../../schemas/correction.ts';
@@ -24,7 +24,8 @@ export function factTarget(source: LaidOutRecord, { role, evidence, item }: Reco
   if (!item) return item === null ? { role, anchors, under: null } : { role, anchors };
   const { start, end } = textOfItem(source, item);
   const isInside =
-    startOf(evidence) >= start && startOf(evidence) < Math.min(end, item.sections.at(-1)?.evidence.at(-1)?.end ?? end);
+    firstOffset(evidence) >= start &&
+    firstOffset(evidence) < Math.min(end, item.sections.at(-1)?.evidence.at(-1)?.end ?? end);
   return isInside ? { role, anchors } : { role, anchors, under: anchorsOf(source.layout, item.evidence)[0] };
 }
 
@@ -46,10 +47,10 @@ export function textOfItem(
   { record, layout }: LaidOutRecord,
   { evidence }: { readonly evidence: readonly Span[] },
 ): Span {
-  const start = startOf(evidence);
+  const start = firstOffset(evidence);
   return {
     start,
-    end: record.items.map((item) => startOf(item.evidence)).find((next) => next > start) ?? layout.bodyEnd,
+    end: record.items.map((item) => firstOffset(item.evidence)).find((next) => next > start) ?? layout.bodyEnd,
   };
 }
 

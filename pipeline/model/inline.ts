@@ -10,10 +10,9 @@ const heartbeatMilliseconds = 30_000;
 /** `heartbeat` is called while waiting, since requests have their own time-out. */
 export async function openInlineModel({ request, endpoint }: ModelSettings, heartbeat: () => void): Promise<AskModel> {
   const client = await openClient(endpoint);
-  return async (facts, signal) => {
+  return async (facts, outline, signal) => {
     using _timer = setInterval(heartbeat, heartbeatMilliseconds);
-    const { segmented } = facts.rules ?? facts.profile?.rules ?? facts;
-    const result = await consult(draftRecord(facts), segmented, request, (next) => client(next, signal));
+    const result = await consult(draftRecord(facts), outline, request, (next) => client(next, signal));
     return typeof result === 'string' ? null : result.input;
   };
 }

@@ -1,7 +1,7 @@
 // Runs the pipeline in this process on pages that are already read, without OCR or a store. For evaluation and tests.
 
+import type { Draft } from '../../extractors/assemble/draft.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
-import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Minutes, Original } from '../../extractors/making.ts';
 import type { DocumentInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
@@ -32,8 +32,9 @@ export async function extractPages(
 }
 
 /** Stops before profiles and validation. */
-export async function extractRuleFacts(document: ReadDocument): Promise<MinutesFacts> {
-  return (await ruleExtraction.run({ ...unnamed, path: unnamed.name }, contextFor(document), () => undefined)).content;
+export async function extractRuleFacts(document: ReadDocument): Promise<Draft> {
+  return (await ruleExtraction.run({ ...unnamed, path: unnamed.name }, contextFor(document), () => undefined)).content
+    .rules;
 }
 
 function contextFor(document: ReadDocument): Context {

@@ -2,6 +2,7 @@
 
 import type { CalibrationTable } from '../../extractors/confidence.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import type { Segmented } from '../../extractors/segment/model.ts';
 import type { DocumentInput, NewInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Build, StageLabel } from '../config/build.ts';
@@ -42,8 +43,8 @@ export interface DocumentOptions {
   readonly changedOnly?: boolean | undefined;
 }
 
-/** Gives the model's answer or failure as an input, or null if no text may be sent. */
-export type AskModel = (facts: MinutesFacts, signal: AbortSignal) => Promise<NewInput | null>;
+/** Gives the model's answer or failure as an input, or null if no text may be sent. `outline` is the rules'. */
+export type AskModel = (facts: MinutesFacts, outline: Segmented, signal: AbortSignal) => Promise<NewInput | null>;
 
 /** The only I/O that a stage may use. */
 export interface Context extends DocumentOptions {

@@ -13,7 +13,8 @@ const versions = {
   split: '1',
   segment: '10',
   extract: '9',
-  annotate: '2',
+  annotate: '3',
+  assemble: '1',
   validate: '5',
   emit: '1',
 };

@@ -1,7 +1,7 @@
 // F1 floors on the labelled sets, OCR included. Each is two points under its figure in docs/evaluation.md.
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { alignGold } from '../../evaluation/alignment/align.ts';
+import { alignGold, assembleAligned } from '../../evaluation/alignment/align.ts';
 import { compareRecord } from '../../evaluation/comparison.ts';
 import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
 import { isHeldOut } from '../../evaluation/held-out.ts';
@@ -10,7 +10,6 @@ import { openPageReader, type PageReader } from '../../evaluation/read-pages.ts'
 import { evaluate } from '../../evaluation/report.ts';
 import { overall, sum, type Tallies } from '../../evaluation/tally.ts';
 import { evaluateVolumes, rangesOf } from '../../evaluation/volumes.ts';
-import { assemble } from '../../extractors/annotations/assemble.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import { selectProfile } from '../../extractors/sources/profile/template/selection.ts';
 import { findBoundaries } from '../../extractors/split/boundaries.ts';
@@ -83,8 +82,7 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
     for (const document of series) {
       const pages = await pagesOf(document);
       if (pages.pages.some(({ textSource }) => textSource === 'ocr')) continue;
-      const { segmented } = await extractRuleFacts(pages);
-      const facts = assemble(segmented, alignGold(document.gold, segmented).annotations);
+      const facts = assembleAligned(alignGold(document.gold, await extractRuleFacts(pages)));
       tallies.push(compareRecord(document.gold, facts).tallies);
     }
     expect(overall(sum(tallies))).toBeGreaterThan(0.97);

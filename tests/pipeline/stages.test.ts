@@ -14,6 +14,7 @@ describe('the way of a document', () => {
       'segment',
       'extract',
       'annotate',
+      'assemble',
       'validate',
       'emit',
     ]);

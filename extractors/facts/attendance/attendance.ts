@@ -10,7 +10,7 @@ import { isFormOfAddress } from './offices/roles.ts';
 import { takeMovements } from './people/moves.ts';
 import { findPerson, type Person, peopleOf, settleChair } from './people/people.ts';
 import { nameKey } from './people/person-match.ts';
-import { changeOf, headMentions, movementsOf, remarkedMovements } from './sentences/changes.ts';
+import { changeOf, headMentions, type Movement, movementsOf, remarkedMovements } from './sentences/changes.ts';
 import { type Participant, participationOf } from './sentences/participants.ts';
 
 export interface AttendanceFacts {
@@ -20,6 +20,9 @@ export interface AttendanceFacts {
   /** Attendance text, which is excluded from decisions and counted in coverage. */
   readonly statements: Span[];
   readonly participants?: readonly Participant[];
+  /** These two are read again if another source changes the people or the outline. */
+  readonly mentions: readonly Mention[];
+  readonly movements: readonly Movement[];
 }
 
 /** Pure. Status and role follow the labelling conventions of the gold records. */
@@ -37,6 +40,8 @@ export function attendanceOf(segmented: Segmented): AttendanceFacts {
     changes: moves.map(({ movement, person }) => changeOf(movement, ids.get(person) ?? null, segmented)),
     statements: spans.filter((span) => !inItems.some(({ end }) => span.start < end && end <= span.end)),
     participants,
+    mentions: listed,
+    movements,
   };
 }
 

@@ -47,7 +47,11 @@ export function meetingTimesOf(
     announced.filter((claim) => claim.rule === 'time-end'),
   );
   if (!end || end.value === start?.value) return { start, end: null };
-  if (!start) return { start, end };
+  return start ? inOneHalfOfDay(segmented, start, end) : { start, end };
+}
+
+/** Completes the time that is printed without am or pm. */
+export function inOneHalfOfDay(segmented: Segmented, start: Verdict<string>, end: Verdict<string>): MeetingTimes {
   const later = sameHalf(segmented, start, end);
   return { start: later === end ? eveningStart(segmented, start, end) : start, end: later };
 }

@@ -1,28 +1,27 @@
-// Applies a meeting's corrections to its facts. See docs/corrections.md.
+// Turns a meeting's corrections into annotations. See docs/corrections.md.
 import type { Issue } from '../../../schemas/codes.ts';
 import type { DocumentInput } from '../../../schemas/input.ts';
-import { withPeople } from '../../annotations/attendees.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
+import { assemble } from '../../assemble/assemble.ts';
+import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { isInRange, positionAt } from '../../split/position.ts';
 import { issueOf } from '../../validation/issues.ts';
-import { type Batch, editList } from './edit-list.ts';
-import { attachmentEditor, attendeeEditor, decisionEditor, voteEditor } from './editors.ts';
-import { correctFields } from './fields.ts';
-import { itemFactsOf, placeItemFacts } from './item-facts.ts';
+import { withSource } from '../contribution.ts';
+import { type Batch, editAnnotations } from './edits.ts';
+import { fieldAnnotations } from './fields.ts';
 import { type Located, locate } from './locate.ts';
 import { correctionLog, type LoggedCorrection } from './log.ts';
-import { correctOutline } from './outline.ts';
+import { withCorrectedOutline } from './outline.ts';
 
 /** Closing and opening take effect later, in `withReview`, because closures are found in the finished record. */
-export function applyCorrections(before: MinutesFacts, inputs: readonly DocumentInput[]): MinutesFacts {
+export function withCorrections(before: Draft, inputs: readonly DocumentInput[]): Annotated {
   const inForce = correctionLog(inputs).filter(
     ({ undone, changes }) => !undone && changes.some(({ op }) => op !== 'undo'),
   );
-  if (inForce.length === 0) return before;
+  if (inForce.length === 0) return before.input;
   const { layout } = before.segmented;
   const { batches, access, reviews, lost } = locate(layout, inForce);
-  const facts = batches.reduce(applyBatch, before);
-  if (facts.items.length === 0) lost.push(...needingAnItem(inForce));
+  const draft = batches.reduce(withBatch, before);
+  if (draft.items.length === 0) lost.push(...needingAnItem(inForce));
   const isReviewed =
     reviews.length > 0 &&
     layout.blocks.every(({ start }) => reviews.some((range) => isInRange(positionAt(layout, start), range)));
@@ -37,33 +36,21 @@ export function applyCorrections(before: MinutesFacts, inputs: readonly Document
       ),
     );
   const unanchored = [...new Set(lost.map(({ number }) => number))];
-  return {
-    ...facts,
-    issues,
-    corrections: { before, access, unanchored, status: isReviewed ? 'reviewed' : 'corrected' },
-  };
+  const status = isReviewed ? 'reviewed' : 'corrected';
+  return withSource(draft, 'correction', [], { issues, corrections: { access, unanchored, status } });
 }
 
-/** Headings come first, so that the facts under them are extracted once per batch. */
-function applyBatch(before: MinutesFacts, batch: Batch): MinutesFacts {
+/** Headings come first, since the other changes may concern facts that are found only under them. */
+function withBatch(before: Draft, batch: Batch): Draft {
   if (batch.changes.length === 0 && !batch.covers) return before;
-  const outlined = correctFields(correctOutline(before, batch), batch);
-  const people = editList(
-    outlined.attendance.map((fact) => ({ fact })),
-    batch,
-    attendeeEditor(outlined),
-  );
-  const facts = withPeople(
-    outlined,
-    people.map(({ fact }) => fact),
-  );
-  const { decisions, votes, attachments } = itemFactsOf(facts);
+  const draft = assemble(withCorrectedOutline(before, batch));
+  const annotations = [
+    ...fieldAnnotations(draft, batch),
+    ...(['attendee', 'decision', 'vote', 'attachment'] as const).flatMap((role) => editAnnotations(draft, batch, role)),
+  ];
   const decides = batch.changes.some(({ op, role }) => op === 'add' && role === 'decision');
-  return placeItemFacts(decides && facts.kind !== 'decision-list' ? { ...facts, kind: 'minutes' } : facts, {
-    decisions: editList(decisions, batch, decisionEditor(facts)),
-    votes: editList(votes, batch, voteEditor(facts)),
-    attachments: editList(attachments, batch, attachmentEditor(facts)),
-  });
+  const notes = decides && draft.kind !== 'decision-list' ? ({ kind: 'minutes' } as const) : {};
+  return assemble(withSource(draft, 'correction', annotations, notes));
 }
 
 function needingAnItem(corrections: readonly LoggedCorrection[]): Located['lost'] {

@@ -1,41 +1,13 @@
-// How a correction parses and updates a heading.
-import type { FactValues } from '../../../schemas/correction.ts';
-import type { Item } from '../../../schemas/record.ts';
-import { hull } from '../../annotations/spans.ts';
-import type { ItemHeading } from '../../segment/items.ts';
+// Parses selected text as a heading.
+import type { HeadingAnnotation } from '../../annotations/annotation.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { numberMark } from '../../segment/numbering/marks.ts';
-import { linesIn, type Span, sliceOf } from '../../text/span.ts';
-import type { FactEditor } from './edit-list.ts';
-import { valuesOf } from './values.ts';
+import { linesIn, type Span } from '../../text/span.ts';
 
-export interface HeadingDraft {
-  readonly heading: ItemHeading;
-  readonly evidence: readonly Span[];
-  /** The item that has this heading now, unless it is new. */
-  readonly item?: Item | undefined;
-  /** To be set once the item is extracted. */
-  readonly corrected?: FactValues;
-}
-
-export function headingEditor(segmented: Segmented): FactEditor<HeadingDraft> {
-  return {
-    role: 'heading',
-    valuesOf: ({ item, corrected }) => ({ ...(item && valuesOf.heading(item)), ...corrected }),
-    parse({ passages, values }, replaced) {
-      const heading = headingAt(segmented, hull(passages.slice(0, 1)), values?.title);
-      return { heading: { ...heading, level: replaced?.heading.level ?? heading.level }, evidence: [heading.heading] };
-    },
-    update: (draft, { level = draft.heading.level, ...changed }) => ({
-      ...draft,
-      heading: { ...draft.heading, level },
-      corrected: { ...draft.corrected, ...changed },
-    }),
-  };
-}
+type Heading = Pick<HeadingAnnotation, 'start' | 'end' | 'from' | 'to' | 'number' | 'level'>;
 
 /** The selection may include or leave out the number or bullet before the title. */
-function headingAt(segmented: Segmented, selection: Span, knownTitle?: string): ItemHeading {
+export function headingAt(segmented: Segmented, selection: Span, knownTitle?: string): Heading {
   const { layout } = segmented;
   const { end } = selection;
   const lineStart = linesIn(layout, selection)[0]?.words[0]?.start ?? selection.start;
@@ -48,15 +20,7 @@ function headingAt(segmented: Segmented, selection: Span, knownTitle?: string): 
     knownTitle && known >= heading.start
       ? { start: known, end: known + knownTitle.length }
       : { start: titleStart, end: printed.endsWith(':') ? end - 1 : end };
-  return {
-    start: heading.start,
-    heading,
-    title: title.start < title.end ? title : heading,
-    number: number && sliceOf(layout.text, number),
-    numberSpan: number,
-    level,
-    confidence: 1,
-  };
+  return { ...(title.start < title.end ? title : heading), from: heading.start, to: end, number, level };
 }
 
 function markerIn(

@@ -3,14 +3,14 @@ import type { Change, FactRole, Target } from '../../../schemas/correction.ts';
 import type { MeetingRange } from '../../../schemas/input.ts';
 import { resolveAnchor } from '../../annotations/anchor.ts';
 import { type MeetingField, meetingFields } from '../../annotations/annotation.ts';
-import { isTextField } from '../../annotations/fields.ts';
 import { hull } from '../../annotations/spans.ts';
+import { isTextField } from '../../assemble/field-values.ts';
 import type { AccessChange } from '../../facts/facts.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
 import { isInRange, positionAt } from '../../split/position.ts';
 import type { Span } from '../../text/span.ts';
-import type { Batch, LocatedChange } from './edit-list.ts';
+import type { Batch, LocatedChange } from './edits.ts';
 import type { LoggedCorrection } from './log.ts';
 
 export interface Located {

@@ -1,13 +1,13 @@
 // Finishes the record of a corrected meeting: its closures, review status and confidences.
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { withCorrectedAccess } from '../../access/corrected.ts';
+import { type CorrectableFact, isCorrected } from '../../assemble/typed-values.ts';
 import type { MinutesFacts } from '../../facts/facts.ts';
-import { type CorrectableFact, isCorrected } from './values.ts';
 
 /** What a person has corrected or reviewed has confidence 1. */
 export function withReview(estimated: MinutesRecord, facts: MinutesFacts): MinutesRecord {
-  if (!facts.corrections) return estimated;
-  const record = withCorrectedAccess(estimated, facts, facts.corrections);
+  if (!facts.corrections || !facts.earlier) return estimated;
+  const record = withCorrectedAccess(estimated, facts, facts.corrections, facts.earlier);
   const { meeting, extraction } = record;
   const isReviewed = facts.corrections.status === 'reviewed';
   const confirm = <Fact extends CorrectableFact>(fact: Fact): Fact =>

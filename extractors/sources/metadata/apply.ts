@@ -1,57 +1,51 @@
-// Applies supplied metadata to the meeting header, and reports where the document disagrees.
+// Turns supplied metadata into annotations of the meeting header, and reports where the document disagrees.
+import type { Issue } from '../../../schemas/codes.ts';
 import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
+import type { Meeting } from '../../../schemas/record.ts';
+import type { Annotation } from '../../annotations/annotation.ts';
+import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { issueOf } from '../../validation/issues.ts';
+import { withSource } from '../contribution.ts';
 import { metadataIn, suppliedBy } from './state.ts';
 
-type Field = 'organization' | 'body' | 'date';
+interface SuppliedField {
+  readonly role: 'organization' | 'body' | 'date';
+  readonly value: string;
+}
 
 /** `range` is null unless the meeting is part of a volume. Pure. */
-export function applyMetadata(
-  start: MinutesFacts,
-  inputs: readonly DocumentInput[],
-  range: MeetingRange | null,
-): MinutesFacts {
+export function withMetadata(draft: Draft, inputs: readonly DocumentInput[], range: MeetingRange | null): Annotated {
   const supplied = suppliedBy(metadataIn(inputs));
-  if (Object.keys(supplied).length === 0) return start;
-  const named = withName(withName({ ...start, supplied }, 'organization'), 'body');
-  return supplied.date === undefined ? named : withDate(named, supplied.date, range !== null);
+  if (Object.keys(supplied).length === 0) return draft.input;
+  const { meeting, segmented, origins } = draft;
+  // Only a day, supplied for a single meeting, replaces the printed date. A period is just checked.
+  const isDay = /^\d{4}-\d\d-\d\d$/.test(supplied.date ?? '');
+  const isSingle = range === null && segmented.furtherHeads.length === 0;
+  const fields = (['organization', 'body', 'date'] as const).flatMap((role) => {
+    const value = supplied[role];
+    return value === undefined || (role === 'date' && isDay && !isSingle) ? [] : [{ role, value }];
+  });
+  const annotations = fields
+    .filter(({ role }) => role !== 'date' || isDay)
+    .map(({ role, value }): Annotation => {
+      // Evidence stays only if it reads as the value.
+      const amends = meeting[role] === value ? origins.get(role) : undefined;
+      return { start: 0, end: 0, role, source: 'metadata', confidence: 1, values: { value }, amends };
+    });
+  const issues = [...(draft.issues ?? []), ...fields.flatMap((field) => mismatch(field, meeting) ?? [])];
+  return withSource(draft, 'metadata', annotations, { supplied, issues });
 }
 
-function withName(facts: MinutesFacts, field: Exclude<Field, 'date'>): MinutesFacts {
-  const [value, printed] = [facts.supplied?.[field], facts.meeting[field]];
-  if (value === undefined) return facts;
-  const agrees = printed === null || includesName(printed, value) || includesName(value, printed);
-  return withValue(agrees ? facts : withMismatch(facts, field), field, value);
-}
-
-/** Only a day, supplied for a single meeting, replaces the printed date. A period is just checked. */
-function withDate(facts: MinutesFacts, date: string, isPart: boolean): MinutesFacts {
-  const isDay = /^\d{4}-\d\d-\d\d$/.test(date);
-  if (isDay && (isPart || facts.segmented.furtherHeads.length > 0)) return facts;
-  const [from = date, to = from] = date.split('/');
-  const printed = facts.meeting.date;
-  const agrees = printed === null || (printed >= from && printed.slice(0, to.length) <= to);
-  const checked = agrees ? facts : withMismatch(facts, 'date');
-  return isDay ? { ...withValue(checked, 'date', date), dateAmbiguous: false } : checked;
-}
-
-/** Evidence stays only if it reads as the value. */
-function withValue(facts: MinutesFacts, field: Field, value: string): MinutesFacts {
-  const { meeting } = facts;
-  const { [field]: _printed, ...others } = meeting.evidence;
-  const evidence = meeting[field] === value ? meeting.evidence : others;
-  return {
-    ...facts,
-    meeting: { ...meeting, [field]: value, evidence, confidence: { ...meeting.confidence, [field]: 1 } },
-  };
-}
-
-function withMismatch(facts: MinutesFacts, field: Field): MinutesFacts {
-  const { meeting, supplied, issues = [] } = facts;
-  const message = `The supplied ${field} is "${supplied?.[field]}", but the document says "${meeting[field]}".`;
-  const issue = issueOf('METADATA_MISMATCH', 'warning', `/meeting/${field}`, message, meeting.evidence[field]);
-  return { ...facts, issues: [...issues, issue] };
+function mismatch({ role, value }: SuppliedField, meeting: Meeting): Issue | null {
+  const printed = meeting[role];
+  if (printed === null) return null;
+  const [from = value, to = from] = value.split('/');
+  const agrees =
+    role === 'date'
+      ? printed >= from && printed.slice(0, to.length) <= to
+      : includesName(printed, value) || includesName(value, printed);
+  const message = `The supplied ${role} is "${value}", but the document says "${printed}".`;
+  return agrees ? null : issueOf('METADATA_MISMATCH', 'warning', `/meeting/${role}`, message, meeting.evidence[role]);
 }
 
 /** Allows for endings, compounds and the ASCII spellings of folder names: "Byraad" is in "Byrådet". */

@@ -1,8 +1,8 @@
-// Applies the newest usable answer of a language model to the facts, and reports the newer ones that were not usable.
+// Adds the annotations of the newest usable answer of a language model, and reports the newer ones that were not usable.
 import type { Issue, IssueCode } from '../../../schemas/codes.ts';
 import type { DocumentInput } from '../../../schemas/input.ts';
 import { type ModelFailure, type ModelInput, modelInput } from '../../../schemas/model.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
+import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { issueOf } from '../../validation/issues.ts';
 import { objectionTo } from './acceptance.ts';
 import { readAnswer } from './reading.ts';
@@ -29,19 +29,21 @@ export function attemptsIn(inputs: readonly DocumentInput[]): Attempt[] {
     .reverse();
 }
 
-export function applyModel(base: MinutesFacts, inputs: readonly DocumentInput[]): MinutesFacts {
+export function withModel(base: Draft, inputs: readonly DocumentInput[]): Annotated {
   const problems: Issue[] = [];
-  const reported = (facts: MinutesFacts): MinutesFacts =>
-    problems.length === 0 ? facts : { ...facts, issues: [...(base.issues ?? []), ...problems.slice(0, 1)] };
+  const reported = (input: Annotated): Annotated => {
+    const issues = [...(base.issues ?? []), ...problems.slice(0, 1)];
+    return problems.length === 0 ? input : { ...input, notes: { ...input.notes, issues } };
+  };
   for (const attempt of attemptsIn(inputs)) {
     const result = applyAttempt(base, attempt);
-    if ('segmented' in result) return reported(result);
+    if ('annotations' in result) return reported(result);
     problems.push(result);
   }
-  return reported(base);
+  return reported(base.input);
 }
 
-function applyAttempt(base: MinutesFacts, attempt: Attempt): MinutesFacts | Issue {
+function applyAttempt(base: Draft, attempt: Attempt): Annotated | Issue {
   // A warning would lower the grade of a record whose facts have not changed.
   const issue = (code: IssueCode, message: string): Issue => issueOf(code, 'info', '', message);
   if (attempt.type === 'failure') return issue('MODEL_FAILED', failureMessages[attempt.reason]);
@@ -52,5 +54,6 @@ function applyAttempt(base: MinutesFacts, attempt: Attempt): MinutesFacts | Issu
   const objection = objectionTo(reading, base);
   if (objection) return issue('MODEL_REJECTED', `The answer of ${name} was not used: ${objection}.`);
   const { facts, anchored, dropped } = reading;
-  return { ...facts, model: { name, promptVersion, requests: parts.map(({ request }) => request), anchored, dropped } };
+  const model = { name, promptVersion, requests: parts.map(({ request }) => request), anchored, dropped };
+  return { ...facts.input, notes: { ...facts.input.notes, model } };
 }

@@ -6,9 +6,9 @@ import {
   type MeetingField,
   meetingFields,
 } from '../../annotations/annotation.ts';
-import { currentValue, isTextField, valuesIn } from '../../annotations/fields.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { factSpan, overlap } from '../../annotations/spans.ts';
+import { currentValue, isTextField, valueAround } from '../../assemble/field-values.ts';
 import type { MinutesFacts } from '../../facts/facts.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { crossesHeading, type Pointers } from './pointers.ts';
@@ -21,8 +21,6 @@ export interface PlacedAnswer {
 
 /** In characters. Anything longer is a paragraph that the model did not narrow down. */
 const maxLength = { name: 80, field: 250 } as const;
-/** Characters around a date or time that may be needed to parse it, such as "kl." or "pm". */
-const valueContext = 16;
 
 /** The first part that has a field wins, but the last for the end time. */
 export function fieldAnnotations(parts: readonly PlacedAnswer[], facts: MinutesFacts): Annotation[] {
@@ -44,14 +42,8 @@ function fieldAt(role: MeetingField, span: Span, { meeting, segmented }: Minutes
   }
   // The rules settle the century, the order of day and month, and am or pm from the whole document.
   if (current && overlap(current, span) > 0) return { ...fromModel(current, true), role };
-  const around = { start: Math.max(0, span.start - valueContext), end: span.end + valueContext };
-  const value = [around, span]
-    .map((range) => valuesIn(segmented, role, range).filter((each) => overlap(each, span) > 0))
-    .find((values) => values.length > 0)
-    ?.at(role === 'endTime' ? -1 : 0);
-  const readable =
-    value && [value, span, around].find((each) => valuesIn(segmented, role, each)[0]?.value === value.value);
-  return readable ? { ...fromModel(readable, value.value === current?.value), role } : null;
+  const value = valueAround(segmented, role, span, meeting.date);
+  return value ? { ...fromModel(value, value.value === current?.value), role } : null;
 }
 
 /** One per name. Where the rules have the person, their entry is kept for its party and title. */

@@ -7,9 +7,10 @@ import {
   type VoteAnnotation,
   type VotePart,
 } from '../../annotations/annotation.ts';
-import { countAt, voteAt } from '../../annotations/parsed-facts.ts';
 import { textKey, tokensOf, withPunctuation } from '../../annotations/quotes.ts';
 import { byStart, disjoint, factSpan, hull, overlap, spanSimilarity, spansIn } from '../../annotations/spans.ts';
+import { countAt } from '../../assemble/vote-text.ts';
+import { parseVote } from '../../assemble/votes.ts';
 import type { MinutesFacts } from '../../facts/facts.ts';
 import type { NamedVote } from '../../facts/votes/ballots.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -67,7 +68,7 @@ export function voteOf(vote: AnsweredVote, facts: MinutesFacts, pointers: Pointe
     result: vote.result,
     ...(ballots.length > 0 && { ballots }),
   };
-  const parsed = ruled ?? voteAt(annotation, undefined, facts);
+  const parsed = ruled ?? parseVote(annotation, facts);
   const parts: Partial<Record<VotePart, Span>> = {};
   for (const option of stated.filter((each) => parsed.counts[each] !== vote.counts?.[each])) {
     const printed = numbersIn(span, facts).filter((each) => countAt(facts.segmented, each) === vote.counts?.[option]);

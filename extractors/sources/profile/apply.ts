@@ -1,79 +1,97 @@
-// Extracts a document's facts with a profile: first the headings, then the facts under them.
+// Annotates a document with a profile: first the headings, then the facts under them.
 import type { Profile, ProfileGroup } from '../../../schemas/profile.ts';
-import { type Annotation, rejectOthers } from '../../annotations/annotation.ts';
-import { assembleFacts } from '../../annotations/assemble.ts';
-import { confirmedFacts, confirmedHeadings, disagreement } from '../../annotations/confirmations.ts';
-import { withHeadings } from '../../annotations/headings.ts';
-import { disjoint, itemSpan } from '../../annotations/spans.ts';
-import { extractFacts, type MinutesFacts } from '../../facts/facts.ts';
-import type { Segmented } from '../../segment/model.ts';
+import { type Annotation, type FactAnnotation, rejectOthers } from '../../annotations/annotation.ts';
+import { annotationOf } from '../../annotations/from-facts.ts';
+import { ruleAnnotations } from '../../annotations/merge.ts';
+import { disjoint } from '../../annotations/spans.ts';
+import { assemble } from '../../assemble/assemble.ts';
+import type { Annotated, Draft } from '../../assemble/draft.ts';
+import { withSource } from '../contribution.ts';
+import { reread } from '../rules/reread.ts';
+import { withTagged } from '../tagged.ts';
 import { annotateAttachments } from './annotators/attachments.ts';
 import { annotateAttendees } from './annotators/attendees.ts';
 import { annotateDecisions, withLostVotes } from './annotators/decisions.ts';
 import { annotateFields } from './annotators/fields.ts';
 import { annotateHeadings } from './annotators/headings.ts';
 import { annotateVotes } from './annotators/votes.ts';
+import { disagreement } from './disagreement.ts';
 import { listedAttendees, listedFields, withLabelled, withListedHeadings, withListedOutcomes } from './edits.ts';
 import type { Models } from './models/linear.ts';
 import { withVocabulary } from './vocabulary.ts';
 
-/** `rules` are the facts found without the profile. Pure. */
-export function applyProfile(rules: MinutesFacts, profile: Profile): MinutesFacts {
-  const segmented = outlineWith(withVocabulary(rules.segmented, profile), profile);
-  const ruled = segmented === rules.segmented ? rules : extractFacts(segmented);
-  const facts = assembleFacts(ruled, [...factAnnotations(ruled, profile), ...closedSpans(rules)]);
-  return {
-    ...facts,
-    profile: { rules, disagreement: disagreement(rules, facts), score: profile.learned?.score ?? null },
-  };
+const source = 'profile';
+
+/** Pure. */
+export function withProfile(found: { rules: Draft; tagged: readonly Annotation[] }, profile: Profile): Annotated {
+  const plain = assemble(withTagged(found.rules, found.tagged));
+  const rules = withVocabulary(found.rules, profile);
+  const lower = rules === found.rules ? plain : keepingClosed(withTagged(rules, found.tagged), plain);
+  const draft = assemble(reread(lower.segmented, withSource(lower, source, headingAnnotations(lower, profile))));
+  // The month names of a profile give a date that the tagger may have rejected.
+  const isNewDate = rules.meeting.date !== found.rules.meeting.date && !modelsFor('meeting', profile)['meeting.date'];
+  const dates = isNewDate ? ruleAnnotations(rules.input.annotations, 'date').map(asOwn) : [];
+  const annotated = withSource(draft, source, [...dates, ...factAnnotations(draft, profile)]);
+  const score = profile.learned?.score ?? null;
+  const notes = { ...annotated.notes, profile: { disagreement: disagreement(plain, assemble(annotated)), score } };
+  return { ...annotated, notes };
+}
+
+/** What is closed without the profile's words stays closed with them. */
+function keepingClosed(input: Annotated, plain: Draft): Draft {
+  const { annotations, notes } = withSource(plain, source, []);
+  const attachments = annotations.filter((each) => each.source === source && each.role === 'attachment');
+  return assemble({
+    ...input,
+    annotations: [...input.annotations, ...attachments],
+    notes: { ...input.notes, ...(notes.earlier && { earlier: { ...notes.earlier, below: 'tagger' } }) },
+  });
 }
 
 function modelsFor(group: ProfileGroup, { useRules, learned }: Profile): Models {
   return useRules?.includes(group) ? {} : (learned?.models ?? {});
 }
 
-function outlineWith(segmented: Segmented, profile: Profile): Segmented {
-  const found = annotateHeadings(segmented, modelsFor('items', profile)) ?? confirmedHeadings(segmented, 'profile');
-  return withHeadings(segmented, [
-    rejectOthers('heading', 'profile'),
-    ...withListedHeadings(found, segmented, profile),
-  ]);
+function asOwn<A extends FactAnnotation>(ruled: A): A {
+  return { ...ruled, source, parsed: undefined, inOrder: false };
 }
 
-/** A group without a model keeps the rules' facts. */
-function factAnnotations(facts: MinutesFacts, profile: Profile): Annotation[] {
-  const { segmented } = facts;
+function headingAnnotations({ segmented }: Draft, profile: Profile): Annotation[] {
+  const found =
+    annotateHeadings(segmented, modelsFor('items', profile)) ??
+    segmented.items.map((item) => annotationOf.heading(item, source));
+  return [rejectOthers('heading', source), ...withListedHeadings(found, segmented, profile)];
+}
+
+/** A group without a model keeps the facts of the draft. */
+function factAnnotations(draft: Draft, profile: Profile): Annotation[] {
+  const { segmented, items, input } = draft;
   const { labels = {}, roster = [], attachmentNames = [] } = profile;
-  const ruled = confirmedFacts(facts, 'profile');
-  const attendees = annotateAttendees(facts, roster, modelsFor('attendance', profile)) ?? ruled.attendees;
+  const ruled = <Role extends 'attendee' | 'decision' | 'attachment'>(role: Role) =>
+    ruleAnnotations(input.annotations, role).map(asOwn);
+  const attendees =
+    annotateAttendees(draft, roster, modelsFor('attendance', profile)) ??
+    draft.attendance.map((each) => annotationOf.attendee(each, source));
   const attachments =
-    annotateAttachments(facts, attachmentNames, modelsFor('attachments', profile)) ?? ruled.attachments;
-  const found = annotateDecisions(facts, modelsFor('decisions', profile)) ?? ruled.decisions;
-  const decisions = withListedOutcomes(
-    withLabelled(found, ruled.decisions, labels.decision, segmented),
-    segmented,
-    profile,
-  );
-  const votes = annotateVotes(facts, decisions, modelsFor('votes', profile)) ?? ruled.votes;
-  // The public view needs a closed attachment in order to withhold its name.
-  const listed = [...facts.items, facts].flatMap((each) => each.attachments);
-  const closed = ruled.attachments.filter((_, i) => listed[i]?.public === false);
+    annotateAttachments(draft, attachmentNames, modelsFor('attachments', profile)) ??
+    [...items, draft].flatMap((owner) => owner.attachments.map((each) => annotationOf.attachment(each, source)));
+  const found =
+    annotateDecisions(draft, modelsFor('decisions', profile)) ??
+    items.flatMap((item) => item.decisions.map((each) => annotationOf.decision(each, source)));
+  const labelled = withLabelled(found, ruled('decision'), labels.decision, segmented);
+  const decisions = withListedOutcomes(labelled, segmented, profile);
+  const votes =
+    annotateVotes(draft, decisions, modelsFor('votes', profile)) ??
+    items.flatMap((item) => item.votes.map((each) => annotationOf.vote(each, source)));
   const listLabels = [labels.present, labels.absent, labels.excused].flatMap((list) => list ?? []);
   return [
-    ...(['attendee', 'decision', 'vote', 'attachment'] as const).map((role) => rejectOthers(role, 'profile')),
-    ...annotateFields(facts, profile, modelsFor('meeting', profile)),
+    ...(['attendee', 'decision', 'vote', 'attachment'] as const).map((role) => rejectOthers(role, source)),
+    ...annotateFields(draft, profile, modelsFor('meeting', profile)),
     ...listedFields(segmented, profile),
-    ...listedAttendees(facts, profile),
-    ...withLabelled(attendees, ruled.attendees, listLabels, segmented),
+    ...listedAttendees(draft, profile),
+    ...withLabelled(attendees, ruled('attendee'), listLabels, segmented),
     ...withLostVotes(decisions, votes, segmented),
     ...votes,
-    ...disjoint([...closed, ...withLabelled(attachments, ruled.attachments, labels.attachments, segmented)]),
+    ...disjoint(withLabelled(attachments, ruled('attachment'), labels.attachments, segmented)),
   ];
-}
-
-/** Text that the rules found closed stays closed, whichever item it ends up in. */
-function closedSpans({ segmented, items }: MinutesFacts): Annotation[] {
-  return segmented.items
-    .filter((_, i) => items[i]?.public === false)
-    .map((item) => ({ ...itemSpan(item), role: 'closed', source: 'profile', confidence: 1 }));
 }

@@ -1,10 +1,11 @@
 // Adds the labels and month names of a profile to a language, so that the rules understand them.
 import type { LabelKind, Profile } from '../../../schemas/profile.ts';
+import type { Draft } from '../../assemble/draft.ts';
 import type { Language } from '../../languages/language.ts';
 import { type Lexicon, lexiconOf } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../segment/model.ts';
 import { segment } from '../../segment/segment.ts';
 import { fold } from '../../text/folding.ts';
+import { extractFacts } from '../rules/rules.ts';
 
 type Vocabulary = Pick<Profile, 'labels' | 'months'>;
 
@@ -12,16 +13,17 @@ type Vocabulary = Pick<Profile, 'labels' | 'months'>;
 const maxCached = 4;
 const cache = new Map<string, Lexicon>();
 
-/** Segments the document again with the profile's words. Returns the same object if there are none. */
-export function withVocabulary(segmented: Segmented, { labels = {}, months = {} }: Vocabulary): Segmented {
-  if (Object.values(labels).flat().length + Object.keys(months).length === 0) return segmented;
+/** Runs the rules again with the profile's words. Returns the same object if there are none. */
+export function withVocabulary(rules: Draft, { labels = {}, months = {} }: Vocabulary): Draft {
+  if (Object.values(labels).flat().length + Object.keys(months).length === 0) return rules;
+  const { segmented } = rules;
   const { language } = segmented.lexicon;
   const key = JSON.stringify([language.code, labels, months]);
   const lexicon = cache.get(key) ?? lexiconOf(extended(language, { labels, months }));
   cache.delete(key);
   cache.set(key, lexicon);
   for (const old of [...cache.keys()].slice(0, -maxCached)) cache.delete(old);
-  return segment(segmented.layout, [lexicon], lexicon);
+  return extractFacts(segment(segmented.layout, [lexicon], lexicon));
 }
 
 function extended(language: Language, { labels = {}, months = {} }: Vocabulary): Language {

@@ -1,10 +1,10 @@
 // Learning a template that the rules misread, and scoring it on minutes that were not among the examples.
 import { beforeAll, describe, expect, it } from 'vitest';
+import { assembleAligned } from '../../../evaluation/alignment/align.ts';
 import { compareRecord } from '../../../evaluation/comparison.ts';
 import { alignedCounts, type Example, exampleOf } from '../../../evaluation/learning/example.ts';
 import { type Learned, learnProfile } from '../../../evaluation/learning/learn.ts';
 import { overall } from '../../../evaluation/tally.ts';
-import { assemble } from '../../../extractors/annotations/assemble.ts';
 import { extractPages, extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import type { GoldRecord } from '../../../schemas/gold.ts';
 import { type Profile, profile as profileSchema } from '../../../schemas/profile.ts';
@@ -34,8 +34,8 @@ beforeAll(async () => {
 
 describe('aligned gold', () => {
   it('assembles into the labelled facts', () => {
-    for (const { gold, rules, alignment } of examples)
-      expect(compareRecord(gold, assemble(rules.segmented, alignment.annotations)).misses).toEqual([]);
+    for (const { gold, alignment } of examples)
+      expect(compareRecord(gold, assembleAligned(alignment)).misses).toEqual([]);
   });
 
   it('has no annotation for a label that is not on the page', async () => {

@@ -1,8 +1,9 @@
 // The assembler: annotations overrule the rules in order of precedence, and all text comes from the page.
 import { expect, it } from 'vitest';
 import { type Annotation, rejectOthers } from '../../../extractors/annotations/annotation.ts';
-import { assemble } from '../../../extractors/annotations/assemble.ts';
 import { findQuote, tokenize } from '../../../extractors/annotations/quotes.ts';
+import { assemble } from '../../../extractors/assemble/assemble.ts';
+import { withSource } from '../../../extractors/sources/contribution.ts';
 import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 
@@ -19,7 +20,7 @@ const lines = [
   'Decision: The plan for the garden is postponed.',
 ];
 const rules = await extractRuleFacts(documentOf(lines.flatMap((line) => [line, ''])));
-const assembled = (...annotations: Annotation[]) => assemble(rules.segmented, annotations);
+const assembled = (...annotations: Annotation[]) => assemble(withSource(rules, 'profile', annotations));
 
 function at(quote: string, source: Annotation['source'] = 'profile') {
   const start = rules.segmented.layout.text.indexOf(quote);
@@ -31,7 +32,7 @@ it('changes nothing without annotations', () => {
   expect(assembled()).toMatchObject({ meeting, attendance, items, attachments });
 });
 
-it('extracts the facts again under a new heading', () => {
+it('moves the facts under a new heading', () => {
   const title = at('The garden is next.');
   const { items } = assembled({ ...title, role: 'heading', from: title.start, number: null, level: 2 });
   expect(items.slice(1)).toMatchObject([

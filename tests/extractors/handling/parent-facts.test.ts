@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withParentFacts } from '../../../extractors/facts/parent-facts.ts';
+import { factsOfParents } from '../../../extractors/facts/parent-facts.ts';
 import type { Decision, Item, Vote } from '../../../schemas/record.ts';
 import { emptyDecision, emptyVote, emptyItem as item } from '../../empty-record.ts';
 
@@ -24,27 +24,22 @@ const block = (text: string): Item[] => [
   },
 ];
 
-const reassigned = (items: Item[]) => withParentFacts(items, (evidence) => evidence);
+const moved = (items: Item[]) => [...factsOfParents(items, (evidence) => evidence)];
 
 describe('facts of the item above', () => {
-  it('take the decision that names them, and its vote applies to every entry', () => {
-    const [head, , last] = reassigned(block('Lewis moved to approve the Consent Calendar.'));
-    expect(head?.decisions.map(({ id, votes }) => [id, votes])).toEqual([['i1.d1', ['i1.v1']]]);
-    expect(head?.votes.map(({ id, appliesTo }) => [id, appliesTo])).toEqual([['i1.v1', ['i2', 'i3']]]);
-    expect([last?.decisions, last?.votes]).toEqual([[], []]);
+  it('take the decision that names them', () => {
+    expect(moved(block('Lewis moved to approve the Consent Calendar.'))).toMatchObject([{ id: 'i3.d1' }]);
   });
 
   it('leave every other decision where it stands', () => {
-    const [head, , last] = reassigned(block('Lewis moved to approve the bills.'));
-    expect(head?.decisions).toEqual([]);
-    expect(last?.decisions.map(({ id }) => id)).toEqual(['i3.d1']);
+    expect(moved(block('Lewis moved to approve the bills.'))).toEqual([]);
   });
 
   it('leave a decision above the last entry, which names them by chance', () => {
     const [head, first, last] = block('Adopted.');
     if (!head || !first || !last) throw new Error('no block');
     const named = { ...first, decisions: [decision('i2.d1', 'To leave it on the consent calendar.', [])] };
-    expect(reassigned([head, named, last]).map(({ decisions }) => decisions.length)).toEqual([0, 1, 1]);
+    expect(moved([head, named, last])).toEqual([]);
   });
 
   it('are also those set further left than the sub-item', () => {
@@ -61,11 +56,11 @@ describe('facts of the item above', () => {
     const [report, sub] = block('Adopted.');
     if (!report || !sub) throw new Error('no block');
     const set = (x: number) =>
-      reassigned([
+      moved([
         report,
         { ...sub, evidence: at(196), decisions: [{ ...decision('i2.d1', 'Adopted.', []), evidence: at(x) }] },
       ]);
-    expect(set(85).map(({ decisions }) => decisions.length)).toEqual([1, 0]);
-    expect(set(196).map(({ decisions }) => decisions.length)).toEqual([0, 1]);
+    expect(set(85)).toHaveLength(1);
+    expect(set(196)).toEqual([]);
   });
 });

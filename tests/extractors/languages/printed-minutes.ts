@@ -1,7 +1,9 @@
 // Lines of invented minutes, or one deciding sentence → what is read from them, told in short lines.
-import { extractFacts, type MinutesFacts } from '../../../extractors/facts/facts.ts';
+
+import type { MinutesFacts } from '../../../extractors/facts/facts.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
+import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
 import { type Code, decided } from '../decided.ts';
 import { documentOf } from '../typeset.ts';
 

@@ -1,7 +1,9 @@
 // The editable lists of a profile work without any learned part.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyProfile } from '../../../extractors/sources/profile/apply.ts';
+import { assemble } from '../../../extractors/assemble/assemble.ts';
+import type { Draft } from '../../../extractors/assemble/draft.ts';
+import { withProfile } from '../../../extractors/sources/profile/apply.ts';
 import { extractPages, extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import { type Profile, profile } from '../../../schemas/profile.ts';
 import { documentOf } from '../typeset.ts';
@@ -22,6 +24,7 @@ const lines = [
   'There is a boat for sale in the harbour.',
 ];
 const rules = await extractRuleFacts(documentOf(lines.flatMap((line) => [line, ''])));
+const applyProfile = (draft: Draft, lists: Profile) => assemble(withProfile({ rules: draft, tagged: [] }, lists));
 const applied = (lists: Partial<Profile>) =>
   applyProfile(rules, profile.parse({ formatVersion: '1.0.0', name: 'a', ...lists }));
 

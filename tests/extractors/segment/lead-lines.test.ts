@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { extractFacts } from '../../../extractors/facts/facts.ts';
+import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
 import { danishText, segmentedText } from '../segmented-text.ts';
 
 /** The texts of all decisions of a document made of these parts. */

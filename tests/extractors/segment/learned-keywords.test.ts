@@ -1,6 +1,6 @@
 // A word of the house's own before rising numbers → numbered headings; labels with a number → sections.
 import { describe, expect, it } from 'vitest';
-import { extractFacts } from '../../../extractors/facts/facts.ts';
+import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
 import { sliceOf } from '../../../extractors/text/span.ts';
 import { englishText, segmentedText } from '../segmented-text.ts';
 

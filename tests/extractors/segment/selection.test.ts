@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { withheldItems } from '../../../extractors/access/withheld.ts';
-import { extractFacts } from '../../../extractors/facts/facts.ts';
+import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
 import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import { segmentedText } from '../segmented-text.ts';
 import { documentOf } from '../typeset.ts';

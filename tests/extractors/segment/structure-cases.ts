@@ -1,5 +1,5 @@
 // Builds small minutes and summarises the items found in them.
-import { extractFacts } from '../../../extractors/facts/facts.ts';
+import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
 import { segmentedText } from '../segmented-text.ts';
 
 /** Paragraphs with a blank line between them; a line feed inside one makes adjacent lines. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { extractFacts } from '../../../extractors/facts/facts.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
+import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
 import { documentOf } from '../typeset.ts';
 
 /** A case of a Norwegian committee with one line below the label of the vote. */

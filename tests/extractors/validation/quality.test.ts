@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { extractFacts, type MinutesFacts } from '../../../extractors/facts/facts.ts';
+import type { MinutesFacts } from '../../../extractors/facts/facts.ts';
+import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
 import { gradeOf } from '../../../extractors/validation/grade.ts';
 import { validate } from '../../../extractors/validation/validate.ts';
 import { danishText, englishText, readAgain, segmentedText } from '../segmented-text.ts';

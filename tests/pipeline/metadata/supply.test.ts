@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { applyMetadata } from '../../../extractors/sources/metadata/apply.ts';
+import { assemble } from '../../../extractors/assemble/assemble.ts';
+import { withMetadata } from '../../../extractors/sources/metadata/apply.ts';
 import { metadataIn, noMetadata, suppliedBy } from '../../../extractors/sources/metadata/state.ts';
 import { readInputs } from '../../../pipeline/inputs/repository.ts';
 import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
@@ -111,9 +112,9 @@ describe('a record', () => {
 
   it('keeps its own date in a volume', async () => {
     const range = { from: { page: 1, side: 0, y: 0 }, to: null };
-    expect(applyMetadata(await extractRuleFacts(pages), inputs({ date: '2024-01-01' }), range).meeting.date).toBe(
-      '2024-03-02',
-    );
+    expect(
+      assemble(withMetadata(await extractRuleFacts(pages), inputs({ date: '2024-01-01' }), range)).meeting.date,
+    ).toBe('2024-03-02');
   });
 
   it('is withheld if restricted, and never publishes free columns', async () => {

@@ -136,7 +136,7 @@ function placesOf(
 }
 
 /** "punkt 4", "pkt. 17 til pkt. 20": the items a text names by number, with ranges expanded. */
-function itemsNamed(folded: string, { items, lexicon }: Segmented): ItemSegment[] {
+export function itemsNamed(folded: string, { items, lexicon }: Segmented): ItemSegment[] {
   const match = itemsOf(lexicon).exec(folded);
   const first = Number(match?.[1]);
   if (!match?.[1]) return [];

@@ -1,8 +1,8 @@
 // Finds decisions and their outcomes with a profile's models.
 import { outcome } from '../../../../schemas/decision.ts';
 import type { DecisionAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
-import { maxLinkDistance, voteDistance } from '../../../annotations/item-facts.ts';
 import { factSpan, overlapIndex, spanSimilarity } from '../../../annotations/spans.ts';
+import { maxLinkDistance, voteDistance } from '../../../assemble/placement.ts';
 import { attachmentBooks } from '../../../facts/attachments/attachment-lexicon.ts';
 import { outcomeIn } from '../../../facts/decisions/fields/outcome.ts';
 import type { MinutesFacts } from '../../../facts/facts.ts';

@@ -1,9 +1,9 @@
 // Chooses the value of each header field with a profile's models.
 import type { Profile } from '../../../../schemas/profile.ts';
 import { type Annotation, type MeetingField, meetingFields, rejectOthers } from '../../../annotations/annotation.ts';
-import { currentValue, isTextField, valuesIn } from '../../../annotations/fields.ts';
 import { findQuote, textKey, tokensOf } from '../../../annotations/quotes.ts';
 import { byStart, disjoint, hull, indexAfter, spansIn } from '../../../annotations/spans.ts';
+import { currentValue, isTextField, valuesIn } from '../../../assemble/field-values.ts';
 import type { MinutesFacts } from '../../../facts/facts.ts';
 import type { Layout } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';

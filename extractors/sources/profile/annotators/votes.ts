@@ -6,16 +6,16 @@ import {
   type VotePart,
   voteParts,
 } from '../../../annotations/annotation.ts';
-import { voteDistance } from '../../../annotations/item-facts.ts';
-import { countAt, voteAt } from '../../../annotations/parsed-facts.ts';
 import { tokensOf } from '../../../annotations/quotes.ts';
-import { factSpan, hull, overlap, overlapIndex, sameSpan, spansIn } from '../../../annotations/spans.ts';
+import { factSpan, hull, overlap, overlapIndex, spansIn } from '../../../annotations/spans.ts';
+import { voteDistance } from '../../../assemble/placement.ts';
+import { countAt } from '../../../assemble/vote-text.ts';
+import { parseVote } from '../../../assemble/votes.ts';
 import type { MinutesFacts } from '../../../facts/facts.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { itemAt, neighbours } from '../features/context.ts';
 import { itemRows } from '../features/item-features.ts';
 import { nameCandidates } from '../features/names.ts';
-import { votesAt } from '../features/rule-facts.ts';
 import { describedUnits, magnitude, stemsIn, vocabularyOf } from '../features/unit-features.ts';
 import { type Candidate, choose, classify, features, type Models, type Row } from '../models/linear.ts';
 import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
@@ -64,11 +64,6 @@ export function voteSequence(facts: MinutesFacts, decisions: readonly Span[]): S
   const decided = rangeFeatures('decision', units, decisions);
   const rows = itemRows(facts).map((row, i) => [features(...(verdicts[i] ?? []), ...(decided[i] ?? [])), ...row]);
   return { layout: facts.segmented.layout, units, rows, ruled: overlapIndex(ruled) };
-}
-
-export function parseVote(annotation: VoteAnnotation, facts: MinutesFacts): Vote {
-  const confirmed = votesAt(facts, annotation).find((vote) => sameSpan(vote, annotation))?.fact;
-  return voteAt(annotation, confirmed, facts);
 }
 
 export function partOf(vote: Vote, part: VotePart): PartOption['value'] {

@@ -1,7 +1,7 @@
 // Reads and replaces the values that a correction can set on a fact.
-import type { FactRole, FactValues } from '../../../schemas/correction.ts';
-import type { Evidence } from '../../../schemas/evidence.ts';
-import type { Attachment, Attendance, Decision, Item, Vote } from '../../../schemas/record.ts';
+import type { FactRole, FactValues } from '../../schemas/correction.ts';
+import type { Evidence } from '../../schemas/evidence.ts';
+import type { Attachment, Attendance, Decision, Item, Vote } from '../../schemas/record.ts';
 
 export const valuesOf = {
   heading: ({ title, number, level, caseNumber }: Item): FactValues => ({ title, number, level, caseNumber }),
@@ -33,8 +33,11 @@ export interface CorrectableFact {
 /** Names the correction as the source of a fact, and lists the changed values in `typed`. */
 export function markCorrected<Fact extends CorrectableFact>(fact: Fact, role: FactRole, changed: object): Fact {
   const typed = [...new Set([...(fact.typed ?? []), ...Object.keys(changed)])];
-  const evidence = fact.evidence.map((entry) => ({ ...entry, rule: `correction-${role}` }));
-  return { ...fact, evidence, ...(typed.length > 0 && { typed }) };
+  return { ...withRule(fact, `correction-${role}`), ...(typed.length > 0 && { typed }) };
+}
+
+export function withRule<Fact extends CorrectableFact>(fact: Fact, rule: string): Fact {
+  return { ...fact, evidence: fact.evidence.map((entry) => ({ ...entry, rule })) };
 }
 
 export function isCorrected({ evidence }: CorrectableFact): boolean {

@@ -1,0 +1,65 @@
+// Builds decisions from annotations.
+import type { Decision } from '../../schemas/record.ts';
+import { type DecisionAnnotation, ruleOf } from '../annotations/annotation.ts';
+import { factSpan, spanSimilarity } from '../annotations/spans.ts';
+import { amountsIn } from '../facts/decisions/fields/amounts.ts';
+import { dissentIn } from '../facts/decisions/fields/dissent.ts';
+import { numberIn } from '../facts/decisions/fields/numbers.ts';
+import { outcomeIn } from '../facts/decisions/fields/outcome.ts';
+import { partsIn } from '../facts/decisions/fields/parts.ts';
+import { evidenceOf, sliceOf } from '../text/span.ts';
+import type { Builder, Known } from './build.ts';
+import type { Scope } from './draft.ts';
+import { valuesOf } from './typed-values.ts';
+
+/** Span similarity from which the rules' outcome serves for a text that states none. */
+const sameOutcome = 0.5;
+
+export function decisionBuilder(scope: Scope): Builder<'decision', Decision> {
+  return {
+    role: 'decision',
+    ruled: ({ parsed }) => parsed,
+    parse: (annotation, known) => decisionAt(annotation, known, scope),
+    valuesOf: valuesOf.decision,
+    retype(fact, changed) {
+      const decision: Decision = Object.assign(fact, changed);
+      if (changed.outcome) decision.outcomeVerbatim = null;
+      if (changed.text === undefined) return decision;
+      const { parts: _outdated, ...retyped } = decision;
+      return { ...retyped, amounts: amountsIn(changed.text, scope.segmented.lexicon) };
+    },
+  };
+}
+
+function decisionAt(annotation: DecisionAnnotation, known: Known<Decision> | undefined, scope: Scope): Decision {
+  const { segmented, context } = scope;
+  const { layout, folded, lexicon } = segmented;
+  const { confidence, passages = [annotation] } = annotation;
+  const near = known?.fact;
+  const wordsFor = (outcome: Decision['outcome']): string | null =>
+    outcome === near?.outcome ? near.outcomeVerbatim : null;
+  if (known?.isSame && !annotation.passages) {
+    const outcome = annotation.outcome ?? known.fact.outcome;
+    return { ...known.fact, outcome, outcomeVerbatim: wordsFor(outcome), confidence };
+  }
+  const text = passages.map((span) => sliceOf(layout.text, span)).join(' ');
+  const stated = outcomeIn(segmented, passages);
+  const isAlike = near && spanSimilarity(factSpan(near), annotation) >= sameOutcome;
+  const outcome = annotation.outcome ?? stated?.outcome ?? (isAlike ? near.outcome : 'unknown');
+  const parts = partsIn(segmented, passages);
+  const number = numberIn(folded, annotation, lexicon);
+  const dissent = dissentIn(segmented, passages, context);
+  return {
+    id: near?.id ?? '',
+    number: number ? sliceOf(layout.text, number) : (near?.number ?? null),
+    text,
+    ...(parts.length > 0 && { parts }),
+    outcome,
+    outcomeVerbatim: stated?.outcome === outcome ? sliceOf(layout.text, stated.span) : wordsFor(outcome),
+    votes: near?.votes ?? [],
+    dissent: dissent.length > 0 ? dissent : (near?.dissent ?? []),
+    amounts: amountsIn(text, lexicon),
+    confidence,
+    evidence: passages.flatMap((span) => evidenceOf(layout, span, ruleOf(annotation))),
+  };
+}

@@ -1,0 +1,67 @@
+// Parses the values of the meeting's header fields.
+import type { Meeting } from '../../schemas/record.ts';
+import type { MeetingField } from '../annotations/annotation.ts';
+import { hull, overlap } from '../annotations/spans.ts';
+import { clockTimesIn } from '../facts/meeting/meeting-times.ts';
+import { headDatesIn } from '../facts/meeting/printed-dates.ts';
+import type { Segmented } from '../segment/model.ts';
+import { findDates, isoDate } from '../text/dates.ts';
+import { type Span, sliceOf } from '../text/span.ts';
+import { spelledTimes } from '../text/spelled-times.ts';
+import { findTimes } from '../text/times.ts';
+
+/** Characters around a date or time that may be needed to parse it, such as a weekday, "kl." or "pm". */
+const valueContext = 16;
+
+export interface FieldValue extends Span {
+  readonly value: string;
+  /** Day and month could be the other way round. */
+  readonly isAmbiguous?: boolean;
+}
+
+/** The value that a field has now, with its span. */
+export function currentValue(meeting: Meeting, field: MeetingField): FieldValue | null {
+  const value = meeting[field];
+  return value === null ? null : { ...hull(meeting.evidence[field] ?? []), value };
+}
+
+export function isTextField(field: MeetingField): boolean {
+  return field !== 'date' && field !== 'startTime' && field !== 'endTime';
+}
+
+/** The dates or times in a span, or its text. An ambiguous date is left out. */
+export function valuesIn({ layout, folded, lexicon }: Segmented, field: MeetingField, span: Span): FieldValue[] {
+  if (isTextField(field)) return [{ start: span.start, end: span.end, value: sliceOf(layout.text, span) }];
+  const text = folded.slice(span.start, span.end);
+  const found =
+    field === 'date'
+      ? findDates(text, lexicon.calendar).map((date) => ({ ...date, value: date.ambiguous ? null : date.iso }))
+      : [...findTimes(text), ...spelledTimes(text, lexicon.language.general, lexicon.numbers)];
+  return found.flatMap(({ start, end, value }) =>
+    value === null ? [] : [{ start: span.start + start, end: span.start + end, value }],
+  );
+}
+
+/** The value that a span points at, read with the words around it. A date without a year takes that of `knownDate`. */
+export function valueAround(
+  segmented: Segmented,
+  field: MeetingField,
+  span: Span,
+  knownDate: string | null,
+): FieldValue | undefined {
+  const around = { start: Math.max(0, span.start - valueContext), end: span.end + valueContext };
+  const found = isTextField(field)
+    ? []
+    : field === 'date'
+      ? datesIn(segmented, around, knownDate)
+      : clockTimesIn(segmented, around).map(({ span: printed, value }) => ({ ...printed, value }));
+  const pointed = found.filter((each) => overlap(each, span) > 0);
+  return (pointed.length > 0 ? pointed : valuesIn(segmented, field, span)).at(field === 'endTime' ? -1 : 0);
+}
+
+function datesIn(segmented: Segmented, span: Span, knownDate: string | null): FieldValue[] {
+  return headDatesIn(segmented, span, true).flatMap(({ span: printed, iso, month, day, ambiguous }) => {
+    const value = iso ?? (knownDate && isoDate(Number(knownDate.slice(0, 4)), month, day));
+    return value ? [{ ...printed, value, isAmbiguous: ambiguous }] : [];
+  });
+}

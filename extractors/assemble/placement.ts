@@ -1,0 +1,139 @@
+// Places decisions, votes and attachments under their items, links votes to decisions, and numbers them all.
+import type { Attachment, Decision, Item, Vote } from '../../schemas/record.ts';
+import type { FactAnnotation } from '../annotations/annotation.ts';
+import { factSpan, firstOffset, itemIndexAt, lastHeadingAt } from '../annotations/spans.ts';
+import { factsOfParents } from '../facts/parent-facts.ts';
+import type { Segmented } from '../segment/model.ts';
+import { type Span, startOf } from '../text/span.ts';
+import type { Built } from './build.ts';
+
+type ItemRole = 'decision' | 'vote' | 'attachment';
+
+export interface ItemFacts {
+  readonly decisions: readonly Built<'decision', Decision>[];
+  readonly votes: readonly Built<'vote', Vote>[];
+  readonly attachments: readonly Built<'attachment', Attachment>[];
+}
+
+interface Placed<Fact> {
+  readonly annotation: FactAnnotation;
+  readonly fact: Fact;
+  /** The index of its item, or of the sub-item in which it is printed. */
+  readonly home: number;
+  /** Its source has named its item. */
+  readonly isPinned: boolean;
+  /** The rules found it with this extent. */
+  readonly isRuled: boolean;
+  /** It belongs to the parent of `home`. */
+  ofParent: boolean;
+  id: string;
+}
+
+/** The item index of facts that belong to the whole document. */
+const wholeDocument = -1;
+
+/** Characters between a decision and a vote beyond which they are not linked. */
+export const maxLinkDistance = 400;
+
+/** Returns the items with their facts, the attachments of the document, and the annotation of each fact by id. */
+export function placeFacts(
+  items: readonly Item[],
+  facts: ItemFacts,
+  segmented: Segmented,
+): { items: Item[]; attachments: Attachment[]; origins: [string, FactAnnotation][] } {
+  const decisions = facts.decisions.map((built) => placed(built, segmented));
+  const votes = facts.votes.map((built) => placed(built, segmented));
+  const attachments = facts.attachments.map((built) => placed(built, segmented));
+  const [decisionsAt, votesAt, attachmentsAt] = [byHome(decisions), byHome(votes), byHome(attachments)];
+  const owners = new Map(items.flatMap((_, i) => [...ownersOf(votesAt(i), decisionsAt(i))]));
+
+  const unmoved = items.map((item, i) => ({
+    ...item,
+    decisions: decisionsAt(i).map(({ fact }) => fact),
+    attachments: attachmentsAt(i).map(({ fact }) => fact),
+  }));
+  const moved = factsOfParents(unmoved, (span) => startOf(segmented.layout, span));
+  for (const entry of [...decisions, ...attachments]) entry.ofParent ||= !entry.isPinned && moved.has(entry.fact);
+  for (const vote of votes) vote.ofParent ||= !vote.isPinned && owners.get(vote)?.ofParent === true;
+
+  const decisionsOf = numbered(decisions, items, 'd');
+  const votesOf = numbered(votes, items, 'v');
+  const attachmentsOf = numbered(attachments, items, 'a');
+  const withId = <Fact>({ fact, id }: Placed<Fact>): Fact => ({ ...fact, id });
+  return {
+    items: items.map((item) => ({
+      ...item,
+      decisions: decisionsOf(item.id).map((decision) => ({
+        ...withId(decision),
+        votes: votesOf(item.id).flatMap((vote) => (owners.get(vote) === decision ? [vote.id] : [])),
+      })),
+      votes: votesOf(item.id).map((vote) => ({
+        ...withId(vote),
+        appliesTo: vote.ofParent ? items.filter(({ parent }) => parent === item.id).map(({ id }) => id) : [],
+      })),
+      attachments: attachmentsOf(item.id).map(withId),
+    })),
+    attachments: attachmentsOf(null).map(withId),
+    origins: [...decisions, ...votes, ...attachments].map(({ id, annotation }) => [id, annotation]),
+  };
+}
+
+/** Outside the items, an attachment belongs to the document, and a decision or vote to the nearest item. */
+function placed<R extends ItemRole, Fact extends { evidence: Span[] }>(
+  { annotation, lineage, fact }: Built<R, Fact>,
+  segmented: Segmented,
+): Placed<Fact> {
+  const { items } = segmented;
+  const claims: readonly (FactAnnotation & { role: ItemRole })[] = lineage;
+  const { under, source } = claims.find((each) => each.under !== undefined) ?? {};
+  const indexAt = (offset: number): number =>
+    annotation.role === 'attachment' ? itemIndexAt(segmented, offset) : Math.max(0, lastHeadingAt(segmented, offset));
+  const printedIn = indexAt(annotation.role === 'vote' ? annotation.start : firstOffset(fact.evidence));
+  const item = under === undefined ? printedIn : under === null ? wholeDocument : indexAt(under);
+  const isPinned = source !== undefined && source !== 'rules';
+  const ofParent = isPinned && item !== wholeDocument && items[printedIn]?.parent === items[item]?.id;
+  const isRuled = claims.findLast(({ amends, parsed }) => !amends && !parsed) === undefined;
+  return { annotation, fact, home: ofParent ? printedIn : item, isPinned, isRuled, ofParent, id: '' };
+}
+
+function byHome<Fact>(entries: readonly Placed<Fact>[]): (home: number) => Placed<Fact>[] {
+  const groups = Map.groupBy(entries, ({ home }) => home);
+  return (home) => groups.get(home) ?? [];
+}
+
+/** Sets the ids, and returns a look-up by item id; null stands for the document. */
+function numbered<Fact>(
+  entries: readonly Placed<Fact>[],
+  items: readonly Item[],
+  letter: string,
+): (item: string | null) => Placed<Fact>[] {
+  const groups = Map.groupBy(
+    entries,
+    ({ home, ofParent }) => (ofParent ? items[home]?.parent : items[home]?.id) ?? null,
+  );
+  for (const [item, group] of groups)
+    for (const [i, entry] of group.entries()) entry.id = `${item ? `${item}.` : ''}${letter}${i + 1}`;
+  return (item) => groups.get(item) ?? [];
+}
+
+/** Keeps the links of the rules. Where either side is new, a vote goes to the nearest decision that has none. */
+function ownersOf(
+  votes: readonly Placed<Vote>[],
+  decisions: readonly Placed<Decision>[],
+): Map<Placed<Vote>, Placed<Decision> | undefined> {
+  const owners = votes.map((vote) => decisions.find(({ fact }) => fact.votes.includes(vote.fact.id)));
+  for (const [i, vote] of votes.entries()) {
+    const distance = ({ fact }: Placed<Decision>): number => voteDistance(factSpan(fact), factSpan(vote.fact));
+    owners[i] ??= decisions
+      .filter((decision) => !(decision.isRuled && vote.isRuled) && !owners.includes(decision))
+      .filter((decision) => distance(decision) <= maxLinkDistance)
+      .sort((a, b) => distance(a) - distance(b))[0];
+  }
+  return new Map(votes.map((vote, i) => [vote, owners[i]]));
+}
+
+/** In characters. A vote usually follows its decision, so one that precedes it counts as further away. */
+export function voteDistance(decision: Span, vote: Span): number {
+  if (vote.end <= decision.start) return maxLinkDistance / 2 + decision.start - vote.end;
+  return Math.max(0, vote.start - decision.end);
+}

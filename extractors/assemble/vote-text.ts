@@ -1,0 +1,74 @@
+// Parses a vote from its span and the motion before it.
+//
+//   Ek moved to sell the boat. Holm seconded. Motion carried 5-0.
+//   ~~                         ~~~~           ^^^^^^^^^^^^^^^^^^^
+import type { Vote } from '../../schemas/record.ts';
+import { countedOptions, type VoteAnnotation } from '../annotations/annotation.ts';
+import { itemIndexAt, overlap } from '../annotations/spans.ts';
+import type { Statement } from '../facts/decisions/statements/statements.ts';
+import { statementsIn } from '../facts/decisions/statements/text-statements.ts';
+import { numberOf } from '../facts/votes/counts.ts';
+import { withProposer } from '../facts/votes/proposers.ts';
+import { joinedFacts, noVote, type VoteFacts } from '../facts/votes/vote-facts.ts';
+import { voteOf } from '../facts/votes/votes.ts';
+import type { Segmented } from '../segment/model.ts';
+import type { Span } from '../text/span.ts';
+import type { Scope } from './draft.ts';
+
+/** Sentences before a vote in which its motion is looked for. */
+const motionReach = 4;
+
+export interface ParsedVote {
+  readonly vote: Vote;
+  /** The numbers that the span prints, as opposed to those counted from names. */
+  readonly printed: Vote['counts'];
+}
+
+/** `looksBack` is false where the motion and the movers are already known. */
+export function voteInText(annotation: VoteAnnotation, scope: Scope, looksBack: boolean): ParsedVote {
+  const { segmented, context } = scope;
+  const { confidence, parts = {}, result = null } = annotation;
+  const item = segmented.items[itemIndexAt(segmented, annotation.start)];
+  const inside = statementsIn(annotation, segmented, context);
+  const hasMotion = inside.some(({ kind }) => kind === 'motion');
+  const lead = looksBack && item && !hasMotion ? motionBefore(annotation, item.body, scope) : [];
+  const stated = joined(inside);
+  const { mover, seconder } = joined([...inside, ...lead]);
+  const moved = { ...stated, mover, seconder };
+  const found = looksBack && item ? withProposer(moved, item, segmented) : moved;
+  const counts = { ...found.counts };
+  for (const option of countedOptions) if (parts[option]) counts[option] = countAt(segmented, parts[option]);
+  const facts: VoteFacts = {
+    ...found,
+    counts,
+    ballots: annotation.ballots ?? found.ballots,
+    sided: found.sided && !parts.yes,
+    mover: parts.mover ?? found.mover,
+    seconder: parts.seconder ?? found.seconder,
+    result: result ?? found.result,
+    resultSpan: result === null || result === found.result ? found.resultSpan : null,
+    spans: [annotation, ...Object.values(parts)],
+  };
+  const motion = [...lead, ...inside].filter(({ kind }) => kind === 'motion').map(({ unit }) => unit);
+  const frame = { id: '', motion: motion.slice(0, 1), stated: result, appliesTo: [], confidence };
+  return { vote: voteOf(segmented, facts, frame, context), printed: counts };
+}
+
+function joined(statements: readonly Statement[]): VoteFacts {
+  return statements.reduce((all, { vote }) => joinedFacts(all, vote), noVote);
+}
+
+/** The sentences from the last motion up to the vote, unless another vote lies between. */
+function motionBefore(span: Span, body: Span, { segmented, context }: Scope): Statement[] {
+  const before = statementsIn(body, segmented, context)
+    .filter(({ unit }) => unit.start < span.start)
+    .slice(-motionReach);
+  const open = before.slice(before.findLastIndex(({ unit, vote }) => vote.held && overlap(unit, span) === 0) + 1);
+  const motion = open.findLastIndex(({ kind }) => kind === 'motion');
+  return open.slice(Math.max(0, motion));
+}
+
+/** A number of votes in digits or words. */
+export function countAt({ folded, lexicon }: Segmented, { start, end }: Span): number | null {
+  return numberOf(folded.slice(start, end), lexicon)?.value ?? null;
+}

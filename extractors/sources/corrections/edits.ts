@@ -1,0 +1,113 @@
+// Finds the fact that each change means, and states the change as an annotation.
+import type { FactValues, Target as StoredTarget } from '../../../schemas/correction.ts';
+import { textSimilarity } from '../../annotations/anchor.ts';
+import { type Annotation, reject, restated } from '../../annotations/annotation.ts';
+import { firstOffset, sharedLength } from '../../annotations/spans.ts';
+import type { Draft } from '../../assemble/draft.ts';
+import { changedValues } from '../../assemble/typed-values.ts';
+import type { Span } from '../../text/span.ts';
+import { annotationAt, type ListRole, pinned, type Target, targetsIn } from './targets.ts';
+
+/** A change whose anchors are resolved. `keep` is a fact of a review. */
+export interface LocatedChange extends Pick<StoredTarget, 'role' | 'values' | 'before'> {
+  readonly op: 'add' | 'set' | 'delete' | 'keep';
+  readonly passages: readonly Span[];
+  /** An offset in its item; null for the whole document. */
+  readonly under?: number | null | undefined;
+}
+
+/** A review, or the corrections between two reviews. */
+export interface Batch {
+  readonly changes: readonly LocatedChange[];
+  /** For a review: tests for the text that it covers. Facts there are deleted unless they are kept. */
+  readonly covers?: (offset: number) => boolean;
+}
+
+/** From this similarity, of the evidence and of the name, a fact is the one that a change means. */
+const minSimilarity = 0.5;
+
+export function editAnnotations(draft: Draft, { changes, covers }: Batch, role: ListRole): Annotation[] {
+  let targets = targetsIn(draft, role);
+  const annotations: Annotation[] = [];
+  for (const change of changes.filter((each) => each.role === role)) {
+    const touched = targets.filter(({ evidence }) => sharedLength(evidence, change.passages) > 0);
+    const match = bestMatch(touched, change);
+    const replaced = [...new Set([...(match ? [match] : []), ...alsoReplaced(change, match, touched, targets)])];
+    targets = targets.filter((target) => !replaced.includes(target));
+    const replaces = replaced.map(({ annotation }) => annotation);
+    if (change.op === 'delete') {
+      annotations.push(...replaces.map((each) => reject(each, 'correction')));
+      continue;
+    }
+    const edited = editedTarget(change, match, role, draft);
+    const annotation = { ...pinned(edited), replaces, inOrder: change.op === 'keep' };
+    annotations.push(annotation);
+    if (change.op !== 'keep') targets.push({ ...edited, annotation });
+  }
+  const unconfirmed = targets.filter(({ evidence }) => covers?.(firstOffset(evidence)));
+  return [...annotations, ...unconfirmed.map(({ annotation }) => reject(annotation, 'correction'))];
+}
+
+/** A fact that the extraction no longer finds, or finds with other text, is parsed from its anchors. */
+function editedTarget(change: LocatedChange, match: Target | undefined, role: ListRole, draft: Draft): Target {
+  const { op, passages, before, values = {} } = change;
+  const under = op === 'keep' || !match ? change.under : match.under;
+  const isConfirmed = op === 'keep' && match && Object.keys(changedValues(match.values, values)).length === 0;
+  if (match && (isConfirmed || op === 'set' || hasSameEnds(match.evidence, passages))) {
+    const annotation = { ...restated(match.annotation, 'correction'), values, isReviewed: op === 'keep' };
+    return { annotation, evidence: match.evidence, values: { ...match.values, ...values }, under };
+  }
+  const { title: _title, ...seen } = match?.values ?? before ?? {};
+  const defaults = { ...seen, ...(values.title && { title: values.title }) };
+  return {
+    annotation: { ...annotationAt(role, passages, defaults, draft), values },
+    evidence: passages,
+    values,
+    under,
+  };
+}
+
+/** Facts can share their evidence, such as two people in one sentence. Their values then decide. */
+function bestMatch(candidates: readonly Target[], change: LocatedChange): Target | undefined {
+  const seen: FactValues = (change.op === 'keep' ? change.values : change.before) ?? {};
+  const scored = candidates.map((candidate) => {
+    const { evidence, values } = candidate;
+    const similarity =
+      seen.name && values.name
+        ? textSimilarity(seen.name, values.name)
+        : (2 * sharedLength(evidence, change.passages)) / (lengthOf(evidence) + lengthOf(change.passages));
+    return { candidate, similarity, differences: Object.keys(changedValues(values, seen)).length };
+  });
+  return scored
+    .filter(({ similarity }) => similarity >= minSimilarity)
+    .sort((a, b) => a.differences - b.differences || b.similarity - a.similarity)[0]?.candidate;
+}
+
+/** Since a correction was made, another source may have found its fact with a different extent, in pieces or elsewhere. */
+function alsoReplaced(
+  { op, role, passages, values }: LocatedChange,
+  match: Target | undefined,
+  touched: readonly Target[],
+  all: readonly Target[],
+): Target[] {
+  if (op === 'keep') return [];
+  if (op === 'add') {
+    const isTagged = ({ annotation }: Target): boolean => annotation.source === 'tagger';
+    const namesakes =
+      role === 'attendee' ? all.filter((each) => isTagged(each) && each.values.name === values?.name) : [];
+    return [...touched, ...namesakes];
+  }
+  if (match && (role === 'attendee' || hasSameEnds(match.evidence, passages))) return [];
+  return touched.filter(({ annotation, evidence }) => {
+    // Deleting a part of a longer decision would lose the rest.
+    const keepsLonger = match !== undefined || (op === 'delete' && role === 'decision');
+    const length = keepsLonger ? lengthOf(evidence) : Math.min(lengthOf(evidence), lengthOf(passages));
+    return annotation.source !== 'correction' && sharedLength(evidence, passages) > minSimilarity * length;
+  });
+}
+
+const lengthOf = (spans: readonly Span[]): number => spans.reduce((sum, { start, end }) => sum + end - start, 0);
+
+function hasSameEnds(one: readonly Span[], other: readonly Span[]): boolean {
+  return firstOffset(one) === firstOffset(other) && one.at(-1)?.end === other.at(-1)?.end;
+}

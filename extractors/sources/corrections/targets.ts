@@ -1,0 +1,77 @@
+// Lists the facts of a draft as a correction sees them, and makes the annotation for newly selected text.
+import type { FactValues } from '../../../schemas/correction.ts';
+import type { FactAnnotation } from '../../annotations/annotation.ts';
+import { firstOffset, hull } from '../../annotations/spans.ts';
+import type { Draft } from '../../assemble/draft.ts';
+import { valuesOf } from '../../assemble/typed-values.ts';
+import type { Span } from '../../text/span.ts';
+import { underOf } from '../rules/item-facts.ts';
+import { headingAt } from './headings.ts';
+
+export type ListRole = keyof typeof valuesOf;
+
+export interface Target {
+  readonly annotation: FactAnnotation;
+  readonly evidence: readonly Span[];
+  readonly values: FactValues;
+  /** An offset in its item, if it is printed elsewhere; null for the whole document. */
+  readonly under?: number | null | undefined;
+}
+
+export function targetsIn(draft: Draft, role: ListRole): Target[] {
+  const { segmented, items, origins } = draft;
+  const listed = <Fact extends { id: string; evidence: readonly Span[] }>(
+    facts: readonly Fact[],
+    read: (fact: Fact) => FactValues,
+    item?: number,
+  ): Target[] =>
+    facts.flatMap((fact) => {
+      const annotation = origins.get(fact.id);
+      const under = item === undefined ? undefined : underOf(fact, item, segmented);
+      return annotation ? [{ annotation, evidence: fact.evidence, values: read(fact), under }] : [];
+    });
+  const lists: Record<ListRole, () => Target[]> = {
+    heading: () =>
+      listed(
+        items.map((item, i) => ({ ...item, evidence: item.evidence.filter(isIn(segmented.items[i]?.heading)) })),
+        valuesOf.heading,
+      ),
+    attendee: () => listed(draft.attendance, valuesOf.attendee),
+    decision: () => items.flatMap(({ decisions }, i) => listed(decisions, valuesOf.decision, i)),
+    vote: () => items.flatMap(({ votes }, i) => listed(votes, valuesOf.vote, i)),
+    attachment: () => [
+      ...items.flatMap(({ attachments }, i) => listed(attachments, valuesOf.attachment, i)),
+      ...listed(draft.attachments, valuesOf.attachment, -1),
+    ],
+  };
+  return lists[role]();
+}
+
+function isIn(span: Span | undefined): (entry: Span) => boolean {
+  return ({ start, end }) => span !== undefined && start >= span.start && end <= span.end;
+}
+
+/** `defaults` are the values of the fact that it replaces, or those that the reviewer saw. */
+export function annotationAt(
+  role: ListRole,
+  passages: readonly Span[],
+  defaults: FactValues,
+  { segmented }: Draft,
+): FactAnnotation {
+  const sourced = { source: 'correction', confidence: 1 } as const;
+  const first = hull(passages.slice(0, 1));
+  if (role === 'decision') return { ...hull(passages), ...sourced, role, passages };
+  if (role === 'vote') return { ...hull(passages), ...sourced, role };
+  if (role === 'attachment') return { ...first, ...sourced, role };
+  if (role === 'attendee')
+    return { ...first, ...sourced, role, status: defaults.status ?? 'present', office: defaults.role ?? 'member' };
+  const heading = headingAt(segmented, first, defaults.title);
+  return { ...heading, ...sourced, role, level: defaults.level ?? heading.level };
+}
+
+/** A corrected fact stays with its item. Other facts may move to the parent item. */
+export function pinned(target: Target): FactAnnotation {
+  const { annotation, under = firstOffset(target.evidence) } = target;
+  const { role } = annotation;
+  return role === 'decision' || role === 'vote' || role === 'attachment' ? { ...annotation, under } : annotation;
+}

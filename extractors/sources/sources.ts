@@ -1,0 +1,35 @@
+// The sources above the rules, in rising order of precedence. Each sees a draft of the lower ones.
+import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
+import type { Profile } from '../../schemas/profile.ts';
+import type { Annotation } from '../annotations/annotation.ts';
+import { assemble } from '../assemble/assemble.ts';
+import type { Annotated, Draft } from '../assemble/draft.ts';
+import { withCorrections } from './corrections/apply.ts';
+import { withMetadata } from './metadata/apply.ts';
+import { withModel } from './model/apply.ts';
+import { withProfile } from './profile/apply.ts';
+import { withTagged } from './tagged.ts';
+
+/** What is found without a profile or stored inputs. */
+export interface Found {
+  readonly rules: Draft;
+  readonly tagged: readonly Annotation[];
+}
+
+export function annotateFound(found: Found, profile?: Profile): Annotated {
+  return profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged);
+}
+
+/** `range` is null unless the meeting is part of a volume. */
+type InputSource = (draft: Draft, inputs: readonly DocumentInput[], range: MeetingRange | null) => Annotated;
+
+/** Each picks the inputs of its kind. */
+const inputSources: readonly InputSource[] = [withModel, withMetadata, withCorrections];
+
+export function annotateInputs(
+  found: Annotated,
+  inputs: readonly DocumentInput[],
+  range: MeetingRange | null,
+): Annotated {
+  return inputs.length === 0 ? found : inputSources.reduce((lower, add) => add(assemble(lower), inputs, range), found);
+}

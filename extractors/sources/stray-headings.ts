@@ -1,0 +1,38 @@
+// Keeps decisions and withheld text that a new outline leaves outside all items under an item of their own.
+import { type Annotation, type HeadingAnnotation, restated, type Source } from '../annotations/annotation.ts';
+import { merge } from '../annotations/merge.ts';
+import { itemSpan, overlap } from '../annotations/spans.ts';
+import type { Draft } from '../assemble/draft.ts';
+import { sentencesIn } from '../text/sentences.ts';
+import type { Span } from '../text/span.ts';
+
+/** The headings to add to `annotations`, which are those of the draft and of `source`. */
+export function strayHeadings(
+  draft: Draft,
+  annotations: readonly Annotation[],
+  source: Source,
+  withheld: readonly Span[],
+): HeadingAnnotation[] {
+  const { layout, lexicon, items, tail } = draft.segmented;
+  const headings = merge(annotations, 'heading');
+  const decisions = merge(annotations, 'decision');
+  const touches = (spans: readonly Span[], span: Span): boolean => spans.some((other) => overlap(other, span) > 0);
+  const first = headings.reduce((min, { from }) => Math.min(min, from), Infinity);
+  const kept = items.flatMap((item) => {
+    const origin = draft.origins.get(item.id);
+    if (origin?.role !== 'heading' || headings.includes(origin) || touches(headings, item.heading)) return [];
+    const isOutside = item.heading.start < first || item.heading.start >= tail.start;
+    const isNeeded = touches(withheld, itemSpan(item)) || (origin.body && touches(decisions, item.body));
+    return isOutside && isNeeded ? [restated(origin, source)] : [];
+  });
+  // The other sources name the item of a decision, or look for decisions only within items.
+  if (source !== 'tagger') return kept;
+  const top = Math.min(first, ...kept.filter(({ body }) => !body).map(({ from }) => from));
+  for (const { start, end, under, confidence } of decisions.filter((each) => each.end <= top)) {
+    const body = { start, end };
+    const [title = body] = sentencesIn(layout.text, body, lexicon);
+    if (under === undefined && !kept.some((other) => overlap(other.body ?? other, body) > 0))
+      kept.push({ ...title, role: 'heading', from: title.start, number: null, level: 1, body, source, confidence });
+  }
+  return kept;
+}

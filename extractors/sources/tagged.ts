@@ -1,0 +1,26 @@
+// Adds the tagger's annotations to those of the rules.
+import type { Annotation } from '../annotations/annotation.ts';
+import { merge } from '../annotations/merge.ts';
+import type { Annotated, Draft } from '../assemble/draft.ts';
+import { withSource } from './contribution.ts';
+
+/** With decisions on fewer than this share of its items, and no votes or people present, a document reports no meeting. */
+const minDecidedShare = 0.3;
+
+/** The rules read nothing again: their facts move to the new items. */
+export function withTagged(rules: Draft, tagged: readonly Annotation[]): Annotated {
+  if (tagged.length === 0) return rules.input;
+  if (rules.kind !== 'agenda' && rules.kind !== 'other') return withSource(rules, 'tagger', tagged);
+  if (reportsMeeting([...rules.input.annotations, ...tagged]))
+    return withSource(rules, 'tagger', tagged, { kind: 'minutes' });
+  // The resolutions that an agenda prints are drafts.
+  const kept = rules.kind === 'agenda' ? tagged.filter(({ role }) => role !== 'decision' && role !== 'vote') : tagged;
+  return withSource(rules, 'tagger', kept);
+}
+
+function reportsMeeting(annotations: readonly Annotation[]): boolean {
+  const decisions = merge(annotations, 'decision').length;
+  const isAttended = merge(annotations, 'attendee').some(({ status }) => status === 'present');
+  const decidesOften = decisions > 1 && decisions >= minDecidedShare * merge(annotations, 'heading').length;
+  return decidesOften || merge(annotations, 'vote').length > 0 || (decisions > 0 && isAttended);
+}
