@@ -1,0 +1,74 @@
+// Turns a meeting's corrections into annotations. See docs/corrections.md.
+import type { Issue } from '../../../schemas/codes.ts';
+import type { DocumentInput } from '../../../schemas/input.ts';
+import { assemble } from '../../assemble/assemble.ts';
+import type { Annotated, Draft } from '../../assemble/draft.ts';
+import { isInRange, positionAt } from '../../split/position.ts';
+import { issueOf } from '../../validation/issues.ts';
+import { withSource } from '../contribution.ts';
+import { type Batch, editAnnotations } from './edits.ts';
+import { fieldAnnotations } from './fields.ts';
+import { type Located, locate } from './locate.ts';
+import { correctionLog, type LoggedCorrection } from './log.ts';
+import { withCorrectedOutline } from './outline.ts';
+
+/** Closing and opening take effect later, in `withReview`, because closures are found in the finished record. */
+export function withCorrections(before: Draft, inputs: readonly DocumentInput[]): Annotated {
+  const inForce = correctionLog(inputs).filter(
+    ({ undone, changes }) => !undone && changes.some(({ op }) => op !== 'undo'),
+  );
+  if (inForce.length === 0) return before.input;
+  const { layout } = before.segmented;
+  const { batches, access, reviews, lost } = locate(layout, inForce);
+  const draft = batches.reduce(withBatch, before);
+  if (draft.items.length === 0) lost.push(...needingAnItem(inForce));
+  const isReviewed =
+    reviews.length > 0 &&
+    layout.blocks.every(({ start }) => reviews.some((range) => isInRange(positionAt(layout, start), range)));
+  const issues = [...(before.issues ?? []), ...lostIssues(lost)];
+  if (reviews.length > 0 && !isReviewed)
+    issues.push(
+      issueOf(
+        'REVIEW_OUTDATED',
+        'warning',
+        '/review',
+        'The meeting has gained text since its review. Review it again.',
+      ),
+    );
+  const unanchored = [...new Set(lost.map(({ number }) => number))];
+  const status = isReviewed ? 'reviewed' : 'corrected';
+  return withSource(draft, 'correction', [], { issues, corrections: { access, unanchored, status } });
+}
+
+/** Headings come first, since the other changes may concern facts that are found only under them. */
+function withBatch(before: Draft, batch: Batch): Draft {
+  if (batch.changes.length === 0 && !batch.covers) return before;
+  const draft = assemble(withCorrectedOutline(before, batch));
+  const annotations = [
+    ...fieldAnnotations(draft, batch),
+    ...(['attendee', 'decision', 'vote', 'attachment'] as const).flatMap((role) => editAnnotations(draft, batch, role)),
+  ];
+  const decides = batch.changes.some(({ op, role }) => op === 'add' && role === 'decision');
+  const notes = decides && draft.kind !== 'decision-list' ? ({ kind: 'minutes' } as const) : {};
+  return assemble(withSource(draft, 'correction', annotations, notes));
+}
+
+function needingAnItem(corrections: readonly LoggedCorrection[]): Located['lost'] {
+  return corrections.flatMap(({ number, changes }) =>
+    changes.flatMap((target) =>
+      target.op === 'add' && ['decision', 'vote'].includes(target.role) ? [{ number, target }] : [],
+    ),
+  );
+}
+
+/** The messages have no quotes, which may be closed text. */
+function lostIssues(lost: Located['lost']): Issue[] {
+  return Array.from(
+    Map.groupBy(lost, ({ number }) => number),
+    ([number, entries]) => {
+      const places = new Set(entries.map(({ target }) => `${target.role} on page ${target.anchors[0]?.page}`));
+      const message = `Correction ${number} no longer fits this meeting (${[...places].join(', ')}). Undo it, and make it again if it is still needed.`;
+      return issueOf('CORRECTION_UNANCHORED', 'warning', '/review', message);
+    },
+  );
+}

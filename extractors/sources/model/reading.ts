@@ -1,0 +1,98 @@
+// Turns a stored answer into annotations. Text that the model did not see keeps its facts.
+import type { AnsweredItem, AnsweredPart } from '../../../schemas/model.ts';
+import { resolveAnchor } from '../../annotations/anchor.ts';
+import { type Annotation, type FactAnnotation, meetingFields } from '../../annotations/annotation.ts';
+import { disjoint, hull } from '../../annotations/spans.ts';
+import { assemble } from '../../assemble/assemble.ts';
+import type { Draft } from '../../assemble/draft.ts';
+import type { MinutesFacts } from '../../facts/facts.ts';
+import type { Layout } from '../../layout/model.ts';
+import { type Span, spanKey } from '../../text/span.ts';
+import { withSource } from '../contribution.ts';
+import { reread } from '../rules/reread.ts';
+import { attendeeAnnotations, fieldAnnotations } from './header.ts';
+import { headingOf } from './headings.ts';
+import { attachmentOf, decisionOf, voteOf } from './item-facts.ts';
+import { type PlacedBlock, type PointerCounts, type Pointers, pointersInto } from './pointers.ts';
+import { fromModel } from './source.ts';
+
+export interface Reading extends Readonly<PointerCounts> {
+  /** The draft with the answer. */
+  readonly facts: Draft;
+}
+
+const listRoles = ['attendee', 'decision', 'vote', 'attachment'] as const;
+
+/** The share of the text that the model saw which must still be in its place. */
+const minPlacedShare = 0.8;
+
+/** Null if the answer is stale: the text has changed too much. */
+export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Reading | null {
+  const { layout } = base.segmented;
+  const counts: PointerCounts = { anchored: 0, dropped: 0 };
+  const parts = stored.map(({ runs, answer }) => {
+    const blocks = placeBlocks(layout, runs);
+    return { answer, blocks, pointers: pointersInto(layout, blocks, counts) };
+  });
+  const seen = parts.flatMap(({ blocks }) => blocks).filter((block) => block !== null);
+  const sent = stored.flatMap(({ runs }) => runs.flat()).reduce((sum, block) => sum + (block?.quote.length ?? 0), 0);
+  if (seen.reduce((sum, { start, end }) => sum + end - start, 0) < minPlacedShare * sent) return null;
+  const ranges = joined(seen);
+  const replacing = (rejects: FactAnnotation['role']): Annotation[] =>
+    ranges.map((span) => ({ ...fromModel(span), role: 'not-fact', rejects }));
+
+  const items = parts.flatMap(({ answer, pointers }) =>
+    answer.items.map((item) => ({ item, pointers, heading: headingOf(item, base.segmented, pointers) })),
+  );
+  const headings = disjoint(items.flatMap(({ heading }) => heading ?? []));
+  const ruled = assemble(reread(base.segmented, withSource(base, 'model', [...replacing('heading'), ...headings])));
+  const found = unique([
+    ...items.flatMap(({ item, pointers, heading }) =>
+      factsOf(item, ruled, pointers).map((fact) => (heading ? { ...fact, under: heading.start } : fact)),
+    ),
+    ...parts
+      .flatMap(({ answer, pointers }) =>
+        answer.attachments.flatMap((each) => attachmentOf(each, ruled, pointers) ?? []),
+      )
+      .map((fact) => ({ ...fact, under: null })),
+  ]);
+  const chosen = [...fieldAnnotations(parts, ruled), ...attendeeAnnotations(parts, ruled), ...found];
+  const unstated = meetingFields.filter((field) => parts.every(({ answer }) => answer.meeting[field] === null));
+  const annotations = [...[...listRoles, ...unstated].flatMap(replacing), ...chosen];
+  return { ...counts, facts: assemble(withSource(ruled, 'model', annotations)) };
+}
+
+function placeBlocks(layout: Layout, runs: AnsweredPart['runs']): PlacedBlock[] {
+  return runs.flatMap((anchors, run) =>
+    anchors.map((anchor) => {
+      const span = anchor && resolveAnchor(layout, anchor);
+      return span && { ...span, run };
+    }),
+  );
+}
+
+/** Joins neighbouring blocks, as the assembler compares each fact with each rejection. */
+function joined(blocks: readonly Span[]): Span[] {
+  const ranges: Span[] = [];
+  for (const block of blocks)
+    ranges.push(ranges.at(-1)?.end === block.start - 1 ? hull([...ranges.splice(-1), block]) : block);
+  return ranges;
+}
+
+function factsOf(
+  { decisions, votes, attachments }: AnsweredItem,
+  ruled: MinutesFacts,
+  pointers: Pointers,
+): FactAnnotation[] {
+  return [
+    ...decisions.map((decision) => decisionOf(decision, ruled, pointers)),
+    ...votes.map((vote) => voteOf(vote, ruled, pointers)),
+    ...attachments.map((pointer) => attachmentOf(pointer, ruled, pointers)),
+  ].filter((fact) => fact !== null);
+}
+
+function unique(facts: readonly FactAnnotation[]): FactAnnotation[] {
+  return [...Map.groupBy(facts, (fact) => `${fact.role} ${spanKey(fact)}`).values()].flatMap((same) =>
+    same.slice(0, 1),
+  );
+}
