@@ -11,6 +11,7 @@ RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY index.ts ./
 COPY scripts ./scripts
 COPY schemas ./schemas
+COPY models ./models
 COPY extractors ./extractors
 COPY pipeline ./pipeline
 COPY catalogue ./catalogue
@@ -33,6 +34,7 @@ COPY --from=build /app/node_modules ./node_modules
 COPY --from=build /app/dist ./dist
 COPY package.json ./
 COPY bin ./bin
+COPY models ./models
 COPY fixtures/golden ./fixtures/golden
 VOLUME /scratch
 USER node

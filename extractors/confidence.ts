@@ -12,7 +12,7 @@ export type FactGroup = (typeof factGroups)[number];
 const logisticModel = z.strictObject({ intercept: z.number(), weights: z.record(z.string(), z.number()) });
 export type LogisticModel = z.infer<typeof logisticModel>;
 
-/** One model per group of facts, and one for the record's F1; written by `npm run fit`. */
+/** One model per group of facts, and one for the record's F1; written by `npm run train`. */
 export const calibrationTable = z.strictObject({
   meeting: logisticModel,
   attendance: logisticModel,
@@ -64,7 +64,7 @@ export function probability({ intercept, weights }: LogisticModel, features: Fea
 
 /**
  * Given a record with raw scores, the same record with calibrated confidences: the last step of extraction. Extractors
- * never see the table, so that `npm run fit` can always get the raw scores back by running with `identityTable`.
+ * never see the table, so that `npm run train` can always get the raw scores back by running with `identityTable`.
  */
 export function withConfidence(record: MinutesRecord, table: CalibrationTable = committedTable): MinutesRecord {
   const features = featuresIn(record);

@@ -99,6 +99,12 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     httpStatus: 503,
     advice: 'Check the search engine, then run the command again to resume.',
   },
+  tagger_unavailable: {
+    retry: 'backoff',
+    exitCode: 10,
+    httpStatus: 503,
+    advice: 'Install minutebook again, or in a checkout run git restore models. Then repeat the command.',
+  },
   disk_full: {
     retry: 'backoff',
     exitCode: 10,

@@ -12,6 +12,7 @@ import { read } from './stages/read.ts';
 import { segment } from './stages/segment.ts';
 import { eachMeeting, split } from './stages/split.ts';
 import { reusedForUpdates, startWith } from './stages/stage.ts';
+import { tag } from './stages/tag.ts';
 import { validate } from './stages/validate.ts';
 
 /** From a stored PDF to its pages, each with a judgement of its text layer. */
@@ -21,10 +22,14 @@ export const reading = startWith(read).to(judge);
 export const pageReading = reading.to(recognise);
 
 const rules = startWith(segment).to(extract);
-const meeting = rules.to(annotate).to(assemble).to(validate);
+const facts = rules.to(tag).to(annotate).to(assemble);
+const meeting = facts.to(validate);
 
 /** From a stored PDF, taken as one meeting, to the facts that the rules find. */
 export const ruleExtraction = pageReading.to(layout).join(rules);
+
+/** From a stored PDF, taken as one meeting, to its facts before validation. */
+export const factExtraction = pageReading.to(layout).join(facts);
 
 /** From a stored PDF to the record and canonical text of each meeting. */
 export const extraction = reusedForUpdates(pageReading.to(layout)).to(split).join(eachMeeting(meeting));

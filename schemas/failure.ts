@@ -23,6 +23,7 @@ export const errorCode = z.enum([
   'internal',
   'upgrade_required',
   'conflict',
+  'tagger_unavailable',
 ]);
 export type ErrorCode = z.infer<typeof errorCode>;
 

@@ -1,6 +1,6 @@
 // Fits the confidence and quality models, and predicts for organisations that a fit has not seen.
 import { type Features, featuresIn } from '../../extractors/confidence/features.ts';
-import { qualityFeatures } from '../../extractors/confidence/quality.ts';
+import { type Missed, qualityFeatures } from '../../extractors/confidence/quality.ts';
 import {
   type CalibrationTable,
   factGroups,
@@ -14,7 +14,6 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { compareRecord } from '../comparison.ts';
 import { overall } from '../tally.ts';
 import { fitLogistic } from './logistic.ts';
-import { tuningDiscount } from './tuning-discount.ts';
 
 export interface Sample {
   /** The row of the report that it belongs to. */
@@ -25,6 +24,7 @@ export interface Sample {
   readonly gold: GoldRecord;
   /** With raw scores. */
   readonly record: MinutesRecord;
+  readonly missed?: Missed;
 }
 
 export interface Observation {
@@ -35,7 +35,7 @@ export interface Observation {
 }
 
 /** L2 penalties on standardised weights. */
-const ridge = { facts: 40, quality: 1 } as const;
+const ridge = { facts: 10, quality: 1 } as const;
 /** The facts of one group in one document are correlated, so together they count as at most this many. */
 const maxFactsPerDocument = 8;
 
@@ -78,30 +78,14 @@ function scored(sample: Sample): Scored {
   return { ...sample, score: overall(tallies) ?? 0, facts: new Map(groups) };
 }
 
-/** Lowers the targets of the series, with and without profiles. Reported scores are not affected. */
-function discounted(samples: readonly Scored[]): Scored[] {
-  const sets = Map.groupBy(samples, ({ set }) => set);
-  return samples.map((sample) => {
-    const peers = sets.get(sample.set) ?? [];
-    const lower = (group: string, observations: readonly Observation[]): Observation[] => {
-      const results = peers.flatMap(({ facts }) => facts.get(group) ?? []).map(({ target }) => target);
-      const factor = tuningDiscount(sample.set, group, results);
-      return observations.map((observation) => ({ ...observation, target: factor * observation.target }));
-    };
-    const scores = peers.map(({ score }) => score);
-    const facts = new Map([...sample.facts].map(([group, observations]) => [group, lower(group, observations)]));
-    return { ...sample, score: tuningDiscount(sample.set, 'quality', scores) * sample.score, facts };
-  });
-}
-
 function fitTable(samples: readonly Scored[]): CalibrationTable {
   const table = { ...identityTable };
   for (const group of factGroups) {
     const observations = samples.flatMap(({ facts }) => facts.get(group) ?? []);
     if (observations.length > 0) table[group] = fitModel(observations, ridge.facts);
   }
-  const records = samples.map(({ record, score, weight }) => ({
-    features: qualityFeatures(withConfidence(record, table)),
+  const records = samples.map(({ record, missed, score, weight }) => ({
+    features: qualityFeatures(withConfidence(record, table), missed),
     target: score,
     weight,
   }));
@@ -118,7 +102,7 @@ export interface Calibration {
 const foldCount = 11;
 
 export function calibrate(samples: readonly Sample[]): Calibration {
-  const training = discounted(samples.filter(({ weight }) => weight > 0).map(scored));
+  const training = samples.filter(({ weight }) => weight > 0).map(scored);
   const organisations = [...new Set(training.map(({ organisation }) => organisation))];
   const foldOf = ({ organisation }: Sample): number => organisations.indexOf(organisation) % foldCount;
   const table = fitTable(training);
@@ -127,7 +111,7 @@ export function calibrate(samples: readonly Sample[]): Calibration {
     .map((_, fold) => fitTable(training.filter((sample) => foldOf(sample) !== fold)));
   const heldOut = samples.map((sample) => ({
     ...sample,
-    record: withEstimates(sample.record, tables[foldOf(sample)] ?? table),
+    record: withEstimates(sample.record, tables[foldOf(sample)] ?? table, sample.missed),
   }));
   return { table, heldOut };
 }

@@ -30,7 +30,7 @@ export function calibrationReport(samples: readonly Sample[]): string {
   return [
     'Quality and true F1 in points. Under each grade: the number of records and their mean F1.',
     table(
-      ['mean F1', 'mean quality', 'mean absolute error', ...grade.options, 'excellent with F1 under 70'],
+      ['mean F1', 'mean quality', 'mean absolute error', 'correlation', ...grade.options, 'excellent with F1 under 70'],
       qualityCells,
     ),
     'Expected calibration error of confidence in points, with the number of facts.',
@@ -49,9 +49,20 @@ function qualityCells(results: readonly Result[]): string[] {
     points(mean(results.map(({ score }) => score))),
     points(mean(results.map(qualityOf))),
     points(mean(results.map((result) => Math.abs(qualityOf(result) - result.score)))),
+    correlation(
+      results.map(qualityOf),
+      results.map(({ score }) => score),
+    ).toFixed(2),
     ...grade.options
       .map(scoresOf)
       .map((scores) => (scores.length === 0 ? '0' : `${scores.length} (${points(mean(scores))})`)),
     `${excellent.filter((score) => score < acceptableScore).length} of ${excellent.length}`,
   ];
+}
+
+/** Pearson's. */
+function correlation(xs: readonly number[], ys: readonly number[]): number {
+  const covariance = (a: readonly number[], b: readonly number[]): number =>
+    (mean(a.map((value, i) => value * (b[i] ?? 0))) ?? 0) - (mean(a) ?? 0) * (mean(b) ?? 0);
+  return covariance(xs, ys) / Math.sqrt(covariance(xs, xs) * covariance(ys, ys));
 }

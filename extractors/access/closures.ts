@@ -1,6 +1,7 @@
 // Determines which items of a record are closed to the public, and why.
 import type { Closure } from '../../schemas/closure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesFacts } from '../facts/facts.ts';
 import type { Layout } from '../layout/model.ts';
 import { evidenceOf } from '../text/span.ts';
 import { type Finding, Findings } from './findings.ts';
@@ -9,8 +10,11 @@ import { scanItem } from './item-closures.ts';
 import { type Scanned, type Source, type Stamp, sourceOf } from './source.ts';
 
 /** Adds `closures` to a new record and sets `public` on the items that they cover. */
-export function withClosures<Record extends Scanned>(record: Record, layout: Layout): Record & { closures: Closure[] } {
-  const { found, open } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout) });
+export function withClosures<Record extends Scanned>(
+  record: Record,
+  { segmented: { layout }, closings }: MinutesFacts,
+): Record & { closures: Closure[] } {
+  const { found, open } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout), closings });
   const closed = new Set(found.flatMap(({ items }) => items));
   const suspected = new Set(found.flatMap(({ suspectedItems }) => suspectedItems));
   return {

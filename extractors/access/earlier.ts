@@ -11,7 +11,7 @@ export function accessIn(facts: MinutesFacts): EarlierAccess {
   const { segmented, meeting, attendance } = facts;
   const { layout, language } = segmented;
   const scanned = { language, meeting, attendance, items: facts.items, extraction: { pages: layout.pdfPages } };
-  const { items, closures } = withInheritedClosures(withClosures(scanned, layout), facts);
+  const { items, closures } = withInheritedClosures(withClosures(scanned, facts), facts);
   const spans = new Map(segmented.items.map((item) => [item.id, itemSpan(item)]));
   const spansOf = (ids: Iterable<string>): Span[] => [...ids].flatMap((id) => spans.get(id) ?? []);
   return {

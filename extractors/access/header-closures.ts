@@ -13,6 +13,7 @@ import { referencedItems } from './item-references.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
 import { isOpening, signalOf } from './signals.ts';
 import type { Source } from './source.ts';
+import { taggedSignal } from './tagged-signals.ts';
 
 /** Characters of a title that identify its agenda entry. */
 const titlePrefix = 30;
@@ -48,10 +49,14 @@ export function scanHeader(source: Source, findings: Findings): void {
   }
 }
 
-function scanHeaderLine({ record, text }: Source, line: Span, findings: Findings): void {
+function scanHeaderLine(source: Source, line: Span, findings: Findings): void {
+  const { record, text } = source;
   for (const span of sentencesIn(text, line, lexiconFor(record.language))) {
     const sentence = sliceOf(text, span);
-    const signal = signalOf(sentence, record.language, 'meta');
+    const tagged = taggedSignal(source, span);
+    // Wording about one item closes nothing here unless it names that item.
+    const isPlaced = tagged !== null && (tagged.kind !== 'item-marker' || referencedItems(sentence, record).length > 0);
+    const signal = signalOf(sentence, record.language, 'meta') ?? (isPlaced ? tagged : null);
     if (signal === null || isColumnTitle(sentence, text.slice(line.start, line.end))) continue;
     if (isOpening(signal)) {
       if (signal.kind !== 'open-marker' || findings.active === null) findings.reopen();

@@ -13,6 +13,7 @@ import { referencedItems } from './item-references.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
 import { isOpening, type Signal, signalOf } from './signals.ts';
 import type { ItemText, Source } from './source.ts';
+import { taggedSignal } from './tagged-signals.ts';
 
 /** Sentences below a heading in which a template may print a marker. */
 const metaSentences = 6;
@@ -43,12 +44,18 @@ interface Scan {
 export function scanItem(source: Source, entry: ItemText, findings: Findings): void {
   const { language } = source.record;
   const lexicon = lexiconFor(language);
-  const sentences = sentencesIn(source.text, entry.body, lexicon).map((span, index) => {
+  const listed = sentencesIn(source.text, entry.body, lexicon).map((span, index) => {
     const text = sliceOf(source.text, span);
     return { span, text, signal: signalOf(text, language, index < metaSentences ? 'meta' : 'text') };
   });
-  const title =
+  const listedTitle =
     signalOf(sliceOf(source.text, entry.heading), language, 'title') ?? signalOf(entry.item.title, language, 'title');
+  const isUnderstood = [listedTitle, ...listed.map(({ signal }) => signal)].some(
+    (signal) => signal && !isOpening(signal),
+  );
+  const tagged = (span: Span): Signal | null => (isUnderstood ? null : taggedSignal(source, span));
+  const sentences = listed.map((sentence) => ({ ...sentence, signal: sentence.signal ?? tagged(sentence.span) }));
+  const title = listedTitle ?? tagged(entry.heading);
   const isMotion = title?.kind === 'closing';
   const isProcedure = ({ text, signal }: Sentence): boolean =>
     signal?.kind === 'closing' ||

@@ -1,5 +1,6 @@
 // The input of closure detection. It is built from a record, so that stored records can be checked without their PDF.
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import type { ClosedAnnotation } from '../annotations/annotation.ts';
 import type { Span } from '../text/span.ts';
 
 export interface ItemText {
@@ -32,6 +33,7 @@ export interface Source {
   readonly header: Span;
   readonly items: readonly ItemText[];
   readonly stamps: readonly Stamp[];
+  readonly closings?: readonly ClosedAnnotation[];
 }
 
 /** Without the canonical text, only the texts in the record are examined. */

@@ -110,9 +110,12 @@ export interface FieldAnnotation extends FactClaim<ParsedField> {
   readonly passages?: readonly Span[];
 }
 
-/** Closes every item that the span touches to the public. */
-interface ClosedAnnotation extends Claim {
+export const closedScopes = ['item', 'following', 'document'] as const;
+
+/** Wording that closes business to the public. No annotation opens any. */
+export interface ClosedAnnotation extends Claim {
   readonly role: 'closed';
+  readonly scope: (typeof closedScopes)[number];
 }
 
 export type FactAnnotation =

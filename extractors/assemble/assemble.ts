@@ -35,9 +35,8 @@ function draftOf(input: Annotated): Draft {
   const { attendance } = people;
   const { changes, participants } = buildChanges(reading, people, segmented);
   const context = { ...reading.context, personId: people.personId };
-  const closed = [...annotations.filter(({ role }) => role === 'closed'), ...(notes.earlier?.closed ?? [])];
   const placed = placeFacts(
-    buildItems(outline, meeting.date, closed),
+    buildItems(outline, meeting.date, notes.earlier?.closed ?? []),
     buildItemFacts(input, { segmented, context }, people),
     segmented,
   );
@@ -60,6 +59,7 @@ function draftOf(input: Annotated): Draft {
     attachments: placed.attachments,
     dateAmbiguous,
     statements: reading.statements,
+    closings: annotations.filter((each) => each.role === 'closed'),
     input,
     origins: new Map([
       ...fields.map((field) => [field.role, field] as const),

@@ -1,6 +1,5 @@
 // Computes the language-independent features from which the confidence of each fact is estimated.
 // Every feature is oriented so that a higher value speaks for the fact. The fit allows no negative weights.
-import type { Evidence } from '../../schemas/evidence.ts';
 import type { Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
 
 export type Features = Readonly<Record<string, number>>;
@@ -14,13 +13,10 @@ export interface RecordFeatures {
 
 interface Fact {
   readonly confidence: number;
-  readonly evidence: readonly Evidence[];
 }
 
 /** Keeps log-odds finite. */
 const maxProbability = 0.995;
-/** A typical leave-one-out F1. Records without a profile count as having this score. */
-const typicalProfileScore = 0.75;
 
 /** Fewer items than this suggest that headings were missed, unless the text is short or the decisions are labelled. */
 const usualOutline = { items: 6, charactersPerItem: 300 } as const;
@@ -41,11 +37,6 @@ export const hasDecisionLabel = ({ sections }: Item): boolean =>
 /** The share of a group that was found, if every unexplained sentence is a missed fact. */
 const explainedShare = (found: number, unexplained = 0): number => (found + 1) / (found + 1 + unexplained);
 
-/** 0..1. Where a profile with a near-perfect leave-one-out score departs from the rules, the rules are what is wrong. */
-function profileDoubt(score: number | null | undefined): number {
-  return Math.min(1, (1 - (score ?? typicalProfileScore)) / (1 - typicalProfileScore));
-}
-
 /** Facts of one document tend to be right or wrong together. */
 export function documentFeatures({
   extraction: { signals, coverage },
@@ -61,6 +52,7 @@ export function documentFeatures({
     textLayer: 1 - coverage.ocrPages / Math.max(1, coverage.pages),
     outlineMargin: signals?.outlineMargin ?? 1,
     numberedItems: meanOf(items.map(({ number }) => number !== null)),
+    decisionScores: meanOf(items.flatMap((item) => item.decisions).map(({ confidence }) => confidence)),
     headingScores: meanOf(items.map(({ confidence }) => confidence)),
     enoughItems: (1 - labelledItems) * Math.min(0, Math.log((1 + items.length) / (1 + expectedItems))),
     headerFields: meanOf(
@@ -70,9 +62,6 @@ export function documentFeatures({
     labelledItems,
     decisionsExplained: explainedShare(decisions, signals?.unexplainedDecisions),
     votesExplained: explainedShare(items.flatMap(({ votes }) => votes).length, signals?.unexplainedVotes),
-    hasProfile: Number(signals?.profileDisagreement !== undefined),
-    profileAgreement: 1 - (signals?.profileDisagreement ?? 0) * profileDoubt(signals?.profileScore),
-    profileScore: signals?.profileScore ?? typicalProfileScore,
   };
 }
 
@@ -80,15 +69,12 @@ export function documentFeatures({
 export function featuresIn(record: MinutesRecord): RecordFeatures {
   const { meeting, attendance, items } = record;
   const shared = documentFeatures(record);
-  const { textLayer = 1, hasProfile = 0, headerFields = 0, labelledItems = 0 } = shared;
-  const doubt = profileDoubt(shared.profileScore);
+  const { textLayer = 1, headerFields = 0, labelledItems = 0 } = shared;
   const features = new Map<object, Features>();
-  const add = (fact: Fact, more: Features): void =>
-    void features.set(fact, { ...sourceFeatures(fact, doubt), ...more });
+  const add = (fact: Fact, more: Features): void => void features.set(fact, { raw: logOdds(fact.confidence), ...more });
   for (const person of attendance)
     add(person, {
       textLayer,
-      hasProfile,
       fullName: Number(person.name.includes(' ')),
       present: Number(person.status === 'present'),
       listLength: Math.log(attendance.length),
@@ -111,20 +97,13 @@ export function featuresIn(record: MinutesRecord): RecordFeatures {
   return {
     of: (fact) => features.get(fact) ?? {},
     ofField: (field) => ({
-      ...sourceFeatures({ confidence: meeting.confidence[field] ?? 0, evidence: meeting.evidence[field] ?? [] }, doubt),
+      raw: logOdds(meeting.confidence[field] ?? 0),
       textLayer,
-      hasProfile,
       headerFields,
       labelledItems,
       dateOrTime: Number(['date', 'startTime', 'endTime'].includes(field)),
     }),
   };
-}
-
-/** Raw scores of profiles and of rules are on different scales, so either source may earn a bonus. */
-function sourceFeatures({ confidence, evidence }: Fact, doubt: number): Features {
-  const fromProfile = Number(evidence.some(({ rule }) => rule.startsWith('profile')));
-  return { raw: logOdds(confidence), fromProfile, fromRules: 1 - doubt * fromProfile };
 }
 
 function itemFeatures({ level, number, title, decisions, sections }: Item): Features {

@@ -1,50 +1,63 @@
 // Computes the features from which the F1 score of a whole record is estimated.
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { meetingFields } from '../annotations/annotation.ts';
+import type { SourceNotes } from '../facts/facts.ts';
 import { documentFeatures, type Features, logOdds, meanOf } from './features.ts';
 
+export type Missed = SourceNotes['missed'];
+
 /** The record must hold calibrated confidences. */
-export function qualityFeatures(record: MinutesRecord): Features {
+export function qualityFeatures(record: MinutesRecord, missed: Missed = {}): Features {
   const { coverage } = record.extraction;
   return {
-    raw: logOdds(expectedScore(record)),
+    raw: logOdds(expectedScore(record, missed)),
     ...documentFeatures(record),
     assignedText: coverage.charactersAssigned / Math.max(1, coverage.characters),
   };
 }
 
-/** The missed facts assumed for each unexplained sentence. Many such sentences are only discussion. */
-const missRate = 0.5;
+/** The missed facts assumed for each unexplained sentence. Most such sentences are only discussion. */
+const missRate = 0.2;
 
 /** Averages the groups as the overall score does: decisions count twice, for their text and for their outcome. */
-function expectedScore({
-  meeting,
-  attendance,
-  items,
-  attachments,
-  documentKind,
-  extraction: { signals },
-}: MinutesRecord): number {
-  const decisions =
-    expectedF1(
-      items.flatMap((item) => item.decisions),
-      signals?.unexplainedDecisions,
-    ) ?? 0;
-  const scores = [
-    meanOf(Object.values(meeting.confidence)),
-    expectedF1(items) ?? 0,
-    // Minutes nearly always have attendance and decisions, so an empty group counts as missed.
-    ...(documentKind === 'agenda' ? [] : [expectedF1(attendance) ?? 0, decisions, decisions]),
-    expectedF1(
-      items.flatMap((item) => item.votes),
-      signals?.unexplainedVotes,
-    ),
-    expectedF1([...attachments, ...items.flatMap((item) => item.attachments)]),
+function expectedScore(record: MinutesRecord, missed: NonNullable<Missed>): number {
+  const { meeting, attendance, items, attachments, documentKind } = record;
+  const { unexplainedDecisions = 0, unexplainedVotes = 0 } = record.extraction.signals ?? {};
+  const confidences = (facts: readonly { readonly confidence: number }[]): number[] =>
+    facts.map((each) => each.confidence);
+  const missedFields = meetingFields.reduce(
+    (sum, field) => sum + (meeting[field] === null ? (missed[field] ?? 0) : 0),
+    0,
+  );
+  const decisions = expectedF1(
+    confidences(items.flatMap((item) => item.decisions)),
+    (missed.decision ?? 0) + missRate * unexplainedDecisions,
+  );
+  const groups = [
+    expectedF1(Object.values(meeting.confidence), missedFields + 0.5),
+    // Minutes nearly always have items and attendance, so an empty group counts as missed.
+    expectedF1(confidences(items), (missed.heading ?? 0) + Number(items.length === 0)),
+    expectedF1(confidences([...attachments, ...items.flatMap((item) => item.attachments)]), missed.attachment),
+    ...(documentKind === 'agenda'
+      ? []
+      : [
+          expectedF1(confidences(attendance), (missed.attendee ?? 0) + 0.5 * Number(attendance.length === 0)),
+          decisions,
+          decisions,
+          expectedF1(
+            confidences(items.flatMap((item) => item.votes)),
+            (missed.vote ?? 0) + missRate * unexplainedVotes,
+          ),
+        ]),
   ];
-  return meanOf(scores.filter((score) => score !== null));
+  return (
+    meanOf(groups.map(({ score, weight }) => score * weight)) /
+    Math.max(1e-9, meanOf(groups.map(({ weight }) => weight)))
+  );
 }
 
-/** A wrong fact is assumed to replace a true one. Null if the group probably has no facts. */
-function expectedF1(facts: readonly { readonly confidence: number }[], unexplained = 0): number | null {
-  const total = 2 * facts.length + missRate * unexplained;
-  return total < 1 ? null : (2 * facts.reduce((sum, { confidence }) => sum + confidence, 0)) / total;
+/** A wrong fact is assumed to replace a true one. `weight` is the probability that the group has any fact. */
+function expectedF1(confidences: readonly number[], missed = 0): { score: number; weight: number } {
+  if (confidences.length === 0) return { score: 0, weight: 1 - Math.exp(-missed) };
+  return { score: (2 * confidences.reduce((a, b) => a + b, 0)) / (2 * confidences.length + missed), weight: 1 };
 }

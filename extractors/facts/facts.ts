@@ -14,7 +14,7 @@ import type {
   Review,
 } from '../../schemas/record.ts';
 import type { Supplied } from '../../schemas/supplied.ts';
-import type { Source } from '../annotations/annotation.ts';
+import type { ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
 import type { Segmented } from '../segment/model.ts';
 import type { Span } from '../text/span.ts';
 import type { AttendanceFacts } from './attendance/attendance.ts';
@@ -35,12 +35,16 @@ export interface MinutesFacts extends SourceNotes {
   readonly dateAmbiguous: boolean;
   /** Spans of attendance statements, for coverage. */
   readonly statements: readonly Span[];
+  /** Closing wording that a source found, besides that of the phrase lists. */
+  readonly closings: readonly ClosedAnnotation[];
 }
 
 /** What the sources report besides their annotations. */
 export interface SourceNotes {
   /** Overrules the kind that the outline suggests. */
   readonly kind?: DocumentKind;
+  /** The expected number of facts of each role that the tagger rejected wrongly. */
+  readonly missed?: Readonly<Partial<Record<Role, number>>>;
   readonly supplied?: Supplied;
   /** Raised while stored inputs were applied. */
   readonly issues?: readonly Issue[];

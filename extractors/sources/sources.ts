@@ -8,16 +8,23 @@ import { withCorrections } from './corrections/apply.ts';
 import { withMetadata } from './metadata/apply.ts';
 import { withModel } from './model/apply.ts';
 import { withProfile } from './profile/apply.ts';
-import { withTagged } from './tagged.ts';
+import { missedFacts } from './tagger/annotate.ts';
+import { withTagged } from './tagger/apply.ts';
+import type { Candidate } from './tagger/decode/candidates.ts';
 
 /** What is found without a profile or stored inputs. */
 export interface Found {
   readonly rules: Draft;
   readonly tagged: readonly Annotation[];
+  /** All that the tagger considered, whether or not it was accepted. */
+  readonly candidates: readonly Candidate[];
 }
 
 export function annotateFound(found: Found, profile?: Profile): Annotated {
-  return profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged);
+  const annotated = profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged);
+  return found.tagged.length === 0
+    ? annotated
+    : { ...annotated, notes: { ...annotated.notes, missed: missedFacts(found) } };
 }
 
 /** `range` is null unless the meeting is part of a volume. */

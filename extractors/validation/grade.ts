@@ -1,7 +1,7 @@
 // Estimates the quality of a record and derives its grade. See docs/confidence.md.
 import type { IssueCode } from '../../schemas/codes.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';
-import { qualityFeatures } from '../confidence/quality.ts';
+import { type Missed, qualityFeatures } from '../confidence/quality.ts';
 import { type CalibrationTable, calibrated, withConfidence } from '../confidence.ts';
 
 /** The lowest quality of each grade. `excellent` lies one typical estimation error above `good`. */
@@ -20,10 +20,10 @@ export function gradeOf(quality: number): Grade {
 }
 
 /** Replaces the raw scores of a record with confidences, and sets its quality and grade. */
-export function withEstimates(raw: MinutesRecord, table: CalibrationTable): MinutesRecord {
+export function withEstimates(raw: MinutesRecord, table: CalibrationTable, missed?: Missed): MinutesRecord {
   const record = withConfidence(raw, table);
   const quality = Number(
-    Math.min(calibrated('quality', qualityFeatures(record), table), qualityCeiling(record)).toFixed(3),
+    Math.min(calibrated('quality', qualityFeatures(record, missed), table), qualityCeiling(record)).toFixed(3),
   );
   return { ...record, extraction: { ...record.extraction, quality, grade: gradeOf(quality) } };
 }

@@ -59,7 +59,10 @@ export function validate(
     issues,
   };
   return {
-    record: withReview(withEstimates(withInheritedClosures(withClosures(record, layout), facts), table), facts),
+    record: withReview(
+      withEstimates(withInheritedClosures(withClosures(record, facts), facts), table, facts.missed),
+      facts,
+    ),
     text: layout.text,
   };
 }

@@ -18,6 +18,8 @@ export interface Configuration {
   readonly ocrEngine?: OcrEngine;
   /** Keeps a file with several meetings as one record. */
   readonly split?: false;
+  /** Extracts with the rules alone, for comparison. Only without a store. */
+  readonly tagger?: false;
   /** Limits that differ from the tables in `pipeline/limits.ts`. */
   readonly limits: Partial<ReadLimits>;
   readonly ocrLimits?: Partial<OcrLimits>;

@@ -7,6 +7,7 @@ export interface ConfigurationOptions {
   readonly ocrLanguages?: Configuration['ocrLanguages'];
   readonly ocrEngine?: Configuration['ocrEngine'];
   readonly split?: boolean | undefined;
+  readonly tagger?: boolean | undefined;
   readonly limits?: Readonly<Record<string, unknown>> | undefined;
 }
 
@@ -19,5 +20,6 @@ export function resolveConfiguration(options: ConfigurationOptions): Configurati
     ...(ocrLanguages && { ocrLanguages: [...new Set(ocrLanguages)] }),
     ...(ocrEngine === 'native' && { ocrEngine }),
     ...(options.split === false && { split: false }),
+    ...(options.tagger === false && { tagger: false }),
   };
 }

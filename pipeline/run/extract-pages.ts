@@ -2,18 +2,21 @@
 
 import type { Draft } from '../../extractors/assemble/draft.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
+import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Minutes, Original } from '../../extractors/making.ts';
 import type { DocumentInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { describeBuild } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
-import { extraction, ruleExtraction } from '../pipeline.ts';
+import { extraction, factExtraction, ruleExtraction } from '../pipeline.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { openNullStore } from '../store/null.ts';
+import type { Network } from '../tagger/network.ts';
 
 const configuration: Configuration = { ocr: 'never', limits: {} };
+const rulesAlone: Configuration = { ...configuration, tagger: false };
 
 const unnamed: Original = { sha256: '0'.repeat(64), name: 'minutes.pdf', size: 1 };
 
@@ -31,10 +34,15 @@ export async function extractPages(
   return first;
 }
 
-/** Stops before profiles and validation. */
+/** The facts before validation. With `network`, that replaces the package's tagger; with null, the rules run alone. */
+export async function extractDraft(document: ReadDocument, network?: Network | null): Promise<MinutesFacts> {
+  const context = { ...contextFor(document), ...(network === null ? { configuration: rulesAlone } : { network }) };
+  return (await factExtraction.run({ ...unnamed, path: unnamed.name }, context, () => undefined)).content.facts;
+}
+
+/** Stops before the tagger. */
 export async function extractRuleFacts(document: ReadDocument): Promise<Draft> {
-  return (await ruleExtraction.run({ ...unnamed, path: unnamed.name }, contextFor(document), () => undefined)).content
-    .rules;
+  return (await ruleExtraction.run({ ...unnamed, path: unnamed.name }, contextFor(document), () => undefined)).content;
 }
 
 function contextFor(document: ReadDocument): Context {

@@ -12,6 +12,7 @@ import type { OcrPage } from '../ocr/ocr-page.ts';
 import type { OcrRequest } from '../ocr/request.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import type { Store } from '../store/store.ts';
+import type { Network } from '../tagger/network.ts';
 
 /** A PDF whose bytes are known. The identity is the hash; the name is a label, without folders. */
 export interface Original {
@@ -55,6 +56,8 @@ export interface Context extends DocumentOptions {
   readonly configuration: Configuration;
   /** Replaces the committed confidence weights while new ones are fitted. */
   readonly calibration?: CalibrationTable | undefined;
+  /** Replaces the package's tagger while a new one is scored. */
+  readonly network?: Network | undefined;
   /** The profiles of a run without a store. Otherwise the store's profiles are used. */
   readonly offer?: ProfileOffer | undefined;
   /** Only in a run without a store. */

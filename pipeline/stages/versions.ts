@@ -1,5 +1,6 @@
 // The stage versions. They are separate from the stages, so commands that only look up results need not load those.
 import pdfjs from 'pdfjs-dist/package.json' with { type: 'json' };
+import checksums from '../../models/tagger/checksums.json' with { type: 'json' };
 import type { StageLabel } from '../config/build.ts';
 import { engineVersion } from '../ocr/engine/version.ts';
 
@@ -11,8 +12,9 @@ const versions = {
   recognise: `6 ${engineVersion}`,
   'lay out': '9',
   split: '1',
-  segment: '10',
-  extract: '9',
+  segment: '11',
+  extract: '10',
+  tag: `1 ${checksums['network.onnx']}`,
   annotate: '3',
   assemble: '1',
   validate: '5',

@@ -6,6 +6,7 @@
 import { programPath } from '../config/installation.ts';
 import { cancelled, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
 import { openProcessPool } from '../sandbox/process-pool.ts';
+import { checkModelFiles } from '../tagger/model-files.ts';
 import { type WorkerLimits, workerLimits } from './limits.ts';
 import { startWorker, type WorkerSettings } from './worker-process.ts';
 
@@ -32,8 +33,9 @@ export interface WorkerPoolOptions {
   readonly limits?: Partial<WorkerLimits>;
 }
 
-/** Opens the pool; each worker starts with its first document. */
+/** Opens the pool; each worker starts with its first document. Throws if the tagger's model is damaged. */
 export function openWorkerPool({ size, settings, signal: interruption, ...options }: WorkerPoolOptions): WorkerPool {
+  if (settings.configuration.tagger !== false) checkModelFiles();
   const program = options.program ?? programPath('worker');
   const limits = { ...workerLimits, ...settings.configuration.workerLimits, ...options.limits };
   const pool = openProcessPool(size, () => startWorker({ settings, program, limits }));

@@ -5,6 +5,7 @@ import type { Segmented } from '../../segment/model.ts';
 import { fold } from '../../text/folding.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
 import { gather } from './collect-mentions.ts';
+import type { Mention } from './mentions.ts';
 import { isFormOfAddress } from './offices/roles.ts';
 import { takeMovements } from './people/moves.ts';
 import { type Person, peopleOf, settleChair } from './people/people.ts';

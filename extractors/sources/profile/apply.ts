@@ -8,7 +8,7 @@ import { assemble } from '../../assemble/assemble.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { withSource } from '../contribution.ts';
 import { reread } from '../rules/reread.ts';
-import { withTagged } from '../tagged.ts';
+import { withTagged } from '../tagger/apply.ts';
 import { annotateAttachments } from './annotators/attachments.ts';
 import { annotateAttendees } from './annotators/attendees.ts';
 import { annotateDecisions, withLostVotes } from './annotators/decisions.ts';

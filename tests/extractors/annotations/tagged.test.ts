@@ -30,7 +30,9 @@ async function meetingOf(lines: string[]) {
     const changes = anchorEdits({ record: draftRecord(rules), layout }, edits, null);
     const data = { formatVersion: '1.0.0', author: 'Zelda', time: '2024-04-01T10:00:00Z', changes };
     const inputs = [{ number: 1, kind: 'correction', at: null, data } as const];
-    return draftRecord(assemble(annotateInputs(annotateFound({ rules, tagged }, profile), inputs, null)));
+    return draftRecord(
+      assemble(annotateInputs(annotateFound({ rules, candidates: [], tagged }, profile), inputs, null)),
+    );
   };
   return { rules, at, heading, recordWith };
 }

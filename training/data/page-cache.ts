@@ -1,9 +1,9 @@
-// Caches the pages of PDFs as JSON, so that repeated fits skip OCR.
+// Caches the pages of PDFs as JSON, so that repeated runs skip OCR.
 import { existsSync } from 'node:fs';
 import fs from 'node:fs/promises';
 import path from 'node:path';
+import type { PageReader } from '../../evaluation/read-pages.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
-import type { PageReader } from '../read-pages.ts';
 
 /** Entries never expire: delete the cache after a change to the PDF reader or to OCR. */
 export async function cachedPages(reader: PageReader, pdf: string, file: string): Promise<ReadDocument> {

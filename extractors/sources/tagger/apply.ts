@@ -1,8 +1,8 @@
 // Adds the tagger's annotations to those of the rules.
-import type { Annotation } from '../annotations/annotation.ts';
-import { merge } from '../annotations/merge.ts';
-import type { Annotated, Draft } from '../assemble/draft.ts';
-import { withSource } from './contribution.ts';
+import type { Annotation } from '../../annotations/annotation.ts';
+import { merge } from '../../annotations/merge.ts';
+import type { Annotated, Draft } from '../../assemble/draft.ts';
+import { withSource } from '../contribution.ts';
 
 /** With decisions on fewer than this share of its items, and no votes or people present, a document reports no meeting. */
 const minDecidedShare = 0.3;

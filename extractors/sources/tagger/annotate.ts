@@ -1,0 +1,43 @@
+// Decodes the tagger's candidates into the annotations of whole facts.
+import { type Annotation, closedScopes, meetingFields, rejectOthers } from '../../annotations/annotation.ts';
+import type { SourceNotes } from '../../facts/facts.ts';
+import { bestValue } from './decode/candidates.ts';
+import { accepted, isAccepted, sourced, type Tagging } from './decode/choice.ts';
+import { decisionsOf } from './decode/decisions.ts';
+import { attendeesOf, fieldsOf } from './decode/header.ts';
+import { headingsOf } from './decode/headings.ts';
+import { votesOf } from './decode/votes.ts';
+
+const factRoles = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields] as const;
+
+/** They replace all facts of the rules, whose verdicts the candidates already include. */
+export function taggerAnnotations(tagging: Tagging): Annotation[] {
+  const headings = headingsOf(tagging);
+  return [
+    ...factRoles.map((role) => rejectOthers(role, 'tagger')),
+    ...fieldsOf(tagging),
+    ...attendeesOf(tagging),
+    ...headings,
+    ...decisionsOf(tagging, headings),
+    ...votesOf(tagging, headings),
+    ...accepted(tagging, 'attachment').map((each): Annotation => ({ ...sourced(each), role: 'attachment' })),
+    ...accepted(tagging, 'closed').map(
+      (each): Annotation => ({
+        ...sourced(each),
+        role: 'closed',
+        scope: bestValue(closedScopes, each.values.scope).value ?? 'item',
+      }),
+    ),
+  ];
+}
+
+/** The probabilities of the rejected candidates add up to the number of facts that are likely to be missing. */
+export function missedFacts({ candidates }: Tagging): NonNullable<SourceNotes['missed']> {
+  const rejected = Map.groupBy(
+    candidates.filter((each) => !isAccepted(each)),
+    ({ role }) => role,
+  );
+  return Object.fromEntries(
+    factRoles.map((role) => [role, rejected.get(role)?.reduce((sum, { probability }) => sum + probability, 0) ?? 0]),
+  );
+}

@@ -1,0 +1,50 @@
+// Accepts or rejects the candidates of a role.
+import type { SourcedSpan } from '../../../annotations/annotation.ts';
+import { textKey } from '../../../annotations/quotes.ts';
+import { byStart } from '../../../annotations/spans.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import type { Role } from '../labels.ts';
+import type { RuleFacts } from '../verdicts.ts';
+import type { Candidate } from './candidates.ts';
+import { decoding, tune } from './settings.ts';
+
+/** What the tagger made of one meeting. */
+export interface Tagging {
+  readonly rules: RuleFacts;
+  /** In printed order within each role. */
+  readonly candidates: readonly Candidate[];
+}
+
+export function isAccepted({ role, probability }: Candidate): boolean {
+  return probability >= decoding[role].minProbability;
+}
+
+/** The accepted candidates outside the running headers. */
+export function accepted({ rules, candidates }: Tagging, role: Role): Candidate[] {
+  const { bodyEnd } = rules.segmented.layout;
+  return candidates.filter((each) => each.role === role && each.end <= bodyEnd && isAccepted(each));
+}
+
+/** For a role that is labelled at only one mention: the best mention of each text, with the probability of them all. */
+export function acceptedOnce({ rules, candidates }: Tagging, role: Role): Candidate[] {
+  const own = candidates.filter((each) => each.role === role).sort((a, b) => b.probability - a.probability);
+  return [...Map.groupBy(own, (each) => textKey(sliceOf(rules.segmented.layout.text, each))).values()]
+    .flatMap((mentions) => {
+      const probability = Math.min(
+        1,
+        mentions.reduce((sum, each) => sum + each.probability, 0),
+      );
+      return mentions.slice(0, 1).map((best) => ({ ...best, probability }));
+    })
+    .filter(isAccepted)
+    .sort(byStart);
+}
+
+/** The verdict of the rules, if it is nearly the candidate. Its edges are then the better ones. */
+export function snapped({ verdict, agreement }: Candidate): Span | undefined {
+  return agreement >= tune.snap ? verdict?.entry : undefined;
+}
+
+export function sourced(candidate: Candidate, { start, end }: Span = snapped(candidate) ?? candidate): SourcedSpan {
+  return { start, end, source: 'tagger', confidence: candidate.probability };
+}

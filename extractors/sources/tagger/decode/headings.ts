@@ -1,0 +1,46 @@
+// Joins titles and item numbers into headings.
+import type { HeadingAnnotation } from '../../../annotations/annotation.ts';
+import { headingSpan, indexAfter } from '../../../annotations/spans.ts';
+import type { Layout } from '../../../layout/model.ts';
+import type { Span } from '../../../text/span.ts';
+import { attributes } from '../labels.ts';
+import { bestValue } from './candidates.ts';
+import { accepted, snapped, sourced, type Tagging } from './choice.ts';
+
+/** Characters between a number and its title: room for a case number. */
+const numberReach = 60;
+/** Characters at the start of a paragraph that are taken for a bullet or the word for item. */
+const maxKeywordLength = 16;
+
+export function headingsOf(tagging: Tagging): HeadingAnnotation[] {
+  const { items, layout } = tagging.rules.segmented;
+  const ruled = new Map(items.map((item) => [headingSpan(item).start, item]));
+  const numbers = accepted(tagging, 'itemNumber');
+  const titles = accepted(tagging, 'heading').filter(({ start, end }) =>
+    /[\p{L}\p{N}]/u.test(layout.text.slice(start, end)),
+  );
+  return titles.map((title, i): HeadingAnnotation => {
+    const level = Number(bestValue(attributes.level.values, title.values.level).value);
+    const item = ruled.get(snapped(title)?.start ?? -1);
+    const previous = titles[i - 1]?.end ?? 0;
+    if (item && item.heading.start >= previous && headingSpan(item).end <= (titles[i + 1]?.start ?? Infinity))
+      return { ...sourced(title), role: 'heading', from: item.heading.start, number: item.numberSpan, level };
+    const before = numbers[indexAfter(numbers, title.start) - 1];
+    const isOwn = before && before.start >= Math.max(previous, title.start - numberReach);
+    const number = isOwn ? { start: before.start, end: before.end } : null;
+    const from = Math.max(previous, headingStart(number ?? title, layout));
+    return { ...sourced(title, withoutColon(title, layout.text)), role: 'heading', from, number, level };
+  });
+}
+
+function headingStart({ start }: Span, { blocks }: Layout): number {
+  const paragraph = blocks[indexAfter(blocks, start)]?.start ?? start;
+  return start - paragraph <= maxKeywordLength ? Math.min(start, paragraph) : start;
+}
+
+/** Also without a bullet or dash at either end. */
+function withoutColon({ start, end }: Span, text: string): Span {
+  const title = text.slice(start, end);
+  const [lead = '', trail = ''] = [/^[\s:.,)•●*–—-]{1,6}/u.exec(title)?.[0], /[\s:,–—-]{1,6}$/u.exec(title)?.[0]];
+  return { start: start + lead.length, end: end - trail.length };
+}

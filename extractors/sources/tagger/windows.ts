@@ -1,0 +1,168 @@
+// Cuts a document into overlapping windows of features, so that memory does not grow with its length.
+import { indexAfter, overlapIndex } from '../../annotations/spans.ts';
+import type { Span } from '../../text/span.ts';
+import { type DescribedParagraph, layoutFeatures } from './features/layout.ts';
+import { verdictMarks } from './features/verdicts.ts';
+import { listMatches, type Marked } from './features/word-lists.ts';
+import { magnitude, printFeatures, shapeOf, wordFeatures, wordKey } from './features/words.ts';
+import { paragraphsOf, type Sentence, sentencesOf, type Token } from './tokens.ts';
+import { type RuleFacts, verdictsOf } from './verdicts.ts';
+
+/** The kinds of features. Training hides words and verdicts at random, so they are kept apart. */
+export const bagNames = ['word', 'print', 'layout', 'verdict'] as const;
+export type BagName = (typeof bagNames)[number];
+
+/** The distinct sets of features, and the set of each token. */
+export interface Bag {
+  readonly rows: readonly (readonly string[])[];
+  readonly index: readonly number[];
+}
+
+export interface Window {
+  readonly tokens: readonly Token[];
+  /** Spans that start here belong to this window. The tokens around it are context. */
+  readonly core: Span;
+  readonly bags: Readonly<Record<BagName, Bag>>;
+  /** The sentence of each token. */
+  readonly sentence: readonly number[];
+  /** For each sentence, the first sentence of the window in a paragraph of the same form. */
+  readonly form: readonly number[];
+}
+
+/** Tokens. Most minutes fit into one window, and few decisions are longer than the context. */
+const coreTokens = 3500;
+const contextTokens = { before: 200, after: 600 } as const;
+
+interface DescribedSentence extends Sentence {
+  readonly owner: DescribedParagraph;
+}
+
+export function* windowsOf(rules: RuleFacts): Generator<Window> {
+  const { segmented } = rules;
+  const { described, featuresOf } = layoutFeatures(segmented.layout, paragraphsOf(segmented.layout));
+  const verdicts = verdictsOf(rules);
+  const marksAt = overlapIndex(verdictMarks(rules, verdicts));
+  const headingsAt = overlapIndex(verdicts.filter(({ role }) => role === 'heading'));
+  const headingShares = new Map<string, string>();
+  const headingShare = ({ form, peers }: DescribedParagraph): string =>
+    headingShares.get(form) ??
+    headingShares
+      .set(
+        form,
+        `headings=${Math.round((4 * peers.filter((peer) => headingsAt(peer).length > 0).length) / peers.length)}`,
+      )
+      .get(form) ??
+    '';
+  const sentences = described
+    .values()
+    .flatMap((owner) => sentencesOf(owner.paragraph, segmented).map((sentence) => ({ ...sentence, owner })));
+  for (const { sentences: own, core } of slices(sentences)) {
+    const tokens = own.flatMap((sentence) => sentence.tokens);
+    const words = tokens.map(({ start, end }) => wordKey(segmented.folded.slice(start, end).trim()));
+    const print = tokenFeatures(tokens, words, segmented.layout.text);
+    const verdict = own.flatMap((sentence) => sentence.tokens.map(() => [headingShare(sentence.owner)]));
+    mark(
+      print,
+      tokens,
+      own.flatMap((sentence) => listMatches(segmented, sentence)),
+    );
+    mark(verdict, tokens, marksAt({ start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 }));
+    const sentence = own.flatMap((each, i) => each.tokens.map(() => i));
+    const layout = own.map((each) => [
+      ...featuresOf(each.owner),
+      ...sentenceFeatures(each),
+      `language=${segmented.language}`,
+    ]);
+    const forms = own.map(({ owner, start }) => `${owner.form} ${start === owner.paragraph.start}`);
+    const firstOfForm = new Map(forms.map((form, i) => [form, i] as const).reverse());
+    yield {
+      tokens,
+      core,
+      sentence,
+      form: forms.map((form) => firstOfForm.get(form) ?? 0),
+      bags: {
+        word: bagOf(words, wordFeatures),
+        print: bagOf(print.map(keyOf), featuresIn),
+        layout: { rows: layout, index: sentence },
+        verdict: bagOf(verdict.map(keyOf), featuresIn),
+      },
+    };
+  }
+}
+
+function* slices(sentences: Iterable<DescribedSentence>): Generator<{ sentences: DescribedSentence[]; core: Span }> {
+  let pending: DescribedSentence[] = [];
+  let [count, start] = [0, 0];
+  /** The index of the sentence from which at least so many tokens remain. */
+  const lastTokens = (tokens: number): number => {
+    let rest = 0;
+    return Math.max(
+      0,
+      pending.findLastIndex((each) => {
+        rest += each.tokens.length;
+        return rest >= tokens;
+      }),
+    );
+  };
+  for (const sentence of sentences) {
+    pending.push(sentence);
+    count += sentence.tokens.length;
+    if (count < coreTokens + contextTokens.before + contextTokens.after) continue;
+    const end = pending[lastTokens(contextTokens.after)]?.start ?? start;
+    yield { sentences: pending, core: { start, end } };
+    pending = pending.slice(lastTokens(contextTokens.before + contextTokens.after));
+    [count, start] = [pending.reduce((total, each) => total + each.tokens.length, 0), end];
+  }
+  if (pending.length > 0) yield { sentences: pending, core: { start, end: Number.MAX_SAFE_INTEGER } };
+}
+
+function sentenceFeatures({ start, end, paragraph, tokens }: Sentence): string[] {
+  return [`edges=${start === paragraph.start},${end === paragraph.end}`, `tokens=${magnitude(tokens.length)}`];
+}
+
+/** A capitalised word that is never printed in lowercase is probably a name, and its first mention counts most. */
+function tokenFeatures(tokens: readonly Token[], words: readonly string[], text: string): string[][] {
+  const shapes = new Map<string, string>();
+  const mentions = Map.groupBy(words.keys(), (i) => words[i]);
+  const shapeAt = tokens.map(({ start, end }) => {
+    const printed = text.slice(start, end);
+    return shapes.get(printed) ?? shapes.set(printed, shapeOf(printed)).get(printed) ?? '';
+  });
+  const lowercase = new Set(words.filter((_, i) => shapeAt[i]?.startsWith('a')));
+  return tokens.map((token, i) => {
+    const same = mentions.get(words[i]) ?? [];
+    const isName = shapeAt[i]?.startsWith('A') && !lowercase.has(words[i] ?? '');
+    const name = isName ? [`name=${same[0] === i},${Math.min(same.length, 3)}`] : [];
+    return [`shape=${shapeAt[i]}`, ...printFeatures(token, tokens[i + 1]), ...name];
+  });
+}
+
+function mark(rows: readonly string[][], tokens: readonly Token[], marks: readonly Marked[]): void {
+  for (const { start, end, features } of marks)
+    for (let i = indexAfter(tokens, start); (tokens[i]?.start ?? end) < end; i++)
+      for (const feature of features) if (!rows[i]?.includes(feature)) rows[i]?.push(feature);
+}
+
+const keyOf = (features: readonly string[]): string => features.join('\n');
+const featuresIn = (key: string): string[] => key.split('\n');
+
+function bagOf(keys: readonly string[], featuresOf: (key: string) => string[]): Bag {
+  const rows = new Map<string, number>();
+  const index = keys.map((key) => rows.get(key) ?? rows.set(key, rows.size).size - 1);
+  return { rows: Array.from(rows.keys(), featuresOf), index };
+}
+
+/** FNV-1a. The model holds only these hashes, never a word. */
+export function featureHash(bag: BagName, feature: string): number {
+  let hash = 0x811c9dc5 ^ bagNames.indexOf(bag);
+  for (let i = 0; i < feature.length; i++) hash = Math.imul(hash ^ feature.charCodeAt(i), 0x01000193);
+  return hash >>> 0;
+}
+
+/** The first and last token that a span touches; null if it touches none. */
+export function tokenRange(tokens: readonly Token[], { start, end }: Span): { first: number; last: number } | null {
+  const first = indexAfter(tokens, start);
+  const after = indexAfter(tokens, end);
+  const last = (tokens[after]?.start ?? end) < end ? after : after - 1;
+  return first <= last ? { first, last } : null;
+}

@@ -1,0 +1,59 @@
+// Writes the features and labels of each training document for the Python trainer. The product's own code makes them.
+import fs from 'node:fs/promises';
+import path from 'node:path';
+import {
+  type Attribute,
+  attributeNames,
+  attributes,
+  columnOf,
+  roles,
+  scoresPerToken,
+} from '../extractors/sources/tagger/labels.ts';
+import { bagNames, featureHash, tokenRange, windowsOf } from '../extractors/sources/tagger/windows.ts';
+import { extractRuleFacts } from '../pipeline/run/extract-pages.ts';
+import type { TrainingDocument } from './data/corpus.ts';
+
+export const outputLayout = {
+  roles,
+  scoresPerToken,
+  attributes: attributeNames.map((name) => ({ name, column: columnOf(name), size: attributes[name].values.length })),
+};
+
+/** Skips a document whose file exists, so that an interrupted run continues. */
+export async function writeExample(document: TrainingDocument, folder: string): Promise<void> {
+  const { name, set, organisation, isTuned, fold } = document;
+  const file = path.join(folder, `${name}.json`);
+  if (await fs.stat(file).catch(() => null)) return;
+  const variants = [];
+  for (let variant = 0; variant < document.variants; variant++)
+    variants.push(await windowsWithLabels(document, variant));
+  await fs.writeFile(`${file}.part`, JSON.stringify({ set, organisation, isTuned, fold, variants }));
+  await fs.rename(`${file}.part`, file);
+}
+
+async function windowsWithLabels({ load }: TrainingDocument, variant: number): Promise<object[]> {
+  const { document, labelsIn } = await load(variant);
+  const rules = await extractRuleFacts(document);
+  const { spans, incomplete } = labelsIn(rules);
+  return Array.from(windowsOf(rules), ({ tokens, bags, sentence, form }) => ({
+    sentence,
+    form,
+    words: bags.word.rows.map(([word = '']) => word.replace('word=', '')),
+    // Closures are not labelled in real minutes. Those without any closing phrase are taken to have none.
+    incomplete: incomplete.filter((role) => role !== 'closed' || bags.print.rows.flat().some(isClosingPhrase)),
+    bags: Object.fromEntries(
+      bagNames.map((bag) => {
+        const rows = bags[bag].rows.map((row) => row.map((feature) => featureHash(bag, feature)));
+        return [bag, { rows, index: bags[bag].index }];
+      }),
+    ),
+    spans: spans.flatMap((label) => {
+      const range = tokenRange(tokens, label);
+      const values = attributeNames.map((each) => valuesOf(each).indexOf(label[each] ?? ''));
+      return range ? [{ ...range, role: label.role, values }] : [];
+    }),
+  }));
+}
+
+const valuesOf = (name: Attribute): readonly string[] => attributes[name].values;
+const isClosingPhrase = (feature: string): boolean => feature.startsWith('access.');
