@@ -99,3 +99,10 @@ export function offsetIn(outline: Pick<Segmented, 'items'>, index: number): numb
   const { start = 0, end = 0 } = outline.items[index]?.heading ?? {};
   return lastHeadingAt(outline, end - 1) === index ? end - 1 : start;
 }
+
+/** A span with up to `reach` characters of its line on either side. */
+export function withinLine(text: string, { start, end }: Span, reach: number): Span {
+  const before = text.slice(Math.max(0, start - reach), start).split('\n');
+  const [after = ''] = text.slice(end, end + reach).split('\n');
+  return { start: start - (before.at(-1)?.length ?? 0), end: end + after.length };
+}

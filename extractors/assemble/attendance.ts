@@ -6,9 +6,9 @@ import type { Attendance } from '../../schemas/record.ts';
 import { type AttendeeAnnotation, ruleOf } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
 import { textKey } from '../annotations/quotes.ts';
-import { byStart, factSpan, hull, overlap } from '../annotations/spans.ts';
+import { byStart, factSpan, hull, overlap, withinLine } from '../annotations/spans.ts';
 import { remarksIn } from '../facts/attendance/lists/remarks.ts';
-import { isFormOfAddress } from '../facts/attendance/offices/roles.ts';
+import { isFormOfAddress, roleInfoOf } from '../facts/attendance/offices/roles.ts';
 import { personFinder } from '../facts/attendance/people/person-finder.ts';
 import type { Segmented } from '../segment/model.ts';
 import { fold } from '../text/folding.ts';
@@ -109,7 +109,7 @@ function personAt(
     party: own?.party ?? entry?.party ?? null,
     organization: own?.organization ?? entry?.organization ?? null,
     role,
-    title: own?.title ?? (titles.join(', ') || null),
+    title: own?.title ?? (titles.join(', ') || officeAfter(annotation, others, segmented)),
     status,
     substituteFor: own?.substituteFor ?? null,
     confidence,
@@ -124,14 +124,27 @@ function isSameName(one: string, other: string): boolean {
   return a === b;
 }
 
+/** The rest of the line, up to the next name. */
+function textAfter(name: Span, others: readonly Span[], text: string): Span {
+  const next = others.find((other) => other.start >= name.end)?.start ?? Infinity;
+  return { start: name.end, end: Math.min(next, withinLine(text, name, entryReach).end) };
+}
+
+/** An office in a later cell of the row, which is no part of the entry. */
+function officeAfter(name: Span, others: readonly Span[], { layout, lexicon }: Segmented): string | null {
+  const { start, end } = textAfter(name, others, layout.text);
+  const cells = layout.text.slice(start, end).split('\t').slice(1);
+  const isOffice = (cell: string): boolean =>
+    !cell.includes(':') && !isFormOfAddress(fold(cell), lexicon) && roleInfoOf([cell], 'people', lexicon).explicit;
+  return cells.map((cell) => cell.trim()).find(isOffice) ?? null;
+}
+
 /** Parses the line as a list, first whole and then only between the neighbouring names. */
 function entryAround(name: Span, others: readonly Span[], { layout, lexicon }: Segmented): NameSpan | undefined {
   const { text } = layout;
-  const before = /[^\n:]{0,120}$/u.exec(text.slice(Math.max(0, name.start - entryReach), name.start))?.[0] ?? '';
-  const after = text.slice(name.end, name.end + entryReach).split('\n', 1)[0] ?? '';
-  const line = { start: name.start - before.length, end: name.end + after.length };
-  const end = Math.min(line.end, others.find((other) => other.start >= name.end)?.start ?? Infinity);
-  for (const range of [line, { start: name.start, end }, name]) {
+  const { start, end } = withinLine(text, name, entryReach);
+  const label = text.slice(start, name.start).lastIndexOf(':');
+  for (const range of [{ start: start + label + 1, end }, hull([name, textAfter(name, others, text)]), name]) {
     const [entry, second] = namesIn(text, range, lexicon).filter(({ nameSpan }) => overlap(nameSpan, name) > 0);
     if (entry && !second && !others.some((other) => overlap(other, entry.span) > 0)) return entry;
   }

@@ -1,6 +1,6 @@
 // Links arrivals, departures, recusals and participants to the assembled people and items.
 import type { AttendanceChange } from '../../schemas/record.ts';
-import { factSpan, itemIndexAt, offsetIn } from '../annotations/spans.ts';
+import { factSpan, itemIndexAt, itemSpan, offsetIn, overlap } from '../annotations/spans.ts';
 import { changeOf, itemsNamed } from '../facts/attendance/sentences/changes.ts';
 import { participationOf } from '../facts/attendance/sentences/participants.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
@@ -47,5 +47,6 @@ function underItems(change: AttendanceChange, before: Segmented, outline: Segmen
     return (change.change === 'recusal' ? named : named.slice(0, 1)).map((item) => ({ ...change, item }));
   const old = before.items.findIndex(({ id }) => id === change.item);
   const offset = old < 0 || old === itemIndexAt(before, start) ? start : offsetIn(before, old);
-  return [{ ...change, item: outline.items[itemIndexAt(outline, offset)]?.id ?? null }];
+  const around = outline.items.findLast((item) => overlap(itemSpan(item), { start: offset, end: offset + 1 }) > 0);
+  return [{ ...change, item: around?.id ?? null }];
 }

@@ -1,7 +1,7 @@
 // Parses the values of the meeting's header fields.
 import type { Meeting } from '../../schemas/record.ts';
 import type { MeetingField } from '../annotations/annotation.ts';
-import { hull, overlap } from '../annotations/spans.ts';
+import { hull, overlap, withinLine } from '../annotations/spans.ts';
 import { clockTimesIn } from '../facts/meeting/meeting-times.ts';
 import { headDatesIn } from '../facts/meeting/printed-dates.ts';
 import type { Segmented } from '../segment/model.ts';
@@ -49,7 +49,7 @@ export function valueAround(
   span: Span,
   knownDate: string | null,
 ): FieldValue | undefined {
-  const around = { start: Math.max(0, span.start - valueContext), end: span.end + valueContext };
+  const around = withinLine(segmented.layout.text, span, valueContext);
   const found = isTextField(field)
     ? []
     : field === 'date'

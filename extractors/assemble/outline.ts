@@ -19,6 +19,9 @@ export interface Outline {
   readonly headings: readonly (readonly HeadingAnnotation[])[];
 }
 
+/** Characters by which two sources may differ on the end of one title. */
+const maxPunctuation = 2;
+
 /** The drafts of one meeting mostly share their outline. */
 const latest = new WeakMap<RuleReading, { readonly key: string; readonly segmented: Segmented }>();
 
@@ -49,7 +52,12 @@ function headingAt(annotation: HeadingAnnotation, ruled: HeadingAnnotation | und
   const hasOtherNumber = annotation.number && !(known?.numberSpan && overlap(annotation.number, known.numberSpan) > 0);
   if (ruled && known && sameSpan(ruled, annotation) && !hasOtherNumber) return known;
   const number = annotation.number ?? (known?.numberSpan && known.numberSpan.end <= start ? known.numberSpan : null);
-  const heading = { start: Math.min(from, number?.start ?? from), end: to };
+  // The rules' heading may go on after the title, with a case number.
+  const endsAlike = ruled && known && Math.abs(ruled.end - end) <= maxPunctuation;
+  const heading = {
+    start: Math.min(from, number?.start ?? from),
+    end: endsAlike ? Math.max(to, known.heading.end) : to,
+  };
   return {
     start: Math.min(heading.start, known?.start ?? Infinity),
     number: number && sliceOf(text, number),

@@ -49,9 +49,21 @@ export function voteInText(annotation: VoteAnnotation, scope: Scope, looksBack: 
     resultSpan: result === null || result === found.result ? found.resultSpan : null,
     spans: [annotation, ...Object.values(parts)],
   };
-  const motion = [...lead, ...inside].filter(({ kind }) => kind === 'motion').map(({ unit }) => unit);
-  const frame = { id: '', motion: motion.slice(0, 1), stated: result, appliesTo: [], confidence };
+  const frame = {
+    id: '',
+    motion: motionIn([...lead, ...inside], segmented),
+    stated: result,
+    appliesTo: [],
+    confidence,
+  };
   return { vote: voteOf(segmented, facts, frame, context), printed: counts };
+}
+
+/** The first motion, with the next sentence if it ends in a colon. */
+function motionIn(statements: readonly Statement[], { layout }: Segmented): Span[] {
+  const at = statements.findIndex(({ kind }) => kind === 'motion');
+  const units = at < 0 ? [] : statements.slice(at, at + 2).map(({ unit }) => unit);
+  return units[0] && layout.text[units[0].end - 1] === ':' ? units : units.slice(0, 1);
 }
 
 function joined(statements: readonly Statement[]): VoteFacts {

@@ -80,7 +80,7 @@ function completed({ vote, printed }: ParsedVote, near: Vote, { parts = {}, ball
   const isUnchanged = ballots.length === near.ballots.length && JSON.stringify(counts) === JSON.stringify(near.counts);
   return {
     ...near,
-    motion: near.motion ?? vote.motion,
+    motion: near.motion,
     mover: parts.mover ? vote.mover : (near.mover ?? vote.mover),
     seconder: parts.seconder ? vote.seconder : (near.seconder ?? vote.seconder),
     method: first.method ?? second.method,

@@ -39,13 +39,13 @@ const { rules, at, heading, recordWith } = await meetingOf([
   '!Minutes of the Harbour Board',
   'Date: 4 May 2021',
   'The meeting was called to order at 7:30 p.m.',
-  'Present: Alma Quill (Chair), Bruno Marlow (S), Cora Tennant (substitute for Edith Pryor)',
+  'Present: Councillor Alma Quill, Bruno Marlow (S), Cora Tennant (substitute for Edith Pryor)',
   'Absent: Edith Pryor',
   '!1. Budget',
   'Bruno Marlow moved to approve the budget. Cora Tennant seconded. Motion carried 3-0.',
   'Appendix 1: Estimate from the joiner',
   '!2. Roof',
-  'The roof leaks. Also in the hall sat Dexter Oakes, Treasurer (V).',
+  'The roof leaks. Also in the hall sat Dexter Oakes (V), Engineer.',
   'then came the garden',
   'Cora Tennant left the meeting.',
   'Alma Quill moved to plant a hedge. Bruno Marlow seconded. The hands went up, all of them.',
@@ -63,7 +63,7 @@ describe('details', () => {
     const details = (value: unknown) =>
       JSON.stringify(value, (key, each) => (key === 'evidence' || key === 'confidence' ? undefined : each));
     const [before, after] = [recordWith([]), recordWith(bare)];
-    expect(after.attendance).toMatchObject([{ title: 'Chair' }, { party: 'S' }, { substituteFor: 'p4' }, {}]);
+    expect(after.attendance).toMatchObject([{ title: 'Councillor' }, { party: 'S' }, { substituteFor: 'p4' }, {}]);
     expect(after.items[0]?.votes).toMatchObject([{ mover: 'Bruno Marlow', motion: expect.stringContaining('budget') }]);
     for (const pick of ['attendance', 'meeting', 'attendanceChanges'] as const)
       expect(details(after[pick])).toBe(details(before[pick]));
@@ -77,7 +77,7 @@ describe('details', () => {
       { ...at('The hands went up, all of them.'), role: 'vote', result: 'pass' },
       { ...at('9:15'), role: 'endTime' },
     ]);
-    expect(attendance.at(-1)).toMatchObject({ name: 'Dexter Oakes', title: 'Treasurer', party: 'V' });
+    expect(attendance.at(-1)).toMatchObject({ name: 'Dexter Oakes', title: 'Engineer', party: 'V' });
     expect(items[1]?.votes).toMatchObject([
       { mover: 'Alma Quill', seconder: 'Bruno Marlow', motion: expect.stringContaining('hedge'), result: 'pass' },
     ]);
@@ -153,7 +153,7 @@ describe('a new outline', () => {
 
 describe.each([
   ['other spans', [...bare, garden]],
-  ['missing facts', [...rejectAll, heading('Budget', '1')]],
+  ['missing facts', [...rejectAll, heading('Budget', '1'), heading('Staff', '3')]],
 ])('with %s', (_, tagged) => {
   it('a review holds', () => {
     const review: Edit[] = [{ op: 'review' }];

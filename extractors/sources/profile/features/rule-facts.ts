@@ -1,5 +1,5 @@
-// Looks up the rules' headings, decisions and votes by their place in the text.
-import type { Decision, Vote } from '../../../../schemas/record.ts';
+// Looks up the rules' headings and decisions by their place in the text.
+import type { Decision } from '../../../../schemas/record.ts';
 import { factSpan, headingSpan, overlapIndex } from '../../../annotations/spans.ts';
 import type { MinutesFacts } from '../../../facts/facts.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
@@ -21,4 +21,3 @@ function lookup<Owner extends object, Fact>(
 
 export const headingsAt = lookup<Segmented, ItemSegment>(({ items }) => items, headingSpan);
 export const decisionsAt = lookup<MinutesFacts, Decision>(({ items }) => items.flatMap((i) => i.decisions), factSpan);
-export const votesAt = lookup<MinutesFacts, Vote>(({ items }) => items.flatMap((i) => i.votes), factSpan);
