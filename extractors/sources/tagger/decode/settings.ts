@@ -16,10 +16,10 @@ const part: Decoding = { sameFrom: 0.6, rules: 0, minProbability: 0.5 };
 export const decoding: Readonly<Record<Role, Decoding>> = {
   heading: { sameFrom: 0.6, rules: 0.2, minProbability: 0.45 },
   itemNumber: { sameFrom: 0.9, rules: 0.3, minProbability: 0.3 },
-  decision: { sameFrom: 0.75, rules: 0.15, minProbability: 0.3 },
+  decision: { sameFrom: 0.75, rules: 0.15, minProbability: 0.36 },
   vote: { sameFrom: 0.1, rules: 0.2, minProbability: 0.4 },
   attendee: { sameFrom: 0.6, rules: 0.2, minProbability: 0.45 },
-  attachment: { sameFrom: 0.75, rules: 0.35, minProbability: 0.3 },
+  attachment: { sameFrom: 0.75, rules: 0.15, minProbability: 0.25 },
   closed: { sameFrom: 0.1, rules: 0, minProbability: 0.5 },
   organization: { ...field },
   body: { ...field },
@@ -40,9 +40,9 @@ export const ruleBonus: Record<Attribute, number> = {
   level: 0.5,
   outcome: 0.5,
   passage: 0,
-  result: 1,
-  status: 0.5,
-  office: 1,
+  result: 2,
+  status: 1.2,
+  office: 3,
   scope: 0,
 };
 export const tune = {
