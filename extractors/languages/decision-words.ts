@@ -23,12 +23,18 @@ export interface DecisionWords {
   readonly elected: readonly string[];
   /** Resolutions in full: the text runs on over the list below ("resolved that"). */
   readonly resolutions: readonly string[];
+  /** Words that open the clauses of one decision, as numbers do: "primero", "artikel 1". */
+  readonly clauses: readonly string[];
   /** What cancels a deciding phrase that it overlaps: conditions, wishes, other bodies ("skal … godkendes"). */
   readonly void: readonly string[];
   /** Verbs of speech: what is told behind them in the same sentence is talk. */
   readonly reported: readonly string[];
   /** Verbs of proposals: what they propose tells the outcome only where no other sentence does ("foreslog, at"). */
   readonly proposing: readonly string[];
+  /** Words for what such a sentence proposed: a result that begins with them is told together with it ("forslaget"). */
+  readonly proposed: readonly string[];
+  /** How a matter was treated, not what it is: "presented", "diskussion"; a result below such a sentence is not about it. */
+  readonly treating: readonly string[];
   /** Papers of another meeting on which this one decides: "minutes", "referat". */
   readonly papers: readonly string[];
   /** What cancels every deciding phrase of its sentence: other times ("at its last meeting"). */
@@ -41,6 +47,8 @@ export interface DecisionWords {
   readonly closings: readonly string[];
   /** Words for all who were named before: a result that begins with them and names nobody leans on those ("begge genvalgt"). */
   readonly everybody: readonly string[];
+  /** Deciding sentences that lean on the sentence before ("these plans", "begge blev valgt"). */
+  readonly leaning: readonly string[];
   /** Dissent of some: no outcome of the matter. */
   readonly dissent: readonly string[];
   /** Assemblies with their verbs, to which other bodies recommend: where they begin a decision of another body, it only recommends. */

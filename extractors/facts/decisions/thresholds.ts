@@ -3,6 +3,8 @@
 export const decisionThresholds = {
   /** Characters between the names of the mover and the seconder of one motion: " SECONDED: ". */
   seconderReach: 16,
+  /** This many label-value rows below a decision are a form, whose longer rows also belong to it. */
+  fields: 3,
   /** Words of the longest line that is an outcome by its first word: "Deferred to allow the review of …". */
   bareWords: 12,
   /** Words of the longest fragment that is an outcome by its last word, and of the longest verdict: longer ones are sentences. */
@@ -11,8 +13,12 @@ export const decisionThresholds = {
   resultWords: 22,
   /** Words of the longest line of a list of people elected. */
   electedWords: 12,
+  /** Maximum sentences in an election item; in longer ones, leading names are speakers. */
+  electionStatements: 8,
   /** Words of the longest sentence under such a heading that adopts who was proposed, and nothing else. */
   adoptedCandidates: 7,
+  /** Characters between such a name and its office: "er valgt som". */
+  officeReach: 16,
   /** Characters after a deciding phrase in which "last year" still refers to it. */
   timeReach: 40,
   /** Characters at the start of a sentence in which a date dates the event ("On April 17, 2007, the Board …"). */
@@ -21,6 +27,8 @@ export const decisionThresholds = {
   dateReach: 40,
   /** Characters before "RESOLVED" at the start of a resolution: numbers, "and". */
   resolutionLead: 12,
+  /** Capitals in a row that a resolution in the middle of a sentence begins with at least. */
+  resolutionCapitals: 4,
   /** Characters from the start of a sentence in which a tally's introduction begins. */
   tallyLead: 40,
   /** Characters before the first name of a tally that still belong to it. */
@@ -41,14 +49,33 @@ export const decisionThresholds = {
   entryWords: 14,
   /** Entries of such a list. */
   entries: 40,
+  /**
+   * Sentences and lines of a proposal in clauses that a later sentence adopts: they may include lists of
+   * people.
+   */
+  proposal: 80,
+  /** Statements allowed after the start of its last clause. */
+  clauseSentences: 6,
+  /** Words of a short line that is read whole with the outcome it begins with. */
+  lineWords: 30,
   /** Characters of a quoted motion. */
   quote: 4_000,
   /** Characters before the end of a sentence in which a quotation mark opens the motion. */
   quoteLead: 12,
   /** Maximum statements in the wording that follows a line of movers. */
   motionStatements: 3,
+  /** Leading words of a sentence searched for an anaphor. */
+  anaphorWindow: 14,
+  /** Maximum words after the anaphor; with more, the sentence is self-contained. */
+  wordsAfterAnaphor: 15,
+  /** Minimum words for an item's only sentence to be the subject of the result below. */
+  wordingWords: 5,
+  /** Maximum sentences of discussion between a proposal and its outcome. */
+  proposalReach: 3,
   /** Words of a line that refers back to a sentence which decides by itself: "Valgt ved akklamasjon". */
   mereWords: 4,
+  /** Share of the words of a list of candidates that the sentence which elects them repeats. */
+  repeatedShare: 0.4,
   /** Content words of a motion's line beside names and result that do not yet make a motion. */
   moverWords: 1,
   /** Characters after "I move" or "so moved" in which its mover is named: "so moved by Trustee Ek". */
@@ -61,11 +88,24 @@ export const decisionThresholds = {
   majorityLead: 8,
   /** Words of a line that only gives the number of a decision: "Council Resolution No. 4184". */
   numberWords: 5,
+  /** Maximum words in a line that dates the approval of the minutes, and in its label. */
+  approvalWords: 8,
+  approvalLabel: 3,
+  /** Words of a sentence that does so, and of those between "approved" and the date: "by the council on". */
+  approvalNote: 16,
+  approvalGap: 4,
+  /** Words of the shortest clause that begins with its verb in capitals: "APPROUVE les statuts". */
+  capitalClause: 3,
+  /** Words of a line that says who decides, and leaves open what: fewer are a label. */
+  openSentence: 4,
   /** Words of a deciding sentence that names nothing: "Enstemmigt vedtaget!", and of a soft one: "The committee agreed." */
   subjectlessWords: 2,
   subjectlessSoftWords: 4,
   /** Words under a label that only says what became of the matter, beside another label: "Approved by electronic vote." */
   verdictWords: 8,
+  /** Minimum content words, and minimum overlap, for a resolution to restate a motion. */
+  restatedWords: 4,
+  restatedShare: 0.6,
   /** Letters of a word that ties two sentences to one matter. */
   contentWordLength: 5,
   /** Words of the longest row of a table that is read as one unit. */
@@ -86,6 +126,10 @@ export const decisionThresholds = {
   leadInChars: 400,
   /** Characters between the word for minutes and the meeting they are of: "minutes of the regular and last meeting". */
   ofMinutes: 30,
+  /** Words of a separate line of counts under a decision: "7 voix pour, 2 voix contre". */
+  numberLineWords: 12,
+  /** Words of the longest paragraph that was put to the vote as a whole: a longer one reports the debate first. */
+  votedWords: 60,
   /** Words beside the numbers of a line that only counts: its label and an "and". */
   countingLabel: 3,
   /** Words of a result that says itself what was decided: "The motion is carried" does not. */
@@ -102,4 +146,13 @@ export const decisionThresholds = {
   addresseeWords: 4,
   /** Characters of the longest name of a group that dissents. */
   groupChars: 160,
+  /** Distance below a baseline, in ems, beyond which a rule is not an underline. */
+  ruleGapEm: 0.6,
+  /**
+   * Points of the shortest and the longest rule that separates a decision from the case below: longer ones
+   * frame pages and tables.
+   */
+  separatorPt: [40, 200],
+  /** Points by which such a rule may begin beside the text below it. */
+  separatorEdgePt: 8,
 } as const;

@@ -665,6 +665,7 @@ export const decisions = {
   ],
   elected: ['genvalgt', 'nyvalgt', 'valgt', 'valgt ind', '#. suppleant'],
   resolutions: [],
+  clauses: [],
   void: [
     '(enighed|enige) om [,] at … (burde|bør)',
     '(hvis|såfremt|om) der (er|bliver|findes) (stemning|enighed|flertal|opbakning|tilslutning)',
@@ -706,6 +707,10 @@ export const decisions = {
     '(stillede|stiller|stillet|fremsatte|fremsætter|fremsat) … (forslag|ændringsforslag)',
     '(nyt|følgende|et) forslag om',
   ],
+  proposed: ['(forslaget|foreslaget|ændringsforslaget|dette)'],
+  treating: [
+    '(drøftelse*|diskussion*|debat*|diskutere*|gennemgik|gennemgang*|gennemgået|fremlagde|fremlagt|fremlægge*|forelagde|forelagt|præsentere*|orientere*|motiverede|begrundede|fortalte|spørgsmål)',
+  ],
   papers: [
     'referat*',
     'protokol*',
@@ -735,6 +740,17 @@ export const decisions = {
   standing: [],
   closings: [],
   everybody: ['begge', 'alle', 'samtlige'],
+  leaning: [
+    '(begge|de tre|de to|de fire|de fem|de #) [ovenstående] [kandidater|personer] (blev|er|bliver)',
+    'alle [tre|fire|fem|#] (blev|er|bliver) [enstemmigt] (valgt|genvalgt|godkendt|vedtaget)',
+    'begge … (blev|er)',
+    'dette (blev|bliver|er) [ikke|dermed|enstemmigt|derfor|herefter] [ikke|enstemmigt] (vedtaget|godkendt|forkastet|besluttet|nedstemt)',
+    'ovenstående',
+    'valgt ved akklamation',
+    'hun blev',
+    'han blev',
+    'de blev',
+  ],
   dissent: [
     'kunne ikke (tiltræde|godkende|støtte|anbefale|tilslutte)',
     'kan ikke (tiltræde|godkende|støtte|anbefale|tilslutte|gå ind for)',

@@ -497,6 +497,7 @@ export const decisions = {
   ],
   elected: ['gewählt', 'wiedergewählt', 'neu gewählt', 'bestätigt', 'im amt bestätigt', 'neu'],
   resolutions: [],
+  clauses: ['artikel #', 'erstens', 'zweitens', 'drittens', 'viertens', 'fünftens'],
   void: [
     '(wenn|falls|ob|bevor) wir *',
 
@@ -548,6 +549,10 @@ export const decisions = {
     '(schlug|schlägt|schlugen|schlagen) … vor',
     '(stellt|stellte|stellen) … (antrag|*antrag)',
   ],
+  proposed: ['(der|dieser) (vorschlag|antrag|änderungsantrag)'],
+  treating: [
+    '(diskussion*|diskutiert*|aussprache|debatte*|erläutert*|stellt* … vor|vorgestellt|vorgetragen|berichtet*|informiert*|verlas|verlesen|fragen)',
+  ],
   papers: [
     'protokoll*',
     'niederschrift*',
@@ -578,6 +583,17 @@ export const decisions = {
   standing: [],
   closings: [],
   everybody: ['beide', 'alle', 'sämtliche'],
+  leaning: [
+    '(dem|diesem) (wird|wurde) … (gefolgt|stattgegeben|entsprochen)',
+    '(dies|das|dieses|dieser|diese|dem|dieser punkt|der vorschlag|dieser vorschlag|dieser antrag) (wurde|wird|ist|wurden) … (beschlossen|angenommen|abgelehnt|genehmigt|zugestimmt|bestätigt)',
+    '(beide|alle|alle drei|alle vier|die drei|die beiden|die gewählten|die genannten) … (wurden|werden|nahmen|nehmen|erklärten) … (gewählt|wiedergewählt|bestätigt|entlastet|die wahl|auf)',
+    '(er|sie|beide) (wurde|wird|wurden) … (gewählt|bestätigt|angenommen|genehmigt)',
+    'diesem (vorschlag|antrag) (wird|wurde)',
+    'einstimmig gewählt',
+    'das ergebnis der abstimmung',
+    'die gewählten',
+    'einstimmig beschlossen',
+  ],
   dissent: [
     '(konnte|kann|können|konnten) (dem|der) … nicht zustimmen',
     '(stimmt|stimmte|stimmten) dagegen',

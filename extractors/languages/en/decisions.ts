@@ -464,6 +464,7 @@ export const decisions = {
     'it is hereby ordered',
     'resolved unanimously',
   ],
+  clauses: [],
   void: [
     '(officers|officer|staff) recommended that … be *ed',
     'it is [also|further|therefore|hereby] recommended (that|to)',
@@ -501,6 +502,10 @@ export const decisions = {
     '(stated|states|inquired|asked|asks|suggested|suggests|responded|noted|notes|explained|commented|requested|requests|reported|said|mentioned|clarified|expressed|felt|questioned|urged|replied|believes|thinks|wondered|informed|advised|reiterated|queried|added|remarked|recalled|told)',
   ],
   proposing: ['(proposed|suggested|proposes|suggests) (an|a|the|that|to|moving|changing|using|having)'],
+  proposed: ['(the|this) (proposal|suggestion|motion|resolution)'],
+  treating: [
+    '(discussion*|discussed|debate*|presented|presentation|reported|gave|explained|reviewed|read|questions|answered|outlined|introduced|noted|attorney)',
+  ],
   papers: ['minutes', 'notes of', 'record of', 'report', 'accounts', 'financial statements'],
   otherTimes: [
     '(last|previous|earlier|prior) (year|month|term)',
@@ -528,6 +533,18 @@ export const decisions = {
   ],
   closings: ['meeting [was|is] [then] adjourned'],
   everybody: ['both', 'all', 'everyone'],
+  leaning: [
+    '(this|these|those|such) (expense*|request*|plan*|proposal*|project*|change*|suggestion*|idea*|matter|matters|issue*|purchase*|action|recommendation*|offer|bid|quote|arrangement*)',
+    '(about|to do|with) (this|these)',
+    '(approved|accepted|granted|denied|rejected|adopted) the (request|proposal|application|suggestion|recommendation).',
+    'agreed and',
+    'discuss further and',
+    'have further discussion',
+    'this will be decided',
+    'this was [unanimously] (agreed|approved)',
+    '(he|she|they) (was|were) [unanimously] (elected|approved|appointed)',
+    '(both|all|all three|all four) were [unanimously] (elected|approved|appointed)',
+  ],
   dissent: [
     '(voted|voting) against',
     'abstained',

@@ -337,6 +337,7 @@ export const decisions = {
   ],
   elected: ['valittiin', 'valittu', 'valittiin uudelleen'],
   resolutions: [],
+  clauses: [],
   void: [
     '(ehdotti|ehdottaa|esitti|toivoi|toivoo|pyysi) [,] että [*] [*] (siirretään|siirrettäisiin|jätetään|palautetaan|poistetaan|hyväksytään|hylätään)',
     '(jos|kun|mikäli|ennen kuin|kunnes|että|jotta) … (hyväksytään|päätetään|valitaan|hylätään|vahvistetaan|jätetään|merkitään|palautetaan)',
@@ -356,6 +357,10 @@ export const decisions = {
     '(kertoi|kertoo|kysyi|kysyy|vastasi|totesivat|mainitsi|ilmoitti että|muistutti|selosti|selvitti|raportoi|esitteli|ihmetteli|kommentoi|huomautti)',
   ],
   proposing: ['(ehdotti|ehdottaa|ehdottivat|esitti|esittää|esittivät) [,] että'],
+  proposed: ['(ehdotus|esitys|muutosehdotus|tämä)'],
+  treating: [
+    '(keskustelu*|keskusteltiin|esitteli|esittelee|esiteltiin|selosti|selostaa|kertoi|kertoo|käytiin läpi|kävi läpi|kysymy*)',
+  ],
   papers: ['pöytäkirja*', 'muistio*', 'tilinpäätös*', 'toimintakertomus*'],
   otherTimes: [
     'viime (vuonna|kokouksessa|vuoden)',
@@ -377,6 +382,13 @@ export const decisions = {
     'kokous päätettiin',
   ],
   everybody: ['molemmat', 'kaikki'],
+  leaning: [
+    '(heidät|hänet|molemmat|kaikki) (valittiin|valitaan)',
+    'ehdotus hyväksyttiin',
+    'esitys hyväksyttiin',
+    'hyväksyttiin yksimielisesti',
+    'tämä (hyväksyttiin|hylättiin)',
+  ],
   dissent: [
     'eriävä* mielipi*',
     'eriävän mielipiteen',

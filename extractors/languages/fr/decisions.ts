@@ -325,6 +325,15 @@ export const decisions = {
     "qu'il soit [unanimement|et il est] résolu",
     'il est [en conséquence|donc] proposé et résolu',
   ],
+  clauses: [
+    'article #',
+    'article premier',
+    'article unique',
+    'art. #',
+    'premièrement',
+    'deuxièmement',
+    'troisièmement',
+  ],
   void: [
     `(si|lorsque|lorsqu'*|quand|avant|une fois|dès que|tant que|jusqu'à ce) [que|le|la|l'*|il|elle] … ${done}`,
     `(si|lorsque|quand) [le|la|l'*] ${body} … ${verb}`,
@@ -364,6 +373,10 @@ export const decisions = {
     "(explique|expliquent|précise|précisent|indique|indiquent|rappelle|rappellent|informe|informent|souligne|soulignent|expose que|signale|signalent|répond|répondent|ajoute|ajoutent|estime|estiment|pense|pensent|remercie|souhaite|souhaitent|s'interroge|s'interrogent|s'étonne|regrette|regrettent|fait (part|remarquer|savoir|observer|état)|font (part|remarquer)|annonce|évoque|a (indiqué|précisé|rappelé|expliqué|informé|souligné)|déclare que|craint|constate que|il est (rappelé|précisé|indiqué|proposé|demandé|exposé|souligné)|affirme|relève|note que|considère|fait valoir|interroge|suggère|dit que)",
   ],
   proposing: ['(propose|proposa|proposent|proposait|proposé|proposée)'],
+  proposed: ['(la|cette) proposition'],
+  treating: [
+    '(discussion*|discuté*|débat*|présente|présentent|présenté*|présentation|expose|exposé*|explique*|expliqué*|informe|rappelle|donne lecture|questions)',
+  ],
   papers: [
     'procès-verbal',
     'procès-verbaux',
@@ -397,6 +410,19 @@ export const decisions = {
     '(lève|clôt|clôture) la (séance|réunion)',
   ],
   everybody: ['tous', 'toutes', 'les deux', 'les trois'],
+  leaning: [
+    '(cette|ces|ce|cet) (proposition*|demande*|motion|résolution|délibération|point|amendement|dépense*|solution|décision|candidature*|offre|projet*|devis) [mis* aux voix] (est|sont|a été|ont été)',
+    '(elle|il|elles|ils|ceux-ci|celle-ci|celui-ci|celles-ci) (est|sont|a été|ont été) … (adopté*|approuvé*|accepté*|élu*|rejeté*|désigné*|validé*|retenu*)',
+    '(tous|toutes|les deux|les trois) (sont|ont été) (élu*|réélu*|adopté*|approuvé*)',
+    'approuve cette',
+    'accepte cette',
+    'valide cette',
+    'valide (ce|ces) ',
+    'ce qui est (accepté|approuvé|adopté)',
+    "est d'accord",
+    "sont d'accord",
+    'le conseil (accepte|approuve|valide)',
+  ],
   dissent: [
     '(vote|votent|a voté|ont voté|votant) contre',
     "(s'abstient|s'abstiennent|s'est abstenu*|se sont abstenu*|s'abstenant)",

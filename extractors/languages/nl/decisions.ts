@@ -331,6 +331,7 @@ export const decisions = {
     'besluit het volgende :',
     'en besluit :',
   ],
+  clauses: ['artikel #', 'art. #', 'enig artikel', 'ten eerste', 'ten tweede', 'ten derde'],
   void: [
     '(kascommissie|kascontrolecommissie|accountant) (heeft|heb|hebben|had) … bevonden',
 
@@ -365,6 +366,10 @@ export const decisions = {
     '(meldt|melden|vertelt|vertellen|vraagt|vragen|antwoordt|geeft aan|geven aan|deelt … mee|deelt|merkt op|merken op|zegt|zeggen|vindt|vinden|denkt|licht toe|legt uit|meent|menen|reageert|constateert|wijst erop|benadrukt|stelt dat|stelt voor|informeert|verwijst|hoopt|verwacht|memoreert|informeerde|vroeg|meldde|gaf aan|herinnert|waarschuwt|betoogt|kondigt|dient … in|dienen … in)',
   ],
   proposing: ['(stelt|stelde|stellen|stelden) … voor', '(dient|diende|dienen) … (amendement|motie|voorstel) in'],
+  proposed: ['(het|dit) [gewijzigde|geamendeerde|aangepaste] voorstel'],
+  treating: [
+    '(bespreking|besproken|discussie*|toelichting|toegelicht|licht … toe|lichtte … toe|presenteert|presenteerde|gepresenteerd|vertelt|vertelde|vragen|vraagt)',
+  ],
   papers: ['notulen', 'verslag', 'besluitenlijst*', 'jaarrekening', 'jaarverslag'],
   otherTimes: [
     '(vorige|vorig|voorgaande|eerdere|laatste) (vergadering|jaar|zitting|alv|keer|raadsvergadering|periode)',
@@ -382,6 +387,14 @@ export const decisions = {
     'sluiting van de vergadering',
   ],
   everybody: ['beiden', 'beide', 'allen', 'alle'],
+  leaning: [
+    '(dit|deze|dat) (voorstel|motie|amendement|wijziging|verzoek|besluit|idee|punt) (wordt|is|werd)',
+    '(hij|zij|beiden|allen|beide kandidaten|alle kandidaten) (wordt|worden|is|zijn|werd|werden) … (gekozen|benoemd|herkozen|herbenoemd|aangenomen|geïnstalleerd)',
+    '(hiermee|daarmee|hierin|hiertoe|hierop) …',
+    'gaat hiermee akkoord',
+    'stemt hiermee in',
+    'is hiermee akkoord',
+  ],
   dissent: [
     '(stemt|stemmen|stemde|stemden|gestemd) tegen',
     'tegen (het|de|dit) (voorstel|motie|amendement|besluit) (stemde|stemden|stemt|stemmen)',

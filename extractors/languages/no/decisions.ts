@@ -603,6 +603,7 @@ export const decisions = {
   ],
   elected: ['gjenvalgt', 'nyvalgt', 'valgt', 'vald', 'attvald', 'innvalgt'],
   resolutions: [],
+  clauses: [],
   void: [
     '(enighet|enige|einige|samde) om [,] at … (burde|bør)',
     '(hvis|dersom|om) det (er|blir|finnes) (stemning|enighet|flertall|semje|fleirtal)',
@@ -661,6 +662,10 @@ export const decisions = {
     '(fremmet|fremma|fremmer|fremsatte|stilte|stiller|stilt) … forslag',
     '(nytt|følgende|et) forslag om',
   ],
+  proposed: ['(forslaget|endringsforslaget|framlegget|dette)'],
+  treating: [
+    '(drøfting*|diskusjon*|debatt*|diskuter*|gjennomgikk|gjennomgang*|gjennomgått|la frem|la fram|lagt frem|lagt fram|legger frem|legger fram|presenter*|orienter*|redegjorde|begrunnet|fortalte|spørsmål)',
+  ],
   papers: ['protokoll*', 'referat*', 'møtebok*', 'møteboka', 'rekneskap*', 'regnskap*', 'årsmelding*', 'årsberetning*'],
   otherTimes: [
     'i fjor',
@@ -681,6 +686,20 @@ export const decisions = {
   standing: [],
   closings: [],
   everybody: ['begge', 'alle', 'samtlige', 'alle saman'],
+  leaning: [
+    '(begge|de tre|de to|de fire|de fem|de #|dei tre|dei to) [kandidater|personer|kandidatane] (ble|er|blir|velges|vart)',
+    'alle [tre|fire|fem|#] (ble|er|blir|velges|vart|gjenvelges) [enstemmig] [valgt|gjenvalgt|valde|godkjent|vedtatt|ved]',
+    '(begge|alle) velges',
+    '(begge|alle) … (ble|er) (valgt|gjenvalgt)',
+    'dette (ble|blir|er|vart) [ikke|ikkje|dermed|enstemmig|så|derfor] (vedtatt|vedteke|godkjent|forkastet|bestemt|nedstemt)',
+    'dette (vedtas|godkjennes|faller|falt)',
+    'valgt (ved|med) (akklamasjon|enstemmighet)',
+    'valgt enstemmig',
+    '(hun|han|de|vedkommende) (ble|er|velges|vart) [enstemmig] [valgt|vald]',
+    'velges ved akklamasjon',
+    'enstemmig valgt',
+    'godkjent ved tydelig',
+  ],
   dissent: [
     '(kunne|kan) (ikke|ikkje) (tiltre|godkjenne|støtte|anbefale|slutte|gå inn for)',
     '(tok|tar) (forbehold|dissens)',

@@ -591,6 +591,7 @@ export const decisions = {
     '(omval|nyval) (på|för) (ett|två|#) år',
   ],
   resolutions: [],
+  clauses: [],
   void: [
     '(eniga|ense|överens) om [,] att … (borde|bör)',
     '(om|ifall) det (är|blir|finns) (stöd|enighet|majoritet)',
@@ -638,6 +639,10 @@ export const decisions = {
     '(informerade|informerar|berättade|berättar|frågade|frågar|svarade|svarar|nämnde|nämner|påpekade|påpekar|redogjorde|redogör|förklarade att|menade|menar|tyckte|tycker|undrade|undrar|kommenterade|kommenterar|anförde|anför|upplyste|upplyser|sade|säger|konstaterade att|efterfrågade|påminde|rapporterade|rapporterar)',
   ],
   proposing: ['(föreslog|föreslår|föreslås|föreslogs) [,] att', '(yrkar|yrkade|yrkas)'],
+  proposed: ['(förslaget|ändringsförslaget|yrkandet|detta)'],
+  treating: [
+    '(diskussion*|diskutera*|debatt*|gick igenom|gicks igenom|genomgång*|presentera*|redogjorde|redogör|redovisade|informera*|föredrog|föredrar|föredrogs|berättade|frågor)',
+  ],
   papers: [
     'protokoll*',
     'mötesprotokoll*',
@@ -661,6 +666,15 @@ export const decisions = {
   standing: [],
   closings: [],
   everybody: ['båda', 'samtliga', 'alla'],
+  leaning: [
+    '(båda|de tre|de två|de fyra|samtliga|alla) … (valdes|väljs|omvaldes|utsågs)',
+    'detta (godkändes|godkänns|antogs|beslutades|bifölls|avslogs)',
+    '(han|hon|de) (valdes|utsågs|väljs)',
+    'enligt förslag',
+    'stämman beslutar',
+    'mötet (godkände|beslutade) detta',
+    'beslutades enligt',
+  ],
   dissent: [
     'reserverar sig',
     'reserverade sig',

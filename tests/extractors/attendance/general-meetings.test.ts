@@ -88,6 +88,15 @@ describe('an election', () => {
       factsOf('!Referat af generalforsamling', '', '!1. Beretning', prose, '', ...lines, '', '!9. Eventuelt', prose),
     );
 
+  it('may be told by nothing but names under its heading', () => {
+    expect(minutes('!2. Valg af kasserer', 'Bo Ek', '', '!3. Valg af dirigent', 'Ada Holm er dirigent')).toEqual([
+      '1 Beretning: -',
+      '2 Valg af kasserer: elected',
+      '3 Valg af dirigent: elected',
+      '9 Eventuelt: -',
+    ]);
+  });
+
   it('is not told by who speaks under it, nor by who will not stand again', () => {
     expect(
       minutes(
@@ -101,6 +110,25 @@ describe('an election', () => {
   });
 
   const texts = (code: 'no' | 'sv', ...lines: string[]) => decided(code, ...lines).decisions.map(({ text }) => text);
+
+  it('is one decision with the line below that tells how', () => {
+    const lines = ['Anna Holm og Bo Ek blir valgt til referenter', 'Valgt ved akklamasjon'];
+    expect(texts('no', ...lines)).toEqual([lines.join(' ')]);
+    expect(decided('no', ...lines).votes).toHaveLength(1);
+  });
+
+  it('takes the rows of candidates above it once', () => {
+    const rows = ['Anna Holm  Omval 1 år', 'Bo Ek  Nyval 2 år'];
+    expect(texts('sv', 'Förslaget var:', ...rows, 'Beslutades enligt valberedningens förslag.')).toEqual([
+      'Anna Holm Omval 1 år Bo Ek Nyval 2 år Beslutades enligt valberedningens förslag.',
+    ]);
+  });
+
+  it('leaves the list of candidates out where the sentence names them again', () => {
+    const rows = ['Anna Holm  Omval 1 år', 'Bo Ek  Nyval 2 år'];
+    const sentence = 'Beslutades att välja Anna Holm och Bo Ek till valberedning.';
+    expect(texts('sv', ...rows, sentence)).toEqual([sentence]);
+  });
 
   it('leans on nothing where it says itself what was decided', () => {
     const sentence =

@@ -16,6 +16,10 @@ async function decidedBelow(...lines: readonly string[]) {
 describe('Text below a recommendation that stands beside its label', () => {
   const below = ['Indstilling: Bestyrelsen godkender optagelsen', '', 'Ek fortalte om klubben. Optagelsen godkendt.'];
 
+  it('tells the decision', async () => {
+    expect(await decidedBelow(...below)).toEqual(['Optagelsen godkendt.']);
+  });
+
   it('tells none where decisions have a label', async () => {
     expect(await decidedBelow(...below, '', 'Beslutning: Sagen blev udsat.')).toEqual(['Sagen blev udsat.']);
   });

@@ -3,6 +3,19 @@ import { describe, expect, it } from 'vitest';
 import { decided, told, underLabel } from '../decided.ts';
 
 describe('under a decision label', () => {
+  it('what is told behind the counted vote came after it', () => {
+    const facts = underLabel(
+      'en',
+      'COUNCIL DECISION',
+      'Res: 4184',
+      'That the item lie on the table until the second quotation has come.',
+      'CARRIED 4/2',
+      'Cr Ek asked that his words be written down.',
+    );
+    expect(told(facts)).toEqual([expect.stringMatching(/: That the item lie on the table .* has come\.$/u)]);
+    expect(facts.decisions[0]?.number).toBe('4184');
+  });
+
   it('but a sentence behind the vote that decides stays', () => {
     const { decisions } = underLabel('nl', 'Besluit:', 'Voor: 7, tegen: 5.', 'Het voorstel wordt aangenomen.');
     expect(decisions.map(({ text }) => text)).toEqual(['Het voorstel wordt aangenomen.']);
@@ -21,6 +34,13 @@ describe('under a decision label', () => {
 
 it('numbers of paragraphs are no words of a decision', () => {
   expect(told(decided('en', '5.1 The minutes were approved.'))).toEqual(['adopted: The minutes were approved.']);
+});
+
+it('a form for signing, with dots or a line to fill in, decides nothing', () => {
+  expect(decided('en', 'These minutes were confirmed at the meeting held on ____________').decisions).toEqual([]);
+  expect(
+    decided('de', 'Diese Niederschrift wurde in der Sitzung am .................... genehmigt.').decisions,
+  ).toEqual([]);
 });
 
 it('who seconded a motion and how the roll was called is the vote', () => {

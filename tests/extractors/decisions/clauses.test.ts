@@ -4,11 +4,101 @@ import { decided, decidedIn, told, underLabel } from '../decided.ts';
 const texts = (facts: ReturnType<typeof decided>) => facts.decisions.map(({ text }) => text);
 
 describe('A decision in clauses', () => {
+  it('takes all clauses numbered by a word below the deciding sentence, with the list inside one of them', () => {
+    const facts = decided(
+      'es',
+      'Sometido el asunto a votación, el Pleno acordó por unanimidad lo siguiente:',
+      'PRIMERO. Aprobar el expediente de la obra. El gasto no será mayor que el presupuesto.',
+      'SEGUNDO. Designar a los miembros de la mesa:',
+      '• Dª Ana Ruiz Gil, presidenta.',
+      '• D. Juan Pérez López, vocal.',
+      'TERCERO. Publicar el anuncio.',
+      'El alcalde agradece el trabajo de todos.',
+    );
+    const [text = '', ...others] = texts(facts);
+    expect(others).toEqual([]);
+    expect(text).toContain('no será mayor');
+    expect(text).toContain('Juan Pérez');
+    expect(text.endsWith('TERCERO. Publicar el anuncio.')).toBe(true);
+    expect(facts.votes.map(({ result, majority }) => [result, majority])).toEqual([['pass', 'unanimous']]);
+  });
+
+  it('may begin with a line that ends without a colon', () => {
+    expect(
+      texts(
+        decided(
+          'es',
+          'El Pleno adopta por UNANIMIDAD el siguiente, ACUERDO',
+          'PRIMERO. Iniciar la obra.',
+          'SEGUNDO. Notificar el inicio.',
+        ),
+      ),
+    ).toEqual(['PRIMERO. Iniciar la obra. SEGUNDO. Notificar el inicio.']);
+  });
+
+  it('goes on behind a paragraph between two clauses', () => {
+    expect(
+      texts(
+        decided(
+          'es',
+          'El Pleno acordó por unanimidad lo siguiente:',
+          'PRIMERO. Iniciar la obra.',
+          'La parcela fue cedida en abril de 2018.',
+          'SEGUNDO. Notificar el inicio.',
+        ),
+      ),
+    ).toEqual(['PRIMERO. Iniciar la obra. La parcela fue cedida en abril de 2018. SEGUNDO. Notificar el inicio.']);
+  });
+
+  it('may stand above the vote that adopts the proposal', () => {
+    const facts = decided(
+      'es',
+      'Visto el informe, se propone el siguiente acuerdo:',
+      'PRIMERO. Aprobar la prórroga de las obras.',
+      'SEGUNDO. Publicar el anuncio.',
+      'Sometido el asunto a votación, se adopta por unanimidad de todos los asistentes la propuesta presentada.',
+    );
+    expect(texts(facts)).toEqual(['PRIMERO. Aprobar la prórroga de las obras. SEGUNDO. Publicar el anuncio.']);
+    expect(facts.votes.map(({ result, mover }) => [result, mover])).toEqual([['pass', null]]);
+  });
+
   it('stays out where the proposal is quoted as a paper', () => {
     const sentence = 'La Junta acuerda por unanimidad la aprobación de la propuesta anteriormente transcrita.';
     expect(
       texts(decided('es', 'Vista la propuesta, que dice:', '“Se propone:', 'Único. Prorrogar el contrato.”', sentence)),
     ).toEqual([sentence]);
+  });
+
+  it('is found at the end of whatever section it was printed in', () => {
+    const facts = decidedIn('es', [
+      {
+        role: 'background',
+        label: 'ANTECEDENTES',
+        paragraphs: [
+          'El puente necesita una reparación.',
+          'El Pleno acordó por unanimidad lo siguiente:',
+          'PRIMERO. Aprobar la obra.',
+          'SEGUNDO. Publicar el anuncio.',
+        ],
+      },
+    ]);
+    expect(texts(facts)).toEqual(['PRIMERO. Aprobar la obra. SEGUNDO. Publicar el anuncio.']);
+  });
+
+  it('may be several resolutions that run into each other', () => {
+    expect(
+      texts(
+        decided(
+          'fr',
+          'Le conseil décide de vendre la parcelle AB 12 ;',
+          'Le conseil désigne Maître Roux pour la préparation des actes.',
+          'Le conseil autorise le Maire à signer le bail.',
+        ),
+      ),
+    ).toEqual([
+      'Le conseil décide de vendre la parcelle AB 12 ; Le conseil désigne Maître Roux pour la préparation des actes.',
+      'Le conseil autorise le Maire à signer le bail.',
+    ]);
   });
 });
 

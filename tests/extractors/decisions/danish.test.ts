@@ -115,6 +115,17 @@ describe('Danish elections', () => {
     ]);
   });
 
+  it('with the names above', () => {
+    expect(
+      da(
+        'Følgende stillede op:',
+        'Bo Ek (vælges for 2 år)',
+        'Ada Holm (vælges for 1 år)',
+        'Begge kandidater blev valgt.',
+      ),
+    ).toEqual(['elected: Bo Ek (vælges for 2 år) Ada Holm (vælges for 1 år) Begge kandidater blev valgt.']);
+  });
+
   it('in rows of names', () => {
     expect(da('Bo Ek, A31 genvalgt', 'Ada Holm, A25 genvalgt')).toEqual([
       'elected: Bo Ek, A31 genvalgt Ada Holm, A25 genvalgt',

@@ -44,7 +44,7 @@ describe('English sentences that decide nothing', () => {
     'Is there a motion to approve the minutes?',
     'The shed was moved to the north side of the park.',
     'The Board has renewed the contract with the ranger.',
-
+    'Approved: 8/15/2016',
     'The Committee met on 21 April to discuss plans for the year.',
   ])('%s', (sentence) => expect(en(sentence)).toEqual([]));
 
@@ -69,6 +69,12 @@ describe('English sentences that decide nothing', () => {
 });
 
 describe('the text of an English decision', () => {
+  it('takes the sentence that it leans on', () => {
+    expect(en('The pool needs a new pump. The board agreed to fund this expense.')).toEqual([
+      'adopted: The pool needs a new pump. The board agreed to fund this expense.',
+    ]);
+  });
+
   it('is the quoted motion without the words around it', () => {
     const facts = decided(
       'en',
@@ -112,6 +118,12 @@ describe('the text of an English decision', () => {
     );
     expect(told(facts)).toEqual(['elected: RESOLVED, that Ada Holm is hereby elected as Chair.']);
     expect(facts.votes).toHaveLength(1);
+  });
+
+  it('names the matter before a result in a word', () => {
+    expect(en('Resolution No. 15, “Setting the Fees for 2022.” Adopted.')).toEqual([
+      'adopted: Resolution No. 15, “Setting the Fees for 2022.” Adopted.',
+    ]);
   });
 
   it('is a line in capitals', () => {
@@ -166,4 +178,11 @@ describe('the words of a motion', () => {
     ];
     expect(en(...lines)).toEqual([`adopted: ${lines[0]}`]);
   });
+});
+
+it('a decision takes the rows of the form below it whole, with their labels', () => {
+  const rows = ['Contractor: Holm and Sons', 'Contract Period: 01/31/2014', 'Contract Amount: $102', 'Fund: Federal'];
+  const purpose = 'Purpose: The purpose of the money is to mend the pier. It will be done in May.';
+  const decision = 'The Board approved the following contract:';
+  expect(en(decision, ...rows, purpose)).toEqual([`adopted: ${[decision, ...rows, purpose].join(' ')}`]);
 });

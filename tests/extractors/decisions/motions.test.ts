@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decided, told } from '../decided.ts';
+import { decided, decidedIn, told } from '../decided.ts';
 
 /** Movers and counts of each vote: "Ek, Holm 2-1 pass". */
 const voted = ({ votes }: ReturnType<typeof decided>) =>
@@ -86,6 +86,18 @@ describe('the words of a motion', () => {
       'In the absence of a seconder the motion fell.',
     );
     expect(facts).toMatchObject({ decisions: [{ outcome: 'rejected' }], votes: [] });
+  });
+
+  it('decide nothing under the heading of the discussion where the decision has its label', () => {
+    const facts = decidedIn('fi', [
+      {
+        role: 'discussion',
+        label: 'Keskustelu',
+        paragraphs: ['Bo Ek ehdotti Ida Holmin kannattamana, että asia jätetään pöydälle.'],
+      },
+      { role: 'decision', label: 'Päätös', paragraphs: ['Ehdotus hyväksyttiin.'] },
+    ]);
+    expect(told(facts)).toEqual(['adopted: Ehdotus hyväksyttiin.']);
   });
 });
 

@@ -58,6 +58,14 @@ describe('Nordic words for what became of a matter', () => {
   });
 });
 
+describe('A line below what was decided', () => {
+  it.each(['Enstemmig vedtatt', 'Vedtatt mot 3 stemmer (Ek, Holm og Lund)'])('%s: tells of the vote', (line) => {
+    const facts = underLabel('no', 'Vedtak', 'Styret tar rapporten til orientering.', line);
+    expect(told(facts)).toEqual(['noted: Styret tar rapporten til orientering.']);
+    expect(facts.votes.map(({ result }) => result)).toEqual(['pass']);
+  });
+});
+
 describe('Nordic sentences that decide', () => {
   it.each<[Code, string, string]>([
     ['da', 'Afdelingsbestyrelsen foreslog Bo Ek som dirigent, og beboerne godkendte forslaget.', 'elected'],
@@ -102,6 +110,13 @@ describe('Nordic sentences that decide', () => {
     ['no', 'Bred enighet om å beholde benkene.', 'adopted'],
     ['sv', 'Stor majoritet för att höja avgiften.', 'adopted'],
   ])('%s: %s', (code, text, outcome) => expect(told(decided(code, text))).toEqual([`${outcome}: ${text}`]));
+
+  it('take the proposal they decide on, where it came up in the talk', () => {
+    const text = 'Bænken er gammel. Bo Ek foreslog, at der købes to nye. Forslaget blev vedtaget.';
+    expect(told(decided('da', text))).toEqual([
+      'adopted: Bo Ek foreslog, at der købes to nye. Forslaget blev vedtaget.',
+    ]);
+  });
 
   it.each<[Code, string]>([
     ['da', 'Formanden foreslog, at punktet blev udsat.'],

@@ -75,6 +75,23 @@ describe('what a board says that it does', () => {
   });
 });
 
+describe('lists of those elected', () => {
+  it('go on where the first entry stands on the line of the sentence', () => {
+    const lines = ['Følgende ble valgt: Leder: Lis Holm (ny)', 'Nestleder: Kaj Lund', 'Styremedlem: Ida Dam'];
+    expect(told(decided('no', ...lines))).toEqual([`elected: ${lines.join(' ')}`]);
+  });
+});
+
+it('German: a sentence that only says "dem" is told with the proposal before it', () => {
+  const printed = 'Frau Ek beantragt, Punkt 9 abzusetzen. Dem wird mit Mehrheit nicht gefolgt.';
+  expect(decided('de', printed).decisions.map(({ text }) => text)).toEqual([printed]);
+});
+
+it('German: a proposal is told with what became of it, also where it opens the item', () => {
+  const printed = 'Herr Ek stellt einen Antrag auf Entlastung des Vorstandes. Der Antrag wird einstimmig angenommen.';
+  expect(decided('de', printed).decisions.map(({ text }) => text)).toEqual([printed]);
+});
+
 it('English: a matter is postponed, however late its sentence says so', () => {
   const papers = 'the accounts of the harbour, the report of the mill and the letters of both neighbours';
   const sentence = `The board agreed that ${papers}, with all that the auditors had written on each of them in spring, be deferred.`;

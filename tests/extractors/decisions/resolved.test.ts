@@ -10,6 +10,12 @@ describe('A resolution', () => {
     ).toEqual(['RESOLVED that the Council resolves: 1. To thank the farmers. 2. To mend the road to the mill.']);
   });
 
+  it('takes the clauses that open with one word', () => {
+    expect(
+      texts('RESOLVED that:', 'Members note the work on the harbour.', 'Members support the harbour fund.', 'Ek left.'),
+    ).toEqual(['RESOLVED that: Members note the work on the harbour. Members support the harbour fund.']);
+  });
+
   it('goes on to the end of its paragraph', () => {
     const paragraph = 'RESOLVED that the Council comments on the plan. In particular, it wants the path to stay open.';
     expect(texts(paragraph)).toEqual([paragraph]);

@@ -33,6 +33,28 @@ it.each([
   expect(decided(code, text).decisions.map((decision) => decision.outcome)).toEqual([outcome]);
 });
 
+it('a sentence that puts the matter to the vote opens the clauses below it', () => {
+  const { decisions, votes } = decided(
+    'es',
+    'Visto el informe, se somete el asunto a votación, adoptándose por unanimidad de los asistentes el siguiente Acuerdo:',
+    'PRIMERO.- Aprobar el convenio.',
+    'SEGUNDO.- Notificar el acuerdo.',
+  );
+  expect(decisions.map(({ text }) => text)).toEqual(['PRIMERO.- Aprobar el convenio. SEGUNDO.- Notificar el acuerdo.']);
+  expect(votes.map(({ majority, result }) => [majority, result])).toEqual([['unanimous', 'pass']]);
+});
+
+it('the majority may stand before the body that decides, above its clauses', () => {
+  const { decisions, votes } = decided(
+    'fr',
+    'Après en avoir délibéré, à l’unanimité des membres présents, le conseil municipal :',
+    '- approuve le plan de financement',
+    '- sollicite l’aide du Département',
+  );
+  expect(decisions.length).toBe(1);
+  expect(votes.map(({ result }) => result)).toEqual(['pass']);
+});
+
 it('numbers and outcome tell that a vote was lost', () => {
   const { votes } = decided('es', 'Votos a favor: 3. Votos en contra: 8. La enmienda es rechazada.');
   expect(votes.map(({ counts: { yes, no }, result }) => [yes, no, result])).toEqual([[3, 8, 'fail']]);

@@ -28,6 +28,11 @@ describe('Text under a decision label', () => {
 });
 
 describe('A few words that decide', () => {
+  it('take the sentence before, also behind an amount', () => {
+    const text = 'Der er brugt 21.380 kr. Taget til efterretning.';
+    expect(told(decided('da', text))).toEqual([`noted: ${text}`]);
+  });
+
   it('take the list below', () => {
     const lines = ['Godkendt med følgende rettelser:', '• Beløbet i punkt 9 er 4.200 kr.', '• Bo Ek er også medlem.'];
     expect(told(decided('da', ...lines))).toEqual([
@@ -40,6 +45,18 @@ describe('What stands below a decision', () => {
   it('is no part of it behind a drawn line', () => {
     const facts = underLabel('fi', 'Päätös', 'Merkittiin tiedoksi.', '_______', 'Lautakunta § 65 24.9.2013');
     expect(told(facts)).toEqual(['noted: Merkittiin tiedoksi.']);
+  });
+
+  it('is no part of it where the minutes are signed', () => {
+    const facts = underLabel('no', 'Vedtak', 'Saken utsettes.', 'Nesbyen, 22. mai 2019', 'Hanna Moe, styreleder');
+    expect(told(facts)).toEqual(['postponed: Saken utsettes.']);
+  });
+
+  it('is no part of it where the next meeting that treated the item is named, or the number of the case', () => {
+    const facts = underLabel('fi', 'Päätös', 'Hyväksyttiin.', 'Kunnanvaltuusto, 25.04.2016, § 18');
+    expect(told(facts)).toEqual(['adopted: Hyväksyttiin.']);
+    const numbered = underLabel('da', 'Beslutning', 'Planen blev godkendt.', 'Journalnr. 1-30-72-19-07');
+    expect(told(numbered)).toEqual(['adopted: Planen blev godkendt.']);
   });
 });
 

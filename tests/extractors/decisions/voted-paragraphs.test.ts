@@ -17,6 +17,19 @@ describe('a line with nothing but two numbers', () => {
     expect(found && [found.yes, found.no]).toEqual(pair);
   });
 
+  it('is the vote on the paragraph above, whatever its words', () => {
+    const facts = decided(
+      'de',
+      'Der Verein bittet um einen Zuschuss.',
+      'Die Gemeinde gewährt dem Verein 20 % der Kosten. Die Rechnungen sind vorzulegen.',
+      '8 : 3',
+    );
+    expect(told(facts)).toEqual([
+      'adopted: Die Gemeinde gewährt dem Verein 20 % der Kosten. Die Rechnungen sind vorzulegen.',
+    ]);
+    expect(counts(facts)).toEqual(['pass 8-3']);
+  });
+
   it('below a line with a colon counts what is told next', () => {
     const facts = decided('de', 'Abstimmung über den Antrag von Frau Ott:', '4 : 8', 'Der Antrag ist damit abgelehnt.');
     expect(told(facts)).toEqual(['rejected: Der Antrag ist damit abgelehnt.']);
@@ -25,6 +38,16 @@ describe('a line with nothing but two numbers', () => {
 });
 
 describe('a line that only tells of the vote', () => {
+  it('decides the sentence above, where nothing else was decided', () => {
+    const facts = decided(
+      'fr',
+      "Le devis pour l'entretien de la forêt est présenté.",
+      '11 votes pour / 1 abstention / 2 contre',
+    );
+    expect(told(facts)).toEqual(["adopted: Le devis pour l'entretien de la forêt est présenté."]);
+    expect(counts(facts)).toEqual(['pass 11-2']);
+  });
+
   it.each(["ADOPTÉ À L'UNANIMITÉ", 'Vote : 12 pour, 1 contre, 2 abstentions'])(
     '%s: is the vote on a decision above',
     (line) => {
@@ -43,6 +66,18 @@ describe('a sentence with numbers of votes inside', () => {
     const facts = decided(code, sentence);
     expect(told(facts)).toEqual([`adopted: ${sentence}`]);
     expect(counts(facts)).toEqual([vote]);
+  });
+});
+
+describe('a verb in capitals at the end of the deciding sentence', () => {
+  it('is the label of the list below', () => {
+    const facts = decided(
+      'fr',
+      "Après en avoir délibéré, le conseil, à l'unanimité, DÉCIDE :",
+      "- d'acheter le terrain ;",
+      "- d'autoriser le maire à signer l'acte.",
+    );
+    expect(told(facts)).toEqual(["adopted: d'acheter le terrain ; d'autoriser le maire à signer l'acte."]);
   });
 });
 
@@ -66,4 +101,16 @@ describe('an item that announces resolutions of a closed meeting', () => {
       '3 Anfragen: -',
     ]);
   });
+});
+
+it('a proposal above the numbers of its vote is decided, whatever was decided before it', () => {
+  const numbers = ['◦ Ja: 11 Stimmen', '◦ Nein: 2 Stimmen', '◦ Enthaltung: 0 Stimmen'];
+  const { decisions, votes } = decided(
+    'de',
+    'Mit Einverständnis aller übernahm Tim die Versammlungsleitung.',
+    'Martin stellte den Eilantrag, die Wahl auf eine weitere Versammlung zu verschieben.',
+    ...numbers,
+  );
+  expect(decisions.map(({ outcome }) => outcome)).toEqual(['elected', 'postponed']);
+  expect(votes.map(({ counts: { yes, no }, ballots }) => [yes, no, ballots.length])).toEqual([[11, 2, 0]]);
 });

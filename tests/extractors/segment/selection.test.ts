@@ -117,7 +117,7 @@ describe('a decision outside every item', () => {
     expect(outline(page(...english, ...items, '____________', failed)).at(-1)).toBe('2 School: rejected');
   });
 
-  it.each(['APPROVED'])('is not the note "%s"', (note) => {
+  it.each(['APPROVED', 'These minutes were approved on 7 June 2021.'])('is not the note "%s"', (note) => {
     expect(outline(page(...english, note, ...items))).toEqual(['1 Harbour: adopted', '2 School']);
   });
 });

@@ -35,6 +35,11 @@ describe('A motion that names no matter', () => {
   });
 });
 
+it('takes the request that a decision approves from the sentence before', () => {
+  const text = 'Bo Ek has asked for a permit for his shed. The commission reviewed and approved the request.';
+  expect(told(decided('en', text))).toEqual([`adopted: ${text}`]);
+});
+
 it('counts the mover once whose vote stands beside the motion and in the roll call', () => {
   const moved = 'A gift to the fire brigade. Motion by: Trustee Ek – yes, seconded by Trustee Holm.';
   const roll = 'Roll call as follows: Trustee Ek – yes, Trustee Holm – yes, Trustee Lund – yes.';

@@ -92,3 +92,19 @@ describe('Numbers of a vote', () => {
     expect(votesOf(facts).map((vote) => [vote.counts[0], vote.result])).toEqual([[9, 'pass']]);
   });
 });
+
+describe('A sentence that goes on in a list', () => {
+  it('takes the deciding entries below it', () => {
+    const facts = decided(
+      'fr',
+      'Le Conseil Municipal, après en avoir délibéré, à l’unanimité des membres présents :',
+      '– APPROUVE le plan de financement ;',
+      '– SOLLICITE les subventions correspondantes ;',
+      '– AUTORISE Monsieur le Maire à signer.',
+    );
+    expect(facts.decisions.map(({ text }) => text)).toEqual([
+      'Le Conseil Municipal, après en avoir délibéré, à l’unanimité des membres présents : APPROUVE le plan de financement ; SOLLICITE les subventions correspondantes ; AUTORISE Monsieur le Maire à signer.',
+    ]);
+    expect(votesOf(facts).map(({ result }) => result)).toEqual(['pass']);
+  });
+});

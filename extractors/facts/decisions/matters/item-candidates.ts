@@ -2,22 +2,26 @@
 
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import { hasPhrase } from '../../../text/phrase.ts';
+import type { Span } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
 import { voteBeside } from '../../votes/vote-columns.ts';
 import { joinedFacts } from '../../votes/vote-facts.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
+import { statementsIn } from '../statements/text-statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { isForAnother } from '../zones/own-recommendations.ts';
-import { zonesOf } from '../zones/zones.ts';
+import { type Zones, zonesOf } from '../zones/zones.ts';
 import { abandonedMotions } from './abandoned-motions.ts';
 import { withAlternativeTallies } from './alternatives.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import { cellsJoined } from './decision-cells.ts';
+import { isElection, namedElection } from './elections.ts';
 import { loneVotes, withLoneVote } from './lone-votes.ts';
 import { isDecision, type Matter } from './matters.ts';
-import { movedResolutionsJoined } from './restated.ts';
+import { announcementsJoined, movedResolutionsJoined, restatedJoined } from './restated.ts';
 import { underLabel, withoutLabel } from './section-matters.ts';
 import { isVerdict, verdictsJoined } from './verdict-labels.ts';
+import { proposalsVotedOn } from './voted-proposals.ts';
 
 /** Given an item, returns what was moved, decided and voted on under it, in printed order. */
 export function candidatesOf(item: ItemSegment, segmented: Segmented, context: FactContext): DecisionCandidate[] {
@@ -36,9 +40,12 @@ export function candidatesOf(item: ItemSegment, segmented: Segmented, context: F
   );
   const closing = zones.closed.flatMap((span) => withoutLabel(span, segmented, context).filter(isVotedOn));
   const formal = labelled.length > 0 || open.some((matter) => matter.kind === 'resolution');
+  const runOn =
+    labelled.length > 0 || open.length > 0 ? [] : zones.closed.flatMap((span) => clausesIn(span, segmented, context));
   const below = zones.attached.flatMap((span) => withoutLabel(span, segmented, context).filter(isSentence(segmented)));
   const kept = open
     .filter((matter) => !formal || formalKinds.has(matter.kind))
+    .filter((matter) => labelled.length === 0 || !isDiscussed(matter, zones))
     .filter(({ kind, texts }) => kind !== 'formal' || !isForAnother(texts, segmented, context));
   const abandoned =
     labelled.length > 0
@@ -46,12 +53,19 @@ export function candidatesOf(item: ItemSegment, segmented: Segmented, context: F
       : zones.open.flatMap((span) => abandonedMotions(span, kept.filter(isDecision), segmented, context));
   const candidates = [
     ...labelled.map((matter) => ({ matter, labelled: true })),
-    ...[...kept, ...abandoned, ...closing, ...below].map((matter) => ({ matter, labelled: false })),
+    ...[...kept, ...abandoned, ...closing, ...runOn, ...below].map((matter) => ({ matter, labelled: false })),
   ];
-  if (candidates.length === 0) return [];
+  if (candidates.length === 0) return electionOf(item, zones, segmented, context);
   const inOrder = candidates.toSorted((a, b) => startOf(a) - startOf(b));
-  const decided = moversJoined(inOrder, segmented).filter(({ matter }) => isDecision(matter));
-  const stated = movedResolutionsJoined(decided, segmented);
+  const joined = restatedJoined(
+    moversJoined(inOrder, segmented).filter(({ matter }) => isDecision(matter)),
+    segmented,
+  );
+  const stated = proposalsVotedOn(
+    announcementsJoined(movedResolutionsJoined(joined, segmented), segmented),
+    zones.voting,
+    segmented,
+  );
   const bare = sections.flatMap(({ section, matters }) => (matters.length === 0 ? [section.body] : []));
   return loneVotes(zones, bare, labelled.length > 0, segmented, context)
     .reduce(withLoneVote, stated)
@@ -78,8 +92,26 @@ function announces({ title }: ItemSegment, { folded, lexicon }: Segmented): bool
   return hasPhrase(decisionMatchers(lexicon).announcing, folded.slice(title.start, title.end));
 }
 
+/** Names alone under the heading of an election are those elected. */
+function electionOf(
+  item: ItemSegment,
+  { open }: Zones,
+  segmented: Segmented,
+  context: FactContext,
+): DecisionCandidate[] {
+  if (!isElection(item, segmented)) return [];
+  const statements = open.flatMap((span) => statementsIn(span, segmented, context));
+  const matter = namedElection(statements, segmented);
+  return matter ? [{ matter, labelled: false }] : [];
+}
+
 /** If an item has a decision label or resolution, only these kinds count; the rest is discussion. */
 const formalKinds: ReadonlySet<Matter['kind']> = new Set(['resolution', 'motion']);
+
+/** What was moved under the heading of the discussion, where the decision has a label of its own. */
+function isDiscussed({ kind, texts: [text] }: Matter, { discussed }: Zones): boolean {
+  return kind === 'motion' && discussed.some(({ start, end }) => text && start <= text.start && text.start < end);
+}
 
 /**
  * A result with a tally is a decision under any label: "Adopted Item", "Ayes: …" below a recommendation. So
@@ -89,6 +121,17 @@ function isVotedOn({ kind, vote }: Matter): boolean {
   if ((kind !== 'bare' && kind !== 'motion') || !vote.held) return false;
   const carried = vote.mover !== null && vote.seconder !== null && vote.result !== null;
   return vote.ballots.length > 1 || vote.counts.yes !== null || (kind === 'motion' && carried);
+}
+
+/**
+ * "… the Council resolved unanimously as follows: First. …", "It was put to the vote and carried by 5 votes to 2." decides at
+ * the end of whatever section it was printed in.
+ */
+function clausesIn(span: Span, segmented: Segmented, context: FactContext): Matter[] {
+  return withoutLabel(span, segmented, context).filter(
+    ({ kind, vote: { held, counts }, texts }) =>
+      kind === 'formal' && held && (texts.length > 1 || (counts.yes !== null && counts.no !== null)),
+  );
 }
 
 /** "This resolution was adopted." is a deciding sentence, not an attachment name. */

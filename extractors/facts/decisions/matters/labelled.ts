@@ -2,8 +2,16 @@
 //
 //   Beslutning: Godkendt. (B) stemte imod. ~Fraværende: Ek.~
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { firstPhrase, hasPhrase, phraseBook } from '../../../text/phrase.ts';
+import {
+  firstPhrase,
+  hasPhrase,
+  type PhraseBook,
+  phraseBook,
+  startsWithPhrase,
+  wholeIn,
+} from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
+import { voteBooks } from '../../votes/books.ts';
 import { roundsOf } from '../../votes/rounds.ts';
 import { noVote, type VoteFacts } from '../../votes/vote-facts.ts';
 import { numberIn } from '../fields/numbers.ts';
@@ -13,15 +21,26 @@ import type { Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter } from './matters.ts';
 
-/** The matter under one label, or null if it is empty. */
+/**
+ * The matter under one label, or null if it is empty. Statements from `textEnd` onwards contribute only to
+ * the vote.
+ */
 export function labelledMatter(
   statements: readonly Statement[],
   attendance: readonly Span[],
   lexicon: Lexicon,
+  textEnd = Infinity,
 ): Matter | null {
-  const own = beforeClosing(statements, lexicon).filter(({ unit }) => !attendance.some((span) => overlaps(span, unit)));
+  const ours = beforeClosing(statements, lexicon).filter(
+    ({ unit }) => unit.start < textEnd && !attendance.some((span) => overlaps(span, unit)),
+  );
+  const own = beforeAftermath(beforeVoting(ours, lexicon), lexicon);
   const worded = own.filter(
-    (statement) => isText(statement) && !isMajorityLine(statement.unit, lexicon) && !isNumberOnly(statement, lexicon),
+    (statement, i) =>
+      isText(statement) &&
+      !isMajorityLine(statement.unit, lexicon) &&
+      !isNumberOnly(statement, lexicon) &&
+      !(i > 0 && (isNumbersLine(statement) || isVoteLine(statement, lexicon) || isPointer(statement, lexicon))),
   );
   // "The proposal to buy a pump was put to the vote.", followed only by the counts.
   const isPut = (unit: Statement['unit']): boolean =>
@@ -69,6 +88,36 @@ function beforeClosing(statements: readonly Statement[], lexicon: Lexicon): read
 
 const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
 
+/**
+ * Drops text after the vote counts, unless it is itself a decision:
+ *
+ *     That the item lie on the table.  /  CARRIED 4/2  /  ~Cr Ek asked that his vote be recorded.~
+ */
+function beforeAftermath(statements: readonly Statement[], lexicon: Lexicon): readonly Statement[] {
+  const last = statements.findLastIndex(isCountedLine);
+  const [decided, after] = [statements.slice(0, last + 1), statements.slice(last + 1)];
+  const isDiscussion = after.every(({ kind, unit }) => kind === 'other' && !statesOutcome(unit, lexicon));
+  return isDiscussion && decided.some(isText) ? decided : statements;
+}
+
+/**
+ * "De motie wordt aangenomen.  /  Stemuitslag  /  ~voor 74% CDA (5), …~": text under a vote heading belongs
+ * to the vote.
+ */
+function beforeVoting(statements: readonly Statement[], lexicon: Lexicon): readonly Statement[] {
+  const at = statements.findIndex(
+    ({ unit }, i) => i > 0 && unit.first && unit.last && isWhole(headings, unit, lexicon),
+  );
+  return at < 0 ? statements : statements.slice(0, at);
+}
+
+const headings = (lexicon: Lexicon) => voteBooks(lexicon).headings;
+
+/** Whether a line is exactly one phrase, ignoring trailing punctuation. */
+function isWhole(matcher: (lexicon: Lexicon) => PhraseBook<unknown>, { folded }: Statement['unit'], lexicon: Lexicon) {
+  return wholeIn(matcher(lexicon), folded.replace(/[\s.,:;]{1,3}$/u, '')) !== null;
+}
+
 /** "CARRIED 4/2", "Stemmen voor: 7, tegen: 5": a line of its own with the numbers of the vote. */
 function isCountedLine({ kind, unit, vote }: Statement): boolean {
   const numbered = vote.counts.yes !== null || vote.counts.no !== null;
@@ -90,6 +139,29 @@ function statesOutcome({ folded, keys }: Statement['unit'], lexicon: Lexicon): b
 function isVerdictOnly(statements: readonly Statement[], { majority, counts, ballots, mover }: VoteFacts): boolean {
   const counted = counts.yes !== null || counts.no !== null || ballots.length > 0;
   return !counted && majority === null && mover === null && statements.every(({ kind }) => kind === 'verdict');
+}
+
+/** "Bilaga 1.": a line of its own that names an attachment by its number. */
+function isPointer({ unit }: Statement, lexicon: Lexicon): boolean {
+  return unit.first && isWhole(pointers, unit, lexicon);
+}
+
+const pointers = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.attachments.mentions]]));
+
+/** "7 voix pour, 2 voix contre": a line with only vote counts. */
+function isNumbersLine({ unit, vote }: Statement): boolean {
+  const stated = vote.counts.yes !== null || vote.counts.no !== null;
+  return stated && unit.first && unit.words <= t.numberLineWords && /^\W{0,3}\d/u.test(unit.folded);
+}
+
+/**
+ * "Enstemmig vedtatt", "Vedtatt mot 3 stemmer (Ek, Holm og Lund)": a separate line that reports the vote on
+ * the decision above.
+ */
+function isVoteLine({ unit, vote }: Statement, lexicon: Lexicon): boolean {
+  const stated = vote.majority !== null || vote.counts.yes !== null || vote.counts.no !== null;
+  if (!stated || !unit.first || !unit.last || unit.words > t.numberLineWords) return false;
+  return startsWithPhrase(decisionMatchers(lexicon).bare, unit.folded) !== null;
 }
 
 /** Separate results, tallies and mover lines belong to the vote, not to the decision text. */

@@ -62,6 +62,10 @@ export interface MatterText {
   readonly leadsOn: (at: number) => boolean;
   /** The sentence before, which proposed what is now seconded: "Ek proposed that …. This was seconded by Holm." */
   readonly proposal: (at: number) => Proposal | null;
+  /** Does a text repeat most of a list? */
+  readonly repeats: (texts: readonly Span[], list: readonly Span[]) => boolean;
+  /** Is a statement the next of several resolutions separated by semicolons, "DÉCIDE …; CHARGE …"? */
+  readonly runsInto: (matter: Matter, statement: Statement) => boolean;
   /** Are a motion and a later line about the same matter? */
   readonly related: (texts: readonly Span[], unit: Span) => boolean;
 }

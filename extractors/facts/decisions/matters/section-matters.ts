@@ -12,7 +12,7 @@ import type { Statement } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { ownRecommendation } from '../zones/own-recommendations.ts';
-import { withoutClosing, withoutRepeatedHeadings } from '../zones/text-end.ts';
+import { separatorRule, withoutClosing, withoutRepeatedHeadings } from '../zones/text-end.ts';
 import { labelledMatter } from './labelled.ts';
 import type { Matter } from './matters.ts';
 import { mattersOf } from './steps.ts';
@@ -30,10 +30,11 @@ function mattersUnder(section: SectionSegment, segmented: Segmented, context: Fa
   const statements = statementsIn(opens ? { start: heading.start, end: body.end } : body, segmented, context).map(
     (statement) => withMajority(statement, segmented),
   );
-  const motions = statements.filter(({ kind }) => kind === 'motion').length;
+  const end = separatorRule(body, segmented);
+  const motions = statements.filter(({ kind, unit }) => kind === 'motion' && unit.start < end).length;
   if (motions > 1) return mattersOf(statements, passages(segmented, statements));
   const apart = [...context.attendanceStatements, ...(context.voteColumns?.spans ?? [])];
-  const matter = labelledMatter(statements, apart, segmented.lexicon);
+  const matter = labelledMatter(statements, apart, segmented.lexicon, end);
   if (!matter) return [];
   const moved = withClosingPair(matter, segmented);
   return [heading ? { ...moved, vote: joinedFacts(moved.vote, headingVote(heading, segmented)) } : moved];

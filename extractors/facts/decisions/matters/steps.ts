@@ -4,7 +4,7 @@
 //   formal statement                                one matter, with its own vote if it reports one
 
 import type { Span } from '../../../text/span.ts';
-import { joinedFacts, noVote } from '../../votes/vote-facts.ts';
+import { joinedFacts, noVote, type VoteFacts } from '../../votes/vote-facts.ts';
 import { isLabelLine, isLone, leadsTally } from '../statements/forms.ts';
 import type { Statement, StatementKind } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
@@ -207,10 +207,34 @@ function proposedBefore(entry: Entry): void {
   open(entry, { kind: 'formal', texts: [proposal.unit, statement.unit], vote, ...stateOf(statement), worded: false });
 }
 
-/** Opens a decision with any pending tally. */
+/** Opens a decision with any pending tally, or continues a series of joined clauses. */
 function decided(entry: Entry, kind: StatementKind): void {
+  const unfinished = recent(entry.matters, entry.at, 1);
+  if (unfinished && entry.text.runsInto(unfinished, entry.statement)) {
+    add(entry, unfinished, { texts: withUnit(unfinished, entry) });
+    return;
+  }
   const texts = entry.text.textOf({ ...entry.statement, kind }, entry.at);
-  open(entry, { kind, texts, vote: joinedFacts(entry.text.pending(), entry.statement.vote) });
+  withoutCandidates(entry, texts);
+  const before = absorbed(entry.matters, texts);
+  open(entry, { kind, texts, vote: joinedFacts(joinedFacts(before, entry.text.pending()), entry.statement.vote) });
+}
+
+/** A list of people right above the sentence that elects them was the list of candidates. */
+function withoutCandidates({ matters, at, text }: Entry, texts: readonly Span[]): void {
+  const last = matters.at(-1);
+  if (last?.kind === 'elected' && last.at === at - 1 && text.repeats(texts, last.texts)) matters.pop();
+}
+
+/** Removes the preceding matters that these texts contain and returns their vote. */
+function absorbed(matters: Matter[], texts: readonly Span[]): VoteFacts {
+  const within = (span: Span) => texts.some(({ start, end }) => start <= span.start && end >= span.end);
+  let vote = noVote;
+  for (let last = matters.at(-1); last?.texts.every(within); last = matters.at(-1)) {
+    vote = joinedFacts(last.vote, vote);
+    matters.pop();
+  }
+  return vote;
 }
 
 /** The result of the motion still open, else of the matter just before. */

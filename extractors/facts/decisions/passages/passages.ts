@@ -10,13 +10,17 @@ import { moverPairAt } from '../../votes/mover-pairs.ts';
 import { moversIn } from '../../votes/movers.ts';
 import { namedMotion } from '../../votes/named-motions.ts';
 import { joinedFacts, noVote, type VoteFacts } from '../../votes/vote-facts.ts';
-import type { MatterText, Proposal } from '../matters/matters.ts';
+import type { Matter, MatterText, Proposal } from '../matters/matters.ts';
 import { decisionMatchers, matchesExcept } from '../phrase-matchers.ts';
 import type { Passage, Statement } from '../statements/statements.ts';
 import { lacksSubject } from '../statements/subjectless.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
-import { listBelow } from './lists.ts';
+import { belowCapitals } from '../zones/capital-labels.ts';
+import { withAntecedent } from './antecedents.ts';
+import { capitalClauses } from './capital-clauses.ts';
+import { clausesAbove, clausesBelow, listBelow } from './lists.ts';
 import { leadsOn, ownWords, quotedInside, quotedMotion, wordsBefore, wordsBeforeMover, wordsBelow } from './motions.ts';
+import { clausesOfSentence } from './open-sentences.ts';
 import { resolutionText } from './resolutions.ts';
 
 /** Returns the passage operations for one text. Statements consumed by a passage are marked as taken. */
@@ -26,7 +30,7 @@ export function passages(segmented: Segmented, statements: readonly Statement[])
     const grown =
       wordsBeforeMover(segmented.layout.text, statement) ?? growth[statement.kind]?.(segmented, statements, at);
     for (const index of grown?.takes ?? []) taken.add(index);
-    return grown?.texts ?? [statement.unit];
+    return belowCapitals(segmented.layout.text, grown?.texts ?? [statement.unit]);
   };
   const { formal, bare, void: exclusions } = decisionMatchers(segmented.lexicon);
   return {
@@ -41,7 +45,9 @@ export function passages(segmented: Segmented, statements: readonly Statement[])
     carries: ({ unit }) => hasPhrase(voteBooks(segmented.lexicon).carried, unit.folded, unit.keys),
     leadsOn: (at) => leadsOn(segmented, statements, at),
     proposal: (at) => proposalBefore(segmented, statements[at - 1]),
+    repeats: (texts, list) => repeats(segmented.folded, texts, list),
     related: (texts, unit) => related(segmented.folded, texts, unit),
+    runsInto: (matter, { unit }) => runsInto(segmented, matter, unit),
   };
 }
 
@@ -88,11 +94,29 @@ const growth: Readonly<Partial<Record<Statement['kind'], Growth>>> = {
     const alone = statement && moverPairAt(layout.text, folded, statement.unit, lexicon) !== null;
     return alone && before?.kind === 'other' ? { texts: [before.unit], takes: [] } : null;
   },
-  formal: (_, statements, at) => listBelow(statements, at),
-  soft: (_, statements, at) => listBelow(statements, at),
-  bare: (_, statements, at) => listBelow(statements, at),
+  formal: (segmented, statements, at) =>
+    clausesBelow(statements, at) ??
+    capitalClauses(segmented.layout.text, statements, at) ??
+    clausesOfSentence(statements, at, segmented.lexicon) ??
+    listBelow(statements, at) ??
+    adoptedClauses(segmented, statements, at) ??
+    withAntecedent(segmented, statements, at),
+  soft: (segmented, statements, at) => listBelow(statements, at) ?? withAntecedent(segmented, statements, at),
+  bare: (segmented, statements, at) =>
+    listBelow(statements, at) ?? withAntecedent(segmented, statements, at) ?? wholeLine(segmented, statements, at),
   resolution: ({ lexicon }, statements, at) => resolutionText(statements, at, decisionMatchers(lexicon).resolutions),
 };
+
+/**
+ * "Put to the vote, the proposal is adopted by all." below the clauses of the proposal; one quoted in full is
+ * a separate document.
+ */
+function adoptedClauses({ lexicon }: Segmented, statements: readonly Statement[], at: number): Passage | null {
+  const unit = statements[at]?.unit;
+  if (statements[at - 1]?.unit.folded.endsWith('"')) return null;
+  const names = unit?.first && hasPhrase(decisionMatchers(lexicon).proposed, unit.folded, unit.keys);
+  return names ? clausesAbove(statements, at) : null;
+}
 
 /** "On motion of Ek the board deferred: "The lease"": what is quoted is what the sentence decides on, not the motion. */
 function decidesBefore({ lexicon }: Segmented, statement: Statement | undefined, { texts }: Passage): boolean {
@@ -103,10 +127,46 @@ function decidesBefore({ lexicon }: Segmented, statement: Statement | undefined,
   return matchesExcept(formal, exclusions, unit.folded, unit.keys).some(({ end }) => unit.start + end <= quoted.start);
 }
 
+/** "Vedtaget – stort flertal. Optællingen blev accepteret.": the line with the outcome, where all of it decides. */
+function wholeLine(segmented: Segmented, statements: readonly Statement[], at: number): Passage | null {
+  const unit = statements[at]?.unit;
+  if (!unit?.first || unit.last) return null;
+  const end = statements.findIndex((statement, i) => i > at && statement.unit.first);
+  const rest = statements.slice(at + 1, end < 0 ? undefined : end);
+  const words = rest.reduce((sum, statement) => sum + statement.unit.words, unit.words);
+  if (!rest.length || words > t.lineWords || !rest.every((statement) => statesOutcome(segmented, statement)))
+    return null;
+  return { texts: [unit, ...rest.map((statement) => statement.unit)], takes: rest.map((_, i) => at + 1 + i) };
+}
+
+/** A sentence that states an outcome or a vote. */
+function statesOutcome({ lexicon }: Segmented, { kind, unit }: Statement): boolean {
+  if (kind === 'seconding') return false;
+  return kind !== 'other' || hasPhrase(decisionMatchers(lexicon).outcomes, unit.folded, unit.keys);
+}
+
+/** The directly preceding resolution ends with a semicolon or comma. */
+function runsInto({ folded }: Segmented, { kind, texts }: Matter, unit: Span): boolean {
+  const last = texts.at(-1);
+  if ((kind !== 'formal' && kind !== 'bare') || !last) return false;
+  return (
+    /[;,]\s{0,2}$/u.test(folded.slice(last.start, last.end)) && folded.slice(last.end, unit.start).trim().length <= 2
+  );
+}
+
 /** Two sentences share a content word: "approve the minutes" – "the minutes were approved". */
 function related(folded: string, texts: readonly Span[], unit: Span): boolean {
   const known = new Set(texts.flatMap((span) => contentWords(folded, span)));
   return contentWords(folded, unit).some((word) => known.has(word));
+}
+
+/** "Holm, omval 1 år" above "att välja Holm": many of the words of the list are repeated. */
+function repeats(folded: string, texts: readonly Span[], list: readonly Span[]): boolean {
+  const wordsIn = (spans: readonly Span[]) =>
+    spans.flatMap(({ start, end }) => folded.slice(start, end).match(/\p{L}{2,}/gu) ?? []);
+  const known = new Set(wordsIn(texts));
+  const words = wordsIn(list);
+  return words.filter((word) => known.has(word)).length >= t.repeatedShare * words.length;
 }
 
 function contentWords(folded: string, { start, end }: Span): string[] {

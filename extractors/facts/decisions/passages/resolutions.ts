@@ -15,7 +15,7 @@ export function resolutionText(statements: readonly Statement[], at: number, lea
   const takes: number[] = [];
   for (let i = at + 1; i < statements.length; i++) {
     const [before, next] = [statements[i - 1]?.unit, statements[i]];
-    if (!before || !next || !continues(before, next)) break;
+    if (!before || !next || !(continues(before, next) || (i > at + 1 && beginsAlike(before, next)))) break;
     takes.push(i);
   }
   const below = takes.flatMap((i) => statements[i]?.unit ?? []).map(({ numbered, end }) => ({ start: numbered, end }));
@@ -33,6 +33,16 @@ function withoutLabel(unit: Statement['unit']): Span {
   const label = /^[\p{L}, ]{4,30}:\s{1,3}(?=\S)/u.exec(unit.folded)?.[0].length ?? 0;
   return { start: unit.start + label, end: unit.end };
 }
+
+/**
+ * "RESOLVED that:" / "Members note the report." / "Members support the fund.": clauses that open with the
+ * same word.
+ */
+function beginsAlike(before: Statement['unit'], { unit, kind }: Statement): boolean {
+  return kind === 'other' && before.first && unit.first && opening(unit) === opening(before);
+}
+
+const opening = ({ folded }: Statement['unit']): string => folded.slice(0, folded.indexOf(' '));
 
 /** A sentence of the same paragraph, a clause that was announced, the rest of a broken line or the next entry of a list. */
 function continues(before: Statement['unit'], { unit, kind }: Statement): boolean {

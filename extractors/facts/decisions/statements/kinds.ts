@@ -18,6 +18,7 @@ import { isQuotedMotion } from '../passages/motions.ts';
 import { decisionMatchers, matchesExcept, overlaps } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { recommendsToAnother } from '../zones/own-recommendations.ts';
+import { isStamp, minutesMatcher } from './approval-notes.ts';
 import { isDefeat, resultMatchers, rulingIn } from './rulings.ts';
 import type { Source, StatementKind } from './statements.ts';
 import { decidesOnAll } from './subjectless.ts';
@@ -38,6 +39,7 @@ type Test = (unit: Unit, source: Source) => boolean;
 const structuralTests: readonly (readonly [StatementKind, Test])[] = [
   ['motion', isQuotedMotion],
   ['motion', (unit, { text, lexicon }) => namedMotion(text, unit, lexicon) !== null],
+  ['other', isStamp],
   ['other', isQuestion],
   ['seconding', isPairOfMovers],
   ['tally', isNumbers],
@@ -72,6 +74,7 @@ const tests: readonly (readonly [StatementKind, Test])[] = [
   ['dropped', (unit, source) => isSeconding(unit, source) && rulingOf(unit, source) === 'unseconded'],
   ['seconding', isSeconding],
   ['seconding', isPairOfMovers],
+  ['other', isStamp],
   ['tally', (unit, source) => isQuestion(unit) && isTallyLead(unit, source)],
   ['other', isQuestion],
   ['standing', (unit, { lexicon }) => has(decisionMatchers(lexicon).standing, unit)],
@@ -277,7 +280,7 @@ function isAboutThisMeeting(unit: Unit, deciding: Span, { lexicon, meetingDate }
 
 /** "The minutes of the last meeting": the time refers to the subject, not to the decision. */
 function isOfMinutes({ folded, keys }: Unit, time: Span, lexicon: Lexicon): boolean {
-  const papers = findPhrases(decisionMatchers(lexicon).papers, folded, keys);
+  const papers = findPhrases(minutesMatcher(lexicon), folded, keys);
   return papers.some(({ start, end }) => start < time.end && time.start - end < t.ofMinutes);
 }
 

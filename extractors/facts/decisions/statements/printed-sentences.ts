@@ -1,20 +1,24 @@
-// Splits item text into sentences, keeping table rows whole and joining broken sentences.
+// Splits item text into sentences, keeping table rows whole, joining broken sentences and separating
+// resolutions.
 //
-//   Bo Ek, A31 ⇥ genvalgt          … the minutes of the ↵ March 15 meeting
-//   one sentence                   one sentence
+//   Bo Ek, A31 ⇥ genvalgt          … the minutes of the ⏎ March 15 meeting        … the quote RESOLVED: That …
+//   one sentence                   one sentence                                   two
 
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Layout } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
+import { findPhrases } from '../../../text/phrase.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
-import { wordCount } from '../../../text/signs.ts';
-import { linesIn, type Span } from '../../../text/span.ts';
+import { hasCapitals, wordCount } from '../../../text/signs.ts';
+import { linesIn, type Span, trimmed } from '../../../text/span.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
 /** Given a span, returns its sentences in printed order. */
 export function printedSentences(segmented: Segmented, span: Span): Span[] {
   const { layout, lexicon } = segmented;
-  return joined(segmented, sentencesIn(layout.text, span, lexicon));
+  const sentences = joined(segmented, sentencesIn(layout.text, span, lexicon));
+  return sentences.flatMap((sentence) => splitAtResolution(segmented, sentence));
 }
 
 function joined({ layout, lexicon }: Segmented, sentences: readonly Span[]): Span[] {
@@ -71,6 +75,23 @@ function isBroken(text: string, before: Span, sentence: Span, lexicon: Lexicon):
     functionWords(lexicon).has(last) &&
     wordCount(text, before.start, before.end) >= t.brokenWords
   );
+}
+
+/** "The Council considered the quote RESOLVED: That …": an uppercase resolution keyword starts a new sentence. */
+function splitAtResolution({ layout, folded, lexicon }: Segmented, sentence: Span): Span[] {
+  if (!hasCapitals(layout.text.slice(sentence.start, sentence.end), t.resolutionCapitals)) return [sentence];
+  const found = findPhrases(decisionMatchers(lexicon).resolutions, folded.slice(sentence.start, sentence.end));
+  const match = found.find(
+    ({ start, end }) => start >= t.resolutionLead && isCapitals(layout.text, sentence, start, end),
+  );
+  if (!match) return [sentence];
+  const at = sentence.start + match.start;
+  return [trimmed(layout.text, { start: sentence.start, end: at }), { start: at, end: sentence.end }];
+}
+
+function isCapitals(text: string, sentence: Span, start: number, end: number): boolean {
+  const printed = text.slice(sentence.start + start, sentence.start + end);
+  return printed.toUpperCase() === printed;
 }
 
 /** Widely spaced typescript has a block for each line: a full line that continues in lowercase is one sentence. */

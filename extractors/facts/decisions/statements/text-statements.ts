@@ -7,11 +7,13 @@ import { type Tally, talliesIn } from '../../votes/ballots.ts';
 import { markedRollsIn } from '../../votes/marked-rolls.ts';
 import { rollCallsIn } from '../../votes/roll-calls.ts';
 import { voteTablesIn } from '../../votes/vote-tables.ts';
+import { withOpenClauses } from '../passages/capital-clauses.ts';
 import { overlaps } from '../phrase-matchers.ts';
 import { withCountedSentences } from './counted-sentences.ts';
 import { statementOf } from './parse-statement.ts';
 import { insideTally, type Statement, withoutDiscussion } from './statements.ts';
 import { type Unit, unitsIn } from './units.ts';
+import { votedParagraphs } from './voted-paragraphs.ts';
 
 /** Cached because text above a decision label is parsed for both matters and votes. */
 const known = new WeakMap<Segmented, Map<number, readonly Statement[]>>();
@@ -37,7 +39,9 @@ function readIn(span: Span, segmented: Segmented, context: FactContext): readonl
   const source = { text: layout.text, folded, lexicon, meetingDate, bodies };
   const beginning = (unit: Span) => tallies.filter(({ span: { start } }) => start >= unit.start && start < unit.end);
   const statements = units.map((unit) => statementOf(source, unit, beginning(unit)));
-  return withoutDiscussion(withCountedSentences(statements, lexicon));
+  return withoutDiscussion(
+    votedParagraphs(withOpenClauses(layout.text, withCountedSentences(statements, lexicon)), segmented),
+  );
 }
 
 /** `Imod: 41` without a full stop and on the next line "Stemmelighed, forslaget falder.": the line below the tally is a unit. */

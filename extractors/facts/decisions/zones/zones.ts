@@ -8,8 +8,9 @@ import type { Span } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
 import { meetingAbove } from '../../meeting/meeting-lines.ts';
 import { voteBooks } from '../../votes/books.ts';
-import { decisionMatchers } from '../phrase-matchers.ts';
+import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
+import { belowRecommendation } from './below-recommendations.ts';
 import { ownRecommendation } from './own-recommendations.ts';
 
 export interface Zones {
@@ -45,7 +46,7 @@ const runOnRoles: ReadonlySet<SectionSegment['role']> = new Set([
 
 /** Given an item, returns where its decisions may be. */
 export function zonesOf({ sections: all, ...item }: ItemSegment, segmented: Segmented, context: FactContext): Zones {
-  const sections = heldHere(all, segmented, context);
+  const sections = heldHere(belowAbsentees(all, context), segmented, context);
   const decisive = sections.filter((section) => section.role === 'decision');
   const ours = ofThisMeeting(decisive, segmented, context).filter(
     (section) => !isHistory(section, all, item.body.start, segmented, context),
@@ -60,9 +61,12 @@ export function zonesOf({ sections: all, ...item }: ItemSegment, segmented: Segm
   const open = sections
     .filter((section) => (section.heading === null && !silentRoles.has(section.role)) || openRoles.has(section.role))
     .map((section) => section.body);
+  const below = sections
+    .filter((section) => !recommended.includes(section))
+    .flatMap((section) => belowRecommendation(section, segmented));
   const closed = sections
     .filter((section) => section.heading !== null && runOnRoles.has(section.role) && !recommended.includes(section))
-    .map(({ body }) => body);
+    .map(({ body }) => ({ ...body, end: below.find(({ end }) => end === body.end)?.start ?? body.end }));
   const attached = sections.filter((section) => section.role === 'attachments').map((section) => section.body);
   const voting = sections.filter((section) => isVoting(section, segmented)).map((section) => section.body);
   const discussed = sections
@@ -70,9 +74,27 @@ export function zonesOf({ sections: all, ...item }: ItemSegment, segmented: Segm
     .filter((section) => !isVoting(section, segmented))
     .map((section) => section.body);
   return {
-    ...{ labelled, open: joined([...sentenceTitle(item, segmented), ...open, ...running]) },
+    ...{ labelled, open: joined([...sentenceTitle(item, segmented), ...open, ...below, ...running]) },
     ...{ closed, attached, voting, discussed },
   };
+}
+
+/**
+ * A line of absentees between a decision label and its text does not start a new section:
+ *
+ *     PLANNING COMMITTEE 14 SEPTEMBER 2011   /   Absent: Ek, Holm   /   Approved. The grant is paid in May.
+ */
+function belowAbsentees(sections: readonly SectionSegment[], context: FactContext): SectionSegment[] {
+  const isBare = (section: SectionSegment | undefined) =>
+    section?.role === 'decision' && section.heading !== null && section.body.end <= section.body.start;
+  const absentees = ({ heading }: SectionSegment) =>
+    heading !== null && context.attendanceStatements.some((span) => overlaps(span, heading));
+  return sections.flatMap((section, i) => {
+    const next = sections[i + 1];
+    if (isBare(sections[i - 1]) && absentees(section)) return [];
+    if (!next?.heading || !isBare(section) || !absentees(next)) return [section];
+    return [{ ...section, body: { start: next.heading.start, end: next.body.end } }];
+  });
 }
 
 /**
