@@ -61,7 +61,7 @@ async function train({ data, work, python, epochs, seed, fresh }: Options): Prom
 
 await commandWithFolders('npm run train --')
   .option('--python <program>', 'a Python with training/network/requirements.txt installed', 'python3')
-  .option('--epochs <count>', 'passes over the documents for each member', '12')
+  .option('--epochs <count>', 'passes over the documents for each member', '14')
   .option('--seed <number>', 'seed of the weights and of the order of documents', '0')
   .option('--fresh', 'start again, as needed after a change to the rules, the features or the minutes')
   .action(train)

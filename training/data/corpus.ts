@@ -32,7 +32,7 @@ export interface TrainingDocument {
 export const folds = 4;
 /** One in so many invented minutes is in a fold, to measure closures. */
 const inventedPerFold = 3;
-const typesettings = Number(process.env.TS ?? 3);
+const typesettings = 3;
 
 const realSets = ['training/real', 'training/known', 'series', 'corpus/dev', 'municipal'] as const;
 

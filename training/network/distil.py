@@ -5,6 +5,7 @@ The teacher is the input layer of a multilingual encoder. None of its weights ar
 
 import argparse
 import json
+import warnings
 from collections import Counter
 from pathlib import Path
 
@@ -26,9 +27,10 @@ STEPS, RIDGE = 60, 0.5
 def teacher_vectors(words: list[str]) -> Tensor:
     tokenizer = Tokenizer.from_file(hf_hub_download(TEACHER, "tokenizer.json"))
     tokenizer.padding = None
+    compiled = tokenizer.compile()
     with safe_open(hf_hub_download(TEACHER, "model.safetensors"), "pt") as file:
         table = file.get_tensor("embeddings.word_embeddings.weight")
-    pieces = padded([list(tokenizer.encode(word, add_special_tokens=False).ids) for word in words])
+    pieces = padded([list(compiled.encode(word, add_special_tokens=False).ids) for word in words])
     return functional.normalize(functional.embedding_bag(pieces, table, mode="sum", padding_idx=0))
 
 
@@ -42,8 +44,11 @@ def principal_components(vectors: Tensor, weights: Tensor) -> Tensor:
 def ridge_regression(rows: Tensor, targets: Tensor, weights: Tensor, features: int) -> Tensor:
     """Solves by conjugate gradients for the table whose summed rows give the targets."""
     word, column = rows.nonzero(as_tuple=True)
-    design = torch.sparse_coo_tensor(torch.stack([word, rows[word, column]]), torch.ones(len(word)), (len(rows), features))
-    forward, backward = design.to_sparse_csr(), design.T.to_sparse_csr()
+    design = torch.sparse_coo_tensor(
+        torch.stack([word, rows[word, column]]), torch.ones(len(word)), (len(rows), features)
+    )
+    with warnings.catch_warnings(action="ignore"):
+        forward, backward = design.to_sparse_csr(), design.T.to_sparse_csr()
     scale = 1 / (backward @ weights + RIDGE)
     table, residual = torch.zeros(features, EMBEDDING), backward @ (weights * targets)
     direction = scale * residual
@@ -57,6 +62,8 @@ def ridge_regression(rows: Tensor, targets: Tensor, weights: Tensor, features: i
 
 
 def distil(work: Path) -> None:
+    if (work / "words.pt").exists():
+        return
     vocabulary, _ = load_examples(work)
     ids = {feature: i + 1 for i, feature in enumerate(vocabulary)}
     counts: Counter[str] = Counter()

@@ -6,7 +6,15 @@ from torch.nn import functional
 
 from dataset import Outputs, Window
 
-ROLE_WEIGHTS = {"heading": 1.0, "decision": 2.0, "vote": 1.2, "attendee": 0.7, "attachment": 1.5, "closed": 1.5, "itemNumber": 0.3}
+ROLE_WEIGHTS = {
+    "heading": 1.0,
+    "decision": 2.0,
+    "vote": 1.2,
+    "attendee": 0.7,
+    "attachment": 1.5,
+    "closed": 1.5,
+    "itemNumber": 0.3,
+}
 ATTRIBUTE_WEIGHTS = {"outcome": 2.5, "status": 1.2, "result": 1.0, "office": 0.7}
 OTHER_ROLES, OTHER_ATTRIBUTES = 0.8, 0.25
 COVERAGE_WEIGHT = 0.2
@@ -15,7 +23,7 @@ COVERAGE_WEIGHT = 0.2
 def log_partition(scores: Tensor) -> Tensor:
     """Sums over all sets of disjoint spans, for scores of [tokens, roles, (start, inside, end)].
 
-    Between two tokens a span is open or not, so each token is a 2 x 2 matrix. They are multiplied pairwise, in log space.
+    Between tokens a span is open or not, so each token is a 2 x 2 matrix. They are multiplied pairwise in log space.
     """
     start, inside, end = scores.unbind(2)
     steps = torch.stack([functional.softplus(start + inside + end), start + inside, inside + end, inside], 1)
@@ -45,6 +53,8 @@ def loss_of(scores: Tensor, coverage: Tensor, window: Window, outputs: Outputs) 
     means = (totals[last + 1] - totals[first]) / (last - first + 1)[:, None]
     for i, (name, columns) in enumerate(outputs.attributes.items()):
         own = means[:, columns.start - 3 * roles : columns.stop - 3 * roles]
-        errors = functional.cross_entropy(own, window.spans[:, 2 + i], ignore_index=-1, reduction="sum", label_smoothing=0.02)
+        errors = functional.cross_entropy(
+            own, window.spans[:, 2 + i], ignore_index=-1, reduction="sum", label_smoothing=0.02
+        )
         loss = loss + ATTRIBUTE_WEIGHTS.get(name, OTHER_ATTRIBUTES) * errors
     return loss

@@ -86,7 +86,9 @@ class Network(nn.Module):
             self.scores.bias[: 3 * roles] = torch.tensor([-3.0, -0.3, -3.0]).repeat(roles)
             self.coverage.bias.fill_(-4)
 
-    def forward(self, bags: list[Tensor], index: list[Tensor], form: Tensor, kept: list[Tensor] | None = None) -> Tensor:
+    def forward(
+        self, bags: list[Tensor], index: list[Tensor], form: Tensor, kept: list[Tensor] | None = None
+    ) -> Tensor:
         """Takes the summed embeddings of each bag's rows, and returns the state of each token."""
         word, sentence = index[0], index[2]
         parts = [linear(bag).index_select(0, at) for linear, bag, at in zip(self.inputs, bags, index, strict=True)]

@@ -12,19 +12,18 @@ from torch.nn import functional
 from dataset import Document, Outputs, Window, read_examples, read_outputs
 from losses import loss_of
 from model import EMBEDDING, Network
-import os
-P = lambda k, d: type(d)(os.environ.get(k, d))
 
-DROPOUT = P("DROP", 0.2)
-FEATURE_DROPOUT = P("FDROP", 0.2)
-WORD_DROPOUT = P("WDROP", 0.15)
+DROPOUT = 0.22
+FEATURE_DROPOUT = 0.22
+WORD_DROPOUT = 0.15
 # The share of steps without the rules' verdicts, so that the network also learns to find what they miss.
-VERDICT_DROPOUT = P("VDROP", 0.3)
-REAL_WEIGHT = P("REAL", 1.5)
-RATE, EMBEDDING_RATE = P("RATE", 3e-3), P("ERATE", 0.06)
-WEIGHT_DECAY = P("WD", 0.05)
+VERDICT_DROPOUT = 0.3
+REAL_WEIGHT = 2.0
+RATE, EMBEDDING_RATE = 3e-3, 0.045
+WEIGHT_DECAY = 0.1
 WARM_UP = 0.03
-WINDOWS_PER_STEP = P("ACC", 2)
+WINDOWS_PER_STEP = 2
+DISTILLED_SCALE = 0.25
 
 
 class Embeddings(nn.Module):
@@ -35,7 +34,7 @@ class Embeddings(nn.Module):
 
     def __init__(self, features: int) -> None:
         super().__init__()
-        self.register_buffer("table", P("INIT", 0.03) * torch.randn(features + 1, EMBEDDING))
+        self.register_buffer("table", 0.03 * torch.randn(features + 1, EMBEDDING))
         self.register_buffer("squares", torch.full((features + 1,), 1e-7))
         self.table[0] = 0
 
@@ -50,7 +49,7 @@ class Embeddings(nn.Module):
             gradient = torch.zeros(len(ids), EMBEDDING).index_add_(0, place, total.grad.index_select(0, row))
             squares = self.squares[ids] + gradient.square().mean(1)
             self.squares[ids] = squares
-            self.table.index_add_(0, ids, gradient * (-rate / (squares.sqrt() + P("EPS", 3e-3)))[:, None])
+            self.table.index_add_(0, ids, gradient * (-rate / (squares.sqrt() + 3e-3))[:, None])
 
 
 class Member(nn.Module):
@@ -58,6 +57,7 @@ class Member(nn.Module):
         super().__init__()
         self.outputs = outputs
         self.embeddings = Embeddings(features)
+        # Added to invented minutes only, so that their habits, such as many lost motions, are not taken for the norm.
         self.invented = nn.Parameter(0.2 * torch.randn(EMBEDDING))
         self.network = Network(outputs.width, len(outputs.roles), DROPOUT)
 
@@ -69,10 +69,8 @@ class Member(nn.Module):
         kept = [words, torch.ones(1), torch.ones(1), torch.tensor(float(has_verdicts))]
         bags = [rows * (torch.rand(rows.shape) > FEATURE_DROPOUT) for rows in window.rows]
         sums = [(total / (1 - FEATURE_DROPOUT)).requires_grad_() for total in self.embeddings.sums(bags)]
-        if document.is_invented and P("DOMAIN", 1):
-            sums[2] = (sums[2] + 0).detach().requires_grad_()
-        bags_in = [sums[0], sums[1], sums[2] + self.invented * float(document.is_invented) * P("DOMAIN", 1), sums[3]]
-        states = self.network.drop(self.network(bags_in, [index.long() for index in window.index], window.form, kept))
+        inputs = [sums[0], sums[1], sums[2] + self.invented * float(document.is_invented), sums[3]]
+        states = self.network.drop(self.network(inputs, [index.long() for index in window.index], window.form, kept))
         loss = loss_of(self.network.scores(states), self.network.coverage(states), window, self.outputs)
         loss = loss * (1 if document.is_invented else REAL_WEIGHT) / (4 * length**0.5)
         torch.autograd.backward(loss)
@@ -85,7 +83,9 @@ class Member(nn.Module):
         self.eval()
         total, tokens = 0.0, 0
         for window in (window for document in documents for window in document.variants[0]):
-            states = self.network(self.embeddings.sums(window.rows), [index.long() for index in window.index], window.form)
+            states = self.network(
+                self.embeddings.sums(window.rows), [index.long() for index in window.index], window.form
+            )
             total += loss_of(self.network.scores(states), self.network.coverage(states), window, self.outputs).item()
             tokens += len(window.marks)
         self.train()
@@ -103,13 +103,13 @@ def load_examples(work: Path) -> tuple[list[int], list[Document]]:
 
 def train(work: Path, fold: int, epochs: int, seed: int) -> None:
     vocabulary, documents = load_examples(work)
-    held_out = [document for document in documents if document.fold in (fold, P("HOLD", -1)) and not document.is_invented]
-    documents = [document for document in documents if document.fold not in (fold, P("HOLD", -1))]
+    held_out = [document for document in documents if document.fold == fold and not document.is_invented]
+    documents = [document for document in documents if document.fold != fold]
     torch.manual_seed(seed)
     member = Member(len(vocabulary), read_outputs(work))
-    if P('DISTIL', 0):
-        words = torch.load(work / 'words.pt')
-        member.embeddings.table += P('DISTIL', 0) / 100 * words
+    # Only every second member starts from the distilled words, as members that differ make a better ensemble.
+    if fold % 2 == 0:
+        member.embeddings.table += DISTILLED_SCALE * torch.load(work / "words.pt")
     matrices, vectors = ([each for each in member.parameters() if each.ndim == ndim] for ndim in (2, 1))
     groups = [{"params": matrices, "weight_decay": WEIGHT_DECAY}, {"params": vectors, "weight_decay": 0}]
     optimiser = torch.optim.AdamW(groups, RATE, betas=(0.9, 0.99), fused=True)
@@ -146,13 +146,10 @@ def train(work: Path, fold: int, epochs: int, seed: int) -> None:
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("work", type=Path)
-    parser.add_argument("--fold", type=int, help="the fold to leave out; without it, only the examples are loaded")
-    parser.add_argument("--epochs", type=int, default=1)
-    parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--fold", type=int, required=True, help="the fold to leave out")
+    parser.add_argument("--epochs", type=int, required=True)
+    parser.add_argument("--seed", type=int, required=True)
     options = parser.parse_args()
     torch.set_num_threads(1)
     torch.set_flush_denormal(True)
-    if options.fold is None:
-        load_examples(options.work)
-    else:
-        train(options.work, options.fold, options.epochs, 100 * options.seed + options.fold)
+    train(options.work, options.fold, options.epochs, 100 * options.seed + options.fold)

@@ -33,7 +33,7 @@ export const attributes = {
 export type Attribute = keyof typeof attributes;
 export type ValueOf<Name extends Attribute> = (typeof attributes)[Name]['values'][number];
 
-export const attributeNames: readonly Attribute[] = ['level', 'outcome', 'passage', 'result', 'status', 'office'];
+export const attributeNames: readonly Attribute[] = ['level', 'outcome', 'passage', 'result', 'status', 'office', 'scope'];
 
 /** The column of the first score of an attribute in a token's row of scores. */
 export function columnOf(attribute: Attribute): number {
