@@ -41,7 +41,7 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
         <FactText fact={fact} quote={quote} />
       </span>
       {isClosed && <Badge tone="danger">{reason === 'possibly-closed' ? t.possiblyClosed : t.closed}</Badge>}
-      {source !== null && source !== 'rules' && (
+      {source !== null && source !== 'rules' && source !== 'tagger' && (
         <small
           className={`fact-source ${source}`}
           role="img"

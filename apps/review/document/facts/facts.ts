@@ -185,13 +185,13 @@ export function needsCheck(fact: Entry): boolean {
     : isUncertain(fact) && fact.values !== undefined;
 }
 
-export type Source = 'correction' | 'model' | 'profile' | 'metadata' | 'rules';
+export type Source = 'correction' | 'model' | 'profile' | 'metadata' | 'tagger' | 'rules';
 
 /** Null for an issue or an empty field. */
 export function sourceOf({ evidence, typed, text, issue }: Entry): Source | null {
   if (issue) return null;
   if (typed?.length) return 'correction';
   if (evidence.length === 0) return text === '' ? null : 'metadata';
-  const sources = ['correction', 'model', 'profile', 'metadata'] as const;
+  const sources = ['correction', 'model', 'profile', 'metadata', 'tagger'] as const;
   return sources.find((source) => evidence.some(({ rule }) => rule.startsWith(source))) ?? 'rules';
 }

@@ -57,6 +57,7 @@ export const factMessages = defineMessages({
     },
     sources: {
       rules: 'Rules',
+      tagger: 'Tagger',
       profile: 'Profile',
       model: 'Language model',
       metadata: 'Metadata',
@@ -128,6 +129,7 @@ export const factMessages = defineMessages({
     },
     sources: {
       rules: 'Regler',
+      tagger: 'Tagger',
       profile: 'Profil',
       model: 'Sprogmodel',
       metadata: 'Metadata',
