@@ -5,7 +5,7 @@ import { MinutebookError } from '../pipeline/errors.ts';
 import type { ModelSettings } from '../pipeline/model/settings.ts';
 import type { ProfileOffer } from '../pipeline/profiles/offer.ts';
 import { eachFile, type Outcome } from '../pipeline/run/entries.ts';
-import { extractPages } from '../pipeline/run/extract-pages.ts';
+import { extractPages, extractPagesWithoutTagger } from '../pipeline/run/extract-pages.ts';
 import type { Result } from '../pipeline/run/result.ts';
 import { runDocuments } from '../pipeline/run/run.ts';
 import { listSources } from '../pipeline/run/sources.ts';
@@ -48,7 +48,10 @@ async function extractParts(
   try {
     for (const document of golds) {
       const pages = await reader.read(document.pdf, document.gold.range);
-      records.set(document, (await extractPages(pages, undefined, undefined, offer)).record);
+      const { record } = await (configuration.tagger === false
+        ? extractPagesWithoutTagger(pages, offer)
+        : extractPages(pages, undefined, undefined, offer));
+      records.set(document, record);
     }
   } catch (error) {
     if (!signal.aborted) throw error;

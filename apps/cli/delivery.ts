@@ -11,7 +11,7 @@ export type Delivery = (outcome: Outcome, result: Result | null) => Promise<void
 
 /**
  * Writes `NAME.json` (and `NAME.txt` if `text`) for each `NAME.pdf`, in the folders of the input. A document that failed
- * gets `NAME.failure.json`.
+ * gets `NAME.failure.json`. An explanation goes to `NAME.explain.txt`.
  */
 export function toFolder(folder: string, sources: readonly Source[], text: boolean): Delivery {
   const targets = targetsOf(sources);
@@ -21,12 +21,16 @@ export function toFolder(folder: string, sources: readonly Source[], text: boole
     for (const [index, meeting] of deliveredMeetings(result).entries()) {
       const name = index === 0 ? target : `${target}.meeting-${index + 1}`;
       if (text) await writeBelow(folder, `${name}.txt`, meeting.text);
+      if (meeting.explanation) await writeBelow(folder, `${name}.explain.txt`, meeting.explanation);
       await writeBelow(folder, `${name}.json`, meeting.json);
     }
   };
 }
 
-/** Writes one JSON document, or one line of JSON for each source in their order; of a failed one, its failure. */
+/**
+ * Writes one JSON document, or one line of JSON for each source in their order; of a failed one, its failure. An
+ * explanation is written instead of its record.
+ */
 export function toStandardOutput(sources: readonly Source[], lines: boolean): Delivery {
   const ready = new Map<Source, string>();
   let next = 0;
@@ -42,8 +46,11 @@ export function toStandardOutput(sources: readonly Source[], lines: boolean): De
 }
 
 function contentOf(result: Result | null, line: boolean): string {
-  const contents = result?.failure ? [indented(result.failure)] : deliveredMeetings(result).map(({ json }) => json);
-  return contents.map((json) => (line ? `${JSON.stringify(JSON.parse(json))}\n` : json)).join('');
+  const formatted = (json: string): string => (line ? `${JSON.stringify(JSON.parse(json))}\n` : json);
+  if (result?.failure) return formatted(indented(result.failure));
+  return deliveredMeetings(result)
+    .map(({ json, explanation }) => (explanation ? explanation + (line ? '\n' : '') : formatted(json)))
+    .join('');
 }
 
 function indented(value: unknown): string {

@@ -8,3 +8,6 @@ export const storeOption = (): Option =>
 export const strictOption = (): Option => new Option('--strict', 'exit with 8 if a document was only partly read');
 
 export const noSplitOption = (): Option => new Option('--no-split', 'keep a file with several meetings as one record');
+
+export const noTaggerOption = (): Option =>
+  new Option('--no-tagger', 'extract without the trained tagger, to compare with the rules alone');

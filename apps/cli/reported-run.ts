@@ -18,7 +18,10 @@ import { notice, print, printJson } from './terminal.ts';
 import { failuresText, reportText, skippedText, unmatchedNotice } from './views/report-view.ts';
 
 export interface ReportedRun
-  extends Pick<RunOptions, 'command' | 'store' | 'configuration' | 'offer' | 'split' | 'model' | 'total' | 'entries'> {
+  extends Pick<
+    RunOptions,
+    'command' | 'store' | 'configuration' | 'offer' | 'split' | 'model' | 'explain' | 'total' | 'entries'
+  > {
   readonly settings: Settings;
   readonly skipped: readonly Skipped[];
   readonly aid?: FindingAid | undefined;

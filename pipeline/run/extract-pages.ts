@@ -27,8 +27,24 @@ export async function extractPages(
   offer?: ProfileOffer,
   inputs?: readonly DocumentInput[],
 ): Promise<Minutes> {
-  const context = { ...contextFor(document), calibration, offer, inputs, split: false };
-  const { content } = await extraction.run({ ...original, path: original.name }, context, () => undefined);
+  return firstMeeting(original, { ...contextFor(document), calibration, offer, inputs });
+}
+
+export function extractPagesWithoutTagger(document: ReadDocument, offer?: ProfileOffer): Promise<Minutes> {
+  return firstMeeting(unnamed, {
+    ...contextFor(document),
+    configuration: rulesAlone,
+    build: describeBuild(stageLabels, rulesAlone),
+    offer,
+  });
+}
+
+async function firstMeeting(original: Original, context: Context): Promise<Minutes> {
+  const { content } = await extraction.run(
+    { ...original, path: original.name },
+    { ...context, split: false },
+    () => undefined,
+  );
   const [first] = content.meetings;
   if (first === undefined) throw new Error('The extraction gave no meeting.');
   return first;

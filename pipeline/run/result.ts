@@ -10,6 +10,8 @@ export interface Task extends DocumentOptions {
   readonly attemptsBefore: number;
   /** Hand the record and the text back, for callers that keep no store. */
   readonly deliver: boolean;
+  /** Also deliver the explanation of each meeting. */
+  readonly explain?: boolean | undefined;
   /** The part of the pipeline to run; by default all of it. */
   readonly part?: Part;
   /** Extracts without storing a result, so that the worker has its code compiled and the file loaded. */
@@ -37,6 +39,8 @@ export interface Passage {
 export interface Delivered {
   readonly json: string;
   readonly text: string;
+  /** Only if the task asked for it. */
+  readonly explanation?: string | undefined;
 }
 
 /** `read` without a summary: a part succeeded. `stopped`: a transient error or an interruption, not a failure. */

@@ -11,6 +11,7 @@ import { addProfiles, currentProfiles } from '../profiles/repository.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import type { Store } from '../store/store.ts';
+import { checkModelFiles } from '../tagger/model-files.ts';
 import { openWorkerPool } from '../workers/pool.ts';
 import { runBatch, type Stop } from './batch.ts';
 import type { Entry, Intake, Outcome } from './entries.ts';
@@ -30,6 +31,8 @@ export interface RunOptions {
   readonly split?: boolean | undefined;
   /** Only without a store. */
   readonly model?: ModelSettings | undefined;
+  /** Only without a store: deliver the explanation of each meeting. */
+  readonly explain?: boolean | undefined;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** How many entries there will be. */
@@ -57,8 +60,9 @@ export function buildWith(configuration: Configuration): Build {
 /** Waits of 2, 4 and 8 s: long enough for a server restart, short enough for a person who is waiting. */
 const retry: RetryPolicy = { retries: 3, minTimeout: 2_000 };
 
-/** Runs a session to its end. Rejects with a MinutebookError when the store cannot be opened or the log not written. */
+/** Runs a session to its end. Rejects with a MinutebookError if the model, store or log is unavailable. */
 export async function runDocuments(session: RunOptions): Promise<RunResult> {
+  if (session.configuration.tagger !== false) checkModelFiles();
   const store = await openStore(session.store, { create: true });
   const build = buildWith(session.configuration);
   const { offer } = session;
@@ -72,7 +76,7 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     store: session.store,
     configuration: session.configuration,
     ocrProcesses,
-    ...(session.store === null && { offer, split: session.split, model: session.model }),
+    ...(session.store === null && { offer, split: session.split, model: session.model, explain: session.explain }),
   };
   const pool = openWorkerPool({ size, settings, signal: session.signal });
   const outcomes: Outcome[] = [];

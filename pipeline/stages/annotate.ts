@@ -18,7 +18,7 @@ export interface AnnotatedMeeting {
 
 export const annotate: Stage<Carried<Found>, Carried<AnnotatedMeeting>> = {
   ...labelOf('annotate'),
-  async run({ original, content: found }, { store, build, offer, meeting, askModel, signal }) {
+  async run({ original, content: found }, { store, build, offer, meeting, askModel, onAnnotated, signal }) {
     const { segmented } = found.rules;
     const document = { id: meeting?.id ?? original.sha256, fileId: original.sha256 };
     const selection = offer
@@ -30,6 +30,7 @@ export const annotate: Stage<Carried<Found>, Carried<AnnotatedMeeting>> = {
       annotateInputs(profiled, all, meeting?.range ?? null);
     const answer = await askModel?.(assemble(annotatedWith(inputs)), segmented, signal);
     const annotated = annotatedWith(answer ? [...inputs, { ...answer, number: inputs.length + 1 }] : inputs);
+    onAnnotated?.(found, annotated);
     if (selection === null) return { original, content: { annotated } };
     const { profile, similarity } = selection;
     const applied = { name: profile.name, hash: profileHash(profile), similarity };

@@ -1,8 +1,10 @@
 // Defines a stage, and chains stages into a pipeline in which each takes the output of the one before.
 
+import type { Annotated } from '../../extractors/assemble/draft.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
+import type { Found } from '../../extractors/sources/sources.ts';
 import type { DocumentInput, NewInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Build, StageLabel } from '../config/build.ts';
@@ -62,6 +64,8 @@ export interface Context extends DocumentOptions {
   readonly offer?: ProfileOffer | undefined;
   /** Only in a run without a store. */
   readonly askModel?: AskModel | undefined;
+  /** Is given the candidates and annotations of each meeting, for `extract --explain`. */
+  readonly onAnnotated?: ((found: Found, annotated: Annotated) => void) | undefined;
   readonly signal: AbortSignal;
   /** Reads a PDF in the sandbox; rejects with a MinutebookError. */
   read(path: string, signal: AbortSignal): Promise<ReadDocument>;

@@ -16,9 +16,15 @@ export function processDocument(
   context: Omit<Context, 'note'>,
 ): Promise<Result> {
   return runTask(task, context, async (original, stageContext, enter) => {
+    const explain = task.explain ? (await import('../../extractors/explain/explain.ts')).explainMeeting : undefined;
     for (;;) {
-      const emitted = await pipeline.run(original, stageContext, enter);
-      if (!(await hasNewInputs(task, emitted, stageContext))) return delivered(task, emitted, stageContext);
+      const explanations: string[] = [];
+      const onAnnotated: Context['onAnnotated'] =
+        explain &&
+        ((found, annotated) => explanations.push(explain(found, annotated, original.relative ?? original.name)));
+      const emitted = await pipeline.run(original, { ...stageContext, onAnnotated }, enter);
+      if (!(await hasNewInputs(task, emitted, stageContext)))
+        return delivered(task, emitted, stageContext, explanations);
     }
   });
 }
@@ -29,10 +35,20 @@ export async function hasNewInputs(task: Task, { manifest }: Emitted, { store }:
 }
 
 /** The result for a document whose records are stored. */
-export async function delivered(task: Task, emitted: Emitted, { store, build }: Context): Promise<Success> {
+export async function delivered(
+  task: Task,
+  emitted: Emitted,
+  { store, build }: Context,
+  explanations: readonly string[] = [],
+): Promise<Success> {
   if (task.attemptsBefore > 0) await clearFailure(store, build, task);
   const summary = summariseFile(emitted.meetings.map(({ record }) => record));
-  const [first, ...later] = task.deliver ? emitted.meetings.map(({ json, text }) => ({ json, text })) : [];
+  const meetings = task.deliver ? emitted.meetings : [];
+  const [first, ...later] = meetings.map(({ json, text }, i) => ({
+    json,
+    text,
+    ...(task.explain && { explanation: explanations[i] }),
+  }));
   const digest = emitted.manifest.meetings[0]?.digest;
   return {
     status: summary.status,

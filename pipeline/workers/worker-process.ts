@@ -21,6 +21,8 @@ export interface WorkerSettings {
   readonly split?: boolean | undefined;
   /** Only without a store. */
   readonly model?: ModelSettings | undefined;
+  /** Only without a store: deliver the explanation of each meeting. */
+  readonly explain?: boolean | undefined;
   /** Pages it may OCR at the same time. */
   readonly ocrProcesses: number;
 }

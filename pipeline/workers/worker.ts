@@ -8,6 +8,7 @@ import { faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
 import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
+import { installedNetwork } from '../tagger/network.ts';
 import type { WorkerCommand, WorkerMessage, WorkerSettings } from './worker-process.ts';
 
 interface Worker {
@@ -59,6 +60,7 @@ async function openWorker({
   offer,
   split,
   model,
+  explain,
   ocrProcesses,
 }: WorkerSettings): Promise<Worker> {
   const store = await openStore(address, { create: false });
@@ -84,7 +86,15 @@ async function openWorker({
     // A long scan is not a stuck document.
     recognise: (request, signal) => ocr.recognise(request, signal).finally(() => send('heartbeat')),
   };
-  return { readers, ocr, run: (task) => processTask(task, context) };
+  // The model loads while the reader parses. The tag stage reports a failure.
+  const readAndLoad: Context['read'] = (path, signal) => {
+    if (configuration.tagger !== false) setImmediate(() => installedNetwork().catch(() => undefined));
+    return readers.read(path, signal);
+  };
+  // A cluster job that only reads or runs OCR needs no model.
+  const run: Worker['run'] = (task) =>
+    processTask({ ...task, explain }, task.part ? context : { ...context, read: readAndLoad });
+  return { readers, ocr, run };
 }
 
 /** Lets the running document end as `stopped`, so that nothing partial is left in the store. */

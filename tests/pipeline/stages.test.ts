@@ -13,6 +13,7 @@ describe('the way of a document', () => {
       'split',
       'segment',
       'extract',
+      'tag',
       'annotate',
       'assemble',
       'validate',

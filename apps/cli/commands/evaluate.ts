@@ -9,6 +9,7 @@ import { type LeaveOutReport, leaveOut } from '../../../evaluation/leave-out.ts'
 import { type DocumentReport, type EvaluationReport, evaluate } from '../../../evaluation/report.ts';
 import { leaveOutLines, missLines, reportLines } from '../../../evaluation/report-text.ts';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
+import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Outcome } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome } from '../../../pipeline/run/report.ts';
@@ -18,6 +19,7 @@ import { showModelIssues } from '../assist/other-commands.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { withLabelledPages } from '../labelled-pages.ts';
+import { noTaggerOption } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { startProgress } from '../progress.ts';
 import { type Settings, settingsOf } from '../settings.ts';
@@ -31,6 +33,7 @@ interface EvaluateOptions extends ModelOptions, ProfileOptions {
   readonly verbose?: true;
   readonly leaveOut?: true;
   readonly learn?: number;
+  readonly tagger: boolean;
   readonly ocr: Configuration['ocr'];
 }
 
@@ -53,6 +56,7 @@ export function addEvaluate(program: Command): void {
         .choices(['auto', 'never'])
         .default('auto'),
     )
+    .addOption(noTaggerOption().conflicts(['out', 'learn']))
     .addOption(profileOption().conflicts('out'))
     .addOption(forceProfileOption().conflicts('out'))
     .addOption(
@@ -69,6 +73,7 @@ export function addEvaluate(program: Command): void {
     ['evaluate --gold labelled/', 'extracts the PDFs next to the gold files and scores the records'],
     ['evaluate --gold labelled/ --out records/ --verbose', 'scores existing records and lists every error'],
     ['evaluate --gold labelled/ --only /da/ --json', 'prints the scores of one folder as JSON'],
+    ['evaluate --gold labelled/ --no-tagger', 'scores the rules alone'],
     ['evaluate --gold labelled/ --learn 2', 'shows what a profile gains from two examples per folder'],
   ]);
 }
@@ -115,7 +120,7 @@ async function extract(
   const offer = await readOffer(options);
   const model = optionalModel(options);
   const progress = startProgress(golds.length, settings, signal);
-  const configuration = { ocr: options.ocr, limits: {} };
+  const configuration = resolveConfiguration({ ocr: options.ocr, tagger: options.tagger });
   let unmatched = 0;
   const onOutcome = (outcome: Outcome, result: Result | null): void => {
     if (model) process.exitCode = showModelIssues(result) || process.exitCode;

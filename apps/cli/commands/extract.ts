@@ -14,7 +14,7 @@ import { reportOption } from '../intake/file-report.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../intake/metadata-options.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { strictOption } from '../options.ts';
+import { noTaggerOption, strictOption } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
@@ -23,6 +23,8 @@ interface ExtractOptions extends ModelOptions, OcrOptions, ProfileOptions, Metad
   readonly report?: string;
   readonly out?: string;
   readonly text?: true;
+  readonly explain?: true;
+  readonly tagger: boolean;
   readonly strict?: true;
 }
 
@@ -38,6 +40,10 @@ export function addExtract(program: Command): void {
     .argument('<pdf|folder...>', 'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)')
     .option('--out <dir>', 'output folder')
     .option('--text', 'also write the canonical text that evidence offsets refer to (needs --out)')
+    .option(
+      '--explain',
+      "list every source's candidates and scores: in NAME.explain.txt, or without --out instead of the record",
+    )
     .option('--split', 'write one record per meeting: as JSON lines, or as NAME.json, NAME.meeting-2.json and so on')
     .addOption(metadataOption())
     .addOption(pathPatternOption())
@@ -45,6 +51,7 @@ export function addExtract(program: Command): void {
     .addOption(reportOption())
     .addOption(profileOption())
     .addOption(forceProfileOption())
+    .addOption(noTaggerOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
     .addOption(ocrLanguagesOption())
@@ -56,6 +63,7 @@ export function addExtract(program: Command): void {
     ['extract minutes.pdf', 'prints the record of one PDF'],
     ['extract minutes/ --out records/', 'writes a record for every PDF under minutes/'],
     ['extract minutes/ --profile council.json', 'uses a profile for the minutes that match its template'],
+    ['extract minutes.pdf --explain', 'shows which source found each fact, and what was rejected'],
     ['extract scans/ --ocr-languages swe,fin', 'runs OCR in Swedish and Finnish'],
     ['extract minutes/ | jq -r .meeting.date', 'prints the date of every meeting'],
   ]);
@@ -72,6 +80,7 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
     store: null,
     configuration,
     split: options.split,
+    explain: options.explain,
     model: optionalModel(options),
     offer: await readOffer(options),
     settings: settingsOf(command),

@@ -1,0 +1,61 @@
+// Describes the attributes of a candidate, such as `outcome adopted (adopted 0.81, then noted 0.12)`.
+import { type Attribute, attributeNames, attributes } from '../sources/tagger/labels.ts';
+import { type Span, sliceOf } from '../text/span.ts';
+import type { Entry } from './entries.ts';
+import { quote } from './quote.ts';
+
+type Stated = Readonly<Record<string, string | number | null | undefined>>;
+
+/** Less likely values are not named as the runner-up. */
+const minRunnerUp = 0.005;
+
+export function describeAttributes({ annotation, candidate }: Entry, text: string): string[] {
+  const described = new Map<string, string>();
+  for (const [name, value] of Object.entries(annotation ? statedBy(annotation, text) : {}))
+    if (value !== null && value !== undefined) described.set(name, String(value));
+  for (const name of attributeNames) {
+    const [best, second] = name === 'passage' ? [] : ranked(name, candidate?.values[name]);
+    if (!best) continue;
+    const value = described.get(name) ?? best.value;
+    const first = `${value === best.value ? '' : `${best.value} `}${best.probability.toFixed(2)}`;
+    const runnerUp =
+      second && second.probability >= minRunnerUp ? `, then ${second.value} ${second.probability.toFixed(2)}` : '';
+    described.set(name, `${value} (${first}${runnerUp})`);
+  }
+  const typed = annotation && annotation.role !== 'closed' ? Object.entries(annotation.values ?? {}) : [];
+  for (const [name, value] of typed)
+    described.set(name, quote(typeof value === 'string' ? value : String(JSON.stringify(value))));
+  return [...described].map(([name, value]) => `${name} ${value}`);
+}
+
+function statedBy(annotation: NonNullable<Entry['annotation']>, text: string): Stated {
+  const quoted = (span: Span | null | undefined): string | null => (span ? quote(sliceOf(text, span)) : null);
+  switch (annotation.role) {
+    case 'heading':
+      return { number: quoted(annotation.number), level: annotation.level };
+    case 'decision': {
+      const passages = annotation.passages?.length ?? 1;
+      return { outcome: annotation.outcome ?? annotation.parsed?.outcome, passages: passages > 1 ? passages : null };
+    }
+    case 'vote': {
+      const { result, parsed, parts = {} } = annotation;
+      const { yes, no, abstain } = parsed?.counts ?? {};
+      const marked = Object.fromEntries(Object.entries(parts).map(([name, span]) => [name, quoted(span)]));
+      return { result: result ?? parsed?.result, yes, no, abstain, ...marked };
+    }
+    case 'attendee':
+      return { status: annotation.status, office: annotation.office };
+    case 'attachment':
+      return {};
+    case 'closed':
+      return { scope: annotation.scope };
+    default:
+      return { value: annotation.parsed && quote(annotation.parsed.value) };
+  }
+}
+
+function ranked(name: Attribute, probabilities: readonly number[] = []): { value: string; probability: number }[] {
+  return probabilities
+    .map((probability, i) => ({ value: attributes[name].values[i] ?? 'unknown', probability }))
+    .sort((a, b) => b.probability - a.probability);
+}

@@ -1,0 +1,99 @@
+// Lists the candidates of every source for one meeting, and what became of each.
+import {
+  type Annotation,
+  annotationSources,
+  type ClosedAnnotation,
+  type FactAnnotation,
+  type Source,
+  voteParts,
+} from '../annotations/annotation.ts';
+import { merge } from '../annotations/merge.ts';
+import { overlap, overlapIndex } from '../annotations/spans.ts';
+import { assemble } from '../assemble/assemble.ts';
+import type { Annotated } from '../assemble/draft.ts';
+import type { Found } from '../sources/sources.ts';
+import type { Candidate } from '../sources/tagger/decode/candidates.ts';
+import { isAccepted } from '../sources/tagger/decode/choice.ts';
+import type { Role } from '../sources/tagger/labels.ts';
+import type { Span } from '../text/span.ts';
+
+/** `rejected`: below the tagger's threshold. `unused`: passed it or the merge, but gave no fact, such as a repeated name. */
+export type Status = 'stands' | `overruled by ${Source}` | 'rejected' | 'unused';
+
+export interface Entry extends Span {
+  readonly role: Role;
+  readonly source: Source;
+  readonly score: number;
+  readonly status: Status;
+  readonly annotation?: FactAnnotation | ClosedAnnotation | undefined;
+  readonly candidate?: Candidate | undefined;
+}
+
+/** Accepted candidates of these roles become attributes of a heading or vote. */
+const partRoles: ReadonlySet<Role> = new Set(['itemNumber', ...voteParts]);
+
+export function entriesOf({ candidates }: Pick<Found, 'candidates'>, annotated: Annotated): Entry[] {
+  const facts = new Set<Annotation>(assemble(annotated).origins.values());
+  const claims = annotated.annotations.filter((each) => each.role !== 'not-fact');
+  const roles = new Set([...claims, ...candidates].map(({ role }) => role));
+  return [...roles].flatMap((role) => {
+    const own = claims.filter((each) => each.role === role);
+    const ownCandidates = candidates.filter((each) => each.role === role);
+    const overruled = overrulingSources(annotated.annotations, own);
+    const candidatesAt = overlapIndex(ownCandidates);
+    const entries = own.map((annotation): Entry => {
+      const { start, end, source, confidence: score } = annotation;
+      const by = overruled.get(annotation);
+      const status: Status = by
+        ? `overruled by ${by}`
+        : role === 'closed' || facts.has(annotation)
+          ? 'stands'
+          : 'unused';
+      const near = source === 'tagger' ? candidatesAt(annotation) : [];
+      const [candidate] = near.toSorted((a, b) => overlap(b, annotation) - overlap(a, annotation));
+      return { role, start, end, source, score, status, annotation, candidate };
+    });
+    return [...entries, ...withoutAnnotation(ownCandidates, entries)];
+  });
+}
+
+/** Merges again with one more source at a time. The first that leaves an annotation out has overruled it. */
+function overrulingSources(
+  all: readonly Annotation[],
+  own: readonly (FactAnnotation | ClosedAnnotation)[],
+): Map<Annotation, Source> {
+  const overruled = new Map<Annotation, Source>();
+  const role = own[0]?.role;
+  if (role === undefined || role === 'closed') return overruled;
+  const included = new Set<Source>();
+  for (const source of annotationSources.toReversed()) {
+    if (!all.some((each) => each.source === source)) continue;
+    included.add(source);
+    const soFar = all.filter((each) => included.has(each.source));
+    const standing = new Set<Annotation>(merge(soFar, role));
+    for (const each of own)
+      if (included.has(each.source) && !standing.has(each) && !overruled.has(each)) overruled.set(each, source);
+  }
+  return overruled;
+}
+
+function withoutAnnotation(candidates: readonly Candidate[], entries: readonly Entry[]): Entry[] {
+  const listed = new Set(entries.map(({ candidate }) => candidate));
+  const taggedAt = overlapIndex(entries.filter(({ source }) => source === 'tagger'));
+  const isPart = (each: Candidate): boolean =>
+    isAccepted(each) && (partRoles.has(each.role) || taggedAt(each).length > 0);
+  return candidates
+    .filter((each) => !listed.has(each) && !isPart(each))
+    .map((candidate) => {
+      const { role, start, end, probability: score } = candidate;
+      return {
+        role,
+        start,
+        end,
+        source: 'tagger',
+        score,
+        status: isAccepted(candidate) ? 'unused' : 'rejected',
+        candidate,
+      };
+    });
+}
