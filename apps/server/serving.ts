@@ -10,6 +10,7 @@ import { openIntake } from '../../pipeline/queue/intake.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
 import type { Store } from '../../pipeline/store/store.ts';
+import { checkModelFiles } from '../../pipeline/tagger/model-files.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { App, ServerIntake } from './app.ts';
 import { type BucketDoor, openBucketDoor } from './bucket-door.ts';
@@ -57,6 +58,7 @@ export interface Serving {
 export async function serve(options: ServingOptions): Promise<Serving> {
   const limits = { ...serverLimits, ...options.limits };
   const { redis } = options;
+  checkModelFiles();
   const store = await openStore(options.store, { create: true });
   const bucket = await bucketIntakeOf(options, store.place, limits);
   const intake = await intakeOf(options, store, limits);

@@ -5,6 +5,7 @@ import { faultOf } from '../run/result.ts';
 import { buildWith } from '../run/run.ts';
 import { openRunLog } from '../run/run-log.ts';
 import { openStore } from '../store/address.ts';
+import { checkModelFiles } from '../tagger/model-files.ts';
 import { openWorkerPool } from '../workers/pool.ts';
 import { type ConsumerEvent, openConsumer } from './consumer.ts';
 import type { QueueName } from './jobs.ts';
@@ -30,10 +31,11 @@ export interface WorkerNode {
   close(): Promise<void>;
 }
 
-/** Rejects if the store or the queue is unavailable, or if Redis is configured to evict keys. */
+/** Rejects if the tagger's model, the store or the queue is unavailable, or if Redis is configured to evict keys. */
 export async function openWorkerNode(options: WorkerNodeOptions): Promise<WorkerNode> {
   const { redis, configuration, jobs, stages } = options;
   const onEvent = withoutRepeatedErrors(options.onEvent);
+  checkModelFiles();
   await demandFitRedis(redis);
   const store = await openStore(options.store, { create: true });
   const build = buildWith(configuration);

@@ -2,6 +2,7 @@
 import type { Tensor } from 'onnxruntime-web';
 import type { ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import { bagNames, featureHash, type Window } from '../../extractors/sources/tagger/windows.ts';
+import { MinutebookError } from '../errors.ts';
 import { type ModelFiles, readModelFiles } from './model-files.ts';
 
 export interface Network {
@@ -10,14 +11,18 @@ export interface Network {
 
 let installed: Promise<Network> | null = null;
 
-/** The package's model, loaded once per process. Rejects with `tagger_unavailable` if it is damaged. */
+/** The package's model, loaded once per process. Rejects with `tagger_unavailable` if it or the runtime is damaged. */
 export async function installedNetwork(): Promise<Network> {
-  installed ??= openNetwork(readModelFiles());
+  installed ??= openNetwork(readModelFiles()).catch((cause: unknown) => {
+    installed = null;
+    throw new MinutebookError('tagger_unavailable', `ONNX Runtime cannot load the tagger's model: ${cause}`, { cause });
+  });
   return installed;
 }
 
 export async function openNetwork({ graph, vocabulary }: ModelFiles): Promise<Network> {
   const runtime = await import('onnxruntime-web');
+  // With one thread the runtime starts no worker. In Node.js it reads its WebAssembly from its own package.
   runtime.env.wasm.numThreads = 1;
   runtime.env.logLevel = 'error';
   const session = await runtime.InferenceSession.create(graph, { graphOptimizationLevel: 'basic' });

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import checksums from '../../models/tagger/checksums.json' with { type: 'json' };
 import { packageRoot } from '../../pipeline/config/installation.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-install-'));
@@ -75,6 +76,7 @@ it('packs compiled code and declarations, and no sources or tests', async () => 
       'package/dist/index.js',
       'package/dist/review/index.html',
       'package/dist/types/index.d.ts',
+      ...Object.keys(checksums).map((name) => `package/models/tagger/${name}`),
     ]),
   );
   expect(files.filter((file) => /(?<!\.d)\.ts$|\/tests\//.test(file))).toEqual([]);
@@ -99,6 +101,10 @@ describe.each([
 
   it.each([text, scan])('extracts the golden record of %s', async (golden) => {
     expect(await minutebook('extract', inRepository(`${golden}/source.pdf`))).toBe(read(`${golden}/expected.json`));
+  });
+
+  it('finds facts with the packed tagger', async () => {
+    expect(await minutebook('extract', 'minutes/meeting.pdf')).toMatch(/"rule": ?"tagger-/);
   });
 
   it('imports and searches', async () => {

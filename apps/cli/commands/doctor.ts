@@ -15,6 +15,7 @@ import { describeSandbox } from '../../../pipeline/sandbox/sandbox.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { probeConcurrentWrites, probeStore } from '../../../pipeline/store/probe.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
+import { installedNetwork } from '../../../pipeline/tagger/network.ts';
 import { addExamples } from '../examples.ts';
 import { ocrEngineOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
@@ -36,8 +37,8 @@ export function addDoctor(program: Command): void {
     .command('doctor')
     .summary('check this machine and the store')
     .description(
-      'Reports the sandbox protections of this machine, the OCR engines and languages, whether the store is writable, ' +
-        'a safe number of jobs, and the state of the queue server if MINUTEBOOK_REDIS_URL is set. ' +
+      'Reports the sandbox protections of this machine, the model of the tagger, the OCR engines and languages, ' +
+        'whether the store is writable, a safe number of jobs, and the state of the queue server if MINUTEBOOK_REDIS_URL is set. ' +
         'Exits with 10 if an import or a worker would fail.',
     )
     .addOption(storeOption())
@@ -46,6 +47,7 @@ export function addDoctor(program: Command): void {
       const findings = [
         ...ofMachine(),
         ...(await ofSandbox()),
+        await findingOf('tagger', checkTagger),
         ofOcrLanguages(),
         ofNativeOcr(options.ocrEngine === 'native'),
         ...(await ofStore(options.store)),
@@ -122,6 +124,11 @@ async function findingOf(subject: string, check: () => Promise<string>): Promise
     if (!(error instanceof MinutebookError)) throw error;
     return { subject, verdict: 'bad', says: `${error.message} ${error.row.advice}` };
   }
+}
+
+async function checkTagger(): Promise<string> {
+  await installedNetwork();
+  return 'the model matches its checksums and loads';
 }
 
 /** Without language data scans stay unread; everything else goes on. */

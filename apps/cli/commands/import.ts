@@ -6,6 +6,7 @@ import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
+import { checkModelFiles } from '../../../pipeline/tagger/model-files.ts';
 import { addModelOptions, budgetOption, type ModelOptions, optionalModel } from '../assist/options.ts';
 import { assistImported } from '../assist/other-commands.ts';
 import { addExamples } from '../examples.ts';
@@ -70,6 +71,7 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   const settings = settingsOf(command);
   const offer = await readOffer(options);
   const aid = await openFindingAid(options);
+  checkModelFiles();
   const store = await openStore(options.store, { create: true });
   const { sources, skipped } = await listSources(paths, isS3Address(options.store) ? null : store.place);
   const configuration = configurationOf(options);

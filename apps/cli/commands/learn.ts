@@ -10,6 +10,7 @@ import type { PagesOf } from '../../../evaluation/learning/series.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { checkProfile, readProfile } from '../../../pipeline/profiles/file.ts';
 import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
+import { checkModelFiles } from '../../../pipeline/tagger/model-files.ts';
 import { type Profile, profileLimits, profileVersion } from '../../../schemas/profile.ts';
 import { learnInStore, type StoreLearnOptions } from '../corrections/learn-store.ts';
 import { addExamples } from '../examples.ts';
@@ -62,6 +63,7 @@ export function addLearn(program: Command): void {
     .addOption(ocrEngineOption())
     .addOption(limitOption())
     .action((options: LearnOptions & StoreLearnOptions, self: Command) => {
+      checkModelFiles();
       if (!fileOptions.some((name) => name in options)) return learnInStore(options, settingsOf(self));
       if (!options.gold || !options.out)
         throw new MinutebookError('bad_args', 'To learn from files, give both --gold DIR and --out FILE.');
