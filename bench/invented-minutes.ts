@@ -43,7 +43,7 @@ function minutesOf(number: number, pages: number): Promise<Buffer> {
 }
 
 /** The head on the first page; then items, one after the other, over all pages. */
-function linesOf(number: number, page: number): string[] {
+export function linesOf(number: number, page: number): string[] {
   const chance = chanceOf(number * 1_000 + page);
   return Array.from({ length: linesPerPage }, (_, row) => {
     const at = page * linesPerPage + row;
