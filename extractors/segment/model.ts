@@ -49,6 +49,8 @@ export interface Segmented {
   readonly outlineMargin?: number;
   /** Titles of further meetings in the same document; the record's meeting is the first. */
   readonly furtherHeads: readonly Block[];
+  /** The offset at which other documents are appended to the minutes, or else the end of the body. */
+  readonly appendedFrom?: number;
   /** Behind the last item: closing sentence, signatures, certificates. */
   readonly tail: Span;
 }

@@ -79,6 +79,7 @@ export function segment(
     items,
     outlineMargin: margin,
     furtherHeads,
+    appendedFrom: layout.blocks[appended]?.start ?? layout.bodyEnd,
     tail: { start: tail, end: layout.bodyEnd },
   };
 }

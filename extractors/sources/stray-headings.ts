@@ -18,12 +18,15 @@ export function strayHeadings(
   const decisions = merge(annotations, 'decision');
   const touches = (spans: readonly Span[], span: Span): boolean => spans.some((other) => overlap(other, span) > 0);
   const first = headings.reduce((min, { from }) => Math.min(min, from), Infinity);
-  const kept = items.flatMap((item) => {
+  const isWithheld = items.map((item) => touches(withheld, itemSpan(item)));
+  const kept = items.flatMap((item, i) => {
     const origin = draft.origins.get(item.id);
     if (origin?.role !== 'heading' || headings.includes(origin) || touches(headings, item.heading)) return [];
     const isOutside = item.heading.start < first || item.heading.start >= tail.start;
-    const isNeeded = touches(withheld, itemSpan(item)) || (origin.body && touches(decisions, item.body));
-    return isOutside && isNeeded ? [restated(origin, source)] : [];
+    const isNeeded = isWithheld[i] || (origin.body && touches(decisions, item.body));
+    // Without this heading, open and closed text would be one item, and the open text would be withheld too.
+    const isBorder = source === 'tagger' && i > 0 && isWithheld[i] !== isWithheld[i - 1];
+    return (isOutside && isNeeded) || isBorder ? [restated(origin, source)] : [];
   });
   // The other sources name the item of a decision, or look for decisions only within items.
   if (source !== 'tagger') return kept;

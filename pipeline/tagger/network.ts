@@ -1,5 +1,6 @@
 // Runs the tagger's network with ONNX Runtime. Its WebAssembly build gives the same bytes on every CPU.
 import type { Tensor } from 'onnxruntime-web';
+import PQueue from 'p-queue';
 import type { ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import { bagNames, featureHash, type Window } from '../../extractors/sources/tagger/windows.ts';
 import { MinutebookError } from '../errors.ts';
@@ -8,6 +9,9 @@ import { type ModelFiles, readModelFiles } from './model-files.ts';
 export interface Network {
   run(window: Window): Promise<ScoredWindow>;
 }
+
+/** The runtime keeps the state of a run in one place, so runs must not overlap. */
+const runs = new PQueue({ concurrency: 1 });
 
 let installed: Promise<Network> | null = null;
 
@@ -40,7 +44,7 @@ export async function openNetwork({ graph, vocabulary }: ModelFiles): Promise<Ne
         feeds[`${bag}.rows`] = new runtime.Tensor(ids, [rows.length, width]);
         feeds[`${bag}.index`] = vector(index);
       }
-      const { scores } = await session.run(feeds);
+      const { scores } = await runs.add(() => session.run(feeds));
       if (!(scores?.data instanceof Float32Array)) throw new Error('The network of the tagger gave no scores.');
       return { ...window, scores: scores.data };
     },

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readGold } from '../../evaluation/gold-set.ts';
 import { shared, whereShared } from '../shared.ts';
-import { type SourceFile, sourceFile, sourceFiles } from './source.ts';
+import { root, type SourceFile, sourceFile, sourceFiles } from './source.ts';
 
 const corpus = path.join(shared, 'corpus');
 
@@ -67,6 +67,18 @@ describe.skipIf(!whereShared(corpus))('code and the corpus (skipped where ../sha
     const names = await peopleAndOrganisations();
     expect(names.length).toBeGreaterThan(0);
     expect(code.flatMap((file) => namesIn(file, names).map((name) => `${file.path}: ${name}`))).toEqual([]);
+  });
+
+  it('names no attendee of the real training minutes in the invented ones', async () => {
+    const gold = await readGold(path.join(shared, 'training', 'real'));
+    const people = gold.flatMap((document) => document.gold.attendance ?? []).map(({ name }) => name);
+    const names = [...new Set(people.filter((name) => /^\p{L}{3,} \p{L}{3,}/u.test(name)))];
+    const invented = fs
+      .globSync(path.join(root, 'training/minutes/*/*.txt'))
+      .map((file) => fs.readFileSync(file, 'utf8'));
+    const listed = new Set(Array.from(invented.join('').matchAll(/>([^<>]+)<\/p>/gu), ([, name]) => name));
+    expect(listed.size).toBeGreaterThan(1000);
+    expect(names.filter((name) => listed.has(name))).toEqual([]);
   });
 });
 

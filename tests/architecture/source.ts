@@ -36,6 +36,7 @@ const rooms = [
   'fixtures',
   'tests',
   'bench',
+  'training',
 ];
 
 /** All TypeScript files below the rooms, in order of their paths. */

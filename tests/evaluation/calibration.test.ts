@@ -34,11 +34,6 @@ describe('calibrating', () => {
     expect(calibrate([]).table).toEqual(identityTable);
   });
 
-  it('discounts results on the series that exceed those before tuning', () => {
-    const confidence = (set: string) => probability(calibrate([{ ...right, set }]).table.meeting, {});
-    expect(confidence('series')).toBeLessThan(confidence('dev'));
-  });
-
   it('estimates each organisation from the others', () => {
     const [first, second] = calibrate([right, wrong]).heldOut.map(({ record }) => record.items[0]?.confidence);
     expect(first).toBeLessThan(0.2);

@@ -13,13 +13,14 @@ const factRoles = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...m
 /** They replace all facts of the rules, whose verdicts the candidates already include. */
 export function taggerAnnotations(tagging: Tagging): Annotation[] {
   const headings = headingsOf(tagging);
+  const votes = votesOf(tagging, headings);
   return [
     ...factRoles.map((role) => rejectOthers(role, 'tagger')),
     ...fieldsOf(tagging),
     ...attendeesOf(tagging),
     ...headings,
-    ...decisionsOf(tagging, headings),
-    ...votesOf(tagging, headings),
+    ...decisionsOf(tagging, headings, votes),
+    ...votes,
     ...accepted(tagging, 'attachment').map((each): Annotation => ({ ...sourced(each), role: 'attachment' })),
     ...accepted(tagging, 'closed').map(
       (each): Annotation => ({

@@ -31,9 +31,16 @@ export const attributes = {
   scope: { role: 'closed', values: closedScopes },
 } as const satisfies Record<string, { role: Role; values: readonly string[] }>;
 export type Attribute = keyof typeof attributes;
-export type ValueOf<Name extends Attribute> = (typeof attributes)[Name]['values'][number];
 
-export const attributeNames: readonly Attribute[] = ['level', 'outcome', 'passage', 'result', 'status', 'office', 'scope'];
+export const attributeNames: readonly Attribute[] = [
+  'level',
+  'outcome',
+  'passage',
+  'result',
+  'status',
+  'office',
+  'scope',
+];
 
 /** The column of the first score of an attribute in a token's row of scores. */
 export function columnOf(attribute: Attribute): number {

@@ -23,6 +23,8 @@ export interface Verdict extends Label {
   /** The span of the whole fact, of which a name is only a part. */
   readonly entry: Span;
   readonly vote?: Vote;
+  /** For a decision: where its votes are printed. */
+  readonly voting?: readonly Span[];
 }
 
 interface Cited {
@@ -67,7 +69,14 @@ export function verdictsOf({ segmented, meeting, attendance, items, attachments 
       (each): Verdict => ({ ...named(each), role: 'attendee', status: each.status, office: each.role }),
     ),
     ...items.flatMap(({ decisions, votes }): Verdict[] => [
-      ...decisions.map((each): Verdict => ({ ...at(each), role: 'decision', outcome: each.outcome })),
+      ...decisions.map(
+        (each): Verdict => ({
+          ...at(each),
+          role: 'decision',
+          outcome: each.outcome,
+          voting: votes.filter(({ id }) => each.votes.includes(id)).flatMap(({ evidence }) => evidence),
+        }),
+      ),
       ...votes.map((each): Verdict => ({ ...at(each), role: 'vote', vote: each, result: each.result ?? 'unstated' })),
     ]),
     ...[...items.flatMap((item) => item.attachments), ...attachments].map(

@@ -1,5 +1,5 @@
 // Turns the network's scores for one window into candidate facts, each with the probability that it is right.
-import { overlap } from '../../../annotations/spans.ts';
+import { overlap, sharedLength } from '../../../annotations/spans.ts';
 import type { Span } from '../../../text/span.ts';
 import {
   type Attribute,
@@ -14,7 +14,7 @@ import {
 import type { Verdict } from '../verdicts.ts';
 import { tokenRange, type Window } from '../windows.ts';
 import { type Chain, type LikelyRange, likelyRanges, type Range } from './crf.ts';
-import { decoding, ruleBonus, tune } from './settings.ts';
+import { type Decoding, decoding, leastWeights, ruleBonus, thresholds } from './settings.ts';
 
 /** `scores` has one row of `scoresPerToken` for each token. */
 export interface ScoredWindow extends Window {
@@ -28,8 +28,8 @@ export interface Candidate extends Span {
   readonly probability: number;
   /** The probability of each value of each attribute of the role. */
   readonly values: Readonly<Partial<Record<Attribute, readonly number[]>>>;
-  /** The fact of the rules that has the most words in common with it. */
-  readonly verdict?: Verdict;
+  /** The fact of the rules that has the most words in common with it, or whose vote it reports. */
+  readonly verdict?: Verdict | undefined;
   /** The share of their words that the two have in common, 0..1. */
   readonly agreement: number;
 }
@@ -37,6 +37,9 @@ export interface Candidate extends Span {
 interface RuledRange extends Range {
   readonly verdict: Verdict;
 }
+
+/** The share of their words that two ranges have in common. */
+type Similarity = (a: Range, b: Range) => number;
 
 /** Less likely candidates are not even listed as rejected. */
 const minListed = 0.03;
@@ -62,18 +65,12 @@ export function candidatesIn(
       const range = verdict.role === role && tokenRange(tokens, verdict);
       return range ? [{ ...range, verdict }] : [];
     });
-    const weight = decoding[role].rules;
-    const ranges = [
-      ...likelyRanges(chainOf(window, role, tune.temperature)).map((range) => ({
-        ...range,
-        probability: (1 - weight) * range.probability,
-      })),
-      ...ruled.map(({ first, last, verdict }) => ({
-        first,
-        last,
-        probability: weight * (1 + tune.conf * (verdict.confidence - 0.8)),
-      })),
-    ];
+    const ranges = mixed(
+      likelyRanges(chainOf(window, role, thresholds.temperature)),
+      ruled,
+      decoding[role],
+      similarity,
+    );
     return bestRanges(ranges, decoding[role].sameFrom, similarity).flatMap((range): Candidate[] => {
       const [start = 0, end = 0] = [tokens[range.first]?.start, tokens[range.last]?.end];
       if (start < core.start || start >= core.end) return [];
@@ -81,12 +78,51 @@ export function candidatesIn(
         .map((each) => ({ verdict: each.verdict, agreement: similarity(each, range) }))
         .filter(({ agreement }) => agreement > 0)
         .sort((a, b) => b.agreement - a.agreement);
+      const verdict =
+        closest?.verdict ??
+        ruled.find((each) => sharedLength(each.verdict.voting ?? [], [{ start, end }]) > 0)?.verdict;
       const own = attributeNames.filter((name) => attributes[name].role === role);
-      const values = Object.fromEntries(own.map((name) => [name, valuesOf(window, range, name, closest?.verdict)]));
-      return [{ role, start, end, probability: range.probability, values, agreement: 0, ...closest }];
+      const values = Object.fromEntries(own.map((name) => [name, valuesOf(window, range, name, verdict)]));
+      return [
+        { role, start, end, probability: range.probability, values, verdict, agreement: closest?.agreement ?? 0 },
+      ];
     });
   });
 }
+
+/**
+ * Adds the verdicts to the network's spans. The more of them it confirms, the better the rules know this template, and
+ * the more the others count.
+ */
+function mixed(
+  likely: readonly LikelyRange[],
+  ruled: readonly RuledRange[],
+  settings: Decoding,
+  similarity: Similarity,
+): LikelyRange[] {
+  const confirmed = ruled.reduce(
+    (sum, range) => sum + Math.min(1, supportOf(range, likely, settings.sameFrom, similarity)),
+    0,
+  );
+  const weight = settings.rules + settings.trust * (confirmed / (ruled.length + 1)) ** thresholds.trustPower;
+  return [
+    ...likely.map((range) => ({ ...range, probability: (1 - weight) * range.probability })),
+    ...ruled.map(({ first, last, verdict }) => ({
+      first,
+      last,
+      probability: Math.max(weight, leastWeights[verdict.rule] ?? 0, leastWeights[verdict.outcome ?? ''] ?? 0),
+    })),
+  ];
+}
+
+function supportOf(range: Range, others: readonly LikelyRange[], sameFrom: number, similarity: Similarity): number {
+  return others.reduce(
+    (sum, other) => sum + (touch(range, other) && similarity(range, other) >= sameFrom ? other.probability : 0),
+    0,
+  );
+}
+
+const touch = (a: Range, b: Range): boolean => a.first <= b.last && b.first <= a.last;
 
 export function chainOf({ tokens, scores }: ScoredWindow, role: Role, temperature = 1): Chain {
   const column = (offset: number): Float64Array => {
@@ -102,12 +138,7 @@ export function chainOf({ tokens, scores }: ScoredWindow, role: Role, temperatur
  * Minimum Bayes risk decoding. The probability of a fact is spread over spans that differ by a few words, so each span
  * is credited with those that it resembles. The best is taken, and the search goes on beside it.
  */
-function bestRanges(
-  ranges: readonly LikelyRange[],
-  sameFrom: number,
-  similarity: (a: Range, b: Range) => number,
-): LikelyRange[] {
-  const touch = (a: Range, b: Range): boolean => a.first <= b.last && b.first <= a.last;
+function bestRanges(ranges: readonly LikelyRange[], sameFrom: number, similarity: Similarity): LikelyRange[] {
   const credited = ranges.map((range) => {
     let [probability, closeness] = [0, 0];
     for (const other of ranges) {
@@ -134,7 +165,9 @@ function valuesOf({ scores }: ScoredWindow, { first, last }: Range, name: Attrib
   const odds = attributes[name].values.map((value, k) => {
     let sum = 0;
     for (let i = first; i <= last; i++) sum += scores[i * scoresPerToken + column + k] ?? 0;
-    return Math.exp(sum / (last - first + 1) + (verdict?.[name] === value ? ruleBonus[name] : 0));
+    return Math.exp(
+      sum / (last - first + 1) + (verdict?.[name] === value ? (ruleBonus[name][value] ?? ruleBonus[name].other) : 0),
+    );
   });
   const total = odds.reduce((a, b) => a + b, 0);
   return odds.map((each) => each / total);

@@ -6,7 +6,7 @@ import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Role } from '../labels.ts';
 import type { RuleFacts } from '../verdicts.ts';
 import type { Candidate } from './candidates.ts';
-import { decoding, tune } from './settings.ts';
+import { decoding, thresholds } from './settings.ts';
 
 /** What the tagger made of one meeting. */
 export interface Tagging {
@@ -19,10 +19,11 @@ export function isAccepted({ role, probability }: Candidate): boolean {
   return probability >= decoding[role].minProbability;
 }
 
-/** The accepted candidates outside the running headers. */
+/** The accepted candidates outside the running headers. An appended document can only be named or closed. */
 export function accepted({ rules, candidates }: Tagging, role: Role): Candidate[] {
-  const { bodyEnd } = rules.segmented.layout;
-  return candidates.filter((each) => each.role === role && each.end <= bodyEnd && isAccepted(each));
+  const { layout, appendedFrom = layout.bodyEnd } = rules.segmented;
+  const limit = role === 'attachment' || role === 'closed' ? layout.bodyEnd : appendedFrom;
+  return candidates.filter((each) => each.role === role && each.end <= limit && isAccepted(each));
 }
 
 /** For a role that is labelled at only one mention: the best mention of each text, with the probability of them all. */
@@ -42,7 +43,7 @@ export function acceptedOnce({ rules, candidates }: Tagging, role: Role): Candid
 
 /** The verdict of the rules, if it is nearly the candidate. Its edges are then the better ones. */
 export function snapped({ verdict, agreement }: Candidate): Span | undefined {
-  return agreement >= tune.snap ? verdict?.entry : undefined;
+  return agreement >= thresholds.snap ? verdict?.entry : undefined;
 }
 
 export function sourced(candidate: Candidate, { start, end }: Span = snapped(candidate) ?? candidate): SourcedSpan {

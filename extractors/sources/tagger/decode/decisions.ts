@@ -1,32 +1,65 @@
 // Joins passages into decisions, and settles their outcomes.
 import type { Outcome } from '../../../../schemas/record.ts';
-import type { DecisionAnnotation, HeadingAnnotation } from '../../../annotations/annotation.ts';
-import { indexAfter } from '../../../annotations/spans.ts';
+import type { DecisionAnnotation, HeadingAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
+import { hull, indexAfter, sharedLength, spansIn } from '../../../annotations/spans.ts';
+import { maxLinkDistance } from '../../../assemble/placement.ts';
 import { outcomeIn } from '../../../facts/decisions/fields/outcome.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
 import { bestValue, type Candidate } from './candidates.ts';
 import { accepted, snapped, sourced, type Tagging } from './choice.ts';
-import { tune } from './settings.ts';
+import { thresholds } from './settings.ts';
 
 const carried: ReadonlySet<Outcome> = new Set(['adopted', 'adopted-amended', 'elected']);
 const dropped: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed', 'no-decision']);
 
-export function decisionsOf(tagging: Tagging, headings: readonly HeadingAnnotation[]): DecisionAnnotation[] {
+export function decisionsOf(
+  tagging: Tagging,
+  headings: readonly HeadingAnnotation[],
+  votes: readonly VoteAnnotation[],
+): DecisionAnnotation[] {
   const { segmented } = tagging.rules;
   const itemOf = ({ start }: Span): number => indexAfter(headings, start);
-  const decisions: DecisionAnnotation[] = [];
+  const found: { candidate: Candidate; passages: Span[] }[] = [];
   for (const candidate of accepted(tagging, 'decision')) {
     const span = withinItem(snapped(candidate) ?? candidate, headings, segmented.layout.text);
-    const last = decisions.at(-1);
-    if (last && span.start < last.end) continue;
-    if (last && itemOf(last) === itemOf(span) && (candidate.values.passage?.[1] ?? 0) > tune.further)
-      decisions.splice(-1, 1, { ...last, end: span.end, passages: [...(last.passages ?? [last]), span] });
-    else
-      decisions.push({ ...sourced(candidate, span), role: 'decision', outcome: outcomeOf(candidate, span, segmented) });
+    const last = found.at(-1);
+    const before = hull(last?.passages ?? []);
+    if (span.start < before.end) continue;
+    if (!last || itemOf(before) !== itemOf(span)) found.push({ candidate, passages: [span] });
+    else if (isResultOf(last.candidate, candidate)) {
+      if (candidate.agreement > 0) last.passages.push(span);
+    } else if ((candidate.values.passage?.[1] ?? 0) > thresholds.furtherPassage) last.passages.push(span);
+    else found.push({ candidate, passages: [span] });
   }
-  return decisions;
+  return found.map(({ candidate, passages }, i) => {
+    const span = hull(passages);
+    const end = Math.min(
+      span.end + maxLinkDistance,
+      found[i + 1]?.candidate.start ?? Infinity,
+      headings[indexAfter(headings, span.end)]?.from ?? Infinity,
+    );
+    const own = spansIn(votes, { start: span.start, end });
+    const isLost = own.length > 0 && own.every(({ result }) => result === 'fail');
+    const outcome = outcomeOf(candidate, passages, segmented);
+    const isContradicted =
+      isLost && carried.has(outcome) && !(candidate.verdict?.voting?.length && candidate.verdict.outcome === outcome);
+    return {
+      ...sourced(candidate, span),
+      role: 'decision',
+      outcome: isContradicted ? 'rejected' : outcome,
+      ...(passages.length > 1 && { passages }),
+    };
+  });
+}
+
+/** "Ek moved that the plan be approved. The motion was lost." is one decision, as the rules have it. */
+function isResultOf({ verdict }: Candidate, next: Candidate): boolean {
+  if (!verdict || verdict !== next.verdict) return false;
+  return (
+    verdict.outcome === 'rejected' || verdict.outcome === 'withdrawn' || sharedLength(verdict.voting ?? [], [next]) > 0
+  );
 }
 
 /** A decision ends before the next heading, whose text may be closed to the public. Its own heading may lie in it. */
@@ -39,19 +72,17 @@ function withinItem({ start, end }: Span, headings: readonly HeadingAnnotation[]
 }
 
 /** Unknown if no outcome is likely, or if a carried motion may as well have been lost. */
-function outcomeOf({ values }: Candidate, span: Span, segmented: Segmented): Outcome {
+function outcomeOf({ values }: Candidate, passages: readonly Span[], segmented: Segmented): Outcome {
   const { values: outcomes } = attributes.outcome;
-  const stated = outcomeIn(segmented, [span])?.outcome;
+  const stated = outcomeIn(segmented, passages)?.outcome;
   const odds = outcomes.map(
-    (outcome, i) =>
-      (values.outcome?.[i] ?? 0) *
-      (outcome === stated ? tune.stated : 1) *
-      (outcome === 'adopted' ? tune.adopted : outcome === 'unknown' ? tune.unknown : 1),
+    (outcome, i) => (values.outcome?.[i] ?? 0) * (outcome === stated ? thresholds.statedOutcome : 1),
   );
   const total = odds.reduce((a, b) => a + b, 0);
   const share = (group: ReadonlySet<Outcome>): number =>
     outcomes.reduce((sum, outcome, i) => sum + (group.has(outcome) ? (odds[i] ?? 0) / total : 0), 0);
   const { value = 'unknown', probability } = bestValue(outcomes, odds);
-  const isDoubtful = probability / total < tune.unsure || (carried.has(value) && share(dropped) > tune.doubt);
+  const isDoubtful =
+    probability / total < thresholds.minOutcome || (carried.has(value) && share(dropped) > thresholds.maxDropped);
   return isDoubtful ? 'unknown' : value;
 }

@@ -2,36 +2,53 @@
 import { type AttendeeAnnotation, type FieldAnnotation, meetingFields } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import { isTextField, valueAround } from '../../../assemble/field-values.ts';
-import { sliceOf } from '../../../text/span.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
 import { bestValue, type Candidate } from './candidates.ts';
 import { acceptedOnce, sourced, type Tagging } from './choice.ts';
-import { tune } from './settings.ts';
 
 export function attendeesOf(tagging: Tagging): AttendeeAnnotation[] {
   const { text, bodyEnd } = tagging.rules.segmented.layout;
-  const people = acceptedOnce(tagging, 'attendee')
-    .filter(({ start, end }) => end <= bodyEnd && /\p{L}/u.test(text.slice(start, end)))
-    .map((candidate) => ({ candidate, words: textKey(sliceOf(text, candidate)).split(' ') }));
+  const names = acceptedOnce(tagging, 'attendee').filter(
+    ({ start, end }) => end <= bodyEnd && /\p{L}/u.test(text.slice(start, end)),
+  );
+  const wordsOf = (name: Span): string[] => textKey(sliceOf(text, name)).split(' ');
   const byWord = Map.groupBy(
-    people.flatMap(({ words }) => words.map((word) => ({ word, words }))),
+    names.map(wordsOf).flatMap((words) => words.map((word) => ({ word, words }))),
     ({ word }) => word,
   );
-  // "Holm" after "Ann Holm" is the same person, unless the rules list both.
-  const isShortForm = ({ candidate, words }: (typeof people)[number]): boolean =>
-    tune.subset > 0 &&
-    !candidate.verdict &&
+  // "Holm" after "Ann Holm" is the same person.
+  const isShortForm = (words: readonly string[]): boolean =>
     (byWord.get(words[0] ?? '') ?? []).some(
       (other) => other.words.length > words.length && words.every((word) => other.words.includes(word)),
     );
-  return people
-    .filter((person) => !isShortForm(person))
-    .map(({ candidate }) => ({
-      ...sourced(candidate),
-      role: 'attendee',
-      status: bestValue(attributes.status.values, candidate.values.status).value ?? 'unknown',
-      office: bestValue(attributes.office.values, candidate.values.office).value ?? 'unknown',
-    }));
+  return [...Map.groupBy(names, (name) => name.verdict ?? name).values()].flatMap((same) => {
+    // The name parser knows where a name ends, unless it has taken two people for one.
+    const isSeveral =
+      same.length > 1 && same.every((name) => /^\p{Lu}\S{0,40} \p{Lu}\S{0,40}$/u.test(sliceOf(text, name)));
+    const [best] = same.toSorted((a, b) => b.probability - a.probability);
+    if (best?.verdict && !isSeveral && (wordsOf(best.verdict).length > 1 || wordsOf(best).length === 1))
+      return [attendeeAt(best, best.verdict.entry)];
+    return same
+      .filter((name) => name.verdict || !isShortForm(wordsOf(name)))
+      .map((name) => attendeeAt(name, wholeWords(name, text)));
+  });
+}
+
+function attendeeAt(name: Candidate, span: Span): AttendeeAnnotation {
+  return {
+    ...sourced(name, span),
+    role: 'attendee',
+    status: bestValue(attributes.status.values, name.values.status).value ?? 'unknown',
+    office: bestValue(attributes.office.values, name.values.office).value ?? 'unknown',
+  };
+}
+
+/** Extends a span over the rest of a hyphenated word at either end. */
+function wholeWords({ start, end }: Span, text: string): Span {
+  const before = /\p{L}{1,30}[-'’]$/u.exec(text.slice(Math.max(0, start - 31), start))?.[0] ?? '';
+  const after = /^(?:[-'’]\p{Lu}\p{L}{1,30}){1,3}/u.exec(text.slice(end, end + 96))?.[0] ?? '';
+  return { start: start - before.length, end: end + after.length };
 }
 
 export function fieldsOf(tagging: Tagging): FieldAnnotation[] {

@@ -1,62 +1,78 @@
-// How the spans of each role are decoded. The values were chosen on organisations left out of training.
+// How the network's scores are decoded. The values were chosen on organisations left out of training.
 import type { Attribute, Role } from '../labels.ts';
 
 export interface Decoding {
-  /** The share of words from which two spans are the same fact. */
-  sameFrom: number;
-  /** The weight, 0..1, of the rules' verdict against the network. */
-  rules: number;
+  /** The share of their words from which two spans are the same fact. */
+  readonly sameFrom: number;
+  /** The weight, 0..1, of the rules' verdicts against the network. */
+  readonly rules: number;
+  /** What is added to that weight if the network confirms every verdict. */
+  readonly trust: number;
   /** A less likely candidate is rejected. F1 is highest at about half the F1 of the role. */
-  minProbability: number;
+  readonly minProbability: number;
 }
 
-const field: Decoding = { sameFrom: 0.6, rules: 0.25, minProbability: 0.3 };
-const part: Decoding = { sameFrom: 0.6, rules: 0, minProbability: 0.5 };
+const field: Decoding = { sameFrom: 0.6, rules: 0.25, trust: 0, minProbability: 0.3 };
+const part: Decoding = { sameFrom: 0.6, rules: 0, trust: 0, minProbability: 0.5 };
 
 export const decoding: Readonly<Record<Role, Decoding>> = {
-  heading: { sameFrom: 0.6, rules: 0.2, minProbability: 0.45 },
-  itemNumber: { sameFrom: 0.9, rules: 0.3, minProbability: 0.3 },
-  decision: { sameFrom: 0.75, rules: 0.15, minProbability: 0.36 },
-  vote: { sameFrom: 0.1, rules: 0.2, minProbability: 0.4 },
-  attendee: { sameFrom: 0.6, rules: 0.2, minProbability: 0.45 },
-  attachment: { sameFrom: 0.75, rules: 0.15, minProbability: 0.25 },
-  closed: { sameFrom: 0.1, rules: 0, minProbability: 0.5 },
-  organization: { ...field },
-  body: { ...field },
-  number: { ...field },
-  date: { ...field },
-  startTime: { ...field },
-  endTime: { ...field },
-  location: { ...field },
-  yes: { ...part },
-  no: { ...part },
-  abstain: { ...part },
-  mover: { ...part },
-  seconder: { ...part },
+  heading: { sameFrom: 0.6, rules: 0.15, trust: 0.55, minProbability: 0.45 },
+  itemNumber: { sameFrom: 0.9, rules: 0.3, trust: 0, minProbability: 0.3 },
+  decision: { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.36 },
+  vote: { sameFrom: 0.1, rules: 0.2, trust: 0.5, minProbability: 0.4 },
+  attendee: { sameFrom: 0.6, rules: 0.1, trust: 0.25, minProbability: 0.45 },
+  attachment: { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.25 },
+  closed: { sameFrom: 0.1, rules: 0, trust: 0, minProbability: 0.5 },
+  organization: { ...field, minProbability: 0.18 },
+  body: { ...field, minProbability: 0.18 },
+  number: field,
+  // The rules know of rescheduled meetings and of weekdays, so their date stands.
+  date: { ...field, rules: 0.55, minProbability: 0.1 },
+  startTime: field,
+  endTime: field,
+  location: field,
+  yes: part,
+  no: part,
+  abstain: part,
+  mover: part,
+  seconder: part,
 };
 
-/** Added to the log-odds of the value that the rules give. */
-export const ruleBonus: Record<Attribute, number> = {
-  level: 0.5,
-  outcome: 0.5,
-  passage: 0,
-  result: 2,
-  status: 1.2,
-  office: 3,
-  scope: 0,
+/** The least weight of a verdict, by its rule or outcome. The rules are seldom wrong about these. */
+export const leastWeights: Readonly<Record<string, number>> = {
+  'attachment-list': 0.6,
+  'decision-label': 0.4,
+  rejected: 0.4,
+  withdrawn: 0.4,
 };
-export const tune = {
+
+/**
+ * Added to the log-odds of the value that the rules give. A default value says little. A rare one comes from a parser
+ * that has followed a vote, an arrival or an election elsewhere in the text, which the network seldom does.
+ */
+export const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { other: number }>>> = {
+  level: { other: 0.5 },
+  outcome: { adopted: 0.5, rejected: 9, withdrawn: 9, unknown: 5, other: 2.5 },
+  passage: { other: 0 },
+  result: { pass: 1.5, fail: 9, tied: 9, other: 3 },
+  status: { present: 0.5, unknown: 0, other: 5 },
+  office: { member: 1.5, unknown: 1.5, other: 5 },
+  scope: { other: 0 },
+};
+
+export const thresholds = {
+  /** Divides the scores of spans, as the network is too sure of itself on new organisations. */
   temperature: 1.2,
+  /** The share of confirmed verdicts is raised to this power, so that only a high share earns trust. */
+  trustPower: 4,
+  /** The agreement with a verdict from which a candidate takes its edges. */
   snap: 0.9,
-  unsure: 0.4,
-  counts: 1,
-  movers: 0,
-  stated: 3,
-  adopted: 1,
-  unknown: 1,
-  doubt: 0.35,
-  further: 0.6,
-  subset: 1,
-  conf: 0,
-  gap: 0,
-};
+  /** The probability from which a passage continues the decision before it. */
+  furtherPassage: 0.6,
+  /** Multiplies the odds of the outcome that the word lists find in the decision's text. */
+  statedOutcome: 3,
+  /** A less likely outcome is unknown. */
+  minOutcome: 0.4,
+  /** So is an adoption or election, if the motion was dropped with a higher probability than this. */
+  maxDropped: 0.35,
+} as const;

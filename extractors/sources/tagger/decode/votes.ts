@@ -1,23 +1,23 @@
 // Joins votes with their counts, movers and seconders.
+import type { Vote } from '../../../../schemas/record.ts';
 import {
   countedOptions,
   type HeadingAnnotation,
   type VoteAnnotation,
   type VotePart,
 } from '../../../annotations/annotation.ts';
-import { indexAfter, spansIn } from '../../../annotations/spans.ts';
+import { indexAfter, overlap, spansIn } from '../../../annotations/spans.ts';
 import { countAt } from '../../../assemble/vote-text.ts';
 import type { Span } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
-import { bestValue } from './candidates.ts';
+import { bestValue, type Candidate } from './candidates.ts';
 import { accepted, sourced, type Tagging } from './choice.ts';
-import { tune } from './settings.ts';
 
 export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]): VoteAnnotation[] {
   const { segmented } = tagging.rules;
   const counts = countedOptions.map((part) => ({ part, spans: accepted(tagging, part) }));
   const proposers = (['mover', 'seconder'] as const).map((part) => ({ part, spans: accepted(tagging, part) }));
-  return accepted(tagging, 'vote').map((vote, i, all) => {
+  return withoutRepeats(tagging, headings).map((vote, i, all) => {
     const heading = headings[indexAfter(headings, vote.start) - 1];
     const next = Math.min(all[i + 1]?.start ?? Infinity, headings[indexAfter(headings, vote.end)]?.from ?? Infinity);
     const since = { start: Math.max(all[i - 1]?.end ?? 0, heading?.from ?? 0), end: vote.end };
@@ -25,14 +25,14 @@ export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]
     const parts: Partial<Record<VotePart, Span>> = {};
     // The parsers of the rules are more exact, so the tagger only adds what they lack.
     for (const { part, spans } of counts) {
-      const span = spansIn(spans, vote).find((each) => countAt(segmented, each) !== null);
-      if (span && (tune.counts > 1 || (tune.counts > 0 && (ruled?.counts[part] ?? null) === null)))
-        parts[part] = { start: span.start, end: span.end };
+      const span = spansIn(spans, vote).find(
+        (each) => countAt(segmented, each) !== null && !Object.values(parts).some((used) => overlap(used, each) > 0),
+      );
+      if (span && !isCounted(part, countAt(segmented, span), ruled)) parts[part] = { start: span.start, end: span.end };
     }
     for (const { part, spans } of proposers) {
       const span = spansIn(spans, since).at(-1);
-      if (span && span.end <= next && (tune.movers || !ruled?.[part]))
-        parts[part] = { start: span.start, end: span.end };
+      if (span && span.end <= next && !ruled?.[part]) parts[part] = { start: span.start, end: span.end };
     }
     const [yes, no] = [parts.yes, parts.no].map((span) => span && countAt(segmented, span));
     const { value } = bestValue(attributes.result.values, vote.values.result);
@@ -40,4 +40,28 @@ export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]
     const result = isOutvoted ? 'fail' : value === 'unstated' ? null : (value ?? null);
     return { ...sourced(vote), role: 'vote', result, parts };
   });
+}
+
+/** "Moved by Ek, seconded by Holm. … Carried." may give two candidates. They are joined if the rules read one vote. */
+function withoutRepeats(tagging: Tagging, headings: readonly HeadingAnnotation[]): Candidate[] {
+  const votes: Candidate[] = [];
+  for (const vote of accepted(tagging, 'vote')) {
+    const last = votes.at(-1);
+    if (
+      last?.verdict &&
+      last.verdict === vote.verdict &&
+      indexAfter(headings, last.start) === indexAfter(headings, vote.start)
+    )
+      votes.splice(-1, 1, { ...vote, start: last.start, probability: Math.max(last.probability, vote.probability) });
+    else votes.push(vote);
+  }
+  return votes;
+}
+
+/** The rules have this option, or have given a number other than 0 to another option. */
+function isCounted(option: (typeof countedOptions)[number], count: number | null, ruled: Vote | undefined): boolean {
+  return (
+    ruled !== undefined &&
+    (ruled.counts[option] !== null || (count !== 0 && Object.values(ruled.counts).includes(count)))
+  );
 }

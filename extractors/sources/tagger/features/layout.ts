@@ -35,7 +35,7 @@ export function layoutFeatures(layout: Layout, paragraphs: readonly Paragraph[])
   const markerOf = (paragraph: Paragraph): string =>
     shapeOf(/^\S{0,6}/u.exec(opening(paragraph, 6))?.[0] ?? '')
       .replaceAll(/0{1,9}/gu, '0')
-      .replaceAll(/[Aa]{2,9}/gu, 'Aa');
+      .replaceAll(/[Aa]{2,9}/gu, shapeOf('Xy'));
   const repeats = Map.groupBy(paragraphs, wording);
   const forms = new Map<string, Paragraph[]>();
   const described = paragraphs.map((paragraph, index) => {

@@ -1,0 +1,126 @@
+// Decoding, with scores that the test sets in place of the network's.
+import { describe, expect, it } from 'vitest';
+import { spansIn } from '../../../extractors/annotations/spans.ts';
+import { draftRecord } from '../../../extractors/sources/model/acceptance.ts';
+import {
+  type Attribute,
+  attributes,
+  columnOf,
+  type Role,
+  roles,
+  scoresPerRole,
+  scoresPerToken,
+} from '../../../extractors/sources/tagger/labels.ts';
+import { publicView } from '../../../pipeline/public/view.ts';
+import { extractDraft, extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
+import type { Network } from '../../../pipeline/tagger/network.ts';
+import { documentOf } from '../typeset.ts';
+
+type Tag = [Role, string, Partial<Record<Attribute, string[]>>?];
+
+/** The network is sure of the tags and of nothing else. Several values of an attribute are equally likely. */
+async function recordWith(lines: string[], ...tags: Tag[]) {
+  const document = documentOf(
+    ['!Minutes of the Harbour Board', 'Present: Alma Quill, Bruno Marlow', ...lines].flatMap((line) => [line, '']),
+  );
+  const { text } = (await extractRuleFacts(document)).segmented.layout;
+  const network: Network = {
+    async run(window) {
+      const scores = new Float32Array(window.tokens.length * scoresPerToken).fill(-12);
+      for (const [role, quote, values = {}] of tags) {
+        expect(text).toContain(quote);
+        const own = spansIn(window.tokens, { start: text.indexOf(quote), end: text.indexOf(quote) + quote.length });
+        for (const [i, token] of own.entries()) {
+          const row = window.tokens.indexOf(token) * scoresPerToken;
+          scores.set([i === 0 ? 6 : -12, 2, i === own.length - 1 ? 6 : -12], row + scoresPerRole * roles.indexOf(role));
+          for (const [name, chosen] of Object.entries(values) as [Attribute, string[]][])
+            scores.set(
+              attributes[name].values.map((value) => (chosen.includes(value) ? 0 : -5)),
+              row + columnOf(name),
+            );
+        }
+      }
+      return { ...window, scores };
+    },
+  };
+  return draftRecord(await extractDraft(document, network));
+}
+
+const first = { passage: ['first'] };
+const roof: Tag = ['heading', 'Roof'];
+const staff: Tag = ['heading', 'Staff'];
+const garden: Tag = ['heading', 'Garden'];
+
+describe('a decision that only the tagger finds', () => {
+  const lines = ['!1. Roof', 'The roof leaks. Tiles it is, then.', 'Hands went up: two and five.'];
+  const outcomesWith = async (outcome: string[], ...more: Tag[]) => {
+    const { items } = await recordWith(lines, roof, ['decision', 'Tiles it is, then.', { outcome, ...first }], ...more);
+    return items.flatMap(({ decisions }) => decisions.map((decision) => decision.outcome));
+  };
+
+  it('has its outcome', async () => {
+    expect(await outcomesWith(['adopted'])).toEqual(['adopted']);
+  });
+
+  it.each([[['adopted', 'rejected']], [['noted', 'referred', 'recommended']]])(
+    'is unknown between %s',
+    async (outcomes) => {
+      expect(await outcomesWith(outcomes)).toEqual(['unknown']);
+    },
+  );
+
+  it('is not adopted if its vote was lost', async () => {
+    expect(await outcomesWith(['adopted'], ['vote', 'Hands went up: two and five.', { result: ['fail'] }])).toEqual([
+      'rejected',
+    ]);
+  });
+
+  it('ends before the next heading', async () => {
+    const { items } = await recordWith([...lines, '!2. Staff', 'Nothing new.'], roof, staff, [
+      'decision',
+      'two and five.\n2. Staff\nNothing',
+      { outcome: ['noted'], ...first },
+    ]);
+    expect(items.map(({ decisions }) => decisions.map(({ text }) => text))).toEqual([['two and five.'], []]);
+  });
+});
+
+it('keeps a motion that the rules read as lost, and makes one decision of it', async () => {
+  const { items } = await recordWith(
+    ['!1. Roof', 'Quill moved, seconded by Marlow, that the plan be approved. The motion was lost.'],
+    roof,
+    ['decision', 'that the plan be approved.', { outcome: ['adopted'], ...first }],
+    ['decision', 'The motion was lost.', { outcome: ['rejected'], ...first }],
+  );
+  expect(items[0]?.decisions.map(({ outcome }) => outcome)).toEqual(['rejected']);
+});
+
+describe('closures', () => {
+  const minutes = (wording: string) => [
+    '!1. Roof',
+    'The roof leaks on the otter.',
+    '!2. Staff',
+    `${wording} The zebra is unwell.`,
+    '!3. Garden',
+    'The walrus digs.',
+  ];
+  const shown = async (wording: string, ...tags: Tag[]) =>
+    JSON.stringify(publicView(await recordWith(minutes(wording), ...tags))).match(/otter|zebra|walrus/gu) ?? [];
+
+  it.each([
+    ['item', ['otter', 'walrus']],
+    ['following', ['otter']],
+    ['document', []],
+  ])('the tagger closes the scope "%s" in words that no list has', async (scope, expected) => {
+    expect(
+      await shown('For our ears alone.', roof, staff, garden, ['closed', 'For our ears alone', { scope: [scope] }]),
+    ).toEqual(expected);
+  });
+
+  it('the tagger never opens an item, even if it misses or adds a heading', async () => {
+    const wording = 'This item was considered in private.';
+    expect(await shown(wording, roof, staff, garden)).toEqual(['otter', 'walrus']);
+    expect(await shown(wording, roof)).toEqual(['otter', 'walrus']);
+    expect(await shown(wording, roof, staff, ['heading', 'The zebra'], garden)).toEqual(['otter', 'walrus']);
+  });
+});
