@@ -42,7 +42,7 @@ async function resultsOf(store: Store, golds: readonly GoldDocument[]): Promise<
   const examples: Example[] = [];
   for (const { pages, answers, result } of documents.filter((each) => each.result.wasSent)) {
     const { record } = await extractPages(pages, undefined, undefined, undefined, answers);
-    if (record.extraction.model) examples.push(exampleOf(goldOf(record), await extractRuleFacts(pages)));
+    if (record.extraction.model) examples.push(await exampleOf(goldOf(record), await extractRuleFacts(pages)));
     results.push({ ...result, helped: record });
   }
   const profiles =

@@ -1,7 +1,17 @@
 // An example to learn from: a gold record aligned with its document.
 import type { Draft } from '../../extractors/assemble/draft.ts';
+import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
+import type { Found } from '../../extractors/sources/sources.ts';
+import { taggerAnnotations } from '../../extractors/sources/tagger/annotate.ts';
+import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
+import type { Labels } from '../../extractors/sources/tagger/labels.ts';
+import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
+import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
+import { installedNetwork, type Network } from '../../pipeline/tagger/network.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
+import type { Profile } from '../../schemas/profile.ts';
 import { type Alignment, alignGold } from '../alignment/align.ts';
+import { labelsOf } from '../alignment/labels.ts';
 
 /** All examples are held in memory. */
 export const maxExamples = 30;
@@ -11,10 +21,27 @@ export interface Example {
   /** What the rules find. */
   readonly rules: Draft;
   readonly alignment: Alignment;
+  readonly labels: Labels;
+  readonly windows: readonly (ScoredWindow & { readonly candidates: readonly Candidate[] })[];
 }
 
-export function exampleOf(gold: GoldRecord, rules: Draft): Example {
-  return { gold, rules, alignment: alignGold(gold, rules) };
+/** With `network`, that replaces the package's tagger. */
+export async function exampleOf(gold: GoldRecord, rules: Draft, network?: Network): Promise<Example> {
+  const { layout } = rules.segmented;
+  const [alignment, verdicts] = [alignGold(gold, rules), verdictsOf(rules)];
+  const windows = await Array.fromAsync(windowsOf(rules), async (window) => {
+    const scored = await (network ?? (await installedNetwork())).run(window);
+    return { ...scored, candidates: candidatesIn(scored, verdicts, layout.text) };
+  });
+  return { gold, rules, alignment, labels: labelsOf(gold, alignment.annotations, layout), windows };
+}
+
+/** What the `tag` stage gives for the example, without running the network again. */
+export function foundIn({ rules, windows }: Example, profile?: Profile): Found {
+  const candidates = windows.flatMap((window) => window.candidates);
+  const adapt = profile && adapterFor(rules, profile);
+  const adapted = adapt ? windows.flatMap((window) => adapt(window, window.candidates)) : undefined;
+  return { rules, candidates, adapted, tagged: taggerAnnotations({ rules, candidates }) };
 }
 
 /** How many people, items, decisions and attachments are labelled, and how many of them were found in the document. */

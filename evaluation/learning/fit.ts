@@ -1,83 +1,83 @@
-// Fits a linear model to samples, with a Gaussian prior around weights that follow the rules.
-import type { Row } from '../../extractors/sources/profile/models/linear.ts';
+// Fits the weights that one model of a profile adds to the network's scores, with a Gaussian prior around zero.
+import { addGradient, residualOf, type SparseRow } from '../../extractors/sources/profile/residual/design.ts';
+import { networkScore, type Target } from '../../extractors/sources/profile/residual/targets.ts';
 import type { LinearModel } from '../../schemas/profile.ts';
-import type { Sample } from './losses.ts';
 import { minimize } from './minimize.ts';
+import type { Passage } from './passages.ts';
 
-export interface Prior extends LinearModel {
-  /** Standard deviation of each weight: how far the examples can move it. */
-  readonly deviation: number;
-}
-
+/** The standard deviation of each weight: how far the examples can move it. */
+const deviation = 1.5;
+/** The factor on the network's scores for spans, which are overconfident on a new template. */
+const spanTrust = 0.6;
+/** A feature is used if the network's errors on it add up to this many facts. The others would get almost no weight. */
+const minError = 0.2;
 /** Features whose weights all stay below this are left out of the profile. */
-const minWeight = 0.015;
+const minWeight = 0.025;
+/** The limit of the profile format. */
+const maxWeight = 100;
 
-interface SparseRow {
-  /** Index of each feature's first weight. */
-  readonly offsets: readonly number[];
-  readonly values: readonly number[];
-}
-
-export function fitModel(samples: readonly Sample[], { outputs, weights: expected, deviation }: Prior): LinearModel {
-  const width = outputs.length;
-  const offsets = new Map(Object.keys(expected).map((name, i) => [name, i * width]));
-  const encoded = samples.map(({ rows, loss }) => ({ loss, rows: rows.map((row) => encode(row, offsets, width)) }));
-  const means = new Float64Array(offsets.size * width);
-  for (const [i, row] of Object.values(expected).entries()) means.set(row, i * width);
-  const weights = means.slice();
-
-  const shifts = minimize((point, gradient) => {
+/** `features` names the ids of the passages. */
+export function fitModel(passages: readonly Passage[], target: Target, features: readonly string[]): LinearModel {
+  const trust = target.attribute ? 1 : spanTrust;
+  const width = target.names.length;
+  const errors = new Float64Array(features.length * width);
+  for (const { design, scores, loss } of passages) {
+    const slopes = new Float64Array(scores.length);
+    loss(
+      scores.map((score) => trust * score),
+      slopes,
+    );
+    addGradient(design, slopes, errors, target);
+  }
+  const used = features
+    .map((_, id) => id)
+    .filter((id) => target.names.some((_, k) => Math.abs(errors[id * width + k] ?? 0) >= minError));
+  const narrowed = narrowedTo(used, passages, features.length);
+  const objective = (weights: Float64Array, gradient: Float64Array): number => {
     let total = 0;
-    for (let i = 0; i < point.length; i++) {
-      const shift = point[i] ?? 0;
-      weights[i] = (means[i] ?? 0) + shift;
-      gradient[i] = shift / (deviation * deviation);
-      total += (shift * (gradient[i] ?? 0)) / 2;
+    for (let i = 0; i < weights.length; i++) {
+      gradient[i] = (weights[i] ?? 0) / deviation ** 2;
+      total += ((weights[i] ?? 0) * (gradient[i] ?? 0)) / 2;
     }
-    for (const { rows, loss } of encoded) {
-      const scores = rows.map((row) => score(row, weights, width));
-      const result = loss(scores, outputs);
-      total += result.value;
-      for (const [i, row] of rows.entries()) accumulate(row, result.gradient[i] ?? [], gradient, width);
+    for (const { design, scores, loss } of narrowed) {
+      const [adapted, slopes] = [residualOf(design, weights, target), new Float64Array(scores.length)];
+      for (let i = 0; i < scores.length; i++) adapted[i] = (adapted[i] ?? 0) + trust * (scores[i] ?? 0);
+      total += loss(adapted, slopes);
+      addGradient(design, slopes, gradient, target);
     }
     return total;
-  }, means.length);
-
-  const rounded = (i: number): number => Math.round(100 * ((means[i] ?? 0) + (shifts[i] ?? 0))) / 100 || 0;
-  const entries = [...offsets].map(([name, offset]) => [name, outputs.map((_, i) => rounded(offset + i))] as const);
+  };
+  const weights = used.length > 0 ? minimize(objective, used.length * width) : [];
+  const rows = [
+    [networkScore, target.names.map(() => rounded(trust - 1))] as const,
+    ...used.map((id, i) => [features[id] ?? '', target.names.map((_, k) => rounded(weights[i * width + k]))] as const),
+  ];
   return {
-    outputs,
-    weights: Object.fromEntries(entries.filter(([, row]) => row.some((w) => Math.abs(w) > minWeight))),
+    outputs: [...target.names],
+    weights: Object.fromEntries(rows.filter(([, row]) => row.some((weight) => Math.abs(weight) > minWeight))),
   };
 }
 
-function encode(row: Row, known: Map<string, number>, width: number): SparseRow {
-  const [offsets, values]: [number[], number[]] = [[], []];
-  for (const { names, value } of row)
-    for (const name of names) {
-      if (!known.has(name)) known.set(name, known.size * width);
-      offsets.push(known.get(name) ?? 0);
-      values.push(value);
-    }
-  return { offsets, values };
+function rounded(weight = 0): number {
+  return Math.round(100 * Math.max(-maxWeight, Math.min(maxWeight, weight))) / 100 || 0;
 }
 
-function score({ offsets, values }: SparseRow, weights: Float64Array, width: number): number[] {
-  const scores: number[] = [];
-  for (let output = 0; output < width; output++) {
-    let sum = 0;
-    for (let i = 0; i < offsets.length; i++) sum += (values[i] ?? 0) * (weights[(offsets[i] ?? 0) + output] ?? 0);
-    scores.push(sum);
-  }
-  return scores;
-}
-
-function accumulate(row: SparseRow, slopes: readonly number[], gradient: Float64Array, width: number): void {
-  for (let output = 0; output < width; output++) {
-    const slope = slopes[output] ?? 0;
-    for (let i = 0; i < row.offsets.length; i++) {
-      const at = (row.offsets[i] ?? 0) + output;
-      gradient[at] = (gradient[at] ?? 0) + slope * (row.values[i] ?? 0);
+/** Keeps the `used` features, and numbers them by their place in that list. */
+function narrowedTo(used: readonly number[], passages: readonly Passage[], count: number): Passage[] {
+  const places = new Int32Array(count).fill(-1);
+  for (const [place, id] of used.entries()) places[id] = place;
+  const narrow = ({ ids, values }: SparseRow): SparseRow => {
+    const row: { ids: number[]; values: number[] } = { ids: [], values: [] };
+    for (let i = 0; i < ids.length; i++) {
+      const place = places[ids[i] ?? 0] ?? -1;
+      if (place < 0) continue;
+      row.ids.push(place);
+      row.values.push(values[i] ?? 0);
     }
-  }
+    return row;
+  };
+  return passages.map(({ design, ...rest }) => ({
+    ...rest,
+    design: { ...design, tokens: design.tokens.map(narrow), sentences: design.sentences.map(narrow) },
+  }));
 }

@@ -1,28 +1,31 @@
-// Learns a profile, checks it by leaving examples out, and turns it off for every group of facts that it makes worse.
+// Learns a profile, checks it by leaving examples out, and turns it off for every group of facts that it makes clearly worse.
 import { assemble } from '../../extractors/assemble/assemble.ts';
-import { withProfile } from '../../extractors/sources/profile/apply.ts';
 import { fingerprintOf } from '../../extractors/sources/profile/template/fingerprint.ts';
 import { templateOf } from '../../extractors/sources/profile/template/template.ts';
+import { annotateFound } from '../../extractors/sources/sources.ts';
 import { type Profile, type ProfileGroup, profileGroup } from '../../schemas/profile.ts';
 import { compareRecord } from '../comparison.ts';
 import { f1, type Group, mean, overall, sum, type Tallies } from '../tally.ts';
-import type { Example } from './example.ts';
-import { train } from './train.ts';
+import { type Example, foundIn } from './example.ts';
+import { type Trained, train } from './train.ts';
 
 /** F1 without and with the profile, 0..1; null where there are no facts. */
 export interface ScorePair {
+  /** Without the profile: the tagger and the rules. */
   readonly rules: number | null;
   readonly profile: number | null;
 }
 
 export interface Learned {
   readonly profile: Profile;
-  /** Null with one example. The groups are scored before the fallback to the rules, the overall figure after it. */
+  /** Null with one example. The groups are scored before the fallback to the tagger, the overall figure after it. */
   readonly leaveOneOut: (Record<string, ScorePair> & { overall: ScorePair }) | null;
 }
 
 /** With more examples than this, several are left out at a time. */
 const maxFolds = 5;
+/** F1. A trial learns from fewer examples than the profile and scores few facts, so a smaller loss is mostly chance. */
+const tolerance = 0.05;
 
 const scoredAs: Record<ProfileGroup, readonly Group[]> = {
   meeting: ['meeting'],
@@ -36,22 +39,24 @@ const scoredAs: Record<ProfileGroup, readonly Group[]> = {
 /** Needs at least one example. `start` gives the name, and editable lists to keep. */
 export function learnProfile(examples: readonly Example[], start: Profile): Learned {
   const { learned: _learned, template: previous, useRules: _useRules, ...base } = start;
-  const rules = sum(examples.map(({ gold, rules: facts }) => compareRecord(gold, facts).tallies));
-  const trial = crossValidate(examples, base);
+  const plain = sum(examples.map((example) => talliesOf(example)));
+  const trained = train(examples);
+  const crossValidate = crossValidation(examples, trained);
+  const trial = crossValidate(base);
   const isWorse = (tallies: Tallies, group: ProfileGroup): boolean =>
-    (scoreOf(tallies, group) ?? 1) < (scoreOf(rules, group) ?? 1);
+    (scoreOf(tallies, group) ?? 1) + tolerance < (scoreOf(plain, group) ?? 1);
   // Wrong headings cost the facts under them, so the other groups are judged under the outline that will be used.
   const outline: ProfileGroup[] = isWorse(trial, 'items') ? ['items'] : [];
-  const outlined = outline.length > 0 ? crossValidate(examples, { ...base, useRules: outline }) : trial;
+  const outlined = outline.length > 0 ? crossValidate({ ...base, useRules: outline }) : trial;
   const useRules = profileGroup.options.filter((group) => outline.includes(group) || isWorse(outlined, group));
-  const final = useRules.length > outline.length ? crossValidate(examples, { ...base, useRules }) : outlined;
+  const final = useRules.length > outline.length ? crossValidate({ ...base, useRules }) : outlined;
 
-  const { learned, ...editable } = train(examples, { ...base, useRules });
+  const { learned, ...editable } = trained({ ...base, useRules });
   const template = templateOf(examples.map((example) => fingerprintOf(example.rules.segmented.layout)));
   const score = examples.length > 1 ? overall(final) : null;
   const groups = profileGroup.options.map((group) => [
     group,
-    { rules: scoreOf(rules, group), profile: scoreOf(group === 'items' ? trial : outlined, group) },
+    { rules: scoreOf(plain, group), profile: scoreOf(group === 'items' ? trial : outlined, group) },
   ]);
   return {
     profile: {
@@ -61,22 +66,28 @@ export function learnProfile(examples: readonly Example[], start: Profile): Lear
     },
     leaveOneOut:
       examples.length > 1
-        ? { ...Object.fromEntries(groups), overall: { rules: overall(rules), profile: score } }
+        ? { ...Object.fromEntries(groups), overall: { rules: overall(plain), profile: score } }
         : null,
   };
 }
 
 /** A single example can only be tested on itself, which still shows a group that fails outright. */
-function crossValidate(examples: readonly Example[], base: Profile): Tallies {
-  const folds = [...Map.groupBy(examples, (_, i) => i % maxFolds).values()];
-  return sum(
-    folds.flatMap((heldOut) => {
-      const profile = train(folds.length > 1 ? examples.filter((each) => !heldOut.includes(each)) : examples, base);
-      return heldOut.map(
-        ({ gold, rules }) => compareRecord(gold, assemble(withProfile({ rules, tagged: [] }, profile))).tallies,
-      );
-    }),
-  );
+function crossValidation(examples: readonly Example[], whole: Trained): (base: Profile) => Tallies {
+  const folds = [...Map.groupBy(examples, (_, i) => i % maxFolds).values()].map((heldOut) => ({
+    heldOut,
+    trained: examples.length > 1 ? train(examples.filter((each) => !heldOut.includes(each))) : whole,
+  }));
+  return (base) =>
+    sum(
+      folds.flatMap(({ heldOut, trained }) => {
+        const profile = trained(base);
+        return heldOut.map((example) => talliesOf(example, profile));
+      }),
+    );
+}
+
+function talliesOf(example: Example, profile?: Profile): Tallies {
+  return compareRecord(example.gold, assemble(annotateFound(foundIn(example, profile), profile))).tallies;
 }
 
 function scoreOf(tallies: Tallies, group: ProfileGroup): number | null {

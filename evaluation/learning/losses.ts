@@ -1,85 +1,53 @@
-// Training samples for the four kinds of model, each with its negative log-likelihood.
-import { marginalsOf, type UnitRange } from '../../extractors/sources/profile/models/chain.ts';
-import { type Candidate, type Row, softmax } from '../../extractors/sources/profile/models/linear.ts';
+// The losses that a profile minimises. They are those of the tagger's training.
+import { type Range, sumsOf } from '../../extractors/sources/tagger/decode/crf.ts';
 
-export interface Sample {
-  readonly rows: readonly Row[];
-  /** The parsers get it right. A model that has only such samples is not needed. */
-  readonly redundant?: boolean;
-  /** Scores and gradient have one entry per row and output. */
-  loss(scores: readonly number[][], outputs: readonly string[]): { value: number; gradient: number[][] };
-}
+/** Takes a row of scores for each token. Returns the negative log-likelihood, and writes its gradient to `slopes`. */
+export type Loss = (scores: Float64Array, slopes: Float64Array) => number;
 
-export function binarySample(row: Row, isFact: boolean): Sample {
-  return {
-    rows: [row],
-    loss([scores = []]) {
-      const { value, gradient } = softmaxLoss([...scores, 0], [isFact, !isFact]);
-      return { value, gradient: [gradient] };
-    },
+/** The rows are the scores for starting a span, lying in one and ending one. `ranges` must not overlap. */
+export function spanLoss(ranges: readonly Range[]): Loss {
+  return (scores, slopes) => {
+    const length = scores.length / 3;
+    const [start, inside, end] = [new Float64Array(length), new Float64Array(length), new Float64Array(length)];
+    for (let i = 0; i < length; i++) {
+      start[i] = scores[3 * i] ?? 0;
+      inside[i] = scores[3 * i + 1] ?? 0;
+      end[i] = scores[3 * i + 2] ?? 0;
+    }
+    const { before, beforeOpen, after, afterOpen, total } = sumsOf({ start, inside, end });
+    let open = 0;
+    for (let i = 0; i < length; i++) {
+      const starts = Math.exp((before[i] ?? 0) + (start[i] ?? 0) + (afterOpen[i] ?? 0) - total);
+      const ends = Math.exp((beforeOpen[i + 1] ?? 0) + (end[i] ?? 0) + (after[i + 1] ?? 0) - total);
+      slopes[3 * i] = starts;
+      slopes[3 * i + 1] = open + starts;
+      slopes[3 * i + 2] = ends;
+      open += starts - ends;
+    }
+    let value = total;
+    const observe = (at: number): void => {
+      value -= scores[at] ?? 0;
+      slopes[at] = (slopes[at] ?? 0) - 1;
+    };
+    for (const { first, last } of ranges) {
+      observe(3 * first);
+      for (let i = first; i <= last; i++) observe(3 * i + 1);
+      observe(3 * last + 2);
+    }
+    return value;
   };
 }
 
-export function labelSample(row: Row, label: string): Sample {
-  return {
-    rows: [row],
-    loss([scores = []], outputs) {
-      const correct = outputs.map((output) => output === label);
-      const { value, gradient } = softmaxLoss(scores, correct);
-      return { value, gradient: [gradient] };
-    },
+/** The tokens are one span, whose mean scores choose among `width` values. */
+export function valueLoss(right: number, width: number): Loss {
+  return (scores, slopes) => {
+    const length = scores.length / width;
+    const means = new Float64Array(width);
+    for (let i = 0; i < scores.length; i++) means[i % width] = (means[i % width] ?? 0) + (scores[i] ?? 0) / length;
+    const max = Math.max(...means);
+    const total = max + Math.log(means.reduce((sum, mean) => sum + Math.exp(mean - max), 0));
+    const errors = means.map((mean, k) => (Math.exp(mean - total) - Number(k === right)) / length);
+    for (let i = 0; i < slopes.length; i++) slopes[i] = errors[i % width] ?? 0;
+    return total - (means[right] ?? 0);
   };
-}
-
-/** No sample if none of the options is correct. */
-export function choiceSamples<Option extends Candidate>(
-  options: readonly Option[],
-  isCorrect: (option: Option) => boolean,
-): Sample[] {
-  const correct = options.map(isCorrect);
-  const loss: Sample['loss'] = (scores) => {
-    const { value, gradient } = softmaxLoss(
-      scores.map(([score = 0]) => score),
-      correct,
-    );
-    return { value, gradient: gradient.map((slope) => [slope]) };
-  };
-  return correct.includes(true) ? [{ rows: options.map(({ row }) => row), loss }] : [];
-}
-
-/** Of two ranges that share a unit, the earlier one keeps it. */
-export function chainSample(rows: readonly Row[], ranges: readonly UnitRange[]): Sample {
-  const owners = rows.map((): UnitRange | undefined => undefined);
-  for (const range of ranges.toSorted((a, b) => b.first - a.first)) owners.fill(range, range.first, range.last + 1);
-  const observed = owners.map((owner, i) => {
-    const [before, after] = [owners[i - 1], owners[i + 1]];
-    return [
-      owner,
-      owner && owner !== before,
-      owner && owner === before,
-      owner && owner !== after,
-      before && owner !== before,
-    ];
-  });
-  return {
-    rows,
-    loss(scores) {
-      const { logTotal, probabilities } = marginalsOf(scores);
-      let value = logTotal;
-      for (const [i, row] of probabilities.entries())
-        for (let output = 0; output < row.length; output++) {
-          if (!observed[i]?.[output]) continue;
-          value -= scores[i]?.[output] ?? 0;
-          row[output] = (row[output] ?? 0) - 1;
-        }
-      // Only scores so large that they are clipped give a negative loss.
-      return { value: value < -1e-6 ? Infinity : value, gradient: probabilities };
-    },
-  };
-}
-
-function softmaxLoss(scores: readonly number[], correct: readonly boolean[]): { value: number; gradient: number[] } {
-  const probabilities = softmax(scores);
-  const mass = probabilities.reduce((sum, p, i) => (correct[i] ? sum + p : sum), Number.MIN_VALUE);
-  return { value: -Math.log(mass), gradient: probabilities.map((p, i) => (correct[i] ? p - p / mass : p)) };
 }

@@ -1,13 +1,14 @@
 // Collects the editable lists of a profile from examples: names, and the labels and phrases that the rules do not know.
+import type { Annotation, AnnotationOf, Role } from '../../extractors/annotations/annotation.ts';
 import { textKey } from '../../extractors/annotations/quotes.ts';
 import { factSpan, headingSpan, overlap, spansIn } from '../../extractors/annotations/spans.ts';
 import { outcomeIn } from '../../extractors/facts/decisions/fields/outcome.ts';
 import { describedUnits } from '../../extractors/sources/profile/features/unit-features.ts';
+import type { Names } from '../../extractors/sources/profile/residual/features.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import { type LabelKind, labelKind, type Profile, profileLimits } from '../../schemas/profile.ts';
 import { type Outcome, outcome } from '../../schemas/record.ts';
 import type { Example } from './example.ts';
-import { withRole } from './samples.ts';
 
 /** One occurrence of a phrase. */
 interface Sighting<Meaning> {
@@ -21,8 +22,6 @@ const maxPhraseWords = 5;
 /** A phrase is listed if this many occurrences, and this share of them, have one meaning. */
 const minOccurrences = 2;
 const minPrecision = 0.85;
-
-type Names = Pick<Profile, 'organizations' | 'bodies' | 'locations' | 'roster' | 'attachmentNames'>;
 
 /** Each list starts with the entries of `base`. */
 export function namesOf(examples: readonly Example[], base: Names): Names {
@@ -41,7 +40,7 @@ export function namesOf(examples: readonly Example[], base: Names): Names {
   };
 }
 
-/** Nothing is added for the groups that `base` leaves to the rules. */
+/** Nothing is added for the groups that `base` turns off. */
 export function phrasesOf(examples: readonly Example[], base: Profile): Partial<Profile> {
   const { useRules = [] } = base;
   const labels = examples.flatMap(labelSightings);
@@ -62,6 +61,10 @@ export function phrasesOf(examples: readonly Example[], base: Profile): Partial<
         .filter(([, phrases]) => phrases.length > 0),
     ),
   };
+}
+
+function withRole<R extends Role>(annotations: readonly Annotation[], role: R): AnnotationOf<R>[] {
+  return annotations.filter((each): each is AnnotationOf<R> => each.role === role);
 }
 
 function merged(

@@ -12,27 +12,28 @@ export function leaveOneOutLines({ leaveOneOut, profile }: Learned): string[] {
   if (leaveOneOut === null)
     return [
       'A leave-one-out score needs at least two examples. Label another one to see what the profile gains.',
-      ...(fallback.length > 0 ? [`The rules are used for: ${fallback.join(', ')}.`] : []),
+      ...(fallback.length > 0 ? [`The profile is turned off for: ${fallback.join(', ')}.`] : []),
     ];
   return [
-    row('leave-one-out F1', 'rules', 'profile'),
+    row('leave-one-out F1', 'without', 'profile'),
     ...Object.entries(leaveOneOut).map(
       ([group, scores]) =>
         row(group, percent(scores.rules), percent(scores.profile)) +
-        (fallback.includes(group) ? '  worse, so the rules are used' : ''),
+        (fallback.includes(group) ? '  worse, so it is turned off' : ''),
     ),
   ];
 }
 
 export function learningLines(report: LearningReport): string[] {
   const columns = ['rules', 'profile', 'ceiling'] as const;
+  const heads = ['without', 'profile', 'ceiling'];
   const line = (name: string, scores: SeriesScores): string =>
     row(name, ...columns.map((column) => percent(scores[column].overall)), scores.documents, scores.matched);
   return [
-    row('F1 by group', ...columns),
+    row('F1 by group', ...heads),
     ...overallGroups.map((group) => row(group, ...columns.map((column) => percent(f1(report[column].tallies[group]))))),
     '',
-    row('F1 by organisation', ...columns, 'scored', 'matched'),
+    row('F1 by organisation', ...heads, 'scored', 'matched'),
     ...report.organizations.map((scores) => line(scores.folder, scores)),
     line('overall', report),
   ];

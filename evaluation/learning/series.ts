@@ -25,8 +25,9 @@ export interface Score {
 
 export interface SeriesScores {
   readonly documents: number;
-  /** Documents for which the profile was selected. The others count with the rules' result. */
+  /** Documents for which the profile was selected. The others count with the result without it. */
   readonly matched: number;
+  /** Without the profile: the tagger and the rules. */
   readonly rules: Score;
   readonly profile: Score;
   /** The labels themselves, aligned and assembled: the most that any source of annotations can score. */
@@ -51,7 +52,7 @@ export async function learnSeries(series: Series, pagesOf: PagesOf): Promise<Pro
   const examples: Example[] = [];
   for (const document of series.examples) {
     const pages = await pagesOf(document);
-    if (pages) examples.push(exampleOf(document.gold, await extractRuleFacts(pages)));
+    if (pages) examples.push(await exampleOf(document.gold, await extractRuleFacts(pages)));
   }
   const start: Profile = { formatVersion: profileVersion, name: series.folder };
   return examples.length > 0 ? learnProfile(examples, start).profile : null;
@@ -74,13 +75,14 @@ async function scoreDocument(
   profile: Profile | null,
 ): Promise<SeriesScores> {
   const rules = pages && (await extractRuleFacts(pages));
+  const plain = pages && (await extractPages(pages)).record;
   const offer = { profiles: profile ? [profile] : [], force: false };
   const record = pages && (await extractPages(pages, undefined, undefined, offer)).record;
   const assembled = rules && assembleAligned(alignGold(gold, rules));
   return {
     documents: 1,
     matched: record?.extraction.profile ? 1 : 0,
-    rules: scoreOf([compareRecord(gold, rules)]),
+    rules: scoreOf([compareRecord(gold, plain)]),
     profile: scoreOf([compareRecord(gold, record)]),
     ceiling: scoreOf([compareRecord(gold, assembled)]),
   };

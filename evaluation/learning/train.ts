@@ -1,29 +1,35 @@
 // Trains the lists and models of a profile on examples.
-import { withVocabulary } from '../../extractors/sources/profile/vocabulary.ts';
-import type { Profile } from '../../schemas/profile.ts';
-import { alignGold } from '../alignment/align.ts';
+import { designOf, type FeatureIds, namesIn } from '../../extractors/sources/profile/residual/features.ts';
+import { targets } from '../../extractors/sources/profile/residual/targets.ts';
+import type { LinearModel, Profile } from '../../schemas/profile.ts';
 import type { Example } from './example.ts';
 import { fitModel } from './fit.ts';
+import { passagesOf } from './passages.ts';
 import { namesOf, phrasesOf } from './phrases.ts';
-import { priors } from './priors.ts';
-import { samplesOf } from './samples.ts';
 
-/** The editable lists of `base` are kept and extended. */
-export function train(examples: readonly Example[], base: Profile): Profile {
-  const profile = { ...base, ...namesOf(examples, base), ...phrasesOf(examples, base) };
-  const samples = examples.map((example) => {
-    const rules = withVocabulary(example.rules, profile);
-    const alignment = rules === example.rules ? example.alignment : alignGold(example.gold, rules);
+/** Completes a profile, whose editable lists are kept and extended. */
+export type Trained = (base: Profile) => Profile;
+
+/** The models do not depend on the groups that are turned off, so they are fitted once for every choice of those. */
+export function train(examples: readonly Example[]): Trained {
+  const learned = { examples: examples.length, score: null, models: modelsOf(examples) };
+  return (base) => ({ ...base, ...namesOf(examples, base), ...phrasesOf(examples, base), learned });
+}
+
+function modelsOf(examples: readonly Example[]): Record<string, LinearModel> {
+  const ids: FeatureIds = new Map();
+  const { organizations, bodies } = namesOf(examples, {});
+  const described = examples.flatMap((example) => {
     // Like a new document, an example sees only the people, places and attachments of the others.
     const others = examples.filter((other) => other !== example);
-    const { organizations, bodies } = profile;
-    return samplesOf(rules.segmented, alignment, { ...namesOf(others, {}), organizations, bodies });
+    const namesAt = namesIn(example.rules.segmented.layout, { ...namesOf(others, {}), organizations, bodies });
+    return example.windows.map((window) => ({ example, window, design: designOf(window, namesAt, ids) }));
   });
-  const models = Object.entries(priors).flatMap(([name, prior]) => {
-    const lists = samples.map((each) => each[name]).filter((list) => list !== undefined);
-    const own = lists.flat();
-    const needed = own.length > 0 ? own.some(({ redundant }) => !redundant) : lists.length > 0;
-    return needed ? [[name, fitModel(own, prior)] as const] : [];
-  });
-  return { ...profile, learned: { examples: examples.length, score: null, models: Object.fromEntries(models) } };
+  const features = [...ids.keys()];
+  return Object.fromEntries(
+    targets.flatMap((target) => {
+      const passages = described.flatMap(({ example, window, design }) => passagesOf(example, window, design, target));
+      return passages.length > 0 ? [[target.model, fitModel(passages, target, features)]] : [];
+    }),
+  );
 }

@@ -21,7 +21,7 @@ export async function learnFromStore(store: Store, ids: readonly string[]): Prom
   for (const id of ids.slice(0, maxExamples).sort()) {
     const record = await findResult(store, id);
     if (record.type === 'minutes')
-      examples.push(exampleOf(goldOf(record), await extractRuleFacts((await readMeeting(store, id)).pages)));
+      examples.push(await exampleOf(goldOf(record), await extractRuleFacts((await readMeeting(store, id)).pages)));
   }
   if (examples.length === 0)
     throw new MinutebookError(

@@ -12,19 +12,22 @@ import { missedFacts } from './tagger/annotate.ts';
 import { withTagged } from './tagger/apply.ts';
 import type { Candidate } from './tagger/decode/candidates.ts';
 
-/** What is found without a profile or stored inputs. */
+/** What is found without a profile's lists or stored inputs. */
 export interface Found {
   readonly rules: Draft;
   readonly tagged: readonly Annotation[];
   /** All that the tagger considered, whether or not it was accepted. */
   readonly candidates: readonly Candidate[];
+  /** The same under the weights of the document's profile, if it has any. */
+  readonly adapted?: readonly Candidate[] | undefined;
 }
 
 export function annotateFound(found: Found, profile?: Profile): Annotated {
   const annotated = profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged);
+  const candidates = found.adapted ?? found.candidates;
   return found.tagged.length === 0
     ? annotated
-    : { ...annotated, notes: { ...annotated.notes, missed: missedFacts(found) } };
+    : { ...annotated, notes: { ...annotated.notes, missed: missedFacts({ ...found, candidates }) } };
 }
 
 /** `range` is null unless the meeting is part of a volume. */

@@ -2,13 +2,12 @@
 
 import { assemble } from '../../extractors/assemble/assemble.ts';
 import type { Annotated } from '../../extractors/assemble/draft.ts';
-import { selectProfile } from '../../extractors/sources/profile/template/selection.ts';
-import { annotateFound, annotateInputs, type Found } from '../../extractors/sources/sources.ts';
+import { annotateFound, annotateInputs } from '../../extractors/sources/sources.ts';
 import type { DocumentInput } from '../../schemas/input.ts';
 import type { AppliedProfile } from '../../schemas/record.ts';
-import { assignProfile } from '../profiles/assignment.ts';
 import { profileHash } from '../profiles/offer.ts';
 import type { Carried, Stage } from './stage.ts';
+import type { Tagged } from './tag.ts';
 import { labelOf } from './versions.ts';
 
 export interface AnnotatedMeeting {
@@ -16,14 +15,10 @@ export interface AnnotatedMeeting {
   readonly profile?: AppliedProfile;
 }
 
-export const annotate: Stage<Carried<Found>, Carried<AnnotatedMeeting>> = {
+export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
   ...labelOf('annotate'),
-  async run({ original, content: found }, { store, build, offer, meeting, askModel, signal }) {
+  async run({ original, content: { found, selection } }, { meeting, askModel, signal }) {
     const { segmented } = found.rules;
-    const document = { id: meeting?.id ?? original.sha256, fileId: original.sha256 };
-    const selection = offer
-      ? selectProfile(segmented.layout, offer.profiles, offer)
-      : await assignProfile(store, document, build.version, segmented.layout.text);
     const inputs = meeting?.inputs ?? [];
     const profiled = annotateFound(found, selection?.profile);
     const annotatedWith = (all: readonly DocumentInput[]): Annotated =>

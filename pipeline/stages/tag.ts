@@ -1,25 +1,49 @@
 // Stage: the tagger reads the text and the verdicts of the rules, and scores candidates for every fact.
 import type { Draft } from '../../extractors/assemble/draft.ts';
+import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
+import { type Selection, selectProfile } from '../../extractors/sources/profile/template/selection.ts';
 import type { Found } from '../../extractors/sources/sources.ts';
 import { taggerAnnotations } from '../../extractors/sources/tagger/annotate.ts';
 import { type Candidate, candidatesIn } from '../../extractors/sources/tagger/decode/candidates.ts';
 import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
 import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
+import type { Profile } from '../../schemas/profile.ts';
+import { assignProfile } from '../profiles/assignment.ts';
 import { installedNetwork } from '../tagger/network.ts';
-import type { Carried, Stage } from './stage.ts';
+import type { Carried, Context, Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
 
-export const tag: Stage<Carried<Draft>, Carried<Found>> = {
+export interface Tagged {
+  readonly found: Found;
+  readonly selection: Selection | null;
+}
+
+/** The profile is selected here because its weights apply to each window, and windows are not kept. */
+export const tag: Stage<Carried<Draft>, Carried<Tagged>> = {
   ...labelOf('tag'),
-  async run({ original, content: rules }, { configuration, network, signal }) {
-    if (configuration.tagger === false) return { original, content: { rules, tagged: [], candidates: [] } };
-    const verdicts = verdictsOf(rules);
-    const candidates: Candidate[] = [];
-    for (const window of windowsOf(rules)) {
-      signal.throwIfAborted();
-      const scored = await (network ?? (await installedNetwork())).run(window);
-      candidates.push(...candidatesIn(scored, verdicts, rules.segmented.layout.text));
-    }
-    return { original, content: { rules, candidates, tagged: taggerAnnotations({ rules, candidates }) } };
+  async run({ original, content: rules }, context) {
+    const { store, build, offer, meeting } = context;
+    const { layout } = rules.segmented;
+    const document = { id: meeting?.id ?? original.sha256, fileId: original.sha256 };
+    const selection = offer
+      ? selectProfile(layout, offer.profiles, offer)
+      : await assignProfile(store, document, build.version, layout.text);
+    return { original, content: { found: await find(rules, selection?.profile, context), selection } };
   },
 };
+
+async function find(rules: Draft, profile: Profile | undefined, context: Context): Promise<Found> {
+  const { configuration, network, signal } = context;
+  if (configuration.tagger === false) return { rules, tagged: [], candidates: [] };
+  const verdicts = verdictsOf(rules);
+  const adapt = profile && adapterFor(rules, profile);
+  const [candidates, adapted]: [Candidate[], Candidate[]] = [[], []];
+  for (const window of windowsOf(rules)) {
+    signal.throwIfAborted();
+    const scored = await (network ?? (await installedNetwork())).run(window);
+    const own = candidatesIn(scored, verdicts, rules.segmented.layout.text);
+    candidates.push(...own);
+    if (adapt) adapted.push(...adapt(scored, own));
+  }
+  return { rules, candidates, tagged: taggerAnnotations({ rules, candidates }), ...(adapt && { adapted }) };
+}

@@ -15,7 +15,7 @@ const versions = {
   segment: '11',
   extract: '10',
   tag: `1 ${checksums['network.onnx']}`,
-  annotate: '3',
+  annotate: '4',
   assemble: '1',
   validate: '5',
   emit: '1',

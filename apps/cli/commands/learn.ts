@@ -41,7 +41,7 @@ export function addLearn(program: Command): void {
     .description(
       'Learns a profile for each template with reviewed documents in the store, and previews what it changes. ' +
         'With --gold, learns one profile from labelled files instead. Reports the leave-one-out score. ' +
-        'Groups of facts that it makes worse are left to the rules. docs/profiles.md shows how to label minutes.',
+        'Groups of facts that it makes worse are left to the tagger. docs/profiles.md shows how to label minutes.',
     )
     .addOption(storeOption().conflicts(fileOptions))
     .addOption(new Option('--document <id>', 'learn only the template of this document').conflicts(fileOptions))
@@ -113,7 +113,7 @@ async function readExamples(golds: readonly GoldDocument[], pagesOf: PagesOf, se
   for (const document of golds) {
     const pages = await pagesOf(document);
     if (pages === null) continue;
-    const example = exampleOf(document.gold, await extractRuleFacts(pages));
+    const example = await exampleOf(document.gold, await extractRuleFacts(pages));
     const { labelled, found } = alignedCounts(example);
     const missing = `${labelled - found} of its ${counted(labelled, 'labelled fact')} could not be found.`;
     if (found < minAlignedShare * labelled) {

@@ -1,6 +1,6 @@
 // Annotates a document with a profile: first the headings, then the facts under them.
 import type { Profile, ProfileGroup } from '../../../schemas/profile.ts';
-import { type Annotation, type FactAnnotation, rejectOthers } from '../../annotations/annotation.ts';
+import { type Annotation, type FactAnnotation, meetingFields, rejectOthers } from '../../annotations/annotation.ts';
 import { annotationOf } from '../../annotations/from-facts.ts';
 import { ruleAnnotations } from '../../annotations/merge.ts';
 import { disjoint } from '../../annotations/spans.ts';
@@ -9,6 +9,7 @@ import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { withSource } from '../contribution.ts';
 import { reread } from '../rules/reread.ts';
 import { withTagged } from '../tagger/apply.ts';
+import type { Candidate } from '../tagger/decode/candidates.ts';
 import { annotateAttachments } from './annotators/attachments.ts';
 import { annotateAttendees } from './annotators/attendees.ts';
 import { annotateDecisions, withLostVotes } from './annotators/decisions.ts';
@@ -18,20 +19,30 @@ import { annotateVotes } from './annotators/votes.ts';
 import { disagreement } from './disagreement.ts';
 import { listedAttendees, listedFields, withLabelled, withListedHeadings, withListedOutcomes } from './edits.ts';
 import type { Models } from './models/linear.ts';
+import { type Adapted, adaptedAnnotations } from './residual/annotate.ts';
 import { withVocabulary } from './vocabulary.ts';
 
 const source = 'profile';
 
+interface Tagged {
+  readonly rules: Draft;
+  readonly tagged: readonly Annotation[];
+  /** The tagger's candidates under the profile's weights. */
+  readonly adapted?: readonly Candidate[] | undefined;
+}
+
 /** Pure. */
-export function withProfile(found: { rules: Draft; tagged: readonly Annotation[] }, profile: Profile): Annotated {
+export function withProfile(found: Tagged, profile: Profile): Annotated {
   const plain = assemble(withTagged(found.rules, found.tagged));
   const rules = withVocabulary(found.rules, profile);
   const lower = rules === found.rules ? plain : keepingClosed(withTagged(rules, found.tagged), plain);
-  const draft = assemble(reread(lower.segmented, withSource(lower, source, headingAnnotations(lower, profile))));
+  const adapted = adaptedAnnotations(found.rules, found.adapted, profile);
+  const headings = headingAnnotations(lower, profile, adapted);
+  const draft = assemble(reread(lower.segmented, withSource(lower, source, headings)));
   // The month names of a profile give a date that the tagger may have rejected.
   const isNewDate = rules.meeting.date !== found.rules.meeting.date && !modelsFor('meeting', profile)['meeting.date'];
   const dates = isNewDate ? ruleAnnotations(rules.input.annotations, 'date').map(asOwn) : [];
-  const annotated = withSource(draft, source, [...dates, ...factAnnotations(draft, profile)]);
+  const annotated = withSource(draft, source, factAnnotations(draft, profile, adapted, dates));
   const score = profile.learned?.score ?? null;
   const notes = { ...annotated.notes, profile: { disagreement: disagreement(plain, assemble(annotated)), score } };
   return { ...annotated, notes };
@@ -56,38 +67,51 @@ function asOwn<A extends FactAnnotation>(ruled: A): A {
   return { ...ruled, source, parsed: undefined, inOrder: false };
 }
 
-function headingAnnotations({ segmented }: Draft, profile: Profile): Annotation[] {
+function headingAnnotations({ segmented }: Draft, profile: Profile, adapted: Adapted): Annotation[] {
   const found =
+    adapted('heading') ??
     annotateHeadings(segmented, modelsFor('items', profile)) ??
     segmented.items.map((item) => annotationOf.heading(item, source));
   return [rejectOthers('heading', source), ...withListedHeadings(found, segmented, profile)];
 }
 
 /** A group without a model keeps the facts of the draft. */
-function factAnnotations(draft: Draft, profile: Profile): Annotation[] {
+function factAnnotations(draft: Draft, profile: Profile, adapted: Adapted, dates: readonly Annotation[]): Annotation[] {
   const { segmented, items, input } = draft;
   const { labels = {}, roster = [], attachmentNames = [] } = profile;
   const ruled = <Role extends 'attendee' | 'decision' | 'attachment'>(role: Role) =>
     ruleAnnotations(input.annotations, role).map(asOwn);
+  // The resolutions that an agenda prints are drafts.
+  const decided: Adapted = (role) => (draft.kind === 'agenda' ? undefined : adapted(role));
   const attendees =
+    adapted('attendee') ??
     annotateAttendees(draft, roster, modelsFor('attendance', profile)) ??
     draft.attendance.map((each) => annotationOf.attendee(each, source));
   const attachments =
+    adapted('attachment') ??
     annotateAttachments(draft, attachmentNames, modelsFor('attachments', profile)) ??
     [...items, draft].flatMap((owner) => owner.attachments.map((each) => annotationOf.attachment(each, source)));
   const found =
+    decided('decision') ??
     annotateDecisions(draft, modelsFor('decisions', profile)) ??
     items.flatMap((item) => item.decisions.map((each) => annotationOf.decision(each, source)));
   const labelled = withLabelled(found, ruled('decision'), labels.decision, segmented);
   const decisions = withListedOutcomes(labelled, segmented, profile);
   const votes =
+    decided('vote') ??
     annotateVotes(draft, decisions, modelsFor('votes', profile)) ??
     items.flatMap((item) => item.votes.map((each) => annotationOf.vote(each, source)));
+  const stated = [...dates, ...listedFields(segmented, profile)];
+  const fields = meetingFields.flatMap((role): Annotation[] => {
+    const own = stated.some((each) => each.role === role) ? undefined : adapted(role);
+    return own ? [rejectOthers(role, source), ...own] : [];
+  });
   const listLabels = [labels.present, labels.absent, labels.excused].flatMap((list) => list ?? []);
   return [
     ...(['attendee', 'decision', 'vote', 'attachment'] as const).map((role) => rejectOthers(role, source)),
     ...annotateFields(draft, profile, modelsFor('meeting', profile)),
-    ...listedFields(segmented, profile),
+    ...fields,
+    ...stated,
     ...listedAttendees(draft, profile),
     ...withLabelled(attendees, ruled('attendee'), listLabels, segmented),
     ...withLostVotes(decisions, votes, segmented),

@@ -84,7 +84,8 @@ export function withListedOutcomes(
 /** For a field without a model: the first listed name that is printed in the header or a margin. */
 export function listedFields(segmented: Segmented, profile: Profile): Annotation[] {
   return (['organization', 'body', 'location'] as const).flatMap((role): Annotation[] => {
-    if (profile.learned?.models[`meeting.${role}`]) return [];
+    const models = profile.learned?.models ?? {};
+    if (models[`meeting.${role}`] || models[`tagger.${role}`]) return [];
     const name = printedNames(segmented.layout, namesFor(role, profile)).find(({ start }) =>
       ['head', 'margin'].includes(zoneOf(segmented, start)),
     );
@@ -94,7 +95,7 @@ export function listedFields(segmented: Segmented, profile: Profile): Annotation
 
 /** Without an attendance model: people of the roster whom the header names outside any list that the rules know. */
 export function listedAttendees({ segmented, attendance, context }: MinutesFacts, profile: Profile): Annotation[] {
-  if (profile.learned?.models.attendee) return [];
+  if (profile.learned?.models.attendee || profile.learned?.models['tagger.attendee']) return [];
   const { layout, head } = segmented;
   const unlisted = occurrences(layout, profile.roster).filter(
     (span) =>

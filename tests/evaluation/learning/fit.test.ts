@@ -1,32 +1,39 @@
 // The mathematics of learning: gradients against finite differences, and the optimiser against a known minimum.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { binarySample, chainSample, choiceSamples, labelSample } from '../../../evaluation/learning/losses.ts';
+import { spanLoss, valueLoss } from '../../../evaluation/learning/losses.ts';
 import { minimize } from '../../../evaluation/learning/minimize.ts';
 import { marginalsOf } from '../../../extractors/sources/profile/models/chain.ts';
+import { addGradient, type Design, residualOf } from '../../../extractors/sources/profile/residual/design.ts';
 
-const options = [0, 1, 2].map((value) => ({ row: [], value }));
 const ranges = [
   { first: 0, last: 1 },
   { first: 2, last: 2 },
   { first: 4, last: 4 },
 ];
+const row = (...ids: number[]) => ({ ids, values: ids.map((id) => 1 / (id + 1)) });
+const design: Design = {
+  tokens: [row(0), row(0, 1), row(), row(1, 2), row(2)],
+  sentences: [row(3), row(0, 3)],
+  sentenceOf: [0, 0, 1, 1, 1],
+  lengths: [2, 3],
+};
 
 it.each([
-  { kind: 'binary', sample: binarySample([], true), width: 1 },
-  { kind: 'label', sample: labelSample([], 'b'), width: 3 },
-  { kind: 'chain', sample: chainSample([[], [], [], [], []], ranges), width: 5 },
-  ...choiceSamples(options, ({ value }) => value > 0).map((sample) => ({ kind: 'choice', sample, width: 1 })),
-])('the $kind loss has the gradient that it reports', ({ sample, width }) => {
-  const row = fc.array(fc.integer({ min: -3, max: 3 }), { minLength: width, maxLength: width });
-  const property = fc.property(fc.tuple(...sample.rows.map(() => row)), (scores) => {
-    const { value, gradient } = sample.loss(scores, ['a', 'b', 'c']);
-    for (const [i, own] of scores.entries())
-      for (const [k, score] of own.entries()) {
-        const moved = sample.loss(scores.with(i, own.with(k, score + 1e-6)), ['a', 'b', 'c']).value;
-        expect(gradient[i]?.[k]).toBeCloseTo((moved - value) / 1e-6, 4);
-      }
-  });
+  { kind: 'span', loss: spanLoss(ranges), outputs: { names: ['start', 'inside', 'end'], summed: 1 } },
+  { kind: 'value', loss: valueLoss(1, 3), outputs: { names: ['a', 'b', 'c'] } },
+])('the $kind loss has the gradient that it reports', ({ loss, outputs }) => {
+  const slopes = new Float64Array(15);
+  const lossAt = (weights: number[]) => loss(residualOf(design, Float64Array.from(weights), outputs), slopes);
+  const property = fc.property(
+    fc.array(fc.integer({ min: -2, max: 2 }), { minLength: 12, maxLength: 12 }),
+    (weights) => {
+      const [value, gradient] = [lossAt(weights), new Float64Array(12)];
+      addGradient(design, slopes, gradient, outputs);
+      for (const [i, weight] of weights.entries())
+        expect(gradient[i]).toBeCloseTo((lossAt(weights.with(i, weight + 1e-5)) - value) / 1e-5, 3);
+    },
+  );
   fc.assert(property, { seed: 1, numRuns: 20 });
 });
 

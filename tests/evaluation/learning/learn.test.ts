@@ -121,7 +121,11 @@ describe('learning', () => {
   it('trains no model for a group that is not labelled, and keeps edited lists', async () => {
     const partial = await example(0, ({ items: _items, attachments: _attachments, ...gold }) => gold);
     const { profile } = learnProfile([partial], { ...start, roster: ['Zeno Nobody'] });
-    expect(Object.keys(profile.learned?.models ?? {}).filter((name) => !/^(attendee|meeting)/.test(name))).toEqual([]);
+    expect(
+      Object.keys(profile.learned?.models ?? {}).filter(
+        (name) => !/^tagger\.(attendee|organization|body|date)/.test(name),
+      ),
+    ).toEqual([]);
     expect(profile.roster).toEqual(expect.arrayContaining(['Zeno Nobody', 'Alma Quill']));
   });
 });

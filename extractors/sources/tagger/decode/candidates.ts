@@ -19,6 +19,8 @@ import { decoding, ruleBonus, tune } from './settings.ts';
 /** `scores` has one row of `scoresPerToken` for each token. */
 export interface ScoredWindow extends Window {
   readonly scores: Float32Array;
+  /** A factor on the weight of the rules' verdicts, for scores that have learned when the rules are right. */
+  readonly ruleShare?: number;
 }
 
 /** Candidates of one role never overlap. */
@@ -62,7 +64,7 @@ export function candidatesIn(
       const range = verdict.role === role && tokenRange(tokens, verdict);
       return range ? [{ ...range, verdict }] : [];
     });
-    const weight = decoding[role].rules;
+    const weight = decoding[role].rules * (window.ruleShare ?? 1);
     const ranges = [
       ...likelyRanges(chainOf(window, role, tune.temperature)).map((range) => ({
         ...range,

@@ -1,0 +1,78 @@
+// Cuts the windows of an example into the labelled passages that one model of a profile learns from.
+import { type Annotation, voteParts } from '../../extractors/annotations/annotation.ts';
+import { byStart, disjoint, hull } from '../../extractors/annotations/spans.ts';
+import type { Design } from '../../extractors/sources/profile/residual/design.ts';
+import type { Target } from '../../extractors/sources/profile/residual/targets.ts';
+import type { ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
+import type { Range } from '../../extractors/sources/tagger/decode/crf.ts';
+import { scoresPerToken } from '../../extractors/sources/tagger/labels.ts';
+import { tokenRange } from '../../extractors/sources/tagger/windows.ts';
+import type { Span } from '../../extractors/text/span.ts';
+import type { Example } from './example.ts';
+import { type Loss, spanLoss, valueLoss } from './losses.ts';
+
+export interface Passage {
+  readonly design: Design;
+  /** The network's scores for the outputs of the model. */
+  readonly scores: Float64Array;
+  readonly loss: Loss;
+}
+
+/** Characters before a vote that count as not holding its counts, mover and seconder. */
+const voteContext = 200;
+
+export function passagesOf(example: Example, window: ScoredWindow, design: Design, target: Target): Passage[] {
+  const { role, attribute, names } = target;
+  const { tokens, core } = window;
+  const isOwn = ({ start }: Span): boolean => start >= core.start && start < core.end;
+  const passage = (extent: Span, lossFor: (range: Range) => Loss): Passage[] => {
+    const range = tokenRange(tokens, extent);
+    return range
+      ? [{ design: sliced(design, range), scores: scoresIn(window, range, target), loss: lossFor(range) }]
+      : [];
+  };
+  const withSpans = (extent: Span, spans: readonly Span[]): Passage[] =>
+    passage(extent, (range) => spanLoss(rangesIn(window, range, spans)));
+  const part = voteParts.find((each) => each === role);
+  // The parts of a vote are aligned only where the parsers fail, so the other votes say nothing about them.
+  if (part)
+    return example.alignment.annotations.filter(isOwn).flatMap((vote: Annotation) => {
+      const span = vote.role === 'vote' && vote.parts?.[part];
+      return span ? withSpans(hull([span, { start: vote.start - voteContext, end: vote.end }]), [span]) : [];
+    });
+  const labels = example.labels.spans.filter((label) => label.role === role);
+  if (!attribute) return example.labels.incomplete.includes(role) ? [] : withSpans(core, labels);
+  return labels.filter(isOwn).flatMap((label) => {
+    const right = names.indexOf(label[attribute] ?? '');
+    return right < 0 ? [] : passage(label, () => valueLoss(right, names.length));
+  });
+}
+
+/** Clipped to `within`, and counted from its start. */
+function rangesIn({ tokens }: ScoredWindow, within: Range, spans: readonly Span[]): Range[] {
+  const clipped = spans
+    .flatMap((span) => tokenRange(tokens, span) ?? [])
+    .map(({ first, last }) => ({ start: Math.max(first, within.first), end: Math.min(last, within.last) + 1 }))
+    .filter(({ start, end }) => start < end);
+  return disjoint(clipped)
+    .sort(byStart)
+    .map(({ start, end }) => ({ first: start - within.first, last: end - 1 - within.first }));
+}
+
+function sliced({ tokens, sentences, sentenceOf, lengths }: Design, { first, last }: Range): Design {
+  const [from = 0, to = 0] = [sentenceOf[first], sentenceOf[last]];
+  return {
+    tokens: tokens.slice(first, last + 1),
+    sentences: sentences.slice(from, to + 1),
+    sentenceOf: sentenceOf.slice(first, last + 1).map((sentence) => sentence - from),
+    lengths: lengths.slice(from, to + 1),
+  };
+}
+
+function scoresIn({ scores }: ScoredWindow, { first, last }: Range, { column, names }: Target): Float64Array {
+  const width = names.length;
+  const own = new Float64Array((last - first + 1) * width);
+  for (let i = first; i <= last; i++)
+    for (let k = 0; k < width; k++) own[(i - first) * width + k] = scores[i * scoresPerToken + column + k] ?? 0;
+  return own;
+}
