@@ -5,7 +5,7 @@ import type { Design } from '../../extractors/sources/profile/residual/design.ts
 import type { Target } from '../../extractors/sources/profile/residual/targets.ts';
 import type { ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import type { Range } from '../../extractors/sources/tagger/decode/crf.ts';
-import { scoresPerToken } from '../../extractors/sources/tagger/labels.ts';
+import { type Label, scoresPerToken } from '../../extractors/sources/tagger/labels.ts';
 import { tokenRange } from '../../extractors/sources/tagger/windows.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { Example } from './example.ts';
@@ -20,6 +20,8 @@ export interface Passage {
 
 /** Characters before a vote that count as not holding its counts, mover and seconder. */
 const voteContext = 200;
+/** Characters after a vote within which a name belongs to its text. */
+const proposerReach = 100;
 
 export function passagesOf(example: Example, window: ScoredWindow, design: Design, target: Target): Passage[] {
   const { role, attribute, names } = target;
@@ -40,12 +42,21 @@ export function passagesOf(example: Example, window: ScoredWindow, design: Desig
       const span = vote.role === 'vote' && vote.parts?.[part];
       return span ? withSpans(hull([span, { start: vote.start - voteContext, end: vote.end }]), [span]) : [];
     });
-  const labels = example.labels.spans.filter((label) => label.role === role);
+  const own = example.labels.spans.filter((label) => label.role === role);
+  const labels = role === 'vote' ? own.map((vote) => withProposers(vote, example.alignment.annotations)) : own;
   if (!attribute) return example.labels.incomplete.includes(role) ? [] : withSpans(core, labels);
   return labels.filter(isOwn).flatMap((label) => {
     const right = names.indexOf(label[attribute] ?? '');
     return right < 0 ? [] : passage(label, () => valueLoss(right, names.length));
   });
+}
+
+/** The tagger looks for a mover and seconder up to the end of a vote, so the vote includes those printed after it. */
+function withProposers(vote: Label, annotations: readonly Annotation[]): Label {
+  const ends = annotations
+    .flatMap((each) => (each.role === 'vote' && each.start === vote.start ? [each.parts?.mover, each.parts?.seconder] : []))
+    .flatMap((part) => (part && part.end <= vote.end + proposerReach ? part.end : []));
+  return { ...vote, end: Math.max(vote.end, ...ends) };
 }
 
 /** Clipped to `within`, and counted from its start. */

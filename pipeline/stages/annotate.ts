@@ -17,7 +17,7 @@ export interface AnnotatedMeeting {
 
 export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
   ...labelOf('annotate'),
-  async run({ original, content: { found, selection } }, { meeting, askModel, signal }) {
+  async run({ original, content: { found, selection } }, { meeting, askModel, onAnnotated, signal }) {
     const { segmented } = found.rules;
     const inputs = meeting?.inputs ?? [];
     const profiled = annotateFound(found, selection?.profile);
@@ -25,6 +25,7 @@ export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
       annotateInputs(profiled, all, meeting?.range ?? null);
     const answer = await askModel?.(assemble(annotatedWith(inputs)), segmented, signal);
     const annotated = annotatedWith(answer ? [...inputs, { ...answer, number: inputs.length + 1 }] : inputs);
+    onAnnotated?.(found, annotated);
     if (selection === null) return { original, content: { annotated } };
     const { profile, similarity } = selection;
     const applied = { name: profile.name, hash: profileHash(profile), similarity };

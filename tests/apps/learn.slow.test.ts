@@ -52,7 +52,7 @@ it('scores the later minutes with and without a profile from the oldest', async 
   const { stdout } = await minutebook(['evaluate', '--gold', folder, '--learn', '2', '--json']);
   const report = JSON.parse(stdout);
   expect(report).toMatchObject({ documents: 1, matched: 1, ceiling: { overall: 1 } });
-  expect(report.profile.overall - report.rules.overall).toBeGreaterThan(0.4);
+  expect(report.profile.overall).toBeGreaterThan(Math.max(0.9, report.rules.overall));
   const tooFew = await minutebook(['evaluate', '--gold', folder, '--learn', '3']);
   expect(tooFew).toMatchObject({ code: 1, stderr: expect.stringContaining('more than 3 gold records') });
 });

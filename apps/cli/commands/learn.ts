@@ -10,6 +10,7 @@ import type { PagesOf } from '../../../evaluation/learning/series.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { checkProfile, readProfile } from '../../../pipeline/profiles/file.ts';
 import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
+import { checkModelFiles } from '../../../pipeline/tagger/model-files.ts';
 import { type Profile, profileLimits, profileVersion } from '../../../schemas/profile.ts';
 import { learnInStore, type StoreLearnOptions } from '../corrections/learn-store.ts';
 import { addExamples } from '../examples.ts';
@@ -41,7 +42,7 @@ export function addLearn(program: Command): void {
     .description(
       'Learns a profile for each template with reviewed documents in the store, and previews what it changes. ' +
         'With --gold, learns one profile from labelled files instead. Reports the leave-one-out score. ' +
-        'Groups of facts that it makes worse are left to the tagger. docs/profiles.md shows how to label minutes.',
+        'Groups of facts that it harms are left to the tagger. docs/profiles.md shows how to label minutes.',
     )
     .addOption(storeOption().conflicts(fileOptions))
     .addOption(new Option('--document <id>', 'learn only the template of this document').conflicts(fileOptions))
@@ -62,6 +63,7 @@ export function addLearn(program: Command): void {
     .addOption(ocrEngineOption())
     .addOption(limitOption())
     .action((options: LearnOptions & StoreLearnOptions, self: Command) => {
+      checkModelFiles();
       if (!fileOptions.some((name) => name in options)) return learnInStore(options, settingsOf(self));
       if (!options.gold || !options.out)
         throw new MinutebookError('bad_args', 'To learn from files, give both --gold DIR and --out FILE.');

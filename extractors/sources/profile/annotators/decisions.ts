@@ -43,7 +43,7 @@ export function withLostVotes(
   });
 }
 
-export function decisionSequence(facts: MinutesFacts): Sequence {
+function decisionSequence(facts: MinutesFacts): Sequence {
   const units = describedUnits(facts.segmented);
   const decisions = facts.items.flatMap((item) => item.decisions);
   const ruled = decisions.map(factSpan);
@@ -66,7 +66,7 @@ export function isNegated({ folded, lexicon }: Segmented, { start, end }: Span):
   return hasPhrase(attachmentBooks(lexicon).negations, folded.slice(start, end));
 }
 
-export function outcomeRow(facts: MinutesFacts, span: Span): Row {
+function outcomeRow(facts: MinutesFacts, span: Span): Row {
   const { segmented } = facts;
   const { layout } = segmented;
   const ruled = decisionsAt(facts, span).sort((a, b) => spanSimilarity(b, span) - spanSimilarity(a, span))[0]?.fact;

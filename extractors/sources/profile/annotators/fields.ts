@@ -55,7 +55,7 @@ export function printedNames(layout: Layout, names: readonly string[]): Span[] {
   return disjoint(places.sort((a, b) => b.end - b.start - (a.end - a.start))).sort(byStart);
 }
 
-export function fieldOptions(
+function fieldOptions(
   field: MeetingField,
   { segmented, meeting }: MinutesFacts,
   names: KnownNames,

@@ -25,7 +25,7 @@ export interface FoundSpan extends Span {
 /** Words that an edge model may trim from a unit. */
 const maxTrimmed = 25;
 
-export function rangeOf(units: readonly Unit[], { start, end }: Span): UnitRange {
+function rangeOf(units: readonly Unit[], { start, end }: Span): UnitRange {
   const [first, after] = [indexAfter(units, start), indexAfter(units, end - 1)];
   return { first, last: (units[after]?.start ?? Infinity) < end ? after : after - 1 };
 }
@@ -52,7 +52,7 @@ export function rangeFeatures(name: string, units: readonly Unit[], spans: reado
 }
 
 /** The offsets at which a span may start in its first unit, or end in its last. */
-export function edgeOptions(sequence: Sequence, index: number, side: keyof Span): (Candidate & { value: number })[] {
+function edgeOptions(sequence: Sequence, index: number, side: keyof Span): (Candidate & { value: number })[] {
   const { layout, units, ruled } = sequence;
   const unit = units[index];
   if (!unit) return [];

@@ -20,7 +20,7 @@ import { describedUnits, magnitude, stemsIn, vocabularyOf } from '../features/un
 import { type Candidate, choose, classify, features, type Models, type Row } from '../models/linear.ts';
 import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
 
-export const voteResults = ['pass', 'fail', 'tied'] as const;
+const voteResults = ['pass', 'fail', 'tied'] as const;
 
 /** Characters around a vote in which its mover, seconder and decision are looked for. */
 const reach = 400;
@@ -57,7 +57,7 @@ export function annotateVotes(
   });
 }
 
-export function voteSequence(facts: MinutesFacts, decisions: readonly Span[]): Sequence {
+function voteSequence(facts: MinutesFacts, decisions: readonly Span[]): Sequence {
   const units = describedUnits(facts.segmented);
   const ruled = facts.items.flatMap((item) => item.votes.map(factSpan));
   const verdicts = rangeFeatures('rule', units, ruled);
@@ -66,12 +66,12 @@ export function voteSequence(facts: MinutesFacts, decisions: readonly Span[]): S
   return { layout: facts.segmented.layout, units, rows, ruled: overlapIndex(ruled) };
 }
 
-export function partOf(vote: Vote, part: VotePart): PartOption['value'] {
+function partOf(vote: Vote, part: VotePart): PartOption['value'] {
   return part === 'mover' || part === 'seconder' ? vote[part] : vote.counts[part];
 }
 
 /** The parsed value, and every number or name that could replace it. */
-export function partOptions(part: VotePart, vote: Span, parsed: Vote, facts: MinutesFacts): PartOption[] {
+function partOptions(part: VotePart, vote: Span, parsed: Vote, facts: MinutesFacts): PartOption[] {
   const value = partOf(parsed, part);
   const others = part === 'mover' || part === 'seconder' ? nameOptions(vote, facts) : numberOptions(vote, facts);
   return [{ span: null, value, row: [features(value === null ? 'no value' : 'rule value')] }, ...others];
@@ -102,7 +102,7 @@ function nameOptions(vote: Span, { segmented }: MinutesFacts): PartOption[] {
   }));
 }
 
-export function resultRow(vote: VoteAnnotation, decisions: readonly DecisionAnnotation[], facts: MinutesFacts): Row {
+function resultRow(vote: VoteAnnotation, decisions: readonly DecisionAnnotation[], facts: MinutesFacts): Row {
   const near = spansIn(decisions, { start: vote.start - reach, end: vote.end + reach / 2 });
   const [decision] = near.sort((a, b) => voteDistance(a, vote) - voteDistance(b, vote));
   const { result } = parseVote({ ...vote, result: null }, facts);

@@ -3,9 +3,6 @@
 //   Resolution:   The plan is approved.   It starts in May.   Attachments:
 //                 inside, first           inside, join, last  after
 
-/** The scores that each unit has, for the parts that it can play. */
-export const chainOutputs = ['inside', 'first', 'join', 'last', 'after'] as const;
-
 /** Indices of units, both inclusive. */
 export interface UnitRange {
   readonly first: number;
@@ -15,7 +12,7 @@ export interface UnitRange {
 export interface Marginals {
   /** The logarithm of the partition function. */
   readonly logTotal: number;
-  /** Per unit, the probability of each of `chainOutputs`. */
+  /** Per unit, the probability of each part that it can play: inside, first, join, last and after. */
   readonly probabilities: number[][];
 }
 

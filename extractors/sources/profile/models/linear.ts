@@ -42,7 +42,7 @@ export function scoresOf(model: LinearModel, row: Row): number[] {
   return scores;
 }
 
-export function softmax(scores: readonly number[]): number[] {
+function softmax(scores: readonly number[]): number[] {
   const max = scores.reduce((a, b) => Math.max(a, b), -Infinity);
   const odds = scores.map((score) => Math.exp(score - max));
   const total = odds.reduce((a, b) => a + b, 0);
