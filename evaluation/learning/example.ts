@@ -5,7 +5,7 @@ import type { Found } from '../../extractors/sources/sources.ts';
 import { taggerAnnotations } from '../../extractors/sources/tagger/annotate.ts';
 import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import type { Labels } from '../../extractors/sources/tagger/labels.ts';
-import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
+import { type Verdict, verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
 import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
 import { installedNetwork, type Network } from '../../pipeline/tagger/network.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
@@ -22,6 +22,7 @@ export interface Example {
   readonly rules: Draft;
   readonly alignment: Alignment;
   readonly labels: Labels;
+  readonly verdicts: readonly Verdict[];
   readonly windows: readonly (ScoredWindow & { readonly candidates: readonly Candidate[] })[];
 }
 
@@ -33,7 +34,7 @@ export async function exampleOf(gold: GoldRecord, rules: Draft, network?: Networ
     const scored = await (network ?? (await installedNetwork())).run(window);
     return { ...scored, candidates: candidatesIn(scored, verdicts, layout.text) };
   });
-  return { gold, rules, alignment, labels: labelsOf(gold, alignment.annotations, layout), windows };
+  return { gold, rules, alignment, verdicts, labels: labelsOf(gold, alignment.annotations, layout), windows };
 }
 
 /** What the `tag` stage gives for the example, without running the network again. */

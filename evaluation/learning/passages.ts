@@ -1,10 +1,11 @@
 // Cuts the windows of an example into the labelled passages that one model of a profile learns from.
 import { type Annotation, voteParts } from '../../extractors/annotations/annotation.ts';
-import { byStart, disjoint, hull } from '../../extractors/annotations/spans.ts';
+import { byStart, disjoint, hull, overlap } from '../../extractors/annotations/spans.ts';
 import type { Design } from '../../extractors/sources/profile/residual/design.ts';
 import type { Target } from '../../extractors/sources/profile/residual/targets.ts';
 import type { ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import type { Range } from '../../extractors/sources/tagger/decode/crf.ts';
+import { ruleBonus } from '../../extractors/sources/tagger/decode/settings.ts';
 import { type Label, scoresPerToken } from '../../extractors/sources/tagger/labels.ts';
 import { tokenRange } from '../../extractors/sources/tagger/windows.ts';
 import type { Span } from '../../extractors/text/span.ts';
@@ -18,8 +19,8 @@ export interface Passage {
   readonly loss: Loss;
 }
 
-/** Characters before a vote that count as not holding its counts, mover and seconder. */
-const voteContext = 200;
+/** Characters on each side of a vote in which other numbers and names are counterexamples. */
+const voteContext = 100;
 /** Characters after a vote within which a name belongs to its text. */
 const proposerReach = 100;
 
@@ -37,24 +38,36 @@ export function passagesOf(example: Example, window: ScoredWindow, design: Desig
     passage(extent, (range) => spanLoss(rangesIn(window, range, spans)));
   const part = voteParts.find((each) => each === role);
   // The parts of a vote are aligned only where the parsers fail, so the other votes say nothing about them.
-  if (part)
-    return example.alignment.annotations.filter(isOwn).flatMap((vote: Annotation) => {
-      const span = vote.role === 'vote' && vote.parts?.[part];
-      return span ? withSpans(hull([span, { start: vote.start - voteContext, end: vote.end }]), [span]) : [];
+  if (part) {
+    const votes = example.alignment.annotations.filter((each) => each.role === 'vote').filter(isOwn);
+    const spans = votes.flatMap(({ parts }) => parts?.[part] ?? []);
+    return votes.flatMap(({ start, end, parts = {} }) => {
+      const around = { start: start - voteContext, end: end + voteContext };
+      return parts[part] ? withSpans(hull([around, ...Object.values(parts)]), spans) : [];
     });
+  }
   const own = example.labels.spans.filter((label) => label.role === role);
   const labels = role === 'vote' ? own.map((vote) => withProposers(vote, example.alignment.annotations)) : own;
   if (!attribute) return example.labels.incomplete.includes(role) ? [] : withSpans(core, labels);
   return labels.filter(isOwn).flatMap((label) => {
     const right = names.indexOf(label[attribute] ?? '');
-    return right < 0 ? [] : passage(label, () => valueLoss(right, names.length));
+    if (right < 0) return [];
+    // Decoding favours the value of the rules, so the weights must learn against that too.
+    const ruled = example.verdicts.find((verdict) => verdict.role === role && overlap(verdict, label) > 0)?.[attribute];
+    const bonuses = names.map((name) => (name === ruled ? ruleBonus[attribute] : 0));
+    return passage(label, () => valueLoss(right, names.length)).map((each) => ({
+      ...each,
+      scores: each.scores.map((score, i) => score + (bonuses[i % names.length] ?? 0)),
+    }));
   });
 }
 
 /** The tagger looks for a mover and seconder up to the end of a vote, so the vote includes those printed after it. */
 function withProposers(vote: Label, annotations: readonly Annotation[]): Label {
   const ends = annotations
-    .flatMap((each) => (each.role === 'vote' && each.start === vote.start ? [each.parts?.mover, each.parts?.seconder] : []))
+    .flatMap((each) =>
+      each.role === 'vote' && each.start === vote.start ? [each.parts?.mover, each.parts?.seconder] : [],
+    )
     .flatMap((part) => (part && part.end <= vote.end + proposerReach ? part.end : []));
   return { ...vote, end: Math.max(vote.end, ...ends) };
 }
