@@ -1,12 +1,13 @@
 // Fits the weights that one model of a profile adds to the network's scores, with a Gaussian prior around zero.
+import { voteParts } from '../../extractors/annotations/annotation.ts';
 import { addGradient, residualOf, type SparseRow } from '../../extractors/sources/profile/residual/design.ts';
 import { networkScore, type Target } from '../../extractors/sources/profile/residual/targets.ts';
 import type { LinearModel } from '../../schemas/profile.ts';
 import { minimize } from './minimize.ts';
 import type { Passage } from './passages.ts';
 
-/** The standard deviation of each weight: how far the examples can move it. */
-const deviation = 1.5;
+/** The standard deviation of each weight: how far the examples can move it. The parts of a vote have few examples. */
+const deviations = { usual: 1.5, votePart: 4 } as const;
 /** The factor on the network's scores for spans, which are overconfident on a new template. */
 const spanTrust = 0.6;
 /** A feature is used if the network's errors on it add up to this many facts. The others would get almost no weight. */
@@ -18,6 +19,7 @@ const maxWeight = 100;
 
 /** `features` names the ids of the passages. */
 export function fitModel(passages: readonly Passage[], target: Target, features: readonly string[]): LinearModel {
+  const deviation = voteParts.some((part) => part === target.role) ? deviations.votePart : deviations.usual;
   const trust = target.attribute ? 1 : spanTrust;
   const width = target.names.length;
   const errors = new Float64Array(features.length * width);

@@ -25,7 +25,7 @@ export interface Learned {
 /** With more examples than this, several are left out at a time. */
 const maxFolds = 5;
 /** F1. A trial learns from fewer examples than the profile and scores few facts, so a smaller loss is mostly chance. */
-const tolerance = 0.05;
+const tolerance = 0.15;
 
 const scoredAs: Record<ProfileGroup, readonly Group[]> = {
   meeting: ['meeting'],

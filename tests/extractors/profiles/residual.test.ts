@@ -2,7 +2,13 @@
 import { expect, it } from 'vitest';
 import { adapterFor } from '../../../extractors/sources/profile/residual/adapt.ts';
 import { bestValue, candidatesIn } from '../../../extractors/sources/tagger/decode/candidates.ts';
-import { attributes, columnOf, roles, scoresPerRole, scoresPerToken } from '../../../extractors/sources/tagger/labels.ts';
+import {
+  attributes,
+  columnOf,
+  roles,
+  scoresPerRole,
+  scoresPerToken,
+} from '../../../extractors/sources/tagger/labels.ts';
 import { windowsOf } from '../../../extractors/sources/tagger/windows.ts';
 import { extractPages, extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import type { LinearModel, Profile } from '../../../schemas/profile.ts';
@@ -50,7 +56,9 @@ it.each([
   { favoured: 'postponed', outcome: 'postponed' },
 ])('a weight for $favoured gives a lost motion the outcome $outcome', ({ favoured, outcome }) => {
   const model = { outputs: [favoured], weights: { bias: [20] } };
-  expect(adapted(profileOf({ 'tagger.decision': pier, 'tagger.decision.outcome': model })).at(-1)).toMatchObject({ outcome });
+  expect(adapted(profileOf({ 'tagger.decision': pier, 'tagger.decision.outcome': model })).at(-1)).toMatchObject({
+    outcome,
+  });
 });
 
 it('no weight removes a closure', () => {
@@ -59,7 +67,13 @@ it('no weight removes a closure', () => {
 });
 
 it('closed text stays closed when the weights remove its heading', async () => {
-  const lines = ['!Minutes of the Board', '!1. Budget', 'It was adopted.', '!2. Staff (closed session)', 'Wages are low.'];
+  const lines = [
+    '!Minutes of the Board',
+    '!1. Budget',
+    'It was adopted.',
+    '!2. Staff (closed session)',
+    'Wages are low.',
+  ];
   const profiles = [profileOf({ 'tagger.heading': spans({ 'opening=staff': [-100, -100, -100] }) })];
   const document = documentOf(lines.flatMap((line) => [line, '']));
   const { record } = await extractPages(document, undefined, undefined, { profiles });

@@ -23,7 +23,11 @@ export function guildEdits(meeting: number, record: MinutesRecord): Edit[] {
     gold: { meeting: header = {}, attendance = [], items = [] },
   } = guildMinutes(meeting);
   const tallies = pages.flat().filter((line) => line.startsWith('Pebbles'));
-  const misread = [...record.attendance, ...record.items.flatMap((item) => [item, ...item.decisions, ...item.votes])];
+  const misread = [
+    ...record.attendance,
+    ...record.attachments,
+    ...record.items.flatMap((item) => [item, ...item.decisions, ...item.votes, ...item.attachments]),
+  ];
   return [
     ...misread.map(({ id }): Edit => ({ op: 'delete', fact: id })),
     add('organization', header.organization ?? ''),

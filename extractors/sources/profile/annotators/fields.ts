@@ -55,11 +55,7 @@ export function printedNames(layout: Layout, names: readonly string[]): Span[] {
   return disjoint(places.sort((a, b) => b.end - b.start - (a.end - a.start))).sort(byStart);
 }
 
-function fieldOptions(
-  field: MeetingField,
-  { segmented, meeting }: MinutesFacts,
-  names: KnownNames,
-): FieldOption[] {
+function fieldOptions(field: MeetingField, { segmented, meeting }: MinutesFacts, names: KnownNames): FieldOption[] {
   const { layout } = segmented;
   const current = currentValue(meeting, field);
   const option = (span: Span & { value: string }, ...origin: (string | false | null)[]): FieldOption => {
