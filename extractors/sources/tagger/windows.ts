@@ -4,7 +4,7 @@ import type { Span } from '../../text/span.ts';
 import { type DescribedParagraph, layoutFeatures } from './features/layout.ts';
 import { verdictMarks } from './features/verdicts.ts';
 import { listMatches, type Marked } from './features/word-lists.ts';
-import { magnitude, printFeatures, shapeOf, wordFeatures, wordKey } from './features/words.ts';
+import { magnitude, tokenFeatures, wordFeatures, wordKey } from './features/words.ts';
 import { paragraphsOf, type Sentence, sentencesOf, type Token } from './tokens.ts';
 import { type RuleFacts, verdictsOf } from './verdicts.ts';
 
@@ -44,15 +44,12 @@ export function* windowsOf(rules: RuleFacts): Generator<Window> {
   const marksAt = overlapIndex(verdictMarks(rules, verdicts));
   const headingsAt = overlapIndex(verdicts.filter(({ role }) => role === 'heading'));
   const headingShares = new Map<string, string>();
-  const headingShare = ({ form, peers }: DescribedParagraph): string =>
-    headingShares.get(form) ??
-    headingShares
-      .set(
-        form,
-        `headings=${Math.round((4 * peers.filter((peer) => headingsAt(peer).length > 0).length) / peers.length)}`,
-      )
-      .get(form) ??
-    '';
+  const headingShare = ({ form, peers }: DescribedParagraph): string => {
+    const share = (): number => peers.filter((peer) => headingsAt(peer).length > 0).length / peers.length;
+    const feature = headingShares.get(form) ?? `headings=${Math.round(4 * share())}`;
+    headingShares.set(form, feature);
+    return feature;
+  };
   const sentences = described
     .values()
     .flatMap((owner) => sentencesOf(owner.paragraph, segmented).map((sentence) => ({ ...sentence, owner })));
@@ -118,23 +115,6 @@ function* slices(sentences: Iterable<DescribedSentence>): Generator<{ sentences:
 
 function sentenceFeatures({ start, end, paragraph, tokens }: Sentence): string[] {
   return [`edges=${start === paragraph.start},${end === paragraph.end}`, `tokens=${magnitude(tokens.length)}`];
-}
-
-/** A capitalised word that is never printed in lowercase is probably a name, and its first mention counts most. */
-function tokenFeatures(tokens: readonly Token[], words: readonly string[], text: string): string[][] {
-  const shapes = new Map<string, string>();
-  const mentions = Map.groupBy(words.keys(), (i) => words[i]);
-  const shapeAt = tokens.map(({ start, end }) => {
-    const printed = text.slice(start, end);
-    return shapes.get(printed) ?? shapes.set(printed, shapeOf(printed)).get(printed) ?? '';
-  });
-  const lowercase = new Set(words.filter((_, i) => shapeAt[i]?.startsWith('a')));
-  return tokens.map((token, i) => {
-    const same = mentions.get(words[i]) ?? [];
-    const isName = shapeAt[i]?.startsWith('A') && !lowercase.has(words[i] ?? '');
-    const name = isName ? [`name=${same[0] === i},${Math.min(same.length, 3)}`] : [];
-    return [`shape=${shapeAt[i]}`, ...printFeatures(token, tokens[i + 1]), ...name];
-  });
 }
 
 function mark(rows: readonly string[][], tokens: readonly Token[], marks: readonly Marked[]): void {

@@ -15,7 +15,10 @@ const item = (n: number) => [
 ];
 /** Keeps the first heading of each page from being taken for a running header. */
 const topMargin = Array.from({ length: 12 }, () => '');
-const pages = Array.from({ length: 40 }, (_, page) => [...topMargin, ...[1, 2, 3, 4, 5, 6].flatMap((k) => item(6 * page + k))]);
+const pages = Array.from({ length: 40 }, (_, page) => [
+  ...topMargin,
+  ...[1, 2, 3, 4, 5, 6].flatMap((k) => item(6 * page + k)),
+]);
 const long = documentOf(['!Minutes of the Harbour Board', '', 'Present: Alma Quill, Bruno Marlow'], ...pages);
 
 it('puts every token of a long document into the core of exactly one window', async () => {

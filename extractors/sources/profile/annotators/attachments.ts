@@ -12,7 +12,7 @@ import { describedUnits, stemsIn } from '../features/unit-features.ts';
 import { type Candidate, classify, features, type Models, probabilityOf } from '../models/linear.ts';
 import { profileThresholds as t } from '../thresholds.ts';
 
-export const attachmentScopes = ['item', 'document'] as const;
+const attachmentScopes = ['item', 'document'] as const;
 
 /** `origins` are the features that say why it is a candidate. */
 type Place = Span & { origins: string[] };
@@ -43,7 +43,7 @@ export function annotateAttachments(
   });
 }
 
-export function attachmentCandidates(
+function attachmentCandidates(
   facts: MinutesFacts,
   names: readonly string[],
 ): (Candidate & Span & { ruled: boolean })[] {

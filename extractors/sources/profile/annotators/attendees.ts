@@ -45,11 +45,11 @@ export function annotateAttendees(
   });
 }
 
-export function personRow({ row, ruled }: PersonCandidate, attribute: 'status' | 'role'): Row {
+function personRow({ row, ruled }: PersonCandidate, attribute: 'status' | 'role'): Row {
   return [features(`rule=${ruled?.[attribute]}`), ...row];
 }
 
-export function personCandidates(facts: MinutesFacts, roster: readonly string[]): PersonCandidate[] {
+function personCandidates(facts: MinutesFacts, roster: readonly string[]): PersonCandidate[] {
   const { segmented, attendance } = facts;
   const { layout } = segmented;
   const known = new Set(roster.map(textKey));

@@ -10,7 +10,7 @@ import { type DescribedUnit, describedUnits } from '../features/unit-features.ts
 import { classify, features, type Models, type Row } from '../models/linear.ts';
 import { type FoundSpan, findSpans, rangeFeatures, type Sequence } from './ranges.ts';
 
-export const levels = ['1', '2'] as const;
+const levels = ['1', '2'] as const;
 
 /** Characters that the keyword and number before a title may take. */
 const maxPrefixLength = 30;
@@ -22,7 +22,7 @@ export function annotateHeadings(segmented: Segmented, models: Models): HeadingA
   return spans.length === 0 ? null : spans.map((span) => headingAt(span, segmented, models));
 }
 
-export function headingSequence(segmented: Segmented): Sequence {
+function headingSequence(segmented: Segmented): Sequence {
   const { layout, items } = segmented;
   const units = describedUnits(segmented);
   const ruled = items.map(headingSpan);
@@ -59,7 +59,7 @@ export function headingSequence(segmented: Segmented): Sequence {
   return { layout, units, rows, ruled: overlapIndex(ruled) };
 }
 
-export function levelRow(segmented: Segmented, title: Span): Row {
+function levelRow(segmented: Segmented, title: Span): Row {
   const units = describedUnits(segmented);
   const unit = units[indexAfter(units, title.start)];
   const level = headingsAt(segmented, title)[0]?.fact.level;

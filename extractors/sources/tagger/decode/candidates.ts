@@ -13,12 +13,15 @@ import {
 } from '../labels.ts';
 import type { Verdict } from '../verdicts.ts';
 import { tokenRange, type Window } from '../windows.ts';
-import { type Chain, type LikelyRange, likelyRanges, type Range } from './crf.ts';
-import { type Decoding, decoding, leastWeights, ruleBonus, thresholds } from './settings.ts';
+import { type Chain, likelyRanges, type Range } from './crf.ts';
+import { bestRanges, type RuledRange, similarityIn, withVerdicts } from './ranges.ts';
+import { bonusFor, decoding, thresholds } from './settings.ts';
 
 /** `scores` has one row of `scoresPerToken` for each token. */
 export interface ScoredWindow extends Window {
   readonly scores: Float32Array;
+  /** A factor on the weight of the rules' verdicts, for scores that have learned when the rules are right. */
+  readonly ruleShare?: number;
 }
 
 /** Candidates of one role never overlap. */
@@ -34,16 +37,6 @@ export interface Candidate extends Span {
   readonly agreement: number;
 }
 
-interface RuledRange extends Range {
-  readonly verdict: Verdict;
-}
-
-/** The share of their words that two ranges have in common. */
-type Similarity = (a: Range, b: Range) => number;
-
-/** Less likely candidates are not even listed as rejected. */
-const minListed = 0.03;
-
 export function candidatesIn(
   window: ScoredWindow,
   verdicts: readonly Verdict[],
@@ -51,13 +44,7 @@ export function candidatesIn(
   only: readonly Role[] = roles,
 ): Candidate[] {
   const { tokens, core } = window;
-  const words = [0];
-  for (const { start } of tokens)
-    words.push((words.at(-1) ?? 0) + (/[\p{L}\p{N}]/u.test(text.charAt(start)) ? 1 : 0.01));
-  const length = (first: number, last: number): number => Math.max(0, (words[last + 1] ?? 0) - (words[first] ?? 0));
-  const similarity = (a: Range, b: Range): number =>
-    (2 * length(Math.max(a.first, b.first), Math.min(a.last, b.last))) /
-    (length(a.first, a.last) + length(b.first, b.last));
+  const similarity = similarityIn(tokens, text);
   const whole = { start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 };
   const near = verdicts.filter((verdict) => overlap(verdict, whole) > 0);
   return only.flatMap((role) => {
@@ -65,12 +52,8 @@ export function candidatesIn(
       const range = verdict.role === role && tokenRange(tokens, verdict);
       return range ? [{ ...range, verdict }] : [];
     });
-    const ranges = mixed(
-      likelyRanges(chainOf(window, role, thresholds.temperature)),
-      ruled,
-      decoding[role],
-      similarity,
-    );
+    const likely = likelyRanges(chainOf(window, role));
+    const ranges = withVerdicts(likely, ruled, decoding[role], similarity, window.ruleShare);
     return bestRanges(ranges, decoding[role].sameFrom, similarity).flatMap((range): Candidate[] => {
       const [start = 0, end = 0] = [tokens[range.first]?.start, tokens[range.last]?.end];
       if (start < core.start || start >= core.end) return [];
@@ -90,74 +73,14 @@ export function candidatesIn(
   });
 }
 
-/**
- * Adds the verdicts to the network's spans. The more of them it confirms, the better the rules know this template, and
- * the more the others count.
- */
-function mixed(
-  likely: readonly LikelyRange[],
-  ruled: readonly RuledRange[],
-  settings: Decoding,
-  similarity: Similarity,
-): LikelyRange[] {
-  const confirmed = ruled.reduce(
-    (sum, range) => sum + Math.min(1, supportOf(range, likely, settings.sameFrom, similarity)),
-    0,
-  );
-  const weight = settings.rules + settings.trust * (confirmed / (ruled.length + 1)) ** thresholds.trustPower;
-  return [
-    ...likely.map((range) => ({ ...range, probability: (1 - weight) * range.probability })),
-    ...ruled.map(({ first, last, verdict }) => ({
-      first,
-      last,
-      probability: Math.max(weight, leastWeights[verdict.rule] ?? 0, leastWeights[verdict.outcome ?? ''] ?? 0),
-    })),
-  ];
-}
-
-function supportOf(range: Range, others: readonly LikelyRange[], sameFrom: number, similarity: Similarity): number {
-  return others.reduce(
-    (sum, other) => sum + (touch(range, other) && similarity(range, other) >= sameFrom ? other.probability : 0),
-    0,
-  );
-}
-
-const touch = (a: Range, b: Range): boolean => a.first <= b.last && b.first <= a.last;
-
-export function chainOf({ tokens, scores }: ScoredWindow, role: Role, temperature = 1): Chain {
+function chainOf({ tokens, scores }: ScoredWindow, role: Role): Chain {
   const column = (offset: number): Float64Array => {
     const own = new Float64Array(tokens.length);
     const first = scoresPerRole * roles.indexOf(role) + offset;
-    for (let i = 0; i < own.length; i++) own[i] = (scores[i * scoresPerToken + first] ?? 0) / temperature;
+    for (let i = 0; i < own.length; i++) own[i] = (scores[i * scoresPerToken + first] ?? 0) / thresholds.temperature;
     return own;
   };
   return { start: column(0), inside: column(1), end: column(2) };
-}
-
-/**
- * Minimum Bayes risk decoding. The probability of a fact is spread over spans that differ by a few words, so each span
- * is credited with those that it resembles. The best is taken, and the search goes on beside it.
- */
-function bestRanges(ranges: readonly LikelyRange[], sameFrom: number, similarity: Similarity): LikelyRange[] {
-  const credited = ranges.map((range) => {
-    let [probability, closeness] = [0, 0];
-    for (const other of ranges) {
-      if (!touch(range, other)) continue;
-      const share = similarity(range, other);
-      if (share >= sameFrom) probability += other.probability;
-      closeness += other.probability * share ** 4;
-    }
-    return {
-      first: range.first,
-      last: range.last,
-      probability: Math.min(1, probability),
-      gain: (sameFrom < 0.5 ? 0 : Math.min(1, probability)) + closeness,
-    };
-  });
-  const chosen: LikelyRange[] = [];
-  for (const range of credited.sort((a, b) => b.gain - a.gain))
-    if (range.probability >= minListed && !chosen.some((other) => touch(range, other))) chosen.push(range);
-  return chosen.sort((a, b) => a.first - b.first);
 }
 
 function valuesOf({ scores }: ScoredWindow, { first, last }: Range, name: Attribute, verdict?: Verdict): number[] {
@@ -165,9 +88,7 @@ function valuesOf({ scores }: ScoredWindow, { first, last }: Range, name: Attrib
   const odds = attributes[name].values.map((value, k) => {
     let sum = 0;
     for (let i = first; i <= last; i++) sum += scores[i * scoresPerToken + column + k] ?? 0;
-    return Math.exp(
-      sum / (last - first + 1) + (verdict?.[name] === value ? (ruleBonus[name][value] ?? ruleBonus[name].other) : 0),
-    );
+    return Math.exp(sum / (last - first + 1) + bonusFor(name, value, verdict));
   });
   const total = odds.reduce((a, b) => a + b, 0);
   return odds.map((each) => each / total);

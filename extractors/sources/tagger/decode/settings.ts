@@ -1,5 +1,5 @@
 // How the network's scores are decoded. The values were chosen on organisations left out of training.
-import type { Attribute, Role } from '../labels.ts';
+import type { Attribute, Label, Role } from '../labels.ts';
 
 export interface Decoding {
   /** The share of their words from which two spans are the same fact. */
@@ -50,7 +50,7 @@ export const leastWeights: Readonly<Record<string, number>> = {
  * Added to the log-odds of the value that the rules give. A default value says little. A rare one comes from a parser
  * that has followed a vote, an arrival or an election elsewhere in the text, which the network seldom does.
  */
-export const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { other: number }>>> = {
+const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { other: number }>>> = {
   level: { other: 0.5 },
   outcome: { adopted: 0.5, rejected: 9, withdrawn: 9, unknown: 5, other: 2.5 },
   passage: { other: 0 },
@@ -59,6 +59,10 @@ export const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, numbe
   office: { member: 1.5, unknown: 1.5, other: 5 },
   scope: { other: 0 },
 };
+
+export function bonusFor(attribute: Attribute, value: string, verdict: Label | undefined): number {
+  return verdict?.[attribute] === value ? (ruleBonus[attribute][value] ?? ruleBonus[attribute].other) : 0;
+}
 
 export const thresholds = {
   /** Divides the scores of spans, as the network is too sure of itself on new organisations. */

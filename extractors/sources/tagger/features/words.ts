@@ -29,7 +29,24 @@ export function shapeOf(text: string): string {
     .replaceAll(/(.)\1{2,80}/gu, '$1$1');
 }
 
-export function printFeatures({ gap, style, line }: Token, next: Token | undefined): string[] {
+/** A capitalised word that is never printed in lowercase is probably a name, and its first mention counts most. */
+export function tokenFeatures(tokens: readonly Token[], words: readonly string[], text: string): string[][] {
+  const shapes = new Map<string, string>();
+  const mentions = Map.groupBy(words.keys(), (i) => words[i]);
+  const shapeAt = tokens.map(({ start, end }) => {
+    const printed = text.slice(start, end);
+    return shapes.get(printed) ?? shapes.set(printed, shapeOf(printed)).get(printed) ?? '';
+  });
+  const lowercase = new Set(words.filter((_, i) => shapeAt[i]?.startsWith('a')));
+  return tokens.map((token, i) => {
+    const same = mentions.get(words[i]) ?? [];
+    const isName = shapeAt[i]?.startsWith('A') && !lowercase.has(words[i] ?? '');
+    const name = isName ? [`name=${same[0] === i},${Math.min(same.length, 3)}`] : [];
+    return [`shape=${shapeAt[i]}`, ...printFeatures(token, tokens[i + 1]), ...name];
+  });
+}
+
+function printFeatures({ gap, style, line }: Token, next: Token | undefined): string[] {
   return [
     `gap=${gap}`,
     `next=${next?.gap ?? 'block'}`,
