@@ -1,5 +1,5 @@
 // Extracts a whole record from short synthetic minutes in any language.
-import { extractPages } from '../../pipeline/run/extract-pages.ts';
+import { extractPages, extractPagesWithoutTagger } from '../../pipeline/run/extract-pages.ts';
 import type { Code } from './decided.ts';
 import { documentOf } from './typeset.ts';
 
@@ -60,10 +60,19 @@ const frames: Record<Code, readonly [string, string, string]> = {
 const topics = ['Marina Nord', 'Skatepark', 'Festival', 'Tennis', 'Camping'];
 
 /** `present` follows the attendance label. Each text is an item, numbered from 2; a line feed starts a paragraph. */
-export async function recordOf(code: Code, present: string, ...texts: readonly string[]) {
+function minutesOf(code: Code, present: string, texts: readonly string[]) {
   const [title, label, prose] = frames[code];
   const items = [`${prose} ${prose}`, ...texts].map((text, i) => `!${i + 1}. ${topics[i]}\n${text}`);
   const paragraphs = [`!${title} 2021-03-09`, `${label} ${present}`, ...items].join('\n').split('\n');
   const lines = paragraphs.flatMap((paragraph) => [...(paragraph.match(/\S.{0,78}(?= |$)/gu) ?? []), '']);
-  return (await extractPages(documentOf(lines))).record;
+  return documentOf(lines);
+}
+
+export async function recordOf(code: Code, present: string, ...texts: readonly string[]) {
+  return (await extractPages(minutesOf(code, present, texts))).record;
+}
+
+/** For tests of the rules themselves, whose verdicts the tagger may overrule. */
+export async function ruleRecordOf(code: Code, present: string, ...texts: readonly string[]) {
+  return (await extractPagesWithoutTagger(minutesOf(code, present, texts))).record;
 }

@@ -1,7 +1,8 @@
 // The facts of the rules as spans in the tagger's roles. They are features, and they take part in decoding.
-import type { Attachment, Attendance, Item, Meeting, Vote } from '../../../schemas/record.ts';
+import type { Attachment, Attendance, Decision, Item, Meeting, Vote } from '../../../schemas/record.ts';
 import { meetingFields } from '../../annotations/annotation.ts';
 import { factSpan, headingSpan } from '../../annotations/spans.ts';
+import { maxLinkDistance } from '../../assemble/placement.ts';
 import type { Segmented } from '../../segment/model.ts';
 import type { Span } from '../../text/span.ts';
 import type { Label } from './labels.ts';
@@ -23,8 +24,8 @@ export interface Verdict extends Label {
   /** The span of the whole fact, of which a name is only a part. */
   readonly entry: Span;
   readonly vote?: Vote;
-  /** For a decision: where its votes are printed. */
-  readonly voting?: readonly Span[];
+  /** For a decision, where its votes and its outcome are printed. For a vote, where its decision is. */
+  readonly related?: readonly Span[];
 }
 
 interface Cited {
@@ -69,19 +70,33 @@ export function verdictsOf({ segmented, meeting, attendance, items, attachments 
       (each): Verdict => ({ ...named(each), role: 'attendee', status: each.status, office: each.role }),
     ),
     ...items.flatMap(({ decisions, votes }): Verdict[] => [
-      ...decisions.map(
-        (each): Verdict => ({
+      ...decisions.map((each): Verdict => {
+        const voting = votes.filter(({ id }) => each.votes.includes(id)).flatMap(({ evidence }) => evidence);
+        return {
           ...at(each),
           role: 'decision',
           outcome: each.outcome,
-          voting: votes.filter(({ id }) => each.votes.includes(id)).flatMap(({ evidence }) => evidence),
-        }),
-      ),
-      ...votes.map((each): Verdict => ({ ...at(each), role: 'vote', vote: each, result: each.result ?? 'unstated' })),
+          related: [...voting, ...outcomeAfter(each, text)],
+        };
+      }),
+      ...votes.map((each): Verdict => {
+        const related = decisions
+          .filter((decision) => decision.votes.includes(each.id))
+          .flatMap(({ evidence }) => evidence);
+        return { ...at(each), role: 'vote', vote: each, result: each.result ?? 'unstated', related };
+      }),
     ]),
     ...[...items.flatMap((item) => item.attachments), ...attachments].map(
       (each): Verdict => ({ ...named(each), role: 'attachment' }),
     ),
   ];
   return verdicts.filter(({ start, end }) => start < end);
+}
+
+/** The words that state the outcome of a motion, if they follow its text. */
+function outcomeAfter(decision: Decision, text: string): Span[] {
+  const { outcomeVerbatim: words } = decision;
+  const { end } = factSpan(decision);
+  const at = words && !decision.text.includes(words) ? text.slice(end, end + maxLinkDistance).indexOf(words) : -1;
+  return words && at >= 0 ? [{ start: end + at, end: end + at + words.length }] : [];
 }

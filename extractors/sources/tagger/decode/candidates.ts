@@ -31,7 +31,7 @@ export interface Candidate extends Span {
   readonly probability: number;
   /** The probability of each value of each attribute of the role. */
   readonly values: Readonly<Partial<Record<Attribute, readonly number[]>>>;
-  /** The fact of the rules that has the most words in common with it, or whose vote it reports. */
+  /** The fact of the rules that has the most words in common with it, or to which it is related. */
   readonly verdict?: Verdict | undefined;
   /** The share of their words that the two have in common, 0..1. */
   readonly agreement: number;
@@ -63,7 +63,7 @@ export function candidatesIn(
         .sort((a, b) => b.agreement - a.agreement);
       const verdict =
         closest?.verdict ??
-        ruled.find((each) => sharedLength(each.verdict.voting ?? [], [{ start, end }]) > 0)?.verdict;
+        ruled.find((each) => sharedLength(each.verdict.related ?? [], [{ start, end }]) > 0)?.verdict;
       const own = attributeNames.filter((name) => attributes[name].role === role);
       const values = Object.fromEntries(own.map((name) => [name, valuesOf(window, range, name, verdict)]));
       return [

@@ -43,7 +43,8 @@ export function acceptedOnce({ rules, candidates }: Tagging, role: Role): Candid
 
 /** The verdict of the rules, if it is nearly the candidate. Its edges are then the better ones. */
 export function snapped({ verdict, agreement }: Candidate): Span | undefined {
-  return agreement >= thresholds.snap ? verdict?.entry : undefined;
+  const isFormal = verdict?.rule === 'decision-label' || verdict?.rule === 'decision-resolution';
+  return agreement >= (isFormal ? thresholds.formalSnap : thresholds.snap) ? verdict?.entry : undefined;
 }
 
 export function sourced(candidate: Candidate, { start, end }: Span = snapped(candidate) ?? candidate): SourcedSpan {

@@ -44,7 +44,7 @@ export function decisionsOf(
     const isLost = own.length > 0 && own.every(({ result }) => result === 'fail');
     const outcome = outcomeOf(candidate, passages, segmented);
     const isContradicted =
-      isLost && carried.has(outcome) && !(candidate.verdict?.voting?.length && candidate.verdict.outcome === outcome);
+      isLost && carried.has(outcome) && !(candidate.verdict?.related?.length && candidate.verdict.outcome === outcome);
     return {
       ...sourced(candidate, span),
       role: 'decision',
@@ -57,9 +57,7 @@ export function decisionsOf(
 /** "Ek moved that the plan be approved. The motion was lost." is one decision, as the rules have it. */
 function isResultOf({ verdict }: Candidate, next: Candidate): boolean {
   if (!verdict || verdict !== next.verdict) return false;
-  return (
-    verdict.outcome === 'rejected' || verdict.outcome === 'withdrawn' || sharedLength(verdict.voting ?? [], [next]) > 0
-  );
+  return [...dropped].some((outcome) => outcome === verdict.outcome) || sharedLength(verdict.related ?? [], [next]) > 0;
 }
 
 /** A decision ends before the next heading, whose text may be closed to the public. Its own heading may lie in it. */
@@ -71,8 +69,8 @@ function withinItem({ start, end }: Span, headings: readonly HeadingAnnotation[]
     : { start, end };
 }
 
-/** Unknown if no outcome is likely, or if a carried motion may as well have been lost. */
-function outcomeOf({ values }: Candidate, passages: readonly Span[], segmented: Segmented): Outcome {
+/** Unknown if no outcome is likely, if a carried motion may as well have been lost, or if the rules saw no result. */
+function outcomeOf({ values, verdict }: Candidate, passages: readonly Span[], segmented: Segmented): Outcome {
   const { values: outcomes } = attributes.outcome;
   const stated = outcomeIn(segmented, passages)?.outcome;
   const odds = outcomes.map(
@@ -83,6 +81,7 @@ function outcomeOf({ values }: Candidate, passages: readonly Span[], segmented: 
     outcomes.reduce((sum, outcome, i) => sum + (group.has(outcome) ? (odds[i] ?? 0) / total : 0), 0);
   const { value = 'unknown', probability } = bestValue(outcomes, odds);
   const isDoubtful =
-    probability / total < thresholds.minOutcome || (carried.has(value) && share(dropped) > thresholds.maxDropped);
+    probability / total < thresholds.minOutcome ||
+    (carried.has(value) && (share(dropped) > thresholds.maxDropped || verdict?.outcome === 'unknown'));
   return isDoubtful ? 'unknown' : value;
 }

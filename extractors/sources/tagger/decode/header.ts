@@ -44,10 +44,10 @@ function attendeeAt(name: Candidate, span: Span): AttendeeAnnotation {
   };
 }
 
-/** Extends a span over the rest of a hyphenated word at either end. */
+/** Extends a span over the rest of a hyphenated or misread word at either end. */
 function wholeWords({ start, end }: Span, text: string): Span {
   const before = /\p{L}{1,30}[-'’]$/u.exec(text.slice(Math.max(0, start - 31), start))?.[0] ?? '';
-  const after = /^(?:[-'’]\p{Lu}\p{L}{1,30}){1,3}/u.exec(text.slice(end, end + 96))?.[0] ?? '';
+  const after = /^(?:(?:[-'’]\p{Lu}|[?\uFFFD])\p{L}{1,30}){1,3}/u.exec(text.slice(end, end + 96))?.[0] ?? '';
   return { start: start - before.length, end: end + after.length };
 }
 

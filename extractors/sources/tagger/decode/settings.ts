@@ -41,6 +41,10 @@ export const decoding: Readonly<Record<Role, Decoding>> = {
 /** The least weight of a verdict, by its rule or outcome. The rules are seldom wrong about these. */
 export const leastWeights: Readonly<Record<string, number>> = {
   'attachment-list': 0.6,
+  'attendance-list': 0.45,
+  'item-participant': 0.45,
+  'office-holder': 0.45,
+  substitution: 0.45,
   'decision-label': 0.4,
   rejected: 0.4,
   withdrawn: 0.4,
@@ -66,11 +70,13 @@ export function bonusFor(attribute: Attribute, value: string, verdict: Label | u
 
 export const thresholds = {
   /** Divides the scores of spans, as the network is too sure of itself on new organisations. */
-  temperature: 1.2,
+  temperature: 1.35,
   /** The share of confirmed verdicts is raised to this power, so that only a high share earns trust. */
   trustPower: 4,
   /** The agreement with a verdict from which a candidate takes its edges. */
   snap: 0.9,
+  /** The same for the text under a decision label or in a formal resolution. */
+  formalSnap: 0.75,
   /** The probability from which a passage continues the decision before it. */
   furtherPassage: 0.6,
   /** Multiplies the odds of the outcome that the word lists find in the decision's text. */

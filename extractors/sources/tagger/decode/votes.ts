@@ -21,7 +21,7 @@ export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]
     const heading = headings[indexAfter(headings, vote.start) - 1];
     const next = Math.min(all[i + 1]?.start ?? Infinity, headings[indexAfter(headings, vote.end)]?.from ?? Infinity);
     const since = { start: Math.max(all[i - 1]?.end ?? 0, heading?.from ?? 0), end: vote.end };
-    const ruled = vote.verdict?.vote;
+    const ruled = vote.agreement > 0 ? vote.verdict?.vote : undefined;
     const parts: Partial<Record<VotePart, Span>> = {};
     // The parsers of the rules are more exact, so the tagger only adds what they lack.
     for (const { part, spans } of counts) {

@@ -118,7 +118,7 @@ function placeOf(
   paragraph: Paragraph,
   above: Paragraph | undefined,
   below: Paragraph | undefined,
-  { pages }: Layout,
+  { pages, blocks }: Layout,
   body: BodyStyle,
 ): string[] {
   const { box, page, source } = firstLine(paragraph);
@@ -139,7 +139,7 @@ function placeOf(
     `shifts=${shift(above)},${shift(below)}`,
     `above=${gap(above, paragraph)}`,
     `below=${gap(paragraph, below)}`,
-    `page=${Math.min(page, 3)}`,
+    `page=${Math.max(1, Math.min(page - (blocks[0]?.lines[0]?.page ?? 1) + 1, 3))}`,
     `source=${source}`,
     ...(isCentred ? ['centred'] : []),
     ...(cell
