@@ -15,6 +15,7 @@ import { openReaderPool } from '../pipeline/pdf/pool.ts';
 import { extractPages, extractPagesWithoutTagger, extractRuleFacts } from '../pipeline/run/extract-pages.ts';
 import { listSources } from '../pipeline/run/sources.ts';
 import { installedNetwork } from '../pipeline/tagger/network.ts';
+import { compilerFlags } from '../pipeline/workers/worker-process.ts';
 import type { ReadDocument } from '../schemas/pages.ts';
 import type { Footprint } from './tagger-process.ts';
 
@@ -66,7 +67,9 @@ async function timeRound(documents: readonly ReadDocument[]): Promise<Map<Step, 
 
 function footprint(pages: number, mode: 'tagger' | 'rules'): Footprint {
   const program = path.join(import.meta.dirname, 'tagger-process.ts');
-  return JSON.parse(execFileSync(process.execPath, [program, String(pages), mode], { encoding: 'utf8' }));
+  return JSON.parse(
+    execFileSync(process.execPath, [...compilerFlags, program, String(pages), mode], { encoding: 'utf8' }),
+  );
 }
 
 const printRow = (name: string, ...cells: readonly string[]): void =>

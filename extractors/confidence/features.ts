@@ -18,9 +18,6 @@ interface Fact {
 /** Keeps log-odds finite. */
 const maxProbability = 0.995;
 
-/** Fewer items than this suggest that headings were missed, unless the text is short or the decisions are labelled. */
-const usualOutline = { items: 6, charactersPerItem: 300 } as const;
-
 export function logOdds(probability: number): number {
   const bounded = Math.min(maxProbability, Math.max(1 - maxProbability, probability));
   return Math.log(bounded / (1 - bounded));
@@ -34,34 +31,12 @@ export function meanOf(values: readonly (number | boolean)[]): number {
 export const hasDecisionLabel = ({ sections }: Item): boolean =>
   sections.some(({ role, heading }) => role === 'decision' && heading !== null);
 
-/** The share of a group that was found, if every unexplained sentence is a missed fact. */
-const explainedShare = (found: number, unexplained = 0): number => (found + 1) / (found + 1 + unexplained);
-
 /** Facts of one document tend to be right or wrong together. */
-export function documentFeatures({
-  extraction: { signals, coverage },
-  meeting,
-  items,
-  issues,
-}: MinutesRecord): Features {
-  const decisions = items.flatMap((item) => item.decisions).length;
-  const labelledItems = meanOf(items.map(hasDecisionLabel));
-  const expectedItems = Math.min(usualOutline.items, coverage.characters / usualOutline.charactersPerItem);
+function documentFeatures({ extraction: { signals }, items }: MinutesRecord): Features {
   return {
-    fewWarnings: -Math.log1p(issues.filter(({ severity }) => severity !== 'info').length),
-    textLayer: 1 - coverage.ocrPages / Math.max(1, coverage.pages),
     outlineMargin: signals?.outlineMargin ?? 1,
-    numberedItems: meanOf(items.map(({ number }) => number !== null)),
-    decisionScores: meanOf(items.flatMap((item) => item.decisions).map(({ confidence }) => confidence)),
     headingScores: meanOf(items.map(({ confidence }) => confidence)),
-    enoughItems: (1 - labelledItems) * Math.min(0, Math.log((1 + items.length) / (1 + expectedItems))),
-    headerFields: meanOf(
-      [meeting.date, meeting.organization, meeting.body, meeting.startTime, meeting.location].map(Boolean),
-    ),
-    decidedItems: meanOf(items.map((item) => item.decisions.length > 0)),
-    labelledItems,
-    decisionsExplained: explainedShare(decisions, signals?.unexplainedDecisions),
-    votesExplained: explainedShare(items.flatMap(({ votes }) => votes).length, signals?.unexplainedVotes),
+    labelledItems: meanOf(items.map(hasDecisionLabel)),
   };
 }
 
@@ -69,12 +44,10 @@ export function documentFeatures({
 export function featuresIn(record: MinutesRecord): RecordFeatures {
   const { meeting, attendance, items } = record;
   const shared = documentFeatures(record);
-  const { textLayer = 1, headerFields = 0, labelledItems = 0 } = shared;
   const features = new Map<object, Features>();
   const add = (fact: Fact, more: Features): void => void features.set(fact, { raw: logOdds(fact.confidence), ...more });
   for (const person of attendance)
     add(person, {
-      textLayer,
       fullName: Number(person.name.includes(' ')),
       present: Number(person.status === 'present'),
       listLength: Math.log(attendance.length),
@@ -89,7 +62,6 @@ export function featuresIn(record: MinutesRecord): RecordFeatures {
   for (const list of [record.attachments, ...items.map(({ attachments }) => attachments)])
     for (const attachment of list)
       add(attachment, {
-        textLayer,
         listLength: Math.log(list.length),
         underItem: Number(list !== record.attachments),
         numbered: Number((attachment.number ?? attachment.reference) !== null),
@@ -98,9 +70,6 @@ export function featuresIn(record: MinutesRecord): RecordFeatures {
     of: (fact) => features.get(fact) ?? {},
     ofField: (field) => ({
       raw: logOdds(meeting.confidence[field] ?? 0),
-      textLayer,
-      headerFields,
-      labelledItems,
       dateOrTime: Number(['date', 'startTime', 'endTime'].includes(field)),
     }),
   };

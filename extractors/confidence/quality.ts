@@ -1,19 +1,14 @@
-// Computes the features from which the F1 score of a whole record is estimated.
+// Computes the expected F1 score of a record from its confidences and its likely misses.
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { meetingFields } from '../annotations/annotation.ts';
 import type { SourceNotes } from '../facts/facts.ts';
-import { documentFeatures, type Features, logOdds, meanOf } from './features.ts';
+import { type Features, logOdds, meanOf } from './features.ts';
 
 export type Missed = SourceNotes['missed'];
 
 /** The record must hold calibrated confidences. */
 export function qualityFeatures(record: MinutesRecord, missed: Missed = {}): Features {
-  const { coverage } = record.extraction;
-  return {
-    raw: logOdds(expectedScore(record, missed)),
-    ...documentFeatures(record),
-    assignedText: coverage.charactersAssigned / Math.max(1, coverage.characters),
-  };
+  return { raw: logOdds(expectedScore(record, missed)) };
 }
 
 /** The missed facts assumed for each unexplained sentence. Most such sentences are only discussion. */

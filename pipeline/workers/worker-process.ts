@@ -54,10 +54,16 @@ const maxErrorLength = 500;
 /** V8 aborts when it runs out of memory; Windows and some shells report that as exit code 134. */
 const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
+export const compilerFlags: readonly string[] = [
+  // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
+  '--no-regexp-tier-up',
+  // It would also optimise much of the tagger's WebAssembly, which costs memory. Only a few functions gain.
+  '--wasm-tiering-budget=2000000000',
+];
+
 export function startWorker({ settings, program, limits }: WorkerOptions): WorkerProcess {
   const child = fork(program, {
-    // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
-    execArgv: [`--max-old-space-size=${limits.heapMegabytes}`, '--no-regexp-tier-up'],
+    execArgv: [`--max-old-space-size=${limits.heapMegabytes}`, ...compilerFlags],
     windowsHide: true,
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],

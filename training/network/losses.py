@@ -46,7 +46,7 @@ def loss_of(scores: Tensor, coverage: Tensor, window: Window, outputs: Outputs) 
     covered = functional.binary_cross_entropy_with_logits(coverage, marks[:, :, 1], reduction="none").sum(0)
     per_role = log_partition(span_scores) - (span_scores * marks).sum((0, 2)) + COVERAGE_WEIGHT * covered
     weights = torch.tensor([ROLE_WEIGHTS.get(role, OTHER_ROLES) for role in outputs.roles])
-    loss = (per_role * weights * window.complete).sum()
+    loss: Tensor = (per_role * weights * window.complete).sum()
 
     first, last = window.spans[:, 0], window.spans[:, 1]
     totals = functional.pad(value_scores, (0, 0, 1, 0)).cumsum(0)

@@ -75,7 +75,7 @@ class Member(nn.Module):
         loss = loss * (1 if document.is_invented else REAL_WEIGHT) / (4 * length**0.5)
         torch.autograd.backward(loss)
         self.embeddings.update(bags, sums, EMBEDDING_RATE * min(1, 3 * pace))
-        return loss.item()
+        return float(loss.detach())
 
     @torch.no_grad()
     def held_out_loss(self, documents: list[Document]) -> float:

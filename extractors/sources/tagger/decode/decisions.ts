@@ -7,6 +7,7 @@ import { outcomeIn } from '../../../facts/decisions/fields/outcome.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
+import type { Verdict } from '../verdicts.ts';
 import { bestValue, type Candidate } from './candidates.ts';
 import { accepted, snapped, sourced, type Tagging } from './choice.ts';
 import { thresholds } from './settings.ts';
@@ -41,17 +42,21 @@ export function decisionsOf(
       headings[indexAfter(headings, span.end)]?.from ?? Infinity,
     );
     const own = spansIn(votes, { start: span.start, end });
-    const isLost = own.length > 0 && own.every(({ result }) => result === 'fail');
-    const outcome = outcomeOf(candidate, passages, segmented);
-    const isContradicted =
-      isLost && carried.has(outcome) && !(candidate.verdict?.related?.length && candidate.verdict.outcome === outcome);
     return {
       ...sourced(candidate, span),
       role: 'decision',
-      outcome: isContradicted ? 'rejected' : outcome,
+      outcome: settled(outcomeOf(candidate, passages, segmented), own, candidate.verdict),
       ...(passages.length > 1 && { passages }),
     };
   });
+}
+
+/** A motion is not carried if its votes were lost, or if the rules saw no result and no vote was won. */
+function settled(outcome: Outcome, votes: readonly VoteAnnotation[], verdict: Verdict | undefined): Outcome {
+  if (!carried.has(outcome)) return outcome;
+  const isConfirmed = verdict?.outcome === outcome && (verdict.related ?? []).length > 0;
+  if (votes.length > 0 && votes.every(({ result }) => result === 'fail') && !isConfirmed) return 'rejected';
+  return verdict?.outcome === 'unknown' && !votes.some(({ result }) => result === 'pass') ? 'unknown' : outcome;
 }
 
 /** "Ek moved that the plan be approved. The motion was lost." is one decision, as the rules have it. */
@@ -69,8 +74,8 @@ function withinItem({ start, end }: Span, headings: readonly HeadingAnnotation[]
     : { start, end };
 }
 
-/** Unknown if no outcome is likely, if a carried motion may as well have been lost, or if the rules saw no result. */
-function outcomeOf({ values, verdict }: Candidate, passages: readonly Span[], segmented: Segmented): Outcome {
+/** Unknown if no outcome is likely, or if a carried motion may as well have been lost. */
+function outcomeOf({ values }: Candidate, passages: readonly Span[], segmented: Segmented): Outcome {
   const { values: outcomes } = attributes.outcome;
   const stated = outcomeIn(segmented, passages)?.outcome;
   const odds = outcomes.map(
@@ -81,7 +86,6 @@ function outcomeOf({ values, verdict }: Candidate, passages: readonly Span[], se
     outcomes.reduce((sum, outcome, i) => sum + (group.has(outcome) ? (odds[i] ?? 0) / total : 0), 0);
   const { value = 'unknown', probability } = bestValue(outcomes, odds);
   const isDoubtful =
-    probability / total < thresholds.minOutcome ||
-    (carried.has(value) && (share(dropped) > thresholds.maxDropped || verdict?.outcome === 'unknown'));
+    probability / total < thresholds.minOutcome || (carried.has(value) && share(dropped) > thresholds.maxDropped);
   return isDoubtful ? 'unknown' : value;
 }

@@ -18,11 +18,11 @@ const part: Decoding = { sameFrom: 0.6, rules: 0, trust: 0, minProbability: 0.5 
 export const decoding: Readonly<Record<Role, Decoding>> = {
   heading: { sameFrom: 0.6, rules: 0.15, trust: 0.55, minProbability: 0.45 },
   itemNumber: { sameFrom: 0.9, rules: 0.3, trust: 0, minProbability: 0.3 },
-  decision: { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.36 },
+  decision: { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.39 },
   vote: { sameFrom: 0.1, rules: 0.2, trust: 0.5, minProbability: 0.4 },
   attendee: { sameFrom: 0.6, rules: 0.1, trust: 0.25, minProbability: 0.45 },
   attachment: { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.25 },
-  closed: { sameFrom: 0.1, rules: 0, trust: 0, minProbability: 0.5 },
+  closed: { sameFrom: 0.1, rules: 0, trust: 0, minProbability: 0.35 },
   organization: { ...field, minProbability: 0.18 },
   body: { ...field, minProbability: 0.18 },
   number: field,
