@@ -5,7 +5,9 @@ import { expect, it } from 'vitest';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 import { limitDefaults, resolveLimits } from '../../pipeline/config/limit-overrides.ts';
 
-const pages = fs.globSync(['README.md', 'docs/*.md', '{fixtures,models}/*/README.md', 'training/README.md'], { cwd: packageRoot });
+const pages = fs.globSync(['README.md', 'docs/*.md', '{fixtures,models}/*/README.md', 'training/README.md'], {
+  cwd: packageRoot,
+});
 
 const prose = (file: string) => fs.readFileSync(path.resolve(packageRoot, file), 'utf8').replace(/^```.*?^```/gms, '');
 

@@ -17,13 +17,38 @@ describe('comparing a record with gold', () => {
     const { tallies, misses, judged } = compareRecord(inventedGold, perfect);
     expect(misses).toEqual([]);
     expect(overall(tallies)).toBe(1);
-    expect(groups.map((group) => tallies[group].right)).toEqual([5, 3, 3, 1, 2, 2, 1, 1, 1, 1, 1, 2, 2, 1]);
+    expect(groups.map((group) => tallies[group].right)).toEqual([5, 3, 3, 1, 2, 2, 1, 1, 1, 1, 1, 1, 1, 2, 2, 1]);
     expect(judged.every(({ right }) => right)).toBe(true);
+  });
+
+  it.each([
+    ['adopted', 1],
+    ['rejected', 0],
+  ] as const)('finds a decision in a longer text, and checks the outcome %s', (outcome, right) => {
+    const longer = (text: string) =>
+      `${text} The clerk then read out a long letter about quite another matter to all those present.`;
+    const gold = {
+      ...inventedGold,
+      items: inventedGold.items?.map((item) => ({
+        ...item,
+        decisions: item.decisions?.map((each) => ({ ...each, outcome: 'adopted' as const })),
+      })),
+    };
+    const items = perfect.items.map((item) => ({
+      ...item,
+      decisions: item.decisions.map((each) => ({ ...each, outcome, text: longer(each.text) })),
+    }));
+    const { tallies } = compareRecord(gold, { ...perfect, items });
+    expect([
+      tallies.decisions.right,
+      tallies['decisions.found'].right,
+      tallies['decisions.found.outcome'].right,
+    ]).toEqual([0, 1, right]);
   });
 
   it('counts all as missed where there is no record', () => {
     const { tallies } = compareRecord(inventedGold, null);
-    expect(groups.map((group) => tallies[group].missed)).toEqual([5, 3, 3, 1, 2, 2, 1, 1, 1, 1, 1, 2, 2, 1]);
+    expect(groups.map((group) => tallies[group].missed)).toEqual([5, 3, 3, 1, 2, 2, 1, 1, 1, 1, 0, 1, 1, 2, 2, 1]);
     expect(overall(tallies)).toBe(0);
   });
 

@@ -8,11 +8,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
 import { type GoldDocument, readGold, recordsIn } from '../../evaluation/gold-set.ts';
 import { type EvaluationReport, evaluate } from '../../evaluation/report.ts';
-import { groups, type Tallies, type Tally } from '../../evaluation/tally.ts';
+import { groups as allGroups, type Tallies, type Tally } from '../../evaluation/tally.ts';
 import { chanceOf } from '../../fixtures/chance.ts';
 import { shared, whereShared } from '../shared.ts';
 import { recordFromGold } from './specimen.ts';
 import { spoil } from './spoiling.ts';
+
+/** The other scorer does not count decisions found. */
+const groups = allGroups.filter((group) => !group.startsWith('decisions.found'));
 
 const gold = path.join(shared, 'corpus', 'dev');
 const scorer = path.join(shared, 'eval', 'score.mjs');

@@ -60,7 +60,7 @@ describe('the report', () => {
   it('prints the table, the documents and the overall number', async () => {
     const lines = reportLines(await report('marsh'));
     expect(lines).toContain('2 gold records, 0 without an extracted record');
-    expect(lines).toContain('attachments             100.0   75.0   85.7      4');
+    expect(lines).toContain('attachments              100.0   75.0   85.7      4');
     expect(lines).toContain('  95.2  en   en/marsh-2031  (attachments 66.7)');
     expect(lines.at(-1)).toBe('overall 98.0');
   });

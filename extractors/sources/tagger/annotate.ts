@@ -1,6 +1,7 @@
 // Decodes the tagger's candidates into the annotations of whole facts.
 import { type Annotation, closedScopes, meetingFields, rejectOthers } from '../../annotations/annotation.ts';
 import type { SourceNotes } from '../../facts/facts.ts';
+import { attachmentsOf } from './decode/attachments.ts';
 import { bestValue } from './decode/candidates.ts';
 import { accepted, isAccepted, sourced, type Tagging } from './decode/choice.ts';
 import { decisionsOf } from './decode/decisions.ts';
@@ -21,7 +22,7 @@ export function taggerAnnotations(tagging: Tagging): Annotation[] {
     ...headings,
     ...decisionsOf(tagging, headings, votes),
     ...votes,
-    ...accepted(tagging, 'attachment').map((each): Annotation => ({ ...sourced(each), role: 'attachment' })),
+    ...attachmentsOf(tagging),
     ...accepted(tagging, 'closed').map(
       (each): Annotation => ({
         ...sourced(each),

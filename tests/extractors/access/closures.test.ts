@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Minutes } from '../../../extractors/making.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
-import { extractPages } from '../../../pipeline/run/extract-pages.ts';
+import { extractPages, extractPagesWithoutTagger } from '../../../pipeline/run/extract-pages.ts';
+import type { ReadDocument } from '../../../schemas/pages.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import { documentOf } from '../typeset.ts';
 
@@ -109,8 +111,12 @@ function page(language: Language, script: string) {
 }
 
 /** The numbers of the published items, or null for a closed document. A record without `closures` must give the same. */
-async function published(language: Language, script: string) {
-  const { record, text } = await extractPages(documentOf(page(language, script)));
+async function published(
+  language: Language,
+  script: string,
+  extract: (pages: ReadDocument) => Promise<Minutes> = extractPages,
+) {
+  const { record, text } = await extract(documentOf(page(language, script)));
   const { closures: _closures, ...old } = record;
   const views = [
     publicView(record),
@@ -140,10 +146,18 @@ describe.each(Object.keys(wording) as Language[])('closure in %s', (language) =>
     ['a session within an item', `1|2|${closing}|~|${reopening}|3`, '13'],
     ['a part', `1|${closedPart}|2|3|${openPart}|4`, '14'],
     ['a part under a bold heading', `!${openPart}|1|2|!${closedPart}|3|4`, '12'],
-    ['a part without item headings', `1|2|3|${closedPart}|~ Secret1.`, '12'],
     ['the document', `!${title}|1|2|3`, null],
   ])('covers %s', async (_scope, script, open) => {
     expect((await published(language, script))?.replace(/\D/gu, '') ?? null).toBe(open);
+  });
+
+  // The tagger may read the heading of the part as an item, and then only the record's closures withhold item 3.
+  it('covers a part without item headings', async () => {
+    const script = `1|2|3|${closedPart}|~ Secret1.`;
+    expect(await published(language, script, extractPagesWithoutTagger)).toBe('12');
+    const { record } = await extractPages(documentOf(page(language, script)));
+    expect(publicView(record).record?.items.map(({ number }) => number)).toEqual(['1', '2']);
+    expect(JSON.stringify(publicView(record))).not.toMatch(/secret1/iu);
   });
 });
 

@@ -1,6 +1,6 @@
 // Results that name nothing → the sentence, list or proposal above them that says what was decided.
 import { describe, expect, it } from 'vitest';
-import { extractPages } from '../../../pipeline/run/extract-pages.ts';
+import { extractPagesWithoutTagger } from '../../../pipeline/run/extract-pages.ts';
 import { type Code, decided, told, underLabel } from '../decided.ts';
 import { documentOf } from '../typeset.ts';
 
@@ -82,7 +82,7 @@ describe('A line of absentees between a decision label and the decision', () => 
   it('is no label of its own', async () => {
     const prose = 'Klubben lejer sig ind i det gamle mejeri, hvor udlejer vil bygge et nyt bad til medlemmerne.';
     const label = ['BESLUTNING I UDVALGET DEN 14. MAJ 2019', 'Fraværende: Bo Ek, Ane Holm', ''];
-    const { record } = await extractPages(
+    const { record } = await extractPagesWithoutTagger(
       documentOf([
         ...['Referat fra møde i udvalget den 14. maj 2019', '', '!1. Nyt bad', prose, '', ...label],
         ...['Afslag. Klubben må spare op.', '', 'KULTUR OG FRITID INDSTILLER', 'at der gives et tilskud.', ''],

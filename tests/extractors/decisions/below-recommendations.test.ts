@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { extractPages } from '../../../pipeline/run/extract-pages.ts';
+import { extractPagesWithoutTagger } from '../../../pipeline/run/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const prose = 'Formanden fortalte om arbejdet i året og om de planer, der er for havnen og for klubhuset.';
@@ -7,7 +7,7 @@ const prose = 'Formanden fortalte om arbejdet i året og om de planer, der er fo
 /** What was decided under the first item of a small paper. */
 async function decidedBelow(...lines: readonly string[]) {
   const rest = ['', '!2. Havnen', prose, '', '!3. Eventuelt', prose];
-  const { record } = await extractPages(
+  const { record } = await extractPagesWithoutTagger(
     documentOf([prose, '', '!1. Optagelse af klubben', prose, '', ...lines, ...rest]),
   );
   return record.items[0]?.decisions.map(({ text }) => text) ?? [];

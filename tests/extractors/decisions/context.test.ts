@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Code } from '../decided.ts';
-import { recordOf } from '../recorded.ts';
+import { ruleRecordOf } from '../recorded.ts';
 
 describe('the sentences after a motion decide it', () => {
   it.each<[Code, string, string]>([
@@ -52,7 +52,7 @@ describe('the sentences after a motion decide it', () => {
     ['da', 'Beslutning:\nIndstillingen blev godkendt.\nØ ønskede en bro. Forslaget faldt.', 'adopted'],
     ['da', 'Beslutning:\nPlanen godkendes ikke.', 'rejected'],
   ])('%s: %s', async (code, text, outcomes) => {
-    const { items } = await recordOf(code, 'Anna Holm, Peter Lund', text, '');
+    const { items } = await ruleRecordOf(code, 'Anna Holm, Peter Lund', text, '');
     expect(items[1]?.decisions.map(({ outcome }) => outcome).join()).toBe(outcomes);
   });
 });
@@ -67,7 +67,7 @@ describe('decisions of other meetings are left out', () => {
     ['da', 'Beslutning\nUdsat.\nSagsforløb\nDato: 12-01-2021\nBeslutning: Godkendt til høring.', 'postponed'],
     ['en', 'RESOLVED that the fee be raised with effect from 1 October 2024.', 'adopted'],
   ])('%s: %s', async (code, text, outcomes) => {
-    const { items } = await recordOf(code, 'Anna Holm, Peter Lund', text, '');
+    const { items } = await ruleRecordOf(code, 'Anna Holm, Peter Lund', text, '');
     expect(items[1]?.decisions.map(({ outcome }) => outcome).join()).toBe(outcomes);
   });
 });
@@ -83,7 +83,7 @@ describe('a recommendation to another body outranks its content', () => {
     ['sv', 'Beslut\nNämnden föreslår kommunfullmäktige besluta\natt planen godkänns.', 'recommended'],
     ['de', 'Beschluss:\nDem Rat wird empfohlen:\nDer Plan wird beschlossen.', 'recommended'],
   ])('%s: %s', async (code, text, outcomes) => {
-    const { items } = await recordOf(code, 'Anna Holm, Peter Lund', text, '');
+    const { items } = await ruleRecordOf(code, 'Anna Holm, Peter Lund', text, '');
     expect(items[1]?.decisions.map(({ outcome }) => outcome).join()).toBe(outcomes);
   });
 });
@@ -93,7 +93,7 @@ describe('counts make a sentence a decision, whatever its verb', () => {
     ['de', 'Dem Wunsch nach einem Steg wird willfahrt (15 Ja, 2 Nein, 1 Enthaltung).', 'adopted'],
     ['da', 'Ny bro over åen ved møllen: 3 for, 5 imod.', 'rejected'],
   ])('%s: %s', async (code, text, outcomes) => {
-    const { items } = await recordOf(code, 'Anna Holm, Peter Lund', text, '');
+    const { items } = await ruleRecordOf(code, 'Anna Holm, Peter Lund', text, '');
     expect(items[1]?.decisions.map(({ outcome }) => outcome).join()).toBe(outcomes);
   });
 });
@@ -103,7 +103,7 @@ describe('counts on lines of their own', () => {
     ['fr', '• pour 9 (dont 2 pouvoirs)\n• contre 1\n• abstention 0\nLe budget est adopté.', '9,1,0,'],
     ['de', 'Der Vorlage wurde zugestimmt. (4/1/0)', '4,1,0,'],
   ])('%s: %s', async (code, text, counts) => {
-    const { items } = await recordOf(code, 'Anna Holm', text, '');
+    const { items } = await ruleRecordOf(code, 'Anna Holm', text, '');
     expect(items[1]?.votes.map((vote) => Object.values(vote.counts).join())).toEqual([counts]);
   });
 });
@@ -118,7 +118,7 @@ describe('an adoption that differs from the recommendation is amended', () => {
       'adopted-amended',
     ],
   ])('%s: %s', async (code, text, outcomes) => {
-    const { items } = await recordOf(code, 'Anna Holm, Peter Lund', text, '');
+    const { items } = await ruleRecordOf(code, 'Anna Holm, Peter Lund', text, '');
     expect(items[1]?.decisions.map(({ outcome }) => outcome).join()).toBe(outcomes);
   });
 });
@@ -137,7 +137,7 @@ describe('the extent of a decision', () => {
       'After a long talk about the state of the shed by the lake the board approved selling it at the summer fair.',
     ],
   ])('%s: %s', async (code, text, expected) => {
-    const { items } = await recordOf(code, 'Anna Holm', text, '');
+    const { items } = await ruleRecordOf(code, 'Anna Holm', text, '');
     expect(items[1]?.decisions.map((decision) => decision.text)).toEqual([expected]);
   });
 });

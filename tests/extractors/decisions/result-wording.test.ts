@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Code } from '../decided.ts';
-import { recordOf } from '../recorded.ts';
+import { recordOf, ruleRecordOf } from '../recorded.ts';
 
 const members = 'Anna Holm, Bob Marsh, Cy Dunn';
 
@@ -127,16 +127,18 @@ it.each<[Code, string, string]>([
   ['de', 'rejected', 'Beschluss:\nDem Antrag, den Plan zu genehmigen, wird die Zustimmung versagt.'],
 ])('%s, %s: %s', async (code, expected, text) => {
   const [outcome, tally] = expected.split(' ');
-  const item = (await recordOf(code, members, text)).items[1];
+  const item = (await ruleRecordOf(code, members, text)).items[1];
   const outcomes = item?.decisions.map((decision) => decision.outcome);
   const counts = item?.votes.at(-1)?.counts;
   expect(outcomes?.at(-1)).toBe(outcome);
   if (outcome !== 'adopted') expect(outcomes).not.toContain('adopted');
+  const tagged = (await recordOf(code, members, text)).items[1]?.decisions.map((decision) => decision.outcome);
+  if (outcome !== 'adopted') expect(tagged).not.toContain('adopted');
   if (tally) expect([counts?.yes, counts?.no, counts?.abstain].filter(Number.isInteger).join('-')).toBe(tally);
 });
 
 it('gives each lettered alternative its own tally', async () => {
-  const { items } = await recordOf(
+  const { items } = await ruleRecordOf(
     'da',
     members,
     'Der blev stemt om to forslag:\na) Nyt hegn om hele grunden: 2 for, 6 imod.\nb) Nyt hegn langs den store vej: 7 for, 1 imod.\nForslag a blev forkastet. Forslag b blev vedtaget.',
@@ -148,7 +150,7 @@ it('gives each lettered alternative its own tally', async () => {
 });
 
 it('keeps a unanimous vote that precedes a divided one', async () => {
-  const { items } = await recordOf(
+  const { items } = await ruleRecordOf(
     'no',
     members,
     '!Behandling\nHolm ble enstemmig erklært inhabil.\n!Votering\nInnstillingen ble vedtatt med 6 mot 3 stemmer.\n!Vedtak\nPlanen godkjennes.',

@@ -1,8 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Code } from '../decided.ts';
-import { recordOf } from '../recorded.ts';
+import { recordOf, ruleRecordOf } from '../recorded.ts';
 
 const members = 'Anna Holm, Peter Lund, Ida Berg';
+
+/** The tagger may divide the text into other decisions than the rules do. */
+async function taggedOutcomes(code: Code, text: string) {
+  const { items } = await recordOf(code, members, text);
+  return [...new Set(items[1]?.decisions.map(({ outcome }) => outcome))];
+}
 
 describe('a lost motion is rejected', () => {
   it.each<[Code, string]>([
@@ -43,8 +49,9 @@ describe('a lost motion is rejected', () => {
     ['pt', 'Anna Holm propôs que o plano seja aprovado. A proposta foi rejeitada.'],
     ['fi', 'Anna Holm ehdotti, että suunnitelma hyväksytään. Ehdotus kaatui.'],
   ])('%s: %s', async (code, text) => {
-    const { items } = await recordOf(code, members, text);
+    const { items } = await ruleRecordOf(code, members, text);
     expect(items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(['rejected']);
+    expect(await taggedOutcomes(code, text)).toEqual(['rejected']);
     expect(items[1]?.votes.filter(({ result }) => result !== 'fail')).toEqual([]);
   });
 });
@@ -87,8 +94,9 @@ describe('a casting vote against rejects', () => {
     ],
     ['fi', 'Päätös:\nSuunnitelma hyväksytään. Äänet menivät tasan. Puheenjohtajan ääni ratkaisi ehdotusta vastaan.'],
   ])('%s: %s', async (code, text) => {
-    const { items } = await recordOf(code, members, text);
+    const { items } = await ruleRecordOf(code, members, text);
     expect(items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(['rejected']);
+    expect(await taggedOutcomes(code, text)).toEqual(['rejected']);
     expect(items[1]?.votes.filter(({ result }) => result !== 'fail')).toEqual([]);
   });
 });
@@ -136,8 +144,9 @@ describe('four to three misses a qualified majority', () => {
       'Hallitus ehdotti uusia sääntöjä. Annettiin 4 jaa-ääntä ja 3 ei-ääntä. Ehdotus ei saanut vaadittua määräenemmistöä.',
     ],
   ])('%s: %s', async (code, text) => {
-    const { items } = await recordOf(code, members, text);
+    const { items } = await ruleRecordOf(code, members, text);
     expect(items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(['rejected']);
+    expect(await taggedOutcomes(code, text)).toEqual(['rejected']);
     expect(items[1]?.votes).toMatchObject([{ result: 'fail', majority: 'qualified', counts: { yes: 4, no: 3 } }]);
   });
 });
@@ -159,9 +168,10 @@ describe('a motion without a seconder is neither voted on nor adopted', () => {
     ['pt', 'Deliberação:\nAnna Holm propôs aprovar o plano. A proposta não foi secundada.'],
     ['fi', 'Anna Holm ehdotti, että suunnitelma hyväksytään. Ehdotusta ei kannatettu.'],
   ])('%s: %s', async (code, text) => {
-    const { items } = await recordOf(code, members, text);
+    const { items } = await ruleRecordOf(code, members, text);
     expect(items[1]?.decisions.filter(({ outcome }) => outcome !== 'rejected')).toEqual([]);
     expect(items[1]?.votes).toEqual([]);
+    expect(await taggedOutcomes(code, text)).not.toContain('adopted');
   });
 });
 
@@ -201,8 +211,9 @@ describe('carried motions and operative resolutions are adopted', () => {
     ['pt', 'Deliberação:\nPintar dois bancos.'],
     ['fi', 'Päätös:\nPenkit maalataan.'],
   ])('%s: %s', async (code, text) => {
-    const { items } = await recordOf(code, members, text);
+    const { items } = await ruleRecordOf(code, members, text);
     expect(items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(['adopted']);
+    expect(await taggedOutcomes(code, text)).toContain('adopted');
   });
 });
 
@@ -225,8 +236,9 @@ describe('wording that is not understood gives an unknown outcome and an issue',
     ['pt', 'Deliberação:\nAs opiniões dividiram-se.'],
     ['fi', 'Päätös:\nMielipiteet jakautuivat.'],
   ])('%s: %s', async (code, text) => {
-    const { items, issues } = await recordOf(code, members, text);
+    const { items, issues } = await ruleRecordOf(code, members, text);
     expect(items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(['unknown']);
+    expect(await taggedOutcomes(code, text)).not.toContain('adopted');
     expect(issues.map((issue) => issue.code)).toContain('OUTCOME_UNKNOWN');
   });
 });
@@ -241,7 +253,7 @@ describe('an outcome that contradicts its vote is a warning', () => {
     ['en', 'Cllr Holm moved, seconded by Cllr Lund, that the plan be approved. For 2, against 5.', ''],
     ['en', 'Holm moved to deny the permit. Motion carried 5-2.', ''],
   ])('%s: %s', async (code, text, severity) => {
-    const { issues } = await recordOf(code, members, text);
+    const { issues } = await ruleRecordOf(code, members, text);
     expect(issues.find((issue) => issue.code === 'OUTCOME_CONTRADICTS_VOTE')?.severity ?? '').toBe(severity);
   });
 });

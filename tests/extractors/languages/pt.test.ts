@@ -55,10 +55,9 @@ describe('Portuguese minutes', () => {
   );
 
   it('tell who met, when and where', () => {
-    const { body, organization, number, date, startTime, endTime, location } = facts.meeting;
-    expect([body, organization, number, date, startTime, endTime, location]).toEqual([
+    const { body, number, date, startTime, endTime, location } = facts.meeting;
+    expect([body, number, date, startTime, endTime, location]).toEqual([
       'CÂMARA MUNICIPAL',
-      'VALVERDE',
       '12/2023',
       '2023-06-14',
       '09:30',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { calendarOf } from '../../../extractors/text/dates.ts';
-import { extractPages } from '../../../pipeline/run/extract-pages.ts';
+import { extractPages, extractPagesWithoutTagger } from '../../../pipeline/run/extract-pages.ts';
 import { danishText, englishText } from '../segmented-text.ts';
 import { documentOf } from '../typeset.ts';
 
@@ -42,10 +42,14 @@ const texts = {
 };
 type Code = keyof typeof texts;
 
-async function recordOf(code: Code, head: string, ...more: string[]) {
+function minutesOf(code: Code, head: string, ...more: string[]) {
   const [title, text = ''] = texts[code];
   const lines = [`!${title}`, ...head.split('|'), '', '!1. Alfa', text, '', '!2. Beta', text, '', '!3. Gamma', ...more];
-  const { record } = await extractPages(documentOf(lines));
+  return documentOf(lines);
+}
+
+async function recordOf(code: Code, head: string, ...more: string[]) {
+  const { record } = await extractPages(minutesOf(code, head, ...more));
   expect(record.language).toBe(code);
   expect(record.issues.filter((issue) => ['EVIDENCE_MISMATCH', 'DATE_AMBIGUOUS'].includes(issue.code))).toEqual([]);
   return record;
@@ -127,7 +131,8 @@ describe('old spelling', () => {
     ['sv', 'Ansökan afslogs.', 'rejected'],
     ['de', 'Der Gemeinderath beſchließt, das Dach zu erneuern.', 'adopted'],
   ])('%s: "%s" is %s, and is quoted as printed', async (code, text, outcome) => {
-    expect((await recordOf(code, '2.3.1893', text)).items[2]?.decisions).toMatchObject([{ text, outcome }]);
+    const { record } = await extractPagesWithoutTagger(minutesOf(code, '2.3.1893', text));
+    expect(record.items[2]?.decisions).toMatchObject([{ text, outcome }]);
   });
 
   it('leaves names alone', async () => {

@@ -3,7 +3,9 @@ import type { MinutesFacts } from '../../../extractors/facts/facts.ts';
 import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
 import { gradeOf } from '../../../extractors/validation/grade.ts';
 import { validate } from '../../../extractors/validation/validate.ts';
+import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import { danishText, englishText, readAgain, segmentedText } from '../segmented-text.ts';
+import { documentOf } from '../typeset.ts';
 
 const recordOf = (facts: MinutesFacts) =>
   validate(facts, { sha256: '0'.repeat(64), name: 'a.pdf', size: 1 }, { pipelineVersion: '1', configHash: '1' }).record;
@@ -11,7 +13,7 @@ const qualityOf = (facts: MinutesFacts) => recordOf(facts).extraction.quality ??
 const factsOf = (...pages: string[][]) =>
   extractFacts(segmentedText(...pages.map((lines) => lines.flatMap((line) => [line, '']))));
 
-const municipal = factsOf([
+const municipalLines = [
   '!Klitby Kommune',
   '!Økonomiudvalget',
   '!Referat',
@@ -25,7 +27,8 @@ const municipal = factsOf([
     '!Beslutning',
     'Godkendt.',
   ]),
-]);
+];
+const municipal = factsOf(municipalLines);
 
 describe('quality', () => {
   it.each([
@@ -38,8 +41,9 @@ describe('quality', () => {
     expect(gradeOf(quality)).toBe(grade);
   });
 
-  it('is excellent for clean municipal minutes', () => {
-    expect(recordOf(municipal).extraction).toMatchObject({
+  it('is excellent for clean municipal minutes', async () => {
+    const { record } = await extractPages(documentOf(municipalLines.flatMap((line) => [line, ''])));
+    expect(record.extraction).toMatchObject({
       grade: 'excellent',
       signals: { unexplainedDecisions: 0, unexplainedVotes: 0 },
     });
@@ -57,7 +61,7 @@ describe('quality', () => {
     const facts = {
       ...municipal,
       segmented: { ...municipal.segmented, outlineMargin: 0.25 },
-      profile: { rules: municipal, disagreement: 0.5, score: 0.6 },
+      profile: { disagreement: 0.5, score: 0.6 },
     };
     expect(recordOf(facts).extraction.signals).toMatchObject({
       outlineMargin: 0.25,

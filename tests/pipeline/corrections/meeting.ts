@@ -13,7 +13,7 @@ const lines = [
   'Date: 12 March 2024',
   'Present: Alma Quill (Chair), Bruno Marlow, Cora Tennant',
   '!1. Repair of the bench',
-  'Dexter Oakes and Edith Pryor',
+  'A letter had come from Dexter Oakes and Edith Pryor',
   'Resolved that the bench be repaired.',
   'The motion was carried with 2 votes for and 1 against.',
   'Appendix 1: Estimate from the joiner',

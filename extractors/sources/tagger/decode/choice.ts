@@ -35,7 +35,9 @@ export function acceptedOnce({ rules, candidates }: Tagging, role: Role): Candid
         1,
         mentions.reduce((sum, each) => sum + each.probability, 0),
       );
-      return mentions.slice(0, 1).map((best) => ({ ...best, probability }));
+      // The rules have the person's entry, which gives the status where a list of members does not.
+      const best = (role === 'attendee' && mentions.find(({ agreement }) => agreement > 0)) || mentions[0];
+      return best ? [{ ...best, probability }] : [];
     })
     .filter(isAccepted)
     .sort(byStart);

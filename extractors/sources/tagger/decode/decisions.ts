@@ -1,19 +1,33 @@
-// Joins passages into decisions, and settles their outcomes.
-import type { Outcome } from '../../../../schemas/record.ts';
+// Joins passages, and motions with their results, into decisions.
+import type { SectionRole } from '../../../../schemas/record.ts';
 import type { DecisionAnnotation, HeadingAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
-import { hull, indexAfter, sharedLength, spansIn } from '../../../annotations/spans.ts';
+import { hull, indexAfter, overlapIndex, sharedLength, spansIn } from '../../../annotations/spans.ts';
 import { maxLinkDistance } from '../../../assemble/placement.ts';
-import { outcomeIn } from '../../../facts/decisions/fields/outcome.ts';
+import { decisionMatchers } from '../../../facts/decisions/phrase-matchers.ts';
+import { voteBooks } from '../../../facts/votes/books.ts';
 import type { Segmented } from '../../../segment/model.ts';
+import { hasPhrase } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
-import { attributes } from '../labels.ts';
-import type { Verdict } from '../verdicts.ts';
-import { bestValue, type Candidate } from './candidates.ts';
+import type { Candidate } from './candidates.ts';
 import { accepted, snapped, sourced, type Tagging } from './choice.ts';
+import { isDropped, likelyOutcome, outcomeOf } from './outcomes.ts';
 import { thresholds } from './settings.ts';
 
-const carried: ReadonlySet<Outcome> = new Set(['adopted', 'adopted-amended', 'elected']);
-const dropped: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed', 'no-decision']);
+/** Characters before and in a sentence that only reports the result of the proposal before it. */
+const maxResultGap = 3;
+const maxResultLength = 80;
+
+/** Characters before the words of a motion in which it is said to be moved. */
+const moverReach = 30;
+
+const quoting: ReadonlySet<SectionRole> = new Set(['history', 'recommendation', 'background']);
+
+interface Joined {
+  readonly candidate: Candidate;
+  readonly passages: Span[];
+  /** A later candidate that says what became of this motion. */
+  result?: Candidate;
+}
 
 export function decisionsOf(
   tagging: Tagging,
@@ -21,48 +35,73 @@ export function decisionsOf(
   votes: readonly VoteAnnotation[],
 ): DecisionAnnotation[] {
   const { segmented } = tagging.rules;
-  const itemOf = ({ start }: Span): number => indexAfter(headings, start);
-  const found: { candidate: Candidate; passages: Span[] }[] = [];
-  for (const candidate of accepted(tagging, 'decision')) {
-    const span = withinItem(snapped(candidate) ?? candidate, headings, segmented.layout.text);
-    const last = found.at(-1);
-    const before = hull(last?.passages ?? []);
-    if (span.start < before.end) continue;
-    if (!last || itemOf(before) !== itemOf(span)) found.push({ candidate, passages: [span] });
-    else if (isResultOf(last.candidate, candidate)) {
-      if (candidate.agreement > 0) last.passages.push(span);
-    } else if ((candidate.values.passage?.[1] ?? 0) > thresholds.furtherPassage) last.passages.push(span);
-    else found.push({ candidate, passages: [span] });
-  }
-  return found.map(({ candidate, passages }, i) => {
+  return joined(tagging, headings).map(({ candidate, passages, result }, i, all) => {
     const span = hull(passages);
     const end = Math.min(
       span.end + maxLinkDistance,
-      found[i + 1]?.candidate.start ?? Infinity,
+      all[i + 1]?.candidate.start ?? Infinity,
       headings[indexAfter(headings, span.end)]?.from ?? Infinity,
     );
     const own = spansIn(votes, { start: span.start, end });
-    return {
-      ...sourced(candidate, span),
-      role: 'decision',
-      outcome: settled(outcomeOf(candidate, passages, segmented), own, candidate.verdict),
-      ...(passages.length > 1 && { passages }),
-    };
+    const outcome = result
+      ? outcomeOf(result, [result], own, segmented)
+      : outcomeOf(candidate, passages, own, segmented);
+    return { ...sourced(candidate, span), role: 'decision', outcome, ...(passages.length > 1 && { passages }) };
   });
 }
 
-/** A motion is not carried if its votes were lost, or if the rules saw no result and no vote was won. */
-function settled(outcome: Outcome, votes: readonly VoteAnnotation[], verdict: Verdict | undefined): Outcome {
-  if (!carried.has(outcome)) return outcome;
-  const isConfirmed = verdict?.outcome === outcome && (verdict.related ?? []).length > 0;
-  if (votes.length > 0 && votes.every(({ result }) => result === 'fail') && !isConfirmed) return 'rejected';
-  return verdict?.outcome === 'unknown' && !votes.some(({ result }) => result === 'pass') ? 'unknown' : outcome;
+function joined(tagging: Tagging, headings: readonly HeadingAnnotation[]): Joined[] {
+  const { segmented } = tagging.rules;
+  const quotedAt = overlapIndex(quotedSections(segmented));
+  const found: Joined[] = [];
+  for (const candidate of accepted(tagging, 'decision')) {
+    const span = withinItem(extentOf(candidate, segmented.layout.text), headings, segmented.layout.text);
+    const last = found.at(-1);
+    const before = hull(last?.passages ?? []);
+    if (span.start < before.end || (!candidate.verdict && quotedAt(span).length > 0)) continue;
+    if (!last || indexAfter(headings, before.start) !== indexAfter(headings, span.start))
+      found.push({ candidate, passages: [span] });
+    else if (isResultOf(last.candidate, candidate, segmented)) {
+      if (candidate.agreement > 0) last.passages.push(span);
+      if (isDropped(candidate.verdict?.outcome ?? likelyOutcome(candidate, [span], segmented))) last.result = candidate;
+    } else if ((candidate.values.passage?.[1] ?? 0) > thresholds.furtherPassage) last.passages.push(span);
+    else found.push({ candidate, passages: [span] });
+  }
+  return found;
 }
 
-/** "Ek moved that the plan be approved. The motion was lost." is one decision, as the rules have it. */
-function isResultOf({ verdict }: Candidate, next: Candidate): boolean {
-  if (!verdict || verdict !== next.verdict) return false;
-  return [...dropped].some((outcome) => outcome === verdict.outcome) || sharedLength(verdict.related ?? [], [next]) > 0;
+/** Where an item has a decision label, its history and its recommendation only quote decisions. */
+function quotedSections({ items }: Segmented): Span[] {
+  return items
+    .map(({ sections }) => sections.filter(({ heading }) => heading !== null))
+    .filter((sections) => sections.some(({ role }) => role === 'decision'))
+    .flatMap((sections) => sections.filter(({ role }) => quoting.has(role)).map(({ body }) => body));
+}
+
+/** "Ek moved that the plan be approved. The motion was lost." is one decision. */
+function isResultOf(motion: Candidate, next: Candidate, segmented: Segmented): boolean {
+  const { verdict } = motion;
+  if (verdict && verdict === next.verdict)
+    return isDropped(verdict.outcome) || sharedLength(verdict.related ?? [], [next]) > 0;
+  const isUndecided = verdict === undefined || verdict.outcome === 'unknown';
+  const { folded, lexicon } = segmented;
+  return (
+    isUndecided &&
+    next.start - motion.end <= maxResultGap &&
+    next.end - next.start <= maxResultLength &&
+    [decisionMatchers(lexicon).proposing, voteBooks(lexicon).moving].some((words) =>
+      hasPhrase<unknown>(words, folded.slice(Math.max(0, motion.start - moverReach), motion.end)),
+    ) &&
+    !isDropped(likelyOutcome(motion, [motion], segmented)) &&
+    isDropped(likelyOutcome(next, [next], segmented))
+  );
+}
+
+/** A candidate that breaks off within a decision of the rules, as after "(a) …;", takes all of it. */
+function extentOf(candidate: Candidate, text: string): Span {
+  const { verdict, end, agreement } = candidate;
+  const breaksOff = verdict && agreement > 0 && end < verdict.end && /[;,:]/u.test(text.slice(end - 1, end + 1));
+  return snapped(candidate) ?? (breaksOff ? verdict.entry : candidate);
 }
 
 /** A decision ends before the next heading, whose text may be closed to the public. Its own heading may lie in it. */
@@ -72,20 +111,4 @@ function withinItem({ start, end }: Span, headings: readonly HeadingAnnotation[]
   return next && next.from < end
     ? { start, end: start + text.slice(start, next.from).trimEnd().length }
     : { start, end };
-}
-
-/** Unknown if no outcome is likely, or if a carried motion may as well have been lost. */
-function outcomeOf({ values }: Candidate, passages: readonly Span[], segmented: Segmented): Outcome {
-  const { values: outcomes } = attributes.outcome;
-  const stated = outcomeIn(segmented, passages)?.outcome;
-  const odds = outcomes.map(
-    (outcome, i) => (values.outcome?.[i] ?? 0) * (outcome === stated ? thresholds.statedOutcome : 1),
-  );
-  const total = odds.reduce((a, b) => a + b, 0);
-  const share = (group: ReadonlySet<Outcome>): number =>
-    outcomes.reduce((sum, outcome, i) => sum + (group.has(outcome) ? (odds[i] ?? 0) / total : 0), 0);
-  const { value = 'unknown', probability } = bestValue(outcomes, odds);
-  const isDoubtful =
-    probability / total < thresholds.minOutcome || (carried.has(value) && share(dropped) > thresholds.maxDropped);
-  return isDoubtful ? 'unknown' : value;
 }

@@ -1,7 +1,7 @@
 // Chooses the attendees and the fields of the meeting.
 import { type AttendeeAnnotation, type FieldAnnotation, meetingFields } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
-import { isTextField, valueAround } from '../../../assemble/field-values.ts';
+import { isTextField, valueAround, valuesIn } from '../../../assemble/field-values.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
 import { bestValue, type Candidate } from './candidates.ts';
@@ -10,7 +10,7 @@ import { acceptedOnce, sourced, type Tagging } from './choice.ts';
 export function attendeesOf(tagging: Tagging): AttendeeAnnotation[] {
   const { text, bodyEnd } = tagging.rules.segmented.layout;
   const names = acceptedOnce(tagging, 'attendee').filter(
-    ({ start, end }) => end <= bodyEnd && /\p{L}/u.test(text.slice(start, end)),
+    ({ start, end }) => end <= bodyEnd && isLegible(text.slice(start, end), text.slice(end, end + 2)),
   );
   const wordsOf = (name: Span): string[] => textKey(sliceOf(text, name)).split(' ');
   const byWord = Map.groupBy(
@@ -35,6 +35,11 @@ export function attendeesOf(tagging: Tagging): AttendeeAnnotation[] {
   });
 }
 
+/** "Karl D?hl" is left out, and the rules report it as an entry that could not be read. */
+function isLegible(name: string, after: string): boolean {
+  return /\p{L}/u.test(name) && !/\p{L}[?#\uFFFD]\p{L}/u.test(name + after);
+}
+
 function attendeeAt(name: Candidate, span: Span): AttendeeAnnotation {
   return {
     ...sourced(name, span),
@@ -44,20 +49,21 @@ function attendeeAt(name: Candidate, span: Span): AttendeeAnnotation {
   };
 }
 
-/** Extends a span over the rest of a hyphenated or misread word at either end. */
+/** Extends a span over the rest of a hyphenated word at either end. */
 function wholeWords({ start, end }: Span, text: string): Span {
   const before = /\p{L}{1,30}[-'’]$/u.exec(text.slice(Math.max(0, start - 31), start))?.[0] ?? '';
-  const after = /^(?:(?:[-'’]\p{Lu}|[?\uFFFD])\p{L}{1,30}){1,3}/u.exec(text.slice(end, end + 96))?.[0] ?? '';
+  const after = /^(?:[-'’]\p{Lu}\p{L}{1,30}){1,3}/u.exec(text.slice(end, end + 96))?.[0] ?? '';
   return { start: start - before.length, end: end + after.length };
 }
 
 export function fieldsOf(tagging: Tagging): FieldAnnotation[] {
   const { segmented, meeting } = tagging.rules;
   return meetingFields.flatMap((role) => {
-    const hasValue = (candidate: Candidate): boolean =>
-      isTextField(role) ||
-      candidate.verdict !== undefined ||
-      valueAround(segmented, role, candidate, meeting.date) !== undefined;
+    const hasValue = (candidate: Candidate): boolean => {
+      if (candidate.verdict) return true;
+      if (role === 'number') return valuesIn(segmented, 'date', candidate).length === 0;
+      return isTextField(role) || valueAround(segmented, role, candidate, meeting.date) !== undefined;
+    };
     const best = acceptedOnce(tagging, role)
       .sort((a, b) => b.probability - a.probability)
       .find(hasValue);

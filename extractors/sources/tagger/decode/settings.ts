@@ -56,7 +56,7 @@ export const leastWeights: Readonly<Record<string, number>> = {
  */
 const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { other: number }>>> = {
   level: { other: 0.5 },
-  outcome: { adopted: 0.5, rejected: 9, withdrawn: 9, unknown: 5, other: 2.5 },
+  outcome: { adopted: 0.5, rejected: 9, withdrawn: 9, postponed: 5, unknown: 5, other: 2.5 },
   passage: { other: 0 },
   result: { pass: 1.5, fail: 9, tied: 9, other: 3 },
   status: { present: 0.5, unknown: 0, other: 5 },
