@@ -39,15 +39,15 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
   });
   afterAll(() => reader.close());
 
-  it('the rules on the series', async () => {
-    expect(await score(series)).toBeGreaterThan(0.745);
-    expect(await score(series.filter(({ folder }) => isHeldOut(folder)))).toBeGreaterThan(0.566);
+  it('the validation set', async () => {
+    const golds = await readGold(path.join(shared, 'validation'));
+    expect(await score([...golds, ...series.filter(({ folder }) => isHeldOut(folder))])).toBeGreaterThan(0.656);
   });
 
   it.each([
-    ['corpus/dev', 0.908],
-    ['municipal', 0.889],
-  ])('the rules on %s', async (set, floor) => {
+    ['corpus/dev', 0.924],
+    ['municipal', 0.9],
+  ])('the regression set %s', async (set, floor) => {
     expect(await score(await readGold(path.join(shared, set)))).toBeGreaterThan(floor);
   });
 
@@ -74,7 +74,7 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
   it('later minutes after two examples', async () => {
     const { profile, organizations } = await evaluateLearning(seriesOf(series, 2), pagesOf);
     expect(profile.overall).toBeGreaterThan(0.762);
-    expect(totalOf(organizations.filter(({ folder }) => isHeldOut(folder))).profile.overall).toBeGreaterThan(0.653);
+    expect(totalOf(organizations.filter(({ folder }) => isHeldOut(folder))).profile.overall).toBeGreaterThan(0.72);
   });
 
   it('gold annotations through the assembler, on text layers', async () => {

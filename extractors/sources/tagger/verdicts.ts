@@ -24,6 +24,8 @@ export interface Verdict extends Label {
   /** The span of the whole fact, of which a name is only a part. */
   readonly entry: Span;
   readonly vote?: Vote;
+  /** For a decision: no formal word states its outcome, so that is only assumed. */
+  readonly isAssumed?: boolean;
   /** For a decision, where its votes and its outcome are printed. For a vote, where its decision is. */
   readonly related?: readonly Span[];
 }
@@ -76,6 +78,7 @@ export function verdictsOf({ segmented, meeting, attendance, items, attachments 
           ...at(each),
           role: 'decision',
           outcome: each.outcome,
+          isAssumed: isAssumed(each),
           related: [...voting, ...outcomeAfter(each, text)],
         };
       }),
@@ -99,4 +102,9 @@ function outcomeAfter(decision: Decision, text: string): Span[] {
   const { end } = factSpan(decision);
   const at = words && !decision.text.includes(words) ? text.slice(end, end + maxLinkDistance).indexOf(words) : -1;
   return words && at >= 0 ? [{ start: end + at, end: end + at + words.length }] : [];
+}
+
+/** "It was agreed to …" and a bare label say that something was decided, but not that it was adopted. */
+function isAssumed({ outcomeVerbatim, evidence: [first] }: Decision): boolean {
+  return first?.rule === 'decision-soft' || (first?.rule === 'decision-label' && outcomeVerbatim === null);
 }

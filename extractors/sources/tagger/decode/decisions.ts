@@ -7,6 +7,7 @@ import { decisionMatchers } from '../../../facts/decisions/phrase-matchers.ts';
 import { voteBooks } from '../../../facts/votes/books.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { hasPhrase } from '../../../text/phrase.ts';
+import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Candidate } from './candidates.ts';
 import { accepted, snapped, sourced, type Tagging } from './choice.ts';
@@ -35,7 +36,7 @@ export function decisionsOf(
   votes: readonly VoteAnnotation[],
 ): DecisionAnnotation[] {
   const { segmented } = tagging.rules;
-  return joined(tagging, headings).map(({ candidate, passages, result }, i, all) => {
+  return joined(tagging, headings).flatMap(({ candidate, passages, result }, i, all) => {
     const span = hull(passages);
     const end = Math.min(
       span.end + maxLinkDistance,
@@ -43,6 +44,7 @@ export function decisionsOf(
       headings[indexAfter(headings, span.end)]?.from ?? Infinity,
     );
     const own = spansIn(votes, { start: span.start, end });
+    if (!candidate.verdict && !result && own.length === 0 && isOnlyProposed(span, segmented)) return [];
     const outcome = result
       ? outcomeOf(result, [result], own, segmented)
       : outcomeOf(candidate, passages, own, segmented);
@@ -68,6 +70,15 @@ function joined(tagging: Tagging, headings: readonly HeadingAnnotation[]): Joine
     else found.push({ candidate, passages: [span] });
   }
   return found;
+}
+
+/** "The chair proposes to buy two benches.", and nothing that decides it. */
+function isOnlyProposed(span: Span, segmented: Segmented): boolean {
+  const { layout, folded, lexicon } = segmented;
+  const { proposing, formal, soft } = decisionMatchers(lexicon);
+  const text = folded.slice(span.start, span.end);
+  const decides = hasPhrase(formal, text) || hasPhrase(soft, text);
+  return hasPhrase(proposing, text) && !decides && sentencesIn(layout.text, span, lexicon).length === 1;
 }
 
 /** Where an item has a decision label, its history and its recommendation only quote decisions. */

@@ -42,7 +42,8 @@ export function withVerdicts(
   return [
     ...likely.map((range) => ({ ...range, probability: (1 - weight) * range.probability })),
     ...ruled.map(({ first, last, verdict }) => {
-      const least = Math.max(share * (leastWeights[verdict.rule] ?? 0), leastWeights[verdict.outcome ?? ''] ?? 0);
+      const kind = typeof verdict.vote?.counts.no === 'number' ? 'counted-vote' : verdict.rule;
+      const least = Math.max(share * (leastWeights[kind] ?? 0), leastWeights[verdict.outcome ?? ''] ?? 0);
       return { first, last, probability: Math.max(weight, least) };
     }),
   ];

@@ -1,5 +1,6 @@
 // How the network's scores are decoded. The values were chosen on organisations left out of training.
-import type { Attribute, Label, Role } from '../labels.ts';
+import type { Attribute, Role } from '../labels.ts';
+import type { Verdict } from '../verdicts.ts';
 
 export interface Decoding {
   /** The share of their words from which two spans are the same fact. */
@@ -45,6 +46,7 @@ export const leastWeights: Readonly<Record<string, number>> = {
   'item-participant': 0.45,
   'office-holder': 0.45,
   substitution: 0.45,
+  'counted-vote': 0.4,
   'decision-label': 0.4,
   rejected: 0.4,
   withdrawn: 0.4,
@@ -56,7 +58,7 @@ export const leastWeights: Readonly<Record<string, number>> = {
  */
 const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { other: number }>>> = {
   level: { other: 0.5 },
-  outcome: { adopted: 0.5, rejected: 9, withdrawn: 9, postponed: 5, unknown: 5, other: 2.5 },
+  outcome: { assumed: 0.3, adopted: 1.8, rejected: 9, withdrawn: 9, postponed: 5, unknown: 5, other: 2.5 },
   passage: { other: 0 },
   result: { pass: 1.5, fail: 9, tied: 9, other: 3 },
   status: { present: 0.5, unknown: 0, other: 5 },
@@ -64,8 +66,11 @@ const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { 
   scope: { other: 0 },
 };
 
-export function bonusFor(attribute: Attribute, value: string, verdict: Label | undefined): number {
-  return verdict?.[attribute] === value ? (ruleBonus[attribute][value] ?? ruleBonus[attribute].other) : 0;
+export function bonusFor(attribute: Attribute, value: string, verdict: Verdict | undefined): number {
+  if (verdict?.[attribute] !== value) return 0;
+  return (
+    ruleBonus[attribute][value === 'adopted' && verdict.isAssumed ? 'assumed' : value] ?? ruleBonus[attribute].other
+  );
 }
 
 export const thresholds = {

@@ -8,6 +8,9 @@ import {
 } from '../../../annotations/annotation.ts';
 import { indexAfter, overlap, spansIn } from '../../../annotations/spans.ts';
 import { countAt } from '../../../assemble/vote-text.ts';
+import { perLexicon } from '../../../languages/lexicon.ts';
+import type { Segmented } from '../../../segment/model.ts';
+import { phraseBook, wholeIn } from '../../../text/phrase.ts';
 import type { Span } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
 import { bestValue, type Candidate } from './candidates.ts';
@@ -46,6 +49,7 @@ export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]
 function withoutRepeats(tagging: Tagging, headings: readonly HeadingAnnotation[]): Candidate[] {
   const votes: Candidate[] = [];
   for (const vote of accepted(tagging, 'vote')) {
+    if (isOnlyLabel(vote, tagging.rules.segmented)) continue;
     const last = votes.at(-1);
     if (
       last?.verdict &&
@@ -64,4 +68,11 @@ function isCounted(option: (typeof countedOptions)[number], count: number | null
     ruled !== undefined &&
     (ruled.counts[option] !== null || (count !== 0 && Object.values(ruled.counts).includes(count)))
   );
+}
+
+const labels = perLexicon(({ language: { votes } }) => phraseBook([[true, [...votes.headings, ...votes.tallyLeads]]]));
+
+/** "Afstemning:" announces a vote, and is not one more. */
+function isOnlyLabel({ start, end, agreement }: Candidate, { folded, lexicon }: Segmented): boolean {
+  return agreement === 0 && wholeIn(labels(lexicon), folded.slice(start, end).replace(/ ?:$/u, '')) !== null;
 }
