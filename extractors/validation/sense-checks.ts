@@ -36,7 +36,7 @@ function missingParts(facts: MinutesFacts): Issue[] {
         'LANGUAGE_UNSUPPORTED',
         'warning',
         '/language',
-        'The text is of no language minutebook knows; only its structure was read.',
+        'The text is in a language that minutebook does not support; check its facts against the pages.',
       ),
     );
   if (facts.kind === 'other')
