@@ -11,16 +11,17 @@ const minDecidedShare = 0.3;
 export function withTagged(rules: Draft, tagged: readonly Annotation[]): Annotated {
   if (tagged.length === 0) return rules.input;
   if (rules.kind !== 'agenda' && rules.kind !== 'other') return withSource(rules, 'tagger', tagged);
-  if (reportsMeeting([...rules.input.annotations, ...tagged]))
+  if (reportsMeeting([...rules.input.annotations, ...tagged], rules.kind))
     return withSource(rules, 'tagger', tagged, { kind: 'minutes' });
   // The resolutions that an agenda prints are drafts.
   const kept = rules.kind === 'agenda' ? tagged.filter(({ role }) => role !== 'decision' && role !== 'vote') : tagged;
   return withSource(rules, 'tagger', kept);
 }
 
-function reportsMeeting(annotations: readonly Annotation[]): boolean {
+function reportsMeeting(annotations: readonly Annotation[], kind: 'agenda' | 'other'): boolean {
   const decisions = merge(annotations, 'decision').length;
-  const isAttended = merge(annotations, 'attendee').some(({ status }) => status === 'present');
+  // An agenda names members and officers too, so there the names show no attendance.
+  const isAttended = kind === 'other' && merge(annotations, 'attendee').some(({ status }) => status === 'present');
   const decidesOften = decisions > 1 && decisions >= minDecidedShare * merge(annotations, 'heading').length;
   return decidesOften || merge(annotations, 'vote').length > 0 || (decisions > 0 && isAttended);
 }

@@ -151,6 +151,23 @@ describe('a new outline', () => {
     const { documentKind, items } = notes.recordWith([...rejectAll, ...decisions]);
     expect([documentKind, items.flatMap((item) => item.decisions).length]).toEqual([kind, count]);
   });
+
+  it.each([
+    ['Notes', 'minutes', 1],
+    ['Agenda', 'agenda', 0],
+  ])('makes "%s" with a name and one decision %s', async (title, kind, count) => {
+    const notes = await meetingOf([
+      `!${title}`,
+      'Bruno Marlow',
+      'We shall paint the shed and buy a ladder for the hall.',
+    ]);
+    const { documentKind, items } = notes.recordWith([
+      ...rejectAll,
+      { ...notes.at('Bruno Marlow'), role: 'attendee', status: 'present' },
+      { ...notes.at('paint the shed'), role: 'decision' },
+    ]);
+    expect([documentKind, items.flatMap((item) => item.decisions).length]).toEqual([kind, count]);
+  });
 });
 
 describe.each([
