@@ -21,6 +21,10 @@ it('corrects a meeting of a volume, hides closed text from every public route, a
   const text = async (url: string, scope: 'review' | 'public') =>
     String((await site.ask(url, { key: site.key(scope) })).bytes);
   const get = async (url: string) => JSON.parse(await text(url, 'review'));
+  const queue = async () => {
+    const answer = await get('/v1/review-queue');
+    return answer.indexing === null ? JSON.stringify(answer) : Promise.reject(new Error('still indexing'));
+  };
 
   const second = [...minutesLines(2), '4. Zinnia lease', 'RESOLVED: that the Zinnia lease be ended.'];
   const pdf = await makePdf([{ lines: minutesLines(1) }, { lines: second }]);
@@ -52,11 +56,11 @@ it('corrects a meeting of a volume, hides closed text from every public route, a
   expect(await showing('review')).toEqual(expect.arrayContaining([`${document}/pages/2`, '/v1/search']));
   await site.ask(`${document}/metadata`, { method: 'PATCH', key: site.key('review'), body: { access: 'closed' } });
   expect(JSON.parse(await text('/v1/documents', 'public')).documents).toEqual([]);
-  expect(await text('/v1/review-queue', 'review')).toContain(id);
+  expect(await vi.waitFor(queue, eventually)).toContain(id);
 
   expect((await site.ask(`${document}?wholeFile=true`, { method: 'DELETE', key: site.key('admin') })).status).toBe(200);
   expect(await showing('review')).toEqual([]);
-  expect(await text('/v1/review-queue', 'review')).not.toContain(id);
+  expect(await vi.waitFor(queue, eventually)).not.toContain(id);
   const store = await openStore(site.store, { create: false });
   const left = async () => {
     const objects = await Array.fromAsync(
