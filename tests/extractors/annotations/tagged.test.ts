@@ -163,7 +163,7 @@ describe('a new outline', () => {
     ]);
     const { documentKind, items } = notes.recordWith([
       ...rejectAll,
-      { ...notes.at('Bruno Marlow'), role: 'attendee', status: 'present' },
+      { ...notes.at('Bruno Marlow'), role: 'attendee', status: 'present', office: 'member' },
       { ...notes.at('paint the shed'), role: 'decision' },
     ]);
     expect([documentKind, items.flatMap((item) => item.decisions).length]).toEqual([kind, count]);
