@@ -35,6 +35,7 @@ export const word = z.strictObject({
     .optional()
     .describe('clockwise rotation on the displayed page, in degrees; omitted when upright'),
   hidden: hiddenReason.optional(),
+  paragraph: z.int().positive().optional().describe('in a tagged PDF, the number of its paragraph on the page'),
   confidence: z.number().optional().describe('0..1, only for words read by OCR'),
 });
 export type Word = z.infer<typeof word>;

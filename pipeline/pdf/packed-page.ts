@@ -34,7 +34,10 @@ export function unpacked({ texts, wordNumbers, ruleNumbers, ...page }: PackedPag
 
 function wordOf(text: string, all: readonly number[], index: number): Word {
   const at = index * numbersPerWord;
-  const [x = 0, y = 0, width = 0, height = 0, baseline = 0, style = 0, flags = 0] = all.slice(at, at + numbersPerWord);
+  const [x = 0, y = 0, width = 0, height = 0, baseline = 0, style = 0, flags = 0, paragraph = 0] = all.slice(
+    at,
+    at + numbersPerWord,
+  );
   const turned = turns[flags % turns.length];
   const hidden = hiddenReasons[Math.floor(flags / turns.length) - 1];
   return {
@@ -44,6 +47,7 @@ function wordOf(text: string, all: readonly number[], index: number): Word {
     style,
     ...(turned === undefined || turned === 0 ? {} : { turned }),
     ...(hidden === undefined ? {} : { hidden }),
+    ...(paragraph > 0 ? { paragraph } : {}),
   };
 }
 

@@ -5,13 +5,13 @@ import type { HiddenReason, PageModel } from '../../schemas/pages.ts';
 export type PackedPage = Omit<PageModel, 'words' | 'rules'> & {
   /** The words, each followed by a space but the last. */
   texts: string;
-  /** For each word: x, y, width, height, baseline, style, and turn + 4 × hidden. */
+  /** For each word: x, y, width, height, baseline, style, turn + 4 × hidden, and paragraph. */
   wordNumbers: number[];
   /** For each rule: x1, y1, x2, y2, width. */
   ruleNumbers: number[];
 };
 
-export const numbersPerWord = 7;
+export const numbersPerWord = 8;
 export const numbersPerRule = 5;
 export const turns = [0, 90, 180, 270] as const;
 
@@ -26,10 +26,10 @@ const hiddenNumbers: Readonly<Record<HiddenReason, number>> = {
 
 export function packed({ words, rules, ...page }: PageModel): PackedPage {
   const wordNumbers: number[] = [];
-  for (const { box, baseline, style, turned = 0, hidden } of words) {
+  for (const { box, baseline, style, turned = 0, hidden, paragraph = 0 } of words) {
     const flags = turns.indexOf(turned) + turns.length * (hidden === undefined ? 0 : hiddenNumbers[hidden]);
     for (const value of box) wordNumbers.push(hundredths(value));
-    wordNumbers.push(hundredths(baseline), style, flags);
+    wordNumbers.push(hundredths(baseline), style, flags, paragraph);
   }
   const ruleNumbers: number[] = [];
   for (const { x1, y1, x2, y2, width } of rules) ruleNumbers.push(...[x1, y1, x2, y2, width].map(hundredths));

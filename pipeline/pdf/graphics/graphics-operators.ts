@@ -30,10 +30,11 @@ export const graphicsOperators: Readonly<Record<string, Operator>> = {
   clip: expectClip,
   eoClip: expectClip,
   beginMarkedContent: ({ marks }) => {
-    marks.push(false);
+    marks.push({ hidden: false, paragraph: marks.at(-1)?.paragraph });
   },
-  beginMarkedContentProps: ({ marks, layers }, args) => {
-    marks.push(args[0] === 'OC' && isHidden(args[1], layers));
+  beginMarkedContentProps: ({ marks, layers, paragraphs }, args) => {
+    const paragraph = paragraphs.get(numberAt(args, 1, -1)) ?? marks.at(-1)?.paragraph;
+    marks.push({ hidden: args[0] === 'OC' && isHidden(args[1], layers), paragraph });
   },
   endMarkedContent: ({ marks }) => {
     marks.pop();

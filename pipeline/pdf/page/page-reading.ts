@@ -17,6 +17,7 @@ import { linksOf } from './links.ts';
 import { type PageFrame, pageFrame } from './page-frame.ts';
 import { createPageState, type PageState } from './page-state.ts';
 import { pageWords } from './page-words.ts';
+import { taggedParagraphs } from './structure-tree.ts';
 import { backdropOf } from './visibility.ts';
 
 /** Operator handlers, indexed by pdf.js operator code. */
@@ -74,7 +75,16 @@ export async function readPage(pdf: OpenPdf, page: Page, number: number, limits:
 async function interpretPage(pdf: OpenPdf, page: Page, number: number, limits: ReadLimits): Promise<PageState> {
   const { fonts, layers, handler } = pdf;
   const { pageDrawings: maxDrawings, pageCharacters: maxCharacters } = limits;
-  const pageState = createPageState({ frame: frameOf(page), layers, fonts, paintModes, maxDrawings, maxCharacters });
+  const paragraphs = await taggedParagraphs(page);
+  const pageState = createPageState({
+    frame: frameOf(page),
+    layers,
+    fonts,
+    paragraphs,
+    paintModes,
+    maxDrawings,
+    maxCharacters,
+  });
   const task = new core.WorkerTask(`page ${number}`);
   const intent = core.RenderingIntentFlag.DISPLAY | core.RenderingIntentFlag.OPLIST;
   const { sink, firstError } = sinkFor(pageState);

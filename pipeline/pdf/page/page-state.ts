@@ -7,6 +7,7 @@ import type { FontFace } from '../text/font-face.ts';
 import { openText, type PrintedText } from '../text/printed-text.ts';
 import type { GlyphCounts } from '../text/twin-glyphs.ts';
 import type { PageFrame } from './page-frame.ts';
+import type { Paragraphs } from './structure-tree.ts';
 
 /** A painted region with its position in the painting order. */
 export interface PaintedRegion {
@@ -39,8 +40,9 @@ export interface PageState {
   readonly maxDrawings: number;
   state: GraphicsState;
   readonly saved: GraphicsState[];
-  /** For each open marked-content sequence, whether it is in a hidden layer. */
-  readonly marks: boolean[];
+  readonly paragraphs: Paragraphs;
+  /** For each open marked-content sequence, whether it is in a hidden layer, and its tagged paragraph. */
+  readonly marks: { readonly hidden: boolean; readonly paragraph: number | undefined }[];
   /** For each open group, whether it is a soft mask, whose content is not itself visible. */
   readonly groups: boolean[];
   /** Painting order counter. */
@@ -60,7 +62,8 @@ export interface PageState {
 
 export type PaintMode = 'fill' | 'stroke' | 'both' | 'none';
 
-export interface PageStateOptions extends Pick<PageState, 'frame' | 'layers' | 'fonts' | 'paintModes' | 'maxDrawings'> {
+export interface PageStateOptions
+  extends Pick<PageState, 'frame' | 'layers' | 'fonts' | 'paintModes' | 'maxDrawings' | 'paragraphs'> {
   readonly maxCharacters: number;
 }
 
@@ -105,7 +108,7 @@ export function resetState(page: PageState): void {
 }
 
 export function inHiddenLayer(page: PageState): boolean {
-  return page.marks.includes(true);
+  return page.marks.some(({ hidden }) => hidden);
 }
 
 export function inMask(page: PageState): boolean {

@@ -22,6 +22,7 @@ export function pageWords(printed: readonly PrintedWord[], backdrop: Backdrop): 
   for (const each of mergeOverprints(printed)) {
     const hidden = hiddenReason(each, backdrop);
     const turned = rotationOf(each.run);
+    const { paragraph } = each.run;
     if (hidden === null) shown.push(each);
     words.push({
       text: each.text,
@@ -30,6 +31,8 @@ export function pageWords(printed: readonly PrintedWord[], backdrop: Backdrop): 
       style: styleOf(each, table),
       ...(turned === null ? {} : { turned }),
       ...(hidden === null ? {} : { hidden }),
+      // The tags of a scan's hidden text are the guesses of an OCR program.
+      ...(hidden === null && paragraph ? { paragraph } : {}),
     });
   }
   return { styles: table.styles, words, shown };

@@ -159,6 +159,14 @@ declare module 'pdfjs-dist/legacy/build/pdf.worker.mjs' {
     readonly annotations: readonly PdfObject[];
     readonly _parsedAnnotations: Promise<readonly { readonly data: AnnotationData }[]>;
     getOperatorList(request: { handler: Handler; sink: OperatorSink; task: WorkerTask; intent: number }): Promise<void>;
+    getStructTree(): Promise<StructureNode | null>;
+  }
+
+  /** An element with a role, or marked content with an id such as `p5R_mc3`. */
+  export interface StructureNode {
+    readonly role?: string;
+    readonly id?: string;
+    readonly children?: readonly StructureNode[];
   }
 
   export interface OutlineItem {

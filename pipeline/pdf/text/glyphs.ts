@@ -24,6 +24,8 @@ export interface Run {
   readonly invisible: boolean;
   readonly clip: Bounds;
   readonly order: number;
+  /** Its paragraph in a tagged PDF. */
+  readonly paragraph?: number | undefined;
 }
 
 /** `start` and `end` are points along the baseline of its run. */

@@ -197,6 +197,7 @@ function runOf(page: PageState, state: GraphicsState, face: FontFace, matrix: Ma
     invisible: isInvisible(state) || inHiddenLayer(page),
     clip: state.clip,
     order: page.order,
+    paragraph: page.marks.at(-1)?.paragraph,
   };
 }
 

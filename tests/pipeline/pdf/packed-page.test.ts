@@ -17,6 +17,7 @@ const word: fc.Arbitrary<Word> = fc.record(
     style: fc.constant(0),
     turned: fc.constantFrom(90, 180, 270),
     hidden: fc.constantFrom(...hiddenReason.options),
+    paragraph: fc.integer({ min: 1, max: 5_000 }),
   },
   { requiredKeys: ['text', 'box', 'baseline', 'style'] },
 );
@@ -59,8 +60,8 @@ describe('a packed page', () => {
   it.each([
     ['more numbers than words', { wordNumbers: [...good.wordNumbers, 1] }],
     ['more words than numbers', { texts: 'a b' }],
-    ['a style that does not exist', { wordNumbers: [1, 2, 3, 4, 5, 7, 0] }],
-    ['a broken number', { wordNumbers: [1, 2, 3, 4, 5.5, 0, 0] }],
+    ['a style that does not exist', { wordNumbers: [1, 2, 3, 4, 5, 7, 0, 0] }],
+    ['a broken number', { wordNumbers: [1, 2, 3, 4, 5.5, 0, 0, 0] }],
     ['a piece of a rule', { ruleNumbers: [1] }],
     ['something nobody asked for', { surprise: true }],
   ])('with %s is refused', (_, different) => {
