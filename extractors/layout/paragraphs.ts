@@ -13,7 +13,8 @@ export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][
   const paragraphs: Line[][] = [];
   for (const line of lines) {
     const paragraph = paragraphs.at(-1);
-    if (paragraph && continues(paragraph, line, rightEdge, pitch)) paragraph.push(line);
+    if (paragraph && (continuesByTags(paragraph, line, rightEdge) ?? continues(paragraph, line, rightEdge, pitch)))
+      paragraph.push(line);
     else paragraphs.push([line]);
   }
   return paragraphs;
@@ -46,6 +47,19 @@ function usualPitch(lines: readonly Line[]): (size: number) => number {
 function lowMedian(values: number[]): number {
   values.sort((a, b) => a - b);
   return values[Math.floor((values.length - 1) * t.pitchRank)] ?? 0;
+}
+
+/**
+ * What the tags of a PDF say, or null to go by the page. People also break lines by hand within one paragraph, as in a list,
+ * and some converters tag each line as a paragraph.
+ */
+function continuesByTags(paragraph: readonly Line[], line: Line, rightEdge: number): boolean | null {
+  const above = paragraph.at(-1);
+  const [before, after] = [above?.words.at(-1)?.word.paragraph, line.words[0]?.word.paragraph];
+  if (!above || !before || !after) return null;
+  const wraps = isFull(above, line, rightEdge) && !opensEntry(line.text);
+  if (before === after) return wraps && Math.abs(above.size - line.size) <= t.sameSizePt ? true : null;
+  return wraps && !endsSentence(above.text) && /^\p{Ll}/u.test(line.text) ? null : false;
 }
 
 function continues(
