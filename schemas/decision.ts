@@ -19,10 +19,19 @@ export const outcome = z.enum([
 ]);
 export type Outcome = z.infer<typeof outcome>;
 
+export const amountKind = z.enum(['expenditure', 'income', 'fee', 'other']);
+export type AmountKind = z.infer<typeof amountKind>;
+
 export const amount = z.strictObject({
   value: z.number().describe('in units of the currency'),
-  currency: z.string().nullable().describe('ISO 4217, null if not stated'),
+  currency: z.string().nullable().describe('ISO 4217, null if unknown'),
   verbatim: text.describe('as printed'),
+  kind: amountKind
+    .optional()
+    .describe(
+      'expenditure: granted or spent by the body; fee: a rate that others pay; other: all else, including parts of a listed total. Omitted before schema 1.3.0',
+    ),
+  evidence: evidenceList.optional().describe('omitted before schema 1.3.0'),
 });
 export type Amount = z.infer<typeof amount>;
 
@@ -30,8 +39,18 @@ export const dissent = z.strictObject({
   person: text.nullable().describe('name as printed'),
   group: text.nullable().describe('party or group as printed'),
   text: text.describe('verbatim'),
+  personId: z.string().optional().describe('id of the attendance entry; omitted if there is none'),
+  evidence: evidenceList.optional().describe('omitted before schema 1.3.0'),
 });
 export type Dissent = z.infer<typeof dissent>;
+
+const electedPerson = z.strictObject({
+  name: text.describe('as printed'),
+  personId: z.string().optional().describe('id of the attendance entry; omitted if there is none'),
+  office: text.nullable().describe('the office, or the body joined, as printed; null if not stated'),
+  evidence: evidenceList,
+});
+export type ElectedPerson = z.infer<typeof electedPerson>;
 
 const decisionPart = z.strictObject({
   text: text.describe('verbatim, without its bullet or number'),
@@ -47,13 +66,18 @@ export const decision = z.strictObject({
   number: text.nullable().describe('decision or resolution number as printed'),
   text: text.describe('verbatim, joined over lines and pages'),
   parts: z.array(decisionPart).optional().describe('its bulleted, numbered or lettered entries, if there are several'),
+  operative: z
+    .array(decisionPart)
+    .optional()
+    .describe('the recommendation, points or motion that the outcome applies to, if the text only refers to them'),
   outcome: outcome.describe(
     'noted: taken note of; recommended: this body recommends to another that decides; referred: sent to another body or back for work; returned: sent back to where it came from',
   ),
   outcomeVerbatim: text.nullable().describe('the words that state the outcome'),
   votes: z.array(z.string()).describe('ids of votes'),
-  dissent: z.array(dissent).describe('recorded dissent'),
-  amounts: z.array(amount),
+  dissent: z.array(dissent).describe('recorded dissent, one entry for each person or group'),
+  amounts: z.array(amount).describe('of the text and the operative text'),
+  elected: z.array(electedPerson).optional().describe('who was elected or appointed; omitted if nobody is named'),
   typed,
   confidence,
   evidence: evidenceList,
@@ -76,7 +100,7 @@ export type BallotOption = z.infer<typeof ballotOption>;
 export const ballot = z.strictObject({
   name: text.describe('as printed'),
   person: z.string().nullable().describe('id of the attendance entry, null if the name could not be matched'),
-  party: text.nullable().describe('as printed'),
+  party: text.nullable().describe('as printed; equal to the name if a whole party voted'),
   option: ballotOption,
   basis: z
     .enum(['explicit', 'inferred-unanimous', 'inferred-majority'])

@@ -58,11 +58,13 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
     copied: 'id outcome typed confidence evidence',
     text: 'number text outcomeVerbatim',
     references: 'votes',
-    nested: 'dissent amounts parts',
+    nested: 'dissent amounts parts operative elected',
   },
   parts: { copied: 'evidence', text: 'text' },
-  dissent: { text: 'person group text' },
-  amounts: { copied: 'value currency', text: 'verbatim' },
+  operative: { copied: 'evidence', text: 'text' },
+  dissent: { copied: 'evidence', text: 'person group text', references: 'personId' },
+  amounts: { copied: 'value currency kind evidence', text: 'verbatim' },
+  elected: { copied: 'evidence', text: 'name office', references: 'personId' },
   votes: {
     copied: 'id method majority result typed confidence evidence',
     text: 'motion mover seconder resultVerbatim',
@@ -108,6 +110,8 @@ export function allowedFields(value: unknown, owner: string, redaction: Redactio
   const allowed: Record<string, unknown> = {};
   for (const [field, content] of Object.entries(value)) {
     const policy = fieldPolicies.get(`${owner}.${field}`) ?? 'omitted';
+    // Unlike the other references, `personId` is optional and cannot be null.
+    if (field === 'personId' && redaction.withheldIds.has(content)) continue;
     if (policy !== 'omitted' && content !== undefined) allowed[field] = redact(content, field, policy, redaction);
   }
   return allowed;
