@@ -1,4 +1,5 @@
 // Conditional writes, checksummed reads and ordered listings of a bucket.
+import { randomUUID } from 'node:crypto';
 import { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
 import { MinutebookError } from '../errors.ts';
@@ -34,6 +35,9 @@ const digestHeader = 'x-amz-meta-sha256';
  */
 const checksumHeader = 'x-amz-checksum-sha256';
 
+/** Header that identifies one write, so that its retry knows its own object from a rival's with the same bytes. */
+const writeHeader = 'x-amz-meta-write';
+
 /** What servers answer when an object is there already. */
 const presentStatus = new Set([304, 409, 412]);
 
@@ -47,7 +51,7 @@ export function openObjects(requests: S3Requests, { bucket, prefix }: S3Address)
     unlessMissing(requests, bucket, prefix + key, request(prefix + key));
   const head = async (key: string): Promise<IncomingHead | null> => {
     const found = await lookUp(key, (name) => client.statObject(bucket, name));
-    return found && { size: found.size, sha256: found.metaData.sha256 ?? null };
+    return found && { size: found.size, sha256: found.metaData.sha256 ?? null, write: found.metaData.write ?? null };
   };
   // The one internal method of minio in use. `putObject` buffers up to 64 MB, and above that starts a multipart upload,
   // whose completion carries no condition.
@@ -60,10 +64,15 @@ export function openObjects(requests: S3Requests, { bucket, prefix }: S3Address)
     response.resume();
     return { status: response.statusCode ?? 0, digest: response.headers[checksumHeader] };
   };
-  const putOnce = async (key: string, body: Spooled): Promise<'written' | 'present'> => {
-    const { status, digest } = await send(key, body, { 'If-None-Match': '*' });
+  const putOnce = async (
+    key: string,
+    body: Spooled,
+    write: string,
+    isRetry: boolean,
+  ): Promise<'written' | 'present'> => {
+    const { status, digest } = await send(key, body, { 'If-None-Match': '*', [writeHeader]: write });
     if (status === conflictStatus && (await head(key)) === null) throw new Error('A concurrent write was aborted.');
-    if (presentStatus.has(status)) return 'present';
+    if (presentStatus.has(status)) return isRetry && (await head(key))?.write === write ? 'written' : 'present';
     if (digest !== base64Of(body)) await demandArrived(await head(key), body, key);
     return 'written';
   };
@@ -75,7 +84,9 @@ export function openObjects(requests: S3Requests, { bucket, prefix }: S3Address)
       const what = `Writing ${key}`;
       const spooled = await spooledOf(body, async () => (await attempt(what, () => head(key))) !== null);
       if (spooled === null) return 'present';
-      return attempt(what, () => putOnce(key, spooled)).finally(spooled.release);
+      const write = randomUUID();
+      let attempts = 0;
+      return attempt(what, () => putOnce(key, spooled, write, attempts++ > 0)).finally(spooled.release);
     },
     async put(key, bytes) {
       await attempt(`Writing ${key}`, () => send(key, inHand([bytes]), {}));
@@ -114,6 +125,7 @@ interface Sent {
 interface IncomingHead {
   readonly size: number;
   readonly sha256: string | null;
+  readonly write: string | null;
 }
 
 /** The server compares the bytes it gets with both digests, so half an object can never get its name. */

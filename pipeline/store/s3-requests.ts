@@ -9,6 +9,7 @@ import { describeNetworkError } from '../network-errors.ts';
 import { storeFault } from './faults.ts';
 import { s3Limits } from './s3-limits.ts';
 import { RoleCredentials } from './s3-role.ts';
+import { openTransport, ServerBusy } from './s3-transport.ts';
 
 export interface S3Requests {
   readonly client: Client;
@@ -52,7 +53,7 @@ export function openRequests(service: S3Service, policy: RequestPolicy = s3Limit
     useSSL: secure,
     ...('role' in credentials ? { credentialsProvider: new RoleCredentials(credentials.role, region) } : credentials),
     region,
-    transport: withIdleTimeout(secure ? https : http, policy.idleTimeout),
+    transport: openTransport(secure ? https : http, policy.idleTimeout),
     transportAgent: new (secure ? https : http).Agent({ keepAlive: true, maxSockets: s3Limits.connections }),
     // The client's own retries would send a stream a second time that is read to its end, and write to the console.
     retryOptions: { disableRetry: true },
@@ -77,37 +78,12 @@ function faultOf(error: unknown, what: string): MinutebookError {
   // The client wraps errors of the credential provider.
   if (error instanceof Error && error.cause instanceof MinutebookError) return error.cause;
   if (error instanceof TypeError) return storeFault(error, what);
+  if (error instanceof ServerBusy)
+    return new MinutebookError('store_unavailable', `${what} failed: ${error.message}.`, { cause: error });
   const code = error instanceof S3Error ? (error.code ?? '') : '';
   if (full.has(code)) return new MinutebookError('disk_full', `${what} failed: the server is full.`, { cause: error });
   const fallback =
     error instanceof S3Error ? 'no valid response from the server' : `the server ${describeNetworkError(error)}`;
   const reason = advice[code] ?? (code || fallback);
   return new MinutebookError('store_unavailable', `${what} failed: ${reason}.`, { cause: error });
-}
-
-type Transport = Pick<typeof http, 'request'>;
-type Answered = (response: http.IncomingMessage) => void;
-
-/** A transport that aborts an idle request, so that no request hangs for ever. */
-function withIdleTimeout({ request: send }: Transport, milliseconds: number): Transport {
-  function request(options: http.RequestOptions | string | URL, answered?: Answered): http.ClientRequest;
-  function request(url: string | URL, options: http.RequestOptions, answered?: Answered): http.ClientRequest;
-  function request(
-    to: http.RequestOptions | string | URL,
-    second?: http.RequestOptions | Answered,
-    answered?: Answered,
-  ): http.ClientRequest {
-    const url = typeof to === 'string' || to instanceof URL ? to : null;
-    const sent =
-      url === null || second === undefined || typeof second === 'function'
-        ? send(to, typeof second === 'function' ? second : answered)
-        : send(url, second, answered);
-    sent.setTimeout(milliseconds, () => sent.destroy(timeoutError()));
-    return sent;
-  }
-  return { request };
-}
-
-function timeoutError(): Error {
-  return Object.assign(new Error('The request timed out.'), { code: 'ETIMEDOUT' });
 }

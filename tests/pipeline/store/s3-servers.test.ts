@@ -4,6 +4,8 @@ import { isReadOnly } from '../../../pipeline/store/faults.ts';
 import { openMemoryStore } from '../../../pipeline/store/memory.ts';
 import { probeConcurrentWrites } from '../../../pipeline/store/probe.ts';
 import { openS3Store } from '../../../pipeline/store/s3.ts';
+import { s3Limits } from '../../../pipeline/store/s3-limits.ts';
+import { openRequests } from '../../../pipeline/store/s3-requests.ts';
 import { type MockRequest, type MockResponse, startMock } from '../../servers/mock.ts';
 
 const failure = (status: number, code: string) => ({ status, body: `<Error><Code>${code}</Code></Error>` });
@@ -62,6 +64,18 @@ it('finds that a bucket is missing although it can be listed', async () => {
 it('checks the ETag of an unencrypted copy', async () => {
   const store = await open(() => ({ headers: { etag: `"${'0'.repeat(32)}"` }, body: 'damaged' }));
   await expect(store.get('text/a')).rejects.toMatchObject({ code: 'store_corrupt' });
+});
+
+it('names a request to slow down, and frees its connection', async () => {
+  let isBusy = true;
+  const { url } = await startMock(() => (isBusy ? failure(503, 'SlowDown') : {}));
+  const service = { endpoint: new URL(url), accessKey: 'key', secretKey: 'secret', region: 'us-east-1' };
+  const { client, attempt } = openRequests(service, { idleTimeout: 600_000, retry: { retries: 0 } });
+  const remove = () => attempt('Deleting', () => client.removeObject('minutes', 'text/a'));
+  for (let count = 0; count <= s3Limits.connections; count += 1)
+    await expect(remove()).rejects.toThrow(/fewer requests.*503 SlowDown/);
+  isBusy = false;
+  await remove();
 });
 
 it('resumes a listing after an error without gaps or repeats', async () => {

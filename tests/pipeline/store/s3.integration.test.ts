@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { AddressInfo } from 'node:net';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { openS3Store } from '../../../pipeline/store/s3.ts';
 import { openRequests } from '../../../pipeline/store/s3-requests.ts';
@@ -45,6 +47,30 @@ describe.each<S3Vendor>(['minio', 'seaweedfs'])('S3 on %s', (vendor) => {
     await store.putIfAbsent(record, bytes('{"motion":"carried"}'));
     await damage(record);
     await expect(store.get(record)).rejects.toMatchObject({ code: 'store_corrupt' });
+  });
+
+  it.each([
+    ['its own object', false, 'written'],
+    ["a rival's object with the same bytes", true, 'present'],
+  ])('knows %s when it retries a write whose response was lost', async (_, hasRival, expected) => {
+    const direct = await open();
+    if (hasRival) await direct.putIfAbsent(record, bytes('undo'));
+    let lost = 0;
+    const proxy = http.createServer((request, response) => {
+      const { method, url = '', headers } = request;
+      const forwarded = http.request(new URL(url, server.service.endpoint), { method, headers }, (answer) => {
+        if (method === 'PUT' && url.endsWith(record) && lost++ === 0)
+          answer.resume().on('end', () => response.destroy());
+        else answer.pipe(response.writeHead(answer.statusCode ?? 500, answer.headers));
+      });
+      request.pipe(forwarded);
+    });
+    await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => proxy.close().closeAllConnections());
+    const endpoint = new URL(`http://127.0.0.1:${(proxy.address() as AddressInfo).port}`);
+    const store = await openS3Store(direct.place, { ...server.service, endpoint }, { create: false });
+    expect(await store.putIfAbsent(record, bytes('undo'))).toBe(expected);
+    expect(lost).toBe(2);
   });
 
   it('reads an object that another program has copied there', async () => {
