@@ -1,6 +1,7 @@
 // An OpenSearch index as the target of `push`. The state is in the `_meta` field of its mapping.
 import { Client, errors } from '@opensearch-project/opensearch';
 import * as z from 'zod';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import { indexDefinition } from '../opensearch/index-template.ts';
 import { deleteAction, indexAction } from '../opensearch/opensearch.ts';
 import { pushLimits } from './limits.ts';
@@ -8,9 +9,17 @@ import { type Attempt, isTransientStatus, type RequestFailure } from './retry.ts
 import type { IndexAddress, IndexInfo, SearchIndex } from './search-index.ts';
 
 const description = z.object({
-  settings: z.object({ index: z.object({ uuid: z.string() }) }),
+  aliases: z.record(z.string(), z.looseObject({})).default({}),
+  settings: z.object({
+    index: z.object({
+      uuid: z.string(),
+      analysis: z.object({ analyzer: z.record(z.string(), z.unknown()).optional() }).optional(),
+    }),
+  }),
   mappings: z.object({ _meta: z.object({ minutebook: z.unknown().optional() }).optional() }),
 });
+type Description = z.infer<typeof description>;
+
 const itemResult = z.object({
   _id: z.string(),
   status: z.number(),
@@ -35,9 +44,22 @@ export function openIndex({ url, index, environment }: IndexAddress, attempt: At
       await call(() => client.indices.refresh({ index }));
       return (await call(() => client.count({ index }))).body.count === 0;
     },
-    configure: async () =>
-      void (await call(() => client.indices.putMapping({ index, body: indexDefinition().mappings }))),
-    drop: async () => void (await call(() => client.indices.delete({ index, ignore_unavailable: true }))),
+    async configure() {
+      await call(() => addAnalyzer(client, index));
+      await call(() => client.indices.putMapping({ index, body: indexDefinition().mappings }));
+    },
+    async drop() {
+      const targets = Object.entries(await call(() => describe(client, index)));
+      if (targets.length > 1 || targets.some(([, { aliases }]) => aliases[index]?.filter))
+        throw new MinutebookError(
+          'bad_args',
+          `${index} is an alias of several indexes or has a filter, so --reset could delete other data. Name the index itself with --index.`,
+        );
+      for (const [name, { aliases }] of targets) {
+        await call(() => client.indices.delete({ index: name, ignore_unavailable: true }));
+        await call(() => createIfMissing(client, name, aliases));
+      }
+    },
     encode: (document) => indexAction(document, index),
     async send({ upserts, deletions }) {
       const bulk: Bulk = { actions: [...deletions.map((id) => deleteAction(id, index)), ...upserts], rejections: [] };
@@ -51,11 +73,31 @@ export function openIndex({ url, index, environment }: IndexAddress, attempt: At
   };
 }
 
+/** By the name of the index, or of each target if `index` is an alias. Empty if there is none. */
+async function describe(client: Client, index: string): Promise<Record<string, Description>> {
+  return z.record(z.string(), description).parse((await client.indices.get({ index, ignore_unavailable: true })).body);
+}
+
+async function createIfMissing(client: Client, index: string, aliases: Description['aliases'] = {}): Promise<void> {
+  if (!(await client.indices.exists({ index })).body)
+    await client.indices.create({ index, body: { ...indexDefinition(), aliases } });
+}
+
 async function describeOrCreate(client: Client, index: string): Promise<IndexInfo> {
-  if (!(await client.indices.exists({ index })).body) await client.indices.create({ index, body: indexDefinition() });
-  // If `index` is an alias, the response has the name of its target.
-  const { settings, mappings } = description.parse(Object.values((await client.indices.get({ index })).body)[0]);
+  await createIfMissing(client, index);
+  const { settings, mappings } = description.parse(Object.values(await describe(client, index))[0]);
   return { identity: settings.index.uuid, state: mappings._meta?.minutebook };
+}
+
+/** For an index that an administrator created. Analysers can only be added while it is closed. */
+async function addAnalyzer(client: Client, alias: string): Promise<void> {
+  for (const [index, { settings }] of Object.entries(await describe(client, alias))) {
+    if (settings.index.analysis?.analyzer?.folded) continue;
+    await client.indices.close({ index });
+    await client.indices
+      .putSettings({ index, body: indexDefinition().settings })
+      .finally(() => client.indices.open({ index }));
+  }
 }
 
 interface Bulk {

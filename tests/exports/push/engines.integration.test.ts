@@ -94,6 +94,30 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
     expect(await search()).toHaveLength(1);
   });
 
+  if (engine === 'opensearch') {
+    const create = (index: string, definition: object) =>
+      callEngine('PUT', `${url}/${index}`, JSON.stringify(definition));
+
+    it('fills an empty index that an administrator made, and resets it through its alias', async () => {
+      await create('made-1', { settings: { number_of_replicas: 0 }, aliases: { made: {}, reader: {} } });
+      await pushChanges(await order(await storeOf([inventedRecord('full')]), 'made'));
+      expect((await callEngine('GET', `${url}/made-1`))['made-1'].settings.index).toMatchObject({
+        number_of_replicas: '0',
+        analysis: { analyzer: { folded: {} } },
+      });
+      const other = await storeOf([inventedRecord('other', { ...plain, items: [item('i1', 'Drains')] })]);
+      await pushChanges({ ...(await order(other, 'made')), reset: true });
+      for (const name of ['made', 'made-1', 'reader']) expect(await expectFullExport(other, name)).toBe(1);
+    });
+
+    it('refuses to reset an alias of several indexes', async () => {
+      for (const index of ['both-1', 'both-2']) await create(index, { aliases: { both: {} } });
+      const push = await order(await storeOf([inventedRecord('full')]), 'both');
+      await expect(pushChanges({ ...push, reset: true })).rejects.toThrow(/alias of several indexes/);
+      expect(Object.keys(await callEngine('GET', `${url}/both`))).toHaveLength(2);
+    });
+  }
+
   it('equals a full export after imports, a re-extraction, a removal and kill -9', async () => {
     const folder = emptyFolder();
     const run = async (...args: string[]) => {
