@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs';
 import readXlsxFile from 'read-excel-file/node';
 import type { Worksheet } from '../messages.ts';
+import { withNumbersAsShown } from './number-formats.ts';
 
 export async function readWorkbook(file: Buffer): Promise<Worksheet[]> {
-  const sheets = await readXlsxFile(readFileSync(file));
+  const sheets = await readXlsxFile(Buffer.from(withNumbersAsShown(readFileSync(file))));
   return sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.map((row) => row.map(textOf)) }));
 }
 

@@ -12,15 +12,24 @@ async function read(content: string | Uint8Array) {
   return { rows: rows.map(({ file, values }) => ({ file, ...values })), warnings };
 }
 
-function workbook() {
+/** `date` and `box` are a number format, by its code or id, and a value. */
+function workbook(
+  date: [string | number, number] = [14, 43599],
+  box: [string | number, number] = [0, 7],
+  is1904 = false,
+) {
+  const formats = [date, box].map(([code], i) => ({ code, id: typeof code === 'number' ? code : 164 + i }));
+  const codes = formats.flatMap(({ code, id }) =>
+    id === code ? [] : `<numFmt numFmtId="${id}" formatCode="${code}"/>`,
+  );
   const text = (at: string, value: string) => `<c r="${at}" t="inlineStr"><is><t>${value}</t></is></c>`;
   const header = ['file', 'body', 'date', 'Box'].map((name, i) => text(`${'ABCD'[i]}2`, name)).join('');
-  const row = `${text('A3', 'møde.pdf')}${text('B3', 'Byråd')}<c r="C3" s="0"><v>43599</v></c><c r="D3"><v>7</v></c>`;
+  const row = `${text('A3', 'møde.pdf')}${text('B3', 'Byråd')}<c r="C3" s="0"><v>${date[1]}</v></c><c r="D3" s="1"><f>3+4</f><v>${box[1]}</v></c>`;
   const relations = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
   const files = {
-    'workbook.xml': `<workbook xmlns:r="${relations}"><sheets><sheet name="A" sheetId="1" r:id="a"/></sheets></workbook>`,
+    'workbook.xml': `<workbook xmlns:r="${relations}"><workbookPr date1904="${is1904}"/><sheets><sheet name="A" sheetId="1" r:id="a"/></sheets></workbook>`,
     '_rels/workbook.xml.rels': `<Relationships><Relationship Id="a" Type="${relations}/worksheet" Target="worksheets/sheet1.xml"/><Relationship Id="b" Type="${relations}/styles" Target="styles.xml"/></Relationships>`,
-    'styles.xml': '<styleSheet><cellXfs><xf numFmtId="14"/></cellXfs></styleSheet>',
+    'styles.xml': `<styleSheet><numFmts>${codes.join('')}</numFmts><cellXfs>${formats.map(({ id }) => `<xf numFmtId="${id}"/>`).join('')}</cellXfs></styleSheet>`,
     'worksheets/sheet1.xml': `<worksheet><sheetData><row r="2">${header}</row><row r="3">${row}</row></sheetData></worksheet>`,
   };
   return zipSync(Object.fromEntries(Object.entries(files).map(([name, xml]) => [`xl/${name}`, Buffer.from(xml)])));
@@ -53,6 +62,31 @@ it.each([
   ['\xd0\xcf\x11\0\0', /not CSV or XLSX/],
 ])('names what is wrong with %j', async (content, message) => {
   await expect(read(content)).rejects.toMatchObject({ code: 'bad_args', message: expect.stringMatching(message) });
+});
+
+it.each<[string | number, string]>([
+  [17, '2019-05'],
+  ['[$-406]mmmm\\ yyyy;@', '2019-05'],
+  ['yyyy', '2019'],
+  ['dd\\.mm\\.yy hh:mm', '2019-05-14'],
+])('reads a date in the format %j as exactly as it is shown', async (code, date) => {
+  expect((await read(workbook([code, 43599]))).rows[0]?.date).toBe(date);
+  expect((await read(workbook([code, 43599 - 1462], undefined, true))).rows[0]?.date).toBe(date);
+});
+
+it('takes no date from a cell that shows no year', async () => {
+  const { rows, warnings } = await read(workbook([16, 43599]));
+  expect(rows[0]).not.toHaveProperty('date');
+  expect(warnings).toEqual([expect.stringContaining('14-May')]);
+});
+
+it.each<[string | number, number, string]>([
+  ['0000', 12, '0012'],
+  ['&quot;A&amp;B-&quot;000', 12, 'A&B-012'],
+  [2, 1.1, '1.10'],
+  [3, 2019, '2019'],
+])('reads a number in the format %j', async (code, value, shown) => {
+  expect((await read(workbook(undefined, [code, value]))).rows[0]?.extra).toEqual({ Box: shown });
 });
 
 it('names an ambiguous date, unless its column shows the order', async () => {
