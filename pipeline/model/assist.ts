@@ -61,13 +61,14 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
     const outcome = outcomeOf(await currentRecord(store, id), null);
     return outcome.status === 'applied' ? { id, status: 'unchanged' } : outcome;
   }
+  const wasReverted = last === undefined && inputs.some(isModelInput);
   const result = await consult(
     await recordNow(store, id, meeting),
     segmented,
     settings,
     async (request, isSmallest) => {
       const address = { fileId, hash: request.hash };
-      const stored = await storedReply(store, address);
+      const stored = await storedReply(store, address, wasReverted);
       if (stored && ('answer' in stored || !isSmallest)) return stored;
       const reply = await send(request, { id, fileId });
       if (reply === null) return null;
@@ -85,7 +86,7 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
   return outcomeOf(await currentRecord(store, id), result.failed);
 }
 
-/** Takes the model's answers out of the record. They stay stored, so assisting again is free. */
+/** Takes the model's answers out of the record. They stay stored, so assisting again is usually free. */
 export async function revertDocument(
   id: string,
   store: Store,

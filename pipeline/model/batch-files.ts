@@ -1,5 +1,6 @@
 // Writes requests and reads results in the OpenAI Batch format, one line at a time.
 import { type FileHandle, open } from 'node:fs/promises';
+import { join, parse } from 'node:path';
 import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
 import { listDocuments } from '../records/repository.ts';
@@ -8,28 +9,58 @@ import type { Store } from '../store/store.ts';
 import { type Assistance, type Assisted, assistDocument, type Send } from './assist.ts';
 import { addTokens, type Usage } from './budget.ts';
 import { completionReply, errorReply, type FailedReply, parseJson, type Reply } from './reply.ts';
-import { notedSettings, noteRequest, storeReply } from './repository.ts';
+import { notedRequest, noteRequest, storeReply } from './repository.ts';
 import type { RequestSettings } from './settings.ts';
 
 /** Digits of the document id in a `custom_id`, which some providers limit to 64 characters. */
 const idDigits = 24;
 
+/** OpenAI's limits for one input file. */
+const fileLimits = { bytes: 200_000_000, requests: 50_000 };
+
 export interface RequestFile {
   readonly send: Send;
+  /** The files written so far: `requests.jsonl`, `requests-2.jsonl` and so on. */
+  readonly paths: readonly string[];
   close(): Promise<void>;
 }
 
 /** `send` must not be called concurrently. */
-export async function openRequestFile(path: string, store: Store, settings: RequestSettings): Promise<RequestFile> {
-  const file = await openFile(path, 'w');
+export async function openRequestFile(
+  path: string,
+  store: Store,
+  settings: RequestSettings,
+  limits = fileLimits,
+): Promise<RequestFile> {
+  const paths = [path];
+  let part = { file: await openFile(path, 'w'), bytes: 0, requests: 0 };
+  // A pipe has no size limit, and no name to number.
+  const isDivisible = (await part.file.stat()).isFile() && !path.startsWith('/dev/');
   return {
-    async send({ hash, body }, { id, fileId }) {
-      await noteRequest(store, { fileId, hash }, settings);
-      const line = { custom_id: `${id.slice(0, idDigits)}-${hash}`, method: 'POST', url: '/v1/chat/completions', body };
-      await file.appendFile(`${JSON.stringify(line)}\n`);
+    paths,
+    async send({ hash, body, minTokens }, { id, fileId }) {
+      await noteRequest(store, { fileId, hash }, { settings, minTokens });
+      const request = {
+        custom_id: `${id.slice(0, idDigits)}-${hash}`,
+        method: 'POST',
+        url: '/v1/chat/completions',
+        body,
+      };
+      const line = Buffer.from(`${JSON.stringify(request)}\n`);
+      const isFull = part.requests >= limits.requests || part.bytes + line.length > limits.bytes;
+      if (isDivisible && isFull && part.requests > 0) {
+        const { dir, name, ext } = parse(path);
+        const next = join(dir, `${name}-${paths.length + 1}${ext}`);
+        await part.file.close();
+        part = { file: await openFile(next, 'w'), bytes: 0, requests: 0 };
+        paths.push(next);
+      }
+      await part.file.appendFile(line);
+      part.bytes += line.length;
+      part.requests += 1;
       return null;
     },
-    close: () => file.close(),
+    close: () => part.file.close(),
   };
 }
 
@@ -63,14 +94,14 @@ export async function readResponses(
     const line = resultLine.safeParse(parseJson(text)).data;
     const [, prefix = '', hash = ''] = /^([0-9a-f]{1,64})-([0-9a-f]{1,64})$/.exec(line?.custom_id ?? '') ?? [];
     const document = known.get(prefix);
-    const settings = document && (await notedSettings(store, { ...document, hash }));
+    const noted = document && (await notedRequest(store, { ...document, hash }));
     if (!line) onSkipped(`${place} is not a batch result: expected JSON with custom_id and response or error.`);
-    else if (!document || !settings) onSkipped(`${place} answers no request of this store.`);
+    else if (!document || !noted) onSkipped(`${place} answers no request of this store.`);
     else {
-      const reply = replyIn(line);
+      const reply = replyIn(line, noted.minTokens);
       await storeReply(store, { ...document, hash }, reply);
       if ('failure' in reply) failures.set(hash, reply);
-      documents.set(document.id, settings);
+      documents.set(document.id, noted.settings);
       usage.requests += 1;
       addTokens(usage, reply.tokens);
     }
@@ -88,9 +119,9 @@ export async function readResponses(
   };
 }
 
-function replyIn({ response, error }: z.infer<typeof resultLine>): Reply {
+function replyIn({ response, error }: z.infer<typeof resultLine>, minTokens: number | undefined): Reply {
   return response?.status_code === 200 && !error
-    ? completionReply(response.body)
+    ? completionReply(response.body, minTokens)
     : errorReply(response?.status_code, error ?? response?.body);
 }
 

@@ -1,5 +1,6 @@
 // Sends requests to the configured OpenAI-compatible endpoint, and to no other.
-import { completionReply, errorReply, type Reply } from './reply.ts';
+import { type Body, blamesLimit, limitNames, refusedParameter, withBothLimits, without } from './parameters.ts';
+import { completionReply, errorReply, isTooLong, type Reply } from './reply.ts';
 import type { ModelRequest } from './request.ts';
 import { checkedUrl, type Endpoint } from './settings.ts';
 
@@ -42,18 +43,43 @@ export async function openClient({ url, timeoutSeconds }: Endpoint): Promise<Mod
       return new Response((await response.text()) || null, { status: response.status, headers: [...response.headers] });
     },
   });
-  return async ({ body }, signal) => {
+  const post = async (body: Body, { minTokens }: ModelRequest, signal: AbortSignal): Promise<Posted> => {
     try {
       // A signal per request, so that no listeners accumulate on the run's signal.
-      return completionReply(await client.post('/chat/completions', { body, signal: AbortSignal.any([signal]) }));
+      const completion = await client.post('/chat/completions', { body, signal: AbortSignal.any([signal]) });
+      return { reply: completionReply(completion, minTokens) };
     } catch (error) {
       signal.throwIfAborted();
-      if (error instanceof APIConnectionTimeoutError) return { failure: 'timeout' };
-      if (error instanceof SyntaxError) return completionReply(null);
+      if (error instanceof APIConnectionTimeoutError) return { reply: { failure: 'timeout' } };
+      if (error instanceof SyntaxError) return { reply: completionReply(null) };
       if (!(error instanceof APIError)) throw error;
-      if (error.status === undefined) return { failure: 'unreachable' };
+      if (error.status === undefined) return { reply: { failure: 'unreachable' } };
       const text = JSON.stringify(error.error ?? error.message);
-      return errorReply(error.status, key ? text.replaceAll(key, '[key]') : text);
+      const reply = errorReply(error.status, key ? text.replaceAll(key, '[key]') : text);
+      return error.status === 400 || error.status === 422 ? { reply, refusal: text } : { reply };
     }
   };
+  /** Parameters that this endpoint does not take. */
+  const refused = new Set<string>();
+  return async (request, signal) => {
+    let body = without(withBothLimits(request.body), refused);
+    for (;;) {
+      const { reply, refusal } = await post(body, request, signal);
+      if (refusal === undefined) return reply;
+      if (isTooLong(reply)) {
+        if (!blamesLimit(body, refusal)) return reply;
+        body = without(body, limitNames);
+      } else {
+        const name = refusedParameter(body, refusal);
+        if (name === undefined) return reply;
+        body = without(body, refused.add(name));
+      }
+    }
+  };
+}
+
+interface Posted {
+  readonly reply: Reply;
+  /** The server's error, if it found the request invalid. */
+  readonly refusal?: string;
 }

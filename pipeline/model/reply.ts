@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { type ModelAnswer, type ModelFailure, modelAnswer } from '../../schemas/model.ts';
 import type { Tokens } from './request.ts';
+import { isTruncated } from './truncation.ts';
 
 export interface FailedReply {
   readonly failure: ModelFailure;
@@ -37,11 +38,15 @@ export const isTooLong = (reply: Reply): boolean =>
 export const isEndpointFailure = (failure: ModelFailure | undefined): boolean =>
   failure === 'unreachable' || failure === 'http-error' || failure === 'rate-limited' || failure === 'timeout';
 
-export function completionReply(body: unknown): Reply {
+export function completionReply(body: unknown, minTokens = 0): Reply {
   const { data } = completion.safeParse(body);
   if (!data) return { failure: 'http-error', detail: 'The response is not a chat completion.' };
   const [{ finish_reason: reason, message }] = data.choices;
   const tokens = data.usage && { input: data.usage.prompt_tokens, output: data.usage.completion_tokens };
+  if (tokens && isTruncated(tokens.input, minTokens)) {
+    const detail = `The server read only ${tokens.input} tokens of the prompt. With Ollama, raise OLLAMA_CONTEXT_LENGTH.`;
+    return { failure: 'context-overflow', detail, tokens };
+  }
   if (message.refusal || reason === 'content_filter') return { failure: 'refused', tokens };
   if (reason === 'length') return { failure: 'truncated', tokens };
   // A server that does not enforce the schema may put reasoning or a code fence around the object.
@@ -55,7 +60,9 @@ export function errorReply(status: number | undefined, error: unknown): FailedRe
   const detail = `${status ? `HTTP ${status}: ` : ''}${text.slice(0, maxDetailLength)}`;
   if (status === 429) return { failure: 'rate-limited', detail };
   if (status === 413 || overflow.test(text)) return { failure: 'context-overflow', detail };
-  return { failure: text.includes('content_filter') ? 'refused' : 'http-error', detail };
+  if (text.includes('content_filter')) return { failure: 'refused', detail };
+  const advice = text.includes('temperature') ? ` Leave it out with --model-parameters '{"temperature": null}'.` : '';
+  return { failure: 'http-error', detail: detail + advice };
 }
 
 /** Undefined if the text is not JSON. */

@@ -5,13 +5,14 @@ import { orCorruption } from '../store/faults.ts';
 import { parseStored } from '../store/json.ts';
 import type { Store } from '../store/store.ts';
 import { isTooLong, type Reply } from './reply.ts';
-import { type RequestSettings, requestSettings } from './settings.ts';
+import { requestSettings } from './settings.ts';
 
 const versioned = z.strictObject({ formatVersion: z.literal(1) });
 const schemas = {
-  answer: versioned.extend({ answer: modelAnswer }),
+  /** `checked` is missing if it was stored before truncated prompts were detected. */
+  answer: versioned.extend({ answer: modelAnswer, checked: z.literal(true).optional() }),
   split: versioned.extend({ failure: modelFailure }),
-  request: versioned.extend({ settings: requestSettings }),
+  request: versioned.extend({ settings: requestSettings, minTokens: z.int().optional() }),
 };
 
 export interface RequestAddress {
@@ -24,23 +25,29 @@ const keyOf = ({ fileId, hash }: RequestAddress, kind: keyof typeof schemas): st
 
 /** Of failures, only "too long" is stored, so that a rerun splits the request without paying for it again. */
 export async function storeReply(store: Store, address: RequestAddress, reply: Reply): Promise<void> {
-  if ('answer' in reply) await write(store, keyOf(address, 'answer'), { answer: reply.answer });
-  else if (isTooLong(reply)) await write(store, keyOf(address, 'split'), { failure: reply.failure });
+  if ('failure' in reply && !isTooLong(reply)) return;
+  const key = keyOf(address, 'answer');
+  const earlier = await read(store, key, schemas.answer);
+  if (earlier && !earlier.checked) await store.delete(key);
+  if ('answer' in reply) await write(store, key, { answer: reply.answer, checked: true });
+  else await write(store, keyOf(address, 'split'), { failure: reply.failure });
 }
 
-export async function storedReply(store: Store, address: RequestAddress): Promise<Reply | null> {
-  return (
-    (await read(store, keyOf(address, 'answer'), schemas.answer)) ?? read(store, keyOf(address, 'split'), schemas.split)
-  );
+/** `onlyChecked` ignores an answer that may rest on a truncated prompt. */
+export async function storedReply(store: Store, address: RequestAddress, onlyChecked = false): Promise<Reply | null> {
+  const answer = await read(store, keyOf(address, 'answer'), schemas.answer);
+  return answer && (answer.checked || !onlyChecked) ? answer : read(store, keyOf(address, 'split'), schemas.split);
 }
 
-export function noteRequest(store: Store, address: RequestAddress, settings: RequestSettings): Promise<void> {
-  return write(store, keyOf(address, 'request'), { settings });
+export type NotedRequest = Omit<z.infer<typeof schemas.request>, 'formatVersion'>;
+
+export function noteRequest(store: Store, address: RequestAddress, request: NotedRequest): Promise<void> {
+  return write(store, keyOf(address, 'request'), request);
 }
 
 /** Null unless this store wrote the request. */
-export async function notedSettings(store: Store, address: RequestAddress): Promise<RequestSettings | null> {
-  return (await read(store, keyOf(address, 'request'), schemas.request))?.settings ?? null;
+export function notedRequest(store: Store, address: RequestAddress): Promise<NotedRequest | null> {
+  return read(store, keyOf(address, 'request'), schemas.request);
 }
 
 async function write(store: Store, key: string, content: object): Promise<void> {

@@ -7,6 +7,7 @@ import { modelAnswer } from '../../schemas/model.ts';
 import { sortedJson } from '../config/build.ts';
 import { prompt, promptVersion } from './prompt.ts';
 import type { RequestSettings } from './settings.ts';
+import { minTokensOf } from './truncation.ts';
 
 export interface Tokens {
   readonly input: number;
@@ -18,6 +19,8 @@ export interface ModelRequest {
   readonly hash: string;
   readonly body: Readonly<Record<string, unknown>>;
   readonly estimate: Tokens;
+  /** A server that counts fewer prompt tokens has not read the whole prompt. */
+  readonly minTokens: number;
 }
 
 const { $schema: _dialect, ...schema } = z.toJSONSchema(modelAnswer);
@@ -56,5 +59,5 @@ export function requestFor(chunk: Chunk, all: Chunk, { model, parameters }: Requ
   const instructions = (prompt.length + JSON.stringify(schema).length) / bytesPerToken.instructions;
   const document = Buffer.byteLength(content) / bytesPerToken.document;
   const estimate = { input: Math.ceil(instructions + document), output: Math.ceil(document * outputPerDocumentToken) };
-  return { hash: digest(body), body, estimate };
+  return { hash: digest(body), body, estimate, minTokens: minTokensOf(`${prompt}\n${content}`) };
 }

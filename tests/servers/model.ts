@@ -10,6 +10,7 @@ import { freePort, startServer, toolFolder } from './program.ts';
 
 export interface Received {
   readonly text: string;
+  readonly body: Record<string, unknown>;
   readonly url: string | undefined;
   readonly headers: http.IncomingHttpHeaders;
   readonly time: number;
@@ -21,12 +22,12 @@ export interface Scripted {
   readonly body: unknown;
 }
 
-export function completion(content: unknown, choice: object = {}): Scripted {
+export function completion(content: unknown, choice: object = {}, promptTokens = 2000): Scripted {
   const message = { role: 'assistant', content: typeof content === 'string' ? content : JSON.stringify(content) };
   return {
     body: {
       choices: [{ message, finish_reason: 'stop', ...choice }],
-      usage: { prompt_tokens: 2000, completion_tokens: 300 },
+      usage: { prompt_tokens: promptTokens, completion_tokens: 300 },
     },
   };
 }
@@ -37,9 +38,10 @@ export async function startScriptedModel(
 ) {
   const received: Received[] = [];
   const server = http.createServer(async (request, response) => {
-    const { messages } = (await json(request)) as { messages: { content: string }[] };
-    const text = messages.at(-1)?.content ?? '';
-    const earlier = received.push({ text, url: request.url, headers: request.headers, time: performance.now() }) - 1;
+    const sent = (await json(request)) as { messages: { content: string }[] };
+    const text = sent.messages.at(-1)?.content ?? '';
+    const earlier =
+      received.push({ text, body: sent, url: request.url, headers: request.headers, time: performance.now() }) - 1;
     const scripted = script(text, earlier, response);
     if (!scripted) return;
     const { status = 200, headers, body } = scripted;

@@ -22,6 +22,7 @@ export interface AssistReport {
   /** The first few. Each record has its own issue. */
   readonly problems: Assisted[];
   readonly stop: AssistStop;
+  readonly requestFiles?: readonly string[];
   readonly taught?: Pick<Taught, 'profiles'> & { readonly rebuilt: number };
 }
 
@@ -66,13 +67,14 @@ function problemLines({ problems, stop }: AssistReport): string[] {
 }
 
 function summaryText(report: AssistReport): string {
-  const { selected, documents, droppedPointers, skippedLines, taught } = report;
+  const { selected, documents, droppedPointers, skippedLines, taught, requestFiles = [] } = report;
   return [
     `Model assistance: ${counted(selected, 'document')}`,
     ...assistStatus.options.map(
       (status) => documents[status] && `${String(documents[status]).padStart(6)} ${statusLabels[status]}`,
     ),
     usageText(report),
+    requestFiles.length > 1 && `Submit each file as its own batch: ${oneLine(requestFiles.join(', '), Infinity)}.`,
     droppedPointers && `Dropped ${counted(droppedPointers, 'pointer')} that did not match the text.`,
     skippedLines && `Skipped ${counted(skippedLines, 'line')}.`,
     ...(taught?.profiles ?? []).map(

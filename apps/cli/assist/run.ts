@@ -72,5 +72,6 @@ export async function runAssist(
   const file = options.requests === undefined ? null : await openRequestFile(options.requests, store, request);
   const send = withinBudget(file?.send ?? (async (next) => client?.(next, signal) ?? null), usage, options.maxTokens);
   const assistance = { store, rebuilder: options.dryRun ? null : rebuilder, settings: request, send };
-  return each(selected, (id) => assistDocument(id, assistance)).finally(file?.close);
+  const result = await each(selected, (id) => assistDocument(id, assistance)).finally(file?.close);
+  return file ? { ...result, requestFiles: file.paths } : result;
 }

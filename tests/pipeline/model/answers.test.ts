@@ -101,6 +101,20 @@ describe('an answer', () => {
     expect(sent).toHaveLength(1);
   });
 
+  it('is requested again after a revert if it was stored before truncated prompts were detected', async () => {
+    const { store, id, rebuilder, assist, sent } = await archiveOf(minutes());
+    await assist();
+    for (const key of (await keysIn(store)).filter((each) => each.endsWith('.answer.json'))) {
+      await store.delete(key);
+      await store.putIfAbsent(key, Buffer.from(JSON.stringify({ formatVersion: 1, answer: answerTo('') })));
+    }
+    for (const _round of [1, 2]) {
+      await revertDocument(id, store, rebuilder);
+      expect((await assist()).status).toBe('applied');
+    }
+    expect(sent).toHaveLength(2);
+  });
+
   it('survives new OCR, and is reported as stale if the text is another', async () => {
     const { store, id, assist } = await archiveOf(minutes());
     await assist();

@@ -22,6 +22,7 @@ async function batchOf(chunkSize = settings.chunkSize) {
   const skipped: string[] = [];
   return {
     ...archive,
+    folder,
     skipped,
     async requests() {
       const file = await openRequestFile(name, archive.store, { ...settings, chunkSize });
@@ -66,6 +67,24 @@ it('repeats an expired request, and halves one that was too long', async () => {
   expect(await requests()).toEqual([request]);
   await respond(resultOf(request, { status_code: 400, body: { error: { code: 'context_length_exceeded' } } }));
   expect(await requests()).toHaveLength(2);
+});
+
+it('halves a request whose prompt the server cut', async () => {
+  const { requests, respond } = await batchOf();
+  const [request] = await requests();
+  expect(await respond(resultOf(request, completion(answerTo(textOf(request)), {}, 700)))).toBe('waiting');
+  expect(await requests()).toHaveLength(2);
+});
+
+it.each([
+  { bytes: 12_000, requests: 9 },
+  { bytes: 1e6, requests: 1 },
+])('starts another file at the limit %j', async (limits) => {
+  const { folder, store, assistWith, requests } = await batchOf(300);
+  const file = await openRequestFile(path.join(folder, 'out.jsonl'), store, settings, limits);
+  await assistWith(file.send, { chunkSize: 300 }).finally(file.close);
+  expect(file.paths.map((name) => path.basename(name))).toEqual(['out.jsonl', 'out-2.jsonl']);
+  expect(file.paths.map((name) => JSON.parse(fs.readFileSync(name, 'utf8')))).toEqual(await requests());
 });
 
 it.each(['utf8', 'utf16le'] as const)('skips and names unusable lines of a Windows file in %s', async (encoding) => {

@@ -36,6 +36,7 @@ describe('a failure keeps the record and raises an issue:', () => {
     ['500 every time', 'http-error', () => error(500, {})],
     ['a web page', 'http-error', () => ({ body: '<html>' })],
     ['an overflow at every size', 'context-overflow', () => overflow],
+    ['a prompt that is cut at every size', 'context-overflow', (text) => completion(answerTo(text), {}, 700)],
     ['an endless answer', 'truncated', () => truncated],
     ['a refusal', 'refused', () => completion('', { message: { content: null, refusal: 'No.' } })],
     ['a content filter', 'refused', () => completion('', { finish_reason: 'content_filter' })],
@@ -59,12 +60,15 @@ describe('recovery', () => {
     expect((received[1]?.time ?? 0) - (received[0]?.time ?? 0)).toBeGreaterThan(900);
   });
 
-  it.each([overflow, truncated])('splits a request that is too long', async (tooLong) => {
-    const { run, received, record } = await against((text, earlier) => (earlier ? good(text) : tooLong));
-    await run();
-    expect(received).toHaveLength(3);
-    expect(decisionsOf(await record())).toContain(missed);
-  });
+  it.each([overflow, truncated, completion(answerTo(''), {}, 700), completion(answerTo(''), {}, 2050)])(
+    'splits a request that is too long',
+    async (tooLong) => {
+      const { run, received, record } = await against((text, earlier) => (earlier ? good(text) : tooLong));
+      await run();
+      expect(received).toHaveLength(3);
+      expect(decisionsOf(await record())).toContain(missed);
+    },
+  );
 
   it('clears the issue when a later run succeeds, here with reasoning and a code fence', async () => {
     const fenced = (text: string) => `<think>{hm}</think>\`\`\`json\n${JSON.stringify(answerTo(text))}\n\`\`\``;
@@ -87,6 +91,57 @@ describe('recovery', () => {
     const run = { jobs: 1, signal, usage: noUsage(), isLive: true, assist, onDocument: () => undefined };
     expect(await assistEach(Array(10).fill(id), run)).toBe('endpoint');
     expect(received).toHaveLength(3);
+  });
+});
+
+describe('an endpoint with rules of its own', () => {
+  /** `refusalOf` gives the server's message for a request that it does not take. */
+  async function strictServer(refusalOf: (body: Record<string, unknown>) => string | false) {
+    const server = await against((text, earlier) => {
+      const message = refusalOf(server.received[earlier]?.body ?? {});
+      return message ? error(400, { message }) : good(text);
+    });
+    return server;
+  }
+
+  it('gets the output limit under the name that Ollama reads', async () => {
+    const { assistWith, send, received } = await against(good);
+    await assistWith(send, { parameters: { max_completion_tokens: 500 } });
+    expect(received).toMatchObject([{ body: { max_tokens: 500, max_completion_tokens: 500 } }]);
+  });
+
+  it('is sent the parameters that a reasoning model refuses only once', async () => {
+    const { assistWith, send, received } = await strictServer((body) =>
+      'max_tokens' in body
+        ? "Unsupported parameter: 'max_tokens'. Use 'max_completion_tokens' instead."
+        : 'temperature' in body && "Unsupported value: 'temperature' does not support 0 with this model.",
+    );
+    expect((await assistWith(send, { chunkSize: 300 })).status).toBe('applied');
+    expect(received.map(({ body }) => [body.max_tokens, body.temperature, body.max_completion_tokens])).toEqual([
+      [12_000, 0, 12_000],
+      [undefined, 0, 12_000],
+      [undefined, undefined, 12_000],
+      [undefined, undefined, 12_000],
+    ]);
+  });
+
+  it('fails with advice if it refuses the temperature that the user chose', async () => {
+    const { assistWith, send } = await strictServer((body) => 'temperature' in body && 'temperature is unsupported');
+    expect(await assistWith(send, { parameters: { temperature: 0.3 } })).toMatchObject({
+      status: 'failed',
+      message: expect.stringContaining('{"temperature": null}'),
+    });
+  });
+
+  it('gets the whole text without a limit if it counts the limit against its context, as vLLM does', async () => {
+    const { run, received } = await strictServer(
+      (body) =>
+        'max_completion_tokens' in body &&
+        "This model's maximum context length is 8192 tokens. However, you requested 12000 output tokens.",
+    );
+    expect((await run()).status).toBe('applied');
+    expect(received).toHaveLength(2);
+    expect(received[1]?.text).toBe(received[0]?.text);
   });
 });
 
