@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { anchor } from './anchor.ts';
 import { position } from './input.ts';
 import {
+  amountKind,
   attendanceRole,
   attendanceStatus,
   ballotOption,
@@ -12,11 +13,32 @@ import {
   vote,
 } from './record.ts';
 
-export const correctionVersion = '1.0.0';
+export const correctionVersion = '1.1.0';
 
 const text = z.string().trim().min(1);
 const count = z.int().nonnegative().nullable();
 const clockTime = z.iso.time({ precision: -1, error: 'Write the time as HH:MM' });
+
+/** Each replaces the whole list of a decision. The evidence of an entry is looked up in the item. */
+const decisionDetails = {
+  operative: z.array(z.strictObject({ text })),
+  amounts: z.array(
+    z.strictObject({
+      value: z.number(),
+      currency: z
+        .string()
+        .regex(/^[A-Z]{3}$/, 'Write the currency as an ISO 4217 code, such as EUR')
+        .nullable(),
+      kind: amountKind.optional().describe('default: as extracted, or other'),
+    }),
+  ),
+  dissent: z.array(
+    z
+      .strictObject({ person: text.nullable(), group: text.nullable(), text: text.optional() })
+      .refine((entry) => entry.person ?? entry.group ?? entry.text, 'Give a person, a group or a text'),
+  ),
+  elected: z.array(z.strictObject({ name: text, office: text.nullable() })),
+};
 
 /** What can be set on each kind of fact. The names are those of the record; a meeting field has one `value`. */
 export const valuesByRole = {
@@ -26,7 +48,7 @@ export const valuesByRole = {
     level: z.int().min(1).max(9),
     caseNumber: text.nullable(),
   }),
-  decision: z.strictObject({ text, number: text.nullable(), outcome }),
+  decision: z.strictObject({ text, number: text.nullable(), outcome, ...decisionDetails }),
   vote: z.strictObject({
     yes: count,
     no: count,
@@ -133,7 +155,7 @@ const change = z.discriminatedUnion('op', [
 export type Change = z.infer<typeof change>;
 
 const signed = z.strictObject({
-  formatVersion: z.literal(correctionVersion),
+  formatVersion: z.enum(['1.0.0', correctionVersion]),
   author: z.string(),
   time: z.string().describe('ISO 8601, UTC'),
 });

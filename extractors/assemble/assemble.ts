@@ -10,6 +10,7 @@ import { buildAttendance, type People } from './attendance.ts';
 import { buildFacts } from './build.ts';
 import { buildChanges } from './changes.ts';
 import { decisionBuilder } from './decisions.ts';
+import { withDetails } from './details/details.ts';
 import type { Annotated, Draft, Scope } from './draft.ts';
 import { buildItems } from './items.ts';
 import { buildMeeting } from './meeting.ts';
@@ -40,7 +41,10 @@ function draftOf(input: Annotated): Draft {
     buildItemFacts(input, { segmented, context }, people),
     segmented,
   );
-  const items = withConsentVotes(placed.items, segmented.lexicon);
+  const items = withConsentVotes(
+    withDetails(placed.items, new Map(placed.origins), { segmented, context }),
+    segmented.lexicon,
+  );
   const decides = segmented.kind === 'agenda' && items.some(({ decisions }) => decisions.length > 0);
   const holder = (role: Attendance['role']): string | null => attendance.find((each) => each.role === role)?.id ?? null;
   const byId = (facts: readonly { id: string }[], origins: readonly (FactAnnotation | undefined)[]) =>

@@ -75,7 +75,9 @@ export function withValues<Fact extends CorrectableFact>(
   builder: Pick<Builder<Role, Fact>, 'valuesOf' | 'retype'>,
 ): Fact {
   if (!values) return fact;
-  const changed = changedValues(builder.valuesOf(fact), values);
+  // The details of a decision depend on its item, so they are set once it is placed.
+  const { operative: _operative, amounts: _amounts, dissent: _dissent, elected: _elected, ...own } = values;
+  const changed = changedValues(builder.valuesOf(fact), own);
   if (isReviewed && Object.keys(changed).length === 0) return fact;
   return builder.retype(markCorrected(fact, role, changed), changed);
 }

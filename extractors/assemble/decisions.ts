@@ -26,7 +26,7 @@ export function decisionBuilder(scope: Scope): Builder<'decision', Decision> {
       if (changed.outcome) decision.outcomeVerbatim = null;
       if (changed.text === undefined) return decision;
       const { parts: _outdated, ...retyped } = decision;
-      return { ...retyped, amounts: amountsIn(changed.text, scope.segmented.lexicon) };
+      return retyped;
     },
   };
 }

@@ -5,7 +5,15 @@ import type { Attachment, Attendance, Decision, Item, Vote } from '../../schemas
 
 export const valuesOf = {
   heading: ({ title, number, level, caseNumber }: Item): FactValues => ({ title, number, level, caseNumber }),
-  decision: ({ text, number, outcome }: Decision): FactValues => ({ text, number, outcome }),
+  decision: ({ text, number, outcome, operative = [], amounts, dissent, elected = [] }: Decision): FactValues => ({
+    text,
+    number,
+    outcome,
+    operative: operative.map((part) => ({ text: part.text })),
+    amounts: amounts.map(({ value, currency, kind }) => ({ value, currency, ...(kind && { kind }) })),
+    dissent: dissent.map((entry) => ({ person: entry.person, group: entry.group, text: entry.text })),
+    elected: elected.map(({ name, office }) => ({ name, office })),
+  }),
   vote: ({ counts, result, mover, seconder, ballots }: Vote): FactValues => ({
     ...counts,
     result,

@@ -2,7 +2,7 @@
 import type { Issue } from '../../schemas/codes.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Attachment, Item } from '../../schemas/item.ts';
-import type { Meeting } from '../../schemas/record.ts';
+import type { Decision, Meeting } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { headDatesIn } from '../facts/meeting/printed-dates.ts';
 import { enclosing, type Layout } from '../layout/model.ts';
@@ -58,11 +58,8 @@ const attachmentQuotes = ({ name }: Attachment): string[] => [name];
 function itemFacts(path: string, item: Item): CitedFact[] {
   return [
     ...cited(`${path}/sections`, item.sections, textQuotes),
-    ...cited(`${path}/decisions`, item.decisions, ({ text, amounts }) => [
-      text,
-      ...amounts.map(({ verbatim }) => verbatim),
-    ]),
-    ...item.decisions.flatMap(({ parts = [] }, i) => cited(`${path}/decisions/${i}/parts`, parts, textQuotes)),
+    ...cited(`${path}/decisions`, item.decisions, textQuotes),
+    ...item.decisions.flatMap((decision, i) => decisionDetails(`${path}/decisions/${i}`, decision)),
     ...cited(`${path}/votes`, item.votes, ({ resultVerbatim }) => [resultVerbatim]),
     ...item.votes.flatMap(({ ballots, typed }, i) =>
       cited(`${path}/votes/${i}/ballots`, ballots, ({ name, basis }) => (basis === 'explicit' && !typed ? [name] : [])),
@@ -71,6 +68,23 @@ function itemFacts(path: string, item: Item): CitedFact[] {
     ...cited(`${path}/history`, item.history, textQuotes),
     ...cited(`${path}/actions`, item.actions, textQuotes),
     ...cited(`${path}/referrals`, item.referrals, ({ body }) => [body]),
+  ];
+}
+
+function decisionDetails(path: string, decision: Decision): CitedFact[] {
+  const { parts = [], operative = [], amounts, dissent, elected = [], typed } = decision;
+  const withEvidence = <Detail extends { evidence?: Evidence[] | undefined }>(details: readonly Detail[]) =>
+    details.map((detail) => ({ ...detail, evidence: detail.evidence ?? decision.evidence, typed }));
+  return [
+    ...cited(`${path}/parts`, parts, textQuotes),
+    ...cited(`${path}/operative`, withEvidence(operative), textQuotes),
+    ...cited(`${path}/amounts`, withEvidence(amounts), ({ verbatim }) => [verbatim]),
+    ...cited(
+      `${path}/dissent`,
+      withEvidence(dissent).filter((_, i) => dissent[i]?.evidence),
+      textQuotes,
+    ),
+    ...cited(`${path}/elected`, withEvidence(elected), ({ name }) => [name]),
   ];
 }
 

@@ -1,6 +1,7 @@
 // Anchors the facts of a record, so that a later extraction can find them again.
 import { anchorOf } from '../../extractors/annotations/anchor.ts';
 import { firstOffset } from '../../extractors/annotations/spans.ts';
+import { passagesOf } from '../../extractors/assemble/details/place.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { Anchor } from '../../schemas/anchor.ts';
@@ -56,12 +57,5 @@ export function textOfItem(
 
 /** Evidence has one entry per line. Consecutive lines share an anchor. */
 export function anchorsOf(layout: Layout, evidence: readonly Span[]): Anchor[] {
-  const passages: { start: number; end: number }[] = [];
-  for (const { start, end } of evidence) {
-    const last = passages.at(-1);
-    if (last && start >= last.start && layout.text.slice(last.end, start).trim() === '')
-      last.end = Math.max(last.end, end);
-    else passages.push({ start, end });
-  }
-  return passages.flatMap((span) => anchorOf(layout, span) ?? []);
+  return passagesOf(layout, evidence).flatMap((span) => anchorOf(layout, span) ?? []);
 }

@@ -11,8 +11,9 @@ const request = correctionRequest.partial({ revision: true });
 type Request = z.infer<typeof request>;
 
 const numericFields = new Set(['level', 'yes', 'no', 'abstain', 'absent']);
+const listFields = new Set(['ballots', 'operative', 'amounts', 'dissent', 'elected']);
 
-/** `outcome=rejected`, or `mover=` for none. A word without a name is the value of a meeting field. */
+/** `outcome=rejected`, or `mover=` for none; a list is JSON. A word without a name is the value of a meeting field. */
 export function parseValues(pairs: readonly string[]): Record<string, unknown> {
   return Object.fromEntries(
     pairs.map((pair) => {
@@ -23,6 +24,7 @@ export function parseValues(pairs: readonly string[]): Record<string, unknown> {
           `Write "${pair}" as FIELD=VALUE, and put quotes around text with spaces.`,
         );
       const text = pair.slice(prefix.length).trim();
+      if (listFields.has(key)) return [key, parseEditedJson(text || '[]', `The value of ${key}`).value];
       if (text === '') return [key, null];
       return [key, numericFields.has(key) ? Number(text) : text];
     }),

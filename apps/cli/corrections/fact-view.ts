@@ -2,11 +2,17 @@
 import type { CorrectionEntry, FactValues } from '../../../schemas/correction.ts';
 import { oneLine } from '../terminal.ts';
 
+/** Characters of a list, in JSON, that are shown. `--json` gives all of it. */
+const maxListLength = 200;
+
 const quoted = (text: string | undefined): string => (text === undefined ? '' : `“${oneLine(text, 60)}”`);
 
 /** The main text in quotes, then the other values in the form that `corrections set` takes. */
 export function valuesText({ title, text, name, value, ballots: _ballots, ...rest }: FactValues = {}): string {
-  const pairs = Object.entries(rest).flatMap(([key, each]) => (each === null ? [] : oneLine(`${key}=${each}`)));
+  const pairs = Object.entries(rest).flatMap(([key, each]) => {
+    if (Array.isArray(each)) return each.length === 0 ? [] : oneLine(`${key}=${JSON.stringify(each)}`, maxListLength);
+    return each === null ? [] : oneLine(`${key}=${each}`);
+  });
   return [quoted(title ?? text ?? name ?? value), ...pairs].join(' ').trim();
 }
 

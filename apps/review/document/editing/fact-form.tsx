@@ -68,7 +68,7 @@ export function FactForm({ fact }: { readonly fact: Fact }): ReactNode {
         field === 'ballots' ? (
           <Ballots key={field} ballots={initial.ballots ?? []} />
         ) : (
-          <Input key={field} kind={fact.kind} field={field} value={initial[field] ?? ''} />
+          <Input key={field} kind={fact.kind} field={field} value={String(initial[field] ?? '')} />
         ),
       )}
       <div className="row">

@@ -27,7 +27,13 @@ export function useValueNames(): ValueNames {
   const nameOf = (field: Field, value: string): string => choices[field]?.[value] ?? value;
   const textOf = (field: Field, value: FactValues[Field]): string =>
     Array.isArray(value)
-      ? value.map(({ name, option }) => `${name} (${nameOf(field, option)})`).join(', ')
+      ? value
+          .map((entry) =>
+            'option' in entry
+              ? `${entry.name} (${nameOf(field, entry.option)})`
+              : Object.values(entry).filter(Boolean).join(' '),
+          )
+          .join(', ')
       : nameOf(field, String(value ?? ''));
   return {
     choices,

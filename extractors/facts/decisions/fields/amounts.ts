@@ -4,6 +4,7 @@
 import type { Amount } from '../../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import { fold } from '../../../text/folding.ts';
+import type { Span } from '../../../text/span.ts';
 
 const digits = String.raw`\d{1,3}(?:[.,' ]\d{3}){1,4}(?:[.,]\d{1,2})?|\d{1,12}(?:[.,]\d{1,2})?`;
 
@@ -47,6 +48,12 @@ function alternatives(words: Iterable<string>): string {
 
 /** Given a text as printed, returns its amounts in printed order. */
 export function amountsIn(text: string, lexicon: Lexicon): Amount[] {
+  return moneyIn(text, lexicon).map(({ value, currency, verbatim }) => ({ value, currency, verbatim }));
+}
+
+export interface Money extends Span, Amount {}
+
+export function moneyIn(text: string, lexicon: Lexicon): Money[] {
   if (!/\d/u.test(text)) return [];
   const folded = fold(text);
   const matcher = moneyPatterns(lexicon);
@@ -81,7 +88,7 @@ interface MoneyMatch {
   readonly factor: string | undefined;
 }
 
-function amountOf(match: MoneyMatch, text: string, matcher: MoneyPatterns): Amount[] {
+function amountOf(match: MoneyMatch, text: string, matcher: MoneyPatterns): Money[] {
   const value = parseNumber(match.number ?? '', matcher.decimal);
   if (value === null) return [];
   const factor = matcher.factors.get(match.factor ?? '') ?? 1;
@@ -94,6 +101,8 @@ function amountOf(match: MoneyMatch, text: string, matcher: MoneyPatterns): Amou
       value: Math.round(value * factor * 100) / 100,
       currency: matcher.codes.get(match.symbol ?? '') ?? null,
       verbatim,
+      start: match.start + match.all.length - match.all.trimStart().length,
+      end: match.start + match.all.length,
     },
   ];
 }

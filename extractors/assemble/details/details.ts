@@ -1,0 +1,60 @@
+// Adds to each decision what is read around it: operative text, amounts, dissent and elected people.
+import type { FactValues } from '../../../schemas/correction.ts';
+import type { Decision, Item } from '../../../schemas/record.ts';
+import type { FactAnnotation } from '../../annotations/annotation.ts';
+import { firstOffset, itemIndexAt } from '../../annotations/spans.ts';
+import type { Scope } from '../draft.ts';
+import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
+import { amountsOf } from './amounts.ts';
+import { dissentOf } from './dissent.ts';
+import { electedOf } from './elected.ts';
+import { operativeOf } from './operative.ts';
+import { type Place, passagesOf } from './place.ts';
+import { typedAmount, typedDissent, typedElected, typedOperative } from './typed.ts';
+
+/** `origins` has the annotation of each decision by id. */
+export function withDetails(
+  items: readonly Item[],
+  origins: ReadonlyMap<string, FactAnnotation>,
+  scope: Scope,
+): Item[] {
+  const { segmented } = scope;
+  return items.map((item, i) => ({
+    ...item,
+    decisions: item.decisions.map((decision) => {
+      const printedIn = segmented.items[itemIndexAt(segmented, firstOffset(decision.evidence))];
+      const segment = printedIn?.parent === item.id ? printedIn : segmented.items[i];
+      if (!segment) return decision;
+      const passages = passagesOf(segmented.layout, decision.evidence);
+      return detailed({ ...scope, decision, passages, item, segment }, typedValues(origins.get(decision.id)));
+    }),
+  }));
+}
+
+/** The latest of each value. */
+function typedValues(annotation: FactAnnotation | undefined): FactValues {
+  return annotation ? { ...typedValues(annotation.amends), ...annotation.values } : {};
+}
+
+function detailed(place: Place, typed: FactValues): Decision {
+  const { id, number, text, parts, outcome, outcomeVerbatim, votes, confidence, evidence } = place.decision;
+  const moved = operativeOf(place);
+  const operative = typed.operative?.map((part) => typedOperative(part, moved, place)) ?? moved;
+  const read = { operative: moved, amounts: amountsOf(place, operative), dissent: dissentOf(place) };
+  const named = electedOf(place, operative);
+  const elected = typed.elected?.map((person) => typedElected(person, named, place)) ?? named;
+  const decision: Decision = {
+    ...{ id, number, text, ...(parts && { parts }), ...(operative.length > 0 && { operative }) },
+    ...{ outcome, outcomeVerbatim, votes },
+    dissent: typed.dissent?.map((entry) => typedDissent(entry, read.dissent, place)) ?? read.dissent,
+    amounts: typed.amounts?.map((amount) => typedAmount(amount, read.amounts, place)) ?? read.amounts,
+    ...(elected.length > 0 && { elected }),
+    ...(place.decision.typed && { typed: place.decision.typed }),
+    ...{ confidence, evidence },
+  };
+  const changed = changedValues(
+    valuesOf.decision({ ...decision, ...read, elected: named }),
+    valuesOf.decision(decision),
+  );
+  return Object.keys(changed).length > 0 ? markCorrected(decision, 'decision', changed) : decision;
+}

@@ -1,0 +1,93 @@
+// Turns details that a reviewer typed into those of the record. Each gets evidence if it is printed in the item.
+import type { FactValues } from '../../../schemas/correction.ts';
+import type { Evidence } from '../../../schemas/evidence.ts';
+import type { Amount, DecisionPart, Dissent, ElectedPerson } from '../../../schemas/record.ts';
+import { findQuote, tokenize, withPunctuation } from '../../annotations/quotes.ts';
+import { firstOffset, itemSpan } from '../../annotations/spans.ts';
+import { moneyIn } from '../../facts/decisions/fields/amounts.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { cite, type Place, personIdOf } from './place.ts';
+
+type Typed<Key extends keyof FactValues> = NonNullable<FactValues[Key]>[keyof NonNullable<FactValues[Key]> & number];
+
+const rule = 'correction-decision';
+
+/** Of a typed text to the printed one. It allows for a corrected OCR error in a few words. */
+const minSimilarity = 0.8;
+
+export function typedOperative(
+  { text }: Typed<'operative'>,
+  read: readonly DecisionPart[],
+  place: Place,
+): DecisionPart {
+  const span = printedAt(text, place);
+  const found = span && withPunctuation(place.segmented.layout.text, span);
+  return read.find((part) => part.text === text) ?? { text, evidence: cite(place, found, rule) };
+}
+
+export function typedAmount(
+  { value, currency, kind }: Typed<'amounts'>,
+  read: readonly Amount[],
+  place: Place,
+): Amount {
+  const known = read.find((amount) => amount.value === value);
+  const { verbatim, evidence } = known ?? printedAmount(value, place);
+  return { value, currency, verbatim, kind: kind ?? known?.kind ?? 'other', evidence };
+}
+
+function printedAmount(value: number, place: Place): { verbatim: string; evidence: Evidence[] } {
+  const { layout, lexicon } = place.segmented;
+  const { start, end } = itemSpan(place.segment);
+  const spans = moneyIn(layout.text.slice(start, end), lexicon).filter((money) => money.value === value);
+  const span = nearest(spans, start, place);
+  return { verbatim: span ? sliceOf(layout.text, span) : String(value), evidence: cite(place, span, rule) };
+}
+
+export function typedDissent(
+  { person, group, text }: Typed<'dissent'>,
+  read: readonly Dissent[],
+  place: Place,
+): Dissent {
+  const known = read.find(
+    (each) => each.person === person && (person !== null || each.group === group) && (text ?? each.text) === each.text,
+  );
+  if (known) return { ...known, person, group };
+  const { layout, lexicon } = place.segmented;
+  const quote = text ?? person ?? group ?? '';
+  const span = printedAt(quote, place);
+  const sentence = sentencesIn(layout.text, place.segment.body, lexicon).find(({ end }) => span && end > span.start);
+  const cited = text ? span : sentence;
+  const words = text ?? (cited ? sliceOf(layout.text, cited) : quote);
+  return { person, group, text: words, ...personIdOf(place, person), evidence: cite(place, cited, rule) };
+}
+
+export function typedElected(
+  { name, office }: Typed<'elected'>,
+  read: readonly ElectedPerson[],
+  place: Place,
+): ElectedPerson {
+  const evidence = read.find((each) => each.name === name)?.evidence ?? cite(place, printedAt(name, place), rule);
+  return { name, ...personIdOf(place, name), office, evidence };
+}
+
+/** Only the item is searched, because another one may be closed to the public. */
+export function printedAt(quote: string, place: Place): Span | undefined {
+  const { start, end } = itemSpan(place.segment);
+  const matches = findQuote(tokenize(place.segmented.layout.text.slice(start, end)), quote, minSimilarity);
+  const best = matches.reduce((max, { similarity }) => Math.max(max, similarity), 0);
+  return nearest(
+    matches.filter(({ similarity }) => similarity === best),
+    start,
+    place,
+  );
+}
+
+/** The span nearest to the decision. The given ones count from `offset`. */
+function nearest(spans: readonly Span[], offset: number, { passages }: Place): Span | undefined {
+  const [from, to] = [firstOffset(passages), passages.at(-1)?.end ?? 0];
+  const distance = ({ start }: Span): number => Math.max(0, from - start, start - to);
+  return spans
+    .map(({ start, end }) => ({ start: start + offset, end: end + offset }))
+    .sort((a, b) => distance(a) - distance(b))[0];
+}
