@@ -4,15 +4,10 @@
 //   … text …
 //             2                   ← counts with the pages
 import type { FurnitureKind, Line } from './model.ts';
+import { type PageRows, unrepeatedFurniture } from './page-labels.ts';
 import type { Row } from './rows.ts';
 import { isMisread, runningKey } from './running-keys.ts';
 import { layoutThresholds as t } from './thresholds.ts';
-
-export interface PageRows {
-  readonly page: number;
-  readonly height: number;
-  readonly rows: Row[];
-}
 
 /** Given the rows of each page, returns the furniture lines with their kind. */
 export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKind> {
@@ -28,6 +23,7 @@ export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKi
       if (!markRepeated(outermost, pages.length, inBody, found)) break;
     }
   }
+  for (const [line, kind] of pages.flatMap((page) => unrepeatedFurniture(page, found))) found.set(line, kind);
   return found;
 }
 
@@ -49,6 +45,8 @@ interface EdgeLine {
   readonly page: number;
   /** Height on the page as a share of it. */
   readonly at: number;
+  /** Points from the nearer edge, which stay the same on a landscape page. */
+  readonly margin: number;
   readonly key: string;
   /** All lines of its row. */
   readonly row: readonly Line[];
@@ -65,10 +63,21 @@ function edgeLines(page: PageRows, edge: 'top' | 'bottom', found: ReadonlyMap<Li
   return open.slice(0, reach).flatMap((row) => {
     const { baseline, lines } = row;
     const at = baseline / page.height;
-    const inZone = edge === 'top' ? at < t.furnitureZone : at > 1 - t.furnitureZone;
+    const outer = rows[rows.indexOf(row) - 1];
+    const adjoins =
+      outer?.lines.every((line) => found.has(line)) && Math.abs(outer.baseline - baseline) < t.linePitchEm * row.size;
+    const depth = edge === 'top' ? at : 1 - at;
+    const inZone = depth < (adjoins ? t.tallFurnitureZone : t.furnitureZone);
     if (!inZone || (edge === 'top' && isNumberOfHeading(row, page.rows[page.rows.indexOf(row) + 1]))) return [];
     const own = lines.filter((line) => !found.has(line));
-    return own.map((line) => ({ line, page: page.page, at, key: runningKey(line), row: lines }));
+    return own.map((line) => ({
+      line,
+      page: page.page,
+      at,
+      margin: depth * page.height,
+      key: runningKey(line),
+      row: lines,
+    }));
   });
 }
 
@@ -106,7 +115,7 @@ function markRepeated(
       continue;
     }
     const kin = nearest(byKey.get(line.key) ?? [], line).filter(
-      (other) => Math.abs(other.at - line.at) < t.furnitureDrift,
+      (other) => Math.abs(other.at - line.at) < t.furnitureDrift || Math.abs(other.margin - line.margin) < t.indentPt,
     );
     const pagesOfKin = new Set(kin.map((other) => other.page));
     if (isBesideTitle(line, kin)) continue;

@@ -5,6 +5,7 @@
 import type { PageModel, Word } from '../../schemas/pages.ts';
 import { lineOf } from './lines.ts';
 import type { Block, Line } from './model.ts';
+import { isBelowFullStop, isRunIn } from './paragraphs.ts';
 import { innerHeadThresholds as t } from './thresholds.ts';
 
 interface InkedWord {
@@ -24,8 +25,18 @@ export function partedAtHeads(pages: readonly PageModel[], printed: readonly Blo
   );
   const count = [...heads.values()].reduce((sum, { size }) => sum + size, 0);
   const numbered = [...heads.values()].flatMap((words) => [...words].filter(isNumber)).length;
-  if (count < t.heads && numbered < t.numberedHeads) return [...printed];
-  return blocks.flatMap((block) => partsOf(pages, block, heads.get(block)));
+  if (count < t.heads && numbered < t.numberedHeads)
+    return printed.flatMap((block) => partsOf(pages, block, runInHeads(block)));
+  return blocks.flatMap((block) => partsOf(pages, block, [...(heads.get(block) ?? []), ...runInHeads(block)]));
+}
+
+/** A bold heading at the start of a line needs no others to be one. */
+function runInHeads({ lines }: Block): Word[] {
+  return lines.flatMap((line, i) => {
+    const above = lines[i - 1];
+    const isHeading = above && !above.endsBold && isRunIn(line, line.boldLead) && isBelowFullStop(above, line);
+    return isHeading ? (line.words[0]?.word ?? []) : [];
+  });
 }
 
 /** A bold heading that wraps inside a paragraph looks like the start of a new one: joins the two blocks again. */
@@ -108,8 +119,9 @@ function titleBehindPart(run: readonly Word[]): Word | undefined {
   return /\p{Lu}{4}/u.test(part) && !/\p{Ll}/u.test(part) ? run[end] : undefined;
 }
 
-function partsOf(pages: readonly PageModel[], block: Block, heads: ReadonlySet<Word> | undefined): Block[] {
-  if (!heads) return [block];
+function partsOf(pages: readonly PageModel[], block: Block, starts: readonly Word[]): Block[] {
+  if (starts.length === 0) return [block];
+  const heads = new Set(starts);
   const parts: Line[][] = [[]];
   for (const line of block.lines) {
     const page = pages[line.page - 1];

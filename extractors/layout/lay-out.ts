@@ -3,7 +3,7 @@ import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
 import { readWords } from '../judgement/scan-layer.ts';
 import { writeCanonical } from './canonical.ts';
 import { markContents } from './contents.ts';
-import { findFurniture, type PageRows } from './furniture.ts';
+import { findFurniture } from './furniture.ts';
 import { logicalPages } from './geometry/logical-pages.ts';
 import { overlaysOf, withoutStruck, wordsIn } from './geometry/overlays.ts';
 import { withScannedStyles } from './geometry/scanned-styles.ts';
@@ -15,16 +15,22 @@ import { lineOf } from './lines.ts';
 import { captionParts } from './margin-captions.ts';
 import { numbersItems, withMarginNotes } from './margin-notes.ts';
 import type { Block, CellPlace, Furniture, FurnitureKind, Layout, Line, PageStamp, PrintColumn } from './model.ts';
+import type { PageRows } from './page-labels.ts';
 import { goesOnOverBreak, paragraphsOf, rightEdgeOf } from './paragraphs.ts';
 import { type PrintPart, printColumns } from './print-columns.ts';
+import { withRecurringHeadings } from './recurring-headings.ts';
 import { type Region, regionsOf } from './regions.ts';
 import { type Row, rowsOf } from './rows.ts';
 import { type SideColumn, sideColumns } from './side-columns.ts';
+import { withSuperscripts } from './superscripts.ts';
 
 /** Lays out a read document. Pure: the same pages give the same layout. */
 export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'info'>): Layout {
   const logical = logicalPages(pdfPages, info.slice?.origins);
-  const pages = logical.pages.map(withScannedStyles).map((page, i) => levelled(page, logical.origins[i]?.slope));
+  const pages = logical.pages
+    .map(withScannedStyles)
+    .map((page, i) => levelled(page, logical.origins[i]?.slope))
+    .map(withSuperscripts);
   const visibleOn = perPage(readWords);
   const overlays = overlaysOf(pages, visibleOn).map((own, i) => {
     const [page, origin] = [pages[i], logical.origins[i]];
@@ -37,8 +43,8 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
     logical.origins.map((origin) => info.slice?.sharedStamps.filter(({ page }) => page === origin.page) ?? []),
   );
   const { blocks: kept, furniture } = withoutStruck(pages, found.blocks, [...found.furniture, ...overlays.flat()]);
-  const blocks = partedAtHeads(pages, withoutFillers(pages, kept));
-  markContents(blocks);
+  const blocks = withRecurringHeadings(partedAtHeads(pages, withoutFillers(pages, kept)));
+  markContents(blocks, pages.length);
   const hidden = hiddenWords(pdfPages, perPage(readWords));
   return {
     info,

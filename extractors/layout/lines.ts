@@ -24,6 +24,7 @@ export function lineOf(page: PageModel, words: readonly Word[]): Line {
     endsBold: page.styles[words.at(-1)?.style ?? -1]?.bold === true,
     italic: look.italic,
     underlined: isUnderlined(page, words, underlines),
+    colour: colourOf(page, words),
     boldLead:
       look.bold || !look.turns
         ? 0
@@ -57,6 +58,11 @@ function lookOf(page: PageModel, words: readonly Word[]): Pick<Line, 'size' | 'b
     turns: bold > 0 && bold < letters,
     italic: italic > t.styledShare * letters,
   };
+}
+
+function colourOf({ styles }: PageModel, words: readonly Word[]): string | null {
+  const colour = styles[words[0]?.style ?? -1]?.colour ?? null;
+  return words.every(({ style }) => styles[style]?.colour === colour) ? colour : null;
 }
 
 /** How many leading words are underlined where the line as a whole is not. */

@@ -37,6 +37,8 @@ export interface Line {
   readonly endsBold: boolean;
   readonly italic: boolean;
   readonly underlined: boolean;
+  /** The colour of its words, or null if they differ. */
+  readonly colour: string | null;
   /** Number of leading words that are bold where the line as a whole is not: a run-in heading. */
   readonly boldLead: number;
   /** The same for underlined words. */

@@ -10,14 +10,32 @@ import { layoutThresholds as t } from './thresholds.ts';
 /** Given the lines of a column from top to bottom and its right edge (points), returns its paragraphs. */
 export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][] {
   const pitch = usualPitch(lines);
+  const numbered = numberedLines(lines);
   const paragraphs: Line[][] = [];
   for (const line of lines) {
-    const paragraph = paragraphs.at(-1);
+    const paragraph = numbered.has(line) ? undefined : paragraphs.at(-1);
     if (paragraph && (continuesByTags(paragraph, line, rightEdge) ?? continues(paragraph, line, rightEdge, pitch)))
       paragraph.push(line);
     else paragraphs.push([line]);
   }
   return paragraphs;
+}
+
+/**
+ * Lines that begin with the number before or after that of another at the same indent. They begin a paragraph even below
+ * a full line without a full stop, unless that ends in a short word, as before a date: `am` / `3. Mai`.
+ */
+function numberedLines(lines: readonly Line[]): ReadonlySet<Line> {
+  const starts = lines.flatMap((line, i) => {
+    const number = /^(\d{1,3})[.)] \p{Lu}/u.exec(line.text)?.[1];
+    return number ? [{ line, above: lines[i - 1]?.text ?? '', number: Number(number) }] : [];
+  });
+  const counted = starts.filter(({ line, above, number }, i) => {
+    const isAt = (other: (typeof starts)[number] | undefined, step: number) =>
+      other?.number === number + step && Math.abs(other.line.box[0] - line.box[0]) < t.indentPt;
+    return (isAt(starts[i - 1], -1) || isAt(starts[i + 1], 1)) && !/ \p{Ll}{1,4}$/u.test(above.slice(-5));
+  });
+  return new Set(counted.map(({ line }) => line));
 }
 
 /** Right edge of a column: where its full lines end (points); ragged lines end earlier. */
@@ -26,22 +44,30 @@ export function rightEdgeOf(lines: readonly Line[]): number {
   return ends[Math.max(0, Math.ceil(ends.length * t.fullLineRank) - 1)] ?? 0;
 }
 
-/** Median distance between neighbouring baselines, per font size (tenths of a point). */
+/**
+ * Median distance between neighbouring baselines, per font size. Where most paragraphs have one line that is the space
+ * between paragraphs, so sentences that wrap take precedence.
+ */
 function usualPitch(lines: readonly Line[]): (size: number) => number {
-  const bySize = new Map<number, number[]>();
-  lines.forEach((line, i) => {
+  const steps = lines.flatMap((line, i) => {
     const above = lines[i - 1];
-    if (!above || above.size !== line.size || above.page !== line.page) return;
+    if (!above || above.size !== line.size || above.page !== line.page) return [];
     const pitch = line.baseline - above.baseline;
-    if (pitch > t.leastPitchEm * line.size && pitch < t.mostPitchEm * line.size)
-      bySize.set(line.size, [...(bySize.get(line.size) ?? []), pitch]);
+    if (pitch <= t.leastPitchEm * line.size || pitch >= t.mostPitchEm * line.size) return [];
+    return [{ size: line.size, pitch, wraps: isProse(above) && /^\p{Ll}{2}/u.test(line.text) }];
   });
-  const medians = new Map(
-    [...bySize]
-      .filter(([, pitches]) => pitches.length >= t.pitchSample)
-      .map(([size, pitches]) => [size, lowMedian(pitches)]),
-  );
+  const medians = new Map<number, number>();
+  for (const [size, own] of Map.groupBy(steps, (step) => step.size)) {
+    if (own.length < t.pitchSample) continue;
+    const samples = [own, own.filter(({ wraps }) => wraps)].filter(({ length }) => length > 0);
+    medians.set(size, Math.min(...samples.map((sample) => lowMedian(sample.map(({ pitch }) => pitch)))));
+  }
   return (size) => medians.get(size) ?? size * t.usualPitchEm;
+}
+
+/** A wide line that ends within a sentence. */
+function isProse(line: Line): boolean {
+  return line.box[2] > t.justifiedEm * line.size && !endsSentence(line.text);
 }
 
 function lowMedian(values: number[]): number {
@@ -78,7 +104,7 @@ function continues(
     if (distance > t.paragraphGap * usual && !isSpacedOut(paragraph, line, rightEdge)) return false;
   }
   if (Math.abs(above.size - line.size) > t.sameSizePt || !isOneWeight(above, line)) return false;
-  if (startsCapitals(above, line)) return false;
+  if (startsCapitals(above, line) || startsHeading(above, line) || endsHeading(paragraph, line)) return false;
   if (isEntry(above, line)) return false;
   if (!isFull(above, line, rightEdge) && !runsOn(above, line, rightEdge) && !isJustified(paragraph, line)) return false;
   if (
@@ -106,6 +132,42 @@ function startsCapitals(above: Line, line: Line): boolean {
   const isCapitals = ({ text }: Line) =>
     !/\p{Ll}/u.test(text) && (text.match(/\p{Lu}/gu)?.length ?? 0) >= t.headingCapitals;
   return endsSentence(above.text) && !endsSentence(line.text) && isCapitals(line) && !isCapitals(above);
+}
+
+/** Below a full stop, however full its line: a label, a run-in heading, a number like `4.2`, or a line in another style. */
+function startsHeading(above: Line, line: Line): boolean {
+  if (!isBelowFullStop(above, line)) return false;
+  // Bold run-in headings are counted and split later, with those inside a line.
+  if (line.boldLead > 0) return false;
+  if (/^(?:\p{Lu}\p{L}{3,24}:|\d{1,2}(?:\.\d{1,2}){1,3} \p{Lu}\p{Ll})/u.test(line.text)) return true;
+  if (isRunIn(line, line.underlinedLead)) return true;
+  return !endsSentence(line.text) && isSetApart(line, above);
+}
+
+/** A single letter before the full stop is an initial. */
+export function isBelowFullStop(above: Line, line: Line): boolean {
+  return /[\p{L}\d)]{2}[.!?]["”’)]?$/u.test(above.text.slice(-4)) && /^[\p{Lu}\d]/u.test(line.text);
+}
+
+/** Punctuation separates the first `lead` words of a line from its text. */
+export function isRunIn({ words }: Line, lead: number): boolean {
+  const [last, next] = [words[lead - 1]?.word.text ?? '', words[lead]?.word.text ?? ''];
+  return lead > 0 && (/[:.–—-]$/u.test(last) || /^[:–—-]$/u.test(next));
+}
+
+/** One line in a style of its own, or numbered and in capitals, above the start of a sentence in plain text. */
+function endsHeading([heading, more]: readonly Line[], line: Line): boolean {
+  if (!heading || more || heading.text.endsWith(',') || !/^\p{Lu}\p{Ll}/u.test(line.text)) return false;
+  return isSetApart(heading, line) || (opensEntry(heading.text) && /^\S{1,9}\s[^\p{Ll}]{6,200}$/u.test(heading.text));
+}
+
+/** The whole line is italic, underlined or coloured, and the other is not. */
+function isSetApart(line: Line, other: Line): boolean {
+  if (line.source === 'ocr' || line.words[0]?.word.hidden) return false;
+  const isColoured = line.colour !== null && other.colour !== null && line.colour !== other.colour;
+  return (
+    (line.italic && !other.italic) || (line.underlined && !other.underlined && other.underlinedLead === 0) || isColoured
+  );
 }
 
 /** A sentence set with every second line blank: a full line that ends nothing, and the next goes on in lower case or as far below as the last did. */
@@ -183,8 +245,12 @@ function indentAgrees(paragraph: readonly Line[], line: Line): boolean {
   if (second)
     return Math.abs(shift(second)) <= t.indentPt || (second.page !== line.page && Math.abs(shift(first)) <= t.hangPt);
   if (Math.abs(shift(first)) <= t.indentPt) return true;
-  if (shift(first) > 0) return opensEntry(first.text) || isCentred(first, line) || !endsSentence(first.text);
-  return shift(first) > -t.firstIndentPt;
+  if (shift(first) > 0) {
+    const isAside = shift(first) > Math.max(t.deepIndentPt, first.box[2] / 2) && !/^\p{Ll}/u.test(line.text);
+    return isCentred(first, line) || (!isAside && (opensEntry(first.text) || !endsSentence(first.text)));
+  }
+  const wraps = isProse(first) && !opensEntry(line.text) && (!first.bold || /^\p{Ll}/u.test(line.text));
+  return -shift(first) < (wraps ? t.deepIndentPt : t.firstIndentPt);
 }
 
 function isCentred(a: Line, b: Line): boolean {
@@ -199,5 +265,5 @@ export function goesOnOverBreak(last: readonly Line[], next: readonly Line[], ri
   if (Math.abs(above.size - line.size) > t.sameSizePt || above.bold !== line.bold) return false;
   if (opensEntry(line.text) || isFilledUp(above.text) || opensFilled(line.text)) return false;
   if (/^\p{Ll}/u.test(line.text)) return isFull(above, line, rightEdge) || !endsSentence(above.text);
-  return isFull(above, line, rightEdge) && !endsSentence(above.text);
+  return isFull(above, line, rightEdge) && !endsSentence(above.text) && !isSetApart(line, above);
 }

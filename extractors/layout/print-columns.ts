@@ -6,7 +6,7 @@
 //   the court house …     Moved by Ek, …
 import type { PageModel, Word } from '../../schemas/pages.ts';
 import { beginsOf, crowded } from './begins.ts';
-import { sizeOf } from './lines.ts';
+import { baselineOf, sizeOf } from './lines.ts';
 import { type PrintColumn, right } from './model.ts';
 import { printThresholds as t } from './thresholds.ts';
 
@@ -100,7 +100,8 @@ function bandBetween(page: PageModel, words: readonly Word[], gutters: readonly 
   const width = Math.max(...edges.map(({ from, to }) => to - from));
   const shares = columns.map((column) => fullShareOf(page, column, width, rows));
   const share = shares.reduce((sum, own) => sum + own, 0) / shares.length;
-  if (Math.min(...shares) < t.leastFull || share < t.fullLines) return null;
+  const isFull = Math.min(...shares) >= t.leastFull && share >= t.fullLines;
+  if (!isFull && !areIndependent(page, columns, width, rows)) return null;
   const baselines = inside.map(({ baseline }) => baseline);
   const [from, to] = [Math.min(...baselines), Math.max(...baselines)];
   if (isLattice(page, gutters, from, to)) return null;
@@ -154,12 +155,44 @@ function belowTitle(words: readonly Word[], gutters: readonly number[]): readonl
 /** Share of the lines that are as wide as the column and of several words; 0 for few lines or wide white between them. */
 function fullShareOf(page: PageModel, words: readonly Word[], width: number, rows: number): number {
   const lines = linesOf(words);
-  const wide = lines.filter((line, i) => {
-    const [word, above] = [line[0], lines[i - 1]?.[0]];
-    return word && above && word.baseline - above.baseline > t.whiteEm * sizeOf(page, word);
+  if (lines.length < rows || gapCount(page, lines, t.whiteEm) > t.whites) return 0;
+  return fullCount(lines, width) / lines.length;
+}
+
+function fullCount(lines: readonly Word[][], width: number): number {
+  return lines.filter((line) => line.length >= t.lineWords && spanOf(line) > t.fullShare * width).length;
+}
+
+function gapCount(page: PageModel, lines: readonly Word[][], em: number): number {
+  return lines.filter(([word], i) => {
+    const above = lines[i - 1]?.[0];
+    return word && above && word.baseline - above.baseline > em * sizeOf(page, word);
+  }).length;
+}
+
+/** Columns of short paragraphs. The cells of a table share baselines and are painted row by row; these do not, or are not. */
+function areIndependent(page: PageModel, columns: readonly Word[][], width: number, rows: number): boolean {
+  const lines = columns.map(linesOf);
+  const isText = (own: Word[][]) =>
+    own.length >= rows &&
+    fullCount(own, width) >= t.independentFull &&
+    gapCount(page, own, t.headingWhiteEm) <= t.whites;
+  if (!lines.every(isText)) return false;
+  const baselines = lines.map((own) => own.map(baselineOf));
+  const isUnaligned = baselines.slice(1).every((own, i) => {
+    const left = baselines[i] ?? [];
+    const aligned = own.filter((y) => left.some((other) => Math.abs(other - y) < t.alignedPt));
+    return aligned.length < t.alignedShare * Math.min(own.length, left.length);
   });
-  if (lines.length < rows || wide.length > t.whites) return 0;
-  return lines.filter((line) => line.length >= t.lineWords && spanOf(line) > t.fullShare * width).length / lines.length;
+  return isUnaligned || arePaintedInTurn(page, columns);
+}
+
+/** The order of recognised words is only the OCR engine's guess. */
+function arePaintedInTurn({ words }: PageModel, columns: readonly Word[][]): boolean {
+  if (columns.flat().some((word) => word.hidden || word.confidence !== undefined)) return false;
+  const columnOf = new Map(columns.flatMap((column, i) => column.map((word) => [word, i] as const)));
+  const order = words.flatMap((word) => columnOf.get(word) ?? []);
+  return order.every((column, i) => column >= (order[i - 1] ?? 0));
 }
 
 /** Words by their baselines, from top to bottom. */

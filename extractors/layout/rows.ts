@@ -3,7 +3,8 @@
 //   Mødested      Byrådssalen          ← one row, two lines
 //   ────────────────────────
 import type { PageModel, Word } from '../../schemas/pages.ts';
-import { baselineOf, lineOf, mostCommon, sizeOf } from './lines.ts';
+import { joinJustified } from './justified.ts';
+import { baselineOf, lineOf, sizeOf } from './lines.ts';
 import { type Line, right, typewriterFont } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 import { joinWideGaps } from './wide-gaps.ts';
@@ -79,43 +80,6 @@ function partedAt(page: PageModel, line: Line, gutters: readonly number[], heade
     );
   });
   return at > 0 ? [lineOf(page, words.slice(0, at)), lineOf(page, words.slice(at))] : [line];
-}
-
-/**
- * `Construction   of   the   new   harbour`: a line stretched to both edges of the text, its gaps alike, between lines
- * that reach the same edges. Its gaps are blanks.
- */
-function joinJustified(page: PageModel, rows: Row[]): Row[] {
-  const full = rows.flatMap(({ lines: [line, other] }) => (line && !other && line.words.length > 3 ? [line] : []));
-  if (full.length < t.justifiedSample) return rows;
-  const from = mostCommon(full, (line) => Math.round(line.box[0]));
-  const to = mostCommon(full, (line) => Math.round(right(line.box)));
-  const reaches = ({ lines }: Row) => {
-    const [first, last] = [lines[0], lines.at(-1)];
-    return first && last && last !== first
-      ? Math.abs(first.box[0] - from) < t.indentPt && Math.abs(right(last.box) - to) < t.indentPt
-      : false;
-  };
-  return rows.map((row) => (reaches(row) && isStretched(row) ? joinedRow(page, row) : row));
-}
-
-/** All gaps between the words are much alike. */
-function isStretched({ lines }: Row): boolean {
-  const words = lines.flatMap((line) => line.words.map(({ word }) => word));
-  const gaps = words.slice(1).map((word, i) => word.box[0] - right(words[i]?.box ?? word.box));
-  return gaps.length >= t.justifiedSample && Math.min(...gaps) > t.justifiedGap * Math.max(...gaps);
-}
-
-function joinedRow(page: PageModel, row: Row): Row {
-  return {
-    ...row,
-    lines: [
-      lineOf(
-        page,
-        row.lines.flatMap((line) => line.words.map(({ word }) => word)),
-      ),
-    ],
-  };
 }
 
 /** `2  Title` over a line of small type: both stand beside a number far larger, but they are two rows. */

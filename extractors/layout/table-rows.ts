@@ -21,7 +21,8 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
       (!opensNumber(cells[0]) && !isLabelled(cells) && isInOneBox(page, above, row)) ||
       isNumberedCell(last?.[0], cells[0], above, row) ||
       isWrappedLabel(last, cells);
-    if (last && close && goesOn && !ruleBetween(page, above, row)) {
+    const isNext = opensNumber(cells[0]) && endsInNumber(cells) && endsInNumber(last ?? []);
+    if (last && close && goesOn && !isNext && !ruleBetween(page, above, row)) {
       cells.forEach((cell, c) => {
         last[c]?.push(...cell);
       });
@@ -95,6 +96,11 @@ function isUpright({ x1, x2 }: Rule): boolean {
 
 function reaches({ y1, y2 }: Rule, upper: number, lower: number): boolean {
   return Math.min(y1, y2) <= upper && Math.max(y1, y2) >= lower;
+}
+
+/** Entries of a contents list, whose underlined links look like the lines of a table. */
+function endsInNumber(cells: readonly Cell[]): boolean {
+  return /^\d{1,4}$/u.test(cells.at(-1)?.at(-1)?.text ?? '');
 }
 
 /** `4.` begins a row of its own, whatever lines are printed. */

@@ -22,6 +22,10 @@ export const layoutThresholds = {
   justifiedSample: 3,
   /** The narrowest gap of a stretched line is at least this share of its widest. */
   justifiedGap: 0.6,
+  /** The same share for an indented line, of which only one edge is known: equal spaces differ only by rounding. */
+  evenGap: 0.85,
+  /** Justified lines end within this distance of each other (points); punctuation may hang over the edge. */
+  justifiedEndPt: 2,
   /** A gap wider than this is a blank; words handed over by the reader are already parted. */
   columnAlignPt: 4,
   /** Capital letters from which on a line without small ones is a heading: an abbreviation has fewer. */
@@ -87,6 +91,10 @@ export const layoutThresholds = {
   /** A paragraph's lines may hang over a page's end by so many points, and its first line be set in by so many. */
   hangPt: 40,
   firstIndentPt: 60,
+  /** A first line of prose that wraps may be indented by this much (points): three tab stops of typed minutes. */
+  deepIndentPt: 150,
+  /** A first line is a heading if it recurs this often with other numbers: twice may be chance. */
+  recurringHeadings: 3,
   /** Words closer than this (em) touch: no upright line fits between; such a line crosses the middle of the letters. */
   touchingEm: 0.1,
   middleEm: 0.3,
@@ -96,6 +104,11 @@ export const layoutThresholds = {
   indentPt: 3,
   /** Running heads and feet live in the outer parts of a page: share of its height. */
   furnitureZone: 0.16,
+  /** A tall header or footer may reach this far (share of the height), where its rows follow each other directly. */
+  tallFurnitureZone: 0.25,
+  /** A footer that no other page repeats has at most this many rows; small print is this far (em) below the text. */
+  footerRows: 4,
+  footerGapEm: 3,
   /** The same line at the same height, give or take this share of the page height, is a running line. */
   furnitureDrift: 0.015,
   /** ... and of a scanned one of so many signs, by which sheets are put on the glass: 2.5 cm. */
@@ -119,6 +132,14 @@ export const layoutThresholds = {
   contentsRows: 3,
   /** Blocks that one entry may have above the row with its page, where a word for page tells the rows. */
   contentsEntryBlocks: 7,
+  /** The same without such a word: the first lines of a title that wraps. */
+  contentsTitleBlocks: 2,
+  /** At least this share of the entries recur as headings; the others may be misread or reworded. */
+  contentsRecurShare: 0.3,
+  /** The first entry may name a page this far past the end: a file may lack its cover, or hold only the list. */
+  contentsFrontPages: 5,
+  /** Letters by which a title is found again: headings wrap at other places than their entries. */
+  contentsTitleLetters: 16,
   /** Rows in a line that share their columns before we call it a table. */
   tableRows: 2,
   /** A line is bold or italic when more than this share of its letters is. */
@@ -131,6 +152,25 @@ export const layoutThresholds = {
   underlineShortEm: 0.3,
   /** A line is underlined when printed lines run below more than this share of its width. */
   underlinedShare: 0.7,
+} as const;
+
+/** When a word is a superscript. Sizes and distances are shares of the font size of its neighbour. */
+export const superscriptThresholds = {
+  /** Characters of the longest: `22nd,` or `1ères`. */
+  characters: 7,
+  /** Word processors set them in 0.58 to 0.8 of the size; text beside a large number or initial is smaller. */
+  leastSize: 0.5,
+  mostSize: 0.85,
+  /** They are raised by a third to a half; the line above is a whole em away. */
+  leastRiseEm: 0.2,
+  mostRiseEm: 0.65,
+  /** Baselines that differ by less (points) are the same. */
+  leastRisePt: 1,
+  /** At most a stretched space lies between both, and less than the second where they touch. */
+  gapEm: 1,
+  touchingEm: 0.15,
+  /** Words below it that are compared: more than a row has, and a bound on crowded pages. */
+  reach: 80,
 } as const;
 
 /** When a column at the side of a page is none of its text. */
@@ -212,6 +252,13 @@ export const printThresholds = {
   fullShare: 0.82,
   fullLines: 0.35,
   leastFull: 0.12,
+  /** Columns that flow independently need only this many full lines each. */
+  independentFull: 2,
+  /** In such columns less than this share of the lines has a neighbour on its baseline, give or take so many points. */
+  alignedShare: 0.35,
+  alignedPt: 1,
+  /** Their headings may have this much space above them (em). */
+  headingWhiteEm: 5,
   /** So many lines above the first line of another column are a title. */
   titleLines: 6,
   /** Baselines further apart than this (em) leave white; cells of a table leave it again and again, columns hardly. */

@@ -5,7 +5,7 @@ export interface FontTraits {
   readonly italic: boolean;
 }
 
-const boldName = /bold|black|heavy|demi(?!t)|[-,_](?:bd|blk|b|bi|bdit)$/i;
+const boldName = /bold|black|heavy|demi(?!t)|nimbusrom.{0,6}-medi|[-,_](?:bd|blk|b|bi|bdit)$/i;
 const italicName = /ital|obliq|kursiv|slant|[-,_](?:it|i|bi|bdit)$/i;
 /** TeX's fonts have codes for names: `CMBX12` and `SFSX1440` are bold, `SFTI1000` italic, `CMSL10` slanted. */
 const boldCode = /^(?:cm|sf|ec)(?:ss)?(?:bx|sx|b|bi|xc)(?=\d|ti|sl)/i;
@@ -13,7 +13,7 @@ const italicCode = /^(?:cm|sf|ec)(?:bx|ss)?(?:ti|sl|it|si|bi|i)(?=\d)/i;
 
 /**
  * `Calibri-BoldItalic` → bold and italic; `TimesNewRoman,Bold` → bold; `MyriadPro-BdIt` → both. Weights below bold
- * (`-Medium`, `-Book`) are not bold.
+ * (`-Medium`, `-Book`) are not bold, but `NimbusRomNo9L-Medi` is the Times Bold of TeX and Ghostscript.
  */
 export function traitsOfName(name: string): FontTraits {
   return { bold: boldName.test(name) || boldCode.test(name), italic: italicName.test(name) || italicCode.test(name) };

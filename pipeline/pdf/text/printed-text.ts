@@ -160,11 +160,13 @@ function letterOf({ text, start, end, em }: PrintedGlyph, endsRow: boolean): str
   return end - start >= thinnestHyphen * em ? '-' : '';
 }
 
-/** The run that most of the glyphs belong to. */
+/** The run that most of the glyphs belong to. Raised glyphs do not count: `8ᵗʰ` is on the baseline of its digit. */
 function mainRun(glyphs: readonly PrintedGlyph[], first: Run): Run {
   if (glyphs.every((glyph) => glyph.run === first)) return first;
   const counts = new Map<Run, number>();
-  for (const { run } of glyphs) counts.set(run, (counts.get(run) ?? 0) + 1);
+  for (const { run } of glyphs) {
+    if (first.across - run.across < gaps.markRise * first.em) counts.set(run, (counts.get(run) ?? 0) + 1);
+  }
   let main = first;
   for (const [run, count] of counts) if (count > (counts.get(main) ?? 0)) main = run;
   return main;
