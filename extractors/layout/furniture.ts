@@ -32,12 +32,15 @@ function bodyCounts(pages: readonly PageRows[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { rows, height } of pages) {
     for (const { baseline, lines } of rows) {
-      const at = baseline / height;
-      if (at < t.furnitureZone || at > 1 - t.furnitureZone) continue;
+      if (!isInBody(baseline / height)) continue;
       for (const { text } of lines) counts.set(text, (counts.get(text) ?? 0) + 1);
     }
   }
   return counts;
+}
+
+function isInBody(at: number): boolean {
+  return at >= t.furnitureZone && at <= 1 - t.furnitureZone;
 }
 
 interface EdgeLine {
@@ -122,7 +125,8 @@ function markRepeated(
     const sequence = pageNumber(line.line.text) !== null;
     if (pagesOfKin.size < (sequence ? 2 : needed) && !(pagesOfKin.size >= 3 && !sequence)) continue;
     // A label such as "Decision" happens to be the first line of some pages; it stands as often in the midst of others.
-    if (!sequence && inBody(line.line.text) >= pagesOfKin.size) continue;
+    const deep = kin.filter((other) => other.line.text === line.line.text && isInBody(other.at));
+    if (!sequence && inBody(line.line.text) - deep.length >= pagesOfKin.size) continue;
     const counts = sequence && countsWithPages(kin);
     if (sequence && !counts && !(pagesOfKin.size >= needed && isAmongRunning(line, found))) continue;
     found.set(line.line, counts ? 'page-number' : 'running-line');

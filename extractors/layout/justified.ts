@@ -47,10 +47,11 @@ function isInParagraph(line: Line, above: Row | undefined, below: Row | undefine
   const gaps = gapsOf({ words: text });
   const lettered = text.filter(({ word }) => /\p{L}/u.test(word.text));
   if (gaps.length === 0 || !areAlike(gaps, t.evenGap) || 2 * lettered.length < text.length) return false;
+  const indent = text[0]?.word.box[0] ?? 0;
   const isNeighbour = (other: Line) =>
     Math.abs(other.size - line.size) <= t.sameSizePt &&
     Math.abs(other.baseline - line.baseline) < t.cellLineEm * line.size &&
-    Math.abs(other.box[0] - (text[0]?.word.box[0] ?? 0)) < t.hangPt;
+    Math.abs(other.box[0] - indent) < (proseOf({ lines: [other] }) ? t.deepIndentPt : t.hangPt);
   const before = proseOf(above);
   if (before && isNeighbour(before) && endsAlike(before) && !/[.:!?]$/u.test(before.text)) return true;
   const [after, beside] = below?.lines ?? [];

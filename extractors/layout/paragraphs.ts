@@ -203,7 +203,7 @@ function isFull(line: Line, next: Line, rightEdge: number): boolean {
 /** A line of a list or of a contents list, or a label: the next line is not its second half, however narrow the column. */
 function isEntry(line: Line, next: Line): boolean {
   if (/[.·…_]{4}\s{0,3}\d{1,4}$/u.test(line.text.slice(-pageNumberEnd))) return true;
-  if (line.text.length >= t.listEntry) return false;
+  if (line.text.length >= t.listEntry || (isProse(line) && line.words.length > 2)) return false;
   return line.text.endsWith(':') || (/^\p{Lu}/u.test(next.text) && !/^[-,\u00AD]$/u.test(line.text.slice(-1)));
 }
 

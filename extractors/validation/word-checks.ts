@@ -34,7 +34,7 @@ export function wordIssues(layout: Layout): Issue[] {
       ...report(
         'TEXT_LOST',
         'error',
-        countOf(readWords(page)) - countIn(placed.get(page.number)),
+        lostCount(readWords(page), placed.get(page.number)),
         'missing from the extracted text',
       ),
       ...report(
@@ -51,6 +51,14 @@ export function wordIssues(layout: Layout): Issue[] {
 function sidewaysWords({ pages }: Layout, line: Line): Word[] {
   const page = pages[line.page - 1];
   return line.words.flatMap(({ word }) => (page && word.turned && !isInMargin(page, word.box) ? [word] : []));
+}
+
+/** Layout joins a raised ending to its number, so there may be fewer words though no character is lost. */
+function lostCount(read: readonly Word[], lines: readonly Line[] = []): number {
+  const lengthOf = (words: readonly Word[]) =>
+    words.reduce((sum, { text }) => sum + text.replaceAll(/[^\p{L}\p{N}]/gu, '').length, 0);
+  const lost = countOf(read) - countIn(lines);
+  return lost > 0 && lengthOf(read) > lengthOf(lines.flatMap(({ words }) => words.map(({ word }) => word))) ? lost : 0;
 }
 
 function countIn(lines: readonly Line[] = []): number {

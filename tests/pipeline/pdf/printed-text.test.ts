@@ -53,6 +53,16 @@ describe('words from glyphs', () => {
     ).toEqual(['21st,']);
   });
 
+  it('an ordinal has the baseline and size of its digit, though most of it is raised', () => {
+    const raised = run({ em: 6, across: 95 });
+    const [ordinal] = wordsPrinted([
+      ['8', 0, 5],
+      ['t', 5, 7, raised],
+      ['h', 7, 10, raised],
+    ]);
+    expect(ordinal).toMatchObject({ text: '8th', run: { em: 10, across: 100 } });
+  });
+
   it('glyphs on the next baseline start a new word', () => {
     expect(
       texts([
