@@ -1,8 +1,9 @@
 // Headers and footers that are tall, or that no other page repeats.
 import { describe, expect, it } from 'vitest';
+import type { PageModel } from '../../../schemas/pages.ts';
 import { type Lines, layoutOf, pageOf, prose } from './placed.ts';
 
-const furnitureOf = (...pages: Parameters<typeof layoutOf>): string[] =>
+const furnitureOf = (...pages: (Lines | PageModel)[]): string[] =>
   layoutOf(...pages).furniture.map(({ line }) => line.text);
 const second = (...lines: Lines): string[] => furnitureOf(prose, [...prose, ...lines]);
 
