@@ -53,5 +53,6 @@ export const issue = z.strictObject({
   path: z.string().describe('JSON Pointer into the record'),
   message: z.string().describe('plain English'),
   evidence: evidenceList,
+  dismissed: z.literal(true).optional().describe('by a reviewer; the severity is then info'),
 });
 export type Issue = z.infer<typeof issue>;

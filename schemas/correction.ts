@@ -1,6 +1,8 @@
 // Corrections: the edits that a client sends, and the anchored form in which they are stored. See docs/corrections.md.
 import * as z from 'zod';
 import { anchor } from './anchor.ts';
+import { issueCode } from './codes.ts';
+import { evidenceList } from './evidence.ts';
 import { position } from './input.ts';
 import {
   amountKind,
@@ -106,7 +108,10 @@ export const edit = z.discriminatedUnion('op', [
     .strictObject({ op: z.literal('add'), role, selection, values: values.optional() })
     .describe('replaces the facts of that role that it overlaps'),
   z.strictObject({ op: z.literal('set'), fact, values }),
+  z.strictObject({ op: z.literal('accept'), fact }).describe('confirms a fact, or that a meeting field is empty'),
   z.strictObject({ op: z.literal('delete'), fact }),
+  z.strictObject({ op: z.literal('dismiss'), issue: z.string().max(100).describe('a JSON Pointer (/issues/0)') }),
+  z.strictObject({ op: z.literal('dismiss-suggestion'), role, selection }),
   z.strictObject({ op: z.literal('merge'), fact }).describe('joins an item to the one before it'),
   z.strictObject({ op: z.literal('split'), selection }).describe('starts an item with the selection as its heading'),
   z.strictObject({ op: z.literal('close'), fact }).describe('an item or attachment'),
@@ -143,6 +148,13 @@ export type Target = z.infer<typeof target>;
 
 const change = z.discriminatedUnion('op', [
   target.extend({ op: z.enum(['add', 'set', 'delete', 'close', 'open']) }),
+  z.strictObject({
+    op: z.literal('dismiss'),
+    code: issueCode.optional().describe('of an issue'),
+    role: role.optional().describe('of a suggestion'),
+    anchors: z.array(anchor),
+    path: z.string().optional().describe('of an issue that has no text'),
+  }),
   z.strictObject({ op: z.literal('undo'), number: z.int().positive() }),
   z.strictObject({
     op: z.literal('review'),
@@ -179,7 +191,20 @@ const correctionEntry = z.strictObject({
   state: z.enum(['applied', 'undone', 'unanchored']),
   changes: z.array(
     z.strictObject({
-      op: z.enum(['add', 'set', 'delete', 'close', 'open', 'add-boundary', 'remove-boundary', 'undo', 'review']),
+      op: z.enum([
+        'add',
+        'set',
+        'accept',
+        'delete',
+        'dismiss',
+        'close',
+        'open',
+        'add-boundary',
+        'remove-boundary',
+        'undo',
+        'review',
+      ]),
+      code: issueCode.optional().describe('of a dismissed issue'),
       role: role.optional(),
       page: z.int().positive().optional(),
       quote: z.string().optional(),
@@ -200,3 +225,20 @@ export const correctionState = z.strictObject({
   record: minutesRecord.describe('at this revision'),
 });
 export type CorrectionState = z.infer<typeof correctionState>;
+
+const suggestion = z.strictObject({
+  role,
+  selection: z.strictObject({ start: z.int(), end: z.int() }),
+  values: values.describe('to accept it, send `role`, `selection` and `values` as an `add` edit'),
+  text: z.string().describe('as printed'),
+  probability: z.number().describe("the tagger's score, before calibration"),
+  evidence: evidenceList,
+});
+export type Suggestion = z.infer<typeof suggestion>;
+
+/** The response of GET /v1/documents/:id/suggestions. */
+export const suggestionList = z.strictObject({
+  textSha256: z.string().nullable().describe('of the text that the offsets refer to; null for an outdated record'),
+  suggestions: z.array(suggestion).describe('in printed order, whether or not they were accepted or dismissed'),
+});
+export type SuggestionList = z.infer<typeof suggestionList>;

@@ -120,6 +120,7 @@ export const review = z.strictObject({
   openedItems: z.array(z.string()).describe('ids of the items that a correction opened to the public'),
   closedText: z.array(z.strictObject({ start: z.int(), end: z.int() })).describe('spans that stay withheld'),
   closedNames: z.array(z.string()).describe('closed titles and attachment names that a correction replaced or deleted'),
+  dismissedSuggestions: z.array(z.strictObject({ role: z.string(), start: z.int(), end: z.int() })).optional(),
 });
 export type Review = z.infer<typeof review>;
 

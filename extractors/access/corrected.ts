@@ -9,7 +9,7 @@ import type { Span } from '../text/span.ts';
 export function withCorrectedAccess(
   record: MinutesRecord,
   facts: MinutesFacts,
-  { access, status, unanchored }: AppliedCorrections,
+  { access, dismissals, status, unanchored }: AppliedCorrections,
   earlier: EarlierAccess,
 ): MinutesRecord {
   const { layout } = facts.segmented;
@@ -48,6 +48,9 @@ export function withCorrectedAccess(
     closures: correctedClosures(record.closures ?? [], { closed, withheld, opened }),
   };
   const listed = attachmentsOf(corrected).flatMap(({ evidence }) => evidence);
+  const dismissedSuggestions = dismissals.flatMap(({ role, passages }) =>
+    role ? passages.map(({ start, end }) => ({ role, start, end })) : [],
+  );
   const review: Review = {
     status,
     unanchored,
@@ -61,6 +64,7 @@ export function withCorrectedAccess(
         namesIn({ titles: corrected.items, attachments: attachmentsOf(corrected) }, withheldText, closedFiles),
       ),
     ],
+    ...(dismissedSuggestions.length > 0 && { dismissedSuggestions }),
   };
   return { ...corrected, review };
 }

@@ -48,7 +48,8 @@ export function outlineOf({ reading, annotations }: Annotated): Outline {
 
 function headingAt(annotation: HeadingAnnotation, ruled: HeadingAnnotation | undefined, text: string): ParsedHeading {
   const { start, end, from, to = end, level, confidence, body } = annotation;
-  const known = ruled?.parsed;
+  // A title that lies after its heading is the start of the item's text, also where the rules took it for a heading.
+  const known = to < end ? undefined : ruled?.parsed;
   const hasOtherNumber = annotation.number && !(known?.numberSpan && overlap(annotation.number, known.numberSpan) > 0);
   if (ruled && known && sameSpan(ruled, annotation) && !hasOtherNumber) return known;
   const number = annotation.number ?? (known?.numberSpan && known.numberSpan.end <= start ? known.numberSpan : null);

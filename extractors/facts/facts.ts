@@ -16,6 +16,7 @@ import type {
 import type { Supplied } from '../../schemas/supplied.ts';
 import type { ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
 import type { Segmented } from '../segment/model.ts';
+import type { Dismissal } from '../sources/corrections/dismissals.ts';
 import type { Span } from '../text/span.ts';
 import type { AttendanceFacts } from './attendance/attendance.ts';
 import type { FactContext } from './context.ts';
@@ -63,6 +64,7 @@ export interface SourceNotes {
 
 export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'> {
   readonly access: readonly AccessChange[];
+  readonly dismissals: readonly Dismissal[];
 }
 
 /** Closes or opens the items (role `heading`) or attachments in a span. */

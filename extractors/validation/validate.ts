@@ -7,6 +7,7 @@ import { withInheritedClosures } from '../access/inherited.ts';
 import { type CalibrationTable, committedTable } from '../confidence.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import type { Build, Minutes, Original } from '../making.ts';
+import { withDismissals } from '../sources/corrections/dismissals.ts';
 import { withReview } from '../sources/corrections/review.ts';
 import { coverageOf } from './coverage.ts';
 import { evidenceIssues } from './evidence-checks.ts';
@@ -58,9 +59,10 @@ export function validate(
     attachments: facts.attachments,
     issues,
   };
+  const closed = withInheritedClosures(withClosures(record, facts), facts);
   return {
     record: withReview(
-      withEstimates(withInheritedClosures(withClosures(record, facts), facts), table, facts.missed),
+      withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed),
       facts,
     ),
     text: layout.text,

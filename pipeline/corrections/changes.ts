@@ -1,15 +1,17 @@
 // Checks edits against the current record and turns them into anchored changes.
 import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
+import { sharedLength } from '../../extractors/annotations/spans.ts';
 import { valuesIn } from '../../extractors/assemble/field-values.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import { segment } from '../../extractors/segment/segment.ts';
 import { isMeetingField } from '../../extractors/sources/corrections/locate.ts';
 import { positionAt, startOfFile } from '../../extractors/split/position.ts';
-import { namesIn } from '../../extractors/text/names/names.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import { type Change, type Edit, type FactRole, type FactValues, valuesByRole } from '../../schemas/correction.ts';
 import type { MeetingRange, Position } from '../../schemas/input.ts';
 import { MinutebookError } from '../errors.ts';
+import { displacedBy, peopleIn } from './attendees.ts';
+import { issueDismissal } from './dismissals.ts';
 import { findFact, type RecordFact, recordFacts } from './record-facts.ts';
 import { selectedSpan } from './selection.ts';
 import { accessTarget, anchorsOf, factTarget, type LaidOutRecord } from './targets.ts';
@@ -24,17 +26,33 @@ export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range
     segmented ??= segment(source.layout);
     return segmented;
   };
+  const selectedPeople: Span[] = [];
+  const deleted = edits.flatMap((edit) => (edit.op === 'delete' ? findFact(source.record, edit.fact).id : []));
   const changes = edits.flatMap((edit): Change[] => {
     if ('fact' in edit) return changesTo(source, findFact(source.record, edit.fact), edit);
+    if (edit.op === 'dismiss') return [issueDismissal(source, edit.issue)];
+    if (edit.op === 'dismiss-suggestion') {
+      const anchors = anchorsOf(source.layout, [selectedSpan(source.layout, edit.selection)]);
+      return [{ op: 'dismiss', role: edit.role, anchors }];
+    }
     if (edit.op !== 'add' && edit.op !== 'split') throw invalid(`Send the edit "${edit.op}" in a request of its own.`);
     const { role, values } = edit.op === 'add' ? edit : ({ role: 'heading', values: undefined } as const);
     checkValues(role, values);
-    return additions(source, role, selectedSpan(source.layout, edit.selection), values, lazySegmented);
+    const span = selectedSpan(source.layout, edit.selection);
+    if (role === 'attendee') selectedPeople.push(span);
+    return additions(source, role, span, values, lazySegmented);
   });
   const added = new Set(changes.map((change) => change.op === 'add' && change.role));
   if (source.record.items.length === 0 && !added.has('heading') && (added.has('decision') || added.has('vote')))
     throw invalid('A decision or vote belongs to an item, and this meeting has none. Add a heading first.');
-  return changes;
+  const kept = source.record.attendance.filter(({ id }) => !deleted.includes(id));
+  const displaced = selectedPeople
+    .flatMap((span) => displacedBy(lazySegmented(), kept, span))
+    .filter(({ span }) => sharedLength([span], selectedPeople) === 0);
+  return [
+    ...changes,
+    ...displaced.flatMap(({ span, values }) => additions(source, 'attendee', span, values, lazySegmented)),
+  ];
 }
 
 /** Where the changes are made, which decides their meeting if a boundary is added later. */
@@ -63,9 +81,7 @@ function additions(
   }
   if (role === 'heading' && span.end > layout.bodyEnd)
     throw invalid('A running header or footer cannot start an item. Select a line of the body, and change its title.');
-  const people =
-    role === 'attendee' && values?.name === undefined ? namesIn(layout.text, span, segmented().lexicon) : [];
-  const spans = people.length > 1 ? people.map((person) => person.span) : [span];
+  const spans = role === 'attendee' && values?.name === undefined ? peopleIn(segmented(), span) : [span];
   return spans.map((each) => ({ op: 'add', role, anchors: anchorsOf(layout, [each]), values }));
 }
 
@@ -81,6 +97,8 @@ function changesTo(source: LaidOutRecord, fact: RecordFact, edit: Extract<Edit, 
   const target = { ...factTarget(source, fact), before: fact.values };
   if (edit.op === 'merge' && (fact.role !== 'heading' || fact.pointer === '/items/0'))
     throw invalid('Only an item that follows another can be merged into it.');
+  if (edit.op === 'accept' && Object.keys(fact.values).length > 0)
+    return [{ op: 'set', ...target, values: fact.values }];
   if (edit.op !== 'set') return [{ op: 'delete', ...target }];
   if (Object.keys(edit.values).length === 0) throw invalid('Give at least one value to set.');
   checkValues(fact.role, edit.values);

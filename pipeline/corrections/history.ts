@@ -1,4 +1,5 @@
 // The corrections of one meeting as users see them, including the edits of its boundaries.
+import { changedValues } from '../../extractors/assemble/typed-values.ts';
 import { correctionLog } from '../../extractors/sources/corrections/log.ts';
 import { comparePositions } from '../../extractors/split/position.ts';
 import {
@@ -35,13 +36,17 @@ export function lastUndoable(history: readonly CorrectionEntry[]): number | null
 function summaryOf(change: Change): Summary {
   if (change.op === 'undo') return change;
   if (change.op === 'review') return { op: 'review' };
-  const {
-    op,
-    role,
-    anchors: [anchor],
-    values,
-  } = change;
-  return { op, role, ...(anchor && { page: anchor.page, quote: anchor.quote }), ...(values && { values }) };
+  const [anchor] = change.anchors;
+  const place = {
+    ...(change.role && { role: change.role }),
+    ...(anchor && { page: anchor.page, quote: anchor.quote }),
+  };
+  if (change.op === 'dismiss') return { op: 'dismiss', ...place, ...(change.code && { code: change.code }) };
+  const { op, before, values } = change;
+  // Accepting is stored as setting the values that a fact has, or as deleting an empty field.
+  const differing = op === 'set' ? before && changedValues(before, values) : before;
+  if (differing && Object.keys(differing).length === 0) return { op: 'accept', ...place };
+  return { op, ...place, ...(values && { values }) };
 }
 
 function boundaryHistory(inputs: readonly DocumentInput[], range: MeetingRange | null): CorrectionEntry[] {

@@ -1,5 +1,6 @@
 // Brings stored documents up to date with their inputs and profiles, in workers that stay warm between calls.
 
+import type { SuggestionList } from '../../schemas/correction.ts';
 import { describeBuild } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { MinutebookError } from '../errors.ts';
@@ -26,6 +27,8 @@ export interface Rebuilder {
   rebuild(id: string, override?: Configuration): Promise<void>;
   /** Prepares a worker in the background for a `rebuild` that is likely to follow. Changes no record. */
   warmUp?(id: string): void;
+  /** The tagger's near misses in a meeting. Shares the work of a running `warmUp`. */
+  suggest(id: string): Promise<SuggestionList>;
   close(): Promise<void>;
 }
 
@@ -48,22 +51,28 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
     return pool;
   };
   let hasStarted = false;
-  let warming: { readonly id: string; readonly done: Promise<void> } | null = null;
-  const warmUp = async (id: string): Promise<void> => {
+  const warming = new Map<string, Promise<SuggestionList>>();
+  const warmUp = async (id: string): Promise<SuggestionList> => {
+    const none = { textSha256: null, suggestions: [] };
     const file = await storedFile(store, id);
     const configuration = await optionsOfVersion(store, file.record?.version);
     const { version } = describeBuild(stageLabels, configuration);
     // An older record may have no usable caches.
-    if (!file.records.has(version)) return;
+    if (!file.records.has(version)) return none;
     const task = { original: originalOf(file, ''), attemptsBefore: 0, deliver: false, changedOnly: true, warmUp: true };
-    await poolFor(version, configuration).run(task);
+    const { suggestions = none, fault } = await poolFor(version, configuration).run({ ...task, only: id });
+    if (fault !== null) throw new MinutebookError(fault.code, fault.message);
+    return suggestions;
+  };
+  const suggest = (id: string): Promise<SuggestionList> => {
+    const running = warming.get(id) ?? warmUp(id).finally(() => warming.delete(id));
+    warming.set(id, running);
+    return running;
   };
   return {
+    suggest,
     warmUp(id) {
-      const finish = (): void => {
-        warming = null;
-      };
-      warming ??= { id, done: warmUp(id).then(finish, finish) };
+      if (warming.size === 0) suggest(id).catch(() => undefined);
     },
     async rebuild(id, override) {
       const file = await storedFile(store, id);
@@ -77,7 +86,7 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
       if (!hasStarted) log.write({ event: 'started', command: 'update', version, jobs, documents: 0 });
       hasStarted = true;
       // Waiting for that worker is quicker than starting another.
-      if (warming?.id === id) await warming.done;
+      await warming.get(id)?.catch(() => undefined);
       const result = await poolFor(version, configuration).run({
         original: originalOf(file, name),
         attemptsBefore: requested.status === 'needed' ? requested.attemptsBefore : 0,

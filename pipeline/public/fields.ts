@@ -85,7 +85,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   referrals: { copied: 'date evidence', text: 'body text' },
   actions: { copied: 'deadline evidence', text: 'text responsible' },
   closures: { copied: 'scope items suspectedItems evidence' },
-  issues: { copied: 'code severity path evidence', text: 'message' },
+  issues: { copied: 'code severity path evidence', text: 'message', omitted: 'dismissed' },
 };
 
 /** By `owner.field`, such as `decisions.text`. */

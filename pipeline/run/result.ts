@@ -1,4 +1,5 @@
 // Tasks and their results as plain data. Successes and failures have the same keys.
+import type { SuggestionList } from '../../schemas/correction.ts';
 import type { ErrorCode, Failure } from '../../schemas/failure.ts';
 import { errorTable, MinutebookError } from '../errors.ts';
 import type { Summary } from '../records/summary.ts';
@@ -14,7 +15,7 @@ export interface Task extends DocumentOptions {
   readonly explain?: boolean | undefined;
   /** The part of the pipeline to run; by default all of it. */
   readonly part?: Part;
-  /** Extracts without storing a result, so that the worker has its code compiled and the file loaded. */
+  /** Extracts without storing a result, which compiles the worker's code, loads the file and gives the suggestions. */
   readonly warmUp?: boolean;
 }
 
@@ -61,6 +62,8 @@ export interface Result {
   readonly worker: number;
   /** Pages that need OCR; only for the part `read`. */
   readonly ocrPages?: readonly number[];
+  /** Only for `warmUp`. */
+  readonly suggestions?: SuggestionList;
 }
 
 export const blankResult = {

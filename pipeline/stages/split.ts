@@ -35,15 +35,20 @@ export interface Extracted {
 export const split: Stage<Carried<Layout>, Carried<Split>> = {
   ...labelOf('split'),
   async run({ original, content: layout }, context) {
-    const { store, configuration, changedOnly } = context;
+    const { store, configuration, changedOnly, only } = context;
     const inputs = context.inputs ?? (await readInputs(store, original.sha256));
     const isSplit = context.split ?? configuration.split ?? true;
     const planned = planMeetings(original.sha256, isSplit ? findBoundaries(layout) : [], inputs);
     const listed = planned.map(({ id, range, digest }) => ({ id, range, digest }));
     const isVolume = planned.length > 1;
+    const wanted = planned.find(({ id }) => id === only);
     const content: Split = {
       manifest: { revision: inputs.at(-1)?.number ?? 0, meetings: listed },
-      meetings: isVolume && changedOnly ? await changedMeetings(original.sha256, planned, context) : planned,
+      meetings: wanted
+        ? [wanted]
+        : isVolume && changedOnly
+          ? await changedMeetings(original.sha256, planned, context)
+          : planned,
       layoutOf: isVolume ? sliceLayouts(layout) : () => layout,
     };
     return { original: await withStoredPath(store, original), content };

@@ -44,6 +44,8 @@ export interface DocumentOptions {
   readonly split?: boolean | undefined;
   /** In a volume, extracts only the meetings whose range, inputs or profile changed. */
   readonly changedOnly?: boolean | undefined;
+  /** In a volume, extracts only the meeting with this id. For runs that store nothing. */
+  readonly only?: string | undefined;
 }
 
 /** Gives the model's answer or failure as an input, or null if no text may be sent. `outline` is the rules'. */
@@ -64,7 +66,7 @@ export interface Context extends DocumentOptions {
   readonly offer?: ProfileOffer | undefined;
   /** Only in a run without a store. */
   readonly askModel?: AskModel | undefined;
-  /** Is given the candidates and annotations of each meeting, for `extract --explain`. */
+  /** Is given the candidates and annotations of each meeting, for `extract --explain` and suggestions. */
   readonly onAnnotated?: ((found: Found, annotated: Annotated) => void) | undefined;
   readonly signal: AbortSignal;
   /** Reads a PDF in the sandbox; rejects with a MinutebookError. */

@@ -73,8 +73,8 @@ export async function runTask(
   try {
     const fetching = task.original.stored === true ? await openFetching(task.original, context) : null;
     const original = fetching?.original ?? task.original;
-    const { inputs, split = context.split, changedOnly } = task;
-    const stageContext = { ...(fetching?.context ?? context), note, inputs, split, changedOnly };
+    const { inputs, split = context.split, changedOnly, only } = task;
+    const stageContext = { ...(fetching?.context ?? context), note, inputs, split, changedOnly, only };
     return passed(await run(original, stageContext, timer.enter).finally(() => fetching?.release()));
   } catch (error) {
     if (context.signal.aborted) return passed({ status: 'stopped' });

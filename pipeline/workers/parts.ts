@@ -1,6 +1,8 @@
 // Runs the part of the pipeline that one cluster job covers, and stores its output for the next job.
 
 import * as z from 'zod';
+import { suggestionsOf } from '../../extractors/explain/suggestions.ts';
+import type { Suggestion } from '../../schemas/correction.ts';
 import { minutesRecord } from '../../schemas/record.ts';
 import { extraction, pipeline, reading } from '../pipeline.ts';
 import { currentProfiles } from '../profiles/repository.ts';
@@ -48,9 +50,15 @@ export async function processTask(task: Task, context: Omit<Context, 'note'>): P
 
 /** The empty offer keeps profile assignments out of the store. Errors are left for the real run to report. */
 async function warmUp(original: Original, context: Context, enter: Enter): Promise<Success> {
-  await extraction.run(original, { ...context, offer: { profiles: [], force: false } }, enter).catch(() => undefined);
+  let suggestions: Suggestion[] = [];
+  const onAnnotated: Context['onAnnotated'] = (found) => {
+    suggestions = suggestionsOf(found);
+  };
+  const offer = { profiles: [], force: false };
+  const extracted = await extraction.run(original, { ...context, offer, onAnnotated }, enter).catch(() => undefined);
   await discardIfRemoved(context.store, original.sha256);
-  return partDone;
+  const textSha256 = extracted?.content.meetings.at(-1)?.record.extraction.textSha256 ?? null;
+  return { ...partDone, suggestions: { textSha256, suggestions } };
 }
 
 /** Runs one part. Never rejects: whatever happens is in the result. */

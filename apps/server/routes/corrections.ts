@@ -1,10 +1,10 @@
-// Routes to read and save the corrections of a document, and to export it as gold.
+// Routes to read and save the corrections of a document, to suggest some, and to export it as gold.
 import { goldOf } from '../../../pipeline/corrections/gold.ts';
 import { saveCorrection } from '../../../pipeline/corrections/save.ts';
 import { type CorrectedMeeting, readCorrections } from '../../../pipeline/corrections/state.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { documentState } from '../../../pipeline/records/repository.ts';
-import { correctionRequest, correctionState } from '../../../schemas/correction.ts';
+import { correctionRequest, correctionState, suggestionList } from '../../../schemas/correction.ts';
 import { goldRecord } from '../../../schemas/gold.ts';
 import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
@@ -49,6 +49,21 @@ export function addCorrections(app: App, context: ServerContext): void {
       const signer = authorOf(request);
       const author = body.author === undefined || body.author === signer ? signer : `${body.author} (${signer})`;
       return saveCorrection(context, params.id, { ...body, author });
+    },
+  );
+  app.get(
+    '/v1/documents/:id/suggestions',
+    {
+      config: { scope: 'review' },
+      schema: {
+        summary: 'Facts that the tagger nearly found in a document',
+        params: documentPath,
+        response: { 200: suggestionList, ...otherwise },
+      },
+    },
+    async ({ params }) => {
+      await requireRecord(context, params.id);
+      return context.rebuilder.suggest(params.id);
     },
   );
   app.get(

@@ -19,7 +19,7 @@ export function withCorrections(before: Draft, inputs: readonly DocumentInput[])
   );
   if (inForce.length === 0) return before.input;
   const { layout } = before.segmented;
-  const { batches, access, reviews, lost } = locate(layout, inForce);
+  const { batches, access, dismissals, reviews, lost } = locate(layout, inForce);
   const draft = batches.reduce(withBatch, before);
   if (draft.items.length === 0) lost.push(...needingAnItem(inForce));
   const isReviewed =
@@ -37,7 +37,7 @@ export function withCorrections(before: Draft, inputs: readonly DocumentInput[])
     );
   const unanchored = [...new Set(lost.map(({ number }) => number))];
   const status = isReviewed ? 'reviewed' : 'corrected';
-  return withSource(draft, 'correction', [], { issues, corrections: { access, unanchored, status } });
+  return withSource(draft, 'correction', [], { issues, corrections: { access, dismissals, unanchored, status } });
 }
 
 /** Headings come first, since the other changes may concern facts that are found only under them. */

@@ -2,6 +2,7 @@
 import type { HeadingAnnotation } from '../../annotations/annotation.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { numberMark } from '../../segment/numbering/marks.ts';
+import { sentencesIn } from '../../text/sentences.ts';
 import { linesIn, type Span } from '../../text/span.ts';
 
 type Heading = Pick<HeadingAnnotation, 'start' | 'end' | 'from' | 'to' | 'number' | 'level'>;
@@ -20,7 +21,19 @@ export function headingAt(segmented: Segmented, selection: Span, knownTitle?: st
     knownTitle && known >= heading.start
       ? { start: known, end: known + knownTitle.length }
       : { start: titleStart, end: printed.endsWith(':') ? end - 1 : end };
-  return { ...(title.start < title.end ? title : heading), from: heading.start, to: end, number, level };
+  const named = title.start < title.end ? title : ((number && openingWords(segmented, end)) ?? heading);
+  return { ...named, from: heading.start, to: end, number, level };
+}
+
+/** The title of a bare number: the first sentence of the next line of text, which stays in the item's body. */
+function openingWords(segmented: Segmented, offset: number): Span | null {
+  const { layout, lexicon } = segmented;
+  const [lead = '', words = ''] =
+    /^([\s.:)–-]{0,8})(.{0,120})(?=\s|$)/u.exec(layout.text.slice(offset, layout.bodyEnd))?.slice(1) ?? [];
+  const start = offset + lead.length;
+  const line = { start, end: start + (words.split('\t')[0] ?? '').length };
+  const [sentence] = sentencesIn(layout.text, line, lexicon);
+  return sentence && markerIn(segmented, line).number === null ? { start: sentence.start, end: sentence.end } : null;
 }
 
 function markerIn(

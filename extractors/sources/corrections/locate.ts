@@ -10,12 +10,14 @@ import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
 import { isInRange, positionAt } from '../../split/position.ts';
 import type { Span } from '../../text/span.ts';
+import type { Dismissal } from './dismissals.ts';
 import type { Batch, LocatedChange } from './edits.ts';
 import type { LoggedCorrection } from './log.ts';
 
 export interface Located {
   readonly batches: Batch[];
   readonly access: AccessChange[];
+  readonly dismissals: Dismissal[];
   /** What each review covers. */
   readonly reviews: MeetingRange[];
   /** The targets that were not found, each with the number of its correction. */
@@ -24,7 +26,7 @@ export interface Located {
 
 export function locate(layout: Layout, corrections: readonly LoggedCorrection[]): Located {
   let pending: LocatedChange[] = [];
-  const located: Located = { batches: [{ changes: pending }], access: [], reviews: [], lost: [] };
+  const located: Located = { batches: [{ changes: pending }], access: [], dismissals: [], reviews: [], lost: [] };
   const passagesOf = (target: Target, number: number): Span[] | null => {
     const passages = target.anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
     if (passages.length === target.anchors.length) return passages;
@@ -53,6 +55,10 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[])
       );
       located.reviews.push(change);
       for (const target of change.closed) addAccess('close', target, number);
+    } else if (change.op === 'dismiss') {
+      // If its text is gone, so is the warning, or it needs a new look. Nothing is lost.
+      const passages = change.anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
+      located.dismissals.push({ ...change, passages });
     } else if (change.op === 'close' || change.op === 'open') addAccess(change.op, change, number);
     else if (change.op !== 'undo') pending.push(...locateFact(change.op, change, number));
   };

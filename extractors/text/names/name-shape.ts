@@ -14,6 +14,9 @@ const capitalised =
   /^["“”‘'’]?(?:\p{Lu}[\p{L}\p{M}'’.\-‐‑\u00AD]*|\p{Ll}{1,3}['’-]?\p{Lu}\p{L}[\p{L}\p{M}'’-]*)["“”’'*]{0,2}$/u;
 const initial = /^\p{Lu}(?:\.?\p{Lu}\.?)?\.?$|^(?:\p{Lu}\p{Ll}?\.){2,6}$/u;
 
+/** The "v." of "G. v. Ek" and the "v.d." of "J. v.d. Ek". After a whole name, it more often means "by" or "versus". */
+const abbreviatedParticle = /^(?:\p{Ll}\.){1,2}$/u;
+
 /** The words of a span with their places; signs that stand alone are no words. */
 export function wordsIn(text: string, span: Span): Span[] {
   return inkRuns(text, span.start, span.end, longestWord).filter((word) => hasWord(text, word.start, word.end));
@@ -29,6 +32,7 @@ export function nameLength(text: string, tokens: readonly Span[], words: NameWor
     // A function word may be a surname ("Li An") if it is capitalised and nothing follows.
     const isSurname = i > 0 && next === '' && /^\p{Lu}\p{Ll}{1,3}$/u.test(word);
     if (nameParticles.has(i > 0 ? word.toLowerCase() : word) && isParticleFollowed(next, words)) continue;
+    if (abbreviatedParticle.test(word) && length > 0 && initial.test(wordAt(text, tokens, length - 1))) continue;
     if (
       !isNameWord(word, words) &&
       !(i > 0 && nameSuffixes.has(word.toLowerCase())) &&

@@ -30,7 +30,7 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
     store,
     configuration: defaultConfiguration,
     keys,
-    rebuilder: { rebuild: away, close: async () => undefined },
+    rebuilder: { rebuild: away, suggest: away, close: async () => undefined },
     catalogue: { read: away, status: away, changed: () => undefined, file: () => '', close: async () => undefined },
     feed: openChangeFeed(store),
     news: { listen: () => () => undefined, close: () => undefined },

@@ -50,6 +50,7 @@ describe('the OpenAPI document', () => {
       '/v1/documents/{id}/pages/{page}',
       '/v1/documents/{id}/record',
       '/v1/documents/{id}/retry',
+      '/v1/documents/{id}/suggestions',
       '/v1/documents/{id}/text',
       '/v1/events/s3',
       '/v1/failures',

@@ -25,6 +25,15 @@ describe('offices with a rank in digits, and firms behind a name', () => {
   ])('%s: %s', (code, text, expected) => expect(names(text, code)).toEqual(expected));
 });
 
+describe('an abbreviated particle', () => {
+  it.each([
+    ['de', 'K. Ostwald, G. v. Tannow', ['K. Ostwald', 'G. v. Tannow']],
+    ['de', 'G. v. Tannow, K. Ostwald', ['G. v. Tannow', 'K. Ostwald']],
+    ['nl', 'P. Jansen, J. v. d. Berg, K. Smit', ['P. Jansen', 'J. v. d. Berg', 'K. Smit']],
+    ['da', 'Anna Holm v. Boligselskabet', ['Anna Holm']],
+  ])('%s: %s', (code, text, expected) => expect(names(text, code)).toEqual(expected));
+});
+
 describe('owners behind the number of their home', () => {
   it.each([
     ['nl', 'nr. 3 dhr. H. Jansen', ['H. Jansen']],

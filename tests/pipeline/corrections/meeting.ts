@@ -2,7 +2,7 @@
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { anchorEdits } from '../../../pipeline/corrections/changes.ts';
 import { extractPages } from '../../../pipeline/run/extract-pages.ts';
-import type { Edit } from '../../../schemas/correction.ts';
+import { correctionVersion, type Edit } from '../../../schemas/correction.ts';
 import type { DocumentInput } from '../../../schemas/input.ts';
 import type { Profile } from '../../../schemas/profile.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
@@ -44,10 +44,10 @@ export async function openMeeting(initial: Conditions = {}) {
   let record = original;
   const correct = async (...edits: Edit[]) => {
     const changes = anchorEdits({ record, layout: layOut(pagesOf(initial.misread)) }, edits, null);
-    const data = { formatVersion: '1.0.0', author: 'Zelda', time: '2024-04-01T10:00:00Z', changes };
+    const data = { formatVersion: correctionVersion, author: 'Zelda', time: '2024-04-01T10:00:00Z', changes };
     inputs.push({ number: inputs.length + 1, kind: 'correction', at: null, data });
     record = await extract();
     return record;
   };
-  return { original, extract, correct };
+  return { original, inputs, extract, correct };
 }

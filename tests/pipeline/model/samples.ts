@@ -94,7 +94,11 @@ export const modelIssues = ({ issues }: MinutesRecord) =>
 export async function archiveOf(...meetings: string[][]) {
   const store = openMemoryStore();
   const file = fileOf('marsh.pdf', meetings);
-  const rebuilder = { rebuild: async () => void (await importFile(store, file)), close: async () => undefined };
+  const rebuilder = {
+    rebuild: async () => void (await importFile(store, file)),
+    suggest: async () => ({ textSha256: null, suggestions: [] }),
+    close: async () => undefined,
+  };
   await rebuilder.rebuild();
   const sent: string[] = [];
   const assistWith = (send: Send, change: Partial<RequestSettings> = {}, id = file.id) =>

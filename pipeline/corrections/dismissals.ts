@@ -1,0 +1,19 @@
+// Turns the dismissal of an issue into an anchored change.
+import { isDismissible, placeOf } from '../../extractors/sources/corrections/dismissals.ts';
+import type { Change } from '../../schemas/correction.ts';
+import { MinutebookError } from '../errors.ts';
+import { anchorsOf, type LaidOutRecord } from './targets.ts';
+
+/** Throws `bad_args` if there is no such issue, or if it cannot be dismissed. */
+export function issueDismissal({ record, layout }: LaidOutRecord, pointer: string): Change {
+  const issue = record.issues.find((_, i) => pointer === `/issues/${i}`);
+  if (!issue)
+    throw new MinutebookError(
+      'bad_args',
+      `The record has no issue ${JSON.stringify(pointer)}. Give a pointer such as /issues/0.`,
+    );
+  if (!isDismissible(issue))
+    throw new MinutebookError('bad_args', `${issue.code} cannot be dismissed. It ends when its cause is corrected.`);
+  const { spans, path } = placeOf(issue, record);
+  return { op: 'dismiss', code: issue.code, anchors: anchorsOf(layout, spans), ...(spans.length === 0 && { path }) };
+}
