@@ -3,7 +3,23 @@
 //   Godkendelse af dagsorden ............ 3
 import { type Block, firstLine, type Line, lastLine } from './model.ts';
 import { pageWords } from './page-labels.ts';
-import { layoutThresholds as t } from './thresholds.ts';
+
+const t = {
+  /** A line of a contents list ends in at least this many leader dots. */
+  leaderDots: 4,
+  /** Rows that end in rising page numbers before they make a contents list. */
+  contentsRows: 3,
+  /** Blocks that one entry may have above the row with its page, where a word for page tells the rows. */
+  contentsEntryBlocks: 7,
+  /** The same without such a word: the first lines of a title that wraps. */
+  contentsTitleBlocks: 2,
+  /** At least this share of the entries recur as headings; the others may be misread or reworded. */
+  contentsRecurShare: 0.3,
+  /** The first entry may name a page this far past the end: a file may lack its cover, or hold only the list. */
+  contentsFrontPages: 5,
+  /** Letters by which a title is found again: headings wrap at other places than their entries. */
+  contentsTitleLetters: 16,
+} as const;
 
 const leaders = new RegExp(`(?:[.·…_]\\s?){${t.leaderDots},400}\\s{0,4}(?:\\d{0,4}|[ivxl]{1,7})\\s{0,3}$`, 'u');
 

@@ -18,11 +18,14 @@ export function joinJustified<R extends Row>(page: PageModel, rows: readonly R[]
   const to = mostCommon(full, (line) => Math.round(right(line.box)));
   return rows.map((row, i) => {
     if (row.lines.length < 2) return row;
+    const words = row.lines.flatMap((line) => line.words);
+    const gaps = gapsOf({ words });
+    // The first gap may be the tab after a list mark.
+    if (!areAlike(gaps.slice(1), t.justifiedGap)) return row;
     const line = lineOf(
       page,
-      row.lines.flatMap(({ words }) => words.map(({ word }) => word)),
+      words.map(({ word }) => word),
     );
-    const gaps = gapsOf(line);
     const fillsPage =
       full.length >= t.justifiedSample &&
       Math.abs(line.box[0] - from) < t.indentPt &&
@@ -66,7 +69,7 @@ function gapsOf({ words }: Pick<Line, 'words'>): number[] {
 }
 
 function areAlike(gaps: readonly number[], share: number): boolean {
-  return Math.min(...gaps) > share * Math.max(...gaps);
+  return gaps.length === 0 || Math.min(...gaps) > share * Math.max(...gaps);
 }
 
 /** A vertical rule crosses the line. */

@@ -5,7 +5,27 @@
 import type { PageModel, Word } from '../../schemas/pages.ts';
 import { sizeOf } from './lines.ts';
 import { enclosing, right } from './model.ts';
-import { superscriptThresholds as t } from './thresholds.ts';
+
+/** When a word is a superscript. Sizes and distances are shares of the font size of its neighbour. */
+const t = {
+  /** Characters of the longest: `22nd,` or `1ères`. */
+  characters: 7,
+  /** Word processors set them in 0.58 to 0.8 of the size; text beside a large number or initial is smaller. */
+  leastSize: 0.5,
+  mostSize: 0.85,
+  /** They are raised by a third to a half; the line above is a whole em away. */
+  leastRiseEm: 0.2,
+  mostRiseEm: 0.65,
+  /** Baselines that differ by less (points) are the same. */
+  leastRisePt: 1,
+  /** At most a stretched space lies between both, and less than the second where they touch. */
+  gapEm: 1,
+  touchingEm: 0.15,
+  /** Its line is within this many of its own font sizes. The next line of ordinary text is not, which saves the search. */
+  reachEm: 1.1,
+  /** Words below it that are compared: more than a row has, and a bound on crowded pages. */
+  reach: 80,
+} as const;
 
 /** Given a page, returns it with its superscripts lowered, and with raised endings joined to the word that they touch. */
 export function withSuperscripts(page: PageModel): PageModel {
@@ -13,17 +33,12 @@ export function withSuperscripts(page: PageModel): PageModel {
   const words = page.words
     .filter(({ turned, confidence }) => !turned && confidence === undefined)
     .sort((a, b) => a.baseline - b.baseline);
-  const largest = page.styles.reduce((most, { size }) => Math.max(most, size), 0);
   const changed = new Map<Word, Word | null>();
   let below = 0;
   for (const word of words) {
     if (word.text.length > t.characters || page.styles[word.style]?.footnoteMark) continue;
-    const em = sizeOf(page, word);
     while ((words[below]?.baseline ?? Infinity) <= word.baseline + t.leastRisePt) below++;
-    const foot = word.baseline + t.mostRiseEm * Math.min(largest, em / t.leastSize);
-    let end = below;
-    while (end < below + t.reach && (words[end]?.baseline ?? Infinity) <= foot) end++;
-    const base = end > below ? baseOf(page, word, words.slice(below, end)) : undefined;
+    const base = baseOf(page, word, words, below);
     if (!base) continue;
     if (isEnding(page, word, base)) {
       changed.set(base, { ...base, text: base.text + word.text, box: enclosing([base.box, word.box]) });
@@ -35,15 +50,19 @@ export function withSuperscripts(page: PageModel): PageModel {
 }
 
 /** The nearest neighbour that a word is raised above; none where text lies right below it. */
-function baseOf(page: PageModel, word: Word, lower: readonly Word[]): Word | undefined {
-  const near = lower.filter((other) => {
+function baseOf(page: PageModel, word: Word, words: readonly Word[], below: number): Word | undefined {
+  const foot = word.baseline + t.reachEm * sizeOf(page, word);
+  let base: Word | undefined;
+  for (let i = below; i < below + t.reach; i++) {
+    const other = words[i];
+    if (!other || other.baseline > foot) break;
     const em = sizeOf(page, other);
-    const rise = (other.baseline - word.baseline) / em;
-    const isRaised = rise >= t.leastRiseEm && rise <= t.mostRiseEm;
-    return isRaised && other.hidden === word.hidden && gapBetween(word, other) < t.gapEm * em;
-  });
-  if (near.some((other) => gapBetween(word, other) < -t.touchingEm * sizeOf(page, other))) return undefined;
-  return near.sort((a, b) => gapBetween(word, a) - gapBetween(word, b))[0];
+    const [rise, gap] = [(other.baseline - word.baseline) / em, gapBetween(word, other)];
+    if (rise < t.leastRiseEm || rise > t.mostRiseEm || other.hidden !== word.hidden || gap >= t.gapEm * em) continue;
+    if (gap < -t.touchingEm * em) return undefined;
+    if (!base || gap < gapBetween(word, base)) base = other;
+  }
+  return base;
 }
 
 /** Points between two words; negative where they overlap. */

@@ -126,20 +126,6 @@ export const layoutThresholds = {
   furnitureDepth: 8,
   /** A title stands at most so far (em) below the number that heads it on a line of its own. */
   headingPitchEm: 1.7,
-  /** A line of a contents list ends in at least this many leader dots. */
-  leaderDots: 4,
-  /** Rows that end in rising page numbers before they make a contents list. */
-  contentsRows: 3,
-  /** Blocks that one entry may have above the row with its page, where a word for page tells the rows. */
-  contentsEntryBlocks: 7,
-  /** The same without such a word: the first lines of a title that wraps. */
-  contentsTitleBlocks: 2,
-  /** At least this share of the entries recur as headings; the others may be misread or reworded. */
-  contentsRecurShare: 0.3,
-  /** The first entry may name a page this far past the end: a file may lack its cover, or hold only the list. */
-  contentsFrontPages: 5,
-  /** Letters by which a title is found again: headings wrap at other places than their entries. */
-  contentsTitleLetters: 16,
   /** Rows in a line that share their columns before we call it a table. */
   tableRows: 2,
   /** A line is bold or italic when more than this share of its letters is. */
@@ -152,25 +138,6 @@ export const layoutThresholds = {
   underlineShortEm: 0.3,
   /** A line is underlined when printed lines run below more than this share of its width. */
   underlinedShare: 0.7,
-} as const;
-
-/** When a word is a superscript. Sizes and distances are shares of the font size of its neighbour. */
-export const superscriptThresholds = {
-  /** Characters of the longest: `22nd,` or `1ères`. */
-  characters: 7,
-  /** Word processors set them in 0.58 to 0.8 of the size; text beside a large number or initial is smaller. */
-  leastSize: 0.5,
-  mostSize: 0.85,
-  /** They are raised by a third to a half; the line above is a whole em away. */
-  leastRiseEm: 0.2,
-  mostRiseEm: 0.65,
-  /** Baselines that differ by less (points) are the same. */
-  leastRisePt: 1,
-  /** At most a stretched space lies between both, and less than the second where they touch. */
-  gapEm: 1,
-  touchingEm: 0.15,
-  /** Words below it that are compared: more than a row has, and a bound on crowded pages. */
-  reach: 80,
 } as const;
 
 /** When a column at the side of a page is none of its text. */
