@@ -5,7 +5,7 @@ import { template } from './template.ts';
 
 export const profileVersion = '1.0.0';
 
-export const profileLimits = { nameLength: 100, phraseLength: 200, phrases: 200, roster: 2000 } as const;
+export const profileLimits = { nameLength: 100, phraseLength: 200, phrases: 200, roster: 2000, leftOut: 1000 } as const;
 
 const phrase = z
   .string()
@@ -58,6 +58,11 @@ export const profile = z.strictObject({
     .optional()
     .describe('unusual month names'),
   useRules: z.array(profileGroup).optional().describe('fact groups for which the learned part is turned off'),
+  leftOut: z
+    .array(z.hash('sha256'))
+    .max(profileLimits.leftOut)
+    .optional()
+    .describe('ids of stored documents that it is neither learned from nor applied to'),
   template: template.optional().describe('identifies its documents; without it, the profile applies to all'),
   learned: learned.optional().describe('written by `minutebook learn`; do not edit'),
 });

@@ -1,6 +1,7 @@
 // The review queue, and the jobs that learn, apply and roll back a profile. See docs/corrections.md.
 import * as z from 'zod';
 import { factSummary } from './correction.ts';
+import { profileGroup } from './profile.ts';
 import { reviewStatus } from './record.ts';
 
 const progress = z.strictObject({ done: z.int(), total: z.int() });
@@ -33,6 +34,25 @@ export type ReviewQueue = z.infer<typeof reviewQueue>;
 const previewedDocument = document.extend({ removed: z.array(factSummary), added: z.array(factSummary) });
 export type PreviewedDocument = z.infer<typeof previewedDocument>;
 
+const lesson = z.strictObject({
+  list: z.enum([
+    'labels',
+    'outcomes',
+    'organizations',
+    'bodies',
+    'locations',
+    'roster',
+    'attachmentNames',
+    'notHeadings',
+  ]),
+  meaning: z.string().nullable().describe('the kind of label, or the outcome'),
+  phrases: z.array(z.string()),
+});
+export type Lesson = z.infer<typeof lesson>;
+
+const effect = z.strictObject({ role: factSummary.shape.role, added: z.int(), changed: z.int(), removed: z.int() });
+export type Effect = z.infer<typeof effect>;
+
 const preview = z.strictObject({
   name: z.string().describe('of the profile'),
   hash: z.string(),
@@ -43,7 +63,13 @@ const preview = z.strictObject({
     .nullable()
     .describe('leave-one-out F1; null with one example'),
   affected: z.int().describe('unreviewed documents that will be extracted again'),
-  documents: z.array(previewedDocument).describe('a sample of them'),
+  documents: z.array(previewedDocument).describe('those of a sample of them whose facts change'),
+  unchanged: z.int().describe('the other documents of the sample'),
+  effects: z.array(effect).describe('facts in the sample, by role'),
+  lessons: z.array(lesson).describe('names and phrases that the profile did not have before'),
+  turnedOff: z.array(profileGroup).describe('groups of facts that learning made worse, and that it leaves alone'),
+  learnedFrom: z.array(document),
+  leftOut: z.array(document).describe('neither learned from nor read with the profile'),
 });
 export type Preview = z.infer<typeof preview>;
 

@@ -27,7 +27,7 @@ export async function assignProfile(
   const { revision, profiles } = await currentProfiles(store);
   if (revision === 0) return null;
   const { pin } = await readHistory(store, fileId);
-  const selection = selectPinned(text, profiles, pin);
+  const selection = selectPinned(id, text, profiles, pin);
   await appendAssignment(store, id, assignmentRank(revision, pin), versionFor(version, selection));
   return selection;
 }
@@ -57,7 +57,7 @@ export async function offerToDocument(
 /** True if extracting the document again would select the profile of its current record. Reads no PDF or page cache. */
 export async function hasCurrentProfile(
   store: Store,
-  { record, history }: DocumentState,
+  { id, record, history }: DocumentState,
   { revision, profiles }: StoredProfiles,
 ): Promise<boolean> {
   if (record === null) return false;
@@ -67,13 +67,19 @@ export async function hasCurrentProfile(
   const rank = assignmentRank(revision, history.pin);
   if (history.assignments.some((one) => one.rank === rank && one.version === version)) return true;
   const text = await textOf(store, record);
-  return text !== null && versionFor(base, selectPinned(text, profiles, history.pin)) === version;
+  return text !== null && versionFor(base, selectPinned(id, text, profiles, history.pin)) === version;
 }
 
-function selectPinned(text: string, profiles: readonly Profile[], pin: Pin | null): Selection | null {
+function selectPinned(id: string, text: string, stored: readonly Profile[], pin: Pin | null): Selection | null {
+  const profiles = profilesFor(id, stored);
   const preferred = pin === null ? undefined : profiles.find((profile) => nameDigest(profile) === pin.profile);
   if (preferred !== undefined && pin?.kind === 'force') return selectProfile({ text }, [preferred], { force: true });
   return selectProfile({ text }, profiles, { preferred });
+}
+
+/** Without those that leave this document out. */
+export function profilesFor(id: string, profiles: readonly Profile[]): Profile[] {
+  return profiles.filter(({ leftOut }) => !leftOut?.includes(id));
 }
 
 /** A pin refers to the name, so it survives edits of the profile. Keys hold no user-supplied text. */

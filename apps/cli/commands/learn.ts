@@ -46,6 +46,12 @@ export function addLearn(program: Command): void {
     )
     .addOption(storeOption().conflicts(fileOptions))
     .addOption(new Option('--document <id>', 'learn only the template of this document').conflicts(fileOptions))
+    .addOption(
+      new Option(
+        '--leave-out <id...>',
+        'neither learn from these documents nor apply the profile to them; replaces the earlier list ("none" clears it)',
+      ).conflicts([...fileOptions, 'rollback']),
+    )
     .addOption(new Option('--apply', 'store the profiles and update their documents').conflicts(fileOptions))
     .addOption(
       new Option(
@@ -64,6 +70,8 @@ export function addLearn(program: Command): void {
     .addOption(limitOption())
     .action((options: LearnOptions & StoreLearnOptions, self: Command) => {
       checkModelFiles();
+      if (options.leaveOut && !options.document)
+        throw new MinutebookError('bad_args', '--leave-out needs --document, to name the template.');
       if (!fileOptions.some((name) => name in options)) return learnInStore(options, settingsOf(self));
       if (!options.gold || !options.out)
         throw new MinutebookError('bad_args', 'To learn from files, give both --gold DIR and --out FILE.');

@@ -19,6 +19,7 @@ import { valuesText } from './fact-view.ts';
 export interface StoreLearnOptions {
   readonly store: string;
   readonly document?: string;
+  readonly leaveOut?: string[];
   readonly apply?: true;
   readonly rollback?: string;
 }
@@ -37,8 +38,9 @@ export async function learnInStore(options: StoreLearnOptions, settings: Setting
     return settings.json ? printJson({ name: profile.name, ...result }) : undefined;
   }
   const profiles: Preview[] = [];
+  const leaveOut = options.leaveOut && (await storedIds(store, options.leaveOut));
   for (const id of await startingDocuments(store, learner, options.document)) {
-    const { profile, preview } = await learner.propose(id);
+    const { profile, preview } = await learner.propose({ document: id, leaveOut });
     if (profiles.some(({ hash }) => hash === preview.hash)) continue;
     profiles.push(preview);
     if (!settings.json) print(previewText(preview));
@@ -53,6 +55,11 @@ export async function learnInStore(options: StoreLearnOptions, settings: Setting
         ? 'To go back, run the command with --rollback NAME.'
         : 'Nothing was changed. Add --apply to update the documents.',
     );
+}
+
+async function storedIds(store: Store, named: readonly string[]): Promise<string[]> {
+  const ids = named.filter((id) => id !== 'none');
+  return Array.fromAsync(ids, async (id) => (await findResult(store, id)).id ?? id);
 }
 
 /** One document of each template to learn. */
@@ -93,7 +100,8 @@ async function update(
   }
 }
 
-function previewText({ name, examples, score, affected, documents }: Preview): string {
+function previewText(preview: Preview): string {
+  const { name, examples, score, affected, documents, unchanged, lessons, turnedOff, leftOut } = preview;
   const percent = (share: number | null): string => (100 * (share ?? 0)).toFixed(1);
   const lines = (sign: string, facts: readonly FactSummary[]): string[] => [
     ...facts.slice(0, maxLines).map(({ role, values }) => `  ${sign} ${role} ${valuesText(values)}`),
@@ -104,9 +112,15 @@ function previewText({ name, examples, score, affected, documents }: Preview): s
     score
       ? `Leave-one-out F1: ${percent(score.rules)} with the rules, ${percent(score.profile)} with the profile.`
       : 'Review another one to get a score.',
-    `It applies to ${counted(affected, 'other document')}${affected > documents.length ? `, of which ${documents.length} are previewed` : ''}.`,
+    ...lessons.map(
+      ({ list, meaning, phrases }) =>
+        `  new ${list}${meaning ? ` (${meaning})` : ''}: ${oneLine(phrases.join(', '), 200)}`,
+    ),
+    ...(turnedOff.length > 0 ? [`It is turned off for: ${turnedOff.join(', ')}.`] : []),
+    ...leftOut.map(({ id, name: file }) => `Left out: ${id.slice(0, shownDigits)}  ${oneLine(file)}`),
+    `It applies to ${counted(affected, 'other document')}, and changes ${documents.length} of the ${documents.length + unchanged} previewed.`,
     ...documents.flatMap(({ id, name: file, removed, added }) => [
-      `\n${id.slice(0, shownDigits)}  ${oneLine(file)}${removed.length + added.length === 0 ? '  unchanged' : ''}`,
+      `\n${id.slice(0, shownDigits)}  ${oneLine(file)}`,
       ...lines('-', removed),
       ...lines('+', added),
     ]),

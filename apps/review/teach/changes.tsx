@@ -8,15 +8,24 @@ import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { TermBadge, useTerm } from '../ui/term.tsx';
+import { type Choice, LeaveOut } from './leave-out.tsx';
 import { messages } from './messages.ts';
 
-export function Changes({ preview: { affected, documents } }: { readonly preview: Preview }): ReactNode {
+interface ChangesProps {
+  readonly preview: Preview;
+  /** Absent once the profile is applied. */
+  readonly choice: Choice | undefined;
+}
+
+export function Changes({ preview: { affected, documents, unchanged }, choice }: ChangesProps): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
+  const previewed = documents.length + unchanged;
   if (affected === 0) return <p className="muted">{t.noOthers}</p>;
   return (
     <>
-      <h2>{t.changes(documents.length, affected)}</h2>
+      <h2>{t.changes(documents.length, previewed)}</h2>
+      {previewed < affected && <p className="muted">{t.sample(affected)}</p>}
       {documents.map(({ id, name, date, removed, added }, index) => (
         <details key={id} className="card" open={index === 0}>
           <summary>
@@ -24,13 +33,16 @@ export function Changes({ preview: { affected, documents } }: { readonly preview
             {date && <span className="muted">{format.date(date)}</span>}
             {removed.length > 0 && <Badge tone="danger">{t.removed(removed.length)}</Badge>}
             {added.length > 0 && <Badge tone="success">{t.added(added.length)}</Badge>}
-            {removed.length + added.length === 0 && <Badge>{t.unchanged}</Badge>}
+            {choice?.leftOut.has(id) && <Badge>{t.isLeftOut}</Badge>}
           </summary>
+          <div className="row">
+            {choice && <LeaveOut id={id} name={name} choice={choice} />}
+            <Link href={`/documents/${id}`}>{t.open}</Link>
+          </div>
           <div className="teach-columns">
             <Facts title={t.before} facts={removed} />
             <Facts title={t.after} facts={added} />
           </div>
-          <Link href={`/documents/${id}`}>{t.open}</Link>
         </details>
       ))}
     </>

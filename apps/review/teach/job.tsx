@@ -9,6 +9,8 @@ import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { ErrorState, Loading } from '../ui/states.tsx';
 import { Changes } from './changes.tsx';
+import { DocumentChoices, useChoice } from './leave-out.tsx';
+import { Lessons } from './lessons.tsx';
 import { messages } from './messages.ts';
 import { ProgressBar, pollInterval } from './progress.tsx';
 import { RollBack } from './roll-back.tsx';
@@ -30,6 +32,7 @@ export function Job({ id }: { readonly id: string }): ReactNode {
     refetchInterval: ({ state }) => (isRunning(state.data?.state) && !state.error ? pollInterval : false),
   });
   const apply = useMutation({ mutationFn: () => api(`${url}/apply`, { method: 'POST' }), onSuccess: () => refetch() });
+  const choice = useChoice(job?.preview);
   const isDone = job?.state === 'applied' || job?.state === 'rolled-back';
   // The records that other pages have cached are out of date now.
   useEffect(() => {
@@ -38,7 +41,8 @@ export function Job({ id }: { readonly id: string }): ReactNode {
   if (error) return <ErrorState error={error} onRetry={refetch} />;
   if (!job) return <Loading />;
   const { state, progress, preview } = job;
-  const failure = apply.error ?? (job.error && new Error(job.error));
+  const open = state === 'ready' ? choice : undefined;
+  const failure = apply.error ?? choice.error ?? (job.error && new Error(job.error));
   return (
     <>
       {preview && (
@@ -48,8 +52,12 @@ export function Job({ id }: { readonly id: string }): ReactNode {
               <Link className="button" href="/teach">
                 {t.discard}
               </Link>
-              <Button variant="primary" disabled={apply.isPending} onClick={() => apply.mutate()}>
-                {t.apply(preview.affected)}
+              <Button
+                variant="primary"
+                disabled={apply.isPending || choice.isPending}
+                onClick={() => (choice.isChanged ? choice.learnAgain() : apply.mutate())}
+              >
+                {choice.isChanged ? t.updatePreview : t.apply(preview.affected)}
               </Button>
             </>
           )}
@@ -60,11 +68,13 @@ export function Job({ id }: { readonly id: string }): ReactNode {
       {isRunning(state) && <ProgressBar label={t.states[state]} progress={progress} />}
       {state === 'ready' && (
         <p role="status" className="notice info">
-          {t.states.ready}
+          {choice.isChanged ? t.previewOutdated : t.states.ready}
         </p>
       )}
       {isDone && <Outcome job={job} />}
-      {preview && <Changes preview={preview} />}
+      {preview && <Lessons preview={preview} />}
+      {preview && <DocumentChoices preview={preview} choice={open} />}
+      {preview && <Changes preview={preview} choice={open} />}
     </>
   );
 }

@@ -10,10 +10,13 @@ const learner = openLearner(await openStore(process.argv[2] ?? '', { create: fal
 const send = (reply: Reply<unknown>): void => void process.send?.(reply, () => undefined);
 const onProgress: OnProgress = (progress) => send({ progress });
 
+function run({ method, input }: Call): Promise<unknown> {
+  if (method === 'queue') return learner.queue(input, onProgress);
+  return method === 'propose' ? learner.propose(input, onProgress) : learner.affected(input);
+}
+
 process.on('message', (call: Call) => {
-  const running =
-    call.method === 'queue' ? learner.queue(call.input, onProgress) : learner[call.method](call.input, onProgress);
-  running.then(
+  run(call).then(
     (result) => send({ result }),
     (error: unknown) => send({ fault: faultOf(error, 'learn') }),
   );

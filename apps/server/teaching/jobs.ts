@@ -1,6 +1,6 @@
 // The server's jobs that learn, apply or roll back a profile. They are held in memory; profiles and records are stored.
 import { randomUUID } from 'node:crypto';
-import type { Learner, OnProgress, Proposal } from '../../../evaluation/teaching/learner.ts';
+import type { Learner, LearningRequest, OnProgress, Proposal } from '../../../evaluation/teaching/learner.ts';
 import { rebuildAll } from '../../../evaluation/teaching/rebuild.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { findProfile, replaceProfile, rollBackProfile } from '../../../pipeline/profiles/repository.ts';
@@ -35,10 +35,10 @@ export class LearningJobs {
     return this.jobs.values().find(isRebuilding);
   }
 
-  learn(document: string): LearningJob {
+  learn(request: LearningRequest): LearningJob {
     const job = this.add('learning');
     return this.run(job, 'ready', async (onProgress) => {
-      const proposal = await this.learner.propose(document, onProgress);
+      const proposal = await this.learner.propose(request, onProgress);
       this.proposals.set(job, proposal);
       job.preview = proposal.preview;
     });

@@ -2,14 +2,15 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { on } from 'node:events';
 import PQueue from 'p-queue';
-import type { Learner, OnProgress } from '../../../evaluation/teaching/learner.ts';
+import type { Learner, LearningRequest, OnProgress } from '../../../evaluation/teaching/learner.ts';
 import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Progress } from '../../../schemas/teaching.ts';
 
 export type Call =
   | { readonly method: 'queue'; readonly input: number }
-  | { readonly method: 'propose' | 'affected'; readonly input: string };
+  | { readonly method: 'propose'; readonly input: LearningRequest }
+  | { readonly method: 'affected'; readonly input: string };
 
 export type Reply<Result> =
   | { readonly progress: Progress }

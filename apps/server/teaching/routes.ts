@@ -34,11 +34,17 @@ export function addTeaching(app: App, context: ServerContext): void {
       config,
       schema: {
         summary: "Learn and preview a profile from the reviewed documents of a document's template",
-        body: z.strictObject({ document: documentPath.shape.id }),
+        body: z.strictObject({
+          document: documentPath.shape.id,
+          leaveOut: z
+            .array(documentPath.shape.id)
+            .optional()
+            .describe('documents to neither learn from nor apply it to; the default is those that are left out now'),
+        }),
         response: started,
       },
     },
-    async ({ body }, reply) => reply.code(202).send(jobs.learn(body.document)),
+    async ({ body }, reply) => reply.code(202).send(jobs.learn(body)),
   );
   app.get(
     '/v1/learning/:id',

@@ -113,6 +113,26 @@ it('improves two documents by learning from two corrected ones, and rolls that b
   expect((await post(`/v1/profiles/${preview?.hash}/rollback`)).status).toBe(409);
 });
 
+it('says what it learned, leaves documents out until told otherwise, and lists no unchanged document', async () => {
+  const learn = (leaveOut?: unknown[]) => runJob('/v1/learning', { document: guild[0], leaveOut });
+  const before = await stateOf(guild[3]);
+  expect(await learn(guild.slice(0, 2))).toMatchObject({ error: expect.stringContaining('Keep at least one') });
+  expect((await learn([guild[1]])).preview).toMatchObject({ examples: 1, learnedFrom: [{ id: guild[0] }] });
+
+  const { id, preview } = await learn([guild[3]]);
+  expect(preview).toMatchObject({ affected: 1, documents: [{ id: guild[2] }], leftOut: [{ id: guild[3] }] });
+  expect(preview?.lessons).toContainEqual({ list: 'bodies', meaning: null, phrases: ['Wardmote'] });
+  expect(preview?.effects).toContainEqual({ role: 'decision', added: 5, changed: 0, removed: 0 });
+  await runJob(`/v1/learning/${id}/apply`);
+  expect(await scoreOf(2)).toBeGreaterThan(0.85);
+  await correct(guild[3], { op: 'close', fact: 'i1' });
+  expect((await correct(guild[3], { op: 'undo' })).record.items).toEqual(before.record.items);
+
+  expect((await learn()).preview).toMatchObject({ hash: preview?.hash, lessons: [], documents: [], unchanged: 1 });
+  expect((await learn([])).preview).toMatchObject({ documents: [{ id: guild[3] }], unchanged: 1, leftOut: [] });
+  await runJob(`/v1/profiles/${preview?.hash}/rollback`);
+});
+
 it('adds, moves, removes and restores a boundary without opening closed text', async () => {
   const text = 'The council discussed the matter. Resolved that it be approved.';
   const first = [

@@ -69,6 +69,13 @@ it('uploads four misread minutes, learns from two corrected ones, and finds a de
   await page.getByRole('link', { name: 'Learn from this' }).click();
   const apply = page.getByRole('button', { name: 'Apply to 2 documents' });
   await apply.waitFor();
+  await page.getByText('Decisions: 10 more found').waitFor();
+  const leaveOut = page.getByLabel(`Leave out ${files[1]?.name}`);
+  for (const examples of ['1 document', '2 documents']) {
+    await leaveOut.press('Space');
+    await page.getByRole('button', { name: 'Update the preview' }).press('Enter');
+    await page.getByText(`Learned from ${examples}.`).waitFor();
+  }
   expect(await axeFindings(page)).toEqual([]);
   await apply.click();
   await page.getByText(/^Applied\./).waitFor();
