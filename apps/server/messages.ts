@@ -46,6 +46,10 @@ export const metadataReport = z.strictObject({
 export const uploadAnswer = z.strictObject({
   batch: batchId,
   documents: z.array(verdict).describe('in upload order'),
+  duplicates: z
+    .array(z.int())
+    .optional()
+    .describe('indexes in `documents` of files that were in the store before; only for a key that may read'),
   skipped: z
     .array(z.strictObject({ path: z.string(), reason: z.string() }))
     .optional()

@@ -14,7 +14,7 @@ export interface ReviewServer extends Serving {
 }
 
 export async function serveReview({ author, ...options }: ReviewOptions): Promise<ReviewServer> {
-  const { key, accessKey } = temporaryKey(['review', 'write'], author);
+  const { key, accessKey } = temporaryKey(['review', 'write', 'admin'], author);
   const serving = await serve({
     ...options,
     keys: [accessKey],

@@ -10,6 +10,7 @@ import { requireLoopbackHost } from './auth/browser.ts';
 import { addAuthHook } from './auth/hook.ts';
 import { addBoard, type BoardAddress } from './board.ts';
 import { addArchiveRoutes } from './catalogue/archive-routes.ts';
+import { addLinkRoutes } from './catalogue/link-routes.ts';
 import { addSearchRoutes } from './catalogue/search-routes.ts';
 import { documentPath } from './messages.ts';
 import { openMetrics } from './metrics.ts';
@@ -100,6 +101,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addCorrections(inner, context);
     addArchiveRoutes(inner, context);
     addSearchRoutes(inner, context);
+    addLinkRoutes(inner, context);
     addAssistRoutes(inner, context);
     addTeaching(inner, context);
     addBatches(inner, context);

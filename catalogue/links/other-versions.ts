@@ -1,11 +1,9 @@
 // Finds the versions of a file's meetings that are in other files.
 import type { DatabaseSync } from 'node:sqlite';
+import * as z from 'zod';
 
-export interface OtherVersion {
-  readonly id: string;
-  readonly path: string;
-  readonly restricted: boolean;
-}
+export const otherVersion = z.strictObject({ id: z.string(), path: z.string(), restricted: z.boolean() });
+export type OtherVersion = z.infer<typeof otherVersion>;
 
 export function otherVersions(db: DatabaseSync, fileIds: readonly string[]): OtherVersion[] {
   return db

@@ -10,8 +10,8 @@ export interface Indexer {
   progress: { readonly done: number; readonly total: number } | null;
   /** Why and when the process ended. */
   failure: { readonly error: MinutebookError; readonly time: number } | null;
-  /** `isAwaited` makes `caughtUp` wait for this update. */
-  update(id: string, isAwaited: boolean): void;
+  /** `isAwaited` makes `caughtUp` wait for this update. Every update also applies the edits of bodies and people. */
+  update(id: string | null, isAwaited: boolean): void;
   poll(): void;
   /** True once the initial update and the awaited ones are committed; false after a timeout or a failure. */
   caughtUp(milliseconds: number): Promise<boolean>;
@@ -49,7 +49,7 @@ export function startIndexer(settings: IndexerSettings): Indexer {
     failure: null,
     update(id, isAwaited) {
       if (isAwaited) requested += 1;
-      send({ kind: 'update', ids: [id], sequence: requested });
+      send({ kind: 'update', ids: id === null ? [] : [id], sequence: requested });
     },
     poll: () => send({ kind: 'poll' }),
     async caughtUp(milliseconds) {

@@ -9,17 +9,39 @@ import type { Store } from '../store/store.ts';
 import type { Description, FindingAid } from './finding-aid.ts';
 import type { NamedFile } from './matching.ts';
 import { restrictionOf } from './values.ts';
-import { roleOf } from './vocabulary.ts';
+import { isAccessHeader, roleOf } from './vocabulary.ts';
 
-/** Null if nothing changes. With `replace`, earlier values are dropped. */
+/** The earlier values that are dropped before new ones are added. */
+export interface Dropped {
+  /** All of them. */
+  readonly replace?: boolean | undefined;
+  /** Those of these columns. */
+  readonly unset?: readonly string[] | undefined;
+}
+
+/** Null if nothing changes. */
 export function nextInput(
   inputs: readonly DocumentInput[],
   description: Description,
-  replace = false,
+  { replace, unset = [] }: Dropped = {},
 ): NewInput | null {
   const current = metadataIn(inputs);
-  const data = updated(replace ? noMetadata : current, description);
+  const data = updated(replace ? noMetadata : unset.reduce(withoutColumn, current), description);
   return isDeepStrictEqual(data, current) ? null : { kind: 'metadata', at: null, data };
+}
+
+/** A free column of that header goes before a field that the header may also name. */
+function withoutColumn(state: MetadataState, header: string): MetadataState {
+  const isFree = Object.hasOwn(suppliedBy(state).extra ?? {}, header);
+  const fields: (string | undefined)[] = isAccessHeader(header) ? ['access', 'restricted'] : [roleOf(header)?.role];
+  const without = ({ extra = {}, ...others }: Supplied): Supplied => {
+    const columns = Object.entries(extra).filter(([name]) => name !== header);
+    return {
+      ...Object.fromEntries(Object.entries(others).filter(([name]) => isFree || !fields.includes(name))),
+      ...(columns.length > 0 && { extra: Object.fromEntries(columns) }),
+    };
+  };
+  return { ...state, fromPath: without(state.fromPath), values: without(state.values) };
 }
 
 /** A restriction from the path replaces an earlier "open", which would otherwise hide it. */

@@ -12,17 +12,15 @@ import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import type { FindingAid, MetadataReport } from './finding-aid.ts';
 import type { NamedFile } from './matching.ts';
-import { nextInput } from './supply.ts';
+import { type Dropped, nextInput } from './supply.ts';
 
 export type StoredFile = Required<NamedFile>;
 
-export interface UpdateOptions {
+export interface UpdateOptions extends Dropped {
   readonly store: Store;
   readonly rebuilder: Pick<Rebuilder, 'rebuild'>;
   /** Files rebuilt at the same time. Default: 1. */
   readonly jobs?: number;
-  /** Drops the earlier metadata of the files that match. */
-  readonly replace?: boolean | undefined;
   readonly dryRun?: boolean | undefined;
 }
 
@@ -38,7 +36,7 @@ export async function updateMetadata(
   files: readonly StoredFile[],
   options: UpdateOptions,
 ): Promise<MetadataUpdate> {
-  const { store, rebuilder, replace, dryRun, jobs = 1 } = options;
+  const { store, rebuilder, dryRun, jobs = 1 } = options;
   aid.match(files);
   const described = new Map(
     files.flatMap((file) => {
@@ -49,8 +47,8 @@ export async function updateMetadata(
   const update: MetadataUpdate = { ...aid.report(), changed: [], failed: [] };
   for (const [id, { path, description }] of described) {
     const input = dryRun
-      ? nextInput(await readInputs(store, id), description, replace)
-      : await appendInput(store, id, (inputs) => nextInput(inputs, description, replace));
+      ? nextInput(await readInputs(store, id), description, options)
+      : await appendInput(store, id, (inputs) => nextInput(inputs, description, options));
     if (input) update.changed.push({ id, path, supplied: suppliedBy(description) });
   }
   if (dryRun) return update;
@@ -76,9 +74,9 @@ export async function updateMetadata(
 export async function setMetadata(
   fileId: string,
   values: Supplied,
-  { store, rebuilder, replace }: UpdateOptions,
+  { store, rebuilder, ...dropped }: UpdateOptions,
 ): Promise<void> {
-  await appendInput(store, fileId, (inputs) => nextInput(inputs, { fromPath: {}, values }, replace));
+  await appendInput(store, fileId, (inputs) => nextInput(inputs, { fromPath: {}, values }, dropped));
   await rebuildExtracted(store, rebuilder, fileId);
 }
 

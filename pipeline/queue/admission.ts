@@ -28,6 +28,8 @@ export interface Receipt {
   readonly name: string;
   /** `queued`: it will be read. `known`: it has a record already. `failed`: it was tried before, and failed. */
   readonly status: 'queued' | 'known' | 'failed';
+  /** True if the store had these bytes before. */
+  readonly duplicate: boolean;
   /** The batch whose log holds its name. */
   readonly batch: string;
 }
@@ -140,12 +142,12 @@ async function admit(
   const { sha256: id, name, size, relative } = original;
   await supply?.(store, id);
   if (relative && (await documentState(store, id)).record === null) await storePath(store, original);
-  if (!original.stored) await keepOriginal(store, original);
+  const duplicate = !original.stored && (await keepOriginal(store, original)) === 'present';
   log.write({ event: 'taken', id, name, path, relative, size, duplicateOf: null });
   await log.flush();
   if (offer) await offerToDocument(store, id, build.version, offer);
   const { status } = await requestImport(store, id, build.version);
-  const receipt = { id, name, batch: log.runId };
+  const receipt = { id, name, duplicate, batch: log.runId };
   if (status !== 'needed') return { ...receipt, status };
   await enqueue({ id, name, size, batch: log.runId, priority });
   return { ...receipt, status: 'queued' };

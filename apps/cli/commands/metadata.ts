@@ -23,6 +23,7 @@ interface Options extends MetadataOptions {
   readonly store: string;
   readonly id?: string;
   readonly set?: Cell[];
+  readonly unset?: string[];
   readonly replace?: true;
   readonly dryRun?: true;
 }
@@ -41,6 +42,7 @@ export function addMetadata(program: Command): void {
     .addOption(dateOrderOption())
     .option('--id <id>', 'only the file of this document; the start of its id is enough')
     .option('--set <column=value>', 'supply one value (repeatable; needs --id)', addCell)
+    .option('--unset <column...>', 'remove these values (needs --id)')
     .option('--replace', 'drop the earlier metadata of the matched files, including restrictions')
     .option('--dry-run', 'show what would change')
     .action(supplyMetadata);
@@ -55,15 +57,16 @@ export function addMetadata(program: Command): void {
 function addCell(text: string, cells: Cell[] = []): Cell[] {
   const at = text.indexOf('=');
   if (at < 1 || at === text.length - 1)
-    throw new InvalidArgumentError('Write it as COLUMN=VALUE. To remove values, use --replace.');
+    throw new InvalidArgumentError('Write it as COLUMN=VALUE. To remove values, use --unset.');
   return [...cells, [text.slice(0, at), text.slice(at + 1)]];
 }
 
 async function supplyMetadata(metadata: string | undefined, options: Options, command: Command): Promise<void> {
-  const { id, set, replace } = options;
+  const { id, set, unset, replace } = options;
   const settings = settingsOf(command);
   if (set && !id) throw new MinutebookError('bad_args', '--set needs --id. For many files, use a sheet.');
-  const values = id && (set || replace) ? strictValues(set ?? [], options.dateOrder) : undefined;
+  if (unset && !id) throw new MinutebookError('bad_args', '--unset needs --id.');
+  const values = id && (set || unset || replace) ? strictValues(set ?? [], options.dateOrder) : undefined;
   const aid = await openFindingAid({ ...options, metadata, values });
   if (aid === undefined) throw new MinutebookError('bad_args', 'Give a sheet, --path-pattern, or --id with --set.');
   const store = await openStore(options.store, { create: false });

@@ -7,6 +7,7 @@ import { useFilters } from '../frame/filters.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
+import { MergeButton } from '../manage/merge-dialog.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
@@ -31,6 +32,7 @@ export function ArchivePage(): ReactNode {
         <div className="row archive-title">
           <h1>{t.title}</h1>
           {query.data && <Counts overview={query.data} />}
+          {!!query.data?.documents && <MergeButton subject="body" />}
         </div>
         {canUpload && <UploadButton />}
       </div>

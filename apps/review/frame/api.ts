@@ -33,7 +33,7 @@ export function isIndexing(error: Error | null): boolean {
 
 export interface RequestOptions {
   /** The default is POST with a body and GET without. */
-  readonly method?: 'GET' | 'POST' | 'PUT' | 'DELETE';
+  readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** Sent as JSON. */
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;

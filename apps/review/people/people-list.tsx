@@ -8,6 +8,7 @@ import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
+import { MergeButton } from '../manage/merge-dialog.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
@@ -23,7 +24,10 @@ export function PeopleList(): ReactNode {
   useListKeys();
   return (
     <div className="page stack">
-      <h1>{t.title}</h1>
+      <div className="row spread">
+        <h1>{t.title}</h1>
+        <MergeButton subject="person" />
+      </div>
       <div className="card stack">
         <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
         <PagedList query={query} empty={<EmptyState title={t.nobody}>{t.nobodyHelp}</EmptyState>}>

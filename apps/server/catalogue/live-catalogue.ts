@@ -22,8 +22,11 @@ export interface LiveCatalogue {
   /** Runs synchronous queries on one snapshot. Pass `isPublicRequest(request)`. */
   read<Result>(isPublic: boolean, use: (db: DatabaseSync, revision: string | null) => Result): Promise<Result>;
   status(isPublic: boolean): Promise<CatalogueStatus>;
-  /** Reports that a document's file was added, rebuilt or removed. Reads wait for it unless `background` is set. */
-  changed(id: string, options?: { readonly background: boolean }): void;
+  /**
+   * Reports that a document's file was added, rebuilt or removed, or with null that bodies or people were edited.
+   * Reads wait for it unless `background` is set.
+   */
+  changed(id: string | null, options?: { readonly background: boolean }): void;
   /** The path of the full catalogue. */
   file(): string;
   close(): Promise<void>;

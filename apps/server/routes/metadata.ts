@@ -28,11 +28,11 @@ export const metadataParts = z.object({
   dateOrder: dateOrder.optional(),
 });
 
-const cell = z.union([z.string(), z.number(), z.boolean()]);
+const cell = z.union([z.string(), z.number(), z.boolean(), z.null()]);
 const givenValues = z
   .object({ extra: z.record(z.string(), cell).optional() })
   .catchall(cell)
-  .describe('by column header, as in a sheet');
+  .describe('by column header, as in a sheet; null removes a value');
 
 const flag = z.enum(['true', 'false']).default('false');
 const updateQuery = z.strictObject({
@@ -68,7 +68,8 @@ export function addMetadataRoutes(app: App, context: ServerContext): void {
       async handler({ params, body }, reply) {
         const { fileId, originalSize } = await documentState(store, params.id);
         if (originalSize === null) throw new Refusal('not_found', 'There is no such document.');
-        await setMetadata(fileId, valuesFrom(body), { store, rebuilder, replace: method === 'PUT' });
+        const unset = entriesOf(body).flatMap(([header, value]) => (value === null ? [header] : []));
+        await setMetadata(fileId, valuesFrom(body), { store, rebuilder, replace: method === 'PUT', unset });
         return reply.code(200).send(suppliedBy(metadataIn(await readInputs(store, fileId))));
       },
     });
@@ -137,8 +138,12 @@ export async function readMetadataPart(part: Multipart, pace: Pace): Promise<Met
   }
 }
 
-function valuesFrom({ extra, ...fields }: z.infer<typeof givenValues>): Supplied {
-  const cells = Object.entries({ ...fields, ...extra }).map(([header, value]): Cell => [header, String(value)]);
+type GivenValues = z.infer<typeof givenValues>;
+
+const entriesOf = ({ extra, ...fields }: GivenValues): [string, unknown][] => Object.entries({ ...fields, ...extra });
+
+function valuesFrom(fields: GivenValues): Supplied {
+  const cells = entriesOf(fields).map(([header, value]): Cell => [header, String(value ?? '')]);
   // A record's `supplied` can be sent back as it is: its `restricted` then only repeats `access`.
   const values = strictValues(cells.filter(([header]) => header !== 'restricted' || !fields.access));
   return fields.restricted === true ? { ...values, restricted: true } : values;

@@ -19,6 +19,7 @@ import { isAbsoluteAnywhere, pathSegments, type Skipped } from '../../../pipelin
 import { oneLine } from '../../cli/terminal.ts';
 import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
+import { isPublicRequest } from '../auth/hook.ts';
 import { uploadAnswer, type Verdict } from '../messages.ts';
 import { openPace, type Pace } from '../pace.ts';
 import { problemFor, sendTrouble } from '../problems.ts';
@@ -70,6 +71,7 @@ interface Upload {
   readonly batch: string;
   readonly documents: Verdict[];
   readonly accepted: StoredFile[];
+  readonly duplicates: number[];
   readonly skipped: Skipped[];
   aid?: FindingAid | undefined;
 }
@@ -85,11 +87,19 @@ async function takeAll(request: FastifyRequest, context: ServerContext): Promise
     batch,
     documents: [],
     accepted: [],
+    duplicates: [],
     skipped: [],
   };
   await takeParts(paced(parts, upload.pace), upload).finally(() => intake.closeBatch(batch));
-  const { documents, skipped, aid } = upload;
-  return { batch, documents, ...(skipped.length > 0 && { skipped }), ...(aid && { metadata: aid.report() }) };
+  const { documents, duplicates, skipped, aid } = upload;
+  return {
+    batch,
+    documents,
+    // A key that may only upload must not learn what the store holds.
+    ...(duplicates.length > 0 && !isPublicRequest(request) && { duplicates }),
+    ...(skipped.length > 0 && { skipped }),
+    ...(aid && { metadata: aid.report() }),
+  };
 }
 
 async function takeParts(parts: AsyncIterable<Multipart>, upload: Upload): Promise<void> {
@@ -154,6 +164,7 @@ async function acceptAll(arrivals: readonly Arrival[], skipped: readonly Skipped
         ? { result: 'refused', name, problem: problemFor(result.code, result.message) }
         : { result: 'taken', id: result.id, name };
     const document = verdict.result === 'taken' ? verdict.id : null;
+    if (!(result instanceof Error) && result.duplicate) upload.duplicates.push(upload.documents.length);
     upload.documents.push(verdict);
     if (document !== null) upload.accepted.push({ id: document, path: arrival.path, relative: arrival.relative });
     upload.log.info({ document, name: oneLine(name), batch, result: verdict.result }, 'upload');

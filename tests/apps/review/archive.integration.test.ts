@@ -159,7 +159,7 @@ describe('under serve', () => {
     await page.getByLabel('API key').fill(site.key('public'));
     await page.keyboard.press('Enter');
     await page.getByText('5 documents').waitFor();
-    expect(await page.textContent('body')).not.toMatch(/Upload|Teach/);
+    expect(await page.textContent('body')).not.toMatch(/Upload|Teach|Merge/);
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByLabel('API key').waitFor();
   });

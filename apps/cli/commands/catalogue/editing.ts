@@ -1,9 +1,9 @@
 // The subcommands that `bodies` and `people` share.
 import type { Command } from 'commander';
-import { appendEdit, type NewEdit, readEdits } from '../../../../catalogue/links/edits/repository.ts';
+import { appendEdit, type NewEdit } from '../../../../catalogue/links/edits/repository.ts';
 import { type EditRequest, editFor } from '../../../../catalogue/links/edits/requests.ts';
 import { findSubject, inBody, listSubjects } from '../../../../catalogue/links/edits/subjects.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { undoEdit } from '../../../../catalogue/links/edits/undo.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import {
   addCatalogueOptions,
@@ -54,11 +54,8 @@ export function addEditing(parent: Command, subject: NewEdit['subject']): void {
   withStore(parent.command('undo'))
     .description(`revert the latest merge, split or rename of a ${subject}`)
     .action(async ({ store }: Options, self: Command) => {
-      const last = (await readEdits(await openStore(store, { create: false }))).findLast(
-        (edit) => edit.subject === subject,
-      );
-      if (last === undefined) throw new MinutebookError('bad_args', `There is no edit of a ${subject} to undo.`);
-      await save({ subject, action: 'undo', targets: [] }, `Reverted the ${last.action}.`, self);
+      const last = await undoEdit(await openStore(store, { create: false }), subject);
+      await finish({ subject, action: 'undo' }, `Reverted the ${last.action}.`, self);
     });
 }
 
@@ -83,13 +80,12 @@ async function show(subject: NewEdit['subject'], typed: string, self: Command): 
 async function request(wanted: EditRequest, self: Command): Promise<void> {
   const options = { ...self.opts<Options>(), update: true };
   const edit = await withCatalogue(options, self, (db) => editFor(db, { ...options, ...wanted }));
-  await save(edit, `Saved the ${edit.action}. \`minutebook ${self.parent?.name()} undo\` reverts it.`, self);
+  await appendEdit(await openStore(options.store, { create: false }), edit);
+  await finish(edit, `Saved the ${edit.action}. \`minutebook ${self.parent?.name()} undo\` reverts it.`, self);
 }
 
-async function save(edit: NewEdit, message: string, self: Command): Promise<void> {
-  const options = self.opts<Options>();
-  await appendEdit(await openStore(options.store, { create: false }), edit);
-  await update(options, self, false);
+async function finish(edit: Pick<NewEdit, 'subject' | 'action'>, message: string, self: Command): Promise<void> {
+  await update(self.opts<Options>(), self, false);
   const { json, quiet } = settingsOf(self);
   if (json) printJson({ subject: edit.subject, action: edit.action });
   else if (!quiet) print(message);

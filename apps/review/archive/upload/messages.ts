@@ -11,6 +11,7 @@ export const messages = defineMessages({
     others: (n: number) => `Show ${n} more`,
     clear: 'Clear finished',
     retry: 'Retry',
+    duplicate: 'This file is already in the archive, as',
     stages: {
       waiting: 'Waiting',
       sending: 'Uploading',
@@ -20,6 +21,7 @@ export const messages = defineMessages({
       'partly-read': 'Partly read',
       failed: 'Failed',
       skipped: 'Skipped',
+      duplicate: 'Already there',
     },
   },
   da: {
@@ -31,6 +33,7 @@ export const messages = defineMessages({
     others: (n) => `Vis ${n} mere`,
     clear: 'Ryd færdige',
     retry: 'Prøv igen',
+    duplicate: 'Filen ligger allerede i arkivet som',
     stages: {
       waiting: 'Venter',
       sending: 'Uploader',
@@ -40,6 +43,7 @@ export const messages = defineMessages({
       'partly-read': 'Delvist læst',
       failed: 'Fejl',
       skipped: 'Sprunget over',
+      duplicate: 'Findes allerede',
     },
   },
 });

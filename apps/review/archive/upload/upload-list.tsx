@@ -14,6 +14,7 @@ import { clearFinished, isFinished, type Upload, useUploads } from './upload-que
 const tones: Readonly<Record<Upload['stage'], Tone>> = {
   failed: 'danger',
   'partly-read': 'warning',
+  duplicate: 'info',
   working: 'info',
   sending: 'info',
   queued: 'neutral',
@@ -57,7 +58,7 @@ export function UploadList(): ReactNode {
 }
 
 function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
-  const { name, stage, sent, document, problem, retry } = upload;
+  const { name, stage, sent, document, storedName, problem, retry } = upload;
   const t = useMessages(messages);
   const format = useFormat();
   const advice = useAdvice(problem);
@@ -70,6 +71,11 @@ function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
         {document && isFinished(upload) && !problem ? <Link href={links.document(document)}>{name}</Link> : name}
       </span>
       <span>
+        {document && storedName && (
+          <>
+            {t.duplicate} <Link href={links.document(document)}>{storedName}</Link>
+          </>
+        )}
         {advice}{' '}
         <small className="muted" lang="en">
           {problem?.detail}

@@ -9,10 +9,23 @@ import { sendFile } from './send-file.ts';
 export interface Upload {
   readonly key: number;
   readonly name: string;
-  readonly stage: 'waiting' | 'sending' | 'queued' | 'working' | 'read' | 'partly-read' | 'failed' | 'skipped';
+  readonly stage:
+    | 'waiting'
+    | 'sending'
+    | 'queued'
+    | 'working'
+    | 'read'
+    | 'partly-read'
+    | 'failed'
+    | 'skipped'
+    | 'duplicate';
   /** Share of the bytes that are sent. */
   readonly sent?: number;
   readonly document?: string;
+  /** The store had these bytes before. */
+  readonly isDuplicate?: boolean;
+  /** The file name in its record. */
+  readonly storedName?: string;
   readonly problem?: ProblemDetails;
   readonly retry?: () => void;
 }
@@ -36,7 +49,7 @@ export function useUploads(): readonly Upload[] {
 }
 
 export function isFinished({ stage }: Upload): boolean {
-  return ['read', 'partly-read', 'failed', 'skipped'].includes(stage);
+  return ['read', 'partly-read', 'failed', 'skipped', 'duplicate'].includes(stage);
 }
 
 export function clearFinished(): void {
@@ -65,9 +78,14 @@ async function send(upload: Upload, file: File): Promise<void> {
     ]);
   }
   const documents = result.documents.map(
-    (verdict): Upload =>
+    (verdict, index): Upload =>
       verdict.result === 'taken'
-        ? { ...newUpload(verdict.name), stage: 'queued', document: verdict.id }
+        ? {
+            ...newUpload(verdict.name),
+            stage: 'queued',
+            document: verdict.id,
+            isDuplicate: result.duplicates?.includes(index) ?? false,
+          }
         : { ...newUpload(verdict.name), stage: 'failed', problem: verdict.problem },
   );
   for (const { path, reason } of result.skipped ?? [])
@@ -85,11 +103,12 @@ async function follow(upload: Upload): Promise<void> {
   }
 }
 
-async function statusOf({ document }: Upload): Promise<Pick<Upload, 'stage' | 'problem'>> {
+async function statusOf({ document, isDuplicate }: Upload): Promise<Pick<Upload, 'stage' | 'problem' | 'storedName'>> {
   try {
     const found = await api<z.infer<typeof documentStanding>>(`/v1/documents/${document}`);
     if (found.status === 'failed')
       return { stage: 'failed', problem: { ...found.failure, detail: found.failure.message } };
+    if (isDuplicate && 'name' in found) return { stage: 'duplicate', storedName: found.name };
     return { stage: found.status === 'unqueued' ? 'queued' : found.status };
   } catch (error) {
     // The server has the file, and resumes it after an outage.

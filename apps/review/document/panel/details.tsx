@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import { useFormat } from '../../frame/format.ts';
 import { useLanguage, useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
+import { DocumentActions } from '../../manage/document-actions.tsx';
 import { CommandRow } from '../commands/command-button.tsx';
 import { factMessages } from '../messages/facts.ts';
 import { messages } from '../messages/page.ts';
@@ -15,7 +16,8 @@ export function Details(): ReactNode {
   const { kinds, sources } = useMessages(factMessages);
   const format = useFormat();
   const languages = new Intl.DisplayNames(useLanguage().language, { type: 'language' });
-  const { id, file, extraction, language, supplied = {} } = useWorkspace().record;
+  const { record } = useWorkspace();
+  const { id, file, extraction, language, supplied = {} } = record;
   const canRead = useCan('read');
   const url = supplied.sourceUrl ?? '';
   const source = /^https?:\/\//i.test(url) ? (
@@ -62,6 +64,7 @@ export function Details(): ReactNode {
           {t.record}
         </a>
       </p>
+      <DocumentActions record={record} />
       <Meetings />
     </div>
   );

@@ -1,0 +1,109 @@
+// Messages of the dialogs that edit metadata, remove a document, and merge people or bodies.
+import { defineMessages } from '../frame/language.tsx';
+
+export const messages = defineMessages({
+  en: {
+    cancel: 'Cancel',
+    failed: 'That did not work.',
+    otherVersions: {
+      removal: 'Other versions of the same meeting stay in the archive:',
+      restriction: 'Other versions of the same meeting are not restricted:',
+    },
+    metadata: {
+      title: 'Edit metadata',
+      help: 'Organisation, body and date replace what was read from the page, unless you have corrected it. Empty a field to remove its value.',
+      volume:
+        'This file holds several meetings, and its metadata applies to all of them. To change one, correct its facts.',
+      dateHint: '2024-03-12, 2024 or 1950/1955',
+      newHeader: 'Name of a new field',
+      newValue: 'Value of the new field',
+      restricted: 'Restricted: keep the whole file out of the public view',
+      restrictedValue: 'restricted',
+      condition: 'Access condition',
+      lifting: 'Saving lifts the restriction. The open items of this file become public.',
+      save: 'Save',
+    },
+    removal: {
+      open: 'Remove from the archive',
+      title: (name: string) => `Remove “${name}”?`,
+      intro: 'This cannot be undone. It erases:',
+      file: (pages: number) => `the PDF (${pages} ${pages === 1 ? 'page' : 'pages'}) and its text`,
+      meetings: (count: number): string =>
+        count > 1
+          ? `all ${count} meetings in this file, also from search and lists`
+          : 'the meeting, also from search and lists',
+      inputs: 'all its corrections and metadata',
+      profile: (name: string) => `the template “${name}”, which was learned from it`,
+      keepProfiles: 'Keep what was learned, although it holds names and words from this file',
+      wholeFile: (count: number) => `Yes, remove all ${count} meetings. One cannot be removed alone.`,
+      erase: 'Erase permanently',
+      erasing: 'Erasing…',
+    },
+    merge: {
+      title: { person: 'Merge people', body: 'Merge bodies' },
+      help: 'Choose those that are the same, or choose one to rename it. This also applies to later uploads. The minutes stay as they are.',
+      filter: 'Find by name',
+      nothing: 'No matches.',
+      meetings: (count: number) => `${count} ${count === 1 ? 'meeting' : 'meetings'}`,
+      chosen: (count: number) => `${count} chosen`,
+      name: 'Name (if empty, that of the first)',
+      merge: 'Merge',
+      rename: 'Rename',
+      undo: { merge: 'Undo the latest merge', split: 'Undo the latest split', rename: 'Undo the latest renaming' },
+      done: { merge: 'Merged.', split: 'Split.', rename: 'Renamed.', undo: 'Undone.' },
+    },
+  },
+  da: {
+    cancel: 'Annullér',
+    failed: 'Det lykkedes ikke.',
+    otherVersions: {
+      removal: 'Andre udgaver af samme møde bliver i arkivet:',
+      restriction: 'Andre udgaver af samme møde er ikke klausuleret:',
+    },
+    metadata: {
+      title: 'Redigér metadata',
+      help: 'Organisation, organ og dato erstatter det, der er læst på siden, medmindre du har rettet det. Tøm et felt for at fjerne værdien.',
+      volume:
+        'Filen rummer flere møder, og dens metadata gælder dem alle. Ret oplysningerne i et møde for kun at ændre det.',
+      dateHint: '2024-03-12, 2024 eller 1950/1955',
+      newHeader: 'Navn på et nyt felt',
+      newValue: 'Værdi i det nye felt',
+      restricted: 'Klausuleret: hold hele filen ude af den offentlige visning',
+      restrictedValue: 'klausuleret',
+      condition: 'Adgangsbetingelse',
+      lifting: 'Når du gemmer, ophæves klausulen. Filens åbne punkter bliver offentlige.',
+      save: 'Gem',
+    },
+    removal: {
+      open: 'Fjern fra arkivet',
+      title: (name) => `Fjern “${name}”?`,
+      intro: 'Det kan ikke fortrydes. Dette slettes:',
+      file: (pages) => `PDF-filen (${pages} ${pages === 1 ? 'side' : 'sider'}) og dens tekst`,
+      meetings: (count) =>
+        count > 1 ? `alle ${count} møder i filen, også fra søgning og lister` : 'mødet, også fra søgning og lister',
+      inputs: 'alle dens rettelser og metadata',
+      profile: (name) => `skabelonen “${name}”, som er lært af den`,
+      keepProfiles: 'Behold det lærte, selv om det rummer navne og ord fra filen',
+      wholeFile: (count) => `Ja, fjern alle ${count} møder. Et møde kan ikke fjernes alene.`,
+      erase: 'Slet permanent',
+      erasing: 'Sletter…',
+    },
+    merge: {
+      title: { person: 'Flet personer', body: 'Flet organer' },
+      help: 'Vælg dem, der er den samme, eller vælg én for at omdøbe. Det gælder også senere uploads. Referaterne ændres ikke.',
+      filter: 'Find efter navn',
+      nothing: 'Ingen resultater.',
+      meetings: (count) => `${count} ${count === 1 ? 'møde' : 'møder'}`,
+      chosen: (count) => `${count} valgt`,
+      name: 'Navn (hvis tomt, bruges det første)',
+      merge: 'Flet',
+      rename: 'Omdøb',
+      undo: {
+        merge: 'Fortryd seneste fletning',
+        split: 'Fortryd seneste opdeling',
+        rename: 'Fortryd seneste omdøbning',
+      },
+      done: { merge: 'Flettet.', split: 'Opdelt.', rename: 'Omdøbt.', undo: 'Fortrudt.' },
+    },
+  },
+});

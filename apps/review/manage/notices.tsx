@@ -1,0 +1,46 @@
+// Notices that the dialogs share: a refused change, and other versions that a change does not reach.
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import type { OtherVersion } from '../../../catalogue/links/other-versions.ts';
+import { ApiError } from '../frame/api.ts';
+import { useCatalogue } from '../frame/catalogue.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
+import { messages as shared } from '../ui/messages.ts';
+import { messages } from './messages.ts';
+
+export function Failure({ error }: { readonly error: Error | null }): ReactNode {
+  const t = useMessages(messages);
+  const { unreachable } = useMessages(shared);
+  if (error === null) return null;
+  return (
+    <p role="alert" className="notice danger">
+      <strong>{t.failed}</strong>{' '}
+      {error instanceof ApiError && error.status === 0 ? unreachable[0] : <span lang="en">{error.message}</span>}
+    </p>
+  );
+}
+
+interface OtherVersionsProps {
+  readonly file: string;
+  readonly change: 'removal' | 'restriction';
+}
+
+export function OtherVersions({ file, change }: OtherVersionsProps): ReactNode {
+  const t = useMessages(messages);
+  const { data } = useCatalogue<{ versions: OtherVersion[] }>('/v1/other-versions', { file });
+  const versions = data?.versions.filter(({ restricted }) => change === 'removal' || !restricted) ?? [];
+  if (versions.length === 0) return null;
+  return (
+    <div className="notice warning">
+      {t.otherVersions[change]}
+      <ul>
+        {versions.map(({ id, path }) => (
+          <li key={id}>
+            <Link href={links.document(id)}>{path}</Link>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,77 @@
+// Looking after an archive in Chromium, from the keyboard: duplicates, merges, metadata and removal.
+import { mkdtempDisposable } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import type { Locator } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { makePdf, minutesLines } from '../command.ts';
+import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { recordOf, upload } from './document/driver.ts';
+
+it('names a duplicate, merges people, edits metadata and removes a volume', async () => {
+  await using folder = await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-'));
+  await using cleanup = new AsyncDisposableStack();
+  const server = cleanup.adopt(await startReview(folder.path), (started) => started.close());
+  const buffer = await makePdf([{ lines: minutesLines(1).map((line) => line.replace('Millrace', 'Quillfeather')) }]);
+  const single = await upload(server, buffer, 'march.pdf');
+  const volume = await upload(server, await makePdf([8, 15].map((day) => ({ lines: minutesLines(day) }))), 'book.pdf');
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  const dialog = page.getByRole('dialog');
+  const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
+  const tabTo = async (target: Locator, key = 'Enter'): Promise<void> => {
+    await target.waitFor();
+    for (let steps = 0; !(await target.evaluate((element) => element.matches(':focus'))); steps++) {
+      expect(steps).toBeLessThan(80);
+      await page.keyboard.press('Tab');
+    }
+    await page.keyboard.press(key);
+  };
+  const shows = async (text: string): Promise<void> => {
+    await page.getByText(text).first().waitFor();
+    expect(await axeFindings(page)).toEqual([]);
+  };
+
+  await page.locator('input[type=file]').setInputFiles({ name: 'copy.pdf', mimeType: 'application/pdf', buffer });
+  await shows('already in the archive');
+  expect(await page.locator('.uploads').getByText('march.pdf').getAttribute('href')).toContain(single);
+  await tabTo(button('Merge bodies…'));
+  await shows('3 meetings');
+  await page.keyboard.press('Escape');
+
+  await tabTo(page.getByRole('link', { name: 'People', exact: true }));
+  const listed = page.getByRole('link', { name: 'B. Quillfeather' });
+  await listed.waitFor();
+  await tabTo(button('Merge people…'));
+  for (const name of [/Millrace/, /Quillfeather/]) await tabTo(dialog.getByRole('checkbox', { name }).first(), 'Space');
+  await shows('2 chosen');
+  await tabTo(button('Merge'));
+  await listed.waitFor({ state: 'detached' });
+  await shows('Merged.');
+  await tabTo(button('Undo the latest merge'));
+  await listed.waitFor();
+
+  await page.goto(`/documents/${volume}`);
+  await tabTo(page.getByRole('tab', { name: 'Facts' }), 'ArrowLeft');
+  await tabTo(button('Edit metadata…'));
+  await tabTo(dialog.getByLabel('Date'), 'x');
+  await page.keyboard.press('Enter');
+  await shows('That did not work');
+  await page.keyboard.press('Backspace');
+  await tabTo(dialog.getByLabel('Shelf mark'), 'A');
+  await tabTo(dialog.getByLabel('Restricted'), 'Space');
+  await tabTo(button('Save'));
+  await dialog.waitFor({ state: 'detached' });
+  await shows('Supplied metadata');
+  expect((await recordOf(server, volume)).supplied).toEqual({ shelfMark: 'A', access: 'restricted', restricted: true });
+
+  await tabTo(button('Dansk'));
+  await tabTo(button('Fjern fra arkivet…'));
+  await shows('alle 2 møder i filen');
+  expect(await button('Slet permanent').isDisabled()).toBe(true);
+  await tabTo(dialog.getByLabel('Ja, fjern alle 2 møder'), 'Space');
+  await tabTo(button('Slet permanent'));
+  await page.getByText('1 dokument', { exact: true }).first().waitFor();
+  await expect(recordOf(server, volume)).rejects.toThrow();
+});
