@@ -61,6 +61,19 @@ export type PageImage = z.infer<typeof image>;
 export const outlineRow = z.strictObject({ box: boxSchema, shapes: z.int().positive() });
 export type OutlineRow = z.infer<typeof outlineRow>;
 
+/** One use of a glyph whose text may not be what is printed. */
+export const suspectGlyph = z.strictObject({
+  font: z.int().nonnegative().describe('number of the font within the document'),
+  code: z.int().nonnegative(),
+  doubt: z
+    .enum(['unknown', 'blank', 'twin'])
+    .describe('it maps to no character; to a blank, though it prints; or to the letter of a narrower glyph'),
+  word: z.int().nonnegative().describe('index in `words`'),
+  at: z.int().nonnegative().describe('offset of its text in the word'),
+  length: z.int().nonnegative(),
+});
+export type SuspectGlyph = z.infer<typeof suspectGlyph>;
+
 export const link = z.strictObject({ box: boxSchema, url: z.string() });
 
 export const textSource = z.enum(['text-layer', 'ocr', 'mixed', 'none']);
@@ -105,6 +118,7 @@ export const pageModel = z.strictObject({
   images: z.array(image),
   links: z.array(link),
   outlineRows: z.array(outlineRow).optional().describe('omitted when empty'),
+  suspectGlyphs: z.array(suspectGlyph).optional().describe('omitted when empty, and after glyph recovery'),
   twinGlyphs: z
     .int()
     .positive()
@@ -137,5 +151,9 @@ export const documentInfo = z.strictObject({
 });
 export type DocumentInfo = z.infer<typeof documentInfo>;
 
-export const readDocument = z.strictObject({ info: documentInfo, pages: z.array(pageModel) });
+export const readDocument = z.strictObject({
+  info: documentInfo,
+  pages: z.array(pageModel),
+  glyphsRecovered: z.literal(true).optional().describe('glyph recovery has run, and must not run again'),
+});
 export type ReadDocument = z.infer<typeof readDocument>;

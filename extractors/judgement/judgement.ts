@@ -36,7 +36,7 @@ function languageToRecognise({ pages }: ReadDocument, judgements: readonly PageJ
 /** Words looked at in all, and of one page, so that long documents are quick and an appendix does not outweigh the rest. */
 const sample = { words: 4000, ofPage: 400 } as const;
 
-function languageOf(pages: readonly PageModel[]): Lexicon | null {
+export function languageOf(pages: readonly PageModel[]): Lexicon | null {
   const texts: string[] = [];
   for (const { words } of pages) {
     if (texts.length >= sample.words) break;

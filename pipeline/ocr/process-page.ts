@@ -3,10 +3,11 @@ import fs from 'node:fs';
 import type { OcrLimits } from '../limits.ts';
 import type { Engine } from './engine/engine.ts';
 import type { OcrChildRequest } from './messages.ts';
-import type { OcrPage } from './ocr-page.ts';
+import { failedPage, type OcrPage } from './ocr-page.ts';
 import { wordsInPoints } from './postprocess/line-words.ts';
 import { rulesInImage } from './preprocess/ruling-lines.ts';
 import { readImage } from './read-image.ts';
+import { readWords } from './read-words.ts';
 import { type PageImage, PageImageError, pageImage } from './render/page-image.ts';
 import { type DrawablePdf, openDrawableFile } from './render/pdf-drawing.ts';
 import { resolutionOf } from './render/placed-image.ts';
@@ -15,10 +16,14 @@ const pdfCache = openPdfCache();
 
 /** Processes one page at a time. Rejects with a `PageImageError` when the page itself is the problem. */
 export async function processPage(
-  { path, page, images, languages, limits }: OcrChildRequest,
+  { path, page, images, languages, limits, words }: OcrChildRequest,
   engine: Engine,
 ): Promise<OcrPage> {
   const drawn = await loadPageImage(await pdfCache.pdf(path, limits), page, images, limits);
+  if (words) {
+    const read = await readWords(drawn.placed, words, engine, languages);
+    return { ...failedPage(page, [...languages], 'malformed'), ...read, failed: null };
+  }
   const reading = await readImage(drawn.placed, engine, languages);
   return {
     page,

@@ -1,4 +1,5 @@
 // An OCR request: one page of a PDF and its languages.
+import type { Box } from '../../schemas/pages.ts';
 import type { OcrLanguage } from './languages.ts';
 
 export interface OcrRequest {
@@ -10,4 +11,6 @@ export interface OcrRequest {
   readonly images: number;
   /** Most likely first, at least one. */
   readonly languages: readonly OcrLanguage[];
+  /** If set, only the words in these boxes are read. */
+  readonly words?: readonly Box[];
 }

@@ -84,10 +84,15 @@ function pagesTooLarge({ document }: JudgedDocument, { ocrLimits }: Configuratio
   return new Set(large.map(({ number }) => number));
 }
 
-/** Returns the cached page, or runs OCR if it is missing or corrupt. */
-async function cachedOrNew(request: OcrRequest, original: Original, context: Context): Promise<OcrPage> {
+/** Returns the cached page, or runs OCR if it is missing or corrupt. `part` names a request for less than the page. */
+export async function cachedOrNew(
+  request: OcrRequest,
+  original: Original,
+  context: Context,
+  part = '',
+): Promise<OcrPage> {
   const { store, build, recognise, signal } = context;
-  const key = keys.ocr(original.sha256, `${build.ocrVersion}-${request.languages.join('-')}`, request.page);
+  const key = keys.ocr(original.sha256, `${build.ocrVersion}-${request.languages.join('-')}${part}`, request.page);
   const cached = await readCache(key, ocrPage, context);
   if (cached !== null) return cached;
   const found = await recognise(request, signal);

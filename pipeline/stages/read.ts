@@ -1,5 +1,6 @@
 // A PDF into its page models: out of the store if they are there, otherwise read in the sandbox and kept.
 import { type ReadDocument, readDocument } from '../../schemas/pages.ts';
+import { recoverGlyphs } from '../glyphs/recovery.ts';
 import { gzipped, readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
@@ -12,7 +13,8 @@ export const read: Stage<Original, Carried<ReadDocument>> = {
   async run(original, context) {
     const key = keys.pages(original.sha256, context.build.readVersion);
     const kept = await readCache(key, readDocument, context);
-    return { original, content: kept ?? (await readAndKeep(original, key, context)) };
+    const document = kept ?? (await readAndKeep(original, key, context));
+    return { original, content: await recoverGlyphs(document, original, context) };
   },
 };
 

@@ -21,7 +21,7 @@ const fontsByHandler = new WeakMap<Handler, Map<string, FontFace>>();
 
 core.TranslatedFont.prototype.send = function send(this: TranslatedFont, handler: Handler): void {
   const loaded = fontsByHandler.get(handler);
-  if (loaded !== undefined && !loaded.has(this.loadedName)) loaded.set(this.loadedName, fontFace(this));
+  if (loaded !== undefined && !loaded.has(this.loadedName)) loaded.set(this.loadedName, fontFace(this, loaded.size));
 };
 
 /** Rejects with pdf.js exceptions; `codeOf` maps them to error codes. */

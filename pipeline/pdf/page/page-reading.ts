@@ -56,7 +56,7 @@ export async function readPage(pdf: OpenPdf, page: Page, number: number, limits:
   const twins = twinGlyphs(pageState.glyphs);
   const rules = rulesOf(pageState.strokes);
   const printed = assembleWords(pageState.text, rules);
-  const { words, styles, shown } = pageWords(printed, backdropOf(width, height, regions));
+  const { words, styles, suspectGlyphs, shown } = pageWords(printed, backdropOf(width, height, regions));
   return {
     ...blankPage(number, frame),
     textSource: words.length > 0 ? 'text-layer' : 'none',
@@ -69,6 +69,7 @@ export async function readPage(pdf: OpenPdf, page: Page, number: number, limits:
     links: await linksOf(page, frame, limits.pageDrawings),
     ...(rows.length === 0 ? {} : { outlineRows: rows }),
     ...(twins === 0 ? {} : { twinGlyphs: twins }),
+    ...(suspectGlyphs.length === 0 ? {} : { suspectGlyphs: suspectGlyphs.slice(0, limits.pageDrawings) }),
   };
 }
 

@@ -1,5 +1,5 @@
 // Converts painted words to the words and styles of a page model.
-import type { TextStyle, Word } from '../../../schemas/pages.ts';
+import type { SuspectGlyph, TextStyle, Word } from '../../../schemas/pages.ts';
 import { black } from '../graphics/colour.ts';
 import { boxOf, rounded, roundedTo } from '../matrix.ts';
 import type { Run } from '../text/glyphs.ts';
@@ -11,6 +11,7 @@ import { type Backdrop, hiddenReason } from './visibility.ts';
 export interface PageWords {
   readonly styles: TextStyle[];
   readonly words: Word[];
+  readonly suspectGlyphs: SuspectGlyph[];
   /** The visible words of `printed`. */
   readonly shown: readonly PrintedWord[];
 }
@@ -18,12 +19,14 @@ export interface PageWords {
 export function pageWords(printed: readonly PrintedWord[], backdrop: Backdrop): PageWords {
   const table = openStyles();
   const words: Word[] = [];
+  const suspectGlyphs: SuspectGlyph[] = [];
   const shown: PrintedWord[] = [];
   for (const each of mergeOverprints(printed)) {
     const hidden = hiddenReason(each, backdrop);
     const turned = rotationOf(each.run);
     const { paragraph } = each.run;
     if (hidden === null) shown.push(each);
+    if (each.suspects) suspectGlyphs.push(...each.suspects.map((suspect) => ({ ...suspect, word: words.length })));
     words.push({
       text: each.text,
       box: boxOf(each.bounds),
@@ -35,7 +38,7 @@ export function pageWords(printed: readonly PrintedWord[], backdrop: Backdrop): 
       ...(hidden === null && paragraph ? { paragraph } : {}),
     });
   }
-  return { styles: table.styles, words, shown };
+  return { styles: table.styles, words, suspectGlyphs, shown };
 }
 
 /** y where the word starts on its baseline. */

@@ -24,6 +24,8 @@ declare module 'pdfjs-dist/legacy/build/pdf.worker.mjs' {
 
   export class BaseStream {
     readonly dict: Dict | null;
+    reset(): void;
+    getBytes(): Uint8Array;
   }
 
   export interface XRef {
@@ -41,6 +43,9 @@ declare module 'pdfjs-dist/legacy/build/pdf.worker.mjs' {
   export interface Glyph {
     readonly originalCharCode?: number;
     readonly unicode: string;
+    /** Its character in the repaired font file. */
+    readonly fontChar?: string;
+    readonly isInFont?: boolean;
     /** In glyph space: thousandths of an em, unless the font has its own matrix. */
     readonly width: number;
     /** `[advance, origin x, origin y]` for vertical writing. */
@@ -60,7 +65,19 @@ declare module 'pdfjs-dist/legacy/build/pdf.worker.mjs' {
     readonly widths?: unknown;
     readonly composite?: boolean;
     /** The letters of a code. */
-    readonly toUnicode?: { has(code: number): boolean };
+    readonly toUnicode?: {
+      readonly size?: number;
+      has(code: number): boolean;
+      forEach(visit: (code: number, firstCodePoint: number) => void): void;
+    };
+    /** Glyph names by code, from the font's Encoding. */
+    readonly differences?: ReadonlyMap<number, string>;
+    /** Parses `data` on first use. */
+    readonly renderer: {
+      readonly cmap: unknown;
+      readonly glyphs: readonly unknown[];
+      compileGlyph(glyph: unknown, id: number): ArrayLike<number>;
+    };
     /** The font file as repaired by pdf.js. */
     readonly data?: Uint8Array;
   }
@@ -229,5 +246,7 @@ declare module 'pdfjs-dist/legacy/build/pdf.worker.mjs' {
   export class InvalidPDFException extends Error {}
   export class PasswordException extends Error {}
   export class XRefParseException extends Error {}
+  export function getGlyphsUnicode(): Readonly<Record<string, number>>;
+  export function lookupCmap(cmap: unknown, character: string): { readonly glyphId: number };
   export function setVerbosityLevel(level: number): void;
 }

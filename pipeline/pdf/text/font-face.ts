@@ -1,18 +1,15 @@
 // Extracts the name, weight, slant and vertical metrics of a pdf.js font.
-import type { Dict, Font, TranslatedFont } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
+import type { Dict, Font, Glyph, TranslatedFont } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import { readOr } from '../document/fallible.ts';
 import { core } from '../patches/pdfjs.ts';
 import { type FontTraits, traitsOfFile, traitsOfName } from './font-traits.ts';
-import { type SymbolTable, symbolTable } from './symbol-fonts.ts';
-import type { UnicodeMap } from './unmapped-glyphs.ts';
+import { type GlyphText, glyphTexts } from './glyph-text.ts';
+import { symbolTable } from './symbol-fonts.ts';
 
 export interface FontFace extends FontTraits {
   readonly name: string;
-  /** Set for a symbol font. */
-  readonly symbols: SymbolTable | null;
   readonly vertical: boolean;
-  /** The ToUnicode map of a composite font; otherwise null. */
-  readonly named: UnicodeMap | null;
+  readonly textOf: (glyph: Glyph) => GlyphText;
   /** The font has no Unicode mapping, so its characters are only glyph ids. */
   readonly unmapped: boolean;
   /** Scale from glyph space to text space: [horizontal, vertical], usually 0.001. */
@@ -32,12 +29,16 @@ const boldWeight = 600;
 /** Degrees; smaller angles are rounding error. */
 const italicAngle = 4;
 
-export function fontFace({ font, dict }: TranslatedFont): FontFace {
+/** `id` tells the font from the others of its document. */
+export function fontFace({ font, dict }: TranslatedFont, id: number): FontFace {
   const descriptor = readOr(() => descriptorOf(dict), null);
   const name = plainName(font.name ?? 'unknown');
   const named = traitsOfName(name);
   const filed = traitsOfFile(font.data);
   const entry = (key: string): number => numberIn(descriptor, key);
+  const unmapped = isUnmapped(font, dict);
+  const metrics = font.isType3Font ? drawnMetrics(font) : usualMetrics(font);
+  const scale = Math.abs(metrics.unit[0]) / metrics.em;
   return {
     name,
     bold: named.bold || filed.bold || (entry('Flags') & forceBoldFlag) !== 0 || entry('FontWeight') >= boldWeight,
@@ -46,11 +47,10 @@ export function fontFace({ font, dict }: TranslatedFont): FontFace {
       filed.italic ||
       (entry('Flags') & italicFlag) !== 0 ||
       Math.abs(entry('ItalicAngle')) >= italicAngle,
-    symbols: symbolTable(name),
     vertical: font.vertical === true,
-    named: (font.composite && font.toUnicode) || null,
-    unmapped: isUnmapped(font, dict),
-    ...(font.isType3Font ? drawnMetrics(font) : usualMetrics(font)),
+    textOf: glyphTexts({ font, descriptor, id, symbols: symbolTable(name), unmapped, scale }),
+    unmapped,
+    ...metrics,
   };
 }
 

@@ -1,4 +1,5 @@
 // Defines the glyphs of a page, and an index that finds them by position.
+import type { SuspectGlyph } from '../../../schemas/pages.ts';
 import type { Bounds } from '../matrix.ts';
 
 /** Properties shared by the glyphs of one text-showing operator. */
@@ -28,6 +29,8 @@ export interface Run {
   readonly paragraph?: number | undefined;
 }
 
+export type Suspect = Pick<SuspectGlyph, 'font' | 'code' | 'doubt'>;
+
 /** `start` and `end` are points along the baseline of its run. */
 export interface PrintedGlyph {
   text: string;
@@ -40,6 +43,8 @@ export interface PrintedGlyph {
   overprinted: boolean;
   /** Set if the glyph is no part of the word around it. */
   role: 'struck' | 'footnoteMark' | null;
+  /** Set if `text` may not be what is printed. */
+  readonly suspect?: Suspect | undefined;
 }
 
 /** The glyphs of one direction that start near `from`..`to`, on baselines near `across`. */

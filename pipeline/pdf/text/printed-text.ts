@@ -1,12 +1,12 @@
 // Assembles glyphs, in painting order, into words with bounds and font style.
 
-import type { Rule } from '../../../schemas/pages.ts';
+import type { Rule, SuspectGlyph } from '../../../schemas/pages.ts';
 import type { Bounds } from '../matrix.ts';
 import { gaps } from '../thresholds.ts';
 import { joinAccents } from './accents.ts';
 import { isControl, isSpace, wordText } from './characters.ts';
 import { tagFootnoteMarks } from './footnote-marks.ts';
-import { glyphIndex, type PrintedGlyph, type Run } from './glyphs.ts';
+import { glyphIndex, type PrintedGlyph, type Run, type Suspect } from './glyphs.ts';
 import { tagStruck } from './strikethrough.ts';
 import { isBullet } from './symbol-fonts.ts';
 import { wordsOf } from './word-breaks.ts';
@@ -19,6 +19,7 @@ export interface PrintedWord {
   readonly bounds: Bounds;
   bold: boolean;
   readonly role?: PrintedGlyph['role'];
+  readonly suspects?: readonly Omit<SuspectGlyph, 'word'>[] | undefined;
 }
 
 export interface PrintedText {
@@ -38,7 +39,14 @@ export function openText(maxCharacters: number): PrintedText {
 }
 
 /** Adds a glyph that reaches from `start` to `end` along its run's baseline. */
-export function addGlyph(printed: PrintedText, run: Run, text: string, start: number, end: number): void {
+export function addGlyph(
+  printed: PrintedText,
+  run: Run,
+  text: string,
+  start: number,
+  end: number,
+  suspect?: Suspect,
+): void {
   if (isSpace(text)) {
     printed.spaced = true;
     return;
@@ -50,7 +58,17 @@ export function addGlyph(printed: PrintedText, run: Run, text: string, start: nu
   printed.characters += text.length;
   printed.full ||= printed.characters > printed.max;
   if (printed.full) return;
-  printed.glyphs.push({ text, start, end, em: run.em, spaced: printed.spaced, run, overprinted: false, role: null });
+  printed.glyphs.push({
+    text,
+    start,
+    end,
+    em: run.em,
+    spaced: printed.spaced,
+    run,
+    overprinted: false,
+    role: null,
+    suspect,
+  });
   printed.spaced = false;
 }
 
@@ -130,12 +148,21 @@ function touches(before: PrintedGlyph, run: Run, text: string, start: number): b
 /** `Leif` `Hansen` printed without a gap are still two words. */
 const oneCase = /^(?:\p{Ll}[\p{Ll}-]|\p{Lu}[\p{Lu}-])$/u;
 
+/** Characters; no word is longer. Bounds the work on a line without spaces. */
+const maxSuspectOffset = 100;
+
 function addWord(words: PrintedWord[], glyphs: readonly PrintedGlyph[], endsRow: boolean): void {
   const [first] = glyphs;
   const last = glyphs.at(-1);
   if (first === undefined || last === undefined) return;
   let [raw, start, end, overprinted] = ['', first.start, last.end, 0];
+  let suspects: Omit<SuspectGlyph, 'word'>[] | undefined;
   for (const glyph of glyphs) {
+    if (glyph.suspect && raw.length <= maxSuspectOffset) {
+      suspects ??= [];
+      const length = wordText(glyph.text).length;
+      suspects.push({ ...glyph.suspect, at: wordText(raw + glyph.text).length - length, length });
+    }
     raw += letterOf(glyph, endsRow && glyph === last);
     start = Math.min(start, glyph.start);
     end = Math.max(end, glyph.end);
@@ -145,7 +172,7 @@ function addWord(words: PrintedWord[], glyphs: readonly PrintedGlyph[], endsRow:
   if (text === '') return;
   const run = mainRun(glyphs, first.run);
   const bold = run.bold || overprinted * 2 > glyphs.length;
-  words.push({ text, run, start, end, bounds: placeOf(run, start, end), bold, role: first.role });
+  words.push({ text, run, start, end, bounds: placeOf(run, start, end), bold, role: first.role, suspects });
 }
 
 /** Ems; a soft hyphen narrower than this is invisible. */

@@ -7,9 +7,7 @@ import { angles, sight } from '../thresholds.ts';
 import type { FontFace } from './font-face.ts';
 import type { Run } from './glyphs.ts';
 import { addGlyph } from './printed-text.ts';
-import { symbolText } from './symbol-fonts.ts';
 import { countGlyph } from './twin-glyphs.ts';
-import { textOfUnmapped } from './unmapped-glyphs.ts';
 
 export type Arguments = readonly unknown[];
 export type Operator = (page: PageState, args: Arguments) => void;
@@ -111,18 +109,11 @@ function showAcross(
     if (!isGlyph(glyph)) continue;
     const width = (glyph.width || 0) * unit;
     if (run !== null && !run.invisible) countGlyph(page.glyphs, face, glyph);
-    if (run !== null)
-      addGlyph(page.text, run, lettersOf(glyph, face), start + x * stretch, start + (x + width) * stretch);
+    const { text: letters, suspect } = face.textOf(glyph);
+    if (run !== null) addGlyph(page.text, run, letters, start + x * stretch, start + (x + width) * stretch, suspect);
     x += width + ((glyph.isSpace ? text.wordSpacing : 0) + text.charSpacing) * direction;
   }
   text.x += x * text.stretch * direction;
-}
-
-function lettersOf({ unicode, originalCharCode }: Glyph, { named, symbols }: FontFace): string {
-  const symbol = symbolText(unicode, symbols);
-  if (symbol !== undefined) return symbol;
-  if (named === null || originalCharCode === undefined || named.has(originalCharCode)) return unicode;
-  return textOfUnmapped(originalCharCode);
 }
 
 /** Display points per text space unit along the baseline, and where on the baseline the line starts. */

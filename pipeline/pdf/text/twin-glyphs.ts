@@ -26,8 +26,8 @@ const lowercaseLetter = /^\p{Ll}$/u;
 /** Counts occurrences of glyphs that share a character with a more frequent glyph of another width. */
 export function twinGlyphs(counts: GlyphCounts): number {
   let twins = 0;
-  for (const ofFace of counts.values()) {
-    const byLetter = Map.groupBy(ofFace, ([glyph]) => glyph.unicode);
+  for (const [face, ofFace] of counts) {
+    const byLetter = Map.groupBy(ofFace, ([glyph]) => face.textOf(glyph).text);
     for (const [letter, shown] of byLetter) if (lowercaseLetter.test(letter)) twins += twinsAmong(shown);
   }
   return twins;

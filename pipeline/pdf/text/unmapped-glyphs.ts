@@ -2,14 +2,9 @@
 //
 // pdf.js uses the glyph id as the code point, giving `Ɵ` (415) for the ligature `ti`.
 
-/** The Unicode mapping of a "composite" font. */
-export interface UnicodeMap {
-  has(code: number): boolean;
-}
-
 /**
  * Glyph ids of the ligatures of Calibri, Word's default font, which producers most often leave unmapped. In
- * another font the guess is wrong, but no worse than an unknown character.
+ * another font the guess is checked by OCR.
  */
 const calibri = new Map([
   [0x142, 'fj'],

@@ -1,0 +1,142 @@
+// Gives the text of each glyph of a font, once: from the Unicode map or, where that is broken, from the font itself.
+//
+//     printed   Martin     U+FFFD  Mar�n     no entry  MarQn     first letter  Martn     blank  Mar n
+//
+// A glyph that neither explains is marked as suspect, and `pipeline/glyphs` reads a few of its words by OCR.
+import type { Dict, Font, Glyph } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
+import { readOr } from '../document/fallible.ts';
+import { core } from '../patches/pdfjs.ts';
+import { isControl, isSpace } from './characters.ts';
+import { type FontTables, fontTables } from './font-tables.ts';
+import type { Suspect } from './glyphs.ts';
+import { isReadable, ligatures, strayLetters, textOfName } from './ligatures.ts';
+import { type SymbolTable, symbolText } from './symbol-fonts.ts';
+import { texEncoding } from './tex-encoding.ts';
+import { textOfUnmapped } from './unmapped-glyphs.ts';
+
+export interface GlyphText {
+  readonly text: string;
+  readonly suspect?: Suspect;
+}
+
+export interface FontSource {
+  readonly font: Font;
+  readonly descriptor: Dict | null;
+  /** Tells the font from the others of its document. */
+  readonly id: number;
+  readonly symbols: SymbolTable | null;
+  /** No glyph has a mapping, so the whole page needs OCR. */
+  readonly unmapped: boolean;
+  /** Ems per unit of glyph width. */
+  readonly scale: number;
+}
+
+/** Ems. Ligatures are wider; spaces and single narrow letters are narrower, except in monospaced fonts. */
+const minLigatureWidth = 0.42;
+/** A ligature is at least this many times as wide as its first letter. */
+const ligatureToLetter = 1.4;
+
+export function glyphTexts(source: FontSource): (glyph: Glyph) => GlyphText {
+  const known = new Map<Glyph, GlyphText>();
+  const lookUp = ownTexts(source);
+  return (glyph) => {
+    let found = known.get(glyph);
+    if (found === undefined) {
+      found = glyphText(glyph, source, lookUp);
+      known.set(glyph, found);
+    }
+    return found;
+  };
+}
+
+function glyphText(glyph: Glyph, source: FontSource, lookUp: (glyph: Glyph) => string | null): GlyphText {
+  const { unicode, originalCharCode: code } = glyph;
+  const { font, symbols, id } = source;
+  const symbol = symbolText(unicode, symbols);
+  if (symbol !== undefined) return { text: symbol };
+  if (code === undefined || source.unmapped) return { text: unicode };
+  const isMapped = font.toUnicode?.has(code) ?? true;
+  const text = font.composite && !isMapped ? textOfUnmapped(code) : unicode;
+  if (symbols !== null) return { text };
+  const doubt = doubtOf(glyph, text, isMapped, source);
+  if (doubt === null) return { text };
+  const own = lookUp(glyph);
+  if (own !== null && (doubt === 'unknown' || doubt === 'blank' || ligatures.includes(own))) return { text: own };
+  // Stray letters are told from real ones by their words, once the whole document is read.
+  if (doubt === 'stray' || isPlainGuess(text, isMapped, font)) return { text };
+  return { text: doubt === 'blank' ? '\ufffd' : text, suspect: { font: id, code, doubt } };
+}
+
+function doubtOf(glyph: Glyph, text: string, isMapped: boolean, source: FontSource): Suspect['doubt'] | 'stray' | null {
+  const { font, scale } = source;
+  const isWide = glyph.width * scale >= minLigatureWidth;
+  if (isSpace(text) || isControl(text) || /^\p{Cf}$/u.test(text)) {
+    const mayPrint = isWide || (isControl(text) && !isSpace(text) && glyph.width > 0);
+    const prints = (): boolean => (font.isType3Font ? !isMapped && text !== ' ' : hasOutline(font, glyph));
+    return mayPrint && text !== '\u00ad' && readOr(prints, false) ? 'blank' : null;
+  }
+  if (!isMapped || /[\ufffd\p{Co}]/u.test(text)) return 'unknown';
+  if (strayLetters.test(text)) return 'stray';
+  return isWide && /^[ftil]$/u.test(text) && hasNarrowerTwin(font, glyph) ? 'twin' : null;
+}
+
+/** True where the text of an unmapped glyph is as good as known: Calibri's own ids, or a font that maps by code alone. */
+function isPlainGuess(
+  text: string,
+  isMapped: boolean,
+  { name = '', composite, toUnicode, isType3Font }: Font,
+): boolean {
+  if (isMapped) return false;
+  if (composite) return /calibri/iu.test(name) && ligatures.includes(text);
+  return (isType3Font === true || toUnicode?.size === 0) && isReadable(text);
+}
+
+function hasNarrowerTwin({ toUnicode, widths }: Font, { unicode, width }: Glyph): boolean {
+  let found = false;
+  toUnicode?.forEach((code, codePoint) => {
+    const other = codePoint === unicode.charCodeAt(0) ? Number(Object(widths)[code]) : 0;
+    found ||= other > 0 && other * ligatureToLetter <= width;
+  });
+  return found;
+}
+
+/** The id in the embedded font; 0 if the font lacks the glyph. */
+function glyphId(font: Font, { fontChar, isInFont, originalCharCode }: Glyph): number {
+  if (!font.data || !fontChar || !isInFont || (font.composite && originalCharCode === 0)) return 0;
+  return core.lookupCmap(font.renderer.cmap, fontChar).glyphId;
+}
+
+/** Numbers in the path of a triangle, the simplest shape that prints. */
+const minPathLength = 9;
+
+function hasOutline(font: Font, glyph: Glyph): boolean {
+  const id = glyphId(font, glyph);
+  return id > 0 && font.renderer.compileGlyph(font.renderer.glyphs[id], id).length >= minPathLength;
+}
+
+const spell = (name: string): string | null => textOfName(name, (part) => core.getGlyphsUnicode()[part]);
+
+/** What the font says of a glyph: by its name in the PDF, by TeX's encoding, or in the tables of its file. */
+function ownTexts({ font, descriptor }: FontSource): (glyph: Glyph) => string | null {
+  let tables: FontTables | null | undefined;
+  return (glyph) => {
+    const code = glyph.originalCharCode ?? 0;
+    const name = font.differences?.get(code);
+    const named = name === undefined ? null : spell(name);
+    if (named !== null) return named;
+    if (font.isType3Font) return (font.differences && texEncoding(font.differences)?.get(code)) ?? null;
+    if (tables === undefined) tables = readOr(() => tablesOf(descriptor), null);
+    const id = tables === null ? 0 : readOr(() => glyphId(font, glyph), 0);
+    const text = id === 0 ? null : readOr(() => tables?.(id) ?? null, null);
+    // A subset's own map often gives each glyph its code again.
+    return text === String.fromCharCode(code) ? null : (text?.normalize('NFKC') ?? null);
+  };
+}
+
+/** From the file as embedded, since pdf.js drops these tables when it repairs a font. */
+function tablesOf(descriptor: Dict | null): FontTables | null {
+  const stream = descriptor?.get('FontFile2', 'FontFile3');
+  if (!(stream instanceof core.BaseStream)) return null;
+  stream.reset();
+  return fontTables(stream.getBytes(), spell);
+}
