@@ -5,6 +5,7 @@ import type { FindingAid } from '../../pipeline/metadata/finding-aid.ts';
 import { profileOfOutcome, profileUsage, type Report, reportOn } from '../../pipeline/run/report.ts';
 import { type RunOptions, type RunResult, runDocuments } from '../../pipeline/run/run.ts';
 import type { Skipped, Source } from '../../pipeline/run/sources.ts';
+import type { JoinedFolder } from '../../pipeline/sources/page-folders.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { showModelIssues } from './assist/other-commands.ts';
 import { type AssistReport, exitCodeOfAssist, showAssistReport } from './assist/report.ts';
@@ -24,6 +25,7 @@ export interface ReportedRun
   > {
   readonly settings: Settings;
   readonly skipped: readonly Skipped[];
+  readonly joined?: readonly JoinedFolder[];
   readonly aid?: FindingAid | undefined;
   /** For `--report`. */
   readonly report?: { readonly file: string; readonly sources: readonly Source[] } | undefined;
@@ -72,7 +74,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
 function show(
   { outcomes, seconds }: RunResult,
   report: Report,
-  { settings, skipped, besideResults, aid }: ReportedRun,
+  { settings, skipped, besideResults, aid, joined = [] }: ReportedRun,
 ): void {
   const [only] = outcomes;
   const metadata = aid?.report();
@@ -81,7 +83,8 @@ function show(
     if (skipped.length > 0 && !settings.quiet && !settings.json) notice(skippedText(skipped));
     if (only.status === 'failed' && only.fault) tell(only.fault, settings.json);
     else if (report.profiles?.unmatched && !settings.quiet) notice(unmatchedNotice(1));
-  } else if (settings.json && !besideResults) printJson({ ...report, skipped, metadata });
+  } else if (settings.json && !besideResults)
+    printJson({ ...report, skipped, metadata, ...(joined.length > 0 && { joined }) });
   else if (!settings.quiet) say(reportText(report, skipped, seconds, metadata && metadataText(metadata)));
   else if (report.failed > 0) notice(failuresText(report.failures));
 }

@@ -43,6 +43,8 @@ export interface ArchiveOptions {
 export interface ImportOptions extends ProcessingOptions {
   /** Default true: a file with several meetings gives one record for each. */
   readonly split?: boolean;
+  /** Makes the images of each folder one document, in natural order. */
+  readonly joinPages?: boolean;
   /** Documents processed at the same time. Default: one per core. */
   readonly jobs?: number;
   /** Path of a CSV or XLSX sheet with a row per file. */
@@ -85,6 +87,15 @@ export interface ImportReport {
   /** In order of completion. */
   readonly documents: readonly ImportedDocument[];
   readonly skipped: readonly { readonly path: string; readonly reason: string }[];
+  /** Only with `joinPages`. */
+  readonly joined?: readonly {
+    readonly path: string;
+    readonly images: number;
+    /** Numbers that the names of its images skip, such as `3` and `7-9`. */
+    readonly gaps: readonly string[];
+    /** PDFs beside the images. Each is a document of its own. */
+    readonly pdfs: number;
+  }[];
   /** Only with `metadata` or `pathPattern`. */
   readonly metadata?: {
     /** Files that got at least one value. */

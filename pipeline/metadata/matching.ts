@@ -7,6 +7,8 @@ import { cleanText, combine, conflicts, restrictionOf, type Warn } from './value
 export interface NamedFile extends Pick<Source, 'path' | 'relative'> {
   /** Known only for files in a store. */
   readonly id?: string;
+  /** The images of a joined folder. A row for one of them is a row for the folder, so that no restriction is lost. */
+  readonly pages?: readonly NamedFile[];
 }
 
 interface Match {
@@ -42,7 +44,9 @@ export function rowMatcher(rows: readonly SheetRow[], warn: Warn): RowMatcher {
     unmatched: () => [...unmatched],
     match(files) {
       const byRow = Map.groupBy(
-        files.flatMap((file) => best(matchesOf(file))),
+        files.flatMap((file) =>
+          [file, ...(file.pages ?? [])].flatMap((part) => best(matchesOf(part))).map((match) => ({ ...match, file })),
+        ),
         ({ row }) => row,
       );
       for (const row of byRow.keys()) unmatched.delete(row);

@@ -1,10 +1,11 @@
 // Adds the PDFs and scans in files, folders, ZIP files and buckets to a batch, a few at a time.
 import PQueue from 'p-queue';
+import { MinutebookError } from '../errors.ts';
 import type { FindingAid } from '../metadata/finding-aid.ts';
 import type { NamedFile } from '../metadata/matching.ts';
 import { supplyAtIntake } from '../metadata/supply.ts';
 import { type Fault, faultOf } from '../run/result.ts';
-import { eachSource, type Skipped } from '../run/sources.ts';
+import { eachSource, listSources, type Skipped, type Source } from '../run/sources.ts';
 import { isS3Address } from '../store/s3-address.ts';
 import type { Store } from '../store/store.ts';
 import type { Admitter, Receipt } from './admission.ts';
@@ -25,9 +26,13 @@ export interface Enqueuing {
   /** `store.place`: files inside the store are skipped. */
   readonly place: string;
   readonly aid?: FindingAid | undefined;
+  /** Makes each folder of images one document. Only for paths on this machine. */
+  readonly joinPages?: boolean | undefined;
   readonly signal: AbortSignal;
   onAdmission(admission: Admission): void;
   onSkipped?(skipped: Skipped): void;
+  /** With `joinPages`, gets all sources before the first is accepted. Otherwise gets the local scans after the last. */
+  onListed?(sources: readonly Source[]): Promise<unknown>;
 }
 
 /**
@@ -35,13 +40,24 @@ export interface Enqueuing {
  * the same command then resumes. Resolves early when the signal is aborted.
  */
 export async function enqueue(order: Enqueuing): Promise<void> {
-  if (order.aid === undefined) return admitAll(arrivalsOf(order), order);
-  const arrivals = await Array.fromAsync(arrivalsOf(order));
+  const listing = order.joinPages ? joinedArrivalsOf(order) : arrivalsOf(order);
+  if (order.aid === undefined) return admitAll(listing, order);
+  const arrivals = await Array.fromAsync(listing);
   order.aid.match(arrivals.filter((arrival) => !isStreamedZip(arrival)));
   return admitAll(arrivals, order);
 }
 
-async function* arrivalsOf({ paths, place, onSkipped }: Enqueuing): AsyncIterable<Arrival> {
+async function* joinedArrivalsOf({ paths, place, onSkipped, onListed }: Enqueuing): AsyncIterable<Arrival> {
+  if (paths.some(isS3Address))
+    throw new MinutebookError('bad_args', '--join-pages needs files on this machine. Download the images first.');
+  const { sources, skipped } = await listSources(paths, isS3Address(place) ? null : place, { joinPages: true });
+  for (const one of skipped) onSkipped?.(one);
+  await onListed?.(sources);
+  yield* sources;
+}
+
+async function* arrivalsOf({ paths, place, onSkipped, onListed }: Enqueuing): AsyncIterable<Arrival> {
+  const scans: Source[] = [];
   for (const path of paths) {
     const finds = isS3Address(path)
       ? eachInBucket(path, place)
@@ -49,8 +65,10 @@ async function* arrivalsOf({ paths, place, onSkipped }: Enqueuing): AsyncIterabl
     for await (const find of finds) {
       if ('source' in find) yield find.source;
       else onSkipped?.(find.skipped);
+      if ('source' in find && 'kind' in find.source && find.source.kind === 'scan') scans.push(find.source);
     }
   }
+  await onListed?.(scans);
 }
 
 async function admitAll(arrivals: AsyncIterable<Arrival> | Iterable<Arrival>, order: Enqueuing): Promise<void> {

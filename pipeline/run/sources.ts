@@ -6,6 +6,7 @@ import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { decodeText } from '../sources/encoding.ts';
 import { type FileKind, headBytes, isHidden, kindByName, kindOf } from '../sources/file-kind.ts';
+import { joinPages } from '../sources/page-folders.ts';
 import type { Find, Skipped, Source } from '../sources/source.ts';
 import { findInNamedZip, findInZip } from '../sources/zip-sources.ts';
 import { errnoOf } from '../store/faults.ts';
@@ -31,8 +32,13 @@ interface Place {
  * A file that is named directly is always a source. `except` is a folder to leave out, because a store holds PDFs of its
  * own. Throws `bad_args` for a path that does not exist.
  */
-export async function listSources(paths: readonly string[], except: string | null): Promise<Listing> {
-  return listingOf(await Array.fromAsync(eachSource(paths, except)));
+export async function listSources(
+  paths: readonly string[],
+  except: string | null,
+  options: { readonly joinPages?: boolean | undefined } = {},
+): Promise<Listing> {
+  const finds = await Array.fromAsync(eachSource(paths, except));
+  return listingOf(options.joinPages ? joinPages(finds) : finds);
 }
 
 export function listingOf(finds: readonly Find[]): Listing {

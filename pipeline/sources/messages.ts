@@ -3,9 +3,16 @@ import * as z from 'zod';
 import { fileKinds } from './file-kind.ts';
 
 export type Operation =
-  | { readonly kind: 'list' | 'sheet' }
+  | { readonly kind: 'list' | 'sheet' | 'one-page' }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
-  | { readonly kind: 'wrap'; readonly output: string; readonly maxBytes: number };
+  | { readonly kind: 'wrap'; readonly output: string; readonly maxBytes: number; readonly images?: readonly Image[] };
+
+/** One of several images that are wrapped together, instead of `file`. */
+export interface Image {
+  readonly path: string;
+  /** For error messages. */
+  readonly name: string;
+}
 
 /** `file` is a path in base64, because it need not be UTF-8. */
 export type ConverterRequest = Operation & { readonly file: string };

@@ -1,5 +1,7 @@
 // Turns a source into a PDF on this machine: unpacks it from its ZIP file, and wraps it if it is a scan.
+import { hash } from 'node:crypto';
 import { copyFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
 import { identify, isIntact } from '../stages/intake.ts';
@@ -8,13 +10,16 @@ import { errnoOf } from '../store/faults.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import { acquireConverter, type Converter } from './converter.ts';
-import type { Source } from './source.ts';
+import type { Image } from './messages.ts';
+import { pageError, type Source } from './source.ts';
 
 export interface OpenSource {
   readonly original: Original;
   /** Removes its temporary files. Call it exactly once. */
   release(): Promise<void>;
 }
+
+type Scan = Original & { readonly images?: readonly Image[] };
 
 interface Target {
   readonly maxBytes: number;
@@ -30,7 +35,9 @@ export async function openSource(source: Source, target: Target): Promise<OpenSo
     return { original: { ...(await identify(path, name, target.maxBytes)), ...located }, release: async () => {} };
   const converter = await acquireConverter();
   try {
-    const given = await identify(await localFile(source, converter, target), name, target.maxBytes);
+    const given = source.pages
+      ? await identifyPages(source, converter, target)
+      : await identify(await localFile(source, converter, target), name, target.maxBytes);
     const original = kind === 'scan' ? await pdfOfScan(given, converter, target) : given;
     return { original: { ...original, ...located }, release: converter.release };
   } catch (error) {
@@ -40,7 +47,31 @@ export async function openSource(source: Source, target: Target): Promise<OpenSo
   }
 }
 
-async function localFile({ path, file, entry }: Source, converter: Converter, { maxBytes }: Target): Promise<string> {
+/** The hash of several images is that of their hashes, so their names do not count. One image is a plain scan. */
+async function identifyPages({ name, pages = [], size }: Source, converter: Converter, target: Target): Promise<Scan> {
+  const { maxBytes } = target;
+  if (size > maxBytes) {
+    const problem = `The images of the folder are larger than fileBytes = ${maxBytes.toLocaleString('en')} together.`;
+    throw new MinutebookError('limit', problem);
+  }
+  const images = await Array.fromAsync(pages, async (page) => {
+    try {
+      if (page.problem) throw new MinutebookError(page.problem.code, page.problem.message);
+      return await identify(resolve(await localFile(page, converter, target)), page.name, maxBytes);
+    } catch (error) {
+      throw error instanceof MinutebookError ? pageError(error, page.name) : error;
+    }
+  });
+  const { path = '', sha256 = '' } = images[0] ?? {};
+  if (images.length === 1) return { path, name, sha256, size };
+  return { path, name, sha256: hash('sha256', images.map((image) => image.sha256).join('\n')), size, images };
+}
+
+export async function localFile(
+  { path, file, entry }: Source,
+  converter: Converter,
+  { maxBytes }: Target,
+): Promise<string> {
   if (file === undefined) return path;
   const output = converter.temporaryFile();
   if (entry === undefined) await copyFile(file, output);
@@ -49,11 +80,15 @@ async function localFile({ path, file, entry }: Source, converter: Converter, { 
 }
 
 /** The store maps each scan to its PDF, so a repeated import decodes nothing and a newer decoder changes no id. */
-async function pdfOfScan(scan: Original, converter: Converter, { store, maxBytes }: Target): Promise<Original> {
+async function pdfOfScan(scan: Scan, converter: Converter, { store, maxBytes }: Target): Promise<Original> {
   const known = store && (await storedPdf(scan, store));
   if (known) return known;
   const output = converter.temporaryFile();
-  await converter.run(scan.path, { kind: 'wrap', output, maxBytes }, z.undefined());
+  await converter.run(
+    scan.path,
+    { kind: 'wrap', output, maxBytes, ...(scan.images && { images: scan.images }) },
+    z.undefined(),
+  );
   const pdf = await identify(output, scan.name, maxBytes);
   await store?.putIfAbsent(keys.scan(scan.sha256, pdf.sha256), new Uint8Array());
   return pdf;

@@ -1,5 +1,6 @@
 // Describes input files: those to process and those that were skipped.
 import type { ErrorCode } from '../../schemas/failure.ts';
+import { MinutebookError } from '../errors.ts';
 import type { FileKind } from './file-kind.ts';
 
 export interface Source {
@@ -19,6 +20,8 @@ export interface Source {
   readonly file?: Buffer;
   /** Its index in the ZIP file, and then in each nested one. */
   readonly entry?: readonly number[];
+  /** For a folder that is joined into one document: its images, in order. */
+  readonly pages?: readonly Source[];
   /** Set if listing already showed that it cannot be read. */
   readonly problem?: { readonly code: ErrorCode; readonly message: string } | undefined;
 }
@@ -31,6 +34,7 @@ export const skipReasons = {
   'not a file': 'not a file',
   'cannot be opened': 'cannot be opened',
   'empty ZIP file': 'empty ZIP file',
+  'same page in another format': 'same page in another format',
 } as const;
 
 export interface Skipped {
@@ -39,6 +43,15 @@ export interface Skipped {
 }
 
 export type Find = { readonly source: Source } | { readonly skipped: Skipped };
+
+/** A folder fails as a whole, because a document that silently lacks a page could lack a decision. */
+export function pageError({ code, message }: NonNullable<Source['problem']>, name: string): MinutebookError {
+  const advice = code === 'not_pdf' ? ' Replace the image or move it out of the folder.' : '';
+  return new MinutebookError(
+    code,
+    `The folder cannot be joined, because of ${name.slice(0, 100)}. ${message}${advice}`,
+  );
+}
 
 /** The names in a path from any system, without `.` and `..`, so that it cannot leave an output folder. */
 export function pathSegments(path: string): string[] {

@@ -98,3 +98,49 @@ it.each(['before', 'after'])('accepts an upload with its metadata %s the files',
   expect((await post('/v1/metadata', 'review', [list])).json()).toMatchObject({ changed: [{ path: 'Parks/a.pdf' }] });
   expect(await record()).toMatchObject({ supplied: { shelfMark: 'A-1', extra: { Box: '7' } } });
 });
+
+it('joins folders of images, with their metadata, gaps and a damaged one', async () => {
+  const [photo, png] = [image('exif-rotated.jpg'), image('transparent.png')];
+  const folder = folderWith({
+    'in/Parks/1950/1.jpg': photo,
+    'in/Parks/1950/3.png': png,
+    'in/Roads.zip': zipSync({
+      '1951/1.png': png,
+      '1951/2.jpg': photo,
+      '1952/1.png': png,
+      '1952/2.jpg': Buffer.from('x'),
+    }),
+    'list.csv': 'file;shelf mark;access\nParks\\1950\\;A-1;\n1951/2.jpg;;75 years\n',
+  });
+  const run = (...args: string[]) => minutebook([...args, 'in', '--ocr', 'never'], folder);
+  const join = ['--join-pages', '--metadata', 'list.csv', '--path-pattern', '{body}/{year}', '--report', 'r.csv'];
+  const stored = () => hashesBelow(`${folder}/minutes-store`, (key) => !key.startsWith('runs'));
+  const { code, stderr } = await run('import', ...join);
+  expect(code).toBe(2);
+  expect(stderr).toContain('1950: the numbering of its images skips 2.');
+  expect(stderr).not.toContain('--join-pages');
+  expect(parse(fs.readFileSync(`${folder}/r.csv`), { columns: true, bom: true })).toMatchObject([
+    { path: 'in/Parks/1950', pages: '2', reason: expect.stringContaining('skips 2') },
+    { path: 'in/Roads.zip/1951', pages: '2', reason: '' },
+    { status: 'failed', reason: expect.stringContaining('2.jpg') },
+  ]);
+  const before = stored();
+  expect(JSON.parse((await run('import', ...join, '--json')).stdout)).toMatchObject({
+    known: 2,
+    joined: [{ gaps: ['2'] }, { images: 2 }, { images: 2 }],
+  });
+  expect(stored()).toEqual(before);
+
+  const records = (await run('extract', ...join)).stdout.trim().split('\n');
+  expect(records.map((line) => JSON.parse(line))).toMatchObject([
+    { file: { name: '1950', path: 'Parks/1950' }, supplied: { body: 'Parks', date: '1950', shelfMark: 'A-1' } },
+    { supplied: { body: 'Roads', restricted: true } },
+  ]);
+  expect((await run('extract')).stderr).toMatch(/1950 has 2 images.*--join-pages/);
+
+  const redis = await startRedis();
+  onTestFinished(() => redis.kill());
+  const queued = await end(start(['enqueue', 'in', '--ocr', 'never', ...join, '--json'], folder, redis.environment));
+  expect(JSON.parse(queued.stdout)).toMatchObject({ known: 2, refused: 1 });
+  expect(queued.stderr).toContain('skips 2');
+});

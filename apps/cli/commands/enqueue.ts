@@ -15,10 +15,11 @@ import { type Admission, enqueue } from '../../../pipeline/queue/enqueue.ts';
 import { openIntake, type QueueIntake } from '../../../pipeline/queue/intake.ts';
 import type { Priority } from '../../../pipeline/queue/jobs.ts';
 import type { ProfileUsage } from '../../../pipeline/run/report.ts';
-import type { Skipped } from '../../../pipeline/run/sources.ts';
+import type { Skipped, Source } from '../../../pipeline/run/sources.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { addExamples } from '../examples.ts';
 import { checkReportFile, type FileRow, reportOption, writeReport } from '../intake/file-report.ts';
+import { announceFolders, type JoinOptions, joinPagesOption } from '../intake/join-pages.ts';
 import {
   dateOrderOption,
   metadataOption,
@@ -36,7 +37,7 @@ import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
 import { awaitBatch, batchText } from '../views/batch-view.ts';
 import { row, skippedText, usageText } from '../views/report-view.ts';
 
-interface EnqueueOptions extends OcrOptions, ProfileOptions, MetadataOptions {
+interface EnqueueOptions extends OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;
   readonly store: string;
   readonly priority: Priority;
@@ -57,6 +58,7 @@ export function addEnqueue(program: Command): void {
       'PDFs, scans, ZIP files, folders (searched recursively) or s3://bucket/prefix',
     )
     .addOption(storeOption())
+    .addOption(joinPagesOption())
     .addOption(metadataOption())
     .addOption(pathPatternOption())
     .addOption(dateOrderOption())
@@ -133,7 +135,11 @@ interface Admitter {
 /** Files between two lines of progress. */
 const lineEvery = 1_000;
 
-async function admitAll(paths: string[], { priority, report }: EnqueueOptions, admitter: Admitter): Promise<Tally> {
+async function admitAll(
+  paths: string[],
+  { priority, report, joinPages }: EnqueueOptions,
+  admitter: Admitter,
+): Promise<Tally> {
   const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, exitCode: 0, skipped: [], files: [] };
   const { intake, batch, place, settings, interruption, aid } = admitter;
   const onAdmission = (admission: Admission): void => {
@@ -146,7 +152,9 @@ async function admitAll(paths: string[], { priority, report }: EnqueueOptions, a
     if (all % lineEvery === 0) notice(`${counted(all, 'file')} accepted`);
   };
   const onSkipped = (skipped: Skipped): void => void tally.skipped.push(skipped);
-  await enqueue({ intake, batch, paths, priority, place, signal: interruption.signal, aid, onAdmission, onSkipped });
+  const onListed = (sources: readonly Source[]): Promise<unknown> => announceFolders(sources, settings);
+  const { signal } = interruption;
+  await enqueue({ intake, batch, paths, priority, place, signal, aid, joinPages, onAdmission, onSkipped, onListed });
   tally.metadata = aid?.report();
   showWarnings(tally.metadata);
   return tally;
@@ -154,7 +162,7 @@ async function admitAll(paths: string[], { priority, report }: EnqueueOptions, a
 
 function rowOf(admission: Admission): FileRow {
   const result = 'receipt' in admission ? admission.receipt : { status: 'failed', fault: admission.fault };
-  return { ...result, path: admission.file.path };
+  return { ...result, path: admission.file.path, pages: admission.file.pages };
 }
 
 function count(tally: Tally, admission: Admission): void {

@@ -11,6 +11,7 @@ import { addModelOptions, type ModelOptions, optionalModel } from '../assist/opt
 import { toFolder, toStandardOutput } from '../delivery.ts';
 import { addExamples } from '../examples.ts';
 import { reportOption } from '../intake/file-report.ts';
+import { announceFolders, type JoinOptions, joinPagesOption } from '../intake/join-pages.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../intake/metadata-options.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
@@ -19,7 +20,7 @@ import { forceProfileOption, type ProfileOptions, profileOption, readOffer } fro
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
 
-interface ExtractOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions {
+interface ExtractOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;
   readonly out?: string;
   readonly text?: true;
@@ -45,6 +46,7 @@ export function addExtract(program: Command): void {
       "list every source's candidates and scores: in NAME.explain.txt, or without --out instead of the record",
     )
     .option('--split', 'write one record per meeting: as JSON lines, or as NAME.json, NAME.meeting-2.json and so on')
+    .addOption(joinPagesOption())
     .addOption(metadataOption())
     .addOption(pathPatternOption())
     .addOption(dateOrderOption())
@@ -73,7 +75,7 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
   const { out, text = false } = options;
   const configuration = checkedConfiguration(options);
   const aid = await openFindingAid(options);
-  const { sources, skipped } = await listSources(paths, null);
+  const { sources, skipped } = await listSources(paths, null, options);
   const lines = options.split === true || sources.some(({ entry }) => entry) || (await namesSeveral(paths));
   process.exitCode = await runAndReport({
     command: 'extract',
@@ -88,6 +90,7 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
     entries: (intake) => eachFile(sources, intake, aid),
     deliver: out === undefined ? toStandardOutput(sources, lines) : toFolder(out, sources, text),
     skipped,
+    joined: await announceFolders(sources, settingsOf(command)),
     aid,
     report: options.report === undefined ? undefined : { file: options.report, sources },
     strict: options.strict ?? false,

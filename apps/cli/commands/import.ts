@@ -11,6 +11,7 @@ import { addModelOptions, budgetOption, type ModelOptions, optionalModel } from 
 import { assistImported } from '../assist/other-commands.ts';
 import { addExamples } from '../examples.ts';
 import { reportOption } from '../intake/file-report.ts';
+import { announceFolders, type JoinOptions, joinPagesOption } from '../intake/join-pages.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../intake/metadata-options.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
@@ -19,7 +20,7 @@ import { forceProfileOption, type ProfileOptions, profileOption, readOffer } fro
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
 
-interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions {
+interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;
   readonly store: string;
   readonly maxTokens?: number;
@@ -37,6 +38,7 @@ export function addImport(program: Command): void {
     )
     .argument('<pdf|folder...>', 'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)')
     .addOption(storeOption())
+    .addOption(joinPagesOption())
     .addOption(metadataOption())
     .addOption(pathPatternOption())
     .addOption(dateOrderOption())
@@ -62,6 +64,7 @@ export function addImport(program: Command): void {
       'import delivery.zip --metadata list.xlsx --report report.csv',
       'applies a finding aid and lists the result of each file',
     ],
+    ['import scans/ --join-pages', 'makes each folder of page images one document or volume'],
     ['import minutes/ --json --quiet > report.json', 'saves the report as JSON'],
   ]);
 }
@@ -73,7 +76,7 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   const aid = await openFindingAid(options);
   checkModelFiles();
   const store = await openStore(options.store, { create: true });
-  const { sources, skipped } = await listSources(paths, isS3Address(options.store) ? null : store.place);
+  const { sources, skipped } = await listSources(paths, isS3Address(options.store) ? null : store.place, options);
   const configuration = configurationOf(options);
   process.exitCode = await runAndReport({
     command: 'import',
@@ -84,6 +87,7 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
     total: sources.length,
     entries: (intake) => eachNewContent(sources, intake, { aid, skipped }),
     skipped,
+    joined: await announceFolders(sources, settings),
     aid,
     report: options.report === undefined ? undefined : { file: options.report, sources },
     assist: model && ((outcomes, signal) => assistImported(outcomes, options, { store, settings, signal })),

@@ -8,9 +8,11 @@ import { documentState, meetingsOf, readFailure, readRecord } from '../../../pip
 import { type Summary, summariseFile } from '../../../pipeline/records/summary.ts';
 import { baseVersion } from '../../../pipeline/records/versions.ts';
 import type { Outcome } from '../../../pipeline/run/entries.ts';
+import { gapsOf } from '../../../pipeline/sources/page-folders.ts';
 import { type Skipped, type Source, skipReasons } from '../../../pipeline/sources/source.ts';
 import { errnoOf } from '../../../pipeline/store/faults.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
+import { gapsText } from './join-pages.ts';
 
 export interface FileRow {
   readonly path: string;
@@ -18,6 +20,8 @@ export interface FileRow {
   readonly id?: string | null;
   readonly fault?: { readonly code?: string; readonly message: string } | null;
   readonly summary?: Summary | null;
+  /** The images of a joined folder. */
+  readonly pages?: readonly Pick<Source, 'path'>[] | undefined;
 }
 
 const columns = ['path', 'status', 'id', 'code', 'reason', 'meetings', 'pages', 'items', 'grade', 'issues'];
@@ -44,7 +48,7 @@ export function rowsOfRun(sources: readonly Source[], outcomes: readonly Outcome
   return sources.map((source) => {
     const outcome = bySource.get(source);
     const duplicate = outcome?.duplicateOf && { fault: { message: `identical to ${outcome.duplicateOf.path}` } };
-    return { path: source.path, status: 'stopped', ...outcome, ...duplicate };
+    return { path: source.path, pages: source.pages, status: 'stopped', ...outcome, ...duplicate };
   });
 }
 
@@ -77,11 +81,12 @@ async function withStoredResult(row: FileRow, store: Store): Promise<FileRow> {
   return { ...row, summary, status: row.status === 'queued' ? summary.status : row.status };
 }
 
-function lineOf({ path, status, id, fault, summary }: FileRow): string {
+function lineOf({ path, status, id, fault, summary, pages = [] }: FileRow): string {
+  const gaps = gapsOf(pages);
   const result = summary
     ? [summary.meetings ?? 1, summary.pages, summary.items, summary.grade, summary.codes.join(' ') || null]
     : [];
-  const cells = [path, status, id, fault?.code, fault?.message, ...result];
+  const cells = [path, status, id, fault?.code, fault?.message ?? (gaps.length > 0 ? gapsText(gaps) : null), ...result];
   return csvLine(columns.map((_, index) => cells[index] ?? null));
 }
 

@@ -8,6 +8,7 @@ import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome, profileUsage } from '../../../pipeline/run/report.ts';
 import { runDocuments } from '../../../pipeline/run/run.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
+import { joinedFolders } from '../../../pipeline/sources/page-folders.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import type { CallContext } from '../protocol.ts';
 import type { ImportedDocument, ImportReport } from '../types.ts';
@@ -17,7 +18,7 @@ export async function importPaths(input: unknown, { signal, onProgress }: CallCo
   const { archive, paths, options } = parseInput(inputs.import, input);
   const configuration = resolveConfiguration(options);
   const aid = await openFindingAid(options);
-  const { sources, skipped } = await listSources(paths, isS3Address(archive.store) ? null : archive.store);
+  const { sources, skipped } = await listSources(paths, isS3Address(archive.store) ? null : archive.store, options);
   const documents: ImportedDocument[] = [];
   const { stop, outcomes, hadProfiles } = await runDocuments({
     command: 'import',
@@ -56,6 +57,7 @@ export async function importPaths(input: unknown, { signal, onProgress }: CallCo
     ...(hadProfiles && { unmatched: profileUsage(outcomes.map(profileOfOutcome)).unmatched }),
     documents,
     skipped,
+    ...(options.joinPages && { joined: joinedFolders(sources) }),
     ...(aid && { metadata: aid.report() }),
   };
 }

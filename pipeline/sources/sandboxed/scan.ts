@@ -1,19 +1,25 @@
-// Wraps a scan in a PDF: one page per image, with the unchanged file as an attachment.
+// Wraps a scan, or the images of a folder, in a PDF: one page per image, with the unchanged file as an attachment.
 // The hash of the output is the document's id, so it depends on the bytes of the scan alone. It is written here, one page
 // at a time, because a PDF library would add its own version and hold all pages in memory.
 import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { imageFormat } from '../file-kind.ts';
 import type { Operation } from '../messages.ts';
+import { pageError } from '../source.ts';
 import { jpegPage } from './jpeg.ts';
 import type { PageImage } from './page-image.ts';
 import { pngPage } from './png.ts';
-import { checkSize } from './problems.ts';
+import { checkSize, problemOf } from './problems.ts';
 import { tiffPages } from './tiff.ts';
 
 interface PdfWriter {
   /** Writes a dictionary or a stream, and returns a reference to it. */
   add(entries: string, stream?: Uint8Array): string;
   finish(pages: readonly string[], catalog: string): void;
+}
+
+interface AddedScan {
+  readonly pages: readonly string[];
+  readonly attachment?: { readonly name: string; readonly reference: string };
 }
 
 /** By orientation: the matrix that maps the image onto the upright unit square. */
@@ -35,26 +41,44 @@ const longSide = { min: 400, max: 1_700, assumed: 842 } as const;
 const minDpi = 99;
 
 export function wrapScan(file: Buffer, request: Extract<Operation, { kind: 'wrap' }>, progress: () => void): void {
+  const descriptor = openSync(request.output, 'w');
+  try {
+    const pdf = startPdf(descriptor, request.maxBytes);
+    const scans = request.images?.map(({ path, name }, index) => {
+      try {
+        return addScan(pdf, path, index + 1, progress);
+      } catch (error) {
+        throw pageError(problemOf(error, 'scan'), name);
+      }
+    }) ?? [addScan(pdf, file, null, progress)];
+    const attached = scans.flatMap(({ attachment }) => attachment ?? []);
+    const references = attached.map(({ reference }) => reference).join(' ');
+    const names = attached.map(({ name, reference }) => `${name} ${reference}`).join(' ');
+    pdf.finish(
+      scans.flatMap(({ pages }) => pages),
+      attached.length > 0 ? `/AF [${references}] /Names << /EmbeddedFiles << /Names [${names}] >> >>` : '',
+    );
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** `number` is its place among joined images. A joined JPEG is not attached, because its page has the same bytes. */
+function addScan(pdf: PdfWriter, file: Buffer | string, number: number | null, progress: () => void): AddedScan {
   const source = readFileSync(file);
   const format = imageFormat(source);
   if (format === null) throw new Error('it is not a JPEG, PNG or standard TIFF file');
   const images = format === 'tif' ? tiffPages(source) : [format === 'jpg' ? jpegPage(source) : pngPage(source)];
-  const descriptor = openSync(request.output, 'w');
-  try {
-    const pdf = startPdf(descriptor, request.maxBytes);
-    const pages = Array.from(images, (image) => {
-      progress();
-      return addPage(pdf, image);
-    });
-    const name = `(source.${format})`;
-    const embedded = pdf.add('/Type /EmbeddedFile', source);
-    const attachment = pdf.add(
-      `/Type /Filespec /F ${name} /UF ${name} /AFRelationship /Source /EF << /F ${embedded} >>`,
-    );
-    pdf.finish(pages, `/AF [${attachment}] /Names << /EmbeddedFiles << /Names [${name} ${attachment}] >> >>`);
-  } finally {
-    closeSync(descriptor);
-  }
+  const pages = Array.from(images, (image) => {
+    progress();
+    return addPage(pdf, image);
+  });
+  if (number !== null && format === 'jpg') return { pages };
+  // Padded, because the names of attachments must be sorted.
+  const name = `(source${number === null ? '' : `-${String(number).padStart(6, '0')}`}.${format})`;
+  const embedded = pdf.add('/Type /EmbeddedFile', source);
+  const reference = pdf.add(`/Type /Filespec /F ${name} /UF ${name} /AFRelationship /Source /EF << /F ${embedded} >>`);
+  return { pages, attachment: { name, reference } };
 }
 
 function addPage(pdf: PdfWriter, image: PageImage): string {

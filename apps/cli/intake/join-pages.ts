@@ -1,0 +1,34 @@
+// The option that joins folders of images, and what the commands say about such folders.
+import { Option } from 'commander';
+import pc from 'picocolors';
+import { folderOfPages, type JoinedFolder, joinedFolders } from '../../../pipeline/sources/page-folders.ts';
+import type { Source } from '../../../pipeline/sources/source.ts';
+import type { Settings } from '../settings.ts';
+import { counted, notice, oneLine } from '../terminal.ts';
+
+export interface JoinOptions {
+  readonly joinPages?: true;
+}
+
+export const joinPagesOption = (): Option =>
+  new Option('--join-pages', 'make the images of each folder one document, in natural order (2 before 10)');
+
+export const gapsText = (gaps: readonly string[]): string => `the numbering of its images skips ${gaps.join(', ')}`;
+
+/** Call before the work starts, so that the user can stop it. Warnings are shown even with --quiet. */
+export async function announceFolders(sources: readonly Source[], { quiet }: Settings): Promise<JoinedFolder[]> {
+  const joined = joinedFolders(sources);
+  for (const { path, gaps, pdfs } of joined) {
+    const folder = oneLine(path, 300);
+    if (gaps.length > 0)
+      notice(`${pc.yellow('warning')} ${folder}: ${oneLine(gapsText(gaps), 300)}. Pages may be missing.`);
+    if (pdfs > 0 && !quiet) notice(`${folder} also has ${counted(pdfs, 'PDF')}. A PDF is a document of its own.`);
+  }
+  const loose = quiet ? null : await folderOfPages(sources);
+  if (loose)
+    notice(
+      `${pc.cyan('hint')} ${oneLine(loose.path, 300)} has ${loose.images} images, and each becomes a document. ` +
+        'If they are pages, add --join-pages to make each folder one document.',
+    );
+  return joined;
+}

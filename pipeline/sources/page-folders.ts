@@ -1,0 +1,95 @@
+// Treats a folder of images as the pages of one document, as `--join-pages` asks.
+import path from 'node:path';
+import * as z from 'zod';
+import { MinutebookError } from '../errors.ts';
+import { errnoOf } from '../store/faults.ts';
+import { acquireConverter } from './converter.ts';
+import { kindByName } from './file-kind.ts';
+import { localFile } from './open.ts';
+import { gapsIn, inNaturalOrder, stemOf } from './page-order.ts';
+import type { Find, Source } from './source.ts';
+
+/** A folder that was joined, for reports. */
+export interface JoinedFolder {
+  readonly path: string;
+  readonly images: number;
+  /** Numbers that the names of its images skip, such as `3` and `7-9`. */
+  readonly gaps: readonly string[];
+  /** PDFs beside the images. Each is a document of its own. */
+  readonly pdfs: number;
+}
+
+/** Folders that are examined for the hint. A TIFF file in a ZIP file has to be unpacked to count its pages. */
+const maxProbes = 10;
+
+/** An image that could not be listed still belongs to its folder, which must not be joined without it. */
+const isImage = ({ kind, problem, name }: Source): boolean => (problem ? kindByName(name) : kind) === 'scan';
+const folderOf = (source: Source): string => path.dirname(source.path);
+const sourcesIn = (finds: readonly Find[]): Source[] => finds.flatMap((find) => ('source' in find ? find.source : []));
+
+/** Each folder takes the place of its first image. */
+export function joinPages(finds: readonly Find[]): Find[] {
+  const folders = Map.groupBy(sourcesIn(finds).filter(isImage), folderOf);
+  return finds.flatMap((find) => {
+    if (!('source' in find) || !isImage(find.source)) return [find];
+    const images = folders.get(folderOf(find.source));
+    return images?.[0] === find.source ? joined(find.source, images) : [];
+  });
+}
+
+function joined(first: Source, images: readonly Source[]): Find[] {
+  // Archives keep a JPEG copy beside each master.
+  const isCopy = ({ name }: Source): number =>
+    Number(!/\.tiff?$/i.test(name)) + Number(/\.(?:jpe?g|jfif)$/i.test(name));
+  const formats = [...Map.groupBy(inNaturalOrder(images), ({ name }) => stemOf(name)).values()].map((same) =>
+    same.sort((one, other) => isCopy(one) - isCopy(other)),
+  );
+  const pages = formats.flatMap((same) => same.slice(0, 1));
+  const name = path.basename(path.resolve(folderOf(first)));
+  const relative = first.relative.includes('/') ? path.posix.dirname(first.relative) : name;
+  const size = pages.reduce((sum, page) => sum + page.size, 0);
+  return [
+    { source: { path: folderOf(first), name, relative, size, kind: 'scan', pages } },
+    ...formats
+      .flatMap((same) => same.slice(1))
+      .map((copy): Find => ({ skipped: { path: copy.path, reason: 'same page in another format' } })),
+  ];
+}
+
+export function joinedFolders(sources: readonly Source[]): JoinedFolder[] {
+  const pdfs = Map.groupBy(
+    sources.filter(({ kind }) => kind === 'pdf'),
+    folderOf,
+  );
+  return sources.flatMap(({ path: folder, pages }) =>
+    pages ? { path: folder, images: pages.length, gaps: gapsOf(pages), pdfs: pdfs.get(folder)?.length ?? 0 } : [],
+  );
+}
+
+export const gapsOf = (pages: readonly Pick<Source, 'path'>[]): string[] =>
+  gapsIn(pages.map((page) => path.basename(page.path)));
+
+/** The first folder with several images whose first two have one page each. Null if none is found. */
+export async function folderOfPages(sources: readonly Source[]): Promise<Pick<JoinedFolder, 'path' | 'images'> | null> {
+  const single = sources.filter(({ kind, pages }) => kind === 'scan' && !pages);
+  const folders = [...Map.groupBy(single, folderOf)].filter(([, images]) => images.length > 1);
+  for (const [folder, images] of folders.slice(0, maxProbes))
+    if ((await Array.fromAsync(images.slice(0, 2), hasOnePage)).every(Boolean))
+      return { path: folder, images: images.length };
+  return null;
+}
+
+/** False for an unreadable image, whose own import says what is wrong. */
+async function hasOnePage(image: Source): Promise<boolean> {
+  if (stemOf(image.name) !== image.name && !/\.tiff?$/i.test(image.name)) return true;
+  const converter = await acquireConverter();
+  try {
+    const file = await localFile(image, converter, { maxBytes: image.size });
+    return await converter.run(file, { kind: 'one-page' }, z.boolean());
+  } catch (error) {
+    if (error instanceof MinutebookError || errnoOf(error) !== null) return false;
+    throw error;
+  } finally {
+    await converter.release();
+  }
+}
