@@ -7,7 +7,8 @@ import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
 import type { FactContext } from '../context.ts';
 import type { NamedVote } from './ballots.ts';
 import { voteBooks } from './books.ts';
-import { noCounts, type VoteCounts } from './counts.ts';
+import { countedAs, noCounts, numberOf, type VoteCounts } from './counts.ts';
+import { behindTitle } from './names.ts';
 import { withThirdFigure } from './third-figure.ts';
 import type { VoteFacts } from './vote-facts.ts';
 
@@ -24,11 +25,11 @@ export interface VoteFrame {
 /** Given what was found, returns the vote. Numbers that are not printed follow from listed names, else stay null. */
 export function voteOf(segmented: Segmented, found: VoteFacts, frame: VoteFrame, context: FactContext): Vote {
   const { text } = segmented.layout;
-  const facts = {
-    ...found,
-    counts: withThirdFigure(found, segmented),
-    ballots: withInvertedNames(found.ballots, text, context),
-  };
+  const facts = withoutNumbers(
+    { ...found, counts: withThirdFigure(found, segmented), ballots: withInvertedNames(found.ballots, text, context) },
+    segmented,
+    context,
+  );
   const fallen = (facts.result ?? frame.stated) === 'fail';
   const printed = facts.sided && fallen ? againstMatter(facts.counts) : facts.counts;
   const countable = facts.ballots.every((ballot) => isOneHead(ballot, text, context)) ? facts.ballots : [];
@@ -105,6 +106,24 @@ function withInvertedNames(ballots: readonly NamedVote[], text: string, { person
   }
   return out;
 }
+
+/** "Two opposed" counts voters. "Mr Six opposed" names one, and so does the name of an attendee. */
+function withoutNumbers(facts: VoteFacts, { layout, folded, lexicon }: Segmented, context: FactContext): VoteFacts {
+  const counts = { ...facts.counts };
+  const ballots = facts.ballots.filter(({ name, option }) => {
+    const number = numberOf(folded.slice(name.start, name.end), lexicon);
+    if (number?.start !== 0 || context.personId(sliceOf(layout.text, name)) !== null) return true;
+    const before = layout.text.slice(Math.max(0, name.start - maxTitleLength), name.start);
+    if (/\p{Lu}\p{L}{1,20}\.? $/u.test(before) && behindTitle(layout.text, name, lexicon)) return true;
+    const key = countedAs(option);
+    if (key) counts[key] ??= number.value;
+    return false;
+  });
+  return { ...facts, counts, ballots };
+}
+
+/** In characters: "Councilwoman ". */
+const maxTitleLength = 24;
 
 function ballotOf(segmented: Segmented, vote: NamedVote, context: FactContext): Ballot {
   const name = sliceOf(segmented.layout.text, vote.name);

@@ -112,6 +112,8 @@ describe('an adoption that differs from the recommendation is amended', () => {
   it.each<[Code, string, string]>([
     ['da', 'Indstilling\nAt der bevilges 4.000 kr.\nBeslutning\nBevilget 6.000 kr.', 'adopted-amended'],
     ['da', 'Indstilling\nAt der bevilges 4.000 kr.\nBeslutning\nBevilget 4.000 kr.', 'adopted'],
+    ['da', 'Indstilling\nAt der bevilges 4.000 kr.\nBeslutning\nGodkendt. Sagen vedrører køb over 900 kr.', 'adopted'],
+    ['en', 'Recommendation\nThat £400 be granted.\nDecision\nApproved. The fund holds £9,000.', 'adopted'],
     [
       'no',
       'Votering\nTilleggsforslaget ble vedtatt med 6 mot 3 stemmer.\nVedtak\nPlanen godkjennes.',

@@ -12,7 +12,7 @@ import type { DecisionCandidate } from '../matters/candidate.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { resultMatchers } from '../statements/rulings.ts';
 import { amountsIn } from './amounts.ts';
-import type { FoundOutcome } from './outcome.ts';
+import { type FoundOutcome, outcomeIn } from './outcome.ts';
 
 export function withAmendment(
   stated: FoundOutcome | null,
@@ -32,13 +32,13 @@ export function withAmendment(
   return isAmended ? { ...stated, outcome: 'adopted-amended' } : stated;
 }
 
-/** Each names one amount, and they differ. */
-function changesAmount(
-  recommended: readonly Span[],
-  decided: readonly Span[],
-  { layout, lexicon }: Segmented,
-): boolean {
-  const [before, after] = [recommended, decided].map((spans) =>
+/** Each names one amount, and they differ. A sentence that decides nothing only explains the matter. */
+function changesAmount(recommended: readonly Span[], decided: readonly Span[], segmented: Segmented): boolean {
+  const { layout, lexicon } = segmented;
+  const deciding = decided
+    .flatMap((span) => sentencesIn(layout.text, span, lexicon))
+    .filter((sentence) => outcomeIn(segmented, [sentence]) !== null);
+  const [before, after] = [recommended, deciding].map((spans) =>
     spans.flatMap((span) => amountsIn(sliceOf(layout.text, span), lexicon)),
   );
   return before?.length === 1 && after?.length === 1 && before[0]?.value !== after[0]?.value;
