@@ -6,7 +6,7 @@ export const boxSchema = z.tuple([z.number(), z.number(), z.number(), z.number()
 export type Box = z.infer<typeof boxSchema>;
 
 /** Why a reader of the printed page would not see a word; `visible` words carry no `hidden` key. */
-export const hiddenReason = z.enum(['invisible', 'same-colour', 'covered', 'tiny', 'off-page']);
+export const hiddenReason = z.enum(['invisible', 'same-colour', 'covered', 'tiny', 'off-page', 'redacted']);
 export type HiddenReason = z.infer<typeof hiddenReason>;
 
 /** How glyphs look; words point to one by its index in `PageModel.styles`. */
@@ -89,6 +89,8 @@ export const layerFinding = z.enum([
   'no-text',
   /** A picture of a page; the words are only those stamped, signed or numbered over it. */
   'little-text',
+  /** Beside or under the page's own words is a picture that shows text. */
+  'text-picture',
   /** Letters drawn as shapes. */
   'outlines',
   /** The letters that the file tells are not those that are printed. */
@@ -117,6 +119,7 @@ export const pageModel = z.strictObject({
   areas: z.array(area),
   images: z.array(image),
   links: z.array(link),
+  redactionMarks: z.array(boxSchema).optional().describe('areas of unapplied Redact annotations; omitted when empty'),
   outlineRows: z.array(outlineRow).optional().describe('omitted when empty'),
   suspectGlyphs: z.array(suspectGlyph).optional().describe('omitted when empty, and after glyph recovery'),
   twinGlyphs: z

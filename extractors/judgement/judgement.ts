@@ -4,6 +4,7 @@ import { lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { detectLanguage } from '../segment/document/language.ts';
 import { fold } from '../text/folding.ts';
+import { mayBeStampedScan } from './inspection.ts';
 import { judgePage, type PageJudgement } from './page-judgement.ts';
 
 export type { PageJudgement } from './page-judgement.ts';
@@ -28,7 +29,7 @@ export function judgePages(document: ReadDocument): JudgedDocument {
 /** Of the pages that can be read as they are; where there are none, of those whose layer reads badly, but reads. */
 function languageToRecognise({ pages }: ReadDocument, judgements: readonly PageJudgement[]): string | null {
   const judged = (layer: PageJudgement['layer']): PageModel[] =>
-    pages.filter((_, index) => judgements[index]?.layer === layer);
+    pages.filter((page, index) => judgements[index]?.layer === layer && (layer === 'false' || !mayBeStampedScan(page)));
   const lexicon = languageOf(judged('true')) ?? languageOf(judged('false'));
   return lexicon?.language.code ?? null;
 }

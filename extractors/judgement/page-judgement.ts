@@ -1,7 +1,7 @@
 // A page and its language into the judgement of its text layer.
 import type { Box, LayerFinding, PageModel, Word } from '../../schemas/pages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
-import { around, type Pictured, picturesOf } from './pictures.ts';
+import { around, isInBody, type Pictured, picturesOf } from './pictures.ts';
 import { readWords, scanLayer } from './scan-layer.ts';
 import { judgementThresholds as t } from './thresholds.ts';
 import { type Wording, wordingOf } from './wording.ts';
@@ -78,7 +78,8 @@ function unreadInk(
   pictures: Pictured,
 ): Pick<Verdict, 'reason' | 'regions'> | null {
   const upright = words.filter(({ turned }) => !turned);
-  if (upright.length < t.stampWords && pictures.share >= t.mainPicture && pictures.box !== null) {
+  const own = pictures.share >= t.shrunkScan ? upright.filter(({ box }) => isInBody(box, page)) : upright;
+  if (own.length < t.stampWords && pictures.share >= t.mainPicture && pictures.box !== null) {
     return { reason: 'little-text', regions: [pictures.box] };
   }
   const shapes = outlinedShapes(page);

@@ -52,3 +52,14 @@ export function around(boxes: readonly Box[]): Box | null {
   const bottom = -least(edges((box) => -(box[1] + box[3])));
   return [x, y, right - x, bottom - y];
 }
+
+/** Whether the centre of a box lies in an area. */
+export function centreIn([x, y, width, height]: Box, [left, top, wide, high]: Box): boolean {
+  const [centreX, centreY] = [x + width / 2, y + height / 2];
+  return centreX >= left && centreX <= left + wide && centreY >= top && centreY <= top + high;
+}
+
+/** Whether the centre of a box lies between the header and the footer of its page. */
+export function isInBody(box: Box, { width, height }: PageModel): boolean {
+  return centreIn(box, [0, t.marginBand * height, width, (1 - 2 * t.marginBand) * height]);
+}

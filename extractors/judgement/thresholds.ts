@@ -12,6 +12,24 @@ export const judgementThresholds = {
   onlyPicture: 0.15,
   /** Words: a page with fewer, over or beside its main picture, is only stamped, signed or numbered. */
   stampWords: 30,
+  /** Share of the page: a picture this large is a scan, even if it was shrunk to make room for a stamp. */
+  shrunkScan: 0.7,
+  /** Share of the page height, at the top and at the bottom, that holds headers, footers and stamps. */
+  marginBand: 0.1,
+  /** Words: a certificate of signatures has fewer; a page with more, over a picture, is text on stationery. */
+  longestStamp: 200,
+  /** Characters: the address and motto on stationery have fewer, a scanned page of minutes more. */
+  scanCharacters: 150,
+  /** Share of the shorter side of the page: pasted text is about as wide as a column; logos and signatures are narrower. */
+  pastedWidth: 0.4,
+  /** Points and pixels: a lower picture cannot hold a line of text. */
+  pastedHeight: 9,
+  /** Characters: a short decision has this many, the name in a logo or under a signature fewer. */
+  pastedCharacters: 25,
+  /** Share of the page height: a lower picture above all text of the first page is a letterhead. */
+  letterheadHeight: 0.15,
+  /** Pictures of one page that are inspected: a page pasted line by line has fewer. */
+  maxPictures: 100,
   /** A scan with a layer of hidden words has hardly any others: of all words, less than this share. */
   visibleShare: 0.3,
   /** Letter-sized shapes: fewer are a logo or a seal; a page of text has more than a thousand. */

@@ -15,6 +15,10 @@ export function pageIssues(layout: Layout, info: DocumentInfo): Issue[] {
 function issuesOfPage(page: PageModel, path: string): Issue[] {
   const found = pageFinding(page);
   const issues = found ? [issueOf(found.code, found.severity, path, found.message)] : [];
+  if (page.redactionMarks) {
+    const message = `Page ${page.number} has redaction marks that were never applied. The marked text is left out, but the PDF still contains it: apply the redactions before you publish the file.`;
+    issues.push(issueOf('HIDDEN_TEXT', 'warning', path, message));
+  }
   if (page.ocrConfidence === null || page.ocrConfidence >= (page.fraktur ? t.lowFrakturOcr : t.lowOcr)) return issues;
   const message = `Page ${page.number}${page.fraktur ? ', in Fraktur,' : ''} was recognised with low confidence (${page.ocrConfidence.toFixed(2)}).`;
   return [...issues, issueOf('OCR_LOW_CONFIDENCE', 'warning', path, message)];
@@ -39,6 +43,8 @@ function pageFinding(page: PageModel): Finding | null {
 function recognisedFinding(page: PageModel): Finding | null {
   const at = `Page ${page.number}`;
   if (page.words.length === 0) {
+    if (page.layerFinding === 'blank')
+      return { code: 'PAGE_WITHOUT_TEXT', severity: 'info', message: `${at} is a blank sheet.` };
     return {
       code: 'PAGE_WITHOUT_TEXT',
       severity: 'warning',
@@ -54,6 +60,12 @@ function recognisedFinding(page: PageModel): Finding | null {
 function layerFinding(page: PageModel): Finding | null {
   const at = `Page ${page.number}`;
   const finding = page.layerFinding;
+  if (finding === 'text-picture')
+    return {
+      code: 'PAGE_WITHOUT_TEXT',
+      severity: 'warning',
+      message: `${at} has a picture of text that OCR could not read.`,
+    };
   if (finding === 'hidden-layer' || wrongLayers[finding ?? 'blank'] !== undefined || page.textTrust < t.suspectTrust) {
     if (readWords(page).length > 0) return suspect(page);
   }
@@ -107,6 +119,7 @@ const reasons: Readonly<Record<HiddenReason, string>> = {
   covered: 'under a filled area',
   tiny: 'too small to read',
   'off-page': 'outside the page',
+  redacted: 'blacked out, erased or marked for redaction',
 };
 
 function hiddenIssues(layout: Layout): Issue[] {

@@ -17,6 +17,8 @@ export type OcrWord = z.infer<typeof ocrWord>;
 export const pageErrorCode = z.enum(['limit', 'malformed', 'reader_timeout', 'reader_memory', 'reader_crash']);
 export type PageErrorCode = z.infer<typeof pageErrorCode>;
 
+const indices = z.array(z.int().nonnegative());
+
 /** Points on the page once it is rotated upright by `turn` and deskewed by `skew`, origin top left. */
 export const ocrPage = z.strictObject({
   page: z.int().positive(),
@@ -28,10 +30,12 @@ export const ocrPage = z.strictObject({
   styles: z.array(textStyle),
   words: z.array(ocrWord).max(20_000).describe('line by line, each from left to right'),
   rules: z.array(rule).max(20_000),
+  blank: z.literal(true).optional().describe('the sheet shows nothing but specks'),
+  inspection: z.strictObject({ erasedWords: indices, textPictures: indices }).optional(),
 });
 export type OcrPage = z.infer<typeof ocrPage>;
 
-/** The result for a page on which OCR failed. */
-export function failedPage(page: number, languages: OcrPage['languages'], failed: PageErrorCode): OcrPage {
+/** A result without words: OCR failed, or with null, was not asked for. */
+export function failedPage(page: number, languages: OcrPage['languages'], failed: PageErrorCode | null): OcrPage {
   return { page, languages, failed, turn: 0, skew: 0, resolution: 0, styles: [], words: [], rules: [] };
 }

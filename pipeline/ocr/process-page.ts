@@ -2,6 +2,9 @@
 import fs from 'node:fs';
 import type { OcrLimits } from '../limits.ts';
 import type { Engine } from './engine/engine.ts';
+import { isBlankSheet } from './inspect/blank-sheet.ts';
+import { erasedWords } from './inspect/erased-words.ts';
+import { textPictures } from './inspect/text-pictures.ts';
 import type { OcrChildRequest } from './messages.ts';
 import { failedPage, type OcrPage } from './ocr-page.ts';
 import { wordsInPoints } from './postprocess/line-words.ts';
@@ -10,21 +13,32 @@ import { readImage } from './read-image.ts';
 import { readWords } from './read-words.ts';
 import { type PageImage, PageImageError, pageImage } from './render/page-image.ts';
 import { type DrawablePdf, openDrawableFile } from './render/pdf-drawing.ts';
-import { resolutionOf } from './render/placed-image.ts';
+import { erased, resolutionOf } from './render/placed-image.ts';
+import { inspecting, rendering } from './thresholds.ts';
 
 const pdfCache = openPdfCache();
 
 /** Processes one page at a time. Rejects with a `PageImageError` when the page itself is the problem. */
 export async function processPage(
-  { path, page, images, languages, limits, words }: OcrChildRequest,
+  { path, page, images, languages, limits, words, erase = [], inspection }: OcrChildRequest,
   engine: Engine,
 ): Promise<OcrPage> {
-  const drawn = await loadPageImage(await pdfCache.pdf(path, limits), page, images, limits);
-  if (words) {
-    const read = await readWords(drawn.placed, words, engine, languages);
-    return { ...failedPage(page, [...languages], 'malformed'), ...read, failed: null };
+  const resolution = inspection ? inspecting.resolution : undefined;
+  const drawn = await loadPageImage(await pdfCache.pdf(path, limits), page, images, limits, resolution);
+  const placed = erased(drawn.placed, erase, rendering.eraseMargin);
+  if (words)
+    return { ...failedPage(page, [...languages], null), ...(await readWords(placed, words, engine, languages)) };
+  if (inspection) {
+    // With an image missing, every word would seem erased.
+    if (drawn.damaged) return failedPage(page, [], 'malformed');
+    const found = {
+      erasedWords: erasedWords(placed, inspection.layer),
+      textPictures: textPictures(placed, inspection),
+    };
+    return { ...failedPage(page, [], null), inspection: found };
   }
-  const reading = await readImage(drawn.placed, engine, languages);
+  const reading = await readImage(placed, engine, languages);
+  const text = wordsInPoints(reading);
   return {
     page,
     languages: [...languages],
@@ -33,14 +47,21 @@ export async function processPage(
     turn: reading.turn,
     skew: reading.skew,
     resolution: Math.round(resolutionOf(drawn.placed)),
-    ...wordsInPoints(reading),
+    ...text,
+    ...(text.words.length === 0 && isBlankSheet(placed) ? { blank: true } : {}),
     rules: rulesInImage(reading.ink, reading.placed),
   };
 }
 
-async function loadPageImage(pdf: DrawablePdf, page: number, images: number, limits: OcrLimits): Promise<PageImage> {
+async function loadPageImage(
+  pdf: DrawablePdf,
+  page: number,
+  images: number,
+  limits: OcrLimits,
+  resolution?: number,
+): Promise<PageImage> {
   try {
-    return await pageImage(pdf, page, images, limits);
+    return await pageImage(pdf, page, images, limits, resolution);
   } catch (error) {
     if (error instanceof PageImageError) throw error;
     throw new PageImageError('malformed', 'The page cannot be drawn.', { cause: error });

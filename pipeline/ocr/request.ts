@@ -1,4 +1,5 @@
 // An OCR request: one page of a PDF and its languages.
+import type { Inspection } from '../../extractors/judgement/inspection.ts';
 import type { Box } from '../../schemas/pages.ts';
 import type { OcrLanguage } from './languages.ts';
 
@@ -9,8 +10,12 @@ export interface OcrRequest {
   readonly page: number;
   /** How many images the page shows, as it was read: if fewer can be drawn, some of them are damaged. */
   readonly images: number;
-  /** Most likely first, at least one. */
+  /** Most likely first; at least one, except for an inspection. */
   readonly languages: readonly OcrLanguage[];
   /** If set, only the words in these boxes are read. */
   readonly words?: readonly Box[];
+  /** Areas that are erased before the page is read: redaction marks, and the page's own words beside a picture. */
+  readonly erase?: readonly Box[];
+  /** If set, the pixels are only inspected, and no text is read. */
+  readonly inspection?: Inspection;
 }

@@ -22,6 +22,7 @@ const hiddenNumbers: Readonly<Record<HiddenReason, number>> = {
   covered: 3,
   tiny: 4,
   'off-page': 5,
+  redacted: 6,
 };
 
 export function packed({ words, rules, ...page }: PageModel): PackedPage {

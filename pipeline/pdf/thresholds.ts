@@ -71,6 +71,25 @@ export const sight = {
   /** Below this opacity a thing is not seen; above the other it hides what is under it. */
   transparent: 0.05,
   opaque: 0.9,
+  /** Of 255, in each channel: black print cannot be read through a colour this dark. */
+  dark: 64,
+} as const;
+
+/** Boxes, marker strokes and Redact annotations. They are placed by hand, so they seldom cover a word's whole box. */
+export const redaction = {
+  /** Share of a word's height: its lowercase letters take about half. Marks of the next line reach in by less. */
+  height: 0.45,
+  /** Share of a word's length, or else ems of it (three letters, as in `Name:Berg`). A neighbour loses less. */
+  length: 0.5,
+  lengthEms: 1.5,
+  /** Share of its bounds that a shape must fill to be a box: rounded or skewed ones do, an ellipse has 0.79. */
+  filled: 0.75,
+  /** Points: a thinner stroke leaves print legible. */
+  markerWidth: 5,
+  /** Pixels: an image with fewer in a direction is a stretched patch of colour, not a picture of text. */
+  patchPixels: 4,
+  /** A path with more parts is a drawing or outlined text. */
+  maxSubpaths: 32,
 } as const;
 
 /** Angles in degrees. */

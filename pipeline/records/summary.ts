@@ -20,7 +20,7 @@ export const summary = z.strictObject({
 });
 export type Summary = z.infer<typeof summary>;
 
-/** Issues that mean the content of a page is missing from the record. */
+/** Issues that mean the content of a page is missing from the record. A blank page among others is only `info`. */
 const pagesMissing: ReadonlySet<IssueCode> = new Set(['PAGE_FAILED', 'PAGE_WITHOUT_TEXT']);
 
 export function summarise(record: MinutesRecord): Summary {
@@ -31,7 +31,9 @@ export function summarise(record: MinutesRecord): Summary {
   const partly =
     pages.length < (part ? part.lastPage - part.firstPage + 1 : pageCount) ||
     coverage.failedPages.length > 0 ||
-    record.issues.some((issue) => pagesMissing.has(issue.code));
+    record.issues.some(
+      ({ code, severity }) => pagesMissing.has(code) && (severity !== 'info' || coverage.characters === 0),
+    );
   return {
     status: partly ? 'partly-read' : 'read',
     grade: record.extraction.grade,

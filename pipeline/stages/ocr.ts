@@ -1,6 +1,8 @@
 // The OCR stage: runs OCR on the pages that need it, caches each page, and merges the results with the text layers.
+import { hash } from 'node:crypto';
+import { type Inspection, inspected, inspectionOf, type JudgedPage } from '../../extractors/judgement/inspection.ts';
 import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/judgement.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { ocrLimits as defaultLimits } from '../limits.ts';
 import { withFraktur } from '../ocr/fraktur.ts';
@@ -8,6 +10,7 @@ import { languagesOf } from '../ocr/language-choice.ts';
 import type { OcrLanguage } from '../ocr/languages.ts';
 import { failedPage, type OcrPage, ocrPage } from '../ocr/ocr-page.ts';
 import { mergedPage } from '../ocr/postprocess/merged-page.ts';
+import { withTitlesCorrected } from '../ocr/postprocess/misread-titles.ts';
 import type { OcrRequest } from '../ocr/request.ts';
 import { gzipped, readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
@@ -19,17 +22,41 @@ export const recognise: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = 
   ...labelOf('recognise'),
   async run({ original, content }, context) {
     const numbers = pagesNeedingOcr(content, context.configuration);
-    const found = await ocrPages(original, content, numbers, context);
-    return { original, content: merged(content, found, context.configuration) };
+    const { judged, found } = await processPages(original, content, numbers, context);
+    return { original, content: merged(judged, found, context.configuration) };
   },
 };
 
-/** The 1-based numbers of the pages that need OCR, in order. */
-export function pagesNeedingOcr({ judgements, document }: JudgedDocument, { ocr }: Configuration): number[] {
+/** The 1-based numbers of the pages that need OCR, or an inspection that may lead to it, in order. */
+export function pagesNeedingOcr(judged: JudgedDocument, configuration: Configuration): number[] {
+  const inspected = inspectionsOf(judged, configuration).keys();
+  return [...pagesToRead(judged, configuration), ...inspected].sort((one, other) => one - other);
+}
+
+function pagesToRead({ judgements, document }: JudgedDocument, { ocr }: Configuration): number[] {
   if (ocr === 'never') return [];
   const readable = new Set(document.pages.filter(({ failed }) => failed === null).map(({ number }) => number));
   const wanted = (judgement: PageJudgement): boolean => ocr === 'force' || judgement.regions.length > 0;
   return judgements.filter((judgement) => wanted(judgement) && readable.has(judgement.page)).map(({ page }) => page);
+}
+
+/** By page number. Forced OCR reads only what the pixels show, so it needs none. */
+function inspectionsOf(judged: JudgedDocument, configuration: Configuration): Map<number, Inspection> {
+  const inspections = new Map<number, Inspection>();
+  if (configuration.ocr !== 'auto') return inspections;
+  const tooLarge = pagesTooLarge(judged, configuration);
+  for (const one of judgedPages(judged)) {
+    const inspection = tooLarge.has(one.page.number) ? null : inspectionOf(one, judged.document.pages);
+    if (inspection !== null) inspections.set(one.page.number, inspection);
+  }
+  return inspections;
+}
+
+function judgedPages({ document, judgements }: JudgedDocument): JudgedPage[] {
+  return document.pages.flatMap((page, index) => {
+    const judgement = judgements[index];
+    return judgement ? [{ page, judgement }] : [];
+  });
 }
 
 /**
@@ -42,30 +69,77 @@ export async function ocrAndCache(
   pageNumbers: readonly number[],
   context: Context,
 ): Promise<void> {
-  await ocrPages(original, judged, pageNumbers, context);
+  await processPages(original, judged, pageNumbers, context);
 }
 
+/** Inspects those of the pages that need it, then runs OCR on those that need that. */
+async function processPages(
+  original: Original,
+  before: JudgedDocument,
+  numbers: readonly number[],
+  context: Context,
+): Promise<{ judged: JudgedDocument; found: readonly OcrPage[] }> {
+  if (numbers.length === 0) return { judged: before, found: [] };
+  const { configuration } = context;
+  const wanted = new Set(numbers);
+  const inspections = inspectionsOf(before, configuration);
+  const pages = await Promise.all(
+    judgedPages(before).map((one) => {
+      const inspection = inspections.get(one.page.number);
+      return inspection && wanted.has(one.page.number) ? inspect(one, inspection, original, context) : one;
+    }),
+  );
+  const judged = {
+    ...before,
+    document: { ...before.document, pages: pages.map(({ page }) => page) },
+    judgements: pages.map(({ judgement }) => judgement),
+  };
+  const toRead = pagesToRead(judged, configuration).filter((page) => wanted.has(page));
+  return { judged, found: await ocrPages(original, before, inspections, toRead, context) };
+}
+
+/** A page that cannot be rendered is read from its text alone. One whose inspection may succeed later is marked as failed. */
+async function inspect(
+  one: JudgedPage,
+  inspection: Inspection,
+  original: Original,
+  context: Context,
+): Promise<JudgedPage> {
+  const found = await cachedOrNew({ ...requestFor(one.page, original), languages: [], inspection }, original, context);
+  if (found.inspection) return inspected(one, inspection, found.inspection);
+  return isCacheable(found) ? one : { ...one, page: { ...one.page, failed: found.failed } };
+}
+
+function requestFor(page: PageModel, { path }: Original, known: readonly Box[] = []): Omit<OcrRequest, 'languages'> {
+  const erase = [...(page.redactionMarks ?? []), ...known];
+  return { path, page: page.number, images: page.images.length, ...(erase.length > 0 && { erase }) };
+}
+
+/** `judged` is from before the inspections: other machines may not have their results, and must choose the same languages. */
 async function ocrPages(
   original: Original,
   judged: JudgedDocument,
+  inspections: ReadonlyMap<number, Inspection>,
   numbers: readonly number[],
   context: Context,
 ): Promise<readonly OcrPage[]> {
   if (numbers.length === 0) return [];
-  const imagesOn = (page: number): number =>
-    judged.document.pages.find(({ number }) => number === page)?.images.length ?? 0;
+  const byNumber = new Map(judged.document.pages.map((page) => [page.number, page]));
   const tooLarge = pagesTooLarge(judged, context.configuration);
   // Language detection may already have read a page, and `extract` has no store to cache it in.
   const results = new Map<string, Promise<OcrPage>>();
   const readPage = async (page: number, languages: readonly OcrLanguage[]): Promise<OcrPage> => {
-    if (tooLarge.has(page)) return failedPage(page, [...languages], 'limit');
+    const model = byNumber.get(page);
+    if (model === undefined || tooLarge.has(page)) return failedPage(page, [...languages], 'limit');
     const key = `${page} ${languages.join('+')}`;
-    const request = { path: original.path, page, languages, images: imagesOn(page) };
+    const request = { ...requestFor(model, original, inspections.get(page)?.known), languages };
     const result = results.get(key) ?? cachedOrNew(request, original, context);
     results.set(key, result);
     return result;
   };
-  const languages = await languagesOf(judged, pagesNeedingOcr(judged, context.configuration), context, readPage);
+  const certain = pagesToRead(judged, context.configuration);
+  const withPictures = [...inspections].filter(([, { pictures }]) => pictures.length > 0).map(([page]) => page);
+  const languages = await languagesOf(judged, certain.length > 0 ? certain : withPictures, context, readPage);
   const readAll = (models: readonly OcrLanguage[]): Promise<OcrPage[]> =>
     Promise.all(numbers.map((page) => readPage(page, models)));
   const roman = languages.filter((language) => language !== 'frk');
@@ -92,12 +166,18 @@ export async function cachedOrNew(
   part = '',
 ): Promise<OcrPage> {
   const { store, build, recognise, signal } = context;
-  const key = keys.ocr(original.sha256, `${build.ocrVersion}-${request.languages.join('-')}${part}`, request.page);
+  const key = keys.ocr(original.sha256, `${build.ocrVersion}-${variantOf(request)}${part}`, request.page);
   const cached = await readCache(key, ocrPage, context);
   if (cached !== null) return cached;
   const found = await recognise(request, signal);
   if (isCacheable(found)) await store.putIfAbsent(key, gzipped(found));
   return found;
+}
+
+/** What the result depends on besides the page and the OCR version. */
+function variantOf({ languages, erase, inspection }: OcrRequest): string {
+  if (!erase && !inspection) return languages.join('-');
+  return [...languages, hash('sha256', JSON.stringify([erase, inspection])).slice(0, 12)].join('-');
 }
 
 /** A timeout, memory kill or crash may not recur, so those results are not cached. */
@@ -115,5 +195,5 @@ function merged(
   const pages = document.pages.map((page) =>
     mergedPage(page, judged.get(page.number) ?? null, byPage.get(page.number) ?? null, ocr === 'force'),
   );
-  return { info: document.info, pages };
+  return { info: document.info, pages: pages.map(withTitlesCorrected) };
 }

@@ -81,6 +81,16 @@ describe('the summary of a record', () => {
     expect(summarise(record)).toMatchObject({ status: 'read', errors: 0, warnings: 0, codes: [] });
   });
 
+  it('is read when a page among others is blank', () => {
+    const issues = [{ ...issue('PAGE_WITHOUT_TEXT', 'warning'), severity: 'info' as const }];
+    const withText = (characters: number) => ({
+      ...record,
+      issues,
+      extraction: { ...record.extraction, coverage: { ...record.extraction.coverage, characters } },
+    });
+    expect([900, 0].map((characters) => summarise(withText(characters)).status)).toEqual(['read', 'partly-read']);
+  });
+
   it('is partly read when a page has no text, failed, or was left out', () => {
     const { coverage } = record.extraction;
     const withoutText = { ...record, issues: [issue('PAGE_WITHOUT_TEXT', 'warning')] };

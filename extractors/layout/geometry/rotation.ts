@@ -52,6 +52,7 @@ export function turnedPage(page: PageModel, turn: Turn): PageModel {
     areas: page.areas.map(placed),
     images: page.images.map(placed),
     links: page.links.map(placed),
+    ...(page.redactionMarks && { redactionMarks: page.redactionMarks.map((box) => turnedBox(page, box, turn)) }),
     ...(page.outlineRows === undefined ? {} : { outlineRows: page.outlineRows.map(placed) }),
   };
 }

@@ -9,7 +9,8 @@ export function withScannedStyles(page: PageModel): PageModel {
   if (page.ocrConfidence === null) return page;
   const scanned = page.words.filter(({ confidence }) => confidence !== undefined);
   const size = bodySize(page, scanned);
-  const styles = isTypewritten(scanned) ? page.styles.map((style) => typed(style, size)) : page.styles;
+  const isTyped = page.layerFinding !== 'text-picture' && isTypewritten(scanned);
+  const styles = isTyped ? page.styles.map((style) => typed(style, size)) : page.styles;
   const struck = new Set(page.rules.flatMap((rule) => struckBy(rule, scanned, size)));
   if (struck.size === 0) return { ...page, styles };
   return {

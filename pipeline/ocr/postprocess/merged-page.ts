@@ -1,5 +1,6 @@
 // Merges a page's text layer and its OCR result into one page model; each word keeps its source.
 import type { PageJudgement } from '../../../extractors/judgement/judgement.ts';
+import { centreIn } from '../../../extractors/judgement/pictures.ts';
 import { turnedPage } from '../../../extractors/layout/geometry/rotation.ts';
 import type { Box, PageModel, Rule, TextSource, Word } from '../../../schemas/pages.ts';
 import type { OcrPage, OcrWord } from '../ocr-page.ts';
@@ -31,6 +32,7 @@ export function mergedPage(
     failed: found.failed,
     textSource: sourceOf(visible.length > 0, added.length > 0),
     ocrConfidence: confidenceOf(added),
+    ...(found.blank && words.length === 0 ? { layerFinding: 'blank' } : {}),
     ...(found.languages.includes('frk') ? { fraktur: true } : {}),
     styles: [...layer.styles, ...found.styles],
     words,
@@ -71,14 +73,9 @@ function addedWords(
   const whole: Box = [0, 0, width, height];
   return words.filter(
     ({ box }) =>
-      (everywhere ? [whole] : regions).some((region) => middleIn(box, region)) &&
+      (everywhere ? [whole] : regions).some((region) => centreIn(box, region)) &&
       visible.reduce((sum, word) => sum + shared(box, word.box), 0) < sameWord * box[2] * box[3],
   );
-}
-
-function middleIn([x, y, width, height]: Box, [left, top, wide, high]: Box): boolean {
-  const [middleX, middleY] = [x + width / 2, y + height / 2];
-  return middleX >= left && middleX <= left + wide && middleY >= top && middleY <= top + high;
 }
 
 /** Area that two boxes share. */

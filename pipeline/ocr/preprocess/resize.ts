@@ -56,7 +56,7 @@ function sumRows(pixels: Uint8Array, start: number, end: number, sums: Float64Ar
 }
 
 /** Each row of the old image is stretched once, though up to three rows of the new one lie around it. */
-function grown({ width, height, pixels }: GreyImage, newWidth: number, newHeight: number): GreyImage {
+export function grown({ width, height, pixels }: GreyImage, newWidth: number, newHeight: number): GreyImage {
   const result = new Uint8Array(newWidth * newHeight);
   const stretch = stretching(width, newWidth);
   let [above, below] = [new Float64Array(newWidth), new Float64Array(newWidth)];

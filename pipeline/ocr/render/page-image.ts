@@ -4,6 +4,7 @@ import type { PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import type { OcrLimits } from '../../limits.ts';
 import { type Bounds, imageOf, matrixOf } from '../../pdf/matrix.ts';
 import { greyOf } from '../preprocess/grey-image.ts';
+import { grown } from '../preprocess/resize.ts';
 import { rendering } from '../thresholds.ts';
 import { embeddedImage, pixelsOf } from './embedded-image.ts';
 import { type PagePaint, pagePaint } from './page-paint.ts';
@@ -36,21 +37,25 @@ interface PageContent {
   readonly own: PlacedImage | null;
 }
 
-/** Page `number` as displayed; `images` is how many it should show. Rejects with a `PageImageError`. */
+/**
+ * Page `number` as displayed; `images` is how many it should show. `resolution` is in dpi and applies if the page must be
+ * rendered. Rejects with a `PageImageError`.
+ */
 export async function pageImage(
   pdf: DrawablePdf,
   number: number,
   images: number,
   limits: OcrLimits,
+  resolution?: number,
 ): Promise<PageImage> {
   const page = await pdf.document.getPage(number);
   try {
     const first = await pdf.capturing(() => inspect(page, limits));
     const content = first.own === null && (await pdf.release()) ? await inspect(page, limits) : first;
-    if (content.own !== null) return { placed: bounded(content.own, limits), damaged: false };
+    if (content.own !== null) return { placed: withSquarePixels(content.own, limits), damaged: false };
     const { paint, bounds } = content;
     const missing = paint.imageCount < images || !(await areDecoded(page, paint.images));
-    return { placed: await drawn(page, resolutionFor(paint, bounds), limits), damaged: missing };
+    return { placed: await drawn(page, resolution ?? resolutionFor(paint, bounds), limits), damaged: missing };
   } finally {
     page.cleanup();
   }
@@ -73,6 +78,17 @@ async function areDecoded(page: PDFPageProxy, images: PagePaint['images']): Prom
   return pixels.every((each) => each !== null);
 }
 
+/** A fax has 204 × 98 dpi, and OCR cannot read letters of half their height. The coarser direction is stretched. */
+function withSquarePixels(placed: PlacedImage, limits: OcrLimits): PlacedImage {
+  const { image, scaleX, scaleY } = placed;
+  if (Math.max(scaleX / scaleY, scaleY / scaleX) < rendering.oblongPixels) return bounded(placed, limits);
+  const [width, height] = [image.width / scaleX, image.height / scaleY];
+  const fitting = Math.sqrt((limits.pictureMegapixels * 1e6) / (width * height));
+  const scale = Math.min(Math.max(scaleX, scaleY), fitting);
+  const square = grown(image, Math.max(1, Math.round(width * scale)), Math.max(1, Math.round(height * scale)));
+  return bounded({ ...placed, image: square, scaleX: square.width / width, scaleY: square.height / height }, limits);
+}
+
 /** Finer images only take longer to read. */
 function bounded(placed: PlacedImage, { pictureMegapixels }: OcrLimits): PlacedImage {
   const { width, height } = placed.image;
@@ -88,7 +104,10 @@ function resolutionFor({ images }: PagePaint, [, , width, height]: Bounds): numb
     const [left, top, right, bottom] = imageOf(image.toDisplay, [0, 0, 1, 1]);
     const area = (right - left) * (bottom - top);
     if (!(area >= rendering.ownShare * width * height)) return 0;
-    return pointsPerInch * Math.sqrt((image.width * image.height) / area);
+    const [a, b, c, d] = image.toDisplay;
+    const [across, down] = [image.width / Math.hypot(a, b), image.height / Math.hypot(c, d)];
+    const isOblong = Math.max(across / down, down / across) >= rendering.oblongPixels;
+    return pointsPerInch * (isOblong ? Math.max(across, down) : Math.sqrt((image.width * image.height) / area));
   });
   const finest = Math.max(0, ...resolutions);
   return finest === 0 ? rendering.plain : Math.min(rendering.max, Math.max(rendering.min, Math.round(finest)));

@@ -1,7 +1,7 @@
 // An image with its position on the page; converts pixels to points.
 import type { Box } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
-import { type GreyImage, type QuarterTurn, turned } from '../preprocess/grey-image.ts';
+import { type GreyImage, type QuarterTurn, turned, white } from '../preprocess/grey-image.ts';
 import { scaled } from '../preprocess/resize.ts';
 
 export interface PlacedImage {
@@ -59,4 +59,31 @@ export function boxOfPixels(placed: PlacedImage, x0: number, y0: number, x1: num
   const [left, top] = pointOf(placed, x0, y0);
   const [right, bottom] = pointOf(placed, x1, y1);
   return [rounded(left), rounded(top), rounded(right - left), rounded(bottom - top)];
+}
+
+/** Given a box in points, `[left, top, right, bottom]` of its pixels within the image. */
+export function pixelsOfBox(
+  { image, left, top, scaleX, scaleY }: PlacedImage,
+  [x, y, width, height]: Box,
+): [number, number, number, number] {
+  const column = (points: number): number => Math.max(0, Math.min(image.width, Math.round((points - left) * scaleX)));
+  const row = (points: number): number => Math.max(0, Math.min(image.height, Math.round((points - top) * scaleY)));
+  return [column(x), row(y), column(x + width), row(y + height)];
+}
+
+/** A copy in which the boxes, and `margin` points around them, are white. */
+export function erased(placed: PlacedImage, boxes: readonly Box[], margin: number): PlacedImage {
+  if (boxes.length === 0) return placed;
+  const image = { ...placed.image, pixels: placed.image.pixels.slice() };
+  for (const [x, y, width, height] of boxes) {
+    const [left, top, right, bottom] = pixelsOfBox(placed, [
+      x - margin,
+      y - margin,
+      width + 2 * margin,
+      height + 2 * margin,
+    ]);
+    for (let row = top; row < bottom; row += 1)
+      image.pixels.fill(white, row * image.width + left, row * image.width + right);
+  }
+  return { ...placed, image };
 }

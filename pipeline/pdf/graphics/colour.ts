@@ -13,6 +13,12 @@ export function colourOf(value: unknown): string | null {
   return hexColour.test(lower) ? lower : null;
 }
 
+export function isDark(colour: string | null): boolean {
+  if (colour === null) return false;
+  const value = Number.parseInt(colour.slice(1), 16);
+  return [16, 8, 0].every((shift) => ((value >> shift) & 255) <= sight.dark);
+}
+
 export function looksSame(one: string, other: string): boolean {
   if (one === other) return true;
   const first = Number.parseInt(one.slice(1), 16);

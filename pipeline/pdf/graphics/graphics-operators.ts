@@ -4,8 +4,8 @@ import { isHidden } from '../document/optional-content.ts';
 import { type Bounds, boundsOf, boxOf, compose, identity, imageOf, intersection, matrixOf } from '../matrix.ts';
 import { inHiddenLayer, inMask, keep, type PageState, resetState, restore, save } from '../page/page-state.ts';
 import { type Arguments, numberAt, type Operator, setFont } from '../text/text-operators.ts';
-import { sight } from '../thresholds.ts';
-import { colourOf } from './colour.ts';
+import { redaction, sight } from '../thresholds.ts';
+import { colourOf, isDark } from './colour.ts';
 
 export const graphicsOperators: Readonly<Record<string, Operator>> = {
   save,
@@ -75,6 +75,13 @@ function setGraphicsState(page: PageState, entries: unknown): void {
   for (const [key, value] of entries) setEntry(page, key, value);
 }
 
+/** By the names that pdf.js gives them. */
+const blendModes = new Map<unknown, PageState['state']['blend']>([
+  ['source-over', 'normal'],
+  ['multiply', 'darken'],
+  ['darken', 'darken'],
+]);
+
 function setEntry(page: PageState, key: unknown, value: unknown): void {
   const { state } = page;
   switch (key) {
@@ -91,7 +98,7 @@ function setEntry(page: PageState, key: unknown, value: unknown): void {
       state.strokeAlpha = numberAt([value], 0, 1);
       break;
     case 'BM':
-      state.plainBlend = value === 'source-over';
+      state.blend = blendModes.get(value) ?? 'other';
       break;
   }
 }
@@ -139,16 +146,17 @@ function paintImage(page: PageState, pixelWidth: number, pixelHeight: number, op
   if (bounds === null || inHiddenLayer(page) || inMask(page)) return;
   if (page.state.groupAlpha * page.state.fillAlpha < sight.transparent) return;
   keep(page, page.images, { box: boxOf(bounds), pixelWidth, pixelHeight });
-  addRegion(page, bounds, null, opaque);
+  addRegion(page, bounds, null, opaque, Math.min(pixelWidth, pixelHeight) > redaction.patchPixels);
 }
 
 /** Records a painted region at `bounds`. Pass `colour` only if it is uniform. */
-export function addRegion(page: PageState, bounds: Bounds, colour: string | null, whole = false): void {
+export function addRegion(page: PageState, bounds: Bounds, colour: string | null, whole = false, image = false): void {
   const { state } = page;
   page.order += 1;
   if (inHiddenLayer(page) || inMask(page)) return;
   const shown = intersection(bounds, state.clip);
   if (shown === null) return;
-  const opaque = whole && state.plainBlend && state.groupAlpha * state.fillAlpha >= sight.opaque;
-  keep(page, page.regions, { order: page.order, bounds: shown, colour: opaque ? colour : null, opaque });
+  const hides = state.blend === 'normal' || (state.blend === 'darken' && isDark(colour));
+  const opaque = whole && hides && state.groupAlpha * state.fillAlpha >= sight.opaque;
+  keep(page, page.regions, { order: page.order, bounds: shown, colour: opaque ? colour : null, opaque, image });
 }

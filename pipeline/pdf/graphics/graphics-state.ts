@@ -17,8 +17,8 @@ export interface GraphicsState {
   fillAlpha: number;
   strokeAlpha: number;
   groupAlpha: number;
-  /** False for blend modes such as `Multiply`, which let the backdrop show through. */
-  plainBlend: boolean;
+  /** `darken` (also `Multiply`, as highlights use) shows the backdrop through light colours; `other` through all. */
+  blend: 'normal' | 'darken' | 'other';
   lineWidth: number;
   text: TextState;
 }
@@ -50,7 +50,7 @@ export function initialState(toDisplay: Matrix, clip: Bounds): GraphicsState {
     fillAlpha: 1,
     strokeAlpha: 1,
     groupAlpha: 1,
-    plainBlend: true,
+    blend: 'normal',
     lineWidth: 1,
     text: initialText(),
   };

@@ -3,8 +3,9 @@
 import { type Bounds, imageOf, intersection, scaleOf } from '../matrix.ts';
 import { inHiddenLayer, inMask, keep, type PageState, type PaintMode } from '../page/page-state.ts';
 import type { Arguments, Operator } from '../text/text-operators.ts';
-import { lines, sight } from '../thresholds.ts';
-import { looksSame, white } from './colour.ts';
+import { lines, redaction, sight } from '../thresholds.ts';
+import { isBox, markerAreas } from './blackouts.ts';
+import { isDark, looksSame, white } from './colour.ts';
 import { addRegion, clipTo } from './graphics-operators.ts';
 import { isLetterSized } from './outline-rows.ts';
 import { type Subpath, subpathsOf } from './path-shapes.ts';
@@ -65,7 +66,7 @@ function paintSubpaths(page: PageState, subpaths: readonly Subpath[], paintMode:
     return;
   }
   for (const subpath of subpaths) {
-    if (fills) fillSubpath(page, subpath);
+    if (fills) fillSubpath(page, subpath, subpaths);
     if (strokes) strokeSubpath(page, subpath, fills);
   }
 }
@@ -77,19 +78,20 @@ function isFrame(outer: Subpath, inner: Subpath): boolean {
   return left < inner.bounds[0] && top < inner.bounds[1] && right > inner.bounds[2] && bottom > inner.bounds[3];
 }
 
-function fillSubpath(page: PageState, { kind, bounds }: Subpath): void {
+function fillSubpath(page: PageState, subpath: Subpath, path: readonly Subpath[]): void {
+  const { kind, bounds } = subpath;
   if (kind === 'rectangle') fillRectangle(page, bounds);
   else if (kind === 'straight' && isThin(bounds)) addThin(page, bounds, page.state.fill);
-  else fillShape(page, bounds);
+  else fillShape(page, bounds, isDark(page.state.fill) && isBox(subpath, path));
 }
 
 /** A white shape on a white background is not counted as a letter. */
-function fillShape(page: PageState, bounds: Bounds): void {
+function fillShape(page: PageState, bounds: Bounds, blackout: boolean): void {
   const { fill, clip } = page.state;
   const shown = intersection(bounds, clip);
   const vanishes = fill !== null && looksSame(fill, white) && backgroundAt(page, bounds) === white;
   if (shown !== null && isLetterSized(shown) && !vanishes) keep(page, page.shapes, shown);
-  addRegion(page, bounds, null);
+  addRegion(page, bounds, blackout ? fill : null, blackout);
 }
 
 function fillRectangle(page: PageState, bounds: Bounds): void {
@@ -113,14 +115,17 @@ function addThin(page: PageState, bounds: Bounds, colour: string | null): void {
   addStroke(page, bounds, Math.min(bounds[2] - bounds[0], bounds[3] - bounds[1]), colour);
 }
 
-function strokeSubpath(page: PageState, { kind, bounds, points, closed }: Subpath, filled: boolean): void {
+function strokeSubpath(page: PageState, subpath: Subpath, filled: boolean): void {
+  const { kind, bounds, points, closed } = subpath;
   const { state } = page;
+  const width = state.lineWidth * scaleOf(state.toDisplay);
+  if (width >= redaction.markerWidth && isDark(state.stroke) && state.strokeAlpha >= sight.opaque)
+    for (const area of markerAreas(subpath, width)) addRegion(page, area, state.stroke, true);
   if (kind === 'curved') return;
   if (kind === 'rectangle' && !isThin(bounds)) {
     if (!filled) outline(page, bounds);
     return;
   }
-  const width = state.lineWidth * scaleOf(state.toDisplay);
   for (let at = 2; at < points.length; at += 2) strokeBetween(page, points, at - 2, at, width);
   if (closed && points.length > 4) strokeBetween(page, points, points.length - 2, 0, width);
 }

@@ -1,7 +1,8 @@
 // Extracts the box and URL of each link annotation on a page.
 import type { AnnotationData, Page } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import type { z } from 'zod';
-import type { link } from '../../../schemas/pages.ts';
+import { centreIn } from '../../../extractors/judgement/pictures.ts';
+import type { Box, link, Word } from '../../../schemas/pages.ts';
 import { boundsOf, boxOf, imageOf } from '../matrix.ts';
 import type { PageFrame } from './page-frame.ts';
 
@@ -22,6 +23,15 @@ export async function linksOf(page: Page, { toDisplay }: PageFrame, max: number)
     if (url !== null && rect !== null && links.length < max) links.push({ box: boxOf(imageOf(toDisplay, rect)), url });
   }
   return links;
+}
+
+/** A URL often repeats the text of its link, so it goes where that text is redacted. */
+export function withoutRedacted(links: Link[], words: readonly Word[], marks: readonly Box[]): Link[] {
+  if (links.length === 0) return links;
+  const gone = words.filter(({ hidden }) => hidden === 'redacted' || hidden === 'covered').map(({ box }) => box);
+  return links.filter(
+    ({ box }) => !gone.some((word) => centreIn(word, box)) && !marks.some((mark) => centreIn(box, mark)),
+  );
 }
 
 /** pdf.js marks URLs without a known scheme, such as relative file names, as unsafe. */

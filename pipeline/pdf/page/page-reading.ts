@@ -13,10 +13,11 @@ import { assembleWords } from '../text/printed-text.ts';
 import { type Operator, textOperators } from '../text/text-operators.ts';
 import { textTrust } from '../text/text-trust.ts';
 import { twinGlyphs } from '../text/twin-glyphs.ts';
-import { linksOf } from './links.ts';
+import { linksOf, withoutRedacted } from './links.ts';
 import { type PageFrame, pageFrame } from './page-frame.ts';
 import { createPageState, type PageState } from './page-state.ts';
 import { pageWords } from './page-words.ts';
+import { redactionMarksOf } from './redaction-marks.ts';
 import { taggedParagraphs } from './structure-tree.ts';
 import { backdropOf } from './visibility.ts';
 
@@ -56,7 +57,8 @@ export async function readPage(pdf: OpenPdf, page: Page, number: number, limits:
   const twins = twinGlyphs(pageState.glyphs);
   const rules = rulesOf(pageState.strokes);
   const printed = assembleWords(pageState.text, rules);
-  const { words, styles, suspectGlyphs, shown } = pageWords(printed, backdropOf(width, height, regions));
+  const marks = redactionMarksOf(page, frame, limits.pageDrawings);
+  const { words, styles, suspectGlyphs, shown } = pageWords(printed, backdropOf(width, height, regions, marks));
   return {
     ...blankPage(number, frame),
     textSource: words.length > 0 ? 'text-layer' : 'none',
@@ -66,7 +68,8 @@ export async function readPage(pdf: OpenPdf, page: Page, number: number, limits:
     rules,
     areas: areas.map(({ bounds, fill }) => ({ box: boxOf(bounds), fill })),
     images,
-    links: await linksOf(page, frame, limits.pageDrawings),
+    links: withoutRedacted(await linksOf(page, frame, limits.pageDrawings), words, marks.map(boxOf)),
+    ...(marks.length === 0 ? {} : { redactionMarks: marks.map(boxOf) }),
     ...(rows.length === 0 ? {} : { outlineRows: rows }),
     ...(twins === 0 ? {} : { twinGlyphs: twins }),
     ...(suspectGlyphs.length === 0 ? {} : { suspectGlyphs: suspectGlyphs.slice(0, limits.pageDrawings) }),

@@ -17,6 +17,8 @@ export interface PaintedRegion {
   readonly colour: string | null;
   /** True if it completely hides what was painted earlier. */
   readonly opaque: boolean;
+  /** True for an image that is large enough in pixels to show text. */
+  readonly image?: boolean;
 }
 
 /** A line segment; `width` is its thickness. */

@@ -1,5 +1,6 @@
 // Converts painted words to the words and styles of a page model.
 import type { SuspectGlyph, TextStyle, Word } from '../../../schemas/pages.ts';
+import { redactedText } from '../../../schemas/redacted-text.ts';
 import { black } from '../graphics/colour.ts';
 import { boxOf, rounded, roundedTo } from '../matrix.ts';
 import type { Run } from '../text/glyphs.ts';
@@ -26,9 +27,10 @@ export function pageWords(printed: readonly PrintedWord[], backdrop: Backdrop): 
     const turned = rotationOf(each.run);
     const { paragraph } = each.run;
     if (hidden === null) shown.push(each);
-    if (each.suspects) suspectGlyphs.push(...each.suspects.map((suspect) => ({ ...suspect, word: words.length })));
+    if (each.suspects && hidden !== 'redacted')
+      suspectGlyphs.push(...each.suspects.map((suspect) => ({ ...suspect, word: words.length })));
     words.push({
-      text: each.text,
+      text: hidden === 'redacted' ? redactedText : each.text,
       box: boxOf(each.bounds),
       baseline: rounded(baselineOf(each)),
       style: styleOf(each, table),

@@ -172,6 +172,7 @@ declare module 'pdfjs-dist/legacy/build/pdf.worker.mjs' {
     readonly rotate: number;
     readonly userUnit: number;
     readonly pageDict: Dict;
+    readonly xref: XRef;
     readonly content: PdfObject;
     readonly annotations: readonly PdfObject[];
     readonly _parsedAnnotations: Promise<readonly { readonly data: AnnotationData }[]>;

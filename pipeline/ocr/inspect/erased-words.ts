@@ -1,0 +1,57 @@
+// Finds the words of a scan's text layer that were blacked out or erased in its image.
+import type { LayerWord } from '../../../extractors/judgement/inspection.ts';
+import { cropped, type GreyImage, turned, white } from '../preprocess/grey-image.ts';
+import { type PlacedImage, pixelsOfBox } from '../render/placed-image.ts';
+import { erasures as t } from '../thresholds.ts';
+
+/** The indices of those words. */
+export function erasedWords(placed: PlacedImage, words: readonly LayerWord[]): number[] {
+  const states = words.map((word) => stateOf(placed, word));
+  const linesUp = states.filter((state) => state === 'bare').length <= t.maxBare * words.length;
+  return states.flatMap((state, index) => (state === 'blacked-out' || (state === 'bare' && linesUp) ? [index] : []));
+}
+
+function stateOf(placed: PlacedImage, { box, sideways, hasLetters }: LayerWord): 'printed' | 'blacked-out' | 'bare' {
+  const [left, top, right, bottom] = pixelsOfBox(placed, box);
+  if (right <= left || bottom <= top) return 'printed';
+  const height = sideways ? right - left : bottom - top;
+  // A short word under a long box shows only if the strip reaches beyond it.
+  const reach = Math.ceil(t.minRun * height);
+  const { width: columns, height: rows } = placed.image;
+  const [start, end] = sideways ? [top, bottom] : [left, right];
+  const [from, to] = [Math.max(0, start - reach), Math.min(sideways ? rows : columns, end + reach)];
+  const strip = sideways
+    ? turned(cropped(placed.image, [left, from, right, to], 0), 270)
+    : cropped(placed.image, [from, top, to, bottom], 0);
+  const band = cropped(strip, [0, Math.floor(t.band[0] * height), strip.width, Math.ceil(t.band[1] * height)], 0);
+  const covered = darkLength(band, start - from, end - from, reach);
+  if (covered >= Math.min(t.share * (end - start), t.length * height)) return 'blacked-out';
+  return hasLetters && isUniform(cropped(band, [start - from, 0, end - from, band.height], 0)) ? 'bare' : 'printed';
+}
+
+/** How many columns from `start` to `end` lie in dark runs of at least `minRun` columns. */
+function darkLength(band: GreyImage, start: number, end: number, minRun: number): number {
+  let [length, runStart] = [0, 0];
+  for (let x = 0; x <= band.width; x += 1) {
+    if (x < band.width && isSolid(band, x)) continue;
+    if (x - runStart >= minRun) length += Math.max(0, Math.min(x, end) - Math.max(runStart, start));
+    runStart = x + 1;
+  }
+  return length;
+}
+
+function isSolid({ width, height, pixels }: GreyImage, x: number): boolean {
+  let dark = 0;
+  for (let y = 0; y < height; y += 1) if ((pixels[y * width + x] ?? white) <= t.dark) dark += 1;
+  return dark >= t.solid * height;
+}
+
+function isUniform({ pixels }: GreyImage): boolean {
+  let [darkest, lightest] = [white, 0];
+  for (const grey of pixels) {
+    darkest = Math.min(darkest, grey);
+    lightest = Math.max(lightest, grey);
+    if (lightest - darkest >= t.contrast) return false;
+  }
+  return true;
+}

@@ -1,0 +1,4 @@
+// Apart from the page schema, because reader processes do not load zod.
+
+/** The text of a `redacted` word, so that no cache keeps the real one. */
+export const redactedText = '█';
