@@ -5,8 +5,8 @@ import type { PageModel, TextStyle, Word } from '../../../schemas/pages.ts';
 import { emptyInfo, emptyPageModel } from '../../empty-record.ts';
 
 /** A character is half as wide as the font size, so `margin` to `edge` holds 60 of size 10. */
-export const margin = 50;
-export const edge = 350;
+const margin = 50;
+const edge = 350;
 
 export interface Placed extends Partial<TextStyle> {
   readonly text: string;
