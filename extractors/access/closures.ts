@@ -2,7 +2,7 @@
 import type { Closure } from '../../schemas/closure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
-import type { Layout } from '../layout/model.ts';
+import type { FurnitureKind, Layout } from '../layout/model.ts';
 import { evidenceOf } from '../text/span.ts';
 import { type Finding, Findings } from './findings.ts';
 import { scanHeader, scanStamps } from './header-closures.ts';
@@ -38,6 +38,9 @@ export function closuresOf(record: MinutesRecord, text: string | null): Closure[
   );
 }
 
+/** Furniture that speaks of the text on its own page, not of the whole document. */
+const notes: ReadonlySet<FurnitureKind> = new Set(['footnote', 'struck', 'comment', 'translation', 'table-header']);
+
 function stampsOf(layout: Layout): Stamp[] {
   const { slice } = layout.info;
   // After a volume's cover and index, the meeting's own first page counts as the first.
@@ -45,9 +48,9 @@ function stampsOf(layout: Layout): Stamp[] {
   const outside = [...(slice?.cover ?? []).map((text) => ({ text, page: null })), ...(slice?.sharedStamps ?? [])];
   const own = layout.furniture.map(({ kind, line: { text, page, words } }) => ({
     text,
-    page: layout.origins[page === opening && kind !== 'footnote' && kind !== 'struck' ? 0 : page - 1]?.page ?? page,
+    page: layout.origins[page === opening && !notes.has(kind) ? 0 : page - 1]?.page ?? page,
     span: { start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 },
-    isNote: kind === 'footnote' || kind === 'struck',
+    isNote: notes.has(kind),
   }));
   return [...own, ...outside.map((stamp) => ({ ...stamp, span: { start: 0, end: 0 }, isNote: false }))];
 }

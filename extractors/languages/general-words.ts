@@ -23,4 +23,8 @@ export interface GeneralWords {
   readonly none: readonly string[];
   /** Words for a page in page furniture ("side 3 af 9"). */
   readonly page: readonly string[];
+  /** Words that mark a table as continued on another page, lower case. */
+  readonly continued: readonly string[];
+  /** Labels that word processors print before a tracked change in the margin ("Deleted:"), lower case. */
+  readonly trackedChanges: readonly string[];
 }

@@ -3,6 +3,7 @@ import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
 import { readWords } from '../judgement/scan-layer.ts';
 import { writeCanonical } from './canonical.ts';
 import { markContents } from './contents.ts';
+import { type RowPart, withContinuedTables } from './continued-tables.ts';
 import { findFurniture } from './furniture.ts';
 import { logicalPages } from './geometry/logical-pages.ts';
 import { overlaysOf, withoutStruck, wordsIn } from './geometry/overlays.ts';
@@ -17,6 +18,7 @@ import { numbersItems, withMarginNotes } from './margin-notes.ts';
 import type { Block, CellPlace, Furniture, FurnitureKind, Layout, Line, PageStamp, PrintColumn } from './model.ts';
 import type { PageRows } from './page-labels.ts';
 import { goesOnOverBreak, paragraphsOf, rightEdgeOf } from './paragraphs.ts';
+import { parallelText } from './parallel-text.ts';
 import { type PrintPart, printColumns } from './print-columns.ts';
 import { withRecurringHeadings } from './recurring-headings.ts';
 import { type Region, regionsOf } from './regions.ts';
@@ -72,7 +74,8 @@ function findBlocks(
   const numbers = lineNumbers(pages, wordsOn);
   const textWords = perPage((page) => without(wordsOn(page), numbers.get(page.number)));
   const uprightWords = perPage((page) => textWords(page).filter((word) => !word.turned));
-  const columns = printColumns(pages, uprightWords);
+  const parallel = parallelText(pages, uprightWords);
+  const columns = parallel?.parts ?? printColumns(pages, uprightWords);
   const printed = columns.size > 0 ? columns : captionParts(pages, uprightWords);
   const sides = sideColumns(
     pages.filter((page) => !printed.has(page.number)),
@@ -83,6 +86,7 @@ function findBlocks(
   );
   const pageRows = pages.map((page, i) => allRows(page, pageParts[i] ?? []));
   const kinds = new Map([...volumeFurniture(pageRows, stamps), ...findFurniture(pageRows)]);
+  const continued = withContinuedTables(pages, pageParts, kinds);
   const furniture: Furniture[] = [];
   const filled: Block[] = [];
   let tables = 0;
@@ -98,13 +102,13 @@ function findBlocks(
         numbers.get(page.number),
       ),
     );
-    for (const [k, part] of (pageParts[i] ?? []).entries()) {
+    for (const [k, part] of (continued[i] ?? []).entries()) {
       const body = part.rows
         .map((row) => ({ ...row, lines: row.lines.filter((line) => !kinds.has(line)) }))
         .filter((row) => row.lines.length > 0);
       const side = k === 0 ? sides.get(page.number) : undefined;
       const notes = side && !side.running && numbersItems(side.lines) ? side.lines : null;
-      const regions = [...(notes ? [] : sideRegion(side)), ...regionsOf(page, body)];
+      const regions = [...(notes ? [] : sideRegion(side)), ...regionsOf(part.page ?? page, body)];
       const edge = rightEdgeOf(body.flatMap((row) => row.lines));
       const partBlocks = part.heading
         ? oneBlock(body)
@@ -113,7 +117,7 @@ function findBlocks(
       filled.push(...(notes ? withMarginNotes(partBlocks, notes) : partBlocks));
     }
   });
-  return { blocks: filled, furniture };
+  return { blocks: filled, furniture: [...furniture, ...(parallel?.translation ?? [])] };
 }
 
 /**
@@ -150,10 +154,6 @@ function perPage(wordsOf: (page: PageModel) => readonly Word[]): (page: PageMode
 
 function without(words: readonly Word[], others: ReadonlySet<Word> | undefined): readonly Word[] {
   return others?.size ? words.filter((word) => !others.has(word)) : words;
-}
-
-interface RowPart extends Omit<PrintPart, 'words'> {
-  readonly rows: Row[];
 }
 
 /** The whole page as one part, without a column at its side. */

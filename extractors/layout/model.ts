@@ -69,7 +69,17 @@ export interface Block {
   end: number;
 }
 
-export type FurnitureKind = 'running-line' | 'page-number' | 'margin' | 'watermark' | 'footnote' | 'struck' | 'index';
+export type FurnitureKind =
+  | 'running-line'
+  | 'page-number'
+  | 'margin'
+  | 'watermark'
+  | 'footnote'
+  | 'struck'
+  | 'index'
+  | 'table-header'
+  | 'comment'
+  | 'translation';
 
 /** A printed line outside the text: running heads and feet, page numbers, stamps, footnotes, struck-through words. */
 export interface Furniture {

@@ -47,7 +47,7 @@ function pushFlow(regions: Region[], lines: readonly Line[]): void {
   else regions.push({ kind: 'flow', lines: [...lines], column: false });
 }
 
-interface Run {
+export interface Run {
   readonly rows: Row[];
   readonly columns: Column[];
 }
@@ -56,7 +56,7 @@ interface Run {
  * From a row with several lines on, takes the rows that keep its gutters free: rows that fit into the columns,
  * whose extents grow as long as they do not touch.
  */
-function parallelRun(rows: readonly Row[], start: number): Run {
+export function parallelRun(rows: readonly Row[], start: number): Run {
   const taken: Row[] = [];
   let columns: Column[] = [];
   for (let i = start; i < rows.length; i++) {
@@ -103,7 +103,7 @@ function merged(columns: readonly Column[], row: Row, first: boolean): Column[] 
   for (const line of row.lines) {
     const from = line.box[0];
     const to = right(line.box);
-    const touched = next.filter((column) => from < column.to && to > column.from);
+    const touched = next.filter((column) => from <= column.to + t.columnAlignPt && to >= column.from - t.columnAlignPt);
     if (touched.length > 1) return null;
     const column = touched[0];
     if (column) {

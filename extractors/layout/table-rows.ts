@@ -10,6 +10,7 @@ export type Cell = Line[];
 /** Rows that only go on with cells of the row above (no first cell, no printed line between) are joined to it. */
 export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly Line[][][]): Cell[][] {
   const joined: Cell[][] = [];
+  const lattice = longRules(page).map(({ y1 }) => y1);
   rows.forEach((row, i) => {
     const cells = grid[i] ?? [];
     const above = rows[i - 1];
@@ -17,12 +18,12 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
     const close = above && row.baseline - above.baseline < t.cellLineEm * Math.max(row.size, above.size);
     const goesOn =
       (cells[0]?.length ?? 0) === 0 ||
-      ((cells.length > 2 || isCellText(cells[0])) && isRuledTogether(page, above, row)) ||
-      (!opensNumber(cells[0]) && !isLabelled(cells) && isInOneBox(page, above, row)) ||
+      ((cells.length > 2 || isCellText(cells[0])) && isRuledTogether(lattice, above, row)) ||
+      (!opensNumber(cells[0]) && !isLabelled(cells) && isInOneBox(page, lattice, above, row)) ||
       isNumberedCell(last?.[0], cells[0], above, row) ||
       isWrappedLabel(last, cells);
     const isNext = opensNumber(cells[0]) && endsInNumber(cells) && endsInNumber(last ?? []);
-    if (last && close && goesOn && !isNext && !ruleBetween(page, above, row)) {
+    if (last && close && goesOn && !isNext && !ruleBetween(lattice, above, row)) {
       cells.forEach((cell, c) => {
         last[c]?.push(...cell);
       });
@@ -63,23 +64,21 @@ function isCellText(cell: readonly Line[] | undefined): boolean {
 }
 
 /** True where a horizontal printed line of some length stands between two rows. */
-function ruleBetween(page: PageModel, above: Row | undefined, row: Row): boolean {
+function ruleBetween(lattice: readonly number[], above: Row | undefined, row: Row): boolean {
   if (!above) return false;
-  return longRules(page).some(({ y1 }) => y1 > above.baseline && y1 < row.baseline - row.size * t.ruleAboveEm);
+  return lattice.some((y) => y > above.baseline && y < row.baseline - row.size * t.ruleAboveEm);
 }
 
 /** In a table with printed lines between its rows, rows without a line between them are one. */
-function isRuledTogether(page: PageModel, above: Row | undefined, row: Row): boolean {
+function isRuledTogether(lattice: readonly number[], above: Row | undefined, row: Row): boolean {
   if (!above) return false;
-  const lattice = longRules(page);
-  const near = (y: number) => lattice.some((rule) => Math.abs(rule.y1 - y) < t.latticeEm * row.size);
+  const near = (y: number) => lattice.some((rule) => Math.abs(rule - y) < t.latticeEm * row.size);
   return lattice.length >= t.latticeRules && near(above.baseline - above.size) && near(row.baseline);
 }
 
 /** Both rows stand between the same two horizontal lines, beside a vertical one: lines of the boxes of one table row. */
-function isInOneBox(page: PageModel, above: Row | undefined, row: Row): boolean {
+function isInOneBox(page: PageModel, lattice: readonly number[], above: Row | undefined, row: Row): boolean {
   if (!above) return false;
-  const lattice = longRules(page).map(({ y1 }) => y1);
   if (lattice.length < t.latticeRules) return false;
   const boxed = lattice.some((y) => y < above.baseline) && lattice.some((y) => y > row.baseline);
   return boxed && page.rules.some((rule) => isUpright(rule) && reaches(rule, above.baseline, row.baseline));

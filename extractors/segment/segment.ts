@@ -39,7 +39,8 @@ export function segment(
   fallback: Lexicon = fallbackLexicon,
 ): Segmented {
   const uncorrected = fold(layout.text);
-  const guess = detectLanguage(uncorrected, known);
+  const isTranslated = layout.furniture.some(({ kind }) => kind === 'translation');
+  const guess = detectLanguage(isTranslated ? uncorrected.slice(0, layout.bodyEnd) : uncorrected, known);
   const lexicon = guess?.lexicon ?? fallback;
   const folded = fixOcrErrors(layout, withModernSpelling(uncorrected, lexicon), lexicon);
   const columns = columnRoles(layout, folded, lexicon);

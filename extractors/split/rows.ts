@@ -30,8 +30,9 @@ export interface RowText {
 /** In four digits, or in a short date. */
 const year = /(?:1[5-9]|20)\d\d|[\divx][./-] ?\d\d/u;
 
-export function rowTextOf({ text, blocks, furniture }: Layout): RowText {
-  const lexicon = detectLanguage(fold(text.slice(0, t.languageSample)), lexicons)?.lexicon ?? fallbackLexicon;
+export function rowTextOf({ text, blocks, furniture, bodyEnd }: Layout): RowText {
+  const lexicon =
+    detectLanguage(fold(text.slice(0, Math.min(bodyEnd, t.languageSample))), lexicons)?.lexicon ?? fallbackLexicon;
   const running = furniture.filter(({ kind, line }) =>
     kind === 'margin' ? line.box[3] < 2 * line.size : kind === 'running-line' || kind === 'page-number',
   );

@@ -13,7 +13,7 @@ import { optionsOf } from './options.ts';
 /** Fewest and most sides that a table counts: one alone may be any heading over a number. */
 const sides = { fewest: 2, most: 6 } as const;
 
-export interface Row extends Span {
+interface Row extends Span {
   /** Folded words of each cell, without a colon or stop at its end. */
   readonly cells: readonly string[];
   readonly places: readonly Span[];
@@ -89,7 +89,7 @@ function hasCells(text: string, { start, end }: Span): boolean {
 }
 
 /** Lines of the span that are rows of a table: their cells are parted by tabs. */
-export function rowsIn(text: string, folded: string, span: Span): Row[] {
+function rowsIn(text: string, folded: string, span: Span): Row[] {
   return Array.from(text.slice(span.start, span.end).matchAll(/[^\n]{1,400}/gu), (line) => {
     const start = span.start + line.index;
     let at = start;

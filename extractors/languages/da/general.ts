@@ -188,4 +188,6 @@ export const general = {
   that: ['at'],
   none: ['ingen', 'intet', '-', 'ikke registreret', 'n/a'],
   page: ['side', 's.'],
+  continued: ['fortsat', 'forts.'],
+  trackedChanges: ['slettet', 'formateret'],
 } as const satisfies GeneralWords;

@@ -333,4 +333,6 @@ export const general = {
   that: ['dass', 'daß'],
   none: ['keine', 'ohne', 'keiner', 'kein', 'niemand', 'entfällt', '-', './.', 'nicht erfasst', '--', 'keine.'],
   page: ['seite', 's.', 'blatt'],
+  continued: ['fortsetzung', 'forts.'],
+  trackedChanges: ['gelöscht', 'hat gelöscht', 'formatiert', 'hat formatiert'],
 } as const satisfies GeneralWords;

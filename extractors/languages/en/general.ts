@@ -163,4 +163,6 @@ export const general = {
   that: ['that'],
   none: ['none', 'nil', 'n/a', 'no one', '-', 'none.'],
   page: ['page', 'p.'],
+  continued: ['continued', 'cont.', "cont'd", 'cont’d', 'contd.'],
+  trackedChanges: ['deleted', 'formatted'],
 } as const satisfies GeneralWords;

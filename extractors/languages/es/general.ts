@@ -309,4 +309,6 @@ export const general = {
     'no asiste nadie',
   ],
   page: ['página', 'pág.', 'pagina', 'hoja', 'folio'],
+  continued: ['continuación', 'continúa', 'cont.'],
+  trackedChanges: ['eliminado', 'ha eliminado', 'con formato'],
 } as const satisfies GeneralWords;

@@ -215,4 +215,6 @@ export const general = {
   that: ['että'],
   none: ['ei', 'ei ole', 'ei ketään', 'ei poissaolijoita', 'ei ollut', '-', 'ei liitteitä'],
   page: ['sivu', 's.', 'sivunro'],
+  continued: ['jatkuu', 'jatkoa'],
+  trackedChanges: ['poistettu', 'poisti', 'muotoiltu', 'muotoili'],
 } as const satisfies GeneralWords;

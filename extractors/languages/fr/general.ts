@@ -255,4 +255,6 @@ export const general = {
   that: ['que'],
   none: ['néant', 'neant', 'aucun', 'aucune', 'personne', 'nul', 'ras', 'r.a.s', 'sans objet', 'pas de', '/', '-'],
   page: ['page', 'p.', 'feuillet', 'folio'],
+  continued: ['suite'],
+  trackedChanges: ['supprimé', 'a supprimé', 'mis en forme', 'a mis en forme'],
 } as const satisfies GeneralWords;

@@ -258,4 +258,6 @@ export const general = {
   that: ['dat'],
   none: ['geen', 'niemand', 'n.v.t', 'nvt', 'nihil', '-', '/', 'nul', 'n.v.t.'],
   page: ['pagina', 'blz.', 'bladzijde', 'blad', 'pag.'],
+  continued: ['vervolg'],
+  trackedChanges: ['verwijderd', 'heeft verwijderd', 'met opmaak', 'heeft opmaak toegepast'],
 } as const satisfies GeneralWords;

@@ -227,4 +227,6 @@ export const general = {
   that: ['at'],
   none: ['ingen', 'intet', 'ingenting', '-', 'n/a', 'ikke meldt', 'ikke aktuelt'],
   page: ['side', 's.'],
+  continued: ['fortsatt', 'forts.', 'fortsettelse'],
+  trackedChanges: ['slettet', 'formatert', 'formaterte'],
 } as const satisfies GeneralWords;

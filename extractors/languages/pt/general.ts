@@ -311,4 +311,6 @@ export const general = {
     'nada a registar',
   ],
   page: ['página', 'pág.', 'pag.', 'fls.', 'folha'],
+  continued: ['continuação', 'continua', 'cont.'],
+  trackedChanges: ['excluído', 'eliminado', 'eliminou', 'formatado', 'formatou'],
 } as const satisfies GeneralWords;

@@ -238,4 +238,6 @@ export const general = {
   that: ['att'],
   none: ['ingen', 'inga', 'inget', 'ingenting', '-', '---', 'saknas', 'vakant', 'n/a'],
   page: ['sida', 'sid', 'sid.', 'blad', 's.'],
+  continued: ['forts.', 'fortsättning'],
+  trackedChanges: ['borttaget', 'tog bort', 'formaterat', 'formaterade'],
 } as const satisfies GeneralWords;

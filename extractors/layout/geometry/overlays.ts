@@ -1,16 +1,17 @@
-// Separates watermarks, footnotes and struck-through text from the body. They are kept as furniture.
+// Separates watermarks, comments, footnotes and struck-through text from the body. They are kept as furniture.
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { lineOf } from '../lines.ts';
 import type { Block, Furniture, Line } from '../model.ts';
+import { commentsOn } from './comments.ts';
 import { footnoteLines } from './footnotes.ts';
 import { watermarksOf } from './watermarks.ts';
 
-/** The watermarks, footnote marks and footnotes of each page. */
+/** The watermarks, comments, footnote marks and footnotes of each page. */
 export function overlaysOf(pages: readonly PageModel[], wordsOn: (page: PageModel) => readonly Word[]): Furniture[][] {
   const watermarks = watermarksOf(pages, wordsOn);
   return pages.map((page, i) => {
     const stamps = (watermarks[i] ?? []).map((words): Furniture => ({ kind: 'watermark', line: lineOf(page, words) }));
-    stamps.push(...tableRules(page, wordsOn(page)));
+    stamps.push(...tableRules(page, wordsOn(page)), ...commentsOn(page, wordsOn(page), stamps));
     if (!page.styles.some(({ footnoteMark }) => footnoteMark)) return stamps;
     const stamped = wordsIn(stamps);
     const { marks = [], text = [] } = Object.groupBy(

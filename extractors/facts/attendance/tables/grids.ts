@@ -18,7 +18,7 @@ import type { Mention } from '../mentions.ts';
 import { officesIn, roleInfoOf } from '../offices/roles.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
-import { type Column, columnHeads } from './grid-headers.ts';
+import { type Column, columnHeads, voteHeaders, widenedToMarks } from './grid-headers.ts';
 import { markIn, markWithRemark, officeAfterMark } from './grid-marks.ts';
 
 export interface Grids {
@@ -46,7 +46,10 @@ export function gridPeople(zone: readonly ZoneBlock[], segmented: Segmented, fir
       ...(substitute ? [substituteMention(substitute, person, firstList)] : []),
     ]),
     spans: found.map(({ span }) => span),
-    blocks: new Set(found.flatMap(({ blocks }) => blocks)),
+    blocks: new Set([
+      ...found.flatMap(({ blocks }) => blocks),
+      ...[...tables.values()].flatMap((table) => voteHeaders(table, segmented)),
+    ]),
   };
 }
 
@@ -65,7 +68,7 @@ interface Marked {
 function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[] {
   const rows = [...Map.groupBy(table, ({ block }) => block.cell?.row ?? -1).values()];
   const heads = rows.slice(0, 2).find((row) => columnHeads(row, segmented).length > 0) ?? [];
-  const columns = columnHeads(heads, segmented);
+  const columns = widenedToMarks(columnHeads(heads, segmented), heads, table, segmented);
   const grid: Grid = { columns, nameLeft: nameLeftOf(table, segmented) };
   let of: ListOf | undefined;
   const marked = rows
@@ -74,7 +77,7 @@ function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[]
       of = groupOf(row, segmented) ?? of;
       return markedRowOf(row, grid, segmented).map((one) => ({ ...one, of }));
     });
-  const enough = marked.length >= t.minGridRows && marked.length >= (rows.length - 1) / 2;
+  const enough = marked.length >= (columns.length > 1 ? 1 : t.minGridRows) && marked.length >= (rows.length - 1) / 2;
   return enough ? marked : [];
 }
 
@@ -222,7 +225,8 @@ function statusOfCell(
   if (mark === null) return null;
   const box = firstLine(cell.block).box;
   const middle = box[0] + box[2] / 2;
-  const column = columns.find(({ from, to }) => middle > from - t.entryAlignPt && middle < to + t.entryAlignPt);
+  const within = (slack: number) => columns.find(({ from, to }) => middle > from - slack && middle < to + slack);
+  const column = within(0) ?? within(t.entryAlignPt);
   return column && mark === 'present' ? column.status : mark;
 }
 

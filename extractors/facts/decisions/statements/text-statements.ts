@@ -30,8 +30,13 @@ export function statementsIn(span: Span, segmented: Segmented, context: FactCont
 function readIn(span: Span, segmented: Segmented, context: FactContext): readonly Statement[] {
   const { layout, folded, lexicon } = segmented;
   const rollCalls = rollCallsIn(layout.text, folded, span, lexicon);
-  const tables = [...markedRollsIn(layout, folded, span, lexicon), ...voteTablesIn(layout.text, folded, span, lexicon)];
-  const tallies = withoutRepeats([...tables, ...rollCalls, ...talliesIn(layout.text, folded, span, lexicon)]);
+  const marked = markedRollsIn(layout, folded, span, lexicon);
+  const tables = voteTablesIn(layout.text, folded, span, lexicon);
+  // Read as a list, a table of marks has more voters, since each mark passes for a party.
+  const others = [...tables, ...rollCalls, ...talliesIn(layout.text, folded, span, lexicon)].filter(
+    (tally) => !marked.some((roll) => overlaps(roll.span, tally.span)),
+  );
+  const tallies = [...marked, ...withoutRepeats(others)];
   const units = unitsIn(segmented, span).flatMap((unit) =>
     insideTally(unit, tallies) ? belowTally(unit, tallies, segmented) : [unit],
   );
