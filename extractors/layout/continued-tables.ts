@@ -26,6 +26,8 @@ const t = {
   markLength: 3,
   /** A line within this share of the page's height from its edge, apart from the text, is a header or footer. */
   marginShare: 0.09,
+  /** Points by which its type is smaller than the table's. */
+  smallerPt: 1,
   /** Points by which cells of one column may differ, and by which facing pages may be shifted. */
   alignPt: 4,
   mirrorPt: 60,
@@ -85,7 +87,8 @@ function restoreTableRows(pages: readonly (readonly Row[])[], kinds: Map<Line, F
       if (lines.length === 0) return [];
       const isPart = lines.length < row.lines.length && row.lines.some((line) => !kinds.has(line));
       const isRow =
-        adjoinsTable(row, rows.slice(i + 1, i + t.bareRows)) || (isPart && adjoinsTable(row, [rows[i - 1]]));
+        adjoinsTable(row, bodyRows(rows.slice(i + 1, i + t.bareRows), kinds)) ||
+        (isPart && adjoinsTable(row, [rows[i - 1]]));
       return lines.map((line) => ({ line, isRow }));
     }),
   );
@@ -159,15 +162,24 @@ function lastTableStart(rows: readonly Row[]): number | undefined {
 function isFooter(row: Row, { page, rows }: Body): boolean {
   if (row.lines.every(isContinuedNote)) return true;
   const gap = row.baseline - (rows.at(-2)?.baseline ?? row.baseline);
-  return row.baseline > (1 - t.marginShare) * page.height && gap > t.adjacentEm * row.size;
+  return (
+    row.baseline > (1 - t.marginShare) * page.height && gap > t.adjacentEm * row.size && isSetApart(row, rows.at(-2))
+  );
 }
 
 /** `Attendance (continued)`, or a running header that the first of two pages lacks. */
 function isCaption(row: Row, below: Row | undefined, before: Body, { page }: Body): boolean {
   if (row.lines.every(isContinuedNote)) return true;
   const isAbove = row.baseline < Math.min(t.marginShare * page.height, (before.rows[0]?.baseline ?? 0) - row.size);
-  const isPlain = below !== undefined && row.size <= below.size && !row.lines.some(({ bold }) => bold);
-  return isAbove && isPlain && below.baseline - row.baseline > t.rowPitchEm * row.size;
+  return isAbove && isSetApart(row, below) && (below?.baseline ?? 0) - row.baseline > t.rowPitchEm * row.size;
+}
+
+/** Smaller than the table, or plain with a date or page number after its words; and with no cell in the table's columns. */
+function isSetApart({ lines, size }: Row, neighbour: Row | undefined): boolean {
+  const isCell = ({ box }: Line) => neighbour?.lines.some((cell) => Math.abs(cell.box[0] - box[0]) < t.alignPt);
+  if (!neighbour || lines.slice(1).some(isCell)) return false;
+  const isDated = lines.every(({ bold }) => !bold) && /^\D.{0,200}\d$/u.test(lines.map(({ text }) => text).join(' '));
+  return size <= neighbour.size - t.smallerPt || (size <= neighbour.size && isDated);
 }
 
 const continuedWords = new Set(lexicons.flatMap(({ language }) => language.general.continued));

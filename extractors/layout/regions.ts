@@ -103,7 +103,9 @@ function merged(columns: readonly Column[], row: Row, first: boolean): Column[] 
   for (const line of row.lines) {
     const from = line.box[0];
     const to = right(line.box);
-    const touched = next.filter((column) => from <= column.to + t.columnAlignPt && to >= column.from - t.columnAlignPt);
+    // A centred mark may begin just after the end of its header.
+    const slack = line.text.length === 1 ? t.columnAlignPt : 0;
+    const touched = next.filter((column) => from - slack < column.to && to + slack > column.from);
     if (touched.length > 1) return null;
     const column = touched[0];
     if (column) {

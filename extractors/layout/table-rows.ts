@@ -22,7 +22,9 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
       (!opensNumber(cells[0]) && !isLabelled(cells) && isInOneBox(page, lattice, above, row)) ||
       isNumberedCell(last?.[0], cells[0], above, row) ||
       isWrappedLabel(last, cells);
-    const isNext = opensNumber(cells[0]) && endsInNumber(cells) && endsInNumber(last ?? []);
+    const isNext =
+      (opensNumber(cells[0]) && endsInNumber(cells) && endsInNumber(last ?? [])) ||
+      (isMarked(cells) && isMarked(last ?? []));
     if (last && close && goesOn && !isNext && !ruleBetween(lattice, above, row)) {
       cells.forEach((cell, c) => {
         last[c]?.push(...cell);
@@ -55,6 +57,12 @@ function isWrappedLabel(last: readonly Cell[] | undefined, cells: readonly Cell[
   const [label, next] = [last?.[0]?.at(-1), cells[0]?.[0]];
   if (!label?.bold || !next?.bold || label.text.endsWith(':')) return false;
   return /^\p{Ll}/u.test(next.text) && cells.slice(1).every((cell) => cell.length === 0);
+}
+
+/** `Ann Ek   X`: words with a mark after them. Two such rows stay apart, though only a frame is drawn around them. */
+function isMarked(cells: readonly Cell[]): boolean {
+  const [first, ...others] = cells.flatMap(([line]) => line?.text ?? []);
+  return /\p{L}{2}/u.test(first ?? '') && others.some((text) => /^(?:[x×✓✗✔√☒☑]|\p{Lu}\p{Ll}?)$/u.test(text));
 }
 
 /** A line of text inside a cell rather than a label of its own. */

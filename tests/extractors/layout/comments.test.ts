@@ -10,6 +10,7 @@ const minutes = [
   '',
   '!1. Grant for the roof',
   'The club has asked for a grant and the clerk has the figures.',
+  '',
   'RESOLVED that the application be refused.',
   '',
   '!2. Report of the clerk',
@@ -17,7 +18,7 @@ const minutes = [
 ];
 const text = column(minutes, 50, 100);
 /** The baseline of the first decision. */
-const beside = 184;
+const beside = 198;
 
 function bodyOf(page: PlacedPage): string {
   const layout = layOut(placedDocument(page));

@@ -132,6 +132,13 @@ describe('a continued table', () => {
     ]);
   });
 
+  it('keeps its rows apart inside a frame', async () => {
+    const level = [178, 194, 250].map((y) => ({ x1: 56, x2: 400, y1: y, y2: y, width: 0.5 }));
+    const upright = [56, 400].map((x) => ({ x1: x, x2: x, y1: 178, y2: 250, width: 0.5 }));
+    const pages = [{ texts: first, rules: [...level, ...upright] }, { texts: row(90, 'Clara Lund', 220) }];
+    expect((await ruleFacts(placedDocument(...pages))).ballots).toEqual([three]);
+  });
+
   it('leaves a heading at the top of the next page in the text', () => {
     const second = [{ text: 'Amendment', x: 60, y: 90, bold: true }, ...header(110), ...row(128, 'Clara Lund', 220)];
     const { text, bodyEnd } = layOut(placedDocument({ texts: first }, { texts: second }));

@@ -77,7 +77,9 @@ function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[]
       of = groupOf(row, segmented) ?? of;
       return markedRowOf(row, grid, segmented).map((one) => ({ ...one, of }));
     });
-  const enough = marked.length >= (columns.length > 1 ? 1 : t.minGridRows) && marked.length >= (rows.length - 1) / 2;
+  const enough =
+    marked.length >= (new Set(columns.map(({ status }) => status)).size > 1 ? 1 : t.minGridRows) &&
+    marked.length >= (rows.length - 1) / 2;
   return enough ? marked : [];
 }
 
