@@ -6,13 +6,13 @@
 import type { Item } from '../../schemas/record.ts';
 import { fold } from '../text/folding.ts';
 import { wholeIn } from '../text/phrase.ts';
-import { sentencesIn } from '../text/sentences.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
 import { isOpening, signalOf } from './signals.ts';
 import type { Source } from './source.ts';
+import { statementsIn } from './statements.ts';
 import { taggedSignal } from './tagged-signals.ts';
 
 /** Characters of a title that identify its agenda entry. */
@@ -51,7 +51,7 @@ export function scanHeader(source: Source, findings: Findings): void {
 
 function scanHeaderLine(source: Source, line: Span, findings: Findings): void {
   const { record, text } = source;
-  for (const span of sentencesIn(text, line, lexiconFor(record.language))) {
+  for (const span of statementsIn(text, line, lexiconFor(record.language))) {
     const sentence = sliceOf(text, span);
     const tagged = taggedSignal(source, span);
     // Wording about one item closes nothing here unless it names that item.

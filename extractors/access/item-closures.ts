@@ -6,13 +6,13 @@
 import { perLexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
 import { hasPhrase, phraseBook, wholeIn } from '../text/phrase.ts';
-import { sentencesIn } from '../text/sentences.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
 import { isOpening, type Signal, signalOf } from './signals.ts';
 import type { ItemText, Source } from './source.ts';
+import { statementsIn } from './statements.ts';
 import { taggedSignal } from './tagged-signals.ts';
 
 /** Sentences below a heading in which a template may print a marker. */
@@ -44,7 +44,7 @@ interface Scan {
 export function scanItem(source: Source, entry: ItemText, findings: Findings): void {
   const { language } = source.record;
   const lexicon = lexiconFor(language);
-  const listed = sentencesIn(source.text, entry.body, lexicon).map((span, index) => {
+  const listed = statementsIn(source.text, entry.body, lexicon).map((span, index) => {
     const text = sliceOf(source.text, span);
     return { span, text, signal: signalOf(text, language, index < metaSentences ? 'meta' : 'text') };
   });
@@ -150,13 +150,15 @@ function isAboutSomethingElse({ source, entry }: Scan, { text, span }: Sentence,
   return isAttachment || isLater;
 }
 
-function applyMarker(scan: Scan, sentence: Sentence, { kind }: Signal): void {
+function applyMarker(scan: Scan, sentence: Sentence, { kind, withdraws }: Signal): void {
   const { source, entry, findings } = scan;
   const { span, text } = sentence;
   const next = source.items[source.items.indexOf(entry) + 1]?.item.id;
   const isSentence = /[.)]$/u.test(text);
   const endsItem = scan.content.length > 1 && scan.content.at(-1) === sentence;
-  if (isBetweenItems(scan, sentence) && !isSentence) {
+  if (withdraws && scan.content.at(-1) === sentence && !isStatedOfItem(text))
+    findings.close('session', span).suspectedItems.push(entry.item.id);
+  else if (isBetweenItems(scan, sentence) && !isSentence) {
     // A marker between two items may belong to either. After the last item it may be the footer of the page.
     if (kind === 'item-marker') findings.add('item', span, [], next ? [entry.item.id, next] : [entry.item.id]);
     else if (next) findings.close('part', span);

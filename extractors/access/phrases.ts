@@ -34,6 +34,7 @@ const triggers: readonly (keyof AccessWords)[] = [
   'numberedParts',
   'openParts',
   'mentions',
+  'recesses',
   'wholeDocument',
   'closing',
   'reopening',

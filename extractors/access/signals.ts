@@ -25,6 +25,8 @@ export interface Signal {
   readonly bare: boolean;
   /** Offset of the phrase in the sentence. */
   readonly at: number;
+  /** For a mention: the body withdraws, and the sentence does not say that it came back. */
+  readonly withdraws?: boolean;
 }
 
 /** `meta`: the short lines below a heading, where templates print case numbers and markers. */
@@ -108,6 +110,13 @@ function markerIn(sentence: Sentence, position: Position): Signal | null {
   const marker =
     setOff('markers') ?? matchesOf(sentence, 'ambiguous').find((match) => isUsedAsMarker(sentence, match, position));
   if (marker) return signal('marker', marker);
+  const [recess] = matchesOf(sentence, 'recesses');
+  if (recess)
+    return {
+      ...signal('mention', recess),
+      bare: false,
+      withdraws: !hasPhrase(accessPhrases('returns'), sentence.folded),
+    };
   const [mention] = matchesOf(sentence, 'mentions', 'markers', 'itemMarkers', 'closedParts');
   return mention ? signal('mention', mention) : null;
 }

@@ -15,6 +15,10 @@ export interface AccessWords {
   readonly openParts: readonly string[];
   /** Phrases that indicate closed business wherever they appear: "behind closed doors". */
   readonly mentions: readonly string[];
+  /** Statements that the body withdraws to talk in private. They close later items only if they end their own. */
+  readonly recesses: readonly string[];
+  /** Words that tell, in such a statement, that the body came back. */
+  readonly returns: readonly string[];
   /** Statements that the whole document is closed. */
   readonly wholeDocument: readonly string[];
   /** Statements that the public leaves. */

@@ -45,11 +45,21 @@ describe.each([
     const result = await exported(await newStore(), format, { onlyPublic: true });
     const words = await everyWord(format, result);
     expect(words).not.toMatch(secrets);
-    for (const title of ['Separatkloakering', 'Ansøgning fra', 'Playground', 'Exclusion'])
+    for (const title of [
+      'Separatkloakering',
+      'Ansøgning fra',
+      'Playground',
+      'Exclusion',
+      'New benches',
+      'Nye benker',
+      'about a hedge',
+      'Shut-off appeal',
+    ])
       expect(words).toContain(title);
-    expect(result.summary).toMatchObject({ documents: 5, items: 12, withheld: 5 });
+    expect(result.summary).toMatchObject({ documents: 9, items: 26, withheld: 7 });
     const reasons = result.text('withheld.ndjson').match(/closed-\w+/gu);
     expect(reasons?.sort()).toEqual(['closed-document', 'closed-item', 'closed-item', 'closed-part', 'closed-session']);
+    expect(result.text('withheld.ndjson').match(/possibly-closed/gu)).toHaveLength(2);
   });
 
   it('cannot be searched for hidden text', async () => {
@@ -73,7 +83,8 @@ describe.each([
       const response = await get(`/v1/documents/${id}/record`);
       expect(response.statusCode).toBe(file.name.includes('whole') ? 404 : 200);
       expect(response.body).not.toMatch(secrets);
-      expect((await get(`/v1/documents/${id}/record`, clerk)).body).toMatch(secrets);
+      // Redacted text is in no record, public or not.
+      expect(secrets.test((await get(`/v1/documents/${id}/record`, clerk)).body)).toBe(!file.name.startsWith('redact'));
       for (const route of ['', '/text', '/original'])
         expect((await get(`/v1/documents/${id}${route}`)).statusCode).toBe(403);
     }

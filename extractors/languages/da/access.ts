@@ -31,7 +31,18 @@ export const access: AccessWords = {
     '(omfattet af|underlagt) tavshedspligt',
     'uden (offentlighedens adgang|tilhørere)',
     '(møde|mødet|punktet) … lukket for offentligheden',
+    '(drøft*|behandl*|rådfør*|konferer*|orienter*) … (i enrum|i fortrolighed|under fortrolighed|fortroligt)',
+    '(undt|undtaget)[.] [fra] (off|offentl*|aktinds*)',
+    'ikke (off|offentl).',
+    '(offl|ofl|offentlighedslov*|offentlighedsl)[.] (§|§§) (23|24|27|30|31|32|33|35)',
+    '(fvl|forvaltningslov*)[.] (§|§§) 27',
+    '(tavshedsbelagte|fortrolige) oplysninger … (udeladt|fjernet|gengives ikke)',
   ],
+  recesses: [
+    'trak sig tilbage … (drøft*|rådfør*|konferer*|voter*|behandl*) … (i enrum|fortroligt|i fortrolighed|advokat*)',
+    '(pause|afbrudt|suspenderet) … (i enrum|fortrolig* (drøftelse*|samtale*|rådslagning))',
+  ],
+  returns: ['kom tilbage', 'vendte tilbage', 'genopt*', 'fortsatte'],
   wholeDocument: [
     '(referatet|dette referat|protokollen|dette dokument) er (fortrolig*|lukket|ikke offentlig*)',
     'hele mødet … lukkede døre',

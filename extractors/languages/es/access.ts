@@ -21,7 +21,17 @@ export const access: AccessWords = {
     'sin [la] [presencia de|presencia del] público',
     '(es|son) confidencial*',
     'declara* secreto',
+    '(deliber*|debat*|trat*|consult*|discut*|reún*|reun*) … (en privado|reservadamente|confidencialmente|de (forma|manera) (reservada|confidencial|privada))',
+    '(exent*|excluid*) de (publicidad|publicación)',
+    '(debate|deliberación) [y votación] (secret*|reservad*)',
+    '(art|artículo)[.] 18.1 de la (constitución|ce)',
+    '(clasificad*|declarad*) como (reservad*|confidencial*)',
   ],
+  recesses: [
+    '(se retira*|se retiró) … (en privado|reservadamente|confidencial*|abogad*|letrad*)',
+    '(receso|suspende|suspendió|cuarto intermedio) … (en privado|reservadamente|confidencialmente)',
+  ],
+  returns: ['regres*', 'reanud*', 'vuelve*', 'volvió', 'volvieron'],
   wholeDocument: ['(esta|la presente) acta es (confidencial|reservada|secreta)'],
   closing: [
     'público que (abandone|salga)',

@@ -22,7 +22,18 @@ export const access: AccessWords = {
     'pidetään salassa',
     '(julkl|julkisuusla*) [§] 24',
     '(asia|pykälä|päätös) (on salainen|on luottamuksellinen|ei ole julkinen)',
+    '(neuvot*|keskustel*|käsitel*|käsitteli*) … luottamuksellisesti',
+    '(sal|salassa)[.] pid',
+    'ei julk.',
+    '(julkl|julkisuusl*|julk.l|julk. l)[.] [621/1999|\\(621/1999\\)] [§] 24',
+    'julkisuudesta … 24 §',
+    'salassapitoperuste*',
   ],
+  recesses: [
+    'vetäytyi* … (luottamuksellis*|yksityisesti|keskenään|asianajaja*)',
+    '(keskeytettiin|keskeytti|tauko|tauon) … luottamuksellis* (neuvottel*|keskustel*)',
+  ],
+  returns: ['palasi*', 'jatkui', 'jatkettiin'],
   wholeDocument: ['pöytäkirja on (salainen|luottamuksellinen|salassa pidettävä)'],
   closing: [
     'yleisöä pyydettiin poistumaan',

@@ -26,7 +26,16 @@ export const access: AccessWords = {
     'séance (non publique|privée|secrète)',
     '(est|sont|reste|titre) confidentiel*',
     'ne pas (publier|diffuser)',
+    '(délib*|discut*|examin*|trait*|entretien*|entretenu*|concert*|consult*) … (en privé|confidentiellement|(de manière|de façon) confidentielle|sans public)',
+    'non (communicable*|publiable*)',
+    'couvert* par le secret',
+    '(l.|l)[ ]311-6',
   ],
+  recesses: [
+    "(se retire*|se sont retiré*|s'est retiré*) … (en privé|confidentiel*|avocat*|en aparté)",
+    '(suspend*|suspension) … (en privé|confidentiellement|entretien confidentiel|en aparté)',
+  ],
+  returns: ['revient', 'revenu*', 'reprend*', 'repris*', 'retour'],
   wholeDocument: ['(ce|le présent) (procès-verbal|compte rendu|document) est confidentiel'],
   closing: [
     'public (se retire|est invité à (sortir|se retirer))',

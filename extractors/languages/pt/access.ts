@@ -21,7 +21,17 @@ export const access: AccessWords = {
     'sem a presença (de|do) público',
     'sob sigilo',
     '(é|são) (confidencia*|sigilos*)',
+    '(deliber*|debat*|trat*|consult*|discut*|reuni*|conferenci*) … (em privado|reservadamente|confidencialmente|de forma (reservada|confidencial|sigilosa))',
+    '(isent*|excluíd*) de (publicidade|publicação|divulgação)',
+    'segredo de justiça',
+    '(abrangid*|cobert*|protegid*) (por|pelo) (sigilo|segredo)',
+    'classificad* como (reservad*|confidencia*|sigilos*)',
   ],
+  recesses: [
+    '(retirou-se|retiraram-se|se retirou) … (em privado|reservadamente|confidencia*|advogad*)',
+    '(suspensa|suspendeu|interrompida|intervalo) … (em privado|reservadamente|confidencialmente)',
+  ],
+  returns: ['regress*', 'retom*', 'retorn*', 'voltou', 'voltaram'],
   wholeDocument: ['(esta|a presente) (ata|acta) é (confidencial|reservada|sigilosa)'],
   closing: [
     'público (retirou-se|foi convidado a (sair|abandonar))',

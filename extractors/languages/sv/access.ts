@@ -23,7 +23,18 @@ export const access: AccessWords = {
     '(omfattas av|under|med) sekretess',
     'sekretess (enligt|gäller|råder)',
     '(ärendet|paragrafen|beslutet) är (hemlig*|konfidentiel*|inte offentlig*)',
+    '(överlade|överlägg*|diskuter*|behandl*|samråd*) … (i enrum|konfidentiellt|utan åhörare|utan allmänhet*)',
+    '# kap[.] # [a|b] (§|§§) [i] (osl|offentlighets- och sekretesslag*)',
+    '(osl|offentlighets- och sekretesslagen) (# kap|#:#)',
+    '(sekr|sekretess)[.] (enl|jml)',
+    'sekretess(markerad|markerat|skyddad|skyddat)',
+    'undanta* från (offentlighet*|publicering)',
   ],
+  recesses: [
+    'drog sig tillbaka … (överlägg*|överlade|samråd*|diskuter*|rådgör*) … (enskilt|i enrum|konfidentiellt|advokat*|jurist*)',
+    '(ajourner*|paus) … (enskild* överläggning*|i enrum|överlägga enskilt)',
+  ],
+  returns: ['återvände', 'kom tillbaka', 'återuppt*', 'fortsatte'],
   wholeDocument: ['protokollet (är sekretessbelagt|är konfidentiellt|omfattas av sekretess)'],
   closing: [
     '(allmänheten|åhörarna) (ombads|ombeds|uppmanades) [att] lämna',

@@ -128,8 +128,8 @@ describe('under serve', () => {
     for (const url of urls) expect(await text('public', url), url).not.toMatch(secrets);
     expect(await text('public', '/v1/search.csv')).toContain('Playground');
     expect(await json('public', '/v1/search/facets?q=secret*')).toMatchObject({ total: 0, keyword: [] });
-    expect(await json('read', '/v1/overview')).toMatchObject({ documents: 6 });
-    expect(await json('public', '/v1/overview')).toMatchObject({ documents: 5, waiting: 0 });
+    expect(await json('read', '/v1/overview')).toMatchObject({ documents: 10 });
+    expect(await json('public', '/v1/overview')).toMatchObject({ documents: 9, waiting: 0 });
     const closed = [
       '/v1/failures',
       ...['original', 'text', 'corrections'].map((part) => `/v1/documents/${results[0].document}/${part}`),
