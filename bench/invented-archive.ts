@@ -62,7 +62,7 @@ function inventedMeeting(seed: number) {
   const chance = chanceOf(seed);
   const body = seed % bodies;
   const names = Array.from({ length: members }, (_, at) => `${words[at + 300]} ${words[body * members + at + 900]}`);
-  return inventedRecord({
+  const record = inventedRecord({
     name: `meeting ${seed}`,
     organization: `${words[body % 8]} Kommune`,
     body: `${words[body + 100]} udvalg`,
@@ -70,7 +70,11 @@ function inventedMeeting(seed: number) {
     attendance: names.map((name, at) => person(at + 1, name, { party: 'ABC'.charAt(at % 3) })),
     items: Array.from({ length: itemsPerMeeting }, (_, at) => inventedItem(at + 1, chance, names)),
   });
+  return { ...record, extraction: { ...record.extraction, textSha256: sha256(textOf(seed)) } };
 }
+
+/** The canonical text has only a header, as the items point into no real text. */
+const textOf = (seed: number): string => sentence(chanceOf(seed), 60, 100);
 
 /** A store of so many items. It only reads, and makes each record anew. */
 export function inventedArchive(items: number, recordOf = inventedMeeting): Store {
@@ -92,7 +96,8 @@ export function inventedArchive(items: number, recordOf = inventedMeeting): Stor
     filePath: () => null,
     async get(key) {
       const seed = seeds.get(partsOfKey(key)?.id ?? '');
-      return seed === undefined ? null : Buffer.from(JSON.stringify(recordOf(seed)));
+      if (seed === undefined) return null;
+      return Buffer.from(key.startsWith('records/') ? JSON.stringify(recordOf(seed)) : textOf(seed));
     },
     async *list(prefix) {
       for (const id of ids) {

@@ -14,6 +14,14 @@ export interface Way {
   readonly reason: string | null;
 }
 
+export interface StepAmount {
+  readonly value: number;
+  readonly currency: string | null;
+  readonly kind: string | null;
+  /** True if it belongs in a sum of adopted expenditure. */
+  readonly counted: boolean;
+}
+
 export interface Step {
   readonly item: string;
   readonly document: string;
@@ -25,7 +33,17 @@ export interface Step {
   readonly closed: boolean;
   readonly page: number;
   readonly reason: string;
-  readonly decisions: readonly { readonly outcome: string; readonly text: string; readonly page: number | null }[];
+  readonly decisions: readonly {
+    readonly outcome: string;
+    readonly text: string;
+    readonly operative: string | null;
+    readonly amounts: readonly StepAmount[];
+    readonly page: number | null;
+  }[];
+  /** For a postponed, referred or recommended item: the item that took the matter up again. */
+  readonly next: { readonly item: string; readonly body: string | null; readonly date: string | null } | null;
+  /** True if it was postponed, referred or returned, and never came back. */
+  readonly open: boolean;
   readonly ways: readonly Way[];
 }
 
@@ -37,12 +55,14 @@ export interface CaseThread {
 }
 
 /**
- * One thread for each organization that has a case with this number. If none has, the number is matched as
+ * One thread for each organization that has a case with this number or id. If none has, the number is matched as
  * a prefix.
  */
 export function caseThreads(db: DatabaseSync, number: string): CaseThread[] {
   const key = numberKey(number) ?? number.toLowerCase();
-  const exact = db.prepare('SELECT id, number, title FROM cases WHERE number_key = ? ORDER BY id').all(key);
+  const exact = db
+    .prepare('SELECT id, number, title FROM cases WHERE number_key = ? OR id = ? ORDER BY id')
+    .all(key, number);
   const begins = db.prepare(
     'SELECT id, number, title FROM cases WHERE substr(number_key, 1, length(?1)) = ?1 ORDER BY number_key, id LIMIT 20',
   );
@@ -58,10 +78,16 @@ export function caseThreads(db: DatabaseSync, number: string): CaseThread[] {
 
 export function stepReader(db: DatabaseSync): (id: string) => Step[] {
   const items = db.prepare(
-    `SELECT i.*, m.organization, m.body, m.date FROM items i JOIN meetings m ON m.id = i.meeting
+    `SELECT i.*, m.organization, m.body, m.date, later.body AS next_body, later.date AS next_date,
+      EXISTS (SELECT 1 FROM open_matters WHERE item = i.id) AS open
+      FROM items i JOIN meetings m ON m.id = i.meeting
+      LEFT JOIN items n ON n.id = i.next_item LEFT JOIN meetings later ON later.id = n.meeting
       WHERE i.case_id = ? ORDER BY m.date, i.meeting, i.position`,
   );
-  const decisions = db.prepare('SELECT outcome, text, page FROM decisions WHERE item = ? ORDER BY position');
+  const decisions = db.prepare(
+    'SELECT id, outcome, text, operative, page FROM decisions WHERE item = ? ORDER BY position',
+  );
+  const amounts = db.prepare('SELECT value, currency, kind, counted FROM amounts WHERE decision = ? ORDER BY position');
   const ways = wayReader(db);
   return (id) =>
     items.all(id).map((row) => ({
@@ -75,11 +101,23 @@ export function stepReader(db: DatabaseSync): (id: string) => Step[] {
       closed: row.closed === 1,
       page: Number(row.page_start),
       reason: String(row.case_reason),
-      decisions: decisions.all(String(row.id)).map(({ outcome, text, page }) => ({
+      decisions: decisions.all(String(row.id)).map(({ id: decision, outcome, text, operative, page }) => ({
         outcome: String(outcome),
         text: String(text),
+        operative: textOrNull(operative),
+        amounts: amounts.all(String(decision)).map(({ value, currency, kind, counted }) => ({
+          value: Number(value),
+          currency: textOrNull(currency),
+          kind: textOrNull(kind),
+          counted: counted === 1,
+        })),
         page: page === null ? null : Number(page),
       })),
+      next:
+        row.next_item === null
+          ? null
+          : { item: String(row.next_item), body: textOrNull(row.next_body), date: textOrNull(row.next_date) },
+      open: row.open === 1,
       ways: ways(String(row.id)),
     }));
 }

@@ -13,6 +13,7 @@ import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
 import { readAhead } from './read-ahead.ts';
 import { type DocumentRows, hasRepeatedIds } from './rows/record-rows.ts';
+import { passagesEntry } from './search/indexed-item.ts';
 import { languageOf, openSearchIndex, type SearchIndex } from './search/search-index.ts';
 import { recordTables } from './tables/tables.ts';
 
@@ -117,7 +118,10 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   };
 }
 
-function indexItems(index: SearchIndex, { documents, meetings, items, decisions, sections }: DocumentRows): void {
+function indexItems(
+  index: SearchIndex,
+  { documents, meetings, items, decisions, sections, passages }: DocumentRows,
+): void {
   const language = languageOf(documents[0]?.language);
   const date = meetings[0]?.date ?? null;
   const decisionsOf = Map.groupBy(decisions, ({ item }) => item);
@@ -126,4 +130,6 @@ function indexItems(index: SearchIndex, { documents, meetings, items, decisions,
     const texts = { decisions: decisionsOf.get(id) ?? [], sections: sectionsOf.get(id) ?? [] };
     index.add({ id, title, language, ...texts }, { meeting, date, closed });
   }
+  for (const { id: meeting } of meetings)
+    for (const entry of passagesEntry(meeting, language, passages)) index.add(entry, { meeting, date, closed: 0 });
 }

@@ -17,6 +17,7 @@ const repeated: Readonly<Record<string, string>> = {
   meeting_key: 'id <> meeting_key',
   meeting: superseded,
   item: supersededItem,
+  decision: `decision IN (SELECT id FROM decisions WHERE ${supersededItem})`,
   vote: `vote IN (SELECT id FROM votes WHERE ${supersededItem})`,
 };
 

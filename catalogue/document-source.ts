@@ -1,14 +1,15 @@
 // Reads one document from the record repository and converts it to catalogue rows.
 
 import { errorTable } from '../pipeline/errors.ts';
-import type { PublicView } from '../pipeline/public/view.ts';
-import { readFailure, readRecord } from '../pipeline/records/repository.ts';
+import { readFailure, readRecord, readText } from '../pipeline/records/repository.ts';
 import { orCorruption } from '../pipeline/store/faults.ts';
 import type { Store } from '../pipeline/store/store.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import type { Inputs } from './inventory.ts';
 import { failureRow, unreadRow } from './rows/document-rows.ts';
+import { linesOutsideItems, passageRows } from './rows/passage-rows.ts';
 import { type DocumentRows, noRows, recordRows } from './rows/record-rows.ts';
+import type { PassageRow } from './tables/items.ts';
 
 export interface SourcedRows extends DocumentRows {
   /** The record or public view that the rows were made from. */
@@ -24,15 +25,36 @@ export async function rowsOf(store: Store, inputs: Inputs, isPublic: boolean): P
   const loaded = await orCorruption(readRecord(store, inputs.record));
   if (loaded === null) return damagedRows(inputs, 'The record was deleted during the catalogue update.');
   if (loaded instanceof Error) return damagedRows(inputs, loaded.message);
-  const { record } = isPublic ? await publicViewOf(store, loaded.record, inputs.record.version) : loaded;
+  const { version } = inputs.record;
+  const text = await textOf(store, loaded.record, version);
+  const { record, passages } = await (isPublic ? publicParts : allParts)(loaded.record, text);
   if (record === null) return { ...noRows, documents: [unreadRow(inputs.id, inputs.originalSize, null)] };
-  return { ...recordRows(record, inputs.record.version, loaded.sha256), failures, record };
+  return { ...recordRows(record, version, loaded.sha256), passages, failures, record };
 }
 
-/** Imported on demand, because it loads the word lists of all languages. */
-async function publicViewOf(store: Store, record: MinutesRecord, version: string): Promise<PublicView> {
-  const { readPublicView } = await import('../pipeline/public/view.ts');
-  return readPublicView(store, record, version);
+/** A damaged text costs only the passages; `minutebook verify` reports it. */
+async function textOf(store: Store, record: MinutesRecord, version: string): Promise<string | null> {
+  const bytes = await orCorruption(readText(store, record, version));
+  return bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : null;
+}
+
+interface Parts {
+  readonly record: MinutesRecord | null;
+  readonly passages: readonly PassageRow[];
+}
+
+function allParts(record: MinutesRecord, text: string | null): Parts {
+  return { record, passages: text === null ? [] : passageRows(record, text, linesOutsideItems(record, text)) };
+}
+
+/** The public view is imported on demand, because it loads the word lists of all languages. */
+async function publicParts(record: MinutesRecord, text: string | null): Promise<Parts> {
+  const { publicView } = await import('../pipeline/public/view.ts');
+  const { publicTextOutsideItems } = await import('../pipeline/public/outside-items.ts');
+  const view = publicView(record, text);
+  const lines = text === null ? [] : linesOutsideItems(record, text);
+  const masked = text === null ? null : publicTextOutsideItems(record, view, text, lines);
+  return { record: view.record, passages: masked === null ? [] : passageRows(record, masked, lines) };
 }
 
 interface Damaged extends Pick<Inputs, 'id' | 'originalSize'> {

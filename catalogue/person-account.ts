@@ -1,8 +1,11 @@
-// Finds the people with a given name, with their attendance by year and their votes.
+// Finds the people with a given name, with their attendance, offices, votes and dissent.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { nameWords } from './links/names.ts';
+import { ambiguousSuffix } from './links/edits/people.ts';
+import { mayStandFor } from './links/mentions.ts';
+import { nameWords, slug } from './links/names.ts';
 import { textOrNull } from './links/values.ts';
+import { dissentReader, type Office, officeReader, type PersonDissent } from './person-record.ts';
 
 export interface AttendanceYear {
   /** Null for meetings without a date. */
@@ -29,7 +32,11 @@ export interface PersonAccount {
   readonly names: readonly string[];
   readonly parties: readonly string[];
   readonly organization: string | null;
+  /** Empty if it is unknown. */
   readonly body: string;
+  /** True if the name may stand for several people, such as those in `candidates`. */
+  readonly ambiguous: boolean;
+  readonly candidates: readonly { readonly id: string; readonly name: string }[];
   readonly firstDate: string | null;
   readonly lastDate: string | null;
   /** Ids under which the same person is known in other bodies. */
@@ -38,6 +45,8 @@ export interface PersonAccount {
   /** Why entries were linked to this person, and how many of each. */
   readonly links: readonly { readonly reason: string; readonly count: number }[];
   readonly ballots: readonly CastBallot[];
+  readonly offices: readonly Office[];
+  readonly dissent: readonly PersonDissent[];
 }
 
 export interface NamedPeople {
@@ -60,7 +69,8 @@ export function peopleNamed(db: DatabaseSync, name: string): NamedPeople {
     return wanted.length > 0 && wanted.every((word) => words.has(word));
   };
   const all = db.prepare('SELECT id, names FROM people ORDER BY id').all();
-  const byId = all.filter(({ id }) => id === name);
+  const current = currentId(db, name);
+  const byId = all.filter(({ id }) => id === current);
   const chosen = byId.length > 0 ? byId : all.filter(({ names }) => strings(names).some(fits));
   const account = accountReader(db);
   return {
@@ -69,10 +79,22 @@ export function peopleNamed(db: DatabaseSync, name: string): NamedPeople {
   };
 }
 
+/** The id itself, or that of the person into whom a later document merged this spelling. Null if there is neither. */
+export function currentId(db: DatabaseSync, id: string): string | null {
+  if (db.prepare('SELECT 1 FROM people WHERE id = ?').get(id)) return id;
+  const at = id.lastIndexOf('/');
+  const spelling = id.slice(at + 1).replace(ambiguousSuffix, '');
+  const found = db
+    .prepare('SELECT id, names FROM people WHERE body_id = ?')
+    .all(id.slice(0, at))
+    .filter(({ names }) => strings(names).some((name) => slug(name) === spelling));
+  return found.length === 1 ? textOrNull(found[0]?.id) : null;
+}
+
 function unlinkedNamed(db: DatabaseSync, fits: (spelling: string) => boolean): NamedPeople['unlinked'] {
   const rows = db.prepare(
     `SELECT a.name, a.meeting, m.date, m.body, a.person_reason FROM attendance a JOIN meetings m ON m.id = a.meeting
-      WHERE a.person IS NULL ORDER BY m.date, a.id`,
+      WHERE a.person IN (SELECT id FROM people WHERE ambiguous) ORDER BY m.date, a.id`,
   );
   return rows
     .all()
@@ -88,7 +110,7 @@ function unlinkedNamed(db: DatabaseSync, fits: (spelling: string) => boolean): N
 
 function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
   const person = db.prepare(
-    `SELECT p.*, b.organization, b.name AS body FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.id = ?`,
+    `SELECT p.*, b.organization, b.name AS body FROM people p LEFT JOIN bodies b ON b.id = p.body_id WHERE p.id = ?`,
   );
   const elsewhere = db.prepare('SELECT id FROM people WHERE across = ? AND id <> ? ORDER BY id');
   const years = db.prepare('SELECT year, meetings, present FROM attendance_rate WHERE person = ? ORDER BY year');
@@ -96,15 +118,22 @@ function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
     `SELECT person_reason AS reason, count(*) AS count FROM attendance WHERE person = ? GROUP BY 1 ORDER BY 2 DESC, 1`,
   );
   const ballots = db.prepare('SELECT * FROM voting_record WHERE person = ? ORDER BY date, vote');
+  const colleagues = db.prepare('SELECT id, name FROM people WHERE body_id = ? AND NOT ambiguous ORDER BY id');
+  const [officesOf, dissentOf] = [officeReader(db), dissentReader(db)];
   return (id) => {
     const row = person.get(id) ?? {};
+    const others = row.ambiguous === 1 ? colleagues.all(textOrNull(row.body_id)) : [];
     return {
       id,
       name: String(row.name),
       names: strings(row.names),
       parties: strings(row.parties),
       organization: textOrNull(row.organization),
-      body: String(row.body),
+      body: textOrNull(row.body) ?? '',
+      ambiguous: row.ambiguous === 1,
+      candidates: others
+        .map((other) => ({ id: String(other.id), name: String(other.name) }))
+        .filter((other) => mayStandFor(String(row.name), other.name)),
       firstDate: textOrNull(row.first_date),
       lastDate: textOrNull(row.last_date),
       elsewhere: elsewhere.all(textOrNull(row.across), id).map((other) => String(other.id)),
@@ -115,6 +144,8 @@ function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
       })),
       links: links.all(id).map(({ reason, count }) => ({ reason: String(reason), count: Number(count) })),
       ballots: ballots.all(id).map(ballotOf),
+      offices: officesOf(id),
+      dissent: dissentOf(id),
     };
   };
 }

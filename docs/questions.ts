@@ -1,11 +1,9 @@
-// Generates docs/questions.md by running ten example queries: `node docs/questions.ts --write`.
+// Generates docs/questions.md by running the example queries: `npm run build && node docs/questions.ts --write`.
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { openForReading } from '../catalogue/database.ts';
-import { updateCatalogue } from '../catalogue/update.ts';
-import { storeOf } from '../tests/catalogue/invented.ts';
-import { klithedeArchive } from '../tests/catalogue/klithede.ts';
+import { importTown } from '../tests/catalogue/town.ts';
 
 const file = path.join(import.meta.dirname, 'questions.md');
 
@@ -21,23 +19,25 @@ const shownRows = 6;
 export const questions: readonly Question[] = [
   {
     asks: 'What did the council decide about the cycle path, and where is it printed?',
-    sql: `SELECT date, outcome, text, substr(meeting, 1, 12) AS document, page
+    sql: `SELECT date, outcome, coalesce(operative, text) AS decided, substr(meeting, 1, 12) AS document, page
 FROM decisions_with_meeting
-WHERE body = 'Byrådet' AND title LIKE '%cykelsti%'
+WHERE body_name = 'Byrådet' AND title LIKE '%cykelsti%'
 ORDER BY date`,
   },
   {
     asks: 'Which proposals did the council reject, and by how many votes?',
-    sql: `SELECT d.date, d.title, v.yes, v.no
-FROM decisions_with_meeting d JOIN votes v ON v.item = d.item
-WHERE d.outcome = 'rejected'
-ORDER BY d.date, d.title`,
+    note: 'The counts are empty where the minutes print none.',
+    sql: `SELECT date, title, yes, no
+FROM rejected_proposals
+WHERE body_name = 'Byrådet' AND NOT repeated
+ORDER BY date, title`,
   },
   {
     asks: 'Who voted against most often?',
-    note: 'A ballot is linked to a person when its name matches an attendance entry of the meeting.',
-    sql: `SELECT name, party, sum(option = 'no') AS against, count(*) AS votes
+    note: "Where the minutes give only a party's vote, it counts for the members who were present. Add `AND basis = 'explicit'` to leave those out.",
+    sql: `SELECT name, group_concat(DISTINCT party) AS party, sum(option = 'no') AS against, count(*) AS votes
 FROM voting_record
+WHERE option IN ('yes', 'no', 'abstain', 'blank')
 GROUP BY person
 ORDER BY against DESC, name`,
   },
@@ -50,80 +50,113 @@ ORDER BY name, year`,
   },
   {
     asks: 'How much money did the council grant each year?',
-    sql: `SELECT substr(date, 1, 4) AS year, count(*) AS decisions, sum(value) AS kroner
-FROM decision_amounts
-WHERE outcome = 'adopted' AND currency = 'DKK'
-GROUP BY year`,
+    note:
+      'Only [adopted expenditure](linking.md#expenditure) counts, and each grant once. `decisions` is the number that the ' +
+      'total rests on, and `reviewed` how many of those are in reviewed documents.',
+    sql: `SELECT year, currency, total, decisions, reviewed
+FROM expenditure_years
+WHERE body_name = 'Byrådet'
+ORDER BY year, currency`,
   },
   {
     asks: 'Which bodies handled a case?',
-    note:
-      '`minutebook case NUMBER` shows the same as a thread. The finance committee prints no case number, ' +
-      'so its items are linked through the referral.',
-    sql: `SELECT date, body, outcomes, case_reason
+    note: '`minutebook case NUMBER` shows the same as a thread.',
+    sql: `SELECT date, body_name, outcomes, case_reason
 FROM case_threads
-WHERE number = '05.01.00-P20-9-22'`,
+WHERE number = '23/1101'
+ORDER BY date`,
   },
   {
     asks: 'How long does a case take from the first meeting to the decision?',
-    sql: `SELECT number, min(date) AS first, max(date) AS last,
-  julianday(max(date)) - julianday(min(date)) AS days
-FROM case_threads
-GROUP BY "case"
-ORDER BY days DESC, number`,
+    note: 'Cases that are still pending, or that took one meeting, are left out.',
+    sql: `SELECT c.title, first, decided, julianday(decided) - julianday(first) AS days
+FROM (SELECT "case", min(date) AS first, max(date) FILTER (WHERE status = 'decided') AS decided,
+    max(date) FILTER (WHERE status = 'pending') AS pending
+  FROM case_threads GROUP BY "case") JOIN cases c ON c.id = "case"
+WHERE decided > first AND decided >= coalesce(pending, '')
+ORDER BY days DESC, c.title`,
   },
   {
     asks: 'Which actions are still open?',
     note:
-      'An action is open if it has no deadline, or one after the latest catalogued meeting of the body. ' +
-      'The current date is not used.',
-    sql: `SELECT responsible, text, deadline, title
+      'Minutes rarely say that an action is done. One is listed if it has no deadline, or one after the latest catalogued ' +
+      'meeting of the body. The current date is not used.',
+    sql: `SELECT responsible, deadline, title
 FROM open_actions
 ORDER BY deadline, title`,
   },
   {
     asks: 'Where do members of one party disagree?',
-    sql: `SELECT date, title, party, sum(option = 'yes') AS in_favour, sum(option = 'no') AS against
-FROM votes_with_ballots
-WHERE party IS NOT NULL
-GROUP BY vote, party
+    sql: `SELECT date, title, min(party) AS party, sum(option = 'yes') AS in_favour, sum(option = 'no') AS against
+FROM voting_record
+WHERE party_key IS NOT NULL
+GROUP BY vote, party_key
 HAVING in_favour > 0 AND against > 0
 ORDER BY date, title, party`,
   },
   {
     asks: 'How many items were closed to the public, by body?',
-    sql: `SELECT m.body, count(*) AS items, sum(i.closed) AS closed
-FROM items i JOIN meetings m ON m.id = i.meeting AND m.preferred
-GROUP BY m.body
-ORDER BY closed DESC, m.body`,
+    sql: `SELECT b.name AS body, count(*) AS items, sum(i.closed) AS closed
+FROM items i JOIN meetings m ON m.id = i.meeting AND m.preferred LEFT JOIN bodies b ON b.id = m.body_id
+GROUP BY b.id
+ORDER BY closed DESC, body`,
+  },
+  {
+    asks: 'What was adopted where the decision says only "approved"?',
+    sql: `SELECT date, body_name, text, operative
+FROM decisions_with_meeting
+WHERE outcome IN ('adopted', 'adopted-amended') AND operative IS NOT NULL
+ORDER BY date, item`,
+  },
+  {
+    asks: 'Which amounts of 2023 are in the totals, and why are the others left out?',
+    sql: `SELECT date, title, value, currency, count_reason
+FROM decision_amounts
+WHERE date LIKE '2023%'
+ORDER BY counted DESC, date, title`,
+  },
+  {
+    asks: 'Who recorded dissent, and from what?',
+    note: '`name` is empty where a whole party dissents.',
+    sql: `SELECT date, name, party, title
+FROM dissent_with_meeting
+ORDER BY date, name`,
+  },
+  {
+    asks: 'Who was elected to which office?',
+    note: '`minutebook person NAME` shows the offices of one person over time.',
+    sql: `SELECT first_date AS date, name, office, body_name
+FROM offices
+WHERE basis = 'election'
+ORDER BY date, name`,
+  },
+  {
+    asks: 'Which postponed or referred matters never came back?',
+    note: '`minutebook case --open` and the review app show the same list.',
+    sql: `SELECT date, body_name, title, outcome, later_meetings
+FROM open_matters
+ORDER BY date, title`,
   },
 ];
 
-const preface = `# Ten example queries
+const preface = `# Example queries
 
 Run them with \`minutebook query "…"\`, in Datasette, or with any program that opens SQLite. Tables and columns are described
-in [catalogue.md](catalogue.md). The results are for a synthetic town with 27 meetings
-([tests/catalogue/klithede.ts](../tests/catalogue/klithede.ts)).
+in [catalogue.md](catalogue.md). \`body_name\` covers all spellings of a body. If the archive has several organizations, filter by
+\`body_id\` instead.
 
-Generated by \`node docs/questions.ts --write\`; a test reruns the queries and fails when a result changes.`;
+The results are for the [minutes of a synthetic town](../fixtures/town): five meetings and a draft. A test imports them as PDFs and
+compares each result with the answer in their text. \`node docs/questions.ts --write\` generates this page.`;
 
-/** Renders the page from a temporary catalogue. */
-export async function questionsPage(): Promise<string> {
-  const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-questions-'));
-  try {
-    const catalogue = path.join(folder, 'catalogue.sqlite');
-    await updateCatalogue({ store: await storeOf(...klithedeArchive()), file: catalogue });
-    const db = openForReading(catalogue);
-    const parts = questions.map((question, at) => {
-      const rows = db.prepare(question.sql).all();
-      const note = question.note === undefined ? '' : `\n${question.note}\n`;
-      return `## ${at + 1}. ${question.asks}\n${note}\n\`\`\`sql\n${question.sql}\n\`\`\`\n\n${answerText(rows)}`;
-    });
-    db.close();
-    return `${[preface, ...parts].join('\n\n')}\n`;
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+/** Renders the page from the catalogue of the town. */
+export function questionsPage(catalogue: string): string {
+  using db = openForReading(catalogue);
+  const parts = questions.map((question, at) => {
+    const rows = db.prepare(question.sql).all();
+    const note = question.note === undefined ? '' : `\n${question.note}\n`;
+    return `## ${at + 1}. ${question.asks}\n${note}\n\`\`\`sql\n${question.sql}\n\`\`\`\n\n${answerText(rows)}`;
+  });
+  return `${[preface, ...parts].join('\n\n')}\n`;
 }
 
 function answerText(rows: readonly Record<string, unknown>[]): string {
@@ -140,7 +173,10 @@ function answerText(rows: readonly Record<string, unknown>[]): string {
 }
 
 if (import.meta.main) {
-  const wanted = await questionsPage();
+  const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-questions-'));
+  const wanted = await importTown(folder)
+    .then((store) => questionsPage(path.join(store, 'catalogue.sqlite')))
+    .finally(() => rm(folder, { recursive: true }));
   if (process.argv.includes('--write')) await writeFile(file, wanted);
   else if ((await readFile(file, 'utf8')) !== wanted) process.exitCode = 1;
 }

@@ -117,6 +117,8 @@ export interface SearchOptions {
   readonly language?: string;
   /** Search only the public view: no closed business or identity numbers. */
   readonly public?: boolean;
+  /** Default `relevance`. */
+  readonly sort?: 'relevance' | 'newest' | 'oldest';
   /** Default 10, at most 1,000. */
   readonly limit?: number;
 }
@@ -128,14 +130,15 @@ export interface HighlightedText {
 }
 
 export interface SearchSnippet extends HighlightedText {
-  readonly kind: 'title' | 'decision' | 'section';
+  /** A decision is followed by its operative text. A `passage` is text outside the items. */
+  readonly kind: 'title' | 'decision' | 'section' | 'passage';
   readonly label: string | null;
   readonly page: number | null;
   readonly box: Box | null;
 }
 
 export interface SearchHit {
-  /** The item's id in the catalogue. */
+  /** The item's id in the catalogue, or the document's id and `.text` for text outside the items. */
   readonly item: string;
   /** The id for `Archive.get`. */
   readonly document: string;
@@ -158,6 +161,8 @@ export interface SearchHit {
 export interface SearchResult {
   readonly hits: readonly SearchHit[];
   readonly total: number;
+  /** If nothing matches: the query with its typing errors corrected. */
+  readonly suggestion?: string;
 }
 
 export type SqlValue = string | number | null;

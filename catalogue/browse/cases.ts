@@ -13,7 +13,21 @@ const step = z.object({
   title: z.string(),
   closed: z.boolean(),
   page: z.int(),
-  decisions: z.array(z.object({ outcome: z.string(), text: z.string() })),
+  decisions: z.array(
+    z.object({
+      outcome: z.string(),
+      text: z.string(),
+      operative: optionalText.describe('what the outcome applies to, one line for each point'),
+      amounts: z.array(
+        z.object({ value: z.number(), currency: optionalText, kind: optionalText, counted: z.boolean() }),
+      ),
+    }),
+  ),
+  next: z
+    .object({ item: z.string(), body: optionalText, date: optionalText })
+    .nullable()
+    .describe('where the matter was taken up again'),
+  open: z.boolean().describe('true if it was postponed, referred or returned, and never came back'),
   references: z
     .array(
       z.object({ kind: z.enum(['referral', 'history']), body: optionalText, date: optionalText, item: optionalText }),

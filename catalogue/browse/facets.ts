@@ -28,7 +28,7 @@ export const searchFacets = z.object({
 export type SearchFacets = z.infer<typeof searchFacets>;
 
 export function facetsOf(db: DatabaseSync, query: ItemsQuery): SearchFacets {
-  const items = matchingItems(db, query, maxCounted + 1);
+  const items = matchingItems(db, { ...query, sort: 'newest' }, maxCounted + 1);
   const counted = JSON.stringify(items.slice(0, maxCounted));
   const count = (columns: string, tables: string, order = 'count DESC, 1'): FacetValue[] => {
     const sql = `SELECT ${columns}, count(DISTINCT hit.key) AS count FROM json_each(?) hit CROSS JOIN ${tables}

@@ -7,7 +7,7 @@ const columns = {
   organization: 'm.organization',
   body: 'm.body',
   number: 'i.number',
-  title: 'i.title',
+  title: 'coalesce(i.title, m.title)',
   outcomes: "(SELECT group_concat(outcome, '; ' ORDER BY position) FROM decisions WHERE item = i.id)",
   decisions: '(SELECT group_concat(text, char(10) ORDER BY position) FROM decisions WHERE item = i.id)',
   case_number: 'i.case_number',
@@ -15,7 +15,8 @@ const columns = {
   closed: 'i.closed',
   file: 'd.name',
   page: 'i.page_start',
-  item: 'i.id',
+  item: 's.item',
+  operative: '(SELECT group_concat(operative, char(10) ORDER BY position) FROM decisions WHERE item = i.id)',
 } as const;
 
 export const itemColumns: readonly string[] = Object.keys(columns);
@@ -23,8 +24,8 @@ export const itemColumns: readonly string[] = Object.keys(columns);
 export function itemRows(db: DatabaseSync, items: readonly string[]): (string | number | null)[][] {
   return db
     .prepare(
-      `SELECT ${Object.values(columns).join(', ')} FROM json_each(?) hit CROSS JOIN items i ON i.id = hit.value
-        JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id ORDER BY hit.key`,
+      `SELECT ${Object.values(columns).join(', ')} FROM json_each(?) hit CROSS JOIN search_items s ON s.item = hit.value
+        LEFT JOIN items i ON i.id = s.item JOIN meetings m ON m.id = s.meeting JOIN documents d ON d.id = m.id ORDER BY hit.key`,
     )
     .all(JSON.stringify(items))
     .map((row) => Object.values(row).map((value) => textOrNull(value) ?? numberOrNull(value)));

@@ -1,7 +1,8 @@
-// Lists people, and gathers the attendance and votes of one.
+// Lists people, and gathers the attendance, offices, votes and dissent of one.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { peopleNamed } from '../person-account.ts';
+import { currentId, peopleNamed } from '../person-account.ts';
+import { office, personDissent } from '../person-record.ts';
 import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
 
 export const peopleQuery = z.strictObject({
@@ -15,7 +16,8 @@ const listedPerson = z.object({
   name: z.string(),
   parties: z.array(z.string()),
   organization: optionalText,
-  body: z.string(),
+  body: z.string().describe('empty if it is unknown'),
+  ambiguous: z.boolean().describe('true if the name may stand for several people'),
   firstDate: optionalText,
   lastDate: optionalText,
 });
@@ -26,6 +28,9 @@ export type PeoplePage = z.infer<typeof peoplePage>;
 export const personDetails = listedPerson.extend({
   names: z.array(z.string()).describe('all spellings'),
   elsewhere: z.array(z.object({ id: z.string(), body: z.string() })).describe('the same person in other bodies'),
+  candidates: z.array(z.object({ id: z.string(), name: z.string() })).describe('who an ambiguous name may be'),
+  offices: z.array(office).describe('oldest first'),
+  dissent: z.array(personDissent).describe('oldest first'),
   attendance: z.array(z.object({ year: optionalText, meetings: z.int(), present: z.int() })),
   meetings: z.array(
     z.object({ document: z.string(), fact: z.string(), date: optionalText, role: z.string(), status: z.string() }),
@@ -40,6 +45,7 @@ export const personDetails = listedPerson.extend({
       motion: optionalText,
       option: z.string(),
       result: optionalText,
+      basis: z.string().describe("`party` if it is the vote of the person's party"),
     }),
   ),
 });
@@ -49,29 +55,32 @@ export function listPeople(db: DatabaseSync, { q, cursor, limit }: z.infer<typeo
   db.function('has_words', wordMatcher(q));
   const rows = db
     .prepare(
-      `SELECT p.id, p.name, p.parties, b.organization, b.name AS body, p.first_date AS firstDate, p.last_date AS lastDate
-        FROM people p JOIN bodies b ON b.id = p.body_id WHERE has_words(p.names) ORDER BY p.name, p.id LIMIT ? OFFSET ?`,
+      `SELECT p.id, p.name, p.parties, b.organization, coalesce(b.name, '') AS body, p.ambiguous,
+        p.first_date AS firstDate, p.last_date AS lastDate FROM people p LEFT JOIN bodies b ON b.id = p.body_id WHERE has_words(p.names) ORDER BY p.name, p.id LIMIT ? OFFSET ?`,
     )
     .all(limit + 1, cursor);
   return peoplePage.parse({
-    people: rows.slice(0, limit).map((row) => ({ ...row, parties: JSON.parse(String(row.parties)) })),
+    people: rows
+      .slice(0, limit)
+      .map((row) => ({ ...row, ambiguous: row.ambiguous === 1, parties: JSON.parse(String(row.parties)) })),
     next: rows.length > limit ? String(cursor + limit) : null,
   });
 }
 
-export function personById(db: DatabaseSync, id: string): PersonDetails | null {
-  const body = db.prepare('SELECT p.id, b.name AS body FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.id = ?');
-  const account = body.get(id) && peopleNamed(db, id).people[0];
+export function personById(db: DatabaseSync, typed: string): PersonDetails | null {
+  const id = currentId(db, typed);
+  const account = id === null ? undefined : peopleNamed(db, id).people[0];
   if (account === undefined) return null;
+  const body = db.prepare('SELECT p.id, b.name AS body FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.id = ?');
   const meetings = db.prepare(
     `SELECT m.id AS document, '/attendance/' || (a.position - 1) AS fact, m.date, a.role, a.status
       FROM attendance a JOIN meetings m ON m.id = a.meeting WHERE a.person = ? AND m.preferred ORDER BY m.date DESC, a.id`,
   );
   const ballots = db.prepare(
-    `SELECT b.id, m.id AS document, format('/items/%d/votes/%d', i.position - 1, v.position - 1) AS fact, m.date,
-        i.title, v.motion, b."option", v.result
-      FROM ballots b JOIN votes v ON v.id = b.vote JOIN items i ON i.id = v.item JOIN meetings m ON m.id = i.meeting
-      WHERE b.person = ? AND m.preferred ORDER BY m.date DESC, m.id, i.position, v.position`,
+    `SELECT r.ballot AS id, r.meeting AS document, format('/items/%d/votes/%d', i.position - 1, v.position - 1) AS fact, r.date,
+        r.title, r.motion, r."option", r.result, r.basis
+      FROM voting_record r JOIN votes v ON v.id = r.vote JOIN items i ON i.id = r.item
+      WHERE r.person = ? ORDER BY r.date DESC, r.meeting, i.position, v.position`,
   );
   const elsewhere = account.elsewhere.map((other) => body.get(other));
   return personDetails.parse({ ...account, elsewhere, meetings: meetings.all(id), ballots: ballots.all(id) });

@@ -2,8 +2,10 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { textOrNull } from '../links/values.ts';
+import { isPassages } from '../search/definitions.ts';
 import { searchLimits } from '../search/limits.ts';
 import { type Hit, hitReader, search } from '../search/search.ts';
+import { fullDecision } from '../search/texts.ts';
 import { filtersOf, itemsQuery, matchingItems } from './matching-items.ts';
 import { optionalText, pageSize } from './parameters.ts';
 
@@ -19,7 +21,7 @@ const markedText = z.object({
 export type MarkedText = z.infer<typeof markedText>;
 
 const result = z.object({
-  item: z.string().describe('document id, a full stop, and the id in the record'),
+  item: z.string().describe('document id, a full stop, and the id in the record or `text` for text outside the items'),
   document: z.string(),
   number: optionalText,
   title: markedText,
@@ -33,8 +35,8 @@ const result = z.object({
   page: z.int(),
   snippet: markedText
     .extend({
-      kind: z.enum(['decision', 'section']),
-      fact: z.string().describe('JSON Pointer into the record'),
+      kind: z.enum(['decision', 'section', 'passage']),
+      fact: z.string().describe('JSON Pointer into the record; empty for a passage outside the items'),
       page: z.int().nullable(),
       start: z.int().nullable().describe('offset of the passage in the canonical text'),
       end: z.int().nullable(),
@@ -44,7 +46,11 @@ const result = z.object({
 });
 export type SearchResult = z.infer<typeof result>;
 
-export const resultPage = z.object({ results: z.array(result), next: optionalText });
+export const resultPage = z.object({
+  results: z.array(result),
+  next: optionalText,
+  suggestion: z.string().optional().describe('if nothing matches: the query with its typing errors corrected'),
+});
 export type ResultPage = z.infer<typeof resultPage>;
 
 /** Characters shown of a passage without a match. */
@@ -54,13 +60,18 @@ export function resultsOf(db: DatabaseSync, query: z.infer<typeof resultsQuery>)
   const { q, cursor, limit } = query;
   const end = cursor + limit;
   const readHit = hitReader(db, { wanted: [] });
-  const hits = q
-    ? search(db, q, filtersOf(query), end + 1).hits.slice(cursor)
+  const found = q ? search(db, q, filtersOf(query), end + 1) : null;
+  const hits = found
+    ? found.hits.slice(cursor)
     : matchingItems(db, query, end + 1)
         .slice(cursor)
         .map((item) => readHit(item, false));
   const hasMore = hits.length > limit && end < searchLimits.ranked;
-  return { results: hits.slice(0, limit).map(resultReader(db)), next: hasMore ? String(end) : null };
+  return {
+    results: hits.slice(0, limit).map(resultReader(db)),
+    next: hasMore ? String(end) : null,
+    ...(found?.suggestion && { suggestion: found.suggestion }),
+  };
 }
 
 function resultReader(db: DatabaseSync): (hit: Hit) => SearchResult {
@@ -68,11 +79,18 @@ function resultReader(db: DatabaseSync): (hit: Hit) => SearchResult {
   // The place that the snippet names, otherwise the item's first.
   const passages = db.prepare(
     `SELECT kind, position, text, p.value ->> 'page' AS page, p.value ->> 'start' AS start, p.value ->> 'end' AS "end"
-      FROM (SELECT 'decision' AS kind, position, text, places FROM decisions WHERE item = ?1
-        UNION ALL SELECT 'section', position, text, places FROM sections WHERE item = ?1) LEFT JOIN json_each(places) p
-      ORDER BY (kind IS ?2 AND page IS ?3 AND p.value -> 'box' IS ?4) DESC, kind, position, p.key LIMIT 1`,
+      FROM (SELECT 'decision' AS kind, position, ${fullDecision} AS text, places, 0 AS operative FROM decisions WHERE item = ?1
+        UNION ALL SELECT 'decision', position, operative, operative_places, 1 FROM decisions WHERE item = ?1 AND operative IS NOT NULL
+        UNION ALL SELECT 'section', position, text, places, 0 FROM sections WHERE item = ?1) LEFT JOIN json_each(places) p
+      ORDER BY (kind IS ?2 AND page IS ?3 AND p.value -> 'box' IS ?4) DESC, kind, position, operative, p.key LIMIT 1`,
   );
   return (hit) => {
+    if (isPassages(hit.item))
+      return result.parse({
+        ...hit,
+        caseId: null,
+        snippet: hit.snippet && { ...hit.snippet, ...hit.snippet.span, fact: '' },
+      });
     const item = items.get(hit.item);
     const { kind = null, page = null, box = null, text, highlights = [] } = hit.snippet ?? {};
     const passage = passages.get(hit.item, kind, page, box && JSON.stringify(box));

@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
+import { passagesSuffix } from '../search/definitions.ts';
 import { itemTerms, type Term } from './terms.ts';
 import { type Corpus, termWeights } from './weights.ts';
 
@@ -41,7 +42,7 @@ export function similarItems(db: DatabaseSync, item: string, limit: number): Sim
     .prepare(
       `SELECT i.id, i.meeting, i.title, i.page_start, m.organization, m.body, m.date FROM (
         SELECT s.item FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid
-          WHERE search_index MATCH ?1 AND s.language = ?2 AND s.preferred AND s.item <> ?3 AND s.meeting IS NOT
+          WHERE search_index MATCH ?1 AND s.language = ?2 AND s.preferred AND s.item NOT IN (?3, s.meeting || '${passagesSuffix}') AND s.meeting IS NOT
             (SELECT superseded_by FROM meetings WHERE id = (SELECT meeting FROM items WHERE id = ?3))
           ORDER BY f.rank, s.item LIMIT ?4
       ) c JOIN items i ON i.id = c.item JOIN meetings m ON m.id = i.meeting ORDER BY i.id`,

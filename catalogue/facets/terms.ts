@@ -20,7 +20,7 @@ export interface Term {
   readonly stem: string;
 }
 
-const stopWords: Readonly<Record<string, readonly string[]>> = { da, de, en, es, fi, fr, nl, no, pt, sv };
+export const stopWords: Readonly<Record<string, readonly string[]>> = { da, de, en, es, fi, fr, nl, no, pt, sv };
 
 /** A title word counts as this many words of the text. */
 const titleWeight = 3;

@@ -5,13 +5,13 @@ import { type CaseRow, cases as casesTable } from '../tables/handling.ts';
 import { type CaseItem, type ItemLink, type LinkedCase, linkCases, numberKey } from './cases.ts';
 import { mostFrequent } from './frequency.ts';
 import { type Destination, findMentioned, type MeetingOnDay, type Mention } from './item-references.ts';
-import { textOrNull } from './values.ts';
+import type { Treatment } from './later-treatment.ts';
+import { writeTreatments } from './treatment-writing.ts';
+import { dayOrNull, textOrNull } from './values.ts';
 
-interface ScopedItem extends CaseItem, Destination {
-  readonly meeting: string;
+interface ScopedItem extends CaseItem, Destination, Treatment {
   readonly date: string | null;
   readonly body: string;
-  readonly language: string;
   /** As currently stored. */
   readonly caseId: string | null;
   readonly caseReason: string | null;
@@ -22,7 +22,7 @@ export function writeCases(db: DatabaseSync, scope: string): void {
   unlinkSuperseded(db, scope);
   const items = itemsIn(db, scope);
   const links = [...writeItemLinks(db, scope, 'referrals', items), ...writeItemLinks(db, scope, 'history', items)];
-  const linked = linkCases(items, links);
+  const linked = linkCases(items, [...links, ...writeTreatments(db, scope, items, links)]);
   const old = db.prepare('SELECT * FROM cases WHERE scope = ?').all(scope);
   replaceRows(
     db,
@@ -43,7 +43,7 @@ export function writeCases(db: DatabaseSync, scope: string): void {
 function unlinkSuperseded(db: DatabaseSync, scope: string): void {
   const items = 'SELECT i.id FROM meetings m JOIN items i ON i.meeting = m.id WHERE m.scope = ? AND NOT m.preferred';
   db.prepare(
-    `UPDATE items SET case_id = NULL, case_reason = NULL WHERE case_reason IS NOT NULL AND id IN (${items})`,
+    `UPDATE items SET case_id = NULL, case_reason = NULL, next_item = NULL, next_reason = NULL WHERE id IN (${items})`,
   ).run(scope);
   for (const [table, { linked }] of Object.entries(mentionTables))
     db.prepare(`UPDATE ${table} SET ${linked} = NULL, link_reason = NULL WHERE item IN (${items})`).run(scope);
@@ -52,7 +52,7 @@ function unlinkSuperseded(db: DatabaseSync, scope: string): void {
 function itemsIn(db: DatabaseSync, scope: string): ScopedItem[] {
   const rows = db.prepare(
     `SELECT i.id, m.meeting_key AS meeting, i.number, i.title, i.case_number, i.case_id, i.case_reason, m.date, m.body,
-      d.language FROM items i JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id
+      m.body_id, d.language FROM items i JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id
       WHERE m.scope = ? AND m.preferred ORDER BY m.date, m.id, i.position`,
   );
   return Array.from(rows.iterate(scope), (row) => ({
@@ -62,7 +62,9 @@ function itemsIn(db: DatabaseSync, scope: string): ScopedItem[] {
     title: String(row.title),
     caseNumber: textOrNull(row.case_number),
     date: textOrNull(row.date),
+    day: dayOrNull(row.date),
     body: textOrNull(row.body) ?? '',
+    bodyId: textOrNull(row.body_id),
     language: String(row.language),
     organizationKey: scope,
     caseId: textOrNull(row.case_id),

@@ -47,12 +47,13 @@ export function linkCases(items: readonly CaseItem[], links: readonly ItemLink[]
     caseOf.set(item.id, `${item.organizationKey}/${key}`);
     appendTo(drafts, `${item.organizationKey}/${key}`, { item, reason: 'its case number' });
   }
+  const reasons = new Map(links.toReversed().flatMap(({ from, to, reason }) => [from, to].map((id) => [id, reason])));
   for (const group of groupsOf(items, links, caseOf)) {
     const cases = new Set([...group.neighbours].flatMap((id) => caseOf.get(id) ?? []));
     const [first] = group.items;
     const [only = first && `${first.organizationKey}/${first.id}`] = cases;
     if (cases.size > 1 || only === undefined) continue;
-    for (const item of group.items) appendTo(drafts, only, { item, reason: reasonOf(item, links) });
+    for (const item of group.items) appendTo(drafts, only, { item, reason: reasons.get(item.id) ?? '' });
   }
   const order = new Map(items.map(({ id }, index) => [id, index]));
   return [...drafts]
@@ -108,10 +109,6 @@ function walk(start: string, beside: ReadonlyMap<string, readonly string[]>, cas
   const border = new Set<string>();
   for (const id of inside) for (const next of beside.get(id) ?? []) (caseOf.has(next) ? border : inside).add(next);
   return { inside, border };
-}
-
-function reasonOf({ id }: CaseItem, links: readonly ItemLink[]): string {
-  return links.find(({ from, to }) => from === id || to === id)?.reason ?? '';
 }
 
 function appendTo<Value>(lists: Map<string, Value[]>, key: string, value: Value): void {

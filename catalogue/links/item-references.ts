@@ -57,13 +57,13 @@ function meetingsOf(mention: Mention, meetingsOn: readonly MeetingOnDay[]): read
 }
 
 /** The stemmed name, so that a suffixed article makes no difference. */
-function bodyKey(name: string, language: string): string {
+export function bodyKey(name: string, language: string): string {
   return nameWords(name)
     .map((word) => stemOf(word, language))
     .join(' ');
 }
 
-function containsWords(longer: string, shorter: string): boolean {
+export function containsWords(longer: string, shorter: string): boolean {
   const words = new Set(longer.split(' '));
   return shorter !== '' && shorter.split(' ').every((word) => words.has(word));
 }

@@ -1,62 +1,113 @@
-// Writes the people of a body and links attendance and ballots to them.
-import type { DatabaseSync } from 'node:sqlite';
+// Writes the people of a body, and links attendance, ballots, dissent and elections to them.
+import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { replaceRows } from '../inserts.ts';
 import { type PersonRow, people as peopleTable } from '../tables/meetings.ts';
 import { editPeople, mergedPrefix, type Person, printedName } from './edits/people.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { byFrequency } from './frequency.ts';
+import { entriesOfMentions } from './mentions.ts';
 import { slug } from './names.ts';
-import { linkPeople } from './people.ts';
+import { type Entry, linkPeople } from './people.ts';
 import { textOrNull } from './values.ts';
 
-export function writePeople(db: DatabaseSync, body: string, edits: readonly LinkEdit[]): void {
+/** People are linked within a body, or within one meeting if its body is unknown. */
+export type Group = Pick<PersonRow, 'body_id' | 'only_meeting'>;
+
+type Row = Record<string, SQLOutputValue>;
+
+/** The tables that name people, besides attendance. */
+export const mentionTables = [
+  { table: 'ballots', owner: 'vote', party: 'x.party', isPerson: 'NOT x.whole_party' },
+  { table: 'dissent', owner: 'decision', party: 'x.party', isPerson: 'x.name IS NOT NULL' },
+  { table: 'elections', owner: 'decision', party: 'NULL', isPerson: 'true' },
+] as const;
+
+/** Length of the document id prefix in the id of a person without a body. */
+const idDigits = 12;
+
+/** Every named entry gets a person, so that no other document can take one away. */
+export function writePeople(db: DatabaseSync, group: Group, edits: readonly LinkEdit[]): void {
+  const key = group.body_id ?? group.only_meeting ?? '';
+  const inGroup = group.body_id === null ? 'm.id = ?1' : 'm.body_id = ?1';
   const rows = db
     .prepare(
       `SELECT a.id, a.meeting, m.date, a.name, a.party, a.person, a.person_reason FROM attendance a
-        JOIN meetings m ON m.id = a.meeting WHERE m.body_id = ? ORDER BY m.date, m.id, a.position`,
+        JOIN meetings m ON m.id = a.meeting WHERE ${inGroup} ORDER BY m.date, m.id, a.position`,
     )
-    .all(body);
-  const attendance = rows.map((row) => ({
+    .all(key);
+  const mentions = new Map(mentionRows(db, inGroup, key).map((row) => [entryOf(row), row]));
+  const attendance = rows.map(entryOf);
+  const entryFor = entriesOfMentions([...mentions.keys()], attendance);
+  const linked = linkPeople([...new Set([...attendance, ...entryFor.values()])]);
+  const people = editPeople(group.body_id ?? `-/${key.slice(0, idDigits)}`, linked, edits);
+  const links = new Map(
+    people.flatMap(({ id, entries }) => entries.map(({ entry, reason }) => [entry.id, { id, reason }])),
+  );
+  const personOf = (mention: Entry): string | null => links.get(entryFor.get(mention)?.id ?? '')?.id ?? null;
+  const mentioned = Map.groupBy(mentions.keys(), personOf);
+  const old = db.prepare(`SELECT * FROM people WHERE ${group.body_id === null ? 'only_meeting' : 'body_id'} = ?`);
+  replaceRows(
+    db,
+    peopleTable,
+    old.all(key),
+    people.map((person) => personRow(group, person, mentioned.get(person.id) ?? [])),
+  );
+  const update = db.prepare('UPDATE attendance SET person = ?, person_reason = ? WHERE id = ?');
+  for (const row of rows) {
+    const { id = null, reason = null } = links.get(String(row.id)) ?? {};
+    if (row.person !== id || row.person_reason !== reason) update.run(id, reason, String(row.id));
+  }
+  for (const { table } of mentionTables) {
+    const updateMention = db.prepare(`UPDATE ${table} SET person = ? WHERE id = ?`);
+    for (const [mention, { source, person }] of mentions) {
+      const id = personOf(mention);
+      if (source === table && person !== id) updateMention.run(id, mention.id);
+    }
+    db.prepare(
+      `UPDATE ${table} SET person = a.person FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id
+        WHERE ${inGroup} AND ${table}.attendance = a.id AND ${table}.person IS NOT a.person`,
+    ).run(key);
+  }
+}
+
+/** The names that the record matched to no attendance entry. */
+function mentionRows(db: DatabaseSync, inGroup: string, key: string): Row[] {
+  const selects = mentionTables.map(
+    ({ table, owner, party, isPerson }) =>
+      `SELECT '${table}' AS source, x.id AS id, i.meeting, m.date AS date, x.name, ${party} AS party, x.person
+        FROM meetings m CROSS JOIN items i ON i.meeting = m.id CROSS JOIN ${owner}s o ON o.item = i.id
+        CROSS JOIN ${table} x ON x.${owner} = o.id WHERE +x.attendance IS NULL AND ${isPerson} AND ${inGroup}`,
+  );
+  return db.prepare(`${selects.join(' UNION ALL ')} ORDER BY date, id`).all(key);
+}
+
+function entryOf(row: Row): Entry {
+  return {
     id: String(row.id),
     meeting: String(row.meeting),
     date: textOrNull(row.date),
     name: String(row.name),
     party: textOrNull(row.party),
-  }));
-  const people = editPeople(body, linkPeople(attendance), edits);
-  const old = db.prepare('SELECT * FROM people WHERE body_id = ?').all(body);
-  replaceRows(
-    db,
-    peopleTable,
-    old,
-    people.filter(({ isLinked }) => isLinked).map((person) => personRow(body, person)),
-  );
-  const before = new Map(rows.map((row) => [row.id, row]));
-  const update = db.prepare('UPDATE attendance SET person = ?, person_reason = ? WHERE id = ?');
-  const updateBallots = db.prepare('UPDATE ballots SET person = ? WHERE attendance = ?');
-  for (const { id, isLinked, entries } of people) {
-    const person = isLinked ? id : null;
-    for (const { entry, reason } of entries) {
-      const row = before.get(entry.id);
-      if (row?.person === person && row.person_reason === reason) continue;
-      update.run(person, reason, entry.id);
-      updateBallots.run(person, entry.id);
-    }
-  }
+  };
 }
 
-function personRow(body: string, { id, entries, name = printedName(entries), across }: Person): PersonRow {
-  const all = entries.map(({ entry }) => entry);
+function personRow(
+  group: Group,
+  { id, entries, name = printedName(entries), across, isLinked }: Person,
+  mentions: readonly Entry[],
+): PersonRow {
+  const all = [...new Set([...entries.map(({ entry }) => entry), ...mentions])];
   const dates = all.flatMap(({ date }) => date ?? []).sort();
   return {
     id,
-    body_id: body,
+    ...group,
     name,
     names: JSON.stringify([...new Set([name, ...byFrequency(all.map((entry) => entry.name))])]),
     parties: JSON.stringify(byFrequency(all.flatMap(({ party }) => party ?? []))),
     first_date: dates[0] ?? null,
     last_date: dates.at(-1) ?? null,
     across: across ?? null,
+    ambiguous: isLinked ? 0 : 1,
   };
 }
 
@@ -64,7 +115,8 @@ function personRow(body: string, { id, entries, name = printedName(entries), acr
 export function linkAcrossBodies(db: DatabaseSync, scope: string): void {
   const rows = db
     .prepare(
-      `SELECT p.id, p.body_id, p.name, p.parties ->> 0 AS party, p.across FROM people p JOIN bodies b ON b.id = p.body_id
+      `SELECT p.id, p.body_id, p.name, iif(p.ambiguous, NULL, p.parties ->> 0) AS party, p.across
+        FROM people p JOIN bodies b ON b.id = p.body_id
         WHERE b.scope = ? AND instr(coalesce(p.across, ''), ?) = 0`,
     )
     .all(scope, mergedPrefix);

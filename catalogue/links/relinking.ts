@@ -1,5 +1,6 @@
-// Recomputes the bodies, versions, people and cases that a change affects.
+// Recomputes the bodies, versions, people, cases and sums that a change affects.
 import type { DatabaseSync } from 'node:sqlite';
+import { writeCounted } from './amount-writing.ts';
 import { resolveBodies } from './bodies/resolution.ts';
 import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
@@ -20,22 +21,28 @@ export function relink(db: DatabaseSync, edits: readonly LinkEdit[], stale: read
     [...new Set(affected.flatMap((row) => textOrNull(row[column]) ?? []))].sort();
   unlinkMoved(db, distinct('id'));
   writeVersions(db, affected);
-  for (const body of distinct('body_id')) writePeople(db, body, edits);
+  for (const body of distinct('body_id')) writePeople(db, { body_id: body, only_meeting: null }, edits);
+  const bodiless = db.prepare(
+    'SELECT id FROM meetings WHERE +body_id IS NULL AND id IN (SELECT value FROM json_each(?))',
+  );
+  for (const { id } of bodiless.all(JSON.stringify(distinct('id'))))
+    writePeople(db, { body_id: null, only_meeting: String(id) }, edits);
   for (const scope of distinct('scope')) {
     linkAcrossBodies(db, scope);
     writeCases(db, scope);
+    writeCounted(db, scope);
   }
+  if (affected.some(({ scope }) => scope === null)) writeCounted(db, null);
 }
 
-/** A meeting that lost its body or scope is visited by no later step. */
+/** Removes the links that no later step visits: those of a meeting that gained a body or lost its scope. */
 function unlinkMoved(db: DatabaseSync, meetings: readonly string[]): void {
-  const without = (column: string): string =>
-    `meeting IN (SELECT id FROM meetings WHERE ${column} IS NULL AND id IN (SELECT value FROM json_each(?)))`;
-  const items = `SELECT id FROM items WHERE ${without('scope')}`;
+  const moved = (condition: string): string =>
+    `(SELECT id FROM meetings WHERE ${condition} AND id IN (SELECT value FROM json_each(?)))`;
+  const items = `SELECT id FROM items WHERE meeting IN ${moved('scope IS NULL')}`;
   for (const sql of [
-    `UPDATE ballots SET person = NULL WHERE attendance IN (SELECT id FROM attendance WHERE ${without('body_id')})`,
-    `UPDATE attendance SET person = NULL, person_reason = NULL WHERE ${without('body_id')}`,
-    `UPDATE items SET case_id = NULL, case_reason = NULL WHERE ${without('scope')}`,
+    `DELETE FROM people WHERE only_meeting IN ${moved('+body_id IS NOT NULL')}`,
+    `UPDATE items SET case_id = NULL, case_reason = NULL, next_item = NULL, next_reason = NULL WHERE id IN (${items})`,
     `UPDATE history SET earlier_item = NULL, link_reason = NULL WHERE item IN (${items})`,
     `UPDATE referrals SET next_item = NULL, link_reason = NULL WHERE item IN (${items})`,
   ])

@@ -42,4 +42,13 @@ export const rules = {
   sameTitleWithNumber: 0.3,
   /** Required margin of the best title over the runner-up. */
   titleMargin: 0.1,
+  /** Days within which a title alone identifies a returning matter: an annual meeting may skip a year. */
+  returnDays: 800,
+  /** Days that one proposal takes through its committees and readings. A later grant of the same sum is a new one. */
+  proposalDays: 180,
+  /** Content words that make a title specific to one matter. */
+  specificTitle: 2,
+  /** Content words that the text of a standing item needs to have a subject, and the share of them that must recur. */
+  subjectWords: 5,
+  sameSubject: 0.3,
 } as const;

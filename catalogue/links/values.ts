@@ -10,3 +10,11 @@ export function textOrNull(value: SQLOutputValue | undefined): string | null {
 export function numberOrNull(value: SQLOutputValue | undefined): number | null {
   return typeof value === 'number' ? value : null;
 }
+
+const millisecondsPerDay = 86_400_000;
+
+/** Days since 1970 of a date column; null without a date. */
+export function dayOrNull(value: SQLOutputValue | undefined): number | null {
+  const time = Date.parse(textOrNull(value) ?? '');
+  return Number.isNaN(time) ? null : time / millisecondsPerDay;
+}

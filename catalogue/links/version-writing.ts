@@ -1,6 +1,7 @@
 // Marks the preferred version of each meeting.
 import { hash } from 'node:crypto';
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { entriesOfMeetings } from '../search/definitions.ts';
 import { wordsOf } from '../search/folding.ts';
 import type { Placement } from './bodies/writing.ts';
 import { textOrNull } from './values.ts';
@@ -22,7 +23,7 @@ export function writeVersions(db: DatabaseSync, affected: readonly Placement[]):
     'UPDATE meetings SET preferred = ?1 IS NULL, superseded_by = ?1, meeting_key = ?2, version_reason = ?3 WHERE id = ?4',
   );
   const updateIndex = db.prepare(
-    'UPDATE search_items SET preferred = ? IS NULL WHERE item IN (SELECT id FROM items WHERE meeting = ?)',
+    `UPDATE search_items SET preferred = ?1 IS NULL WHERE item IN (${entriesOfMeetings('m.id = ?2')})`,
   );
   const read = versionReader(db);
   const write = (rows: readonly Row[], isIdentified: boolean): void => {

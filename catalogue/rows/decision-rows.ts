@@ -1,8 +1,9 @@
-// Builds the decision, vote and ballot rows of an item.
-import type { Item, Vote } from '../../schemas/record.ts';
-import type { BallotRow, DecisionRow, VoteRow } from '../tables/decisions.ts';
+// Builds the rows of an item's decisions and votes, and of their details.
+import type { Decision, Item, Vote } from '../../schemas/record.ts';
+import { isListedParty, partyKey } from '../links/parties.ts';
+import type { AmountRow, BallotRow, DecisionRow, DissentRow, ElectionRow, VoteRow } from '../tables/decisions.ts';
 import type { Ids } from './ids.ts';
-import { placeOf, placesOf } from './places.ts';
+import { flag, placeOf, placesOf } from './places.ts';
 
 export function decisionRows(item: Item, ids: Ids): DecisionRow[] {
   return item.decisions.map((decision, index) => ({
@@ -14,11 +15,56 @@ export function decisionRows(item: Item, ids: Ids): DecisionRow[] {
     outcome: decision.outcome,
     outcome_verbatim: decision.outcomeVerbatim,
     votes: JSON.stringify(decision.votes.map((vote) => ids.of(vote))),
-    dissent: JSON.stringify(decision.dissent),
-    amounts: JSON.stringify(decision.amounts),
+    dissent: JSON.stringify(decision.dissent.map(({ person, group, text }) => ({ person, group, text }))),
+    amounts: JSON.stringify(decision.amounts.map(({ evidence: _evidence, ...amount }) => amount)),
     confidence: decision.confidence,
     ...placeOf(decision.evidence),
     places: placesOf(decision.evidence),
+    operative: decision.operative?.map(({ text }) => text).join('\n') || null,
+    operative_places: decision.operative?.length
+      ? placesOf(decision.operative.flatMap(({ evidence }) => evidence))
+      : null,
+  }));
+}
+
+function detailOf(decision: Decision, letter: string, index: number, ids: Ids) {
+  return { id: ids.of(`${decision.id}.${letter}${index + 1}`), decision: ids.of(decision.id), position: index + 1 };
+}
+
+export function amountRows(decision: Decision, ids: Ids): AmountRow[] {
+  return decision.amounts.map(({ value, currency, verbatim, kind = null, evidence = decision.evidence }, index) => ({
+    ...detailOf(decision, 'm', index, ids),
+    value,
+    currency,
+    verbatim,
+    kind,
+    counted: 0,
+    count_reason: null,
+    ...placeOf(evidence),
+  }));
+}
+
+export function dissentRows(decision: Decision, ids: Ids, language: string): DissentRow[] {
+  return decision.dissent.map(({ person, personId = null, group, text, evidence = decision.evidence }, index) => ({
+    ...detailOf(decision, 'n', index, ids),
+    name: person,
+    attendance: ids.person(personId),
+    person: null,
+    party: group,
+    party_key: partyKey(group, language),
+    text,
+    ...placeOf(evidence),
+  }));
+}
+
+export function electionRows(decision: Decision, ids: Ids): ElectionRow[] {
+  return (decision.elected ?? []).map(({ name, personId = null, office, evidence }, index) => ({
+    ...detailOf(decision, 'e', index, ids),
+    name,
+    attendance: ids.person(personId),
+    person: null,
+    office,
+    ...placeOf(evidence),
   }));
 }
 
@@ -43,17 +89,22 @@ export function voteRows(item: Item, ids: Ids): VoteRow[] {
   }));
 }
 
-export function ballotRows(vote: Vote, ids: Ids): BallotRow[] {
-  return vote.ballots.map((ballot, index) => ({
-    id: ids.of(`${vote.id}.b${index + 1}`),
-    vote: ids.of(vote.id),
-    position: index + 1,
-    name: ballot.name,
-    attendance: ids.person(ballot.person),
-    person: null,
-    party: ballot.party,
-    option: ballot.option,
-    basis: ballot.basis,
-    ...placeOf(ballot.evidence),
-  }));
+export function ballotRows(vote: Vote, ids: Ids, language: string): BallotRow[] {
+  return vote.ballots.map(({ name, person, party, option, basis, evidence }, index) => {
+    const isParty = person === null && (party === name || (party === null && isListedParty(name, language)));
+    return {
+      id: ids.of(`${vote.id}.b${index + 1}`),
+      vote: ids.of(vote.id),
+      position: index + 1,
+      name,
+      attendance: ids.person(person),
+      person: null,
+      party: isParty ? name : party,
+      option,
+      basis,
+      ...placeOf(evidence),
+      party_key: partyKey(isParty ? name : party, language),
+      whole_party: flag(isParty),
+    };
+  });
 }

@@ -48,6 +48,8 @@ export function itemRow(
     mentioned_people: JSON.stringify(mentions.people),
     mentioned_organizations: JSON.stringify(mentions.organizations),
     mentioned_places: JSON.stringify(mentions.places),
+    next_item: null,
+    next_reason: null,
   };
 }
 

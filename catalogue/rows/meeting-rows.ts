@@ -1,5 +1,6 @@
 // Builds the meeting and attendance rows.
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { partyKey } from '../links/parties.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
 import type { Ids } from './ids.ts';
 import { optionalFlag, placeOf } from './places.ts';
@@ -54,6 +55,7 @@ export function attendanceRows(record: MinutesRecord, ids: Ids): AttendanceRow[]
     person_reason: null,
     confidence: entry.confidence,
     ...placeOf(entry.evidence),
+    party_key: partyKey(entry.party, record.language),
   }));
 }
 

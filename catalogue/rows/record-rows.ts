@@ -1,12 +1,12 @@
 // Builds all catalogue rows of a record.
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { keywordsOf } from '../facets/keywords.ts';
-import type { BallotRow, DecisionRow, VoteRow } from '../tables/decisions.ts';
+import type { AmountRow, BallotRow, DecisionRow, DissentRow, ElectionRow, VoteRow } from '../tables/decisions.ts';
 import type { DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
 import type { ActionRow, HistoryRow, ReferralRow } from '../tables/handling.ts';
-import type { AttachmentRow, ItemRow, SectionRow } from '../tables/items.ts';
+import type { AttachmentRow, ItemRow, PassageRow, SectionRow } from '../tables/items.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
-import { ballotRows, decisionRows, voteRows } from './decision-rows.ts';
+import { amountRows, ballotRows, decisionRows, dissentRows, electionRows, voteRows } from './decision-rows.ts';
 import { documentRow, issueRows } from './document-rows.ts';
 import { actionRows, historyRows, referralRows } from './handling-rows.ts';
 import { idsOf } from './ids.ts';
@@ -22,7 +22,11 @@ export interface DocumentRows {
   readonly attendance_changes: readonly AttendanceChangeRow[];
   readonly items: readonly ItemRow[];
   readonly sections: readonly SectionRow[];
+  readonly passages: readonly PassageRow[];
   readonly decisions: readonly DecisionRow[];
+  readonly amounts: readonly AmountRow[];
+  readonly dissent: readonly DissentRow[];
+  readonly elections: readonly ElectionRow[];
   readonly votes: readonly VoteRow[];
   readonly ballots: readonly BallotRow[];
   readonly attachments: readonly AttachmentRow[];
@@ -40,7 +44,11 @@ export const noRows: DocumentRows = {
   attendance_changes: [],
   items: [],
   sections: [],
+  passages: [],
   decisions: [],
+  amounts: [],
+  dissent: [],
+  elections: [],
   votes: [],
   ballots: [],
   attachments: [],
@@ -52,11 +60,12 @@ export const noRows: DocumentRows = {
 
 /**
  * The rows of a record, each with all columns. Links between documents (bodies, people, cases) are null: they are found
- * by `links/` when all documents are there.
+ * by `links/` when all documents are there. Passages come from the canonical text instead.
  */
 export function recordRows(record: MinutesRecord, version: string, sha256: string): DocumentRows {
   const ids = idsOf(record);
-  const { items } = record;
+  const { items, language } = record;
+  const decisions = items.flatMap((item) => item.decisions);
   const closed = closedItems(items);
   const keywords = keywordsOf(record);
   return {
@@ -67,9 +76,13 @@ export function recordRows(record: MinutesRecord, version: string, sha256: strin
     attendance_changes: changeRows(record, ids),
     items: items.map((item, index) => itemRow(item, record, ids, closed, keywords[index] ?? [])),
     sections: items.flatMap((item) => sectionRows(item, ids)),
+    passages: [],
     decisions: items.flatMap((item) => decisionRows(item, ids)),
+    amounts: decisions.flatMap((decision) => amountRows(decision, ids)),
+    dissent: decisions.flatMap((decision) => dissentRows(decision, ids, language)),
+    elections: decisions.flatMap((decision) => electionRows(decision, ids)),
     votes: items.flatMap((item) => voteRows(item, ids)),
-    ballots: items.flatMap(({ votes }) => votes.flatMap((vote) => ballotRows(vote, ids))),
+    ballots: items.flatMap(({ votes }) => votes.flatMap((vote) => ballotRows(vote, ids, language))),
     attachments: [
       ...attachmentRows(record.attachments, null, record, ids, closed),
       ...items.flatMap((item) => attachmentRows(item.attachments, item, record, ids, closed)),

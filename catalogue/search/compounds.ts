@@ -20,6 +20,11 @@ const suffixesOf = memoised((language) =>
   wordList('derivations', language).map((suffix) => foldWord(suffix, language)),
 );
 
+const frequentPartsOf = memoised((language) => {
+  const words = wordList('compoundParts', language).map((word) => foldWord(word, language));
+  return new Set(words.flatMap((word) => [word, stemOf(word, language)]));
+});
+
 /** Finds compounds in the vocabulary. */
 export type FindCompounds = (word: string, language: string) => string[];
 
@@ -39,13 +44,16 @@ export function compoundFinder(db: DatabaseSync): FindCompounds {
     const joining = linkingElements[language] ?? [];
     const stem = stemOf(word, language);
     const core = word.startsWith(stem) && stem.length >= searchLimits.compoundLetters ? stem : word;
-    if (core.length < searchLimits.compoundLetters || anyWord.get(language) === undefined) return [];
+    const frequent = frequentPartsOf(language);
+    const isFrequent = frequent.has(word) || frequent.has(stem);
+    if ((core.length < searchLimits.compoundLetters && !isFrequent) || anyWord.get(language) === undefined) return [];
     const isCertain = core.length >= searchLimits.compoundCertain;
     const isWord = (part: string): boolean =>
-      part.length >= searchLimits.compoundRest && (isCertain || exists.get(language, part) !== undefined);
+      part.length >= searchLimits.compoundRest &&
+      (isCertain || frequent.has(part) || exists.get(language, part) !== undefined);
     const rows = holding.all(`"${core}"`, language, searchLimits.compoundCandidates);
     const derived = suffixesOf(language).map((suffix) => core + suffix);
-    const parts: Parts = { derived, word, stem, core, language, joining, isWord };
+    const parts: Parts = { derived, word, stem, core, language, joining, isFrequent, isWord };
     return rows
       .map((row) => String(row.word))
       .filter((candidate) => isFirstPart(candidate, parts) || isCompound(candidate, parts));
@@ -60,6 +68,8 @@ interface Parts {
   readonly core: string;
   readonly language: string;
   readonly joining: readonly string[];
+  /** The word is listed as a frequent part of compounds. */
+  readonly isFrequent: boolean;
   isWord(part: string): boolean;
 }
 
@@ -68,6 +78,7 @@ function isCompound(candidate: string, parts: Parts): boolean {
     const [head, tail] = [candidate.slice(0, at), candidate.slice(at)];
     if (isDerivation(head, tail, parts)) return true;
     const isLast = stemOf(tail, parts.language) === parts.stem;
+    if (isLast && isLastPart(head, parts)) return true;
     if (
       head === '' ? !isLast && beginsWith(tail, parts) : endsAsPart(head, parts) && (isLast || beginsWith(tail, parts))
     )
@@ -90,6 +101,14 @@ function isDerivation(head: string, tail: string, parts: Parts): boolean {
 function isFirstPart(candidate: string, { word, joining }: Parts): boolean {
   const shorter = Math.min(word.length, candidate.length - word.length);
   return joining.length > 0 && candidate.startsWith(word) && shorter >= searchLimits.unknownPart;
+}
+
+/** `Eriken|brücke` and `Rad|weg`: the first part is often a name, or a word that no item has on its own. */
+function isLastPart(head: string, { word, joining, isFrequent }: Parts): boolean {
+  if (isFrequent) return head.length >= searchLimits.compoundRest;
+  return (
+    joining.length > 0 && word.length >= searchLimits.lastPartLetters && head.length >= searchLimits.unknownFirstPart
+  );
 }
 
 /** `spildevands`: a word with an optional linking element. */

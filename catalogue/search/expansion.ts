@@ -13,6 +13,8 @@ export interface Expansion {
   readonly forms: ReadonlySet<string>;
   /** Compounds that contain the term. */
   readonly compounds: ReadonlySet<string>;
+  /** False for a word that no item has in any form. */
+  readonly isKnown: boolean;
 }
 
 export interface ExpandedQuery {
@@ -45,18 +47,20 @@ function expander(db: DatabaseSync, languages: readonly string[]): (term: Term) 
     const forms = new Set<string>();
     const compounds = new Set<string>();
     const [word = ''] = term.words;
-    if (term.kind !== 'word') return { term, forms, compounds };
+    if (term.kind !== 'word') return { term, forms, compounds, isKnown: true };
+    let isKnown = false;
     for (const language of languages) {
       for (const folded of foldingsFor(word, language)) {
         forms.add(folded);
         // Some words are over-stemmed: `budget` has `budg`, `budgettet` has `budget`. So a stem may be the
         // word itself.
         const found = formsOf.all(language, stemOf(folded, language), folded, searchLimits.wordsPerTerm);
+        isKnown ||= found.length > 0;
         for (const row of found) forms.add(String(row.word));
         for (const compound of findCompounds(folded, language)) compounds.add(compound);
       }
     }
-    return { term, forms, compounds: compounds.difference(forms) };
+    return { term, forms, compounds: compounds.difference(forms), isKnown: isKnown || compounds.size > 0 };
   };
 }
 

@@ -2,6 +2,7 @@
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { hasText, hasWords, parseFilter, type TypedFilter } from '../filter.ts';
+import { entriesOfMeetings } from './definitions.ts';
 import { searchLimits } from './limits.ts';
 
 export interface Filters extends TypedFilter {
@@ -48,14 +49,15 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
  */
 function meetingCondition(db: DatabaseSync, column: 'body_id' | 'scope', names: readonly string[]): Condition {
   const values = [JSON.stringify(names)];
-  const meetings = `FROM meetings m WHERE m.${column} IN (SELECT value FROM json_each(?))`;
+  const isNamed = `m.${column} IN (SELECT value FROM json_each(?))`;
+  const meetings = `FROM meetings m WHERE ${isNamed}`;
   const share = db
     .prepare(`SELECT (SELECT count(*) ${meetings}) * 1.0 / count(*) AS share FROM meetings`)
     .get(...values);
   if (Number(share?.share) > searchLimits.gatheredShare)
     return { sql: `s.meeting IN (SELECT m.id ${meetings})`, values };
-  const items = `SELECT k.key FROM search_items k JOIN items i ON i.id = k.item WHERE i.meeting IN (SELECT m.id ${meetings})`;
-  return { sql: `+f.rowid IN (${items})`, values };
+  const items = `SELECT key FROM search_items WHERE item IN (${entriesOfMeetings(isNamed)})`;
+  return { sql: `+f.rowid IN (${items})`, values: [...values, ...values] };
 }
 
 /** Ids of the bodies with this id, else with all these words in a spelling, else with this text in one. */

@@ -1,6 +1,7 @@
 // Tokenises an item with its decisions and sections for the search index.
 import type { DecisionRow } from '../tables/decisions.ts';
-import type { ItemRow, SectionRow } from '../tables/items.ts';
+import type { ItemRow, PassageRow, SectionRow } from '../tables/items.ts';
+import { passagesSuffix } from './definitions.ts';
 import { wordsOf } from './folding.ts';
 
 /** An item with the texts that are searched. */
@@ -8,7 +9,7 @@ export interface SearchedItem {
   readonly id: string;
   readonly language: string;
   readonly title: ItemRow['title'];
-  readonly decisions: readonly Pick<DecisionRow, 'text' | 'outcome'>[];
+  readonly decisions: readonly Pick<DecisionRow, 'text' | 'operative' | 'outcome'>[];
   readonly sections: readonly Pick<SectionRow, 'heading' | 'text'>[];
 }
 
@@ -24,7 +25,17 @@ export function indexedItem({ language, title, decisions, sections }: SearchedIt
   const words = (text: string): string[] => wordsOf(text, language);
   return {
     title: words(title),
-    decisions: decisions.flatMap(({ text }) => words(text)),
+    decisions: decisions.flatMap(({ text, operative }) => words(operative === null ? text : `${text}\n${operative}`)),
     text: sections.flatMap(({ heading, text }) => words(heading === null ? text : `${heading}\n${text}`)),
   };
+}
+
+/** The one entry for the passages of a document, or none if it has none. */
+export function passagesEntry(
+  document: string,
+  language: string,
+  passages: readonly Pick<PassageRow, 'text'>[],
+): SearchedItem[] {
+  const sections = passages.map(({ text }) => ({ heading: null, text }));
+  return sections.length === 0 ? [] : [{ id: document + passagesSuffix, language, title: '', decisions: [], sections }];
 }

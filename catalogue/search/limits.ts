@@ -15,6 +15,10 @@ export const searchLimits = {
   derivationCertain: 10,
   /** Minimum length of a part that is not a known word; shorter ones are syllables, as in `tran|sport`. */
   unknownPart: 5,
+  /** From this length a word is taken as the last part of a compound even if the first part is unknown: `Eriken|brücke`. */
+  lastPartLetters: 6,
+  /** Minimum length of such a first part; shorter ones are prefixes, as in `ver|kosten`. */
+  unknownFirstPart: 4,
   /** Minimum length of the other part of a compound. */
   compoundRest: 3,
   /** Candidate compounds examined, most frequent first. */
@@ -25,6 +29,9 @@ export const searchLimits = {
   ranked: 1_000,
   /** Matches of equal rank around the last one shown that are put in a fixed order. */
   ties: 100,
+  /** Letters that a word needs for a suggestion with one edit, and with two. Shorter words have too many neighbours. */
+  oneEditLetters: 4,
+  twoEditLetters: 9,
   /** Meetings sampled for the language of a body; detection can be wrong for some. */
   meetingsPerBody: 20,
   /** Maximum share of meetings for which collecting item keys before the search saves time. */

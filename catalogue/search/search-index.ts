@@ -1,5 +1,7 @@
 // Adds items to the search index and removes them.
 import type { DatabaseSync } from 'node:sqlite';
+import { textOrNull } from '../links/values.ts';
+import { entriesOfMeetings, isPassages } from './definitions.ts';
 import { type IndexedItem, indexedItem, type SearchedItem } from './indexed-item.ts';
 import { openVocabulary } from './vocabulary.ts';
 
@@ -65,28 +67,34 @@ function distinct({ title, decisions, text }: IndexedItem): ReadonlySet<string> 
   return new Set([...title, ...decisions, ...text]);
 }
 
-/** Reads the items of a document back as they were added. */
+/** Reads the entries of a document back as they were added. */
 function itemReader(db: DatabaseSync) {
-  const items = db.prepare(
-    `SELECT s.key, i.id, i.title, d.language FROM search_items s JOIN items i ON i.id = s.item
-      JOIN documents d ON d.id = i.meeting WHERE i.meeting = ?`,
+  const entries = db.prepare(
+    `SELECT s.key, s.item, s.language, i.title FROM search_items s LEFT JOIN items i ON i.id = s.item
+      WHERE s.item IN (${entriesOfMeetings('m.id = ?1')})`,
   );
-  const decisions = db.prepare('SELECT text, outcome FROM decisions WHERE item = ? ORDER BY position');
+  const decisions = db.prepare('SELECT text, operative, outcome FROM decisions WHERE item = ? ORDER BY position');
   const sections = db.prepare('SELECT heading, text FROM sections WHERE item = ? ORDER BY position');
+  const passages = db.prepare('SELECT text FROM passages WHERE meeting = ? ORDER BY position');
   return (document: string): (SearchedItem & { key: number })[] =>
-    items.all(document).map((row) => ({
-      key: Number(row.key),
-      id: String(row.id),
-      title: String(row.title),
-      language: languageOf(row.language),
-      decisions: decisions
-        .all(String(row.id))
-        .map(({ text, outcome }) => ({ text: String(text), outcome: String(outcome) })),
-      sections: sections.all(String(row.id)).map(({ heading, text }) => ({
-        heading: heading === null || heading === undefined ? null : String(heading),
-        text: String(text),
-      })),
-    }));
+    entries.all(document).map((row) => {
+      const id = String(row.item);
+      return {
+        key: Number(row.key),
+        id,
+        title: textOrNull(row.title) ?? '',
+        language: String(row.language),
+        decisions: decisions.all(id).map(({ text, operative, outcome }) => ({
+          text: String(text),
+          operative: textOrNull(operative),
+          outcome: String(outcome),
+        })),
+        sections: (isPassages(id) ? passages.all(document) : sections.all(id)).map(({ heading, text }) => ({
+          heading: textOrNull(heading),
+          text: String(text),
+        })),
+      };
+    });
 }
 
 /** The language in which a document is searched. */

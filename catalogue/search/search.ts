@@ -3,14 +3,17 @@ import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
 import { parseFilter } from '../filter.ts';
 import { textOrNull } from '../links/values.ts';
+import { isPassages, passagesSuffix } from './definitions.ts';
 import { type ExpandedQuery, expandQuery } from './expansion.ts';
 import { type Condition, conditionsOf, type Filters } from './filters.ts';
 import { columnWeights, searchLimits } from './limits.ts';
 import { parseQuery } from './query-syntax.ts';
-import { type Marked, marked, type Passage, type Snippet, snippetOf } from './snippet.ts';
+import { type Marked, marked, type Snippet, snippetOf } from './snippet.ts';
+import { suggestionFor } from './suggestions.ts';
+import { passageReader } from './texts.ts';
 
 export interface Hit {
-  /** Id of the item, and of its document. */
+  /** Id of the item, and of its document. Text outside the items has the document's id followed by `.text`. */
   readonly item: string;
   readonly document: string;
   readonly number: string | null;
@@ -34,15 +37,59 @@ export interface Found {
   readonly hits: readonly Hit[];
   /** Items that match; `searchLimits.ranked` means that many or more. */
   readonly total: number;
+  /** If nothing matches: the query with its typing errors corrected, provided that it then has matches. */
+  readonly suggestion?: string;
 }
 
-/**
- * Searches an open catalogue; throws `bad_args` for invalid syntax. Matches of the words or their inflections
- * rank before matches in compounds.
- */
-export function search(db: DatabaseSync, typed: string, filters: Filters, limit: number): Found {
-  const query = expandQuery(db, parseQuery(typed), parseFilter(filters).language);
-  const conditions = conditionsOf(db, filters);
+export const sortOrders = ['relevance', 'newest', 'oldest'] as const;
+export type SortOrder = (typeof sortOrders)[number];
+
+/** Undated meetings come last, and the items of a meeting in printed order. */
+export const dateOrder = (sort: SortOrder): string =>
+  `s.date ${sort === 'oldest' ? 'NULLS LAST' : 'DESC'}, s.meeting, s.key`;
+
+export interface SearchOptions extends Filters {
+  readonly sort?: SortOrder | undefined;
+}
+
+/** Searches an open catalogue; throws `bad_args` for invalid syntax. */
+export function search(db: DatabaseSync, typed: string, options: SearchOptions, limit: number): Found {
+  const { language } = parseFilter(options);
+  const { sort = 'relevance' } = options;
+  const query = expandQuery(db, parseQuery(typed), language);
+  const conditions = conditionsOf(db, options);
+  const found =
+    sort === 'relevance' ? byRelevance(db, query, conditions, limit) : byDate(db, query, conditions, limit, sort);
+  if (found.total > 0) return found;
+  const suggestion = suggestionFor(db, typed, query, language, (words) => {
+    const { wide, wanted } = expandQuery(db, parseQuery(words), language);
+    const { sql, values } = matching('(SELECT item FROM search_items WHERE key = f.rowid) AS item', {
+      expression: wide,
+      conditions,
+    });
+    const item = textOrNull(db.prepare(`${sql} LIMIT 1`).get(...values)?.item);
+    return item === null ? null : hitReader(db, { wanted })(item, false);
+  });
+  return suggestion === null ? found : { ...found, suggestion };
+}
+
+function byDate(
+  db: DatabaseSync,
+  query: ExpandedQuery,
+  conditions: readonly Condition[],
+  limit: number,
+  sort: SortOrder,
+): Found {
+  const isCompound = 'f.rowid NOT IN (SELECT rowid FROM search_index WHERE search_index MATCH ?)';
+  const all = { expression: query.wide, conditions: [...conditions, { sql: 'true', values: [] }] };
+  const { sql, values } = matching(`s.item, ${isCompound} AS compound`, all);
+  const rows = db.prepare(`${sql} ORDER BY ${dateOrder(sort)} LIMIT ?`).all(query.narrow, ...values, limit);
+  const view = hitReader(db, query);
+  return { hits: rows.map(({ item, compound }) => view(String(item), compound === 1)), total: countOf(db, all) };
+}
+
+/** Matches of the words or their inflections rank before matches in compounds. */
+function byRelevance(db: DatabaseSync, query: ExpandedQuery, conditions: readonly Condition[], limit: number): Found {
   const narrow = ranked(db, { expression: query.narrow, conditions }, limit);
   const all = { expression: query.wide, conditions };
   const isWider = narrow.items.length < limit && query.wide !== query.narrow;
@@ -120,6 +167,9 @@ function matching(columns: string, { expression, conditions }: IndexQuery): { sq
   return { sql: `SELECT ${columns} FROM search_index f ${join} WHERE ${where}`, values };
 }
 
+const documentHead = `SELECT m.id AS meeting, coalesce(m.title, d.name) AS title, d.first_page AS page_start, NULL AS box,
+  m.organization, m.body, m.date, d.language FROM meetings m JOIN documents d ON d.id = m.id WHERE m.id = ?`;
+
 export function hitReader(
   db: DatabaseSync,
   { wanted }: Pick<ExpandedQuery, 'wanted'>,
@@ -130,7 +180,8 @@ export function hitReader(
   );
   const passagesOf = passageReader(db);
   return (item, byCompound) => {
-    const row = head.get(item) ?? {};
+    const row =
+      (isPassages(item) ? db.prepare(documentHead).get(item.slice(0, -passagesSuffix.length)) : head.get(item)) ?? {};
     const language = textOrNull(row.language) ?? 'und';
     const passages = passagesOf(item);
     return {
@@ -150,19 +201,4 @@ export function hitReader(
       byCompound,
     };
   };
-}
-
-function passageReader(db: DatabaseSync): (item: string) => Passage[] {
-  const decisions = db.prepare('SELECT outcome AS label, text, places FROM decisions WHERE item = ? ORDER BY position');
-  const sections = db.prepare(
-    'SELECT coalesce(heading, role) AS label, text, places FROM sections WHERE item = ? ORDER BY position',
-  );
-  const read = (kind: Passage['kind'], rows: ReturnType<typeof decisions.all>): Passage[] =>
-    rows.map(({ label, text, places }) => ({
-      kind,
-      label: textOrNull(label),
-      text: String(text),
-      places: String(places),
-    }));
-  return (item) => [...read('decision', decisions.all(item)), ...read('section', sections.all(item))];
 }

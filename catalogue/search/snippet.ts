@@ -12,14 +12,16 @@ export interface Marked {
   readonly highlights: readonly (readonly [start: number, end: number])[];
 }
 
-/** A text of an item, and where it is printed. */
+/** A searched text, and where it is printed. */
 export interface Passage {
-  readonly kind: 'title' | 'decision' | 'section';
+  readonly kind: 'title' | 'decision' | 'section' | 'passage';
   /** Heading or role of a section, outcome of a decision. */
   readonly label: string | null;
   readonly text: string;
-  /** JSON of `places`. */
-  readonly places: string;
+  /** JSON of each `places` column. */
+  readonly places: readonly string[];
+  /** For text outside the items, which has no boxes: its page if that is certain, and its offset in the canonical text. */
+  readonly outside?: { readonly page: number | null; readonly start: number };
 }
 
 export interface Snippet extends Marked {
@@ -28,10 +30,12 @@ export interface Snippet extends Marked {
   readonly page: number | null;
   /** [x, y, width, height] of the text on that page. */
   readonly box: Box | null;
+  /** For text outside the items: offsets of the match in the canonical text. */
+  readonly span?: { readonly start: number; readonly end: number };
 }
 
 /** Decisions win over sections that match equally many query terms. */
-const kindWeights: Readonly<Record<Passage['kind'], number>> = { title: 0, section: 1, decision: 2 };
+const kindWeights: Readonly<Record<Passage['kind'], number>> = { title: 0, passage: 1, section: 1, decision: 2 };
 const partWeight = 10;
 
 /** The best passage, cut to the words around its matches; null if none of them matches. */
@@ -70,12 +74,17 @@ function cut(passage: Passage, tokens: Tokens, matches: readonly Match[]): Snipp
   const inside = matches.filter((match) => match.from >= from && match.to <= to);
   const text = before + passage.text.slice(start, end).replaceAll(/\s/g, ' ') + after;
   const at = tokens[first]?.start ?? 0;
+  const { outside } = passage;
   return {
     kind: passage.kind,
     label: passage.label,
     text,
     highlights: rangesOf(tokens, inside, start - before.length),
     ...placeAt(passage, at),
+    ...(outside && {
+      page: outside.page,
+      span: { start: outside.start + at, end: outside.start + (tokens[first]?.end ?? at) },
+    }),
   };
 }
 
@@ -107,7 +116,7 @@ const placesSchema = z.array(z.object({ page: z.int(), box: boxSchema, start: z.
 
 /** The page of a character offset, estimated from the length of the passage on each page. */
 function placeAt({ text, places }: Passage, at: number): { page: number | null; box: Box | null } {
-  const known = placesSchema.parse(JSON.parse(places));
+  const known = places.flatMap((json) => placesSchema.parse(JSON.parse(json)));
   const printed = known.reduce((sum, { start, end }) => sum + end - start, 0);
   let left = text.length === 0 ? 0 : (at / text.length) * printed;
   for (const { page, box, start, end } of known) {

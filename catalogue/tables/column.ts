@@ -76,4 +76,6 @@ export const place = {
 /** All locations of a text that may span pages. */
 export const places = column('json', '[{page, box, start, end}], one for each page it is printed on');
 
+export const partyKey = optional('text', 'the same for all spellings of the party: `venstre` for V and Venstre');
+
 export const confidence = column('real', 'estimated probability that the fact is correct, 0 to 1');

@@ -1,5 +1,5 @@
 // The tables of decisions, votes and ballots.
-import { column, confidence, link, optional, owner, place, places, type Row, table } from './column.ts';
+import { column, confidence, link, optional, owner, partyKey, place, places, type Row, table } from './column.ts';
 
 export const decisions = table({
   name: 'decisions',
@@ -16,15 +16,72 @@ export const decisions = table({
     ),
     outcome_verbatim: optional('text', 'the words that state the outcome'),
     votes: column('json', 'ids of the votes on this decision'),
-    dissent: column('json', '[{person, group, text}]: recorded dissent'),
-    amounts: column('json', '[{value, currency, verbatim}]; one row each in `decision_amounts`'),
+    dissent: column('json', '[{person, group, text}]; one row each in `dissent`'),
+    amounts: column('json', '[{value, currency, verbatim, kind}]; one row each in `amounts`'),
     confidence,
     ...place,
     places,
+    operative: optional('text', 'what the outcome applies to, if `text` only refers to it: one line for each point'),
+    operative_places: optional('json', 'where that is printed, like `places`'),
   },
   indices: ['outcome'],
 });
 export type DecisionRow = Row<typeof decisions>;
+
+export const amounts = table({
+  name: 'amounts',
+  note: 'A sum of money in the text or the operative text of a decision.',
+  columns: {
+    id: column('text', 'decision id and running number: `….i3.d1.m1`'),
+    decision: owner('decisions', 'the decision'),
+    position: column('integer', '1, 2, … as in the record'),
+    value: column('real', 'in units of the currency'),
+    currency: optional('text', 'ISO 4217'),
+    verbatim: column('text', 'as printed'),
+    kind: optional('text', '`expenditure`, `income`, `fee` or `other`; null in records before schema 1.3.0'),
+    counted: column('flag', '1 if it belongs in a sum of adopted expenditure'),
+    count_reason: optional('text', 'why it is or is not counted'),
+    ...place,
+  },
+  indices: [],
+});
+export type AmountRow = Row<typeof amounts>;
+
+export const dissent = table({
+  name: 'dissent',
+  note: 'The recorded dissent of one person or party from a decision.',
+  columns: {
+    id: column('text', 'decision id and running number: `….i3.d1.n1`'),
+    decision: owner('decisions', 'the decision'),
+    position: column('integer', '1, 2, … in printed order'),
+    name: optional('text', 'as printed; null for a whole party or an unnamed minority'),
+    attendance: link('attendance', 'attendance entry of the person'),
+    person: link('people', 'the person across meetings'),
+    party: optional('text', 'as printed'),
+    party_key: partyKey,
+    text: column('text', 'as printed'),
+    ...place,
+  },
+  indices: [],
+});
+export type DissentRow = Row<typeof dissent>;
+
+export const elections = table({
+  name: 'elections',
+  note: 'One person whom a decision elects or appoints.',
+  columns: {
+    id: column('text', 'decision id and running number: `….i3.d1.e1`'),
+    decision: owner('decisions', 'the decision'),
+    position: column('integer', '1, 2, … in printed order'),
+    name: column('text', 'as printed'),
+    attendance: link('attendance', 'attendance entry of the person'),
+    person: link('people', 'the person across meetings'),
+    office: optional('text', 'the office, or the body joined, as printed'),
+    ...place,
+  },
+  indices: [],
+});
+export type ElectionRow = Row<typeof elections>;
 
 export const votes = table({
   name: 'votes',
@@ -66,11 +123,13 @@ export const ballots = table({
     position: column('integer', '1, 2, … in printed order'),
     name: column('text', 'as printed'),
     attendance: link('attendance', 'attendance entry of the voter'),
-    person: link('people', 'the person across meetings, through the attendance entry'),
+    person: link('people', 'the person across meetings; null if a whole party voted'),
     party: optional('text', 'as printed'),
     option: column('text', '`yes`, `no`, `abstain`, `blank`, `absent`, `excused`, `recused`, `not-voting`, `other`'),
     basis: column('text', '`explicit`: printed with the name; `inferred-unanimous`, `inferred-majority`: reserved'),
     ...place,
+    party_key: partyKey,
+    whole_party: column('flag', '1 if a party voted as one'),
   },
   indices: ['option'],
 });

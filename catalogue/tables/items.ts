@@ -34,6 +34,8 @@ export const items = table({
     mentioned_people: column('json', 'people named in an English item'),
     mentioned_organizations: column('json', 'organizations named in an English item'),
     mentioned_places: column('json', 'places named in an English item'),
+    next_item: link('items', 'for a postponed, referred or recommended item: its next treatment'),
+    next_reason: optional('text', 'why that link was or was not made'),
   },
   indices: ['case_number'],
 });
@@ -58,6 +60,22 @@ export const sections = table({
   indices: ['role'],
 });
 export type SectionRow = Row<typeof sections>;
+
+export const passages = table({
+  name: 'passages',
+  note: 'Text that belongs to no item: the header, an appendix, or all of a document without items.',
+  columns: {
+    id: column('text', 'document id and running number: `….s1`'),
+    meeting: owner('meetings', 'the meeting'),
+    position: column('integer', '1, 2, … in printed order'),
+    text: column('text', 'as in the canonical text'),
+    page_start: column('integer', 'first page that it can be on, judged by the facts around it'),
+    page_end: column('integer', 'last page that it can be on'),
+    text_start: column('integer', 'start offset in the canonical text, in UTF-16 units'),
+  },
+  indices: [],
+});
+export type PassageRow = Row<typeof passages>;
 
 export const attachments = table({
   name: 'attachments',

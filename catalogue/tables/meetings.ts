@@ -1,5 +1,16 @@
 // The tables of bodies, meetings, people and attendance.
-import { column, confidence, link, optional, owner, place, type Row, table } from './column.ts';
+import {
+  column,
+  confidence,
+  link,
+  optional,
+  optionalOwner,
+  owner,
+  partyKey,
+  place,
+  type Row,
+  table,
+} from './column.ts';
 
 export const bodies = table({
   name: 'bodies',
@@ -58,10 +69,10 @@ export type MeetingRow = Row<typeof meetings>;
 
 export const people = table({
   name: 'people',
-  note: 'One person across the meetings of one body. Ambiguous attendance entries stay unlinked.',
+  note: 'One person across the meetings of one body. The ambiguous mentions of one name form a row of their own.',
   columns: {
     id: column('text', 'body and folded name: `klithede-kommune/kommunalbestyrelsen/anna-holm`'),
-    body_id: owner('bodies', 'the body'),
+    body_id: optionalOwner('bodies', 'the body, null if it is unknown'),
     name: column('text', 'the name that a user gave, otherwise the most frequent spelling'),
     names: column('json', 'that name, then the other spellings by frequency'),
     parties: column('json', 'all parties printed with the name, the most frequent first'),
@@ -71,6 +82,8 @@ export const people = table({
       'text',
       'key shared by one person in several bodies: the same organization, name and party, or merged by a user',
     ),
+    ambiguous: column('flag', '1 if the name may stand for several people, or for someone who is listed separately'),
+    only_meeting: optionalOwner('meetings', 'where the body is unknown: the meeting in which the person appears'),
   },
   indices: ['name', 'across'],
 });
@@ -98,6 +111,7 @@ export const attendance = table({
     person_reason: optional('text', 'why the entry was or was not linked'),
     confidence,
     ...place,
+    party_key: partyKey,
   },
   indices: ['status', 'name'],
 });

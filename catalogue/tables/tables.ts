@@ -1,9 +1,9 @@
 // Lists the catalogue tables in documentation order.
 import type { Table } from './column.ts';
-import { ballots, decisions, votes } from './decisions.ts';
+import { amounts, ballots, decisions, dissent, elections, votes } from './decisions.ts';
 import { documents, failures, issues } from './documents.ts';
 import { actions, cases, history, referrals } from './handling.ts';
-import { attachments, items, sections } from './items.ts';
+import { attachments, items, passages, sections } from './items.ts';
 import { attendance, attendanceChanges, bodies, meetings, people } from './meetings.ts';
 
 /** Tables derived from a single record. Their rows are added and deleted with the document. */
@@ -14,7 +14,11 @@ export const recordTables = [
   attendanceChanges,
   items,
   sections,
+  passages,
   decisions,
+  amounts,
+  dissent,
+  elections,
   votes,
   ballots,
   attachments,

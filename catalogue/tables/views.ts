@@ -1,4 +1,5 @@
 // Defines the SQL views for common queries.
+import { decided, deferred, ineffective, pending, sqlList } from '../outcomes.ts';
 
 export interface View {
   readonly name: string;
@@ -11,6 +12,23 @@ const meetingColumns = 'm.organization, m.body, m.date, d.language';
 const itemColumns = 'i.id AS item, i.number AS item_number, i.title, i.case_number, i.closed, i.meeting';
 const throughItem = `JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting AND m.preferred
   JOIN documents d ON d.id = m.id`;
+
+/** The resolved body, which has one name for all its spellings. */
+const bodyColumns = 'm.body_id, (SELECT name FROM bodies WHERE id = m.body_id) AS body_name';
+
+/** A ballot or dissent `b` takes its party from the attendance entry `a` if it prints none. */
+const party = 'coalesce(b.party, a.party) AS party';
+const partyKey = 'coalesce(b.party_key, a.party_key) AS party_key';
+
+/** Joins the members `a` of the party of `b` who were present for the item `i` and not recused. */
+export const partyMembers = `attendance a ON a.meeting = m.id AND a.party_key = b.party_key AND a.role NOT IN ('staff', 'guest')
+  AND iif(i.present IS NULL, a.status IN ('present', 'remote'), instr(i.present, json_quote(a.id)))
+  AND NOT EXISTS (SELECT 1 FROM json_each(i.recusals) r WHERE instr(r.value, a.name) OR instr(a.name, r.value))
+  AND NOT EXISTS (SELECT 1 FROM attendance_changes c WHERE c.attendance = a.id AND c.item = i.id AND c.change = 'recusal')`;
+
+/** The meetings `l` of the body of `m`. An agenda does not show that one was held. */
+const heldMeetings =
+  "FROM meetings l JOIN documents ld ON ld.id = l.id WHERE l.body_id = m.body_id AND ld.kind <> 'agenda'";
 
 const meetingCount = 'count(DISTINCT m.meeting_key)';
 const attended = `${meetingCount} FILTER (WHERE a.status IN ('present', 'partial', 'remote'))`;
@@ -26,63 +44,121 @@ export const views: readonly View[] = [
   {
     name: 'decisions_with_meeting',
     note: 'Every decision with its item, body and date.',
-    sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome, x.text, x.confidence, x.page
+    sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome, x.text, x.confidence, x.page,
+      x.operative, ${bodyColumns}
       FROM decisions x ${throughItem}`,
   },
   {
     name: 'rejected_proposals',
-    note: 'Decisions by which something was rejected, and votes that failed.',
-    sql: `SELECT 'decision' AS kind, x.id AS id, ${meetingColumns}, ${itemColumns}, x.text, x.page
-      FROM decisions x ${throughItem} WHERE x.outcome = 'rejected'
+    note: 'Decisions by which something was rejected, and votes that failed. `repeated` is 1 for the vote of a decision that is listed itself.',
+    sql: `SELECT 'decision' AS kind, x.id AS id, ${meetingColumns}, ${itemColumns}, x.text, x.page,
+      x.operative, v.yes, v.no, 0 AS repeated, ${bodyColumns}
+      FROM decisions x ${throughItem} LEFT JOIN votes v ON v.id = (SELECT max(f.id) FROM votes f
+        WHERE f.item = x.item AND f.result IS NOT 'pass' AND instr(x.votes, json_quote(f.id)))
+      WHERE x.outcome = 'rejected'
       UNION ALL
-      SELECT 'vote', x.id, ${meetingColumns}, ${itemColumns}, x.motion, x.page
+      SELECT 'vote', x.id, ${meetingColumns}, ${itemColumns}, x.motion, x.page, NULL, x.yes, x.no,
+      x.id IN (SELECT max(f.id) FROM decisions r JOIN votes f ON f.item = r.item AND f.result IS NOT 'pass'
+        AND instr(r.votes, json_quote(f.id)) WHERE r.item = x.item AND r.outcome = 'rejected' GROUP BY r.id), ${bodyColumns}
       FROM votes x ${throughItem} WHERE x.result = 'fail'`,
   },
   {
     name: 'decision_amounts',
-    note: 'Amounts of money in decisions, one row each.',
+    note: 'Amounts of money in decisions and their operative text, one row each. Add up only those with `counted`, by currency.',
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome,
-      json_extract(a.value, '$.value') AS value, json_extract(a.value, '$.currency') AS currency,
-      json_extract(a.value, '$.verbatim') AS verbatim, x.page
-      FROM decisions x ${throughItem} JOIN json_each(x.amounts) a`,
+      iif(a.value = CAST(a.value AS INTEGER), CAST(a.value AS INTEGER), a.value) AS value, a.currency, a.verbatim,
+      coalesce(a.page, x.page) AS page, a.kind, a.counted, a.count_reason, d.review = 'reviewed' AS reviewed, x.text, x.operative,
+      ${bodyColumns} FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
+  },
+  {
+    name: 'expenditure_years',
+    note: '[Adopted expenditure](linking.md#expenditure) by body, year and currency, with the number of decisions that it rests on and how many of those are in reviewed documents.',
+    sql: `SELECT x.body_id, b.organization, x.body_name, substr(x.date, 1, 4) AS year, x.currency, sum(x.value) AS total,
+      count(DISTINCT x.decision) AS decisions, count(DISTINCT x.decision) FILTER (WHERE x.reviewed) AS reviewed
+      FROM decision_amounts x LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted GROUP BY x.body_id, year, x.currency`,
   },
   {
     name: 'votes_with_ballots',
-    note: 'Every vote with its counts and, where they are printed, the ballots by name; a vote without names has one row.',
+    note: 'Every vote with its counts and, where they are printed, the ballots by name or party; a vote without names has one row.',
     sql: `SELECT x.id AS vote, ${meetingColumns}, ${itemColumns}, x.motion, x.mover, x.seconder, x.method,
-      x.yes, x.no, x.abstain, x.result, b.name, b.party, b."option", b.basis, b.person, x.page
-      FROM votes x ${throughItem} LEFT JOIN ballots b ON b.vote = x.id`,
+      x.yes, x.no, x.abstain, x.result, b.name, ${party}, b."option", b.basis, b.person, x.page,
+      ${partyKey}, b.whole_party, ${bodyColumns}
+      FROM votes x ${throughItem} LEFT JOIN ballots b ON b.vote = x.id LEFT JOIN attendance a ON a.id = b.attendance`,
   },
   {
     name: 'attendance_rate',
     note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present.',
     sql: `SELECT p.id AS person, p.name, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
       ${meetingCount} AS meetings, ${attended} AS present,
-      round(100.0 * ${attended} / ${meetingCount}, 1) AS percent
-      FROM attendance a JOIN people p ON p.id = a.person JOIN bodies b ON b.id = p.body_id
+      round(100.0 * ${attended} / ${meetingCount}, 1) AS percent, p.ambiguous
+      FROM attendance a JOIN people p ON p.id = a.person LEFT JOIN bodies b ON b.id = p.body_id
       JOIN meetings m ON m.id = a.meeting AND m.preferred
       WHERE a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' GROUP BY p.id, year`,
   },
   {
     name: 'voting_record',
-    note: 'How a person voted, ballot by ballot.',
-    sql: `SELECT b.person, p.name, b.party, b."option", b.basis, ${meetingColumns}, ${itemColumns}, x.id AS vote,
-      x.motion, x.result, b.page
-      FROM ballots b JOIN people p ON p.id = b.person JOIN votes x ON x.id = b.vote ${throughItem}`,
+    note: 'How a person voted, ballot by ballot. `basis` is `party` where the minutes give only the vote of the party, and the person was present for it.',
+    sql: `SELECT b.person, p.name, ${party}, b."option", b.basis, ${meetingColumns}, ${itemColumns}, x.id AS vote,
+      x.motion, x.result, b.page, b.id AS ballot, ${partyKey}, p.ambiguous, ${bodyColumns}
+      FROM ballots b JOIN people p ON p.id = b.person JOIN votes x ON x.id = b.vote ${throughItem}
+      LEFT JOIN attendance a ON a.id = b.attendance
+      UNION ALL
+      SELECT a.person, p.name, a.party, b."option", 'party', ${meetingColumns}, ${itemColumns}, x.id,
+      x.motion, x.result, b.page, b.id, b.party_key, p.ambiguous, ${bodyColumns}
+      FROM ballots b JOIN votes x ON x.id = b.vote ${throughItem} JOIN ${partyMembers} JOIN people p ON p.id = a.person
+      WHERE b.whole_party AND NOT EXISTS (SELECT 1 FROM ballots o WHERE o.vote = x.id AND o.id <> b.id
+        AND (o.person = a.person OR o.whole_party AND o.party_key = b.party_key))`,
+  },
+  {
+    name: 'dissent_with_meeting',
+    note: 'Every recorded dissent with its person or party, decision, body and date.',
+    sql: `SELECT b.id AS dissent, b.person, coalesce(p.name, b.name) AS name, ${party}, ${partyKey}, p.ambiguous, b.text,
+      ${meetingColumns}, ${itemColumns}, x.id AS decision, x.outcome, x.operative, b.page, ${bodyColumns}
+      FROM dissent b JOIN decisions x ON x.id = b.decision ${throughItem}
+      LEFT JOIN people p ON p.id = b.person LEFT JOIN attendance a ON a.id = b.attendance`,
+  },
+  {
+    name: 'offices',
+    note: 'Offices over time. With `basis` `election`, a row is one election. With `attendance`, it is an unbroken run of meetings that list the person with one role or title.',
+    sql: `SELECT e.person, p.name, e.office, NULL AS role, 'election' AS basis, m.date AS first_date, m.date AS last_date,
+      1 AS meetings, m.id AS meeting, i.id AS item, ${bodyColumns}
+      FROM elections e JOIN people p ON p.id = e.person JOIN decisions x ON x.id = e.decision ${throughItem}
+      WHERE x.outcome NOT IN ${sqlList(ineffective)}
+      UNION ALL
+      SELECT m.person, p.name, min(m.title), m.role, 'attendance', min(m.date), max(m.date), count(DISTINCT m.meeting_key),
+      min(m.meeting) FILTER (WHERE m.date IS m.since), NULL, ${bodyColumns}
+      FROM (SELECT *, min(date) OVER (PARTITION BY person, role, lower(title), run) AS since FROM (
+        SELECT a.person, a.role, a.title, a.meeting, m.meeting_key, m.date, m.body_id,
+          row_number() OVER (PARTITION BY a.person ORDER BY m.date, a.id)
+          - row_number() OVER (PARTITION BY a.person, a.role, lower(a.title) ORDER BY m.date, a.id) AS run
+        FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred
+        WHERE a.status NOT IN ('absent', 'excused', 'substituted'))) m JOIN people p ON p.id = m.person
+      WHERE m.role IN ('chair', 'vice-chair', 'secretary', 'keeper-of-minutes', 'teller') OR m.title IS NOT NULL AND m.role <> 'guest'
+      GROUP BY m.person, m.role, lower(m.title), m.run`,
   },
   {
     name: 'open_actions',
     note: 'Actions with no deadline, or a deadline after the latest catalogued meeting of the body.',
     sql: `SELECT x.id AS action, ${meetingColumns}, ${itemColumns}, x.text, x.responsible, x.deadline, x.page
       FROM actions x ${throughItem}
-      WHERE x.deadline IS NULL OR m.date IS NULL
-        OR x.deadline > coalesce((SELECT max(last.date) FROM meetings last WHERE last.body_id = m.body_id), m.date)`,
+      WHERE x.deadline IS NULL OR m.date IS NULL OR x.deadline > coalesce((SELECT max(l.date) ${heldMeetings}), m.date)`,
+  },
+  {
+    name: 'open_matters',
+    note: 'Postponed, referred and returned items that [never came back](linking.md#later-treatment). `later_meetings` counts the catalogued meetings of the body since then.',
+    sql: `SELECT ${meetingColumns}, ${itemColumns}, x.id AS decision, x.outcome, x.text, x.operative, x.page, i.case_id,
+      (SELECT count(DISTINCT l.meeting_key) ${heldMeetings} AND l.date > m.date) AS later_meetings, ${bodyColumns}
+      FROM decisions x ${throughItem}
+      WHERE x.outcome IN ${sqlList(deferred)} AND i.next_item IS NULL AND NOT EXISTS
+        (SELECT 1 FROM decisions o WHERE o.item = x.item AND o.position > x.position AND +o.outcome IN ${sqlList(deferred)})`,
   },
   {
     name: 'case_threads',
-    note: 'The items of every case, oldest first within the case, with what was decided.',
+    note: 'The items of every case, oldest first within the case, with what was decided. `status` is `pending` if the item postpones or passes on the matter, otherwise `decided` if it settles it.',
     sql: `SELECT c.id AS "case", c.number, ${meetingColumns}, ${itemColumns}, i.case_reason,
-      group_concat(x.outcome, ', ') AS outcomes, i.page_start AS page
+      group_concat(x.outcome, ', ') AS outcomes, i.page_start AS page,
+      CASE WHEN max(x.outcome IN ${sqlList(pending)}) THEN 'pending' WHEN max(x.outcome IN ${sqlList(decided)}) THEN 'decided' END AS status,
+      i.next_item, group_concat(x.operative, char(10)) AS operative, ${bodyColumns}
       FROM cases c JOIN items i ON i.case_id = c.id JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id
       LEFT JOIN decisions x ON x.item = i.id GROUP BY i.id ORDER BY c.id, m.date, i.meeting, i.position`,
   },

@@ -26,8 +26,8 @@ export interface Gathering {
   close(): Promise<void>;
 }
 
-/** The tables of an export: all of the catalogue's but failures, which belong to documents without a record. */
-export const exportedTables: readonly Table[] = tables.filter(({ name }) => name !== 'failures');
+/** The tables of an export: all of the catalogue's but failures and passages, which do not come from records. */
+export const exportedTables: readonly Table[] = tables.filter(({ name }) => name !== 'failures' && name !== 'passages');
 
 /** Opens an empty gathering in a new file. */
 export function openGathering(file: string): Gathering {

@@ -19,4 +19,10 @@ export interface CatalogueWords {
   readonly organizations: string;
   /** Derivational suffixes that the stemmer leaves: "kloak|ering". */
   readonly derivations: string;
+  /** Nouns that often form part of a compound, although they are short: "Rad|weg". */
+  readonly compoundParts: string;
+  /** Words that a title gains when its matter is taken up again: "Car park (continued)". */
+  readonly resumed: string;
+  /** Names, letters and abbreviations of one party, joined by `=`. A hyphen stands for a space. */
+  readonly parties: string;
 }

@@ -11,8 +11,13 @@ const maxNameLength = 300;
 
 const blackOut = (text: string): string => '█'.repeat(text.length);
 
-export function maskerFor(record: MinutesRecord, withheld: readonly Item[]): (text: string) => string {
-  const patterns = [...namePatterns(record, withheld), ...numberPatterns(record)];
+/** Numbers that are labelled in `otherTexts` are masked too. */
+export function maskerFor(
+  record: MinutesRecord,
+  withheld: readonly Item[],
+  otherTexts: readonly string[] = [],
+): (text: string) => string {
+  const patterns = [...namePatterns(record, withheld), ...numberPatterns(record, otherTexts)];
   return (text) => {
     const numbers = /\d/u.test(text) ? [...personalNumbersIn(text, record.language), ...labelledNumbersIn(text)] : [];
     const names = patterns.flatMap((pattern) =>
@@ -52,8 +57,9 @@ function namePatterns(
 }
 
 /** A number that is labelled once is masked everywhere, because a field may quote it without its label. */
-function numberPatterns({ items, attendance }: MinutesRecord): RegExp[] {
+function numberPatterns({ items, attendance }: MinutesRecord, otherTexts: readonly string[]): RegExp[] {
   const texts = [
+    ...otherTexts,
     ...attendance.map(({ verbatim }) => verbatim),
     ...items.map(({ title, sections }) =>
       [title, ...sections.flatMap(({ heading, text }) => [heading, text])].join('\n'),

@@ -183,7 +183,9 @@ function decided({ matter, number, month, year }: Handling, attendance: readonly
       : `Godkendt med en ramme på ${printed}`
     : 'Forslaget blev forkastet.';
   const amounts =
-    printed === null || !isAdopted ? [] : [{ value: matter.amount ?? 0, currency: 'DKK', verbatim: printed }];
+    printed === null || !isAdopted
+      ? []
+      : [{ value: matter.amount ?? 0, currency: 'DKK', verbatim: printed, kind: 'expenditure' as const }];
   return {
     decisions: [
       decision(number, text, { outcome: isAdopted ? 'adopted' : 'rejected', votes: [`i${number}.v1`], amounts }),

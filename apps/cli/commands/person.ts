@@ -11,10 +11,10 @@ import { peopleText } from '../views/person-view.ts';
 export function addPerson(program: Command): void {
   const command = program
     .command('person')
-    .summary('show the attendance and votes of a person')
+    .summary('show the attendance, offices, votes and dissent of a person')
     .description(
-      'Shows which meetings of a body a person attended and how they voted. Entries are linked within ' +
-        'one body across spellings, roles and parties. Ambiguous entries are listed separately.',
+      'Shows which meetings of a body a person attended, their offices over time, and how they or their party voted and dissented. ' +
+        'Names are linked within one body across spellings, roles and parties. An ambiguous name is marked as such.',
     )
     .argument('<name...>', 'full or partial name, or an id from the people table');
   addCatalogueOptions(command).action(async (words: string[], options: CatalogueOptions, self: Command) => {

@@ -1,7 +1,6 @@
-// `minutebook search`: full-text search of items.
+// `minutebook search`: full-text search.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { Filters } from '../../../catalogue/search/filters.ts';
-import { search } from '../../../catalogue/search/search.ts';
+import { type SearchOptions as Filters, search, sortOrders } from '../../../catalogue/search/search.ts';
 import { outcome } from '../../../schemas/record.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
@@ -21,13 +20,14 @@ const maxHits = 1000;
 export function addSearch(program: Command): void {
   const command = program
     .command('search')
-    .summary('search the text of items')
+    .summary('search the text of the minutes')
     .description(
-      'Searches the titles, decisions and text of items. All words must match, in any inflection or ' +
+      'Searches the titles, decisions and text of items, and the text outside them. All words must match, in any inflection or ' +
         'spelling: `vej` finds `vejene` and `soenderbaek` finds `Sønderbæk`. Derived words and compounds rank last ' +
         '(`kloak` finds `separatkloakering`), and 250000 finds 250.000. ' +
         'Use "quotes" for an exact phrase, lokalplan* for a ' +
-        'prefix, -word or NOT to exclude a word, and OR between alternatives.',
+        'prefix, -word or NOT to exclude a word, and OR between alternatives. ' +
+        'If nothing is found, a correction of typing errors is suggested.',
     )
     .argument('<words...>', 'search terms; protect phrase quotes from the shell: \'"ny cykelsti"\'')
     .option('--body <name>', 'only this body, or bodies whose name has these words')
@@ -39,6 +39,7 @@ export function addSearch(program: Command): void {
     .option('--language <code>', 'only documents in this language: da, en, …')
     .option('--public', 'search only the public view: no closed business or identity numbers')
     .option('--all-versions', 'include superseded drafts and copies')
+    .addOption(new Option('--sort <order>', 'order of the results').choices(sortOrders).default('relevance'))
     .option('--limit <n>', 'maximum number of results', limitFrom, defaultLimit);
   addCatalogueOptions(allowDashedArguments(command)).action(
     async (words: string[], options: SearchOptions, self: Command) => {
@@ -57,6 +58,7 @@ export function addSearch(program: Command): void {
       'finds what the council has rejected since 2010',
     ],
     ['search \'"ny cykelsti"\' skole* -sommerhus --limit 50', 'combines a phrase, a prefix and an excluded word'],
+    ['search legeplads --sort oldest', 'finds the earliest mentions'],
     ['search budget --json | jq -r ".hits[].document"', 'prints the document ids'],
   ]);
 }

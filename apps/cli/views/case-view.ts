@@ -1,6 +1,7 @@
 // The thread of a case into text for people.
 import pc from 'picocolors';
-import type { CaseThread, Step, Way } from '../../../catalogue/case-thread.ts';
+import type { OpenMatter } from '../../../catalogue/browse/open-matters.ts';
+import type { CaseThread, Step, StepAmount, Way } from '../../../catalogue/case-thread.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';
@@ -13,14 +14,48 @@ export function threadText({ number, title, steps }: CaseThread): string {
   return [head, ...steps.map(stepText)].join('\n\n');
 }
 
-function stepText(step: Step): string {
+export function openMattersText(matters: readonly OpenMatter[]): string {
+  const texts = matters.map((matter) => {
+    const { document, page, caseNumber, laterMeetings } = matter;
+    const facts = [
+      `${document.slice(0, shownDigits)}${page === null ? '' : ` p. ${page}`}`,
+      ...(caseNumber === null ? [] : [`case ${oneLine(caseNumber)}`]),
+      `${counted(laterMeetings, 'meeting')} of the body since`,
+    ];
+    return [...headLines(matter), ...decisionLines(matter), `  ${pc.dim(facts.join(' · '))}`].join('\n');
+  });
+  return texts.join('\n\n') || 'No postponed or referred matter is still open.';
+}
+
+function headLines(step: Step | OpenMatter): string[] {
   const body = [step.body, step.organization].filter((part) => part !== null).map((part) => oneLine(part));
   const where = [step.date ?? 'no date', body.join(', '), step.number === null ? '' : `item ${oneLine(step.number)}`];
-  const lines = [
+  return [
     `${pc.cyan(where.filter((part) => part !== '').join(' · '))}${step.closed ? ` ${pc.magenta('closed')}` : ''}`,
     wrapped(pc.bold(oneLine(step.title, longestDecision)), 2),
-    ...step.decisions.map(({ outcome, text }) => wrapped(`${pc.green(outcome)} ${cut(printable(text))}`, 4)),
+  ];
+}
+
+function decisionLines({ outcome, text, operative }: Pick<OpenMatter, 'outcome' | 'text' | 'operative'>): string[] {
+  const points = operative?.split('\n') ?? [];
+  return [
+    wrapped(`${pc.green(outcome)} ${cut(printable(text))}`, 4),
+    ...points.map((point) => wrapped(`→ ${cut(printable(point))}`, 6)),
+  ];
+}
+
+function amountText({ value, currency, kind, counted: isCounted }: StepAmount): string {
+  const note = kind === 'expenditure' && !isCounted ? 'expenditure, not counted in sums' : (kind ?? '');
+  return `      ${value.toLocaleString('en')} ${oneLine(currency ?? '(unknown currency)')} ${pc.dim(note)}`.trimEnd();
+}
+
+function stepText(step: Step): string {
+  const lines = [
+    ...headLines(step),
+    ...step.decisions.flatMap((decision) => [...decisionLines(decision), ...decision.amounts.map(amountText)]),
     ...step.ways.map((way) => wrapped(wayText(way), 4)),
+    ...(step.next ? [`    ${pc.dim('taken up again')} ${oneLine(step.next.body ?? '')} ${step.next.date}`] : []),
+    ...(step.open ? [`    ${pc.yellow('never came back')}`] : []),
     `  ${pc.dim(`${step.document.slice(0, shownDigits)} p. ${step.page} · linked: ${oneLine(step.reason)}`)}`,
   ];
   return lines.join('\n');

@@ -22,8 +22,9 @@ function personText(person: PersonAccount): string {
   const spellings = names.slice(1).map((spelling) => oneLine(spelling));
   const party = parties.map((one) => oneLine(one)).join(', ');
   const span = person.firstDate === null ? '' : `${person.firstDate} to ${person.lastDate}`;
+  const links = person.links.map(({ reason, count }) => `${reason} (${count})`).join(', ');
   const facts = [
-    [body, organization]
+    [body || 'body unknown', organization]
       .filter((part) => part !== null)
       .map((part) => oneLine(part))
       .join(', '),
@@ -31,14 +32,49 @@ function personText(person: PersonAccount): string {
   ];
   return [
     `${pc.bold(oneLine(name))}${party === '' ? '' : ` (${party})`}  ${facts.filter((part) => part !== '').join(' · ')}`,
+    ambiguityText(person),
     spellings.length === 0 ? '' : wrapped(`${pc.dim('also spelled')} ${spellings.join(', ')}`, 2),
     elsewhere.length === 0 ? '' : wrapped(`${pc.dim('also in')} ${elsewhere.map((id) => oneLine(id)).join(', ')}`, 2),
-    wrapped(`${pc.dim('linked by')} ${person.links.map(({ reason, count }) => `${reason} (${count})`).join(', ')}`, 2),
+    links === '' || person.ambiguous ? '' : wrapped(`${pc.dim('linked by')} ${links}`, 2),
     attendanceText(person),
+    officesText(person),
     ballotsText(person),
+    dissentText(person),
   ]
     .filter((part) => part !== '')
     .join('\n');
+}
+
+function ambiguityText({ ambiguous, candidates }: PersonAccount): string {
+  if (!ambiguous) return '';
+  const who = candidates.map(({ name }) => oneLine(name)).join(' or ') || 'more than one person';
+  return wrapped(`${pc.yellow('ambiguous')} may be ${who}; \`minutebook people merge\` or \`rename\` settles it`, 2);
+}
+
+function officesText({ offices, body: own }: PersonAccount): string {
+  const lines = offices.map(({ office, role, basis, body, firstDate, lastDate, meetings }) => {
+    const period = firstDate === lastDate ? (firstDate ?? 'no date') : `${firstDate} to ${lastDate}`;
+    const source = basis === 'election' ? 'elected' : `listed at ${counted(meetings, 'meeting')}`;
+    const where = body === null || body === own ? '' : `, ${oneLine(body)}`;
+    return `    ${period.padEnd(24)}  ${oneLine(office ?? role ?? 'office not stated')}${where} ${pc.dim(`(${source})`)}`;
+  });
+  return lines.length === 0 ? '' : [`  ${pc.dim('offices')}`, ...lines].join('\n');
+}
+
+function dissentText({ dissent }: PersonAccount): string {
+  if (dissent.length === 0) return '';
+  const lines = dissent
+    .slice(0, mostLines)
+    .flatMap(({ date, title, text, party }) => [
+      `    ${date ?? 'no date   '}  ${oneLine(title, 70)}${party === null ? '' : pc.dim(` (party: ${oneLine(party)})`)}`,
+      wrapped(pc.dim(oneLine(text, 300)), 6),
+    ]);
+  const more = dissent.length - mostLines;
+  return [
+    `  ${pc.dim('dissent')}`,
+    ...lines,
+    ...(more > 0 ? [pc.dim(`    and ${more} more; --json shows all`)] : []),
+  ].join('\n');
 }
 
 function attendanceText({ attendance }: PersonAccount): string {
@@ -54,8 +90,8 @@ function ballotsText({ ballots }: PersonAccount): string {
   if (ballots.length === 0) return '';
   const sum = [...Map.groupBy(ballots, ({ option }) => option)].map(([option, cast]) => `${cast.length} ${option}`);
   const lines = ballots.slice(0, mostLines).map(({ date, option, basis, title, motion }) => {
-    const how = basis === 'explicit' ? option : `${option} (inferred)`;
-    return `    ${date ?? 'no date   '}  ${how.padEnd(14)} ${oneLine(motion ?? title, 70)}`;
+    const how = basis === 'explicit' ? option : `${option} (${basis === 'party' ? basis : 'inferred'})`;
+    return `    ${date ?? 'no date   '}  ${how.padEnd(15)} ${oneLine(motion ?? title, 70)}`;
   });
   const more = ballots.length - lines.length;
   return [
@@ -74,7 +110,7 @@ function unlinkedText(unlinked: NamedPeople['unlinked']): string {
     );
   const more = unlinked.length - lines.length;
   return [
-    pc.bold('Entries with this name that could not be linked to a person:'),
+    pc.bold('Attendance entries in which this name is ambiguous:'),
     ...lines,
     ...(more > 0 ? [pc.dim(`  and ${more} more`)] : []),
   ].join('\n');

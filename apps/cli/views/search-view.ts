@@ -1,5 +1,6 @@
 // Formats search results, with the matches highlighted.
 import pc from 'picocolors';
+import { isPassages } from '../../../catalogue/search/definitions.ts';
 import { searchLimits } from '../../../catalogue/search/limits.ts';
 import type { Found, Hit } from '../../../catalogue/search/search.ts';
 import type { Marked } from '../../../catalogue/search/snippet.ts';
@@ -8,7 +9,9 @@ import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';
 
 /** All hits, and how many there are besides. */
-export function foundText({ hits, total }: Found): string {
+export function foundText({ hits, total, suggestion }: Found): string {
+  if (suggestion !== undefined)
+    return `Nothing found. Did you mean: ${pc.bold(oneLine(suggestion, searchLimits.queryCharacters))}`;
   if (hits.length === 0) return 'Nothing found. Try fewer words, a prefix (kloak*) or fewer filters.';
   const more = total - hits.length;
   const many = total >= searchLimits.ranked ? 'More than ' : '';
@@ -22,12 +25,13 @@ function hitText(hit: Hit): string {
   const where = [body.join(', '), hit.date ?? 'no date', hit.number === null ? null : `item ${oneLine(hit.number)}`];
   const marks = [
     hit.outcomes.length === 0 ? null : [...new Set(hit.outcomes)].join(', '),
+    isPassages(item) ? pc.dim('outside the items') : null,
     hit.closed ? pc.magenta('closed') : null,
     hit.caseNumber === null ? null : pc.dim(`case ${oneLine(hit.caseNumber)}`),
     hit.byCompound ? pc.dim('in a compound word') : null,
   ].filter((mark) => mark !== null);
-  const page = snippet?.page ?? hit.page;
-  const evidence = `${document.slice(0, shownDigits)} p. ${page}${boxText(snippet === null ? hit.box : snippet.box)} · ${item.slice(document.length + 1)}`;
+  const page = snippet?.page ?? (isPassages(item) ? null : hit.page);
+  const evidence = `${document.slice(0, shownDigits)}${page === null ? '' : ` p. ${page}`}${boxText(snippet === null ? hit.box : snippet.box)} · ${item.slice(document.length + 1)}`;
   return [
     `${pc.cyan(where.filter((part) => part !== null && part !== '').join(' · '))}  ${marks.join(' · ')}`.trimEnd(),
     wrapped(pc.bold(markedText(hit.title)), 2),

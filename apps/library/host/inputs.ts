@@ -53,6 +53,7 @@ export const inputs = {
       from: text,
       to: text,
       outcome: outcome.optional(),
+      sort: z.enum(['relevance', 'newest', 'oldest']).optional(),
       language: text,
       public: z.boolean().optional(),
       limit: z.int().min(1).max(1000).default(10),

@@ -14,6 +14,7 @@ import { useListKeys } from '../ui/list-keys.ts';
 import { QueryState } from '../ui/states.tsx';
 import { TermBadge } from '../ui/term.tsx';
 import { messages } from './messages.ts';
+import { Operative } from './operative.tsx';
 
 export function CasePage(): ReactNode {
   const t = useMessages(messages);
@@ -41,7 +42,19 @@ export function CasePage(): ReactNode {
   );
 }
 
-function Step({ item, date, body, number, title, page, closed, decisions, references }: CaseStep): ReactNode {
+function Step({
+  item,
+  date,
+  body,
+  number,
+  title,
+  page,
+  closed,
+  decisions,
+  references,
+  next,
+  open,
+}: CaseStep): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const meetings = new Map(
@@ -65,16 +78,23 @@ function Step({ item, date, body, number, title, page, closed, decisions, refere
             </Link>
           </h2>
           {closed && <Badge tone="warning">{t.closed}</Badge>}
+          {open && <Badge tone="warning">{t.neverCameBack}</Badge>}
           <small className="muted">
             {t.page} {page}
           </small>
         </div>
         {decisions.length === 0 && !closed && <p className="muted">{t.noDecision}</p>}
-        {[...new Map(decisions.map(({ text, outcome }) => [text, outcome]))].map(([text, outcome]) => (
-          <p key={text}>
-            <TermBadge kind="outcome" value={outcome} /> {text}
-          </p>
-        ))}
+        {[...new Map(decisions.map((decision) => [`${decision.text} ${decision.operative}`, decision]))].map(
+          ([key, decision]) => (
+            <Decision key={key} {...decision} />
+          ),
+        )}
+        {next && (
+          <small className="muted">
+            {t.takenUp}:{' '}
+            <Link href={links.item(next.item)}>{[next.body, format.date(next.date)].filter(Boolean).join(', ')}</Link>
+          </small>
+        )}
         {[...meetings].map(([label, reference]) => (
           <small key={label} className="muted">
             {t[reference.kind]}:{' '}
@@ -83,5 +103,30 @@ function Step({ item, date, body, number, title, page, closed, decisions, refere
         ))}
       </div>
     </li>
+  );
+}
+
+function Decision({ outcome, text, operative, amounts }: CaseStep['decisions'][number]): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const kinds: Readonly<Record<string, string>> = t.kinds;
+  const labels = amounts.map(({ value, currency, kind, counted }) => {
+    const sum = [kinds[kind ?? 'other'], format.number(value), currency].filter(Boolean).join(' ');
+    return kind === 'expenditure' && !counted ? `${sum} (${t.notCounted})` : sum;
+  });
+  return (
+    <div>
+      <p>
+        <TermBadge kind="outcome" value={outcome} /> {text}
+      </p>
+      <Operative text={operative} />
+      {labels.length > 0 && (
+        <p className="row case-amounts">
+          {[...new Set(labels)].map((label) => (
+            <Badge key={label}>{label}</Badge>
+          ))}
+        </p>
+      )}
+    </div>
   );
 }

@@ -1,4 +1,4 @@
-// Messages of the case page.
+// Messages of the case page and the list of open matters.
 import { defineMessages } from '../frame/language.tsx';
 
 export const messages = defineMessages({
@@ -11,6 +11,16 @@ export const messages = defineMessages({
     referral: 'Referred to',
     history: 'Earlier',
     unlinked: 'not found in the archive',
+    takenUp: 'Taken up again',
+    neverCameBack: 'Never came back',
+    kinds: { expenditure: 'Expenditure', income: 'Income', fee: 'Fee', other: 'Amount' },
+    notCounted: 'not counted in sums',
+    openMatters: 'Open matters',
+    openHelp: 'Postponed and referred matters that no later meeting in the archive takes up.',
+    filter: 'Filter by title, body or year',
+    columns: ['Date', 'Matter', 'Body', 'Outcome'],
+    since: 'Meetings since',
+    noneOpen: 'No open matters found',
   },
   da: {
     case: 'Sag',
@@ -21,5 +31,15 @@ export const messages = defineMessages({
     referral: 'Sendt til',
     history: 'Tidligere',
     unlinked: 'ikke fundet i arkivet',
+    takenUp: 'Genoptaget',
+    neverCameBack: 'Ikke genoptaget',
+    kinds: { expenditure: 'Udgift', income: 'Indtægt', fee: 'Takst', other: 'Beløb' },
+    notCounted: 'ikke talt med i summer',
+    openMatters: 'Uafsluttede sager',
+    openHelp: 'Udsatte og henviste sager, som intet senere møde i arkivet tager op igen.',
+    filter: 'Filtrér på titel, organ eller år',
+    columns: ['Dato', 'Sag', 'Organ', 'Udfald'],
+    since: 'Møder siden',
+    noneOpen: 'Ingen uafsluttede sager fundet',
   },
 });

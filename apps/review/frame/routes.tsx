@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { Link, Route, Switch } from 'wouter';
 import { ArchivePage } from '../archive/archive-page.tsx';
 import { CasePage } from '../cases/case-page.tsx';
+import { OpenMattersPage } from '../cases/open-matters-page.tsx';
 import { DocumentPage } from '../document/document-page.tsx';
 import { PeopleList } from '../people/people-list.tsx';
 import { PersonPage } from '../people/person-page.tsx';
@@ -21,6 +22,7 @@ export function Routes(): ReactNode {
       <Route path="/people" component={PeopleList} />
       <Route path="/person" component={PersonPage} />
       <Route path="/case" component={CasePage} />
+      <Route path="/open-matters" component={OpenMattersPage} />
       <Route path="/teach" component={TeachPage} />
       <Route path="/documents/:id" component={DocumentPage} />
       <Route>

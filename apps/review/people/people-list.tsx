@@ -1,4 +1,4 @@
-// The page that lists everyone in the attendance lists.
+// The page that lists everyone whom the minutes name as attendee, voter, dissenter or elected.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { PeoplePage } from '../../../catalogue/browse/people.ts';
@@ -9,6 +9,7 @@ import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
 import { MergeButton } from '../manage/merge-dialog.tsx';
+import { Badge } from '../ui/badge.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
@@ -41,16 +42,17 @@ export function PeopleList(): ReactNode {
                 </tr>
               </thead>
               <tbody>
-                {people.map(({ id, name, parties, body, organization, firstDate, lastDate }) => (
+                {people.map(({ id, name, parties, body, organization, firstDate, lastDate, ambiguous }) => (
                   <tr key={id}>
                     <td>
                       <Link href={links.person(id)} data-row>
                         {name}
-                      </Link>
+                      </Link>{' '}
+                      {ambiguous && <Badge tone="warning">{t.ambiguous}</Badge>}
                     </td>
                     <td>{parties.join(', ')}</td>
                     <td>
-                      {body} <small className="muted">{organization !== body && organization}</small>
+                      {body || t.unknownBody} <small className="muted">{organization !== body && organization}</small>
                     </td>
                     <td className="nowrap">{format.date(firstDate)}</td>
                     <td className="nowrap">{format.date(lastDate)}</td>

@@ -1,4 +1,4 @@
-// The page of one person: attendance by year, and votes.
+// The page of one person: offices, attendance by year, votes and dissent.
 import './person.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
@@ -14,7 +14,9 @@ import { Button } from '../ui/button.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { TermBadge, useTerm } from '../ui/term.tsx';
+import { Dissent } from './dissent.tsx';
 import { messages } from './messages.ts';
+import { Offices } from './offices.tsx';
 
 export function PersonPage(): ReactNode {
   const query = useCatalogue<PersonDetails>('/v1/person', useFilters(['id']).values);
@@ -25,9 +27,16 @@ export function PersonPage(): ReactNode {
       {(person) => (
         <div className="page stack">
           <Heading {...person} />
+          {person.ambiguous && <Ambiguity {...person} />}
           <div className="person-columns">
-            <Attendance {...person} />
-            <Votes {...person} />
+            <div className="stack">
+              {person.offices.length > 0 && <Offices {...person} />}
+              {person.meetings.length > 0 && <Attendance {...person} />}
+            </div>
+            <div className="stack">
+              {(person.ballots.length > 0 || person.dissent.length === 0) && <Votes {...person} />}
+              {person.dissent.length > 0 && <Dissent {...person} />}
+            </div>
           </div>
         </div>
       )}
@@ -48,7 +57,9 @@ function Heading({ name, names, parties, body, organization, elsewhere }: Person
           ))}
         </div>
         <p className="muted">
-          {[...new Set([body, organization, spellings && `${t.spellings} ${spellings}`])].filter(Boolean).join(' · ')}
+          {[...new Set([body || t.unknownBody, organization, spellings && `${t.spellings} ${spellings}`])]
+            .filter(Boolean)
+            .join(' · ')}
         </p>
         {elsewhere.length > 0 && (
           <p className="row muted">
@@ -65,6 +76,20 @@ function Heading({ name, names, parties, body, organization, elsewhere }: Person
         {t.mentions}
       </Link>
     </div>
+  );
+}
+
+function Ambiguity({ candidates }: PersonDetails): ReactNode {
+  const t = useMessages(messages);
+  return (
+    <p className="notice row">
+      <strong>{t.ambiguous}.</strong> {t.ambiguousHelp} {candidates.length > 0 && t.mayBe}
+      {candidates.map(({ id, name }) => (
+        <Link key={id} href={links.person(id)}>
+          {name}
+        </Link>
+      ))}
+    </p>
   );
 }
 
@@ -150,25 +175,28 @@ function Votes({ ballots }: PersonDetails): ReactNode {
           </tr>
         </thead>
         <tbody>
-          {(byOption.get(values.vote) ?? ballots).map(({ id, document, fact, date, title, motion, option, result }) => (
-            <tr key={id}>
-              <td className="nowrap">{format.date(date)}</td>
-              <td className="person-motion">
-                <Link href={links.document(document, fact)} data-row>
-                  {title}
-                </Link>
-                {motion && (
-                  <p className="truncate muted" title={motion}>
-                    <small>{motion}</small>
-                  </p>
-                )}
-              </td>
-              <td>
-                <TermBadge kind="ballot" value={option} />
-              </td>
-              <td className="muted nowrap">{result && term('result', result)}</td>
-            </tr>
-          ))}
+          {(byOption.get(values.vote) ?? ballots).map(
+            ({ id, document, fact, date, title, motion, option, result, basis }) => (
+              <tr key={id}>
+                <td className="nowrap">{format.date(date)}</td>
+                <td className="person-motion">
+                  <Link href={links.document(document, fact)} data-row>
+                    {title}
+                  </Link>
+                  {motion && (
+                    <p className="truncate muted" title={motion}>
+                      <small>{motion}</small>
+                    </p>
+                  )}
+                </td>
+                <td className="nowrap">
+                  <TermBadge kind="ballot" value={option} />{' '}
+                  {basis === 'party' && <small className="muted">{t.asParty}</small>}
+                </td>
+                <td className="muted nowrap">{result && term('result', result)}</td>
+              </tr>
+            ),
+          )}
         </tbody>
       </table>
     </section>

@@ -3,10 +3,11 @@ import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { MarkedText, SearchResult } from '../../../catalogue/browse/results.ts';
 import type { SimilarList } from '../../../catalogue/browse/similar.ts';
+import { isPassages } from '../../../catalogue/search/definitions.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
-import { links } from '../frame/links.ts';
+import { links, withQuery } from '../frame/links.ts';
 import { Badge } from '../ui/badge.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
@@ -18,11 +19,13 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
   const t = useMessages(messages);
   const format = useFormat();
   const [showsSimilar, setShowsSimilar] = useState(false);
+  const isOutside = isPassages(item);
+  const page = snippet?.page ?? (isOutside ? null : result.page);
   const source = new Set([
     result.date && format.date(result.date),
     result.body,
     result.organization,
-    `${t.page} ${snippet?.page ?? result.page}`,
+    page && `${t.page} ${page}`,
   ]);
   const evidence = evidenceLink(result);
   return (
@@ -30,7 +33,9 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
       <div className="row">
         <h2>
           <Link
-            href={snippet?.highlights.length && title.highlights.length === 0 ? evidence : links.item(item)}
+            href={
+              isOutside || (snippet?.highlights.length && title.highlights.length === 0) ? evidence : links.item(item)
+            }
             data-row
           >
             <span className="muted">{result.number}</span> {title.text ? <Highlighted {...title} /> : '…'}
@@ -39,6 +44,7 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
         {[...new Set(result.outcomes)].map((outcome) => (
           <TermBadge key={outcome} kind="outcome" value={outcome} />
         ))}
+        {isOutside && <Badge>{t.outside}</Badge>}
         {result.closed && <Badge tone="warning">{t.closed}</Badge>}
       </div>
       {snippet?.text && (
@@ -53,9 +59,11 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
             {t.case} {result.caseNumber}
           </Link>
         )}
-        <button type="button" onClick={() => setShowsSimilar(true)}>
-          {t.similar}
-        </button>
+        {!isOutside && (
+          <button type="button" onClick={() => setShowsSimilar(true)}>
+            {t.similar}
+          </button>
+        )}
       </small>
       {showsSimilar && (
         <Dialog wide title={`${t.similar}: ${title.text}`} onClose={() => setShowsSimilar(false)}>
@@ -68,11 +76,12 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
 
 function evidenceLink({ document, item, snippet }: SearchResult): string {
   if (snippet === null) return links.item(item);
-  const link = links.document(document, snippet.fact);
-  // The document page does not list sections as facts, so it needs their span.
-  return snippet.kind === 'section' && snippet.start !== null
-    ? `${link}&start=${snippet.start}&end=${snippet.end}`
-    : link;
+  // The document page does not list sections and passages as facts, so it needs their span.
+  const hasSpan = snippet.kind !== 'decision' && snippet.start !== null;
+  return withQuery(links.document(document), {
+    fact: snippet.fact,
+    ...(hasSpan && { start: String(snippet.start), end: String(snippet.end) }),
+  });
 }
 
 function Highlighted({ text, highlights }: MarkedText): ReactNode {

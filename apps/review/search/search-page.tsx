@@ -10,7 +10,7 @@ import { searchLimits } from '../../../catalogue/search/limits.ts';
 import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages } from '../frame/language.tsx';
-import { links, withQuery } from '../frame/links.ts';
+import { links, type Parameters, withQuery } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
 import { Button } from '../ui/button.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
@@ -25,10 +25,10 @@ const maxSuggestions = 3;
 
 export function SearchPage(): ReactNode {
   const t = useMessages(messages);
-  const filters = useFilters(['q', ...facetNames]);
-  const { q } = filters.values;
+  const filters = useFilters(['q', 'sort', ...facetNames]);
+  const { q, sort } = filters.values;
   const results = useCataloguePages('/v1/search', filters.values, (page: ResultPage) => page.results);
-  const { data: facets } = useCatalogue<SearchFacets>('/v1/search/facets', filters.values);
+  const { data: facets } = useCatalogue<SearchFacets>('/v1/search/facets', { ...filters.values, sort: '' });
   useTitle(q || t.title);
   useListKeys();
   return (
@@ -41,20 +41,34 @@ export function SearchPage(): ReactNode {
           <div className="row">
             <span role="status" className="muted">
               {facets && `${facets.truncated ? t.over : ''} ${t.count(facets.total)}`}
-              {facets && facets.total > 1 && `, ${q ? t.byRelevance : t.byDate}`}
             </span>
             <ActiveFacets facets={facets} filters={filters} />
           </div>
           {facets && facets.total > 0 && (
-            <a className="button small" href={withQuery('/v1/search.csv', filters.values)} download>
-              {t.download}
-            </a>
+            <div className="row">
+              <select
+                aria-label={t.sort}
+                value={sort || (q ? 'relevance' : 'newest')}
+                onChange={({ target }) => filters.set({ sort: target.value === 'relevance' ? '' : target.value })}
+              >
+                {Object.entries(t.orders)
+                  .slice(q ? 0 : 1)
+                  .map(([order, label]) => (
+                    <option key={order} value={order}>
+                      {label}
+                    </option>
+                  ))}
+              </select>
+              <a className="button small" href={withQuery('/v1/search.csv', filters.values)} download>
+                {t.download}
+              </a>
+            </div>
           )}
         </div>
         {/\d/.test(q) && <MatchingCases number={q} />}
         {q && <MatchingPeople query={q} />}
         <div className="card search-results">
-          <PagedList query={results} empty={<EmptyState title={t.nothing}>{t.nothingHelp}</EmptyState>}>
+          <PagedList query={results} empty={<NothingFound parameters={filters.values} />}>
             {(rows) => (
               <ol className="plain-list">
                 {rows.map((result) => (
@@ -67,6 +81,27 @@ export function SearchPage(): ReactNode {
         {results.data?.length === searchLimits.ranked && <p className="notice">{t.capped}</p>}
       </div>
     </div>
+  );
+}
+
+function NothingFound({ parameters }: { readonly parameters: Parameters }): ReactNode {
+  const t = useMessages(messages);
+  const { data, isPlaceholderData } = useCatalogue<ResultPage>('/v1/search', parameters);
+  const suggestion = isPlaceholderData ? undefined : data?.suggestion;
+  return (
+    <EmptyState title={t.nothing}>
+      {suggestion === undefined ? (
+        t.nothingHelp
+      ) : (
+        <p>
+          {t.didYouMean}{' '}
+          <Link href={withQuery('/search', { ...parameters, q: suggestion })} data-row>
+            {suggestion}
+          </Link>
+          ?
+        </p>
+      )}
+    </EmptyState>
   );
 }
 

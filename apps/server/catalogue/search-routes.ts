@@ -5,6 +5,7 @@ import { caseById, caseList, casesQuery, caseTimeline, findCases } from '../../.
 import { facetsOf, searchFacets } from '../../../catalogue/browse/facets.ts';
 import { itemColumns, itemRows } from '../../../catalogue/browse/item-table.ts';
 import { itemsQuery, matchingItems } from '../../../catalogue/browse/matching-items.ts';
+import { listOpenMatters, openMatterPage, openMattersQuery } from '../../../catalogue/browse/open-matters.ts';
 import { typedText } from '../../../catalogue/browse/parameters.ts';
 import { listPeople, peoplePage, peopleQuery, personById, personDetails } from '../../../catalogue/browse/people.ts';
 import { resultPage, resultsOf, resultsQuery } from '../../../catalogue/browse/results.ts';
@@ -22,7 +23,7 @@ const byId = z.strictObject({ id: typedText });
 export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
   addQueryRoute(app, catalogue, {
     url: '/v1/search',
-    summary: 'Search agenda items',
+    summary: 'Search agenda items and the text outside them',
     query: resultsQuery,
     response: resultPage,
     hasPublicView: true,
@@ -54,7 +55,7 @@ export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
   });
   addQueryRoute(app, catalogue, {
     url: '/v1/person',
-    summary: 'The attendance and votes of a person',
+    summary: 'The attendance, offices, votes and dissent of a person',
     query: byId,
     response: personDetails,
     hasPublicView: true,
@@ -75,6 +76,14 @@ export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
     response: caseList,
     hasPublicView: true,
     run: findCases,
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/cases/open',
+    summary: 'List postponed and referred matters that never came back',
+    query: openMattersQuery,
+    response: openMatterPage,
+    hasPublicView: true,
+    run: listOpenMatters,
   });
   addDownload(app.withTypeProvider(), catalogue);
 }

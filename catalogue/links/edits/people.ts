@@ -18,14 +18,19 @@ export interface Person {
 /** Marks the `across` keys that come from an edit. No slug contains a colon. */
 export const mergedPrefix = 'merged:';
 
-export const unlinkedId = (body: string, name: string): string => `${body}/${slug(name)}.unlinked`;
+/** Ends the id of an ambiguous name if a person has the plain one. Commands accept it for any ambiguous name. */
+export const ambiguousSuffix = '.unlinked';
 
 export function editPeople(body: string, linked: LinkedPeople, edits: readonly LinkEdit[]): Person[] {
-  const ambiguous = Map.groupBy(linked.unlinked, ({ entry }) => unlinkedId(body, entry.name));
-  let people: Person[] = [
-    ...linked.people.map(({ key, entries }) => ({ id: `${body}/${slug(key)}`, entries, isLinked: true })),
-    ...Array.from(ambiguous, ([id, entries]) => ({ id, entries, isLinked: false })),
-  ];
+  let people: Person[] = linked.people.map(({ key, entries }) => ({
+    id: `${body}/${slug(key)}`,
+    entries,
+    isLinked: true,
+  }));
+  const taken = new Set(people.map(({ id }) => id));
+  // A name keeps its id when another document makes it ambiguous.
+  for (const [id, entries] of Map.groupBy(linked.unlinked, ({ entry }) => `${body}/${slug(entry.name)}`))
+    people.push({ id: taken.has(id) ? id + ambiguousSuffix : id, entries, isLinked: false });
   for (const edit of edits) {
     if (edit.subject !== 'person') continue;
     const targets = edit.action === 'split' ? edit.targets.slice(0, 1) : edit.targets;
@@ -44,7 +49,10 @@ function peopleOf(people: readonly Person[], reference: Reference): Person[] {
       ({ entry }) => reference.spellings.includes(digestOf(entry.name)) && documents.has(documentAnchor(entry.meeting)),
     ),
   );
-  const byId = (anchored.length > 0 ? anchored : people).filter(({ id }) => digestOf(id) === reference.id);
+  const byId = (anchored.length > 0 ? anchored : people).filter(
+    ({ id, isLinked }) =>
+      digestOf(id) === reference.id || (!isLinked && digestOf(id + ambiguousSuffix) === reference.id),
+  );
   return [...byId, ...anchored].slice(0, 1);
 }
 

@@ -4,8 +4,9 @@ import { hasWords } from '../../filter.ts';
 import { onlyMatch } from '../../lookup.ts';
 import { bodiesNamed } from '../../search/filters.ts';
 import { slug } from '../names.ts';
+import { mentionTables } from '../people-writing.ts';
 import { textOrNull } from '../values.ts';
-import { unlinkedId } from './people.ts';
+import { ambiguousSuffix } from './people.ts';
 import type { NewEdit } from './repository.ts';
 
 /** One document in which a body or person appears. */
@@ -24,27 +25,34 @@ export interface Subject {
   readonly name: string;
   readonly body: string;
   readonly across: string | null;
+  readonly ambiguous: boolean;
   readonly appearances: readonly Appearance[];
 }
 
 const shared = 'm.id AS document, d.name AS file, m.date, m.organization, m.body_id';
+const mentions = mentionTables.map(
+  ({ table, owner }) => `UNION ALL SELECT i.meeting, x.person, x.name, NULL FROM ${table} x
+    JOIN ${owner}s o ON o.id = x.${owner} JOIN items i ON i.id = o.item WHERE x.attendance IS NULL`,
+);
 const queries = {
   body: `SELECT ${shared}, b.id, b.name, m.body AS printed, m.body_reason AS reason
     FROM bodies b JOIN meetings m ON m.body_id = b.id JOIN documents d ON d.id = m.id`,
-  person: `SELECT ${shared}, p.id, coalesce(p.name, a.name) AS name, p.across, a.name AS printed, a.person_reason AS reason
-    FROM attendance a JOIN meetings m ON m.id = a.meeting JOIN documents d ON d.id = m.id
-    LEFT JOIN people p ON p.id = a.person WHERE m.body_id IS NOT NULL`,
+  person: `SELECT ${shared}, p.id, p.name, p.across, p.ambiguous, a.name AS printed, max(a.reason) AS reason
+    FROM (SELECT meeting, person, name, person_reason AS reason FROM attendance ${mentions.join(' ')}) a
+    JOIN meetings m ON m.id = a.meeting JOIN documents d ON d.id = m.id JOIN people p ON p.id = a.person
+    WHERE m.body_id IS NOT NULL GROUP BY m.id, p.id, a.name`,
 };
 
-/** By id. The unlinked attendance entries of one name and body count as one person, so that they can be merged. */
+/** By id. */
 export function listSubjects(db: DatabaseSync, kind: NewEdit['subject']): Subject[] {
   const rows = db.prepare(`${queries[kind]} ORDER BY m.date, m.id`).iterate();
-  const groups = Map.groupBy(rows, (row) => textOrNull(row.id) ?? unlinkedId(String(row.body_id), String(row.name)));
+  const groups = Map.groupBy(rows, ({ id }) => String(id));
   return Array.from(groups, ([id, group]) => ({
     id,
     name: String(group[0]?.name),
     body: String(group[0]?.body_id),
     across: textOrNull(group[0]?.across),
+    ambiguous: group[0]?.ambiguous === 1,
     appearances: group.map((row) => ({
       document: String(row.document),
       file: String(row.file),
@@ -70,6 +78,7 @@ export function spellingsOf({ name, appearances }: Subject): string[] {
 export function findSubject(subjects: readonly Subject[], kind: NewEdit['subject'], typed: string): Subject {
   const tests: ((subject: Subject) => boolean)[] = [
     ({ id }) => id === typed,
+    ({ id, ambiguous }) => ambiguous && id + ambiguousSuffix === typed,
     ({ name }) => slug(name) === slug(typed),
     (subject) => spellingsOf(subject).map(slug).includes(slug(typed)),
     (subject) => spellingsOf(subject).some((name) => hasWords(name, typed, 'und')),

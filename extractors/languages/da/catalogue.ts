@@ -21,4 +21,10 @@ export const catalogue: CatalogueWords = {
   bodies: 'udvalg råd nævn gruppe bestyrelse',
   organizations: 'forening grundejerforening ejerforening andelsboligforening kommune selskab',
   derivations: 'ering ere ning ing else',
+  compoundParts: 'vej sti bro hal hus bad torv park plan have skole plads byg',
+  resumed: 'genoptaget genoptagelse genbehandling fornyet fortsat udsat behandling endelig',
+  parties: `socialdemokratiet=socialdemokraterne=a=s radikale-venstre=det-radikale-venstre=radikale=de-radikale=b=rv
+    konservative=det-konservative-folkeparti=konservative-folkeparti=de-konservative=c=kf nye-borgerlige=d=nb
+    socialistisk-folkeparti=f=sf liberal-alliance=i=la moderaterne=m dansk-folkeparti=o=df venstre=v
+    danmarksdemokraterne=æ=dd enhedslisten=enhedslisten-de-rød-grønne=ø=el alternativet=å=alt`,
 };

@@ -18,4 +18,8 @@ export const catalogue: CatalogueWords = {
   bodies: 'ausschuss rat kommission gruppe vorstand',
   organizations: 'verein gemeinde stadt',
   derivations: 'isierung isation ierung ieren ung',
+  compoundParts: 'weg bad hof bau haus dach zaun park plan halle platz schule straße brücke',
+  resumed: 'wiedervorlage erneut erneute fortsetzung vertagt beratung',
+  parties:
+    'grüne=die-grünen=grünen=bündnis-90-die-grünen=b90-grüne linke=die-linke fdp=freie-demokraten freie-wähler=fw',
 };

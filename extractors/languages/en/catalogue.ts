@@ -20,4 +20,7 @@ export const catalogue: CatalogueWords = {
   bodies: 'committee commission board council group panel authority agency',
   organizations: 'association homeowners society club city town township parish council',
   derivations: 'age',
+  compoundParts: '',
+  resumed: 'continued resumed deferred postponed tabled revisited reconsideration',
+  parties: 'labour=lab conservative=con liberal-democrat=lib-dem=ld republican=r democrat=democratic=d',
 };

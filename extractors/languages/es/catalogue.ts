@@ -15,4 +15,7 @@ export const catalogue: CatalogueWords = {
   bodies: 'comisión comité consejo grupo',
   organizations: 'asociación ayuntamiento comunidad',
   derivations: 'ado',
+  compoundParts: '',
+  resumed: 'continuación aplazado aplazada reanudación',
+  parties: 'partido-popular=popular=pp partido-socialista-obrero-español=socialista=psoe izquierda-unida=iu',
 };

@@ -16,4 +16,8 @@ export const catalogue: CatalogueWords = {
   bodies: 'kunta jaosto ryhmä hallitus',
   organizations: 'yhdistys kunta kaupunki',
   derivations: 'ointi öinti minen',
+  compoundParts: 'tie katu talo silta halli koulu kaava puisto',
+  resumed: 'jatkokäsittely uudelleenkäsittely uudelleen jatkoa',
+  parties: `kokoomus=kok keskusta=kesk perussuomalaiset=ps vihreät=vihr vasemmistoliitto=vas kristillisdemokraatit=kd
+    sosialidemokraatit=sdp=sd`,
 };

@@ -17,4 +17,7 @@ export const catalogue: CatalogueWords = {
   bodies: 'commission comité conseil groupe bureau',
   organizations: 'association commune ville',
   derivations: 'age',
+  compoundParts: '',
+  resumed: 'suite reprise reporté reportée réexamen',
+  parties: 'parti-socialiste=ps les-républicains=lr rassemblement-national=rn parti-communiste-français=pcf',
 };

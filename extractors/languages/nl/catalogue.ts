@@ -16,4 +16,7 @@ export const catalogue: CatalogueWords = {
   bodies: 'commissie raad groep bestuur',
   organizations: 'vereniging stichting gemeente',
   derivations: 'ering eren ing',
+  compoundParts: 'weg pad hal bad brug huis bouw park plan plein school straat',
+  resumed: 'vervolg aangehouden uitgesteld hernieuwde behandeling',
+  parties: 'groenlinks=groen-links=gl christenunie=cu pvda=partij-van-de-arbeid pvdd=partij-voor-de-dieren',
 };

@@ -16,4 +16,8 @@ export const catalogue: CatalogueWords = {
   bodies: 'utvalg utval råd nemnd gruppe komite styre',
   organizations: 'forening sameie borettslag kommune',
   derivations: 'ering ere ning ing else',
+  compoundParts: 'vei veg sti bro bru hall hus bad torg park plan skole plass bygg',
+  resumed: 'gjenopptatt gjenopptakelse fornyet fortsatt utsatt behandling sluttbehandling endelig',
+  parties: `arbeiderpartiet=arbeidarpartiet=a=ap høyre=høgre=h fremskrittspartiet=framstegspartiet=frp senterpartiet=sp
+    sosialistisk-venstreparti=sv venstre=v kristelig-folkeparti=kristeleg-folkeparti=krf miljøpartiet-de-grønne=mdg rødt=raudt=r`,
 };

@@ -15,4 +15,7 @@ export const catalogue: CatalogueWords = {
   bodies: 'comissão comitê conselho grupo',
   organizations: 'associação município condomínio',
   derivations: 'agem',
+  compoundParts: '',
+  resumed: 'continuação adiado adiada retomada reapreciação',
+  parties: 'partido-socialista=ps partido-social-democrata=psd bloco-de-esquerda=be partido-dos-trabalhadores=pt',
 };

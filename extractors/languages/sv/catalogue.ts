@@ -16,4 +16,8 @@ export const catalogue: CatalogueWords = {
   bodies: 'utskott nämnd råd grupp styrelse',
   organizations: 'förening bostadsrättsförening samfällighetsförening kommun',
   derivations: 'ering era ning ande',
+  compoundParts: 'väg stig bro hall hus bad torg park plan skola plats gata',
+  resumed: 'återupptaget återremitterat återremiss bordlagt bordlagd fortsatt förnyad behandling',
+  parties: `socialdemokraterna=s moderaterna=m centerpartiet=c liberalerna=l vänsterpartiet=v miljöpartiet=mp
+    kristdemokraterna=kd sverigedemokraterna=sd svenska-folkpartiet=sfp`,
 };

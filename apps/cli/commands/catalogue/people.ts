@@ -35,7 +35,8 @@ async function listPeople(options: CatalogueOptions & { body?: string }, self: C
     return { ...fields, names: spellingsOf(person), documents: appearances.length };
   });
   const lines = people.map(
-    ({ id, names, documents }) => `${oneLine(names.join(' = '))} · ${counted(documents, 'document')}\n  ${id}`,
+    ({ id, names, documents, ambiguous }) =>
+      `${oneLine(names.join(' = '))}${ambiguous ? ' (ambiguous)' : ''} · ${counted(documents, 'document')}\n  ${id}`,
   );
   if (settingsOf(self).json) printJson({ people });
   else print(lines.join('\n') || 'No document lists its attendance.');

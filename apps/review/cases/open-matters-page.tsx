@@ -1,0 +1,91 @@
+// The page of postponed and referred matters that never came back.
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import type { OpenMatter, OpenMatterPage } from '../../../catalogue/browse/open-matters.ts';
+import { useCataloguePages } from '../frame/catalogue.ts';
+import { useFilters } from '../frame/filters.ts';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
+import { useTitle } from '../frame/title.ts';
+import { Badge } from '../ui/badge.tsx';
+import { FilterField } from '../ui/filter-field.tsx';
+import { useListKeys } from '../ui/list-keys.ts';
+import { PagedList } from '../ui/paged-list.tsx';
+import { EmptyState } from '../ui/states.tsx';
+import { TermBadge } from '../ui/term.tsx';
+import { messages } from './messages.ts';
+import { Operative } from './operative.tsx';
+
+export function OpenMattersPage(): ReactNode {
+  const t = useMessages(messages);
+  const { values, set } = useFilters(['q']);
+  const query = useCataloguePages('/v1/cases/open', values, (page: OpenMatterPage) => page.matters);
+  useTitle(t.openMatters);
+  useListKeys();
+  return (
+    <div className="page stack">
+      <div>
+        <h1>{t.openMatters}</h1>
+        <p className="muted">{t.openHelp}</p>
+      </div>
+      <div className="card stack">
+        <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
+        <PagedList query={query} empty={<EmptyState title={t.noneOpen} />}>
+          {(matters) => (
+            <table className="table">
+              <thead>
+                <tr>
+                  {t.columns.map((heading) => (
+                    <th key={heading}>{heading}</th>
+                  ))}
+                  <th className="numeric">{t.since}</th>
+                </tr>
+              </thead>
+              <tbody>
+                {matters.map((matter) => (
+                  <MatterRow key={matter.item} {...matter} />
+                ))}
+              </tbody>
+            </table>
+          )}
+        </PagedList>
+      </div>
+    </div>
+  );
+}
+
+function MatterRow(matter: OpenMatter): ReactNode {
+  const { item, body, organization, caseId } = matter;
+  const t = useMessages(messages);
+  const format = useFormat();
+  return (
+    <tr>
+      <td className="nowrap">{format.date(matter.date)}</td>
+      <td className="open-matter">
+        <div className="row">
+          <Link href={links.item(item)} data-row>
+            {matter.title || '…'}
+          </Link>
+          {matter.closed && <Badge tone="warning">{t.closed}</Badge>}
+          {caseId && (
+            <small>
+              <Link href={links.case(caseId)}>
+                {t.case} {matter.caseNumber}
+              </Link>
+            </small>
+          )}
+        </div>
+        <p className="muted">{matter.text}</p>
+        <Operative text={matter.operative} />
+      </td>
+      <td>
+        {body} <small className="muted">{organization !== body && organization}</small>
+      </td>
+      <td>
+        <TermBadge kind="outcome" value={matter.outcome} />
+      </td>
+      <td className="numeric">{format.number(matter.laterMeetings)}</td>
+    </tr>
+  );
+}

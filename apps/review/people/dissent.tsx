@@ -1,0 +1,40 @@
+// The recorded dissent of a person or their party, newest first.
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import type { PersonDetails } from '../../../catalogue/browse/people.ts';
+import { Operative } from '../cases/operative.tsx';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
+import { TermBadge } from '../ui/term.tsx';
+import { messages } from './messages.ts';
+
+export function Dissent({ dissent }: PersonDetails): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  return (
+    <section className="card">
+      <h2>{t.dissent}</h2>
+      <table className="table">
+        <tbody>
+          {dissent.toReversed().map(({ id, document, fact, date, title, text, outcome, operative, party }) => (
+            <tr key={id}>
+              <td className="nowrap">{format.date(date)}</td>
+              <td className="person-motion">
+                <Link href={links.document(document, fact)} data-row>
+                  {title}
+                </Link>{' '}
+                {party && <small className="muted">{t.asParty}</small>}
+                <Operative text={operative} />
+                <p className="muted">{text}</p>
+              </td>
+              <td>
+                <TermBadge kind="outcome" value={outcome} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}

@@ -1,0 +1,57 @@
+// Lists the postponed and referred matters that never came back, a page at a time.
+import type { DatabaseSync } from 'node:sqlite';
+import * as z from 'zod';
+import { bodiesNamed } from '../search/filters.ts';
+import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
+
+export const openMattersQuery = z.strictObject({
+  q: typedText.default('').describe('words in the title, case number, body, organization or date'),
+  body: typedText.min(1).optional().describe('id or name of a body'),
+  cursor: z.coerce.number().int().min(0).default(0).describe('`next` of the previous page'),
+  limit: pageSize(50),
+});
+
+const openMatter = z.object({
+  item: z.string(),
+  document: z.string(),
+  organization: optionalText,
+  body: optionalText,
+  date: optionalText,
+  number: optionalText,
+  title: z.string(),
+  closed: z.boolean(),
+  caseId: optionalText,
+  caseNumber: optionalText,
+  outcome: z.string(),
+  text: z.string(),
+  operative: optionalText,
+  page: z.int().nullable(),
+  laterMeetings: z.int().describe('catalogued meetings of the body since then'),
+});
+export type OpenMatter = z.infer<typeof openMatter>;
+
+export const openMatterPage = z.object({ matters: z.array(openMatter).describe('newest first'), next: optionalText });
+export type OpenMatterPage = z.infer<typeof openMatterPage>;
+
+export function listOpenMatters(
+  db: DatabaseSync,
+  { q, body, cursor, limit }: z.infer<typeof openMattersQuery>,
+): OpenMatterPage {
+  db.function('has_words', wordMatcher(q));
+  // The page is chosen first, because counting the later meetings of every matter would be slow.
+  const rows = db
+    .prepare(
+      `SELECT o.*, meeting AS document, coalesce(body_name, body) AS body, item_number AS number, case_id AS caseId,
+          case_number AS caseNumber, later_meetings AS laterMeetings
+        FROM open_matters o WHERE decision IN (SELECT decision FROM open_matters
+          WHERE has_words(concat_ws(' ', title, case_number, body, organization, date))
+            AND (?1 IS NULL OR body_id IN (SELECT value FROM json_each(?1)))
+          ORDER BY date DESC, meeting, page, decision LIMIT ?2 OFFSET ?3)
+        ORDER BY date DESC, meeting, page, decision`,
+    )
+    .all(body === undefined ? null : JSON.stringify(bodiesNamed(db, body)), limit + 1, cursor);
+  return openMatterPage.parse({
+    matters: rows.slice(0, limit).map((row) => ({ ...row, closed: row.closed === 1 })),
+    next: rows.length > limit ? String(cursor + limit) : null,
+  });
+}

@@ -1,0 +1,89 @@
+// Decides which amounts belong in a sum of expenditure, so that money that is printed several times counts once.
+import { termsOf } from '../facets/terms.ts';
+import { rules } from './rules.ts';
+import { type Titled, titleIndex, titleMatch } from './titles.ts';
+
+/** An item of a preferred document. */
+export interface MoneyItem extends Titled {
+  readonly id: string;
+  readonly parent: string | null;
+  /** Null if the organization is unknown, so that no other meeting can be compared. */
+  readonly scope: string | null;
+  readonly meeting: string;
+  readonly day: number | null;
+  readonly bodyId: string | null;
+  readonly caseId: string | null;
+  readonly hasCaseNumber: boolean;
+  /** It rejects, withdraws or passes on what was proposed, and adopts nothing. */
+  readonly isIneffective: boolean;
+}
+
+/** Expenditure in an adopted decision. */
+export interface Grant {
+  readonly id: string;
+  readonly item: MoneyItem;
+  readonly decision: string;
+  /** Value and currency. */
+  readonly sum: string;
+  /** The words that state it: the decision's own, or else its operative text. */
+  readonly wording: string;
+  readonly isOperative: boolean;
+}
+
+/** Why a grant is left out of sums, by id. Both lists are of one organization, and the grants in order of time. */
+export function repeatedGrants(grants: readonly Grant[], items: readonly MoneyItem[]): Map<string, string> {
+  const sumsOf = new Map(
+    Array.from(
+      Map.groupBy(grants, ({ item }) => item),
+      ([item, own]) => [item, new Set(own.map(({ sum }) => sum))],
+    ),
+  );
+  const withTitle = titleIndex(items.filter((item) => item.isIneffective || sumsOf.has(item)));
+  const bySum = Map.groupBy(grants, ({ sum, item }) => `${sum} ${item.meeting}`);
+  const byCase = Map.groupBy(grants, ({ sum, item }) => `${sum} ${item.caseId ?? item.id}`);
+  const reasons = new Map<string, string>();
+  for (const grant of grants) {
+    const { id, item, sum } = grant;
+    const after = (same: readonly Grant[] = []): readonly Grant[] => same.slice(same.indexOf(grant) + 1);
+    if (after(bySum.get(`${sum} ${item.meeting}`)).some((other) => isRestated(grant, other)))
+      reasons.set(id, 'another decision of the item states it');
+    else if (after(byCase.get(`${sum} ${item.caseId ?? item.id}`)).some((other) => isNextStep(item, other.item)))
+      reasons.set(id, 'a later meeting grants the same sum in this case');
+    else if (
+      withTitle(item).some((other) => decidesAfter(item, other) && isSameMatter(grant, other, sumsOf.get(other)))
+    )
+      reasons.set(id, 'another body decided the same matter later');
+  }
+  return reasons;
+}
+
+/** Two decisions of one item that each word their own grant are two grants, even if the sums are equal. */
+function isRestated(one: Grant, other: Grant): boolean {
+  if (one.item.parent === other.item.id || other.item.parent === one.item.id) return true;
+  if (one.item !== other.item || one.decision === other.decision) return false;
+  return one.isOperative !== other.isOperative || one.wording === other.wording;
+}
+
+/** One body may file unrelated grants under one case number, so there the titles must agree too. */
+function isNextStep(item: MoneyItem, later: MoneyItem): boolean {
+  return isSoonAfter(item, later) && (item.bodyId !== later.bodyId || titleMatch(item, later) > 0);
+}
+
+/** A committee's approval yields to the council's own sum, or to its refusal. */
+function decidesAfter(item: MoneyItem, later: MoneyItem): boolean {
+  const isOtherCase = item.hasCaseNumber && later.hasCaseNumber && item.caseId !== later.caseId;
+  const isOtherBody = item.bodyId !== null && later.bodyId !== null && item.bodyId !== later.bodyId;
+  return isOtherBody && !isOtherCase && isSoonAfter(item, later) && item.day !== later.day;
+}
+
+/** Every committee may have an item "Applications" with grants of its own, so a matching title is not enough. */
+function isSameMatter({ item, sum }: Grant, later: MoneyItem, sums: ReadonlySet<string> | undefined): boolean {
+  if (item.caseId !== null && item.caseId === later.caseId) return true;
+  const words = termsOf(item.title, item.language).length;
+  return sums === undefined ? words >= rules.specificTitle : words > 0 && sums.has(sum);
+}
+
+function isSoonAfter(item: MoneyItem, later: MoneyItem): boolean {
+  if (item.scope === null || item.day === null || later.day === null || item.meeting === later.meeting) return false;
+  return later.day >= item.day && later.day - item.day <= rules.proposalDays;
+}

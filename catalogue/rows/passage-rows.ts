@@ -1,0 +1,78 @@
+// Builds the rows of the text that belongs to no item, from the canonical text.
+import type { Span } from '../../extractors/text/span.ts';
+import type { Evidence } from '../../schemas/evidence.ts';
+import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import type { PassageRow } from '../tables/items.ts';
+
+type Passage = Span & Pick<PassageRow, 'page_start' | 'page_end'>;
+
+/** The lines of the body that are outside all items. Running headers follow the form feed, and are left out. */
+export function linesOutsideItems({ items }: MinutesRecord, text: string): Span[] {
+  const end = text.includes('\f') ? text.indexOf('\f') : text.length;
+  const covered = [...items.flatMap(spanOf), { start: end, end: text.length }].sort(
+    (one, other) => one.start - other.start,
+  );
+  const lines: Span[] = [];
+  let from = 0;
+  for (const { start, end: next } of covered) {
+    for (const { 0: line, index } of text.slice(from, Math.max(from, start)).matchAll(/[^\n]+/g))
+      if (/[\p{L}\p{N}]/u.test(line)) lines.push({ start: from + index, end: from + index + line.length });
+    from = Math.max(from, next);
+  }
+  return lines;
+}
+
+/** From the heading to the end of the last section. */
+function spanOf({ evidence: [heading, ...more], sections }: Item): Span[] {
+  if (heading === undefined) return [];
+  const rest = [...more, ...sections.flatMap(({ evidence }) => evidence)];
+  return [{ start: heading.start, end: rest.reduce((last, { end }) => Math.max(last, end), heading.end) }];
+}
+
+/** Joins adjacent lines that lie on the same pages. A table of contents is left out, as it would repeat every title. */
+export function passageRows(record: MinutesRecord, text: string, lines: readonly Span[]): PassageRow[] {
+  const titles = new Set(record.items.map(({ title }) => lettersOf(title).join(' ')));
+  const pagesOf = pageFinder(record, text);
+  const passages: Passage[] = [];
+  for (const line of lines) {
+    const printed = text.slice(line.start, line.end);
+    const words = lettersOf(printed);
+    // The first word may be "Item".
+    const isListed =
+      titles.has(words.join(' ')) || (/^\D{1,12}\d/.test(printed) && titles.has(words.slice(1).join(' ')));
+    if (words.length > 0 && isListed) continue;
+    const [pages, last] = [pagesOf(line), passages.at(-1)];
+    const continues =
+      last?.end === line.start - 1 && last.page_start === pages.page_start && last.page_end === pages.page_end;
+    if (continues) passages.pop();
+    passages.push({ start: continues ? last.start : line.start, end: line.end, ...pages });
+  }
+  return passages.map(({ start, end, ...pages }, index) => ({
+    id: `${record.id}.s${index + 1}`,
+    meeting: record.id,
+    position: index + 1,
+    text: text.slice(start, end),
+    ...pages,
+    text_start: start,
+  }));
+}
+
+const lettersOf = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? [];
+
+/** The canonical text has no page breaks, so a line is placed between the facts before and after it. */
+function pageFinder(
+  { file, meeting, attendance, items }: MinutesRecord,
+  text: string,
+): (line: Span) => Omit<Passage, keyof Span> {
+  const bodyEnd = text.indexOf('\f');
+  const facts = [...attendance, ...items, ...items.flatMap(({ sections }) => sections.slice(-1))];
+  const known: Evidence[] = [...Object.values(meeting.evidence).flat(), ...facts.flatMap(({ evidence }) => evidence)]
+    .filter(({ start }) => bodyEnd < 0 || start < bodyEnd)
+    .sort((one, other) => one.start - other.start);
+  return ({ start, end }) => {
+    const first = known.findLast((place) => place.start <= start)?.page ?? file.part?.firstPage ?? 1;
+    const last = known.find((place) => place.end >= end)?.page ?? file.part?.lastPage ?? file.pageCount;
+    const within = known.filter((place) => place.start >= start && place.end <= end).map(({ page }) => page);
+    return { page_start: within[0] ?? first, page_end: within.at(-1) ?? Math.max(first, last) };
+  };
+}

@@ -1,0 +1,29 @@
+// The public view of the text that belongs to no item: the header, appendices, or a whole document without items.
+import { closuresOf } from '../../extractors/access/closures.ts';
+import { lexiconFor } from '../../extractors/access/phrases.ts';
+import { isOpening, signalOf } from '../../extractors/access/signals.ts';
+import { sentencesIn } from '../../extractors/text/sentences.ts';
+import { type Span, sliceOf } from '../../extractors/text/span.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { maskerFor } from './masking.ts';
+import type { PublicView } from './view.ts';
+
+/**
+ * The canonical text with identity numbers masked and offsets unchanged, or null if `lines` must be withheld. They are
+ * withheld if anything in the document is closed, since a printed agenda or an appendix may describe that business in
+ * any words.
+ */
+export function publicTextOutsideItems(
+  record: MinutesRecord,
+  view: PublicView,
+  text: string,
+  lines: readonly Span[],
+): string | null {
+  const { language, review } = record;
+  if (view.withheld.length > 0 || closuresOf(record, text).length > 0) return null;
+  if (review !== undefined && review.closedText.length + review.closedNames.length > 0) return null;
+  const sentences = lines.flatMap((line) => sentencesIn(text, line, lexiconFor(language)));
+  const signals = sentences.flatMap((sentence) => signalOf(sliceOf(text, sentence), language, 'meta') ?? []);
+  if (!signals.every(isOpening)) return null;
+  return maskerFor(record, [], [text])(text);
+}

@@ -1,0 +1,120 @@
+// The documented queries, and the commands for the same questions, on minutes that pass the whole pipeline.
+// The answers are worked out from the text in fixtures/town. Never copy them from the output.
+import { createHash } from 'node:crypto';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { views } from '../../catalogue/tables/views.ts';
+import { questions, questionsPage } from '../../docs/questions.ts';
+import { minutebook } from '../apps/command.ts';
+import { rowsOf } from './archive.ts';
+import { importTown } from './town.ts';
+
+const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-questions-'));
+afterAll(() => rm(folder, { recursive: true }));
+const store = await importTown(folder);
+const catalogue = path.join(store, 'catalogue.sqlite');
+const finalMinutes = createHash('sha256')
+  .update(await readFile(path.join(folder, 'pdfs', '2023-03-27-byraadet.pdf')))
+  .digest('hex');
+
+const cyclePath = expect.stringMatching(/der bevilges 2\.400\.000 kr\. til en cykelsti langs Søndergade\.?$/);
+
+const answers: readonly (readonly unknown[][])[] = [
+  [['2023-03-27', 'adopted', cyclePath, finalMinutes.slice(0, 12), 1]],
+  [
+    ['2023-03-27', 'Ny svømmehal', 2, 3],
+    ['2023-09-25', 'Lukning af biblioteket om lørdagen', null, null],
+    ['2024-03-18', 'Betalt parkering ved stranden', 2, 2],
+  ],
+  // By name on the swimming pool, and by party on parking, when Birgit Bakholm was absent.
+  [
+    ['Lone Søbakke', 'V', 2, 2],
+    ['Mogens Vesterhede', 'V', 2, 2],
+    ['Karen Ladegren', 'A', 1, 2],
+    ['Birgit Bakholm', 'F', 0, 1],
+    ['Ole Egelykke', 'A', 0, 2],
+  ],
+  [
+    ['Birgit Bakholm', 'Byrådet', '2023', '2 of 2', 100],
+    ['Birgit Bakholm', 'Byrådet', '2024', '0 of 1', 0],
+    ['Karen Ladegren', 'Byrådet', '2023', '2 of 2', 100],
+    ['Karen Ladegren', 'Byrådet', '2024', '1 of 1', 100],
+    ['Lone Søbakke', 'Byrådet', '2023', '1 of 2', 50],
+    ['Lone Søbakke', 'Byrådet', '2024', '1 of 1', 100],
+    ['Mogens Vesterhede', 'Byrådet', '2023', '2 of 2', 100],
+    ['Mogens Vesterhede', 'Byrådet', '2024', '1 of 1', 100],
+    ['Ole Egelykke', 'Byrådet', '2023', '2 of 2', 100],
+    ['Ole Egelykke', 'Byrådet', '2024', '1 of 1', 100],
+  ],
+  // The cycle path, the roof and the playground. Not the fee, the rejected pool, the draft or the committee's lamps.
+  [
+    ['2023', 'DKK', 2_400_000 + 600_000 + 150_000, 3, 1],
+    ['2024', 'DKK', 75_000, 1, 0],
+    ['2024', 'EUR', 2_000, 1, 0],
+  ],
+  [
+    ['2023-03-06', 'Teknisk Udvalg', 'adopted', 'its case number'],
+    ['2023-03-27', 'Byrådet', 'adopted', 'its case number'],
+  ],
+  [
+    ['Belysning på havnen', '2023-03-06', '2024-02-05', 336],
+    ['Legeplads i Byparken', '2023-03-27', '2023-09-25', 182],
+    ['Cykelsti langs Søndergade', '2023-03-06', '2023-03-27', 21],
+  ],
+  [['Ole Egelykke', '2024-06-01', 'Tilskud til idrætsforeningen']],
+  [['2023-03-27', 'Ny svømmehal', 'A', 1, 1]],
+  [
+    ['Byrådet', 5 + 4 + 4, 1],
+    ['Teknisk Udvalg', 3 + 2, 0],
+  ],
+  [
+    ['2023-03-06', 'Teknisk Udvalg', 'Indstillingen blev godkendt.', cyclePath],
+    ['2023-03-27', 'Byrådet', expect.stringMatching(/^Indstillingen blev godkendt\./), cyclePath],
+  ],
+  [
+    ['2023-03-27', 'Cykelsti langs Søndergade', 2_400_000, 'DKK', 'adopted expenditure'],
+    ['2023-03-27', 'Nyt tag på Klithede Skole', 600_000, 'DKK', 'adopted expenditure'],
+    ['2023-09-25', 'Legeplads i Byparken (genoptaget)', 150_000, 'DKK', 'adopted expenditure'],
+    ['2023-03-06', 'Cykelsti langs Søndergade', 2_400_000, 'DKK', 'a later meeting grants the same sum in this case'],
+    ['2023-03-27', 'Gebyr for leje af hallen', 700, 'DKK', 'not expenditure'],
+    ['2023-03-27', 'Ny svømmehal', 9_000_000, 'DKK', 'not adopted'],
+  ],
+  [['2023-03-27', 'Birgit Bakholm', 'F', 'Cykelsti langs Søndergade']],
+  [['2024-03-18', 'Karen Ladegren', 'næstformand', 'Byrådet']],
+  // The plot in Engvej is another matter. The harbour lights came back under a new title.
+  [
+    ['2023-03-06', 'Teknisk Udvalg', 'Salg af grund på Mosevej', 'postponed', 1],
+    ['2023-09-25', 'Byrådet', 'Busrute til stranden', 'referred', 1],
+  ],
+];
+
+describe('the example queries', () => {
+  it.each(questions.map(({ asks, sql }, at) => [asks, sql, answers[at]] as const))('%s', (_, sql, answer) => {
+    expect(rowsOf(catalogue, sql).map(Object.values)).toEqual(answer);
+  });
+
+  it('are documented with their results (node docs/questions.ts --write)', async () => {
+    const page = await readFile(path.join(import.meta.dirname, '..', '..', 'docs', 'questions.md'), 'utf8');
+    expect(page).toBe(questionsPage(catalogue));
+  });
+});
+
+it.each(views.map(({ name }) => name).filter((name) => name !== 'documents_to_check'))('%s has rows', (name) => {
+  expect(rowsOf(catalogue, `SELECT * FROM ${name}`).length).toBeGreaterThan(0);
+});
+
+it.each([
+  ['person Karen Ladegren', /2024-03-18 +næstformand \(elected\)[\s\S]*yes \(party\)/],
+  ['person Bakholm', /dissent\n +2023-03-27 +Cykelsti/],
+  ['case 23/1101', /→ .*der bevilges[\s\S]*2,400,000 DKK expenditure, not counted/],
+  ['case 23/1102', /taken up again Teknisk Udvalg 2024-02-05/],
+  ['case --open --body Byrådet', /^2023-09-25.*\n +Busrute til stranden\n[\s\S]*1 meeting of the body since\n$/],
+  ['search cykelsti --sort oldest --limit 1', /2023-03-06[\s\S]*godkendt\. → /],
+  ['search Rådhuset --sort newest --limit 1', /2024-03-18 +outside the items/],
+  ['search tusindfyrd', /Did you mean: tusindfryd/],
+  ['search tusindfyrd --public', /^Nothing found\. Try/],
+])('minutebook %s', async (command, printed) => {
+  expect((await minutebook([...command.split(' '), '--store', store])).stdout).toMatch(printed);
+});
