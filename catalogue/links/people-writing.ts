@@ -64,8 +64,9 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
       if (source === table && person !== id) updateMention.run(id, mention.id);
     }
     db.prepare(
-      `UPDATE ${table} SET person = a.person FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id
-        WHERE ${inGroup} AND ${table}.attendance = a.id AND ${table}.person IS NOT a.person`,
+      `UPDATE ${table} SET person = (SELECT person FROM attendance WHERE id = ${table}.attendance)
+        WHERE rowid IN (SELECT x.rowid FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id
+          CROSS JOIN ${table} x ON x.attendance = a.id WHERE ${inGroup} AND x.person IS NOT a.person)`,
     ).run(key);
   }
 }

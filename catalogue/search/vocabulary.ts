@@ -11,7 +11,6 @@ export interface Vocabulary {
 
 export function openVocabulary(db: DatabaseSync): Vocabulary {
   const changes = new Map<string, Map<string, number>>();
-  const write = writer(db);
   return {
     count(language, words, change) {
       const known = changes.get(language) ?? new Map<string, number>();
@@ -19,14 +18,13 @@ export function openVocabulary(db: DatabaseSync): Vocabulary {
       for (const word of words) known.set(word, (known.get(word) ?? 0) + change);
     },
     write() {
-      for (const [language, words] of changes)
-        for (const [word, change] of words) if (change !== 0) write(language, word, change);
+      writeChanges(db, changes);
       changes.clear();
     },
   };
 }
 
-function writer(db: DatabaseSync): (language: string, word: string, change: number) => void {
+function writeChanges(db: DatabaseSync, changes: ReadonlyMap<string, ReadonlyMap<string, number>>): void {
   const change = db.prepare(
     `INSERT INTO search_words (language, word, stem, items) VALUES (?, ?, ?, ?)
       ON CONFLICT (language, word) DO UPDATE SET items = items + excluded.items RETURNING key, items`,
@@ -36,14 +34,17 @@ function writer(db: DatabaseSync): (language: string, word: string, change: numb
   const removeFragments = db.prepare(
     `INSERT INTO search_fragments (search_fragments, rowid, word) VALUES ('delete', ?, ?)`,
   );
-  return (language, word, by) => {
-    const after = change.get(language, word, stemOf(word, language), by);
-    const key = Number(after?.key);
-    const items = Number(after?.items);
-    if (items === by) addFragments.run(key, word);
-    if (items === 0) {
-      removeFragments.run(key, word);
-      remove.run(key);
+  const [added, removed]: [[number, string][], [number, string][]] = [[], []];
+  for (const [language, words] of changes) {
+    for (const [word, by] of words) {
+      if (by === 0) continue;
+      const { key, items } = change.get(language, word, stemOf(word, language), by) ?? {};
+      if (items === by) added.push([Number(key), word]);
+      if (items === 0) removed.push([Number(key), word]);
     }
-  };
+  }
+  // The trigram index is written apart, because FTS5 flushes its buffer before each statement with RETURNING.
+  for (const [key, word] of removed) removeFragments.run(key, word);
+  for (const [key, word] of added) addFragments.run(key, word);
+  for (const [key] of removed) remove.run(key);
 }

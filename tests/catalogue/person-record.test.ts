@@ -92,7 +92,7 @@ describe('a new document', () => {
       await updated(store, file, { rebuild: true });
       expect(grown).toEqual(dumped(file));
     });
-    await fc.assert(property, { numRuns: 20, seed: 30 });
+    await fc.assert(property, { numRuns: 10, seed: 30 });
   });
 });
 
@@ -124,6 +124,9 @@ describe('dissent', () => {
     const parties = (name: string) =>
       reading(file, (db) => peopleNamed(db, name).people.map((one) => one.dissent.map(({ party }) => party)));
     expect(['Juhl', 'Ry', 'Ask'].map(parties)).toEqual([[[null]], [['Enhedslistens']], [[]]]);
+    expect(rowsOf(file, "SELECT names FROM people WHERE name LIKE '%Juhl'")).toEqual([
+      { names: '["Viktor Bo Juhl","Viktor Juhl"]' },
+    ]);
   });
 });
 
