@@ -120,7 +120,14 @@ describe('under serve', () => {
   it('gives a public key no closed text on any list route, and no original', async () => {
     const { results } = await json('read', '/v1/search?limit=200');
     expect(JSON.stringify(results)).toMatch(secrets);
-    const urls = ['/v1/documents', '/v1/search?limit=200', '/v1/search.csv', '/v1/search/facets', '/v1/people'];
+    const urls = [
+      '/v1/documents',
+      '/v1/search?limit=200',
+      '/v1/search.csv',
+      '/v1/search/facets',
+      '/v1/people',
+      '/v1/cases/open',
+    ];
     for (const { item, caseId } of results)
       urls.push(`/v1/search/similar?item=${item}`, `/v1/case?id=${encodeURIComponent(caseId)}`);
     for (const { id } of (await json('read', '/v1/people')).people)

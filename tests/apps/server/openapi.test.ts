@@ -36,6 +36,7 @@ describe('the OpenAPI document', () => {
       '/v1/batches/{id}/events',
       '/v1/case',
       '/v1/cases',
+      '/v1/cases/open',
       '/v1/catalogue',
       '/v1/changes',
       '/v1/documents',

@@ -1,0 +1,45 @@
+// An analyst's questions in Chromium, on the minutes of the invented town.
+import { mkdtemp, rm } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { importTown } from '../../catalogue/town.ts';
+import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+
+it('leads from a typing error to a case, a person and the open matters', async () => {
+  const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-questions-'));
+  const server = await startReview(await importTown(folder));
+  onTestFinished(() => server.close().then(() => rm(folder, { recursive: true })));
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  const shows = async (text: string | RegExp): Promise<void> => {
+    await page.getByText(text).first().waitFor();
+    expect(await axeFindings(page)).toEqual([]);
+  };
+
+  await page.goto('/search?q=cyklesti');
+  await page.getByRole('link', { name: 'cykelsti', exact: true }).click();
+  await page.getByLabel('Order').selectOption('oldest');
+  await page.locator('.search-result:first-child', { hasText: '6 Mar 2023' }).waitFor();
+  await page.getByRole('link', { name: 'Case 23/1101' }).first().click();
+  await shows('Expenditure 2,400,000 DKK (not counted in sums)');
+  expect(await page.locator('blockquote').first().textContent()).toContain('der bevilges 2.400.000 kr.');
+
+  await page.goto('/search?q=rådhuset');
+  await shows('Outside the items');
+  await page.locator('.search-snippet').first().click();
+  await page.locator('canvas').first().waitFor();
+
+  await page.getByRole('link', { name: 'People' }).click();
+  await page.getByRole('link', { name: 'Karen Ladegren' }).click();
+  await page.getByRole('link', { name: 'næstformand' }).waitFor();
+  await shows('With the party');
+
+  await page.getByRole('button', { name: 'Dansk' }).click();
+  await page.getByRole('link', { name: 'Uafsluttede sager' }).click();
+  await shows('Salg af grund på Mosevej');
+  await page.reload();
+  await page.getByRole('link', { name: 'Sag 23/1107' }).click();
+  await shows('Ikke genoptaget');
+});
