@@ -59,7 +59,7 @@ export const profile = z.strictObject({
     .describe('unusual month names'),
   useRules: z.array(profileGroup).optional().describe('fact groups for which the learned part is turned off'),
   leftOut: z
-    .array(z.hash('sha256'))
+    .array(z.string().regex(/^[0-9a-f]{64}$/))
     .max(profileLimits.leftOut)
     .optional()
     .describe('ids of stored documents that it is neither learned from nor applied to'),
