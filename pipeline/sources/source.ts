@@ -46,11 +46,8 @@ export type Find = { readonly source: Source } | { readonly skipped: Skipped };
 
 /** A folder fails as a whole, because a document that silently lacks a page could lack a decision. */
 export function pageError({ code, message }: NonNullable<Source['problem']>, name: string): MinutebookError {
-  const advice = code === 'not_pdf' ? ' Replace the image or move it out of the folder.' : '';
-  return new MinutebookError(
-    code,
-    `The folder cannot be joined, because of ${name.slice(0, 100)}. ${message}${advice}`,
-  );
+  const advice = code === 'not_pdf' ? ' Replace the image or move it away.' : '';
+  return new MinutebookError(code, `${name.slice(0, 100)}: ${message} The folder was not joined.${advice}`);
 }
 
 /** The names in a path from any system, without `.` and `..`, so that it cannot leave an output folder. */

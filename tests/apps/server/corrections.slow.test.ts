@@ -187,7 +187,11 @@ it('corrects through the library', async () => {
 it('does the same from the command line, and passes corrections on', async () => {
   const { json } = cliFor(site.store);
   const [id = ''] = guild;
-  expect(await json('learn', '--document', id, '--apply')).toMatchObject({ applied: true, updated: 4 });
+  expect(await json('learn', '--document', id, '--leave-out', guild[3]?.slice(0, 8) ?? '', '--apply')).toMatchObject({
+    applied: true,
+    updated: 3,
+    profiles: [{ leftOut: [{ id: guild[3] }] }],
+  });
   expect(await scoreOf(2)).toBeGreaterThan(0.85);
   const { cursor } = await json('changes');
   await json('corrections', 'set', id.slice(0, 8), 'i1.d1', 'outcome=postponed');
