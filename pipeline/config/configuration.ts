@@ -18,7 +18,7 @@ export interface Configuration {
   readonly ocrEngine?: OcrEngine;
   /** Keeps a file with several meetings as one record. */
   readonly split?: false;
-  /** Extracts with the rules alone, for comparison. Only without a store. */
+  /** Extracts with the rules alone, for comparison. The commands offer it only without a store. */
   readonly tagger?: false;
   /** Limits that differ from the tables in `pipeline/limits.ts`. */
   readonly limits: Partial<ReadLimits>;

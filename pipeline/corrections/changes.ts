@@ -97,8 +97,11 @@ function changesTo(source: LaidOutRecord, fact: RecordFact, edit: Extract<Edit, 
   const target = { ...factTarget(source, fact), before: fact.values };
   if (edit.op === 'merge' && (fact.role !== 'heading' || fact.pointer === '/items/0'))
     throw invalid('Only an item that follows another can be merged into it.');
-  if (edit.op === 'accept' && Object.keys(fact.values).length > 0)
-    return [{ op: 'set', ...target, values: fact.values }];
+  if (edit.op === 'accept' && Object.keys(fact.values).length > 0) {
+    // An empty list stays open, so that a later correction of the text or outcome can fill it.
+    const seen = Object.entries(fact.values).filter(([, value]) => !Array.isArray(value) || value.length > 0);
+    return [{ op: 'set', ...target, values: Object.fromEntries(seen) }];
+  }
   if (edit.op !== 'set') return [{ op: 'delete', ...target }];
   if (Object.keys(edit.values).length === 0) throw invalid('Give at least one value to set.');
   checkValues(fact.role, edit.values);

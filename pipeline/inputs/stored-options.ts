@@ -17,6 +17,7 @@ const storedOptions = z.strictObject({
   ocrLanguages: z.array(ocrLanguage).exactOptional(),
   ocrEngine: z.enum(ocrEngines).exactOptional(),
   split: z.literal(false).exactOptional(),
+  tagger: z.literal(false).exactOptional(),
   limits,
   ocrLimits: limits.exactOptional(),
   workerLimits: limits.exactOptional(),

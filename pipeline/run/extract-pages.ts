@@ -4,6 +4,7 @@ import type { Draft } from '../../extractors/assemble/draft.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Minutes, Original } from '../../extractors/making.ts';
+import type { Found } from '../../extractors/sources/sources.ts';
 import type { DocumentInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { describeBuild } from '../config/build.ts';
@@ -37,6 +38,16 @@ export function extractPagesWithoutTagger(document: ReadDocument, offer?: Profil
     build: describeBuild(stageLabels, rulesAlone),
     offer,
   });
+}
+
+/** The record, and what the tagger considered for it. */
+export async function extractWithCandidates(
+  document: ReadDocument,
+  network?: Network,
+): Promise<Minutes & { found: Found }> {
+  const { promise, resolve } = Promise.withResolvers<Found>();
+  const minutes = await firstMeeting(unnamed, { ...contextFor(document), network, onAnnotated: resolve });
+  return { ...minutes, found: await promise };
 }
 
 async function firstMeeting(original: Original, context: Context): Promise<Minutes> {

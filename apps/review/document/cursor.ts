@@ -1,5 +1,5 @@
 // What is selected on the document page: a fact or a span of text. The address bar always links to it.
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { Span } from '../../../extractors/text/span.ts';
 import type { Box } from '../../../schemas/pages.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
@@ -10,17 +10,23 @@ import { type Selection, selectionOf, spanOf } from './pages/selection.ts';
 export type ScrollTarget = { readonly page: number; readonly box?: Box } | { readonly span: Span };
 
 interface CursorState {
-  readonly key: string | undefined;
+  /** The first of these facts that still exists is selected. */
+  readonly keys: readonly (string | undefined)[];
   readonly selection: Selection | null;
 }
 
 export interface Cursor {
   readonly fact: Fact | undefined;
+  /** For a change of several facts at once. */
+  readonly marked: readonly Fact[];
   readonly selection: Selection | null;
   readonly span: Span | null;
   /** A new object for each request to scroll. */
   readonly target: ScrollTarget | null;
   selectFact(fact: Fact | undefined, options?: { scroll: boolean }): void;
+  /** Selects the first fact. If a pending edit removes it, the next one takes its place. */
+  selectFirst(facts: readonly Fact[]): void;
+  mark(facts: readonly Fact[]): void;
   selectText(selection: Selection, options?: { scroll: boolean }): void;
   /** Selects the result of an edit, unless the user has selected something else in the meantime. */
   follow(fact: Fact | undefined): void;
@@ -33,20 +39,23 @@ const addressDelayMilliseconds = 200;
 export function useCursor({ id, extraction }: MinutesRecord, facts: readonly Fact[]): Cursor {
   const [linked] = useState(() => linkTarget(location.search, facts));
   const [state, setState] = useState<CursorState>({
-    key: linked.fact?.key,
+    keys: [linked.fact?.key],
     selection: linked.span && selectionOf(linked.span),
   });
   const [target, scrollTo] = useState<ScrollTarget | null>(
     linked.span ? { span: linked.span } : (linked.fact?.evidence[0] ?? null),
   );
+  const [marks, setMarks] = useState<ReadonlySet<string>>(new Set());
   // Moving a meeting boundary changes the text, and with it the meaning of all offsets.
   const [textSha256, setTextSha256] = useState(extraction.textSha256);
   if (textSha256 !== extraction.textSha256) {
     setTextSha256(extraction.textSha256);
-    setState({ key: undefined, selection: null });
+    setState({ keys: [], selection: null });
+    setMarks(new Set());
     scrollTo(null);
   }
-  const fact = facts.find(({ key }) => key === state.key);
+  const byKey = useMemo(() => new Map<string | undefined, Fact>(facts.map((each) => [each.key, each])), [facts]);
+  const fact = byKey.get(state.keys.find((key) => byKey.has(key)));
   const span = state.selection && spanOf(state.selection);
   const link = linkTo(id, { fact, span });
   useEffect(() => {
@@ -57,18 +66,34 @@ export function useCursor({ id, extraction }: MinutesRecord, facts: readonly Fac
   }, [id, link]);
   return {
     fact,
+    marked: facts.filter(({ key }) => marks.has(key)),
+    mark: (next) => setMarks(new Set(next.map(({ key }) => key))),
     selection: state.selection,
     span,
     target,
     scrollTo,
     selectFact(next, { scroll } = { scroll: true }) {
-      setState({ key: next?.key, selection: null });
+      setState({ keys: [next?.key], selection: null });
       if (scroll && next?.evidence[0]) scrollTo({ ...next.evidence[0] });
     },
+    selectFirst(next) {
+      setState({ keys: next.map(({ key }) => key), selection: null });
+      if (next[0]?.evidence[0]) scrollTo({ ...next[0].evidence[0] });
+    },
     selectText(selection, { scroll } = { scroll: true }) {
-      setState({ key: undefined, selection });
+      setState({ keys: [], selection });
+      if (marks.size > 0) setMarks(new Set());
       if (scroll) scrollTo({ span: selection.head });
     },
-    follow: (next) => setState((current) => (current === state ? { key: next?.key, selection: null } : current)),
+    follow: (next) => setState((current) => (current === state ? { keys: [next?.key], selection: null } : current)),
   };
+}
+
+/** The facts that a command applies to. */
+export function selectedFacts({ marked, fact }: Cursor): readonly Fact[] {
+  return marked.length > 0 || !fact ? marked : [fact];
+}
+
+export function toggled(facts: readonly Fact[], fact: Fact): readonly Fact[] {
+  return facts.includes(fact) ? facts.filter((other) => other !== fact) : [...facts, fact];
 }

@@ -8,7 +8,8 @@ export interface LinkTarget {
   readonly span: Span | null;
 }
 
-export function linkTo(id: string, { fact, span }: LinkTarget): string {
+export function linkTo(id: string, { fact, span: selected }: LinkTarget): string {
+  const span = selected ?? fact?.suggestion?.selection;
   if (span) return `/documents/${id}?start=${span.start}&end=${span.end}`;
   return fact ? `/documents/${id}?fact=${fact.pointer}` : `/documents/${id}`;
 }

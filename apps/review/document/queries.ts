@@ -1,6 +1,6 @@
 // The API requests of the document page.
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
-import type { CorrectionState } from '../../../schemas/correction.ts';
+import type { CorrectionState, Suggestion, SuggestionList } from '../../../schemas/correction.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { FileMeetings, PageIndex, PageWords } from '../../../schemas/text-layer.ts';
 import { ApiError, api } from '../frame/api.ts';
@@ -53,6 +53,12 @@ export function usePageWords(record: MinutesRecord, page: number, enabled: boole
 
 export function useMeetings(record: MinutesRecord): UseQueryResult<FileMeetings> {
   return useTextQuery(record, 'meetings', useCan('read') && record.file.part !== undefined);
+}
+
+/** Undefined until they are loaded. */
+export function useSuggestions({ record, status }: CorrectionState): readonly Suggestion[] | undefined {
+  const { data } = useTextQuery<SuggestionList>(record, 'suggestions', useCan('review') && status !== 'reviewed');
+  return data?.textSha256 === record.extraction.textSha256 ? data.suggestions : undefined;
 }
 
 /** For responses that corrections of facts do not change. */

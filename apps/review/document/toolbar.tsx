@@ -63,12 +63,13 @@ function ReviewActions(): ReactNode {
       {state.status !== 'reviewed' && <AskModel key={state.id} />}
       <CommandButton name="undo" />
       {state.status === 'reviewed' ? (
-        <Link className="button primary" href={`/teach?document=${state.id}`}>
+        <Link className="button" href={`/teach?document=${state.id}`}>
           {t.learn}
         </Link>
       ) : (
-        <CommandButton name="review" variant="primary" />
+        <CommandButton name="review" />
       )}
+      <CommandButton name="finish" variant="primary" {...(state.status === 'reviewed' && { label: t.nextDocument })} />
     </>
   );
 }

@@ -8,8 +8,9 @@ import { useCan } from '../frame/session.ts';
 import { type Cursor, useCursor } from './cursor.ts';
 import { type Editor, useEditor } from './editing/editor.ts';
 import { type Fact, factsOf, needsCheck } from './facts/facts.ts';
+import { withGaps } from './facts/gaps.ts';
 import { type PageView, usePageView } from './pages/page-view.ts';
-import { useMeetings } from './queries.ts';
+import { useMeetings, useSuggestions } from './queries.ts';
 
 export type Tab = 'facts' | 'check' | 'history' | 'details';
 
@@ -49,10 +50,13 @@ export function useWorkspace(): Workspace {
 export function useWorkspaceState(state: CorrectionState): Workspace {
   const { record } = state;
   const canReview = useCan('review');
-  const facts = useMemo(
-    () => factsOf(record).filter(({ group, text }) => canReview || group !== 'meeting' || text !== ''),
-    [record, canReview],
-  );
+  const suggestions = useSuggestions(state);
+  const facts = useMemo(() => {
+    const found = factsOf(state.record);
+    return canReview
+      ? withGaps(found, state, suggestions ?? [])
+      : found.filter(({ group, text }) => group !== 'meeting' || text !== '');
+  }, [state, suggestions, canReview]);
   const cursor = useCursor(record, facts);
   const [tab, setTab] = useState<Tab>('facts');
   const [editing, setEditing] = useState<string | null>(null);
@@ -63,7 +67,10 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
     state,
     record,
     facts,
-    listed: tab === 'check' ? facts.filter((fact) => needsCheck(fact) || fact === cursor.fact) : facts,
+    listed:
+      tab === 'check'
+        ? facts.filter((fact) => needsCheck(fact) || fact === cursor.fact || cursor.marked.includes(fact))
+        : facts,
     withheld: useMemo(() => withheldItems(record, record.closures ?? []), [record]),
     meetings: useMeetings(record).data?.meetings ?? [],
     cursor,

@@ -78,7 +78,7 @@ export const terms = defineMessages({
       unknown: 'Ukendt',
     },
     role: {
-      chair: 'Formand',
+      chair: 'Formand/dirigent',
       'vice-chair': 'Næstformand',
       secretary: 'Sekretær',
       'keeper-of-minutes': 'Referent',

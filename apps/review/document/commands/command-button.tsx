@@ -10,10 +10,13 @@ interface CommandButtonProps extends ComponentProps<typeof Button> {
   readonly name: CommandName;
   /** Shown instead of the label. */
   readonly symbol?: string;
+  /** For a command whose meaning depends on the selection. */
+  readonly label?: string;
 }
 
-export function CommandButton({ name, symbol, ...rest }: CommandButtonProps): ReactNode {
-  const label = useMessages(commandLabels)[name];
+export function CommandButton({ name, symbol, label: own, ...rest }: CommandButtonProps): ReactNode {
+  const labels: Partial<Record<CommandName, string>> = useMessages(commandLabels);
+  const label = own ?? labels[name];
   const run = use(CommandContext)[name];
   const [key = ''] = keysOf[name];
   return (

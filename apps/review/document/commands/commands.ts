@@ -3,7 +3,7 @@ import { createContext, useEffect, useEffectEvent, useRef } from 'react';
 import { useCan } from '../../frame/session.ts';
 import type { Workspace } from '../workspace.ts';
 import { correctionCommands } from './corrections.ts';
-import { type Commands, commandFor } from './keys.ts';
+import { type Commands, commandsFor } from './keys.ts';
 import { navigationCommands, pageCommands } from './navigation.ts';
 
 export const CommandContext = createContext<Commands>({});
@@ -20,7 +20,8 @@ export function useCommands(workspace: Workspace): Commands {
     if (commands.edit) commands.edit();
   });
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
-    const name = isForControl(event) ? undefined : commandFor(event);
+    const names = isForControl(event) ? [] : commandsFor(event);
+    const name = names.findLast((each) => commands[each]) ?? names[0];
     const run = name && commands[name];
     awaitsForm.current ||= name === 'edit' && !run && isSaving;
     if (!run || awaitsForm.current) return;
@@ -36,6 +37,6 @@ export function useCommands(workspace: Workspace): Commands {
 }
 
 function isForControl({ target, key, defaultPrevented }: KeyboardEvent): boolean {
-  const controls = `form, input, select, dialog, .app-header${key === 'Enter' ? ', a, button' : ''}`;
+  const controls = `form, input, select, dialog, .app-header${key === 'Enter' || key === ' ' ? ', a, button' : ''}`;
   return defaultPrevented || (target instanceof Element && target.closest(controls) !== null);
 }

@@ -1,8 +1,13 @@
 // The commands that correct a document.
+import type { Span } from '../../../../extractors/text/span.ts';
 import type { Edit, FactRole } from '../../../../schemas/correction.ts';
-import { factAt, factsOf, isPassage, meetingFields, passageOf } from '../facts/facts.ts';
+import { selectedFacts } from '../cursor.ts';
+import { formValues } from '../editing/fact-form.tsx';
+import { type Fact, factAt, factsOf, isPassage, meetingFields, passageOf, startOf } from '../facts/facts.ts';
 import { overlaps } from '../pages/geometry.ts';
 import type { Workspace } from '../workspace.ts';
+import { checkCommands, dismissalOf } from './checking.ts';
+import { finishDocument } from './finishing.ts';
 import type { Commands } from './keys.ts';
 import { adjacentMeeting } from './navigation.ts';
 
@@ -13,6 +18,8 @@ export function correctionCommands(workspace: Workspace): Commands {
   return {
     ...textCommands(workspace),
     ...factCommands(workspace),
+    ...checkCommands(workspace),
+    finish: () => finishDocument(workspace),
     undo: (state.undoable !== null || editor.isSaving) && (() => editor.save({ op: 'undo' })),
     review: state.status !== 'reviewed' && (() => editor.save({ op: 'review' })),
     joinPrevious:
@@ -24,7 +31,7 @@ export function correctionCommands(workspace: Workspace): Commands {
 function textCommands(workspace: Workspace): Commands {
   const { cursor, editor, view, tab } = workspace;
   const selection = cursor.span ?? (cursor.fact && isPassage(cursor.fact) ? passageOf(cursor.fact) : null);
-  if (selection === null || view.text === null) return {};
+  if (selection === null || view.text === null || cursor.marked.length > 0) return {};
   const add = (edit: Edit, role: FactRole) => (): void =>
     editor.save(edit, ({ record }) => {
       if (tab !== 'check') workspace.setTab('facts');
@@ -37,6 +44,7 @@ function textCommands(workspace: Workspace): Commands {
   const setBoundary = (edit: Edit) => (): void => editor.save(edit);
   return {
     ...Object.fromEntries(roles.map((role) => [role, add({ op: 'add', role, selection }, role)])),
+    operative: operativeCommand(workspace, selection, view.text.text.slice(selection.start, selection.end)),
     split: add({ op: 'split', selection }, 'heading'),
     newMeeting: setBoundary({ op: 'add-boundary', selection }),
     moveStart:
@@ -45,31 +53,61 @@ function textCommands(workspace: Workspace): Commands {
   };
 }
 
-function factCommands({ cursor, editor, facts, listed, withheld, setEditing }: Workspace): Commands {
-  const selected = cursor.fact;
-  if (!selected || cursor.span || isPassage(selected)) return {};
-  const fact = selected.issue ? factAt(facts, selected.issue.path) : selected;
-  if (!fact?.values) return {};
-  const edit = (): void => {
-    cursor.selectFact(fact, { scroll: fact !== selected });
-    setEditing(fact.key);
-  };
-  if (fact !== selected) return { edit };
-  const remove = (op: 'delete' | 'merge') => (): void =>
-    editor.save({ op, fact: fact.pointer }, ({ record }) => {
+/** Adds the text to the next decision of its item, or else to the last one. */
+function operativeCommand({ facts, cursor, editor }: Workspace, selection: Span, text: string): Commands['operative'] {
+  const item = facts.findLast((fact) => fact.kind === 'heading' && fact.item && startOf(fact) <= selection.start)?.item;
+  const decisions = facts.filter((fact) => fact.kind === 'decision' && !fact.suggestion && fact.item === item);
+  const decision = decisions.find((fact) => startOf(fact) >= selection.start) ?? decisions.at(-1);
+  if (!decision) return null;
+  const others = (decision.values?.operative ?? []).filter(
+    (part) => !part.text.includes(text) && !text.includes(part.text),
+  );
+  const edit: Edit = { op: 'set', fact: decision.pointer, values: { operative: [...others, { text }] } };
+  return () => editor.save(edit, () => cursor.follow(decision));
+}
+
+function factCommands(workspace: Workspace): Commands {
+  const { cursor, editor, facts, listed, withheld, setEditing } = workspace;
+  const selected = selectedFacts(cursor);
+  const [first] = selected;
+  if (!first || cursor.span) return {};
+  if (first.issue && selected.length === 1) {
+    const fact = isPassage(first) ? undefined : factAt(facts, first.issue.path);
+    const edit = (): void => {
+      cursor.mark([]);
+      cursor.selectFact(fact);
+      setEditing(fact?.key ?? null);
+    };
+    return { edit: fact?.values && edit };
+  }
+  const stored = selected.filter(({ values, suggestion }) => values && !suggestion);
+  const isAll = (test: (fact: Fact) => unknown): boolean => stored.length === selected.length && stored.every(test);
+  const save = (op: 'delete' | 'merge' | 'close' | 'open') => (): void => {
+    const others = op === 'delete' ? selected.flatMap(dismissalOf) : [];
+    cursor.mark([]);
+    editor.save([...stored.map(({ pointer }): Edit => ({ op, fact: pointer })), ...others], ({ record }) => {
       const remaining = new Set(factsOf(record).map(({ key }) => key));
-      const isKept = ({ key }: { key: string }): boolean => remaining.has(key);
-      cursor.follow(listed.slice(listed.indexOf(fact)).find(isKept) ?? listed.findLast(isKept));
+      const isKept = (fact: Fact): boolean =>
+        remaining.has(fact.key) || (!!fact.suggestion && !selected.includes(fact));
+      cursor.follow(listed.slice(listed.indexOf(cursor.fact ?? first)).find(isKept) ?? listed.findLast(isKept));
     });
-  const isItem = fact.kind === 'heading';
-  const reason = isItem ? withheld.get(fact.item?.id ?? '') : undefined;
-  const isClosed = isItem ? reason !== undefined : fact.isClosed;
+  };
+  const reasonOf = ({ kind, item }: Fact): string | undefined =>
+    kind === 'heading' ? withheld.get(item?.id ?? '') : undefined;
+  const isClosed = (fact: Fact): boolean | undefined =>
+    fact.kind === 'heading' ? reasonOf(fact) !== undefined : fact.isClosed;
+  const edit = (): void => {
+    cursor.selectFact(first, { scroll: false });
+    setEditing(first.key);
+  };
   return {
-    edit,
-    delete: (fact.text !== '' || fact.group !== 'meeting') && remove('delete'),
-    merge: isItem && fact.pointer !== '/items/0' && remove('merge'),
+    edit: isAll(({ kind }) => kind === first.kind) && Object.keys(formValues(stored)).length > 0 && edit,
+    delete: stored.some(({ text, group }) => text !== '' || group !== 'meeting') && save('delete'),
+    merge: isAll(({ kind, pointer }) => kind === 'heading' && pointer !== '/items/0') && save('merge'),
     close:
-      (isClosed === false || reason === 'possibly-closed') && (() => editor.save({ op: 'close', fact: fact.pointer })),
-    open: isClosed && (() => editor.save({ op: 'open', fact: fact.pointer })),
+      isAll((fact) => isClosed(fact) !== undefined) &&
+      stored.some((fact) => !isClosed(fact) || reasonOf(fact) === 'possibly-closed') &&
+      save('close'),
+    open: isAll((fact) => isClosed(fact) !== undefined) && stored.some(isClosed) && save('open'),
   };
 }

@@ -13,7 +13,7 @@ export const keyGroups = {
   },
   view: { zoomIn: ['+', '='], zoomOut: ['-'], fitWidth: ['0'], rotate: ['Shift+T'] },
   select: { selectText: ['T'], find: ['F', 'Ctrl+F'], sentence: ['.'], paragraph: ['P'], leaveText: ['Esc'] },
-  add: { heading: ['H'], decision: ['D'], vote: ['V'], attendee: ['A'], attachment: ['B'] },
+  add: { heading: ['H'], decision: ['D'], vote: ['V'], attendee: ['A'], attachment: ['B'], operative: ['Shift+D'] },
   fields: {
     organization: ['1'],
     body: ['2'],
@@ -22,6 +22,19 @@ export const keyGroups = {
     endTime: ['5'],
     location: ['6'],
     number: ['7'],
+  },
+  check: { accept: ['Y'], dismiss: ['X', 'Delete'], finish: ['Shift+R'] },
+  mark: { mark: ['Space'], markAll: ['Shift+A'], unmark: ['Esc'] },
+  choices: {
+    choice1: ['1'],
+    choice2: ['2'],
+    choice3: ['3'],
+    choice4: ['4'],
+    choice5: ['5'],
+    choice6: ['6'],
+    choice7: ['7'],
+    choice8: ['8'],
+    choice9: ['9'],
   },
   correct: {
     edit: ['E', 'Enter'],
@@ -48,10 +61,13 @@ export function commandsIn(group: KeyGroup): CommandName[] {
   return Object.keys(keyGroups[group]) as CommandName[];
 }
 
-export function commandFor({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): CommandName | undefined {
-  if (altKey) return undefined;
+/** Commands that share a key apply to different selections. */
+export function commandsFor({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): CommandName[] {
+  if (altKey) return [];
   // Whether digits and symbols need Shift depends on the keyboard layout.
-  const name = /^[a-z]$/i.test(key) ? `${shiftKey ? 'Shift+' : ''}${key.toUpperCase()}` : key.replace('Escape', 'Esc');
+  const name = /^[a-z]$/i.test(key)
+    ? `${shiftKey ? 'Shift+' : ''}${key.toUpperCase()}`
+    : key.replace('Escape', 'Esc').replace(' ', 'Space');
   const pressed = ctrlKey || metaKey ? `Ctrl+${name}` : name;
-  return (Object.keys(keysOf) as CommandName[]).find((command) => keysOf[command].includes(pressed));
+  return (Object.keys(keysOf) as CommandName[]).filter((command) => keysOf[command].includes(pressed));
 }

@@ -4,17 +4,22 @@ import { useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { commandLabels, shortcutMessages } from '../messages/commands.ts';
-import { commandsIn, type KeyGroup, keysOf } from './keys.ts';
+import { type CommandName, commandsIn, type KeyGroup, keysOf } from './keys.ts';
 
 export function Shortcuts({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(shortcutMessages);
   const labels = useMessages(commandLabels);
-  const groups: KeyGroup[] = ['navigate'];
+  const labelOf: Partial<Record<CommandName, string>> = labels;
+  const groups: Exclude<KeyGroup, 'choices'>[] = ['navigate'];
+  const canReview = useCan('review');
+  if (canReview) groups.push('check', 'correct', 'mark');
   if (useCan('read')) groups.push('select', 'view');
-  if (useCan('review')) groups.push('add', 'fields', 'correct', 'boundaries');
+  if (canReview) groups.push('add', 'fields', 'boundaries');
   const rowsOf = (group: KeyGroup): string[][] => [
-    ...commandsIn(group).map((name) => [labels[name], ...keysOf[name]]),
+    ...commandsIn(group).map((name) => [labelOf[name] ?? name, ...keysOf[name]]),
     ...(group === 'select' ? t.selecting : []),
+    ...(group === 'mark' ? t.marking : []),
+    ...(group === 'correct' ? t.choosing : []),
   ];
   return (
     <Dialog title={labels.help} wide onClose={onClose}>

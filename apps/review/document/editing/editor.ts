@@ -13,12 +13,15 @@ export interface Editor {
   readonly isSaved: boolean;
   /** Why an edit was not saved. */
   readonly error: Error | null;
-  save(edit: Edit, onSaved?: (state: CorrectionState) => void): void;
+  /** Several edits are saved, and undone, together. */
+  save(edits: Edit | readonly Edit[], onSaved?: (state: CorrectionState) => void): void;
   dismissError(): void;
 }
 
 interface Queued {
-  readonly edit: Edit;
+  readonly edits: readonly Edit[];
+  /** The number of failed saves before it was queued. */
+  readonly failed: number;
   readonly onSaved: ((state: CorrectionState) => void) | undefined;
   readonly seen: CorrectionState;
 }
@@ -27,14 +30,14 @@ export function isConflict(error: Error): boolean {
   return error instanceof ApiError && error.status === 409;
 }
 
-/** Points an edit at the same fact in a later record. Null if the text has changed; obsolete if it deletes a fact twice. */
+/** Points an edit at the same fact in a later record. Null if the text has changed; obsolete if it settles a fact twice. */
 function rebase(edit: Edit, from: MinutesRecord, to: MinutesRecord): Edit | 'obsolete' | null {
   if (from.extraction.textSha256 !== to.extraction.textSha256) return null;
-  if (from === to || !('fact' in edit)) return edit;
-  const key = factAt(factsOf(from), edit.fact)?.key;
+  if (from === to || !('fact' in edit || 'issue' in edit)) return edit;
+  const key = factAt(factsOf(from), 'fact' in edit ? edit.fact : edit.issue)?.key;
   const found = factsOf(to).find((fact) => fact.key === key);
-  if (found) return { ...edit, fact: found.pointer };
-  return edit.op === 'delete' || edit.op === 'merge' ? 'obsolete' : null;
+  if (found) return 'fact' in edit ? { ...edit, fact: found.pointer } : { ...edit, issue: found.pointer };
+  return ['delete', 'merge', 'accept', 'dismiss'].includes(edit.op) ? 'obsolete' : null;
 }
 
 export function useEditor(state: CorrectionState): Editor {
@@ -43,16 +46,20 @@ export function useEditor(state: CorrectionState): Editor {
   const [, navigate] = useLocation();
   const [error, setError] = useState<Error | null>(null);
   const [successors] = useState(() => new Map<string, CorrectionState>());
+  const [failures] = useState<Error[]>([]);
   const { mutate, isPending, isSuccess } = useMutation({
     scope: { id },
-    async mutationFn({ edit, seen }: Queued) {
+    async mutationFn({ edits, failed, seen }: Queued) {
+      // A review must not confirm a document that lacks an edit which the user believes to be saved.
+      if (edits[0]?.op === 'review' && failures[failed]) throw failures[failed];
       // An edit made during a save builds on that save, but never on someone else's changes.
       const own = successors.get(seen.revision) ?? seen;
-      const rebased = rebase(edit, seen.record, own.record);
-      const { revision } = rebased ? own : seen;
-      if (rebased === 'obsolete') return own;
+      const rebased = edits.map((edit) => rebase(edit, seen.record, own.record)).filter((edit) => edit !== 'obsolete');
+      const isLost = rebased.includes(null);
+      const { revision } = isLost ? seen : own;
+      if (rebased.length === 0) return own;
       const saved = await api<CorrectionState>(`/v1/documents/${id}/corrections`, {
-        body: { revision, edits: [rebased ?? edit] },
+        body: { revision, edits: isLost ? edits : rebased },
       });
       for (const [earlier, later] of successors) if (later.revision === revision) successors.set(earlier, saved);
       successors.set(revision, saved);
@@ -66,6 +73,7 @@ export function useEditor(state: CorrectionState): Editor {
       } else if (location.pathname.endsWith(id)) navigate(`/documents/${saved.id}`, { replace: true });
     },
     async onError(failure) {
+      failures.push(failure);
       if (isConflict(failure)) await client.refetchQueries({ queryKey: documentKey(id) });
       setError(failure);
     },
@@ -79,9 +87,9 @@ export function useEditor(state: CorrectionState): Editor {
     isSaving: isPending,
     isSaved: isSuccess,
     error,
-    save(edit, onSaved) {
+    save(edits, onSaved) {
       setError(null);
-      mutate({ edit, onSaved, seen: state });
+      mutate({ edits: [edits].flat(), failed: failures.length, onSaved, seen: state });
     },
     dismissError: () => setError(null),
   };

@@ -1,6 +1,6 @@
-// The form that changes the values of a fact. Only the changed fields are saved.
+// The form that changes the values of one fact, or of several of a kind. Only the changed fields are saved.
 import { type ComponentProps, type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
-import type { FactValues } from '../../../../schemas/correction.ts';
+import type { Edit, FactValues } from '../../../../schemas/correction.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { Button } from '../../ui/button.tsx';
 import type { Fact, FactKind } from '../facts/facts.ts';
@@ -8,6 +8,7 @@ import { type Field, fieldsOf, useValueNames } from '../facts/value-names.ts';
 import { factMessages } from '../messages/facts.ts';
 import { messages } from '../messages/page.ts';
 import { useWorkspace } from '../workspace.ts';
+import { enteredRows, isList, ListRows } from './list-field.tsx';
 
 const count = { type: 'number', min: 0 };
 
@@ -25,12 +26,38 @@ const inputs: { readonly [Name in Field | FactKind]?: ComponentProps<'input'> } 
   name: { required: true },
 };
 
-export function FactForm({ fact }: { readonly fact: Fact }): ReactNode {
+/** The fields that several facts can have in common. */
+const sharedFields: readonly Field[] = [
+  'outcome',
+  'status',
+  'role',
+  'party',
+  'level',
+  'caseNumber',
+  'result',
+  'mover',
+  'seconder',
+];
+
+/** Of several facts, a field in which they differ is empty. */
+export function formValues([first, ...rest]: readonly Fact[]): FactValues {
+  const values = first?.values ?? {};
+  if (rest.length === 0) return values;
+  const common = (field: Field): unknown =>
+    rest.every((fact) => fact.values?.[field] === values[field]) ? values[field] : null;
+  return Object.fromEntries(
+    fieldsOf(values)
+      .filter((field) => sharedFields.includes(field))
+      .map((field) => [field, common(field)]),
+  );
+}
+
+export function FactForm({ facts, kind }: { readonly facts: readonly Fact[]; readonly kind: FactKind }): ReactNode {
   const t = useMessages(messages);
-  const { editor, setEditing } = useWorkspace();
+  const { record, cursor, editor, setEditing } = useWorkspace();
   const ref = useRef<HTMLFormElement>(null);
   // After a conflict, the fields that the user left alone must not overwrite the other person's values.
-  const [initial] = useState(fact.values ?? {});
+  const [initial] = useState(formValues(facts));
   const [opener] = useState(document.activeElement);
   useLayoutEffect(() => {
     const first = ref.current?.querySelector<HTMLElement>('input, select');
@@ -50,8 +77,13 @@ export function FactForm({ fact }: { readonly fact: Fact }): ReactNode {
   };
   const submit = (form: HTMLFormElement): void => {
     const values = changedValues(initial, new FormData(form));
+    const edits = facts.map(({ pointer }): Edit => ({ op: 'set', fact: pointer, values }));
     if (fieldsOf(values).length === 0) close();
-    else editor.save({ op: 'set', fact: fact.pointer, values }, close);
+    else
+      editor.save(edits, () => {
+        if (ref.current) cursor.mark([]);
+        close();
+      });
   };
   return (
     <form
@@ -65,13 +97,24 @@ export function FactForm({ fact }: { readonly fact: Fact }): ReactNode {
       }}
     >
       {fieldsOf(initial).map((field) =>
-        field === 'ballots' ? (
-          <Ballots key={field} ballots={initial.ballots ?? []} />
+        isList(field) ? (
+          <ListRows key={field} field={field} entries={initial[field] ?? []} />
         ) : (
-          <Input key={field} kind={fact.kind} field={field} value={String(initial[field] ?? '')} />
+          <Input
+            key={field}
+            kind={kind}
+            field={field}
+            value={String(initial[field] ?? '')}
+            isShared={facts.length > 1}
+          />
         ),
       )}
-      <div className="row">
+      <datalist id="attendees">
+        {record.attendance.map(({ id, name }) => (
+          <option key={id} value={name} />
+        ))}
+      </datalist>
+      <div className="row form-actions">
         <Button type="submit" variant="primary">
           {t.save} <kbd aria-hidden>Enter</kbd>
         </Button>
@@ -86,7 +129,7 @@ export function FactForm({ fact }: { readonly fact: Fact }): ReactNode {
 /** The server validates them. */
 function changedValues(initial: FactValues, form: FormData): FactValues {
   const entered = (field: Field): unknown => {
-    if (field === 'ballots') return form.getAll('voter').map((name, i) => ({ name, option: form.getAll(field)[i] }));
+    if (isList(field)) return enteredRows(field, form);
     const text = String(form.get(field)).trim();
     if (text === '') return null;
     return inputs[field]?.type === 'number' ? Number(text) : text;
@@ -101,16 +144,21 @@ function changedValues(initial: FactValues, form: FormData): FactValues {
 interface InputProps {
   readonly kind: FactKind;
   readonly field: Field;
-  readonly value: string | number;
+  readonly value: string;
+  /** It applies to several facts. */
+  readonly isShared: boolean;
 }
 
-function Input({ kind, field, value }: InputProps): ReactNode {
+function Input({ kind, field, value, isShared }: InputProps): ReactNode {
   const t = useMessages(factMessages);
   const { choices } = useValueNames();
   const shared = { id: `field-${field}`, name: field, defaultValue: value };
   const control = (): ReactNode => {
-    if (choices[field]) return <Choice {...shared} />;
-    if (field === 'text') return <textarea {...shared} rows={4} required />;
+    if (choices[field])
+      return <Choice {...shared} empty={isShared && value === '' ? t.unchanged : field === 'result' && t.notStated} />;
+    if (isShared && value === '')
+      return <input {...shared} {...inputs[field]} required={false} placeholder={t.unchanged} />;
+    if (field === 'text') return <textarea {...shared} rows={3} required />;
     return <input {...shared} {...(field === 'value' ? { ...inputs[kind], required: true } : inputs[field])} />;
   };
   return (
@@ -121,58 +169,20 @@ function Input({ kind, field, value }: InputProps): ReactNode {
   );
 }
 
-function Choice(props: ComponentProps<'select'> & { readonly name: Field }): ReactNode {
-  const t = useMessages(factMessages);
+/** `empty` names the option that has no value. */
+function Choice({
+  empty,
+  ...props
+}: ComponentProps<'select'> & { readonly name: Field; readonly empty: string | false }): ReactNode {
   const { choices } = useValueNames();
   return (
     <select {...props}>
-      {props.name === 'result' && <option value="">{t.notStated}</option>}
+      {empty && <option value="">{empty}</option>}
       {Object.entries(choices[props.name] ?? {}).map(([value, label]) => (
         <option key={value} value={value}>
           {label}
         </option>
       ))}
     </select>
-  );
-}
-
-function Ballots({ ballots }: { readonly ballots: NonNullable<FactValues['ballots']> }): ReactNode {
-  const t = useMessages(factMessages);
-  const { record } = useWorkspace();
-  const [rows, setRows] = useState(() => ballots.map((ballot, key) => ({ ...ballot, key })));
-  const addButton = useRef<HTMLButtonElement>(null);
-  const add = (): void => setRows([...rows, { name: '', option: 'yes', key: (rows.at(-1)?.key ?? 0) + 1 }]);
-  const remove = (key: number): void => {
-    setRows(rows.filter((row) => row.key !== key));
-    addButton.current?.focus();
-  };
-  return (
-    <div className="ballots">
-      {rows.map(({ name, option, key }) => (
-        <div key={key} className="row">
-          <input
-            name="voter"
-            aria-label={t.fields.name}
-            defaultValue={name}
-            list="attendees"
-            required
-            // biome-ignore lint/a11y/noAutofocus: only in a row that the user has just added
-            autoFocus={!name}
-          />
-          <Choice name="ballots" aria-label={t.kinds.vote} defaultValue={option} />
-          <Button small variant="quiet" onClick={() => remove(key)}>
-            {t.remove}
-          </Button>
-        </div>
-      ))}
-      <datalist id="attendees">
-        {record.attendance.map(({ id, name }) => (
-          <option key={id} value={name} />
-        ))}
-      </datalist>
-      <Button ref={addButton} small onClick={add}>
-        {t.addBallot}
-      </Button>
-    </div>
   );
 }

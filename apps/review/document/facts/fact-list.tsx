@@ -1,14 +1,25 @@
 // The list of facts. Only the rows near the viewport are rendered.
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
-import { type KeyboardEvent, type ReactNode, use, useCallback, useEffect, useEffectEvent, useRef } from 'react';
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  use,
+  useCallback,
+  useEffect,
+  useEffectEvent,
+  useRef,
+} from 'react';
 import { useMessages } from '../../frame/language.tsx';
+import { useCan } from '../../frame/session.ts';
 import { CommandContext } from '../commands/commands.ts';
 import { stepFact } from '../commands/navigation.ts';
+import { selectedFacts, toggled } from '../cursor.ts';
 import { factMessages } from '../messages/facts.ts';
 import { messages } from '../messages/page.ts';
 import { useWorkspace } from '../workspace.ts';
 import { FactRow } from './fact-row.tsx';
-import { isPassage, passageOf } from './facts.ts';
+import { type Fact, isPassage, passageOf } from './facts.ts';
 
 export function FactList(): ReactNode {
   const t = useMessages(messages);
@@ -16,6 +27,7 @@ export function FactList(): ReactNode {
   const workspace = useWorkspace();
   const { listed, cursor, listRef, withheld, view, tab, editing } = workspace;
   const { edit } = use(CommandContext);
+  const canMark = useCan('review');
   const selected = cursor.fact ? listed.indexOf(cursor.fact) : -1;
   const virtualizer = useVirtualizer({
     count: listed.length,
@@ -40,8 +52,25 @@ export function FactList(): ReactNode {
     virtualizer.scrollToIndex(selected);
   }, [selected, height, editing, virtualizer]);
   useFollowPages((index) => virtualizer.scrollToIndex(index, { align: 'start' }));
+  const markUpTo = (index: number): void => {
+    cursor.mark([
+      ...cursor.marked,
+      ...listed.slice(Math.max(0, Math.min(selected, index)), Math.max(selected, index) + 1),
+    ]);
+    cursor.selectFact(listed[index] ?? cursor.fact);
+  };
+  const onClick = ({ shiftKey, ctrlKey, metaKey }: MouseEvent, fact: Fact, index: number): void => {
+    clicked.current = index;
+    if (canMark && shiftKey && selected >= 0) markUpTo(index);
+    else {
+      cursor.mark(canMark && (ctrlKey || metaKey) ? toggled(selectedFacts(cursor), fact) : []);
+      cursor.selectFact(fact);
+    }
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'ArrowDown' || event.key === 'ArrowUp') stepFact(workspace, event.key === 'ArrowDown' ? 1 : -1);
+    const direction = ({ ArrowDown: 1, ArrowUp: -1 } as const)[event.key];
+    if (direction && event.shiftKey && canMark && selected >= 0) markUpTo(selected + direction);
+    else if (direction) stepFact(workspace, direction);
     else if (event.key === 'Home' || event.key === 'End') cursor.selectFact(listed.at(event.key === 'Home' ? 0 : -1));
     else return;
     event.preventDefault();
@@ -61,7 +90,8 @@ export function FactList(): ReactNode {
           const fact = listed[index];
           if (!fact) return null;
           const isQuoted = isPassage(fact) || fact.kind === 'vote' || fact.group === 'issues' || fact.group === 'notes';
-          const passage = isQuoted ? passageOf(fact) : null;
+          // Without the rows around it, an issue must say what it is about.
+          const passage = isQuoted || (fact.issue && tab === 'check') ? passageOf(fact) : null;
           const reason = withheld.get(fact.item?.id ?? '');
           return (
             <div key={fact.key} ref={virtualizer.measureElement} data-index={index} style={{ top: start }}>
@@ -71,14 +101,12 @@ export function FactList(): ReactNode {
                 id={fact.key}
                 role="option"
                 aria-selected={index === selected}
+                aria-checked={cursor.marked.length > 0 ? cursor.marked.includes(fact) : undefined}
                 aria-posinset={index + 1}
                 aria-setsize={listed.length}
-                className={`fact kind-${fact.kind} ${reason ? 'withheld' : ''}`}
+                className={`fact kind-${fact.kind} ${reason ? 'withheld' : ''} ${fact.suggestion ? 'suggested' : ''}`}
                 style={{ paddingLeft: 16 * Math.min(4, fact.item?.level ?? 1) }}
-                onClick={() => {
-                  clicked.current = index;
-                  cursor.selectFact(fact);
-                }}
+                onClick={(event) => onClick(event, fact, index)}
                 onDoubleClick={edit || undefined}
               >
                 <FactRow

@@ -8,7 +8,7 @@ import { TermBadge } from '../../ui/term.tsx';
 import { factMessages } from '../messages/facts.ts';
 import { issueTitles } from '../messages/issues.ts';
 import { type Fact, isUncertain, needsCheck, sourceOf } from './facts.ts';
-import { useValueNames } from './value-names.ts';
+import { decisionLists, useValueNames } from './value-names.ts';
 
 interface FactRowProps {
   readonly fact: Fact;
@@ -22,23 +22,34 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
   const t = useMessages(factMessages);
   const titles = useMessages(issueTitles);
   const format = useFormat();
-  const { nameOf } = useValueNames();
+  const { nameOf, textOf } = useValueNames();
   const { kind, issue, values = {}, confidence = 1 } = fact;
   if (issue)
     return (
       <span className={`fact-text fact-issue ${needsCheck(fact) ? issue.severity : 'note'}`}>
-        <strong>{titles[issue.code] ?? issue.message}</strong> {quote}
+        <strong>{titles[issue.code] ?? issue.message}</strong> {issue.dismissed && `(${t.dismissed}) `}
+        {quote}
       </span>
     );
   const source = sourceOf(fact);
   const isClosed = kind === 'heading' ? reason !== undefined : fact.isClosed;
   return (
     <>
-      {kind !== 'heading' && (
+      {(kind !== 'heading' || fact.suggestion) && (
         <span className="fact-label">{values.status ? nameOf('status', values.status) : t.kinds[kind]}</span>
       )}
-      <span className="fact-text">
-        <FactText fact={fact} quote={quote} />
+      <span className="fact-content">
+        <span className="fact-text">
+          <FactText fact={fact} quote={quote} />
+        </span>
+        {decisionLists.map(
+          (field) =>
+            (values[field]?.length ?? 0) > 0 && (
+              <small key={field} className="fact-text fact-detail">
+                <b>{t.fields[field]}:</b> {textOf(field, values[field])}
+              </small>
+            ),
+        )}
       </span>
       {isClosed && <Badge tone="danger">{reason === 'possibly-closed' ? t.possiblyClosed : t.closed}</Badge>}
       {source !== null && source !== 'rules' && source !== 'tagger' && (
@@ -51,6 +62,8 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
           {source === 'correction' ? '✓' : t.sources[source]}
         </small>
       )}
+      {fact.suggestion && <Badge tone="info">{t.suggested}</Badge>}
+      {fact.isMissing && <Badge tone="warning">{t.missing}</Badge>}
       {isUncertain(fact) && (
         <Badge tone="warning" title={t.lowConfidence}>
           {format.percent(confidence)}
@@ -60,7 +73,7 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
   );
 });
 
-function FactText({ fact: { kind, text, values = {} }, quote }: Omit<FactRowProps, 'reason'>): ReactNode {
+function FactText({ fact: { kind, text, title, values = {} }, quote }: Omit<FactRowProps, 'reason'>): ReactNode {
   const t = useMessages(factMessages);
   const format = useFormat();
   const { nameOf, describe } = useValueNames();
@@ -73,11 +86,17 @@ function FactText({ fact: { kind, text, values = {} }, quote }: Omit<FactRowProp
     );
   if (text === '') return <i className="muted">{t.notFound}</i>;
   if (kind === 'date' || kind === 'previousMeeting' || kind === 'nextMeeting') return format.date(text);
-  const notes = [role && role !== 'member' && role !== 'unknown' && nameOf('role', role), party, caseNumber];
+  const office = role && role !== 'member' && role !== 'unknown' ? nameOf('role', role) : '';
+  // One role covers several offices, such as a Danish formand and dirigent. The printed title tells which it is.
+  const isNamed = office
+    .toLowerCase()
+    .split('/')
+    .includes(title?.toLowerCase() || '-');
+  const notes = [isNamed ? title : office, party, caseNumber];
   return (
     <>
       {outcome && <TermBadge kind="outcome" value={outcome} />}{' '}
-      {number && <span className="fact-number">{number}</span>} {text}{' '}
+      {number && number !== text && <span className="fact-number">{number}</span>} {text}{' '}
       <small className="muted">{notes.filter(Boolean).join(' · ')}</small>
     </>
   );

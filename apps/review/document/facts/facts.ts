@@ -1,7 +1,8 @@
 // Flattens a record into one list of facts and issues, in the order in which they are shown.
+import { valuesOf } from '../../../../extractors/assemble/typed-values.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
-import type { FactRole, FactValues } from '../../../../schemas/correction.ts';
+import type { FactRole, FactValues, Suggestion } from '../../../../schemas/correction.ts';
 import type { Evidence } from '../../../../schemas/evidence.ts';
 import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
 
@@ -31,6 +32,12 @@ interface Entry {
   readonly item?: Item;
   readonly isClosed?: boolean;
   readonly issue?: Issue;
+  /** Not in the record yet. */
+  readonly suggestion?: Suggestion;
+  /** An empty meeting field that nearly all minutes state. */
+  readonly isMissing?: boolean;
+  /** The office or title of an attendee, as printed. */
+  readonly title?: string | null;
 }
 
 export interface Fact extends Entry {
@@ -43,6 +50,14 @@ export interface Fact extends Entry {
 const lowConfidence = 0.7;
 
 const passageCodes: readonly IssueCode[] = ['DECISION_UNEXPLAINED', 'VOTE_UNEXPLAINED', 'TEXT_UNASSIGNED'];
+
+/** Only information in the record, but each points at something that may have been missed. */
+const missingCodes: readonly IssueCode[] = [
+  'NO_ATTENDANCE',
+  'DECISION_MISSING',
+  'ITEM_NUMBER_GAP',
+  'ATTACHMENT_MISSING',
+];
 
 export function factsOf(record: MinutesRecord): Fact[] {
   const groups: [Group, Entry[]][] = [
@@ -77,8 +92,9 @@ function meetingEntries({ meeting }: MinutesRecord): Entry[] {
 
 function attendanceEntries({ attendance, attendanceChanges }: MinutesRecord): Entry[] {
   return [
-    ...entriesOf('attendee', '/attendance', attendance, ({ name, party, status, role }) => ({
+    ...entriesOf('attendee', '/attendance', attendance, ({ name, party, status, role, title }) => ({
       text: name,
+      title,
       values: { status, role, name, party },
     })),
     ...entriesOf('change', '/attendanceChanges', attendanceChanges, ({ verbatim }) => ({ text: verbatim })),
@@ -91,9 +107,10 @@ function itemEntries(item: Item, index: number): Entry[] {
   const values = { title, number, level, caseNumber };
   const quoted = ({ text }: { text: string }): { text: string } => ({ text });
   const parts = [
-    ...entriesOf('decision', `${pointer}/decisions`, item.decisions, ({ outcome, number, text }) => ({
-      text,
-      values: { outcome, number, text },
+    ...entriesOf('decision', `${pointer}/decisions`, item.decisions, (decision) => ({
+      text: decision.text,
+      // The form starts with the outcome.
+      values: { outcome: decision.outcome, number: decision.number, ...valuesOf.decision(decision) },
     })),
     ...entriesOf('vote', `${pointer}/votes`, item.votes, describeVote),
     ...attachmentEntries(item.attachments, pointer),
@@ -122,7 +139,7 @@ function attachmentEntries(attachments: readonly Attachment[], owner: string): E
   }));
 }
 
-type Description = Pick<Entry, 'text' | 'values' | 'isClosed'>;
+type Description = Pick<Entry, 'text' | 'values' | 'isClosed' | 'title'>;
 
 function entriesOf<Value extends Pick<Entry, 'evidence' | 'confidence' | 'typed'>>(
   kind: FactKind,
@@ -141,12 +158,12 @@ type Grouped = Omit<Fact, 'key'>;
 /** An issue follows the fact that it is about. Those about the whole document come first, or last if only for information. */
 function withIssues(entries: readonly Grouped[], issues: readonly Issue[]): Grouped[] {
   const placed = issues.map((issue, index) => {
-    const { evidence, path, severity } = issue;
+    const { evidence, path } = issue;
     const entry: Entry = { kind: 'issue', pointer: `/issues/${index}`, text: issue.message, evidence, issue };
     const owner = isPassage(entry)
       ? entries.findLast((other) => other.item && Math.max(startOf(other), startOf(other.item)) <= startOf(entry))
       : factAt(entries, path);
-    const group = owner?.group ?? (severity === 'info' ? 'notes' : 'issues');
+    const group = owner?.group ?? (needsCheck(entry) ? 'issues' : 'notes');
     return { after: owner ?? group, entry: { ...entry, group, ...(owner?.item && { item: owner.item }) } };
   });
   const byOwner = Map.groupBy(placed, ({ after }) => after);
@@ -159,7 +176,7 @@ export function factAt<Found extends Entry>(facts: readonly Found[], pointer: st
   return facts.findLast((fact) => pointer === fact.pointer || pointer.startsWith(`${fact.pointer}/`));
 }
 
-function startOf({ evidence }: Pick<Entry, 'evidence'>): number {
+export function startOf({ evidence }: Pick<Entry, 'evidence'>): number {
   return evidence[0]?.start ?? -1;
 }
 
@@ -180,16 +197,17 @@ export function isUncertain({ confidence = 1 }: Entry): boolean {
 }
 
 export function needsCheck(fact: Entry): boolean {
-  return fact.issue
-    ? fact.issue.severity !== 'info' || isPassage(fact)
-    : isUncertain(fact) && fact.values !== undefined;
+  const { issue, suggestion, isMissing = false, values } = fact;
+  if (!issue) return suggestion !== undefined || isMissing || (isUncertain(fact) && values !== undefined);
+  return !issue.dismissed && (issue.severity !== 'info' || isPassage(fact) || missingCodes.includes(issue.code));
 }
 
 export type Source = 'correction' | 'model' | 'profile' | 'metadata' | 'tagger' | 'rules';
 
 /** Null for an issue or an empty field. */
-export function sourceOf({ evidence, typed, text, issue }: Entry): Source | null {
+export function sourceOf({ evidence, typed, text, issue, suggestion }: Entry): Source | null {
   if (issue) return null;
+  if (suggestion) return 'tagger';
   if (typed?.length) return 'correction';
   if (evidence.length === 0) return text === '' ? null : 'metadata';
   const sources = ['correction', 'model', 'profile', 'metadata', 'tagger'] as const;

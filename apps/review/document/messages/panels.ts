@@ -1,4 +1,4 @@
-// Messages of the History and Details tabs.
+// Messages of the History and Details tabs, and of the grade.
 import { defineMessages } from '../../frame/language.tsx';
 
 export const historyMessages = defineMessages({
@@ -11,7 +11,9 @@ export const historyMessages = defineMessages({
     operations: {
       add: 'Added',
       set: 'Changed',
+      accept: 'Accepted',
       delete: 'Deleted',
+      dismiss: 'Dismissed',
       close: 'Marked closed',
       open: 'Marked open',
       'add-boundary': 'Added a meeting boundary',
@@ -29,7 +31,9 @@ export const historyMessages = defineMessages({
     operations: {
       add: 'Tilføjet',
       set: 'Ændret',
+      accept: 'Godkendt',
       delete: 'Slettet',
+      dismiss: 'Afvist',
       close: 'Markeret som lukket',
       open: 'Markeret som åbent',
       'add-boundary': 'Mødegrænse tilføjet',
@@ -72,5 +76,32 @@ export const detailMessages = defineMessages({
     original: 'Hent PDF-filen',
     record: 'Hent udtrækket (JSON)',
     meetings: 'Møder i denne fil',
+  },
+});
+
+export const gradeMessages = defineMessages({
+  en: {
+    quality: (share: string) => `An estimated ${share} of this record is right and complete.`,
+    missing: (parts: string) => `Not found: ${parts}.`,
+    date: 'date',
+    attendees: 'attendees',
+    items: 'items',
+    decisions: 'decisions',
+    errors: (count: number) => `Errors, which limit the grade to Fair: ${count}.`,
+    warnings: (count: number) => `Warnings, which can limit it to Good: ${count}.`,
+    uncertain: (count: number, all: number) => `Uncertain facts: ${count} of ${all}.`,
+    suggested: (count: number) => `Possibly missed: ${count}.`,
+  },
+  da: {
+    quality: (share) => `Udtrækket anslås at være ${share} rigtigt og fuldstændigt.`,
+    missing: (parts) => `Ikke fundet: ${parts}.`,
+    date: 'dato',
+    attendees: 'deltagere',
+    items: 'punkter',
+    decisions: 'beslutninger',
+    errors: (count) => `Fejl, som højst giver Middel: ${count}.`,
+    warnings: (count) => `Advarsler, som kan begrænse vurderingen til God: ${count}.`,
+    uncertain: (count, all) => `Usikre oplysninger: ${count} af ${all}.`,
+    suggested: (count) => `Muligvis overset: ${count}.`,
   },
 });

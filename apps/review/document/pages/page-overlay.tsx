@@ -38,7 +38,7 @@ export function PageOverlay({
   const words = usePageWords(record, page.number, view.text !== null).data;
   const lines = words?.textSha256 === record.extraction.textSha256 ? words.lines : noLines;
   const marks = useMemo(() => marksOn(page.number, facts, lines), [page.number, facts, lines]);
-  const shown = marks.filter(({ fact }) => !fact.issue || isPassage(fact));
+  const shown = marks.filter(({ fact }) => !fact.issue || (isPassage(fact) && !fact.issue.dismissed));
   const padding = page.ocrConfidence === null ? paddings.text : paddings.ocr;
   const frame = useRef<SVGGElement>(null);
   const pointOf = ({ clientX, clientY }: { clientX: number; clientY: number }): Point =>
@@ -97,7 +97,7 @@ export function PageOverlay({
             padding={padding}
             key={fact.key}
             boxes={boxes}
-            className={`mark kind-${fact.kind} ${isUncertain(fact) ? 'uncertain' : ''}`}
+            className={`mark kind-${fact.kind} ${isUncertain(fact) ? 'uncertain' : ''} ${fact.suggestion ? 'suggested' : ''}`}
           />
         ))}
         {cursor.span ? (

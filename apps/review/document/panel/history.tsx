@@ -9,6 +9,7 @@ import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/states.tsx';
 import { useValueNames } from '../facts/value-names.ts';
 import { factMessages } from '../messages/facts.ts';
+import { issueTitles } from '../messages/issues.ts';
 import { messages } from '../messages/page.ts';
 import { historyMessages } from '../messages/panels.ts';
 import { useWorkspace } from '../workspace.ts';
@@ -55,13 +56,16 @@ function Entry({ number, author, time, state, changes }: CorrectionEntry): React
 function Change({ change }: { readonly change: CorrectionEntry['changes'][number] }): ReactNode {
   const { operations } = useMessages(historyMessages);
   const { kinds } = useMessages(factMessages);
+  const titles = useMessages(issueTitles);
   const { onPage } = useMessages(messages);
   const { describe } = useValueNames();
-  const { op, role, page, quote, values, number } = change;
+  const { op, role, code, page, quote, values, number } = change;
   return (
     <div>
       <strong>{operations[op]}</strong>{' '}
-      {[number && `#${number}`, role && kinds[role].toLowerCase(), page && onPage(page)].filter(Boolean).join(', ')}
+      {[number && `#${number}`, role && kinds[role].toLowerCase(), code && (titles[code] ?? code), page && onPage(page)]
+        .filter(Boolean)
+        .join(', ')}
       {quote && <q className="fact-text muted">{quote}</q>}
       {values && <p>{describe(values, '–')}</p>}
     </div>

@@ -1,15 +1,19 @@
 // The box below the facts: what is selected, where it comes from, and what can be done with it.
-import type { ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
+import { useLanguage, useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
-import { CommandRow } from '../commands/command-button.tsx';
+import { CommandButton, CommandRow } from '../commands/command-button.tsx';
+import { CommandContext } from '../commands/commands.ts';
 import { commandsIn } from '../commands/keys.ts';
+import { selectedFacts } from '../cursor.ts';
 import { FactForm } from '../editing/fact-form.tsx';
-import { type Fact, sourceOf } from '../facts/facts.ts';
+import { choicesOf } from '../facts/choices.ts';
+import { type Fact, type FactKind, isPassage, needsCheck, sourceOf } from '../facts/facts.ts';
 import { fieldsOf, useValueNames } from '../facts/value-names.ts';
 import { linkTo } from '../links.ts';
 import { factMessages } from '../messages/facts.ts';
+import { issueAdvice } from '../messages/issue-advice.ts';
 import { messages } from '../messages/page.ts';
 import { useWorkspace } from '../workspace.ts';
 
@@ -17,7 +21,7 @@ export function Inspector(): ReactNode {
   const t = useMessages(messages);
   const { record, cursor, copiedLink } = useWorkspace();
   return (
-    <section className="inspector" aria-label={t.selected}>
+    <section className={useCan('review') ? 'inspector reviewing' : 'inspector'} aria-label={t.selected}>
       <Selected />
       <small className="copied" role="status">
         {copiedLink === linkTo(record.id, cursor) && t.copied}
@@ -28,8 +32,10 @@ export function Inspector(): ReactNode {
 
 function Selected(): ReactNode {
   const t = useMessages(messages);
-  const { cursor, editing, view } = useWorkspace();
-  const { fact, span } = cursor;
+  const { cursor, editing, view, facts } = useWorkspace();
+  const { span, marked } = cursor;
+  const selected = selectedFacts(cursor);
+  const [fact] = selected;
   const [canRead, canReview] = [useCan('read'), useCan('review')];
   if (span && view.text)
     return (
@@ -44,10 +50,34 @@ function Selected(): ReactNode {
         />
       </>
     );
-  if (fact) return editing ? <FactForm key={fact.key} fact={fact} /> : <SelectedFact fact={fact} />;
+  if (fact && editing) return <FactForm key={fact.key} facts={selected} kind={fact.kind} />;
+  if (fact)
+    return (
+      <>
+        {marked.length > 0 ? <strong role="status">{t.marked(marked.length)}</strong> : <SelectedFact fact={fact} />}
+        <Choices kind={fact.kind} />
+        <CommandRow
+          names={[
+            // On a warning, Y only dismisses.
+            ...(fact.issue && !isPassage(fact) && marked.length === 0 ? [] : ['accept' as const]),
+            'dismiss',
+            'decision',
+            'vote',
+            'edit',
+            'delete',
+            'merge',
+            'close',
+            'open',
+            marked.length > 0 ? 'unmark' : 'copyLink',
+          ]}
+        />
+      </>
+    );
+  const doubts = facts.filter(needsCheck).length;
   return (
     <>
       <p className="muted">
+        {canReview && <strong>{t.doubts(doubts)} </strong>}
         {canRead ? t.readHint : t.publicHint} {canReview && t.reviewHint}
       </p>
       <CommandRow names={['nextFact', 'nextCheck', 'selectText']} />
@@ -60,29 +90,38 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const { onPage } = useMessages(messages);
   const format = useFormat();
   const { describe } = useValueNames();
-  const { kind, evidence, confidence, issue, values = {}, typed = [] } = fact;
+  const { kind, evidence, issue, suggestion, confidence = suggestion?.probability, values = {}, typed = [] } = fact;
   const canRead = useCan('read');
+  const { language } = useLanguage();
+  const { pages } = useWorkspace().record.extraction;
+  const page = evidence[0]?.page ?? pages[Number(issue?.path.split('/extraction/pages/')[1])]?.number;
+  // The record's message is in English.
+  const advice = issue && language === 'da' ? issueAdvice[issue.code] : undefined;
   const source = sourceOf(fact);
   const entered = fieldsOf(values).flatMap((field) => (typed.includes(field) ? t.fields[field] : []));
   const origin = [
-    evidence[0] && onPage(evidence[0].page),
+    page !== undefined && onPage(page),
     evidence.some((entry) => entry.source === 'ocr') && 'OCR',
     source && `${t.source}: ${t.sources[source]}`,
     confidence !== undefined && `${t.confidence}: ${format.percent(confidence)}`,
     entered.length > 0 && `${t.typed}: ${entered.join(', ')}`,
   ];
-  const { title: _title, text: _text, name: _name, value: _value, ...details } = values;
+  const { title: _title, text: _text, name: _name, value: _value, operative: _operative, ...details } = values;
   return (
     <>
       <p className="row">
-        <strong>{t.kinds[kind]}</strong>
+        <strong>{suggestion ? `${t.suggested}: ${t.kinds[kind].toLowerCase()}` : t.kinds[kind]}</strong>
         <small className="muted" title={evidence[0]?.rule}>
           {origin.filter(Boolean).join(' · ')}
         </small>
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
       <div className="fact-details" tabIndex={0}>
-        {issue ? <p lang="en">{issue.message}</p> : <p>{describe(details) || fact.text}</p>}
+        {issue ? (
+          <p lang={advice ? language : 'en'}>{advice ?? issue.message}</p>
+        ) : (
+          <p>{describe(details) || fact.text || (fact.isMissing && t.missingHint)}</p>
+        )}
         {kind === 'heading' && fact.item?.closedReason && <q>{fact.item.closedReason}</q>}
         {!canRead &&
           kind === 'heading' &&
@@ -92,7 +131,19 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
             </p>
           ))}
       </div>
-      <CommandRow names={['decision', 'vote', 'edit', 'delete', 'merge', 'close', 'open', 'copyLink']} />
     </>
   );
+}
+
+function Choices({ kind }: { readonly kind: FactKind }): ReactNode {
+  const commands = use(CommandContext);
+  const { describe, textOf } = useValueNames();
+  const buttons = commandsIn('choices').map((name, i) => {
+    const values = choicesOf[kind]?.[i];
+    const [field] = fieldsOf(values ?? {});
+    if (!values || !field || !commands[name]) return null;
+    const label = field === 'level' ? describe(values) : textOf(field, values[field]);
+    return <CommandButton key={name} name={name} label={label} small variant="quiet" />;
+  });
+  return <div className="command-row choices">{buttons}</div>;
 }

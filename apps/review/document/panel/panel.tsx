@@ -12,6 +12,7 @@ import { needsCheck } from '../facts/facts.ts';
 import { messages } from '../messages/page.ts';
 import { type Tab, useWorkspace } from '../workspace.ts';
 import { Details } from './details.tsx';
+import { GradeSummary } from './grade.tsx';
 import { History } from './history.tsx';
 import { Inspector } from './inspector.tsx';
 
@@ -22,6 +23,7 @@ export function Panel(): ReactNode {
   return (
     <div className="fact-panel">
       <Tabs />
+      {tab === 'check' && <GradeSummary />}
       <div key={tab} role="tabpanel" aria-labelledby={`tab-${tab}`} tabIndex={isList ? undefined : 0}>
         {isList && listed.length > 0 && <FactList />}
         {isList && listed.length === 0 && <EmptyState title={t.nothingToCheck}>{t.nothingToCheckHint}</EmptyState>}

@@ -254,5 +254,11 @@ it('offers a read key no editing, and a public key neither pages nor closed item
     /Vedtaget +The board/,
   );
   expect(await visiting.page.content()).not.toMatch(/regatta|canvas|original"/);
+  if (process.env.SCREENSHOTS)
+    await visiting.page.screenshot({ path: path.join(process.env.SCREENSHOTS, 'public.png') });
+  const suggestions = `${api.address}/v1/documents/${id}/suggestions`;
+  const statusFor = async (key: string) =>
+    (await fetch(suggestions, { headers: { authorization: `Bearer ${key}` } })).status;
+  expect(await Promise.all([visitor.key, reader.key, reviewer.key].map(statusFor))).toEqual([403, 403, 200]);
   expect(await axeFindings(visiting.page)).toEqual([]);
 });

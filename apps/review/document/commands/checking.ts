@@ -1,0 +1,78 @@
+// The commands that settle doubts with one key, and those that mark several facts.
+import { isDismissible } from '../../../../extractors/sources/corrections/dismissals.ts';
+import type { Edit, FactValues } from '../../../../schemas/correction.ts';
+import { selectedFacts, toggled } from '../cursor.ts';
+import { choicesOf } from '../facts/choices.ts';
+import { type Fact, factsOf, needsCheck, passageOf } from '../facts/facts.ts';
+import { overlaps } from '../pages/geometry.ts';
+import type { Workspace } from '../workspace.ts';
+import type { Commands } from './keys.ts';
+
+export function checkCommands(workspace: Workspace): Commands {
+  const { cursor, editor, listed, tab } = workspace;
+  const selected = selectedFacts(cursor);
+  const current = cursor.fact ?? selected.at(-1);
+  if (!current || cursor.span) return {};
+  const settle = (edits: readonly Edit[]) => (): void => {
+    if (edits.length > 0) editor.save(edits);
+    cursor.mark([]);
+    const from = listed.indexOf(current) + Number(selected.includes(current));
+    cursor.selectFirst(listed.slice(from).filter((fact) => needsCheck(fact) && !selected.includes(fact)));
+    if (tab !== 'check') workspace.setTab('facts');
+    workspace.listRef.current?.focus();
+  };
+  const dismissals = selected.flatMap(dismissalOf);
+  const isAlike = ({ kind, issue, suggestion }: Fact): boolean =>
+    kind === current.kind && issue?.code === current.issue?.code && !suggestion === !current.suggestion;
+  return {
+    accept: settle(selected.flatMap(acceptanceOf)),
+    dismiss: dismissals.length === selected.length && settle(dismissals),
+    mark: () => cursor.mark(toggled(cursor.marked, current)),
+    markAll: () => cursor.mark([...cursor.marked, ...listed.filter(isAlike)]),
+    unmark: cursor.marked.length > 0 && (() => cursor.mark([])),
+    ...choiceCommands(workspace, selected),
+  };
+}
+
+/** Accepting a question such as "Missed vote?" adds the fact. Accepting another issue dismisses it. */
+function acceptanceOf(fact: Fact): Edit[] {
+  const { issue, suggestion, values, confidence, pointer } = fact;
+  if (suggestion) return [editOf(fact, {})];
+  if (!issue) return values && confidence !== 1 ? [{ op: 'accept', fact: pointer }] : [];
+  const role = issue.code === 'VOTE_UNEXPLAINED' ? 'vote' : issue.code === 'DECISION_UNEXPLAINED' && 'decision';
+  const selection = passageOf(fact);
+  return role && selection ? [{ op: 'add', role, selection }] : dismissalOf(fact);
+}
+
+export function dismissalOf({ issue, suggestion, pointer }: Fact): Edit[] {
+  if (suggestion) return [{ op: 'dismiss-suggestion', role: suggestion.role, selection: suggestion.selection }];
+  return issue && !issue.dismissed && isDismissible(issue) ? [{ op: 'dismiss', issue: pointer }] : [];
+}
+
+function editOf({ suggestion, pointer }: Fact, values: FactValues): Edit {
+  return suggestion
+    ? { op: 'add', role: suggestion.role, selection: suggestion.selection, values: { ...suggestion.values, ...values } }
+    : { op: 'set', fact: pointer, values };
+}
+
+/** The selection stays, because an attendee may need both a status and a role. */
+function choiceCommands({ cursor, editor }: Workspace, selected: readonly Fact[]): Commands {
+  const [first] = selected;
+  if (!first || selected.some(({ kind }) => kind !== first.kind)) return {};
+  const suggested = cursor.fact?.suggestion;
+  const choose = (values: FactValues) => (): void => {
+    cursor.mark([]);
+    editor.save(
+      selected.map((fact) => editOf(fact, values)),
+      ({ record }) => {
+        if (!suggested || !selected.some(({ suggestion }) => suggestion === suggested)) return;
+        cursor.follow(
+          factsOf(record).find(
+            ({ kind, evidence }) => kind === suggested.role && evidence.some((at) => overlaps(at, suggested.selection)),
+          ),
+        );
+      },
+    );
+  };
+  return Object.fromEntries((choicesOf[first.kind] ?? []).map((values, i) => [`choice${i + 1}`, choose(values)]));
+}

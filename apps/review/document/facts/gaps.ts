@@ -1,0 +1,67 @@
+// Adds what may be missing to the list of facts: the tagger's suggestions, and the fields that should not be empty.
+import type { CorrectionState, Suggestion } from '../../../../schemas/correction.ts';
+import { overlaps } from '../pages/geometry.ts';
+import { type Fact, type FactKind, type Group, isPassage, isUncertain, startOf } from './facts.ts';
+
+/** A missing date is already an issue. */
+const expectedFields: readonly FactKind[] = ['organization', 'body'];
+
+const groupOrder: readonly Group[] = ['issues', 'meeting', 'attendance', 'items', 'attachments', 'notes'];
+
+export function withGaps(
+  facts: readonly Fact[],
+  { record, status, corrections }: Pick<CorrectionState, 'record' | 'status' | 'corrections'>,
+  suggestions: readonly Suggestion[],
+): readonly Fact[] {
+  if (status === 'reviewed') return facts;
+  const corrected = new Set<FactKind | undefined>(
+    corrections
+      .flatMap(({ state, changes }) => (state === 'undone' ? [] : changes))
+      .map(({ op, role }) => (op === 'dismiss' ? undefined : role)),
+  );
+  const dismissed = record.review?.dismissedSuggestions ?? [];
+  const byKind = Map.groupBy(facts, ({ kind }) => kind);
+  const open = suggestions.filter(
+    (suggestion) =>
+      !dismissed.some((each) => each.role === suggestion.role && overlaps(each, suggestion.selection)) &&
+      !(suggestion.values.value !== undefined && corrected.has(suggestion.role)) &&
+      isNew(suggestion, byKind),
+  );
+  const listed = facts.map((fact) =>
+    expectedFields.includes(fact.kind) && fact.text === '' && !corrected.has(fact.kind)
+      ? { ...fact, isMissing: true }
+      : fact,
+  );
+  for (const suggestion of open) insert(listed, suggestion);
+  return listed;
+}
+
+function isNew({ role, selection, values, text }: Suggestion, facts: ReadonlyMap<FactKind, readonly Fact[]>): boolean {
+  const known = facts.get(role) ?? [];
+  if (values.value !== undefined)
+    return known.every((field) => field.text === '' || (isUncertain(field) && field.text !== values.value));
+  if (known.some(({ evidence }) => evidence.some((entry) => overlaps(entry, selection)))) return false;
+  if (role === 'attendee') return !known.some((person) => wordsOf(text).isSubsetOf(wordsOf(person.text)));
+  const [firstItem] = facts.get('heading') ?? [];
+  return (role !== 'decision' && role !== 'vote') || (firstItem !== undefined && startOf(firstItem) <= selection.start);
+}
+
+function wordsOf(name: string): Set<string> {
+  return new Set(name.toLowerCase().match(/\p{L}+/gu));
+}
+
+/** After its field, or in printed order within its group. */
+function insert(facts: Fact[], suggestion: Suggestion): void {
+  const { role: kind, selection, values, text, evidence } = suggestion;
+  const group = values.value !== undefined ? 'meeting' : kind === 'attendee' ? 'attendance' : 'items';
+  const follows = (fact: Fact): boolean =>
+    fact.group === group
+      ? (!fact.issue || isPassage(fact)) && startOf(fact) > selection.start
+      : groupOrder.indexOf(fact.group) > groupOrder.indexOf(group);
+  const found = group === 'meeting' ? facts.findLastIndex((fact) => fact.kind === kind) + 1 : facts.findIndex(follows);
+  const index = found < 0 ? facts.length : found;
+  const item = facts[index - 1]?.item;
+  const key = `suggested-${kind}-${selection.start}`;
+  const fact: Fact = { key, kind, group, pointer: key, text: values.value ?? text, values, evidence, suggestion };
+  facts.splice(index, 0, item && kind !== 'heading' ? { ...fact, item } : fact);
+}

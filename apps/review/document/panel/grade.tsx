@@ -1,0 +1,42 @@
+// Explains the grade of a document, above the list of what to check.
+import type { ReactNode } from 'react';
+import { useFormat } from '../../frame/format.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { TermBadge } from '../../ui/term.tsx';
+import { isUncertain } from '../facts/facts.ts';
+import { gradeMessages } from '../messages/panels.ts';
+import { useWorkspace } from '../workspace.ts';
+
+export function GradeSummary(): ReactNode {
+  const t = useMessages(gradeMessages);
+  const format = useFormat();
+  const { record, facts, state } = useWorkspace();
+  const { extraction, meeting, attendance, items, issues, documentKind } = record;
+  if (state.status === 'reviewed') return null;
+  const scored = facts.filter(({ values, confidence }) => values && confidence !== undefined);
+  const countOf = (wanted: string): number => issues.filter(({ severity }) => severity === wanted).length;
+  const isMinutes = documentKind !== 'agenda';
+  const missing = [
+    meeting.date === null && t.date,
+    isMinutes && attendance.length === 0 && t.attendees,
+    items.length === 0 && t.items,
+    isMinutes && items.every(({ decisions }) => decisions.length === 0) && t.decisions,
+  ].filter(Boolean);
+  const [errors, warnings] = [countOf('error'), countOf('warning')];
+  const uncertain = scored.filter(isUncertain).length;
+  const suggested = facts.filter(({ suggestion }) => suggestion).length;
+  const reasons = [
+    missing.length > 0 && t.missing(missing.join(', ')),
+    errors > 0 && t.errors(errors),
+    warnings > 0 && t.warnings(warnings),
+    uncertain > 0 && t.uncertain(uncertain, scored.length),
+    suggested > 0 && t.suggested(suggested),
+  ];
+  return (
+    <p className="grade-summary">
+      <TermBadge kind="grade" value={extraction.grade} />{' '}
+      {extraction.quality !== undefined && t.quality(format.percent(extraction.quality))}{' '}
+      <span className="muted">{reasons.filter(Boolean).join(' ')}</span>
+    </p>
+  );
+}
