@@ -35,6 +35,7 @@ export const issueCode = z.enum([
   'HIDDEN_TEXT',
   'TEXT_STRUCK',
   'TEXT_LOST',
+  'TEXT_EXCLUDED',
   'CORRECTION_UNANCHORED',
   'REVIEW_OUTDATED',
   'MODEL_FAILED',

@@ -39,7 +39,14 @@ export function closuresOf(record: MinutesRecord, text: string | null): Closure[
 }
 
 /** Furniture that speaks of the text on its own page, not of the whole document. */
-const notes: ReadonlySet<FurnitureKind> = new Set(['footnote', 'struck', 'comment', 'translation', 'table-header']);
+const notes: ReadonlySet<FurnitureKind> = new Set([
+  'footnote',
+  'struck',
+  'comment',
+  'translation',
+  'table-header',
+  'enclosure',
+]);
 
 function stampsOf(layout: Layout): Stamp[] {
   const { slice } = layout.info;

@@ -79,7 +79,8 @@ export type FurnitureKind =
   | 'index'
   | 'table-header'
   | 'comment'
-  | 'translation';
+  | 'translation'
+  | 'enclosure';
 
 /** A printed line outside the text: running heads and feet, page numbers, stamps, footnotes, struck-through words. */
 export interface Furniture {

@@ -9,9 +9,10 @@ import { fold } from '../text/folding.ts';
 import { withModernSpelling } from '../text/old-spelling.ts';
 import { blankParts } from '../text/signs.ts';
 import { announcedCandidates } from './document/agenda-entries.ts';
+import { withoutEnclosedMinutes } from './document/agenda-packet.ts';
 import { appendedFrom } from './document/appendices.ts';
 import { documentKindOf } from './document/kind.ts';
-import { detectLanguage } from './document/language.ts';
+import { detectLanguage, ownLanguageEnd } from './document/language.ts';
 import { fixOcrErrors } from './document/ocr-correction.ts';
 import { tailStart } from './document/tail.ts';
 import { bodyDays } from './headings/body-dates.ts';
@@ -34,13 +35,13 @@ import { segmentThresholds as t } from './thresholds.ts';
 
 /** Segments a layout with the knowledge of its language, one of `known`, which is told from its small words. Pure. */
 export function segment(
-  layout: Layout,
+  whole: Layout,
   known: readonly Lexicon[] = lexicons,
   fallback: Lexicon = fallbackLexicon,
 ): Segmented {
+  const layout = withoutEnclosedMinutes(whole);
   const uncorrected = fold(layout.text);
-  const isTranslated = layout.furniture.some(({ kind }) => kind === 'translation');
-  const guess = detectLanguage(isTranslated ? uncorrected.slice(0, layout.bodyEnd) : uncorrected, known);
+  const guess = detectLanguage(uncorrected.slice(0, ownLanguageEnd(layout)), known);
   const lexicon = guess?.lexicon ?? fallback;
   const folded = fixOcrErrors(layout, withModernSpelling(uncorrected, lexicon), lexicon);
   const columns = columnRoles(layout, folded, lexicon);

@@ -2,7 +2,7 @@
 import type { Position } from '../../schemas/input.ts';
 import type { Layout, Line } from '../layout/model.ts';
 import { datesIn, isAttendance, isClosing, isIndex, isProse, isTitle, itemNumber, mentions, timeIn } from './cues.ts';
-import { isEarlierAndCited, isEnclosure } from './enclosures.ts';
+import { isEarlierAndCited, isEnclosedInAgenda, isEnclosure, isOlder } from './enclosures.ts';
 import { isNextEntry } from './entries.ts';
 import { firstHeader, type Header, headerAt, keyOf } from './headers.ts';
 import { boundaryAbove } from './position.ts';
@@ -16,7 +16,12 @@ export interface MeetingStart {
   readonly title: Line;
 }
 
-const cache = new WeakMap<Layout, readonly MeetingStart[]>();
+interface Contents {
+  readonly starts: readonly MeetingStart[];
+  readonly enclosure: Line | undefined;
+}
+
+const cache = new WeakMap<Layout, Contents>();
 
 /** Where the second and later meetings start, in order. */
 export function findBoundaries(layout: Layout): Position[] {
@@ -25,10 +30,24 @@ export function findBoundaries(layout: Layout): Position[] {
 
 /** The same with their titles. A slice is one meeting by definition, since a reviewer may have set its boundaries. */
 export function laterMeetings(layout: Layout): readonly MeetingStart[] {
-  if (layout.info.slice) return [];
-  const starts = cache.get(layout) ?? startsOf(layout, findHeaders(rowTextOf(layout)).slice(1));
-  cache.set(layout, starts);
-  return starts;
+  return contentsOf(layout).starts;
+}
+
+/** If the file is an agenda followed only by earlier minutes, their first line. */
+export function enclosedMinutes(layout: Layout): Line | undefined {
+  return contentsOf(layout).enclosure;
+}
+
+function contentsOf(layout: Layout): Contents {
+  if (layout.info.slice) return { starts: [], enclosure: undefined };
+  const known = cache.get(layout);
+  if (known) return known;
+  const { headers, isPacket } = findHeaders(rowTextOf(layout));
+  const contents = isPacket
+    ? { starts: [], enclosure: headers[1]?.rows[0]?.lines[0] }
+    : { starts: startsOf(layout, headers.slice(1)), enclosure: undefined };
+  cache.set(layout, contents);
+  return contents;
 }
 
 function startsOf(layout: Layout, headers: readonly Header[]): MeetingStart[] {
@@ -43,12 +62,13 @@ function startsOf(layout: Layout, headers: readonly Header[]): MeetingStart[] {
 }
 
 /** The header of every meeting, including the first. A cover or preface gives way to the header after it. */
-function findHeaders(text: RowText): Header[] {
+function findHeaders(text: RowText): { headers: Header[]; isPacket: boolean } {
   let current = firstHeader(text);
   const headers = [current];
   let earlier = [current];
   let enclosed: Header | undefined;
   let tried = 0;
+  let isAgenda = false;
   for (let at = current.title + 1; at < text.rows.length; at++) {
     const header = headerAt(text, at, Math.max(tried, current.title), earlier);
     if (!header) continue;
@@ -60,7 +80,9 @@ function findHeaders(text: RowText): Header[] {
     const followsNoMeeting =
       !hasProceedings(text, current.title, header.from) ||
       (isFirst && !signals.repeatsTemplate && !isEnclosed && isPreface(text, current, header));
-    if (followsNoMeeting && !isNextEntry(text, header, earlier)) {
+    if (isFirst && isEnclosedInAgenda(text, header, signals, current)) {
+      isAgenda = true;
+    } else if (followsNoMeeting && !isNextEntry(text, header, earlier)) {
       if (!isFirst) continue;
       headers.pop();
     } else if (isEnclosed) {
@@ -70,9 +92,14 @@ function findHeaders(text: RowText): Header[] {
     headers.push(header);
     [current, earlier, enclosed] = [header, headers.slice(-t.templates), undefined];
   }
+  const [first = current, ...later] = headers;
+  if (isAgenda)
+    return { headers, isPacket: later.length <= t.packetMinutes && later.every((header) => isOlder(header, first)) };
   // With a third meeting, this would be a volume that starts with the newest.
-  const [first = current] = headers;
-  return headers.length === 2 && isEarlierAndCited(text, current, first) ? [first] : headers;
+  return {
+    headers: later.length === 1 && isEarlierAndCited(text, current, first) ? [first] : headers,
+    isPacket: false,
+  };
 }
 
 /** The evidence for a header, or null if it is too weak to start a meeting. */

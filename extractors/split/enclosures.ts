@@ -1,8 +1,8 @@
 // Detects minutes that are quoted in, or appended to, those of another meeting.
 import { datesIn, isAppendixLabel, itemNumber, mentions } from './cues.ts';
 import type { Header } from './headers.ts';
-import { foldedText, type RowText } from './rows.ts';
-import type { Signals } from './signals.ts';
+import { foldedText, type RowText, type TextRow } from './rows.ts';
+import { listsAttendees, type Signals } from './signals.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 const millisecondsPerDay = 86_400_000;
@@ -25,6 +25,25 @@ export function isEnclosure(text: RowText, header: Header, signals: Signals, ear
   const isNewestFirst = previous !== undefined && daysBetween(host, previous) > 0;
   if (previous && !isNewestFirst && isEarlierAndCited(text, header, host)) return true;
   return !signals.repeatsTemplate && !isNewestFirst && age <= t.enclosureDays;
+}
+
+/** Whether `first` heads an agenda, and `header` the minutes of an earlier meeting. */
+export function isEnclosedInAgenda(text: RowText, header: Header, signals: Signals, first: Header): boolean {
+  const { lexicon } = text;
+  const says = (kind: 'agenda' | 'minutes') => (row: TextRow) => mentions(kind, row.folded, lexicon);
+  const title = first.rows.find((row) => says('agenda')(row) || says('minutes')(row));
+  if (!title || says('minutes')(title) || !isOlder(header, first)) return false;
+  // Minutes may open with their own agenda, on which a later date comes first.
+  const ownDates = datesIn(
+    first.rows.filter((row) => !says('minutes')(row)),
+    lexicon,
+  );
+  if (ownDates.includes(header.dates[0] ?? '')) return false;
+  return signals.saysMinutes || (signals.hasAttendance && !listsAttendees(text, first.rows));
+}
+
+export function isOlder(header: Header, other: Header): boolean {
+  return daysBetween(header, other) > 0;
 }
 
 /** Whether the host's text names the date of these older minutes, as it does when it approves or receives them. */

@@ -4,7 +4,7 @@ import { meetingBooks } from '../facts/meeting/meeting-lexicon.ts';
 import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import type { Layout, Line } from '../layout/model.ts';
-import { detectLanguage } from '../segment/document/language.ts';
+import { detectLanguage, ownLanguageEnd } from '../segment/document/language.ts';
 import { fold } from '../text/folding.ts';
 import { withModernSpelling } from '../text/old-spelling.ts';
 import { splitThresholds as t } from './thresholds.ts';
@@ -30,9 +30,11 @@ export interface RowText {
 /** In four digits, or in a short date. */
 const year = /(?:1[5-9]|20)\d\d|[\divx][./-] ?\d\d/u;
 
-export function rowTextOf({ text, blocks, furniture, bodyEnd }: Layout): RowText {
+export function rowTextOf(layout: Layout): RowText {
+  const { text, blocks, furniture } = layout;
   const lexicon =
-    detectLanguage(fold(text.slice(0, Math.min(bodyEnd, t.languageSample))), lexicons)?.lexicon ?? fallbackLexicon;
+    detectLanguage(fold(text.slice(0, Math.min(ownLanguageEnd(layout), t.languageSample))), lexicons)?.lexicon ??
+    fallbackLexicon;
   const running = furniture.filter(({ kind, line }) =>
     kind === 'margin' ? line.box[3] < 2 * line.size : kind === 'running-line' || kind === 'page-number',
   );

@@ -30,6 +30,8 @@ export const splitThresholds = {
   indexShare: 0.4,
   /** Minutes of another body that are at most this much older are taken to be an enclosure. */
   enclosureDays: 183,
+  /** An agenda encloses at most so many minutes. More are a volume, which is split. */
+  packetMinutes: 4,
   /** Rows searched for a reference to an enclosure, or for its end. The bound keeps detection linear. */
   searchRows: 600,
   /** Pages at either end of a volume that are searched for its cover and index. */

@@ -12,6 +12,25 @@ const sidewaysPassage = 20;
 
 /** Messages give counts and never quote, since the words may belong to a closed item. */
 export function wordIssues(layout: Layout): Issue[] {
+  return [...pageIssues(layout), ...excludedIssues(layout)];
+}
+
+const excluded = [
+  ['comment', 'Comments in the margin'],
+  ['translation', 'A column in a second language'],
+  ['enclosure', 'The enclosed minutes of an earlier meeting'],
+] as const;
+
+function excludedIssues(layout: Layout): Issue[] {
+  return excluded.flatMap(([kind, what]) => {
+    const first = layout.furniture.find((each) => each.kind === kind);
+    if (!first) return [];
+    const message = `${what}, from page ${pdfPageOf(layout, first.line.page)}, gave no facts.`;
+    return [issueOf('TEXT_EXCLUDED', 'info', '/extraction', message)];
+  });
+}
+
+function pageIssues(layout: Layout): Issue[] {
   const byPage = (lines: readonly Line[]): Map<number, Line[]> =>
     Map.groupBy(lines, ({ page }) => pdfPageOf(layout, page));
   const placed = byPage([...layout.blocks.flatMap(({ lines }) => lines), ...layout.furniture.map(({ line }) => line)]);

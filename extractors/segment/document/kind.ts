@@ -5,6 +5,7 @@ import type { Layout } from '../../layout/model.ts';
 import { findPhrases, phraseBook } from '../../text/phrase.ts';
 import type { Span } from '../../text/span.ts';
 import type { ItemSegment } from '../model.ts';
+import { enclosesMinutes } from './agenda-packet.ts';
 
 const kindMatchers = perLexicon(({ language }: Lexicon) => ({
   titles: phraseBook(language.items.kinds),
@@ -36,6 +37,8 @@ export function documentKindOf(
     item.sections.some((section) => section.role === 'decision' && section.body.end > section.body.start),
   ).length;
   const drafts = titles.includes('agenda') && decided < draftShare * items.length;
+  // Such an agenda mentions minutes only as one of its items.
+  if (enclosesMinutes(layout) && decided < draftShare * Math.max(1, items.length)) return 'agenda';
   if (titles.includes('decision-list')) return 'decision-list';
   if (titles.includes('minutes')) return 'minutes';
   if (decided > 0 && !drafts) return 'minutes';

@@ -1,5 +1,6 @@
 // Detects the language of a text by counting function words.
 import type { Lexicon } from '../../languages/lexicon.ts';
+import type { Layout } from '../../layout/model.ts';
 import { letterRuns } from '../../text/signs.ts';
 
 export interface LanguageGuess {
@@ -51,4 +52,9 @@ export function detectLanguage(folded: string, lexicons: readonly Lexicon[]): La
     null,
   );
   return best && best.share >= floor ? best : null;
+}
+
+/** Where the text that shows a document's language ends. Its furniture counts, unless that holds a translation. */
+export function ownLanguageEnd({ text, furniture, bodyEnd }: Layout): number {
+  return furniture.some(({ kind }) => kind === 'translation') ? bodyEnd : text.length;
 }

@@ -2,6 +2,7 @@
 import type { Annotation } from '../../annotations/annotation.ts';
 import { merge } from '../../annotations/merge.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
+import { enclosesMinutes } from '../../segment/document/agenda-packet.ts';
 import { withSource } from '../contribution.ts';
 
 /** With decisions on fewer than this share of its items, and no votes or people present, a document reports no meeting. */
@@ -11,7 +12,7 @@ const minDecidedShare = 0.3;
 export function withTagged(rules: Draft, tagged: readonly Annotation[]): Annotated {
   if (tagged.length === 0) return rules.input;
   if (rules.kind !== 'agenda' && rules.kind !== 'other') return withSource(rules, 'tagger', tagged);
-  if (reportsMeeting([...rules.input.annotations, ...tagged], rules.kind))
+  if (!enclosesMinutes(rules.segmented.layout) && reportsMeeting([...rules.input.annotations, ...tagged], rules.kind))
     return withSource(rules, 'tagger', tagged, { kind: 'minutes' });
   // The resolutions that an agenda prints are drafts.
   const kept = rules.kind === 'agenda' ? tagged.filter(({ role }) => role !== 'decision' && role !== 'vote') : tagged;
