@@ -71,7 +71,7 @@ function picturesToInspect(
   const pictures = own.map(({ box }) => ({ box, minCharacters: t.pastedCharacters }));
   if (!mayBeStampedScan(page)) return pictures;
   const isStationery = pages.some(
-    (other) => page.images.every((image) => shows(other, image)) && visibleWords(other).length >= t.longestStamp,
+    (other) => other.words.length >= t.longestStamp && page.images.every((image) => shows(other, image)),
   );
   if (isStationery) return pictures;
   const characters = words.reduce((sum, { text }) => sum + text.length, 0);
