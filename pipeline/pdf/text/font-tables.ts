@@ -7,7 +7,8 @@ interface FontFile {
   readonly cmap?: { readonly tables: readonly { readonly platformID: number; readonly encodingID: number }[] };
   readonly GSUB?: { readonly lookupList: List<Lookup> };
   readonly post?: { readonly version: number };
-  stringsForGlyph(id: number): readonly string[];
+  readonly characterSet: readonly number[];
+  glyphForCodePoint(code: number): { readonly id: number };
   getGlyph(id: number): { readonly name?: string | null } | null;
 }
 
@@ -42,11 +43,13 @@ export function fontTables(bytes: Uint8Array, spell: (name: string) => string | 
   const hasUnicode = file.cmap?.tables.some(
     ({ platformID, encodingID }) => platformID === 0 || (platformID === 3 && (encodingID === 1 || encodingID === 10)),
   );
+  const readable = hasUnicode ? file.characterSet.map((code) => String.fromCodePoint(code)).filter(isReadable) : [];
+  const characters = Map.groupBy(readable, (text) => file.glyphForCodePoint(text.codePointAt(0) ?? 0).id);
   const textOf = (id: number, depth: number): string | null => {
     const parts = depth < maxDepth ? components.get(id)?.map((part) => textOf(part, depth + 1)) : undefined;
     if (parts !== undefined && !parts.includes(null)) return parts.join('');
     const name = file.post?.version === 2 ? file.getGlyph(id)?.name : null;
-    return (name && spell(name)) || (hasUnicode && file.stringsForGlyph(id).find(isReadable)) || null;
+    return (name && spell(name)) || characters.get(id)?.[0] || null;
   };
   return (id) => textOf(id, 0);
 }

@@ -33,6 +33,8 @@ export interface FontSource {
 
 /** Ems. Ligatures are wider; spaces and single narrow letters are narrower, except in monospaced fonts. */
 const minLigatureWidth = 0.42;
+/** Ems. The widest `f`, `i`, `l` or `t` of a proportional font; bold Verdana's and DejaVu's have up to 0.48. */
+const maxNarrowLetter = 0.52;
 /** A ligature is at least this many times as wide as its first letter. */
 const ligatureToLetter = 1.4;
 
@@ -77,7 +79,7 @@ function doubtOf(glyph: Glyph, text: string, isMapped: boolean, source: FontSour
   }
   if (!isMapped || /[\ufffd\p{Co}]/u.test(text)) return 'unknown';
   if (strayLetters.test(text)) return 'stray';
-  return isWide && /^[ftil]$/u.test(text) && hasNarrowerTwin(font, glyph) ? 'twin' : null;
+  return isWide && /^[ftil]$/u.test(text) && isTooWide(glyph, source) ? 'twin' : null;
 }
 
 /** True where the text of an unmapped glyph is as good as known: Calibri's own ids, or a font that maps by code alone. */
@@ -91,10 +93,13 @@ function isPlainGuess(
   return (isType3Font === true || toUnicode?.size === 0) && isReadable(text);
 }
 
-function hasNarrowerTwin({ toUnicode, widths }: Font, { unicode, width }: Glyph): boolean {
+/** True if the font has a much narrower glyph for the same letter or, when the glyph is very wide, for any letter. */
+function isTooWide({ unicode, width }: Glyph, { font, scale }: FontSource): boolean {
+  const isVeryWide = !font.isType3Font && width * scale > maxNarrowLetter;
   let found = false;
-  toUnicode?.forEach((code, codePoint) => {
-    const other = codePoint === unicode.charCodeAt(0) ? Number(Object(widths)[code]) : 0;
+  font.toUnicode?.forEach((code, codePoint) => {
+    const isComparable = codePoint === unicode.charCodeAt(0) || (isVeryWide && codePoint >= 0x20 && codePoint <= 0x7a);
+    const other = isComparable ? Number(Object(font.widths)[code]) : 0;
     found ||= other > 0 && other * ligatureToLetter <= width;
   });
   return found;
