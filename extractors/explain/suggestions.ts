@@ -11,8 +11,8 @@ import { outcomeOf } from '../sources/tagger/decode/outcomes.ts';
 import { attributes } from '../sources/tagger/labels.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';
 
-/** Passing a wrong suggestion costs one key, and selecting the text of a missed fact about ten. */
-const minProbability = 0.1;
+/** Less likely candidates are so often wrong that passing them costs as many keys as the right ones save. */
+const minProbability = 0.2;
 
 const roles: readonly FactRole[] = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields];
 

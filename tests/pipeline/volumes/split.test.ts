@@ -90,6 +90,12 @@ describe('a volume', () => {
     expect(await keysIn(store)).toEqual(before);
   });
 
+  it('gives the suggestions of one meeting', async () => {
+    const [, second] = await meetingsIn(store);
+    const { suggestions } = await runFile(store, volume, { changedOnly: true, warmUp: true, only: second?.id });
+    expect(suggestions?.textSha256).toBe(second?.extraction.textSha256);
+  });
+
   it('applies a profile to each meeting', async () => {
     await addProfiles(store, [clubProfile]);
     await offerToDocument(store, volume.id, version, { profiles: [clubProfile], force: false });

@@ -106,12 +106,14 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
     confidence !== undefined && `${t.confidence}: ${format.percent(confidence)}`,
     entered.length > 0 && `${t.typed}: ${entered.join(', ')}`,
   ];
-  const { title: _title, text: _text, name: _name, value: _value, operative: _operative, ...details } = values;
+  const { title: _title, text: _text, name: _name, value: _value, ...rest } = values;
+  // The row has the lists of a decision.
+  const details = kind === 'decision' ? { outcome: rest.outcome, number: rest.number } : rest;
   return (
     <>
-      <p className="row">
+      <p className="fact-origin">
         <strong>{suggestion ? `${t.suggested}: ${t.kinds[kind].toLowerCase()}` : t.kinds[kind]}</strong>
-        <small className="muted" title={evidence[0]?.rule}>
+        <small className="muted truncate" title={evidence[0]?.rule}>
           {origin.filter(Boolean).join(' · ')}
         </small>
       </p>

@@ -15,7 +15,7 @@ const outline = (items: readonly (Item | GoldItem)[] = []) =>
   items.map(({ title, decisions = [] }) => [title, ...decisions.map(({ text, outcome }) => `${outcome}: ${text}`)]);
 
 async function review(page: Page, items: readonly GoldItem[]): Promise<void> {
-  const misread = page.locator('.fact.kind-heading');
+  const misread = page.locator('.fact.kind-heading:not(.suggested)');
   while ((await misread.count()) > 0) {
     await misread.first().click();
     await correct(page, 'x');
