@@ -13,7 +13,11 @@ describe.skipIf(!whereShared(cases))('cases (skipped where ../shared is absent)'
   const reader = await openPageReader(defaultConfiguration, 1);
   afterAll(() => reader.close());
 
-  it.each(fs.globSync(['reading/*.pdf', 'ordinary/motion-*.pdf'], { cwd: cases }).sort())('%s', async (file) => {
+  it.each(
+    fs
+      .globSync(['reading/*.pdf', 'ordinary/{motion,attendance,vote,margin,bilingual,packet}-*.pdf'], { cwd: cases })
+      .sort(),
+  )('%s', async (file) => {
     const { record } = await extractPages(await reader.read(path.join(cases, file)));
     const { checks } = JSON.parse(fs.readFileSync(path.join(cases, file.replace(/pdf$/u, 'expect.json')), 'utf8'));
     const unmet = checks.filter(({ js }: { js: string }) => !new Function('r', `return ${js}`)(record));

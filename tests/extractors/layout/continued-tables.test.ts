@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { extractPages, extractPagesWithoutTagger } from '../../../pipeline/run/extract-pages.ts';
+import { roles, scoresPerRole, scoresPerToken } from '../../../extractors/sources/tagger/labels.ts';
+import { extractDraft, extractPages, extractPagesWithoutTagger } from '../../../pipeline/run/extract-pages.ts';
+import { installedNetwork, type Network } from '../../../pipeline/tagger/network.ts';
 import type { ReadDocument } from '../../../schemas/pages.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { column, type Placed, placedDocument } from '../placed-text.ts';
@@ -81,6 +83,25 @@ describe('moving a page break through a table leaves the facts unchanged', () =>
       }),
       { ...runs, numRuns: runs.numRuns / 5 },
     ));
+});
+
+it('keeps marked absences and ballots that the network does not find', async () => {
+  const network = await installedNetwork();
+  const isBlinded = (i: number) =>
+    ['attendee', 'vote'].includes(roles[Math.floor((i % scoresPerToken) / scoresPerRole)] ?? '');
+  const blind: Network = {
+    async run(window) {
+      const scored = await network.run(window);
+      return { ...scored, scores: scored.scores.map((score, i) => (isBlinded(i) ? -20 : score)) };
+    },
+  };
+  const own = [0, 1, 0, 0, 1];
+  const draftOf = (kind: 'attendance' | 'votes') =>
+    extractDraft(tableMinutes(kind, markedRows(wordings.en[kind], own), plainStyle, [3]), blind);
+  const excused = (await draftOf('attendance')).attendance.filter(({ status }) => status === 'excused');
+  expect(excused.map(({ name }) => name)).toEqual([members[1], members[4]]);
+  const ballots = (await draftOf('votes')).items.flatMap(({ votes }) => votes).flatMap((vote) => vote.ballots);
+  expect(ballots.map(({ name, option }) => `${name} ${option}`)).toEqual(options(own));
 });
 
 describe('a continued table', () => {

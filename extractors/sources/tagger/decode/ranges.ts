@@ -2,7 +2,7 @@
 import type { Span } from '../../../text/span.ts';
 import type { Verdict } from '../verdicts.ts';
 import type { LikelyRange, Range } from './crf.ts';
-import { type Decoding, leastWeights, thresholds } from './settings.ts';
+import { type Decoding, isTabled, leastWeights, tabled, thresholds } from './settings.ts';
 
 export interface RuledRange extends Range {
   readonly verdict: Verdict;
@@ -44,7 +44,7 @@ export function withVerdicts(
     ...ruled.map(({ first, last, verdict }) => {
       const kind = typeof verdict.vote?.counts.no === 'number' ? 'counted-vote' : verdict.rule;
       const least = Math.max(share * (leastWeights[kind] ?? 0), leastWeights[verdict.outcome ?? ''] ?? 0);
-      return { first, last, probability: Math.max(weight, least) };
+      return { first, last, probability: Math.max(weight, least, isTabled(verdict) ? tabled.weight : 0) };
     }),
   ];
 }

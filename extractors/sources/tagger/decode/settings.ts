@@ -66,6 +66,14 @@ const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { 
   scope: { other: 0 },
 };
 
+/** The network does not see which column a mark is in, so a marked absence or a roll call of the rules stands. */
+export const tabled = { weight: 0.5, minBallots: 3 } as const;
+
+export function isTabled({ rule, status, vote }: Verdict): boolean {
+  const isAway = status === 'absent' || status === 'excused';
+  return (rule === 'attendance-grid' && isAway) || (vote?.ballots.length ?? 0) >= tabled.minBallots;
+}
+
 export function bonusFor(attribute: Attribute, value: string, verdict: Verdict | undefined): number {
   if (verdict?.[attribute] !== value) return 0;
   return (
