@@ -7,7 +7,7 @@ const days1904 = 1462;
 
 /** `<c r="B2" s="3"><f>A2+1</f><v>43599</v></c>` */
 const cell =
-  /<((?:\w{1,20}:)?)c( [^<>]{0,500}[^/<>])>(?:<\1f[^<>]{0,500}>(?:[^<]{0,9000}<\/\1f>)?)?<\1v>([^<]{1,40})<\/\1v>/g;
+  /<((?:\w{1,20}:)?)c( [^<>]{0,500}[^/<>])>(?:<\1f[^<>]{0,500}>(?:[^<]{0,2000}<\/\1f>)?)?<\1v>([^<]{1,40})<\/\1v>/g;
 
 export function withNumbersAsShown(workbook: Uint8Array): Uint8Array {
   const parts = unzipSync(workbook, { filter: ({ name }) => /\.(?:xml|rels)$/.test(name) });
