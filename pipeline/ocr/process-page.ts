@@ -5,6 +5,7 @@ import type { Engine } from './engine/engine.ts';
 import { isBlankSheet } from './inspect/blank-sheet.ts';
 import { erasedWords } from './inspect/erased-words.ts';
 import { textPictures } from './inspect/text-pictures.ts';
+import { inspecting } from './inspect/thresholds.ts';
 import type { OcrChildRequest } from './messages.ts';
 import { failedPage, type OcrPage } from './ocr-page.ts';
 import { wordsInPoints } from './postprocess/line-words.ts';
@@ -14,7 +15,7 @@ import { readWords } from './read-words.ts';
 import { type PageImage, PageImageError, pageImage } from './render/page-image.ts';
 import { type DrawablePdf, openDrawableFile } from './render/pdf-drawing.ts';
 import { erased, resolutionOf } from './render/placed-image.ts';
-import { inspecting, rendering } from './thresholds.ts';
+import { rendering } from './thresholds.ts';
 
 const pdfCache = openPdfCache();
 

@@ -4,7 +4,7 @@ import { blobsOf } from '../preprocess/blobs.ts';
 import { cropped } from '../preprocess/grey-image.ts';
 import { upTo } from '../preprocess/ink.ts';
 import { type PlacedImage, resolutionOf } from '../render/placed-image.ts';
-import { blankSheets as t } from '../thresholds.ts';
+import { blankSheets as t } from './thresholds.ts';
 
 export function isBlankSheet(placed: PlacedImage): boolean {
   const { image, scaleX, scaleY } = placed;

@@ -2,7 +2,7 @@
 import type { LayerWord } from '../../../extractors/judgement/inspection.ts';
 import { cropped, type GreyImage, turned, white } from '../preprocess/grey-image.ts';
 import { type PlacedImage, pixelsOfBox } from '../render/placed-image.ts';
-import { erasures as t } from '../thresholds.ts';
+import { erasures as t } from './thresholds.ts';
 
 /** The indices of those words. */
 export function erasedWords(placed: PlacedImage, words: readonly LayerWord[]): number[] {

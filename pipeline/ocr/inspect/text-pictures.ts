@@ -5,7 +5,7 @@ import { type Blob, blobsOf } from '../preprocess/blobs.ts';
 import { cropped, type GreyImage } from '../preprocess/grey-image.ts';
 import { type Ink, inkOf } from '../preprocess/ink.ts';
 import { erased, type PlacedImage, pixelsOfBox, resolutionOf } from '../render/placed-image.ts';
-import { textLines as t } from '../thresholds.ts';
+import { textLines as t } from './thresholds.ts';
 
 /** The indices of the pictures that show text, upright or sideways. */
 export function textPictures(placed: PlacedImage, { pictures, known }: Inspection): number[] {
