@@ -5,13 +5,14 @@ import type { References } from './references.ts';
 import { personNamed, personOf } from './roll-call.ts';
 
 export function decisionSection(decision: Decision, references: References): Markup {
-  const { id, number, text, outcome, outcomeVerbatim, dissent } = decision;
+  const { id, number, text, operative = [], outcome, outcomeVerbatim, dissent } = decision;
   const refersTo = references.to('Concept', `outcome.${outcome}`, outcome);
   return element(
     'resolutions',
     { eId: id, refersTo },
     number === null ? null : element('num', {}, number),
     ...text.split('\n').map((line) => element('p', {}, line)),
+    ...operative.map((part) => element('p', { class: 'operative' }, part.text)),
     outcomeVerbatim === null ? null : element('p', {}, element('outcome', { refersTo }, outcomeVerbatim)),
     ...dissent.map((entry) => dissentLine(entry, references)),
   );
@@ -49,7 +50,10 @@ function ballotLine(
   { attendance }: MinutesRecord,
   references: References,
 ): Markup {
-  const by = person === null ? references.to('Person', name, name) : personOf(person, attendance, references);
+  const by =
+    person === null
+      ? references.to(party === name ? 'Organization' : 'Person', name, name)
+      : personOf(person, attendance, references);
   const choice = references.to('Concept', `vote.${option}`, option);
   return element(
     'p',

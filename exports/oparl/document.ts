@@ -2,6 +2,7 @@
 
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import { meetingEnd, meetingStart } from '../date-time.ts';
+import { decisionText } from '../decision-text.ts';
 import type { ExportSettings } from '../format.ts';
 import { type Addresses, addressesBelow, bodyId, bodyLists, committeeId, listPath, typeOf } from './addresses.ts';
 import { type OParlObject, organizationsOf, peopleOf } from './people.ts';
@@ -85,7 +86,7 @@ function agendaItemOf(item: Item, order: number, record: MinutesRecord, addresse
     ...known('public', item.public),
     ...(item.caseNumber === null ? {} : { consultation: addresses.of('Consultation', `${record.id}.${item.id}`) }),
     ...known('result', outcome),
-    ...(decisions.length === 0 ? {} : { resolutionText: decisions.map(({ text }) => text).join('\n\n') }),
+    ...(decisions.length === 0 ? {} : { resolutionText: decisions.map(decisionText).join('\n\n') }),
     ...(attachments.length === 0 ? {} : { auxiliaryFile: attachments.map((one) => fileOf(one, record, addresses)) }),
     ...(item.references.length === 0 ? {} : { keyword: item.references }),
   };

@@ -1,5 +1,7 @@
 // Decisions and votes of an item into motions and vote events of Popolo.
+
 import type { BallotOption, Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { decisionText } from '../decision-text.ts';
 import type { Roster } from './roster.ts';
 
 export interface Motion {
@@ -56,7 +58,7 @@ function decisionMotion(
     legislative_session_id: session(record, item),
     creator_id: null,
     classification: 'decision',
-    text: decision.text,
+    text: decisionText(decision),
     date: start,
     requirement: null,
     result: decision.outcome,

@@ -2,6 +2,7 @@
 import { keywordsOf } from '../../catalogue/facets/keywords.ts';
 import { mentionsOf } from '../../catalogue/facets/mentions.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { decisionText } from '../decision-text.ts';
 
 /** Field names are the same for every engine. Lists are empty and values null where the document does not say. */
 export interface SearchDocument {
@@ -25,6 +26,7 @@ export interface SearchDocument {
   readonly references: readonly string[];
   /** The whole text of the item, section by section. */
   readonly text: string;
+  /** Each with its operative text. A field of its own would be refused by the strict mapping of an existing index. */
   readonly decisions: readonly string[];
   readonly outcomes: readonly string[];
   readonly results: readonly string[];
@@ -79,7 +81,7 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
     caseNumber: item.caseNumber,
     references: item.references,
     text: item.sections.map(sectionText).join('\n\n'),
-    decisions: item.decisions.map(({ text }) => text),
+    decisions: item.decisions.map(decisionText),
     outcomes: distinct(item.decisions.map(({ outcome }) => outcome)),
     results: distinct(item.votes.map(({ result }) => result)),
     yes: counted?.yes ?? null,

@@ -42,7 +42,7 @@ function draftOf(input: Annotated): Draft {
     segmented,
   );
   const items = withConsentVotes(
-    withDetails(placed.items, new Map(placed.origins), { segmented, context }),
+    withDetails(placed.items, new Map(placed.origins), { segmented, context, attendance }),
     segmented.lexicon,
   );
   const decides = segmented.kind === 'agenda' && items.some(({ decisions }) => decisions.length > 0);

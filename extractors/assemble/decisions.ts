@@ -1,9 +1,7 @@
-// Builds decisions from annotations.
+// Builds decisions from annotations. Their amounts and dissent are added in `details/`, once they are placed.
 import type { Decision } from '../../schemas/record.ts';
 import { type DecisionAnnotation, ruleOf } from '../annotations/annotation.ts';
 import { factSpan, spanSimilarity } from '../annotations/spans.ts';
-import { amountsIn } from '../facts/decisions/fields/amounts.ts';
-import { dissentIn } from '../facts/decisions/fields/dissent.ts';
 import { numberIn } from '../facts/decisions/fields/numbers.ts';
 import { outcomeIn } from '../facts/decisions/fields/outcome.ts';
 import { partsIn } from '../facts/decisions/fields/parts.ts';
@@ -32,7 +30,7 @@ export function decisionBuilder(scope: Scope): Builder<'decision', Decision> {
 }
 
 function decisionAt(annotation: DecisionAnnotation, known: Known<Decision> | undefined, scope: Scope): Decision {
-  const { segmented, context } = scope;
+  const { segmented } = scope;
   const { layout, folded, lexicon } = segmented;
   const { confidence, passages = [annotation] } = annotation;
   const near = known?.fact;
@@ -48,7 +46,6 @@ function decisionAt(annotation: DecisionAnnotation, known: Known<Decision> | und
   const outcome = annotation.outcome ?? stated?.outcome ?? (isAlike ? near.outcome : 'unknown');
   const parts = partsIn(segmented, passages);
   const number = numberIn(folded, annotation, lexicon);
-  const dissent = dissentIn(segmented, passages, context);
   return {
     id: near?.id ?? '',
     number: number ? sliceOf(layout.text, number) : (near?.number ?? null),
@@ -57,8 +54,8 @@ function decisionAt(annotation: DecisionAnnotation, known: Known<Decision> | und
     outcome,
     outcomeVerbatim: stated?.outcome === outcome ? sliceOf(layout.text, stated.span) : wordsFor(outcome),
     votes: near?.votes ?? [],
-    dissent: dissent.length > 0 ? dissent : (near?.dissent ?? []),
-    amounts: amountsIn(text, lexicon),
+    dissent: [],
+    amounts: [],
     confidence,
     evidence: passages.flatMap((span) => evidenceOf(layout, span, ruleOf(annotation))),
   };

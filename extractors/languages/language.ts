@@ -4,6 +4,7 @@ import type { AccessWords } from './access-words.ts';
 import type { AttachmentWords } from './attachment-words.ts';
 import type { AttendanceWords } from './attendance-words.ts';
 import type { DecisionWords } from './decision-words.ts';
+import type { DetailWords } from './detail-words.ts';
 import type { GeneralWords } from './general-words.ts';
 import type { HandlingWords } from './handling-words.ts';
 import type { HistoricalWords } from './historical-words.ts';
@@ -23,6 +24,7 @@ export interface Language {
   readonly items: ItemWords;
   readonly sections: SectionWords;
   readonly decisions: DecisionWords;
+  readonly details: DetailWords;
   readonly votes: VoteWords;
   readonly results: ResultWords;
   readonly attachments: AttachmentWords;

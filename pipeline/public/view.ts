@@ -4,7 +4,7 @@ import { closuresOf } from '../../extractors/access/closures.ts';
 import { withheldItems } from '../../extractors/access/withheld.ts';
 import type { Issue } from '../../schemas/codes.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
-import type { Attachment, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
+import type { Attachment, Decision, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
 import { readText } from '../records/repository.ts';
 import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
@@ -85,8 +85,11 @@ function openParts(record: MinutesRecord, closedItems: ReadonlySet<string>, isCl
   return { ...open, issues: openFacts(record.issues, isClosed).flatMap((issue) => openIssue(issue, record, open)) };
 }
 
-function openFacts<Fact extends { evidence: Evidence[] }>(facts: readonly Fact[], isClosed: IsClosed): Fact[] {
-  return facts.filter(({ evidence }) => !evidence.some(isClosed));
+function openFacts<Fact extends { evidence?: Evidence[] | undefined }>(
+  facts: readonly Fact[],
+  isClosed: IsClosed,
+): Fact[] {
+  return facts.filter(({ evidence }) => !evidence?.some(isClosed));
 }
 
 function openMeeting(meeting: Meeting, isClosed: IsClosed): Meeting {
@@ -104,7 +107,7 @@ function openItem(item: Item, closedPeople: ReadonlySet<string>, isClosed: IsClo
     sections: openFacts(item.sections, isClosed).filter(
       ({ role }) => role !== 'attachments' || closedAttachments.length === 0,
     ),
-    decisions: openFacts(item.decisions, isClosed),
+    decisions: openFacts(item.decisions, isClosed).map((decision) => openDecision(decision, isClosed)),
     votes: openFacts(item.votes, isClosed).map((vote) => ({
       ...vote,
       ballots: vote.ballots.filter(({ basis, person }) => basis === 'explicit' || !closedPeople.has(person ?? '')),
@@ -114,6 +117,18 @@ function openItem(item: Item, closedPeople: ReadonlySet<string>, isClosed: IsClo
     referrals: openFacts(item.referrals, isClosed),
     actions: openFacts(item.actions, isClosed),
   };
+}
+
+/** Details are read from around a decision, which may be closed text. */
+function openDecision(decision: Decision, isClosed: IsClosed): Decision {
+  const open = {
+    ...decision,
+    dissent: openFacts(decision.dissent, isClosed),
+    amounts: openFacts(decision.amounts, isClosed),
+  };
+  if (open.operative) open.operative = openFacts(open.operative, isClosed);
+  if (open.elected) open.elected = openFacts(open.elected, isClosed);
+  return open;
 }
 
 function openAttachments(attachments: readonly Attachment[], isClosed: IsClosed): Attachment[] {

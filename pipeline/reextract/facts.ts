@@ -26,7 +26,17 @@ export interface ItemFacts {
 }
 
 /** Location, confidence and positional ids, which are not compared. */
-const ignoredFields = new Set(['id', 'order', 'typed', 'confidence', 'evidence', 'votes', 'pageStart', 'pageEnd']);
+const ignoredFields = new Set([
+  'id',
+  'personId',
+  'order',
+  'typed',
+  'confidence',
+  'evidence',
+  'votes',
+  'pageStart',
+  'pageEnd',
+]);
 
 export function factsOf(record: MinutesRecord): Facts {
   const names = namesIn(record);

@@ -60,7 +60,7 @@ const frames: Record<Code, readonly [string, string, string]> = {
 const topics = ['Marina Nord', 'Skatepark', 'Festival', 'Tennis', 'Camping'];
 
 /** `present` follows the attendance label. Each text is an item, numbered from 2; a line feed starts a paragraph. */
-function minutesOf(code: Code, present: string, texts: readonly string[]) {
+export function minutesOf(code: Code, present: string, texts: readonly string[]) {
   const [title, label, prose] = frames[code];
   const items = [`${prose} ${prose}`, ...texts].map((text, i) => `!${i + 1}. ${topics[i]}\n${text}`);
   const paragraphs = [`!${title} 2021-03-09`, `${label} ${present}`, ...items].join('\n').split('\n');

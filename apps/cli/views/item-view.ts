@@ -33,7 +33,11 @@ export function itemText(item: Item, record: MinutesRecord): string {
       .map(({ name }) => fact(`${pc.dim('took part')} ${oneLine(name)}`)),
     ...item.decisions.flatMap((decision) => {
       const [lead = '', ...parts] = decisionLines(decision);
-      return [fact(decisionText({ ...decision, text: lead })), ...parts.map((part) => below(cut(printable(part))))];
+      return [
+        fact(decisionText({ ...decision, text: lead })),
+        ...parts.map((part) => below(cut(printable(part)))),
+        ...detailLines(decision).map(below),
+      ];
     }),
     ...item.votes.flatMap((vote) => [fact(voteText(vote)), ...ballotLines(vote.ballots).map(below)]),
     ...record.items
@@ -99,6 +103,29 @@ function decisionText({ outcome, text, number }: Decision): string {
   const label = (outcomeColours[outcome] ?? pc.dim)(`decision: ${outcome}`);
   const printed = number === null ? '' : `${oneLine(number)} `;
   return `${label} ${printed}${cut(printable(text))}`.trimEnd();
+}
+
+function detailLines({ operative = [], amounts, dissent, elected = [] }: Decision): string[] {
+  const line = (label: string, entries: readonly string[]): string[] =>
+    entries.length === 0 ? [] : [`${pc.dim(label)} ${cut(printable(entries.join('; ')))}`];
+  const withNote = (main: string, note: string | null | undefined): string => (note ? `${main} (${note})` : main);
+  return [
+    ...operative.flatMap(({ text }) => line('operative', [text])),
+    ...line(
+      'amounts',
+      amounts.map(({ value, currency, kind }) =>
+        withNote(`${value.toLocaleString('en')} ${currency ?? ''}`.trim(), kind),
+      ),
+    ),
+    ...line(
+      'dissent',
+      dissent.map(({ person, group, text }) => (person ? withNote(person, group) : (group ?? text))),
+    ),
+    ...line(
+      'elected',
+      elected.map(({ name, office }) => withNote(name, office)),
+    ),
+  ];
 }
 
 function voteText({ counts, result, method, mover, seconder }: Vote): string {

@@ -1,10 +1,87 @@
-// Reads the amounts of a decision and of its operative text.
+// Reads the amounts of a decision and of its operative text, or else those of the matter that it approves.
 import type { Amount, DecisionPart } from '../../../schemas/record.ts';
-import { amountsIn } from '../../facts/decisions/fields/amounts.ts';
-import type { Place } from './place.ts';
+import { textKey } from '../../annotations/quotes.ts';
+import { hull } from '../../annotations/spans.ts';
+import type { Span } from '../../text/span.ts';
+import { amountsIn, type FoundAmount, type Passage } from './amount-kinds.ts';
+import { localCurrency } from './currency.ts';
+import { addingUpTo, listedPayments } from './payments.ts';
+import { cite, isCarried, type Place, passagesOf, surroundings } from './place.ts';
+import { printedAt } from './typed.ts';
+import { detailWords, hasCue } from './words.ts';
 
-export function amountsOf({ decision, segmented }: Place, operative: readonly DecisionPart[]): Amount[] {
-  return [decision, ...operative]
-    .flatMap(({ text }) => amountsIn(text, segmented.lexicon))
-    .map((amount) => ({ ...amount, kind: 'other' }));
+export function amountsOf(place: Place, operative: readonly DecisionPart[]): Amount[] {
+  const sources = [
+    () => stated(operative, place),
+    () => inTitle(place),
+    () => listedPayments(place),
+    () => acceptedOffer(place),
+  ];
+  const amounts = sources.reduce<FoundAmount[]>((found, read) => (found.length > 0 ? found : read()), []);
+  return amounts.map(({ value, currency, verbatim, kind, start, end, offset }) => {
+    const span = offset === null ? printedAt(verbatim, place) : { start: offset + start, end: offset + end };
+    // A sum without a sign is not in the currency of a "$".
+    const local = /[^\d.,]/u.test(verbatim) ? () => localCurrency(place.segmented) : () => null;
+    return { value, currency: currency ?? local(), verbatim, kind, evidence: cite(place, span, 'amount') };
+  });
+}
+
+function stated(operative: readonly DecisionPart[], place: Place): FoundAmount[] {
+  const own = amountsIn(passagesIn(place.decision, place), place);
+  const referred = amountsIn(
+    operative.flatMap((part) => passagesIn(part, place)),
+    place,
+  );
+  // An amendment that names a sum may replace the recommended one.
+  const isReplaced = place.decision.outcome === 'adopted-amended' && own.some(({ kind }) => kind === 'expenditure');
+  const added = referred.map(
+    (amount): FoundAmount => ({
+      ...amount,
+      kind: isReplaced ? 'other' : amount.kind,
+      isListed: amount.isListed && own.length === 0,
+    }),
+  );
+  return countedOnce([...own, ...added]);
+}
+
+function passagesIn({ text, evidence }: DecisionPart, place: Place): Passage[] {
+  const printed = passagesOf(place.segmented.layout, evidence).map((span) => passageAt(span, place));
+  return textKey(printed.map((each) => each.text).join(' ')) === textKey(text) ? printed : [{ text, offset: null }];
+}
+
+function passageAt({ start, end }: Span, { segmented }: Place): Passage {
+  return { text: segmented.layout.text.slice(start, end), offset: start };
+}
+
+/** "Roof repair, £900" and below it "Approved.": the title is the matter of an item's only decision. */
+function inTitle(place: Place): FoundAmount[] {
+  const { item, segment } = place;
+  const isOnly = item.decisions.length === 1 && segment.id === item.id;
+  return isOnly ? countedOnce(amountsIn([passageAt(segment.title, place)], place)) : [];
+}
+
+/** "Resolved that the quotation be accepted.": the only sum since the previous decision. */
+function acceptedOffer(place: Place): FoundAmount[] {
+  const { decision, passages, segmented } = place;
+  if (!isCarried(decision.outcome) || !hasCue(detailWords(segmented.lexicon).offers, segmented.folded, hull(passages)))
+    return [];
+  const amounts = countedOnce(amountsIn([passageAt(surroundings(place).before, place)], place));
+  return amounts.length === 1 ? amounts : [];
+}
+
+/** Drops a sum that prose repeats. The sums next to a total that add up to it get the kind `other`. */
+function countedOnce(amounts: readonly FoundAmount[]): FoundAmount[] {
+  const kept: FoundAmount[] = [];
+  for (const amount of amounts) {
+    const same = kept.find(({ value, currency }) => value === amount.value && currency === amount.currency);
+    if (!same || (amount.isListed && same.isListed)) kept.push(amount);
+    else if (same.kind === 'other') same.kind = amount.kind;
+  }
+  for (const kind of ['expenditure', 'income'] as const) {
+    const counted = kept.filter((each) => each.kind === kind);
+    for (const [i, total] of counted.entries())
+      for (const neighbours of [counted.slice(0, i).reverse(), counted.slice(i + 1)])
+        for (const part of total.kind === kind ? addingUpTo(total.value, neighbours) : []) part.kind = 'other';
+  }
+  return kept;
 }

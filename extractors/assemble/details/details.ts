@@ -3,12 +3,12 @@ import type { FactValues } from '../../../schemas/correction.ts';
 import type { Decision, Item } from '../../../schemas/record.ts';
 import type { FactAnnotation } from '../../annotations/annotation.ts';
 import { firstOffset, itemIndexAt } from '../../annotations/spans.ts';
-import type { Scope } from '../draft.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
 import { amountsOf } from './amounts.ts';
 import { dissentOf } from './dissent.ts';
 import { electedOf } from './elected.ts';
 import { operativeOf } from './operative.ts';
+import { type PartyScope, withPartyBallots } from './parties.ts';
 import { type Place, passagesOf } from './place.ts';
 import { typedAmount, typedDissent, typedElected, typedOperative } from './typed.ts';
 
@@ -16,10 +16,11 @@ import { typedAmount, typedDissent, typedElected, typedOperative } from './typed
 export function withDetails(
   items: readonly Item[],
   origins: ReadonlyMap<string, FactAnnotation>,
-  scope: Scope,
+  scope: PartyScope,
 ): Item[] {
   const { segmented } = scope;
-  return items.map((item, i) => ({
+  const voted = items.map((item) => ({ ...item, votes: item.votes.map((vote) => withPartyBallots(vote, scope)) }));
+  return voted.map((item, i) => ({
     ...item,
     decisions: item.decisions.map((decision) => {
       const printedIn = segmented.items[itemIndexAt(segmented, firstOffset(decision.evidence))];

@@ -1,7 +1,138 @@
 // Reads who was elected to what.
+//
+//   Ann Ek was elected chair.        Treasurer: Bo Lund        Ek and Lund stood. Both were elected.
 import type { DecisionPart, ElectedPerson } from '../../../schemas/record.ts';
-import type { Place } from './place.ts';
+import { hull } from '../../annotations/spans.ts';
+import { isElection as isElectionItem } from '../../facts/decisions/matters/elections.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { bracketsIn, type Candidate, candidatesAt } from './candidates.ts';
+import { labelOf, officeCues, officesIn } from './offices.ts';
+import { cite, isCarried, type Place, passagesOf, personIdOf, sentencesOf, surroundings, wordsIn } from './place.ts';
+import { detailWords, hasCue } from './words.ts';
 
-export function electedOf(_place: Place, _operative: readonly DecisionPart[]): ElectedPerson[] {
-  return [];
+/** Words of a list entry besides its names and offices, such as an address. */
+const maxOtherWords = 4;
+/** Words of a decision that can elect several nominees without saying "all". */
+const maxBareWords = 6;
+/** Characters from a nomination to the decision that confirms it. */
+const maxDistance = 400;
+/** In characters. */
+const maxLabelLength = 50;
+
+export function electedOf(place: Place, operative: readonly DecisionPart[]): ElectedPerson[] {
+  const { decision, segmented, passages } = place;
+  if (!isCarried(decision.outcome)) return [];
+  // The text of a decision may leave out the labels of its list.
+  const labelled = passages.map(({ start, end }, i) => {
+    const previous = passages[i - 1]?.end ?? start;
+    return { start: start - previous <= maxLabelLength ? Math.min(previous, start) : start, end };
+  });
+  const own = candidatesIn(rowsOf(labelled, place), place);
+  const referred = operative.flatMap(({ evidence }) => passagesOf(segmented.layout, evidence));
+  const named = own.length > 0 ? own : candidatesIn(rowsOf(referred, place), place);
+  const candidates = named.length > 0 || !elects(place) ? named : nearby(place);
+  const titled = officeCues(place.segment.title, place);
+  const unique = Map.groupBy(candidates, ({ name }) => place.context.personId(name.text) ?? name.text);
+  return [...unique.values()].flatMap((mentions) => {
+    const { name, office = titled.length === 1 ? titled[0] : undefined } =
+      mentions.find((each) => each.office) ?? mentions[0] ?? {};
+    if (!name) return [];
+    const printed = office ? sliceOf(segmented.layout.text, office) : null;
+    return [
+      { name: name.text, ...personIdOf(place, name.text), office: printed, evidence: cite(place, name, 'elected') },
+    ];
+  });
+}
+
+function elects({ decision, segment, segmented }: Place): boolean {
+  return decision.outcome === 'elected' || isElectionItem(segment, segmented);
+}
+
+/** Sentences, with the cells of a table row joined. */
+function rowsOf(spans: readonly Span[], place: Place): Span[] {
+  const rows: Span[] = [];
+  for (const sentence of sentencesOf(place, spans)) {
+    const last = rows.at(-1);
+    if (last && place.segmented.layout.text.slice(last.end, sentence.start) === '\t')
+      rows[rows.length - 1] = { ...last, end: sentence.end };
+    else rows.push(sentence);
+  }
+  return rows;
+}
+
+/** Reads the sentences that elect, and the entries of lists. */
+function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
+  const isElection = elects(place);
+  const { folded, lexicon } = place.segmented;
+  const { electing, notElected, nominating } = detailWords(lexicon);
+  const electsOffice = (sentence: Span): boolean =>
+    hasCue(electing, folded, sentence) && (isElection || officesIn(sentence, place).length > 0);
+  const stated: Candidate[] = [];
+  const nominated: Candidate[] = [];
+  let opening: Span | undefined;
+  let isOpen = isElection;
+  for (const sentence of sentences.flatMap((each) => entriesOf(each, place))) {
+    const isExcluded = hasCue(notElected, folded, sentence);
+    const found = isExcluded ? [] : candidatesAt(sentence, place);
+    const withOffice = found.map((each) => ({ ...each, office: each.office ?? opening }));
+    if (electsOffice(sentence) || (isOpen && isEntry(sentence, found, place))) stated.push(...withOffice);
+    else if (isElection && hasCue(nominating, folded, sentence)) nominated.push(...withOffice);
+    if (found.length > 0) continue;
+    const opensList = /[:\p{L}]/u.test(folded.charAt(sentence.end - 1));
+    const offices = officesIn(sentence, place);
+    if (offices.length > 0) opening = opensList && offices.length === 1 ? offices[0] : undefined;
+    if (opensList && (isExcluded || electsOffice(sentence))) isOpen = !isExcluded;
+  }
+  return stated.length > 0 ? stated : nominated;
+}
+
+/** A paragraph that joins several lines of the form "Office: Name" is split into them. */
+function entriesOf(sentence: Span, place: Place): Span[] {
+  const lines = cite(place, sentence, '').map(({ start, end }) => ({ start, end }));
+  const starts = lines.filter((line, i) => i === 0 || labelOf(line, place) !== undefined).map(({ start }) => start);
+  return starts.map((start, i) => ({
+    start,
+    end: lines.findLast((line) => line.start < (starts[i + 1] ?? Infinity))?.end ?? sentence.end,
+  }));
+}
+
+function isEntry(sentence: Span, found: readonly Candidate[], place: Place): boolean {
+  const { folded } = place.segmented;
+  const known = [
+    ...found.map(({ name }) => ({ start: name.from, end: name.end })),
+    ...officesIn(sentence, place),
+    ...bracketsIn(sentence, folded),
+    labelOf(sentence, place),
+  ];
+  const others = [...folded.slice(sentence.start, sentence.end).matchAll(/\p{L}{3,40}/gu)].filter(
+    ({ index }) =>
+      !known.some((span) => span && span.start <= sentence.start + index && sentence.start + index < span.end),
+  );
+  return others.length <= (found.some(({ office }) => office) ? maxOtherWords : 1);
+}
+
+/** "Both were elected.": the list that follows, or the only nomination since the previous decision. */
+function nearby(place: Place): Candidate[] {
+  const { folded, lexicon } = place.segmented;
+  const { nominating, notElected, everybody } = detailWords(lexicon);
+  const { before, after } = surroundings(place);
+  const entries = (sentences: readonly Span[]): Span[] => {
+    const end = sentences.findIndex((each) => !isEntry(each, candidatesAt(each, place), place));
+    return sentences.slice(0, end < 0 ? undefined : end);
+  };
+  if (folded.charAt(hull(place.passages).end - 1) === ':')
+    return candidatesIn([...rowsOf(place.passages, place), ...entries(rowsOf([after], place))], place);
+  const earlier = rowsOf([before], place);
+  const nominations = earlier.filter(
+    (each) =>
+      hasCue(nominating, folded, each) && !hasCue(notElected, folded, each) && candidatesAt(each, place).length > 0,
+  );
+  const whole = hull(place.passages);
+  const isForAll = hasCue(everybody, folded, whole);
+  if ((nominations.length > 1 && !isForAll) || nominations.some(({ end }) => before.end - end > maxDistance)) return [];
+  const candidates = candidatesIn(
+    nominations.length > 0 ? nominations : entries(earlier.toReversed()).reverse(),
+    place,
+  );
+  return candidates.length === 1 || isForAll || wordsIn(place, whole) <= maxBareWords ? candidates : [];
 }

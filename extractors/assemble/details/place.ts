@@ -1,12 +1,16 @@
 // What the readers of a decision's details know about it.
 import type { Evidence } from '../../../schemas/evidence.ts';
-import type { Decision, Item } from '../../../schemas/record.ts';
+import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
+import { factSpan, hull } from '../../annotations/spans.ts';
 import type { Layout } from '../../layout/model.ts';
 import type { ItemSegment } from '../../segment/model.ts';
-import { evidenceOf, type Span } from '../../text/span.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { wordCount } from '../../text/signs.ts';
+import { evidenceOf, type Span, trimmed } from '../../text/span.ts';
 import type { Scope } from '../draft.ts';
+import type { PartyScope } from './parties.ts';
 
-export interface Place extends Scope {
+export interface Place extends PartyScope {
   readonly decision: Decision;
   /** The decision's text. */
   readonly passages: readonly Span[];
@@ -34,4 +38,43 @@ export function cite({ segmented }: Scope, span: Span | undefined, rule: string)
 export function personIdOf({ context }: Scope, name: string | null): { personId?: string } {
   const personId = name === null ? null : context.personId(name);
   return personId === null ? {} : { personId };
+}
+
+export function sentencesOf({ segmented: { layout, lexicon } }: Scope, spans: readonly Span[]): Span[] {
+  return spans.flatMap((span) => sentencesIn(layout.text, span, lexicon));
+}
+
+/** Paragraphs and table rows. */
+export function paragraphsOf({ segmented: { layout } }: Scope, { start, end }: Span): Span[] {
+  return Array.from(layout.text.slice(start, end).matchAll(/[^\n]{1,20000}/gu), ({ 0: line, index }) =>
+    trimmed(layout.text, { start: start + index, end: start + index + line.length }),
+  ).filter((span) => span.start < span.end);
+}
+
+export function wordsIn({ segmented }: Scope, { start, end }: Span): number {
+  return wordCount(segmented.folded, start, end);
+}
+
+/** The item's text from the previous decision to this one, and from this one to the next. */
+export function surroundings({ decision, passages, item, segment }: Place): { before: Span; after: Span } {
+  const own = hull(passages);
+  const others = item.decisions.filter(({ id }) => id !== decision.id).map(factSpan);
+  const start = others.reduce(
+    (at, other) => (other.start < own.start ? Math.max(at, other.end) : at),
+    segment.body.start,
+  );
+  const end = others.reduce(
+    (at, other) => (other.start > own.start ? Math.min(at, other.start) : at),
+    segment.body.end,
+  );
+  return {
+    before: { start: Math.min(start, own.start), end: own.start },
+    after: { start: own.end, end: Math.max(end, own.end) },
+  };
+}
+
+const carried: ReadonlySet<Outcome> = new Set(['adopted', 'adopted-amended', 'elected']);
+
+export function isCarried(outcome: Outcome): boolean {
+  return carried.has(outcome);
 }

@@ -8,8 +8,6 @@ import { classificationOf } from '../handling/item-meta.ts';
 import { withProposer } from '../votes/proposers.ts';
 import { voteOf } from '../votes/votes.ts';
 import { withAmendment } from './fields/amended.ts';
-import { amountsIn } from './fields/amounts.ts';
-import { dissentIn } from './fields/dissent.ts';
 import { finalOutcome, isOnlyMoved } from './fields/final-outcome.ts';
 import { numberIn } from './fields/numbers.ts';
 import { type FoundOutcome, outcomeIn, outcomeWithAntecedent } from './fields/outcome.ts';
@@ -40,7 +38,7 @@ export function decisionsOf(item: ItemSegment, segmented: Segmented, context: Fa
     }
     const vote = votedOn(candidate, outcome, id(), item, segmented, context);
     if (vote) votes.push(vote);
-    const facts = decisionOf(candidate, outcome, vote, `${item.id}.d${decisions.length + 1}`, segmented, context);
+    const facts = decisionOf(candidate, outcome, vote, `${item.id}.d${decisions.length + 1}`, segmented);
     const informs = candidate.labelled && outcome === null && vote === null && isInformation(item, segmented);
     decisions.push(informs ? { ...facts, outcome: 'no-decision' } : facts);
   }
@@ -129,7 +127,6 @@ function decisionOf(
   vote: Vote | null,
   id: string,
   segmented: Segmented,
-  context: FactContext,
 ): Decision {
   const { matter, labelled } = candidate;
   const { layout, folded, lexicon } = segmented;
@@ -149,8 +146,8 @@ function decisionOf(
     outcome: final.outcome,
     outcomeVerbatim: final.span ? sliceOf(layout.text, final.span) : null,
     votes: vote ? [vote.id] : [],
-    dissent: dissentIn(segmented, matter.texts, context),
-    amounts: amountsIn(text, lexicon),
+    dissent: [],
+    amounts: [],
     confidence: confidenceOf(candidate) * (outcome ? 1 : noOutcomeFactor),
     evidence: matter.texts.flatMap((span: Span) => evidenceOf(layout, span, rule)),
   };

@@ -144,8 +144,6 @@ export const decisionThresholds = {
   subjectWords: 6,
   /** Words after that verb in which the other body is named: "anbefaler over for byrådet". */
   addresseeWords: 4,
-  /** Characters of the longest name of a group that dissents. */
-  groupChars: 160,
   /** Distance below a baseline, in ems, beyond which a rule is not an underline. */
   ruleGapEm: 0.6,
   /**

@@ -776,11 +776,12 @@ export const decisions = {
       ['kr.', 'kr', 'kroner', 'dkk', 't.kr.', 'tkr.', 'tkr', 'mio. kr.', 'mio. kr', 'mio.kr.', 'mia. kr.', '1.000 kr.'],
     ],
     ['EUR', ['€', 'eur', 'euro']],
-    ['USD', ['usd', '$', 'us$']],
+    ['USD', ['usd', 'us$']],
     ['SEK', ['sek']],
     ['NOK', ['nok']],
   ],
   magnitudes: {
+    't.kr.': 1000,
     'mio.': 1_000_000,
     mio: 1_000_000,
     million: 1_000_000,

@@ -620,11 +620,13 @@ export const decisions = {
   currencies: [
     ['EUR', ['€', 'eur', 'euro', 'teur', 't€', 'mio. euro', 'mio. €', 'mio €']],
     ['CHF', ['chf', 'fr.', 'franken', 'sfr.', 'sfr', 'mio. franken', 'mio. fr.']],
-    ['USD', ['usd', '$', 'us$']],
+    ['USD', ['usd', 'us$']],
     ['GBP', ['£', 'gbp']],
     ['DEM', ['dm', 'd-mark']],
   ],
   magnitudes: {
+    teur: 1000,
+    't€': 1000,
     'mio.': 1_000_000,
     mio: 1_000_000,
     million: 1_000_000,

@@ -582,11 +582,11 @@ export const decisions = {
     'res no.',
   ],
   currencies: [
-    ['USD', ['us$', 'usd', '$', 'dollars']],
+    ['USD', ['us$', 'usd']],
     ['GBP', ['£', 'gbp', 'pounds']],
     ['EUR', ['€', 'eur', 'euro', 'euros']],
-    ['AUD', ['a$', 'aud']],
-    ['CAD', ['cad', 'ca$']],
+    ['AUD', ['a$', 'au$', 'aud']],
+    ['CAD', ['cad', 'ca$', 'c$', 'cdn$', 'cad$']],
     ['NZD', ['nz$', 'nzd']],
   ],
   magnitudes: {

@@ -409,10 +409,12 @@ export const decisions = {
   currencies: [
     ['EUR', ['€', 'eur', 'euro', 'euroa', 'euron', 'eurolla', 'milj. euroa', 'm€', 't€']],
     ['SEK', ['sek']],
-    ['USD', ['usd', '$']],
+    ['USD', ['usd']],
     ['FIM', ['mk', 'markkaa']],
   ],
   magnitudes: {
+    't€': 1000,
+    'm€': 1_000_000,
     miljoona: 1_000_000,
     miljoonaa: 1_000_000,
     'milj.': 1_000_000,

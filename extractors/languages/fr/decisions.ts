@@ -440,8 +440,8 @@ export const decisions = {
   numberLabels: ['résolution n°', 'résolution no', 'résolution numéro', 'décision n°'],
   currencies: [
     ['EUR', ['€', 'euros', 'euro', 'eur', 'k€', 'm€']],
-    ['CHF', ['chf', 'francs', 'fr.', 'frs']],
-    ['CAD', ['$', 'dollars', '$ca', 'cad']],
+    ['CHF', ['chf', 'fr.', 'frs']],
+    ['CAD', ['$ca', '$ ca', 'cad']],
     ['XPF', ['xpf', 'fcfp']],
     ['XOF', ['fcfa', 'f cfa']],
   ],

@@ -413,7 +413,7 @@ export const decisions = {
   numberLabels: ['besluitnummer', 'besluit nr.', 'besluit nummer', 'raadsbesluit nr.'],
   currencies: [
     ['EUR', ['€', 'euro', 'eur', "euro's", '€.']],
-    ['USD', ['$', 'dollar', 'usd']],
+    ['USD', ['usd']],
     ['SRD', ['srd']],
     ['AWG', ['awg', 'afl.']],
   ],

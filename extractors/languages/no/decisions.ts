@@ -722,7 +722,7 @@ export const decisions = {
   currencies: [
     ['NOK', ['kr.', 'kr', 'kroner', 'nok', 'mill. kr', 'mill. kroner', 'mrd. kr', 'tkr', 'millioner kroner']],
     ['EUR', ['€', 'eur', 'euro']],
-    ['USD', ['usd', '$', 'us$']],
+    ['USD', ['usd', 'us$']],
     ['SEK', ['sek']],
     ['DKK', ['dkk']],
   ],

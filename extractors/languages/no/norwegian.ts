@@ -5,6 +5,7 @@ import { access } from './access.ts';
 import { attachments } from './attachments.ts';
 import { attendance } from './attendance.ts';
 import { decisions } from './decisions.ts';
+import { details } from './details.ts';
 import { general } from './general.ts';
 import { handling } from './handling.ts';
 import { historical } from './historical.ts';
@@ -24,6 +25,7 @@ export const norwegian: Language = {
   items,
   sections,
   decisions,
+  details,
   votes,
   results,
   attachments,

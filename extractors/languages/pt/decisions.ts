@@ -330,7 +330,7 @@ export const decisions = {
   currencies: [
     ['EUR', ['€', 'euros', 'euro', 'eur']],
     ['BRL', ['r$', 'reais', 'brl']],
-    ['USD', ['us$', 'usd', 'dólares']],
+    ['USD', ['us$', 'usd']],
     ['CVE', ['cve']],
     ['AOA', ['kz', 'aoa']],
     ['MZN', ['mt', 'mzn']],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { amountsIn, parseNumber } from '../../../extractors/facts/decisions/fields/amounts.ts';
+import { moneyIn, parseNumber } from '../../../extractors/facts/decisions/fields/amounts.ts';
 import { lexiconOf } from '../decided.ts';
 
 describe('amounts of money', () => {
@@ -19,17 +19,20 @@ describe('amounts of money', () => {
       'en',
       'bills of $36,784.86 and £172.14',
       [
-        [36_784.86, 'USD', '$36,784.86'],
+        [36_784.86, null, '$36,784.86'],
         [172.14, 'GBP', '£172.14'],
       ],
     ],
     ['en', 'an overspend of £23.3m this year', [[23_300_000, 'GBP', '£23.3m']]],
     ['en', 'US$975,000. The decision', [[975_000, 'USD', 'US$975,000']]],
-    ['en', 'a fee of 300 dollars', [[300, 'USD', '300 dollars']]],
+    ['en', 'a fee of 300 dollars', [[300, null, '300 dollars']]],
+    ['en', 'Hall - £40 100 times', [[40, 'GBP', '£40']]],
+    ['da', 'Skilte - 600 kr\n2. Broen', [[600, 'DKK', '600 kr']]],
+    ['sv', 'ett anslag på 2,5 mkr', [[2_500_000, 'SEK', '2,5 mkr']]],
     ['en', 'By-law 120/2013, section 6(2), 5.75 m high', []],
     ['da', 'den 12. oktober 2022 kl. 16.00 mødtes 15 personer', []],
   ] as const)('%s: %s', (code, text, expected) => {
-    const found = amountsIn(text, lexiconOf(code)).map(({ value, currency, verbatim }) => [value, currency, verbatim]);
+    const found = moneyIn(text, lexiconOf(code)).map(({ value, currency, verbatim }) => [value, currency, verbatim]);
     expect(found).toEqual(expected);
   });
 

@@ -64,17 +64,6 @@ describe('Danish decision labels', () => {
     ['Indstillingen blev godkendt. Venstre kunne ikke tiltræde indstillingen.', 'adopted'],
   ])('%s', (text, expected) => expect(outcome(text)).toEqual([expected]));
 
-  it('tell who could not agree', () => {
-    const text = 'Godkendt. Radikale Venstres byrådsgruppe kunne ikke tiltræde indstillingen.';
-    expect(underLabel('da', 'Beslutning', text).decisions[0]?.dissent).toEqual([
-      {
-        person: null,
-        group: 'Radikale Venstres byrådsgruppe',
-        text: 'Radikale Venstres byrådsgruppe kunne ikke tiltræde indstillingen.',
-      },
-    ]);
-  });
-
   it('leave out attendance repeated after the decision', () => {
     const paragraphs = ['Godkendt.', 'Bo Ek var fraværende.'];
     const section = { role: 'decision', label: 'Beslutning', paragraphs } as const;

@@ -11,7 +11,7 @@ import { voteBooks } from '../../votes/books.ts';
 import type { DecisionCandidate } from '../matters/candidate.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { resultMatchers } from '../statements/rulings.ts';
-import { amountsIn } from './amounts.ts';
+import { moneyIn } from './amounts.ts';
 import { type FoundOutcome, outcomeIn } from './outcome.ts';
 
 export function withAmendment(
@@ -39,7 +39,7 @@ function changesAmount(recommended: readonly Span[], decided: readonly Span[], s
     .flatMap((span) => sentencesIn(layout.text, span, lexicon))
     .filter((sentence) => outcomeIn(segmented, [sentence]) !== null);
   const [before, after] = [recommended, deciding].map((spans) =>
-    spans.flatMap((span) => amountsIn(sliceOf(layout.text, span), lexicon)),
+    spans.flatMap((span) => moneyIn(sliceOf(layout.text, span), lexicon)),
   );
   return before?.length === 1 && after?.length === 1 && before[0]?.value !== after[0]?.value;
 }

@@ -6,24 +6,24 @@ import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import { fold } from '../../../text/folding.ts';
 import type { Span } from '../../../text/span.ts';
 
-const digits = String.raw`\d{1,3}(?:[.,' ]\d{3}){1,4}(?:[.,]\d{1,2})?|\d{1,12}(?:[.,]\d{1,2})?`;
-
 interface MoneyPatterns {
   readonly before: RegExp;
   readonly after: RegExp;
-  readonly codes: ReadonlyMap<string, string>;
+  readonly codes: ReadonlyMap<string, string | null>;
   readonly factors: ReadonlyMap<string, number>;
   readonly decimal: ',' | '.';
 }
 
-const moneyPatterns = perLexicon(({ language: { decisions } }: Lexicon): MoneyPatterns => {
-  const codes = new Map(
-    decisions.currencies.flatMap(([code, symbols]) => symbols.map((symbol) => [fold(symbol), code] as const)),
-  );
+const moneyPatterns = perLexicon(({ language: { decisions, details } }: Lexicon): MoneyPatterns => {
+  const signs = [...decisions.currencies, [null, details.sharedSigns] as const];
+  const codes = new Map(signs.flatMap(([code, symbols]) => symbols.map((symbol) => [fold(symbol), code] as const)));
   const factors = new Map(Object.entries(decisions.magnitudes).map(([word, factor]) => [fold(word), factor]));
   const symbol = alternatives(codes.keys());
   const factor = alternatives(factors.keys());
-  const minus = String.raw`-?\s?`;
+  // A dash with a space after it separates a label from its sum.
+  const minus = String.raw`(?:-|−\s?)?`;
+  const thousands = decisions.decimal === ',' ? "[.,' ]" : "[.,']";
+  const digits = String.raw`\d{1,3}(?:${thousands}\d{3}){1,4}(?:[.,]\d{1,2})?|\d{1,12}(?:[.,]\d{1,2})?`;
   return {
     before: new RegExp(
       String.raw`(?<![\p{L}\p{N}])(${symbol})\s{0,2}(${minus}(?:${digits}))(?:,-|\.-)?(?:\s{0,2}(${factor})(?![\p{L}]))?(?![\p{N}%])`,
@@ -46,31 +46,30 @@ function alternatives(words: Iterable<string>): string {
     .join('|');
 }
 
+/** The currency is null for a sign that several share. */
+export interface Money extends Span, Pick<Amount, 'value' | 'currency' | 'verbatim'> {}
+
 /** Given a text as printed, returns its amounts in printed order. */
-export function amountsIn(text: string, lexicon: Lexicon): Amount[] {
-  return moneyIn(text, lexicon).map(({ value, currency, verbatim }) => ({ value, currency, verbatim }));
-}
-
-export interface Money extends Span, Amount {}
-
 export function moneyIn(text: string, lexicon: Lexicon): Money[] {
   if (!/\d/u.test(text)) return [];
   const folded = fold(text);
   const matcher = moneyPatterns(lexicon);
+  const isInOneParagraph = ({ start, all }: MoneyMatch): boolean =>
+    !text.slice(start, start + all.length).includes('\n');
   const found = Array.from(folded.matchAll(matcher.before), (match) => ({
     start: match.index,
     all: match[0],
     symbol: match[1],
     number: match[2],
     factor: match[3],
-  }));
+  })).filter(isInOneParagraph);
   const after = Array.from(folded.matchAll(matcher.after), (match) => ({
     start: match.index,
     all: match[0],
     number: match[1],
     factor: match[2],
     symbol: match[3],
-  }));
+  })).filter(isInOneParagraph);
   const free = after.filter(
     (match) =>
       !found.some(
@@ -89,9 +88,12 @@ interface MoneyMatch {
 }
 
 function amountOf(match: MoneyMatch, text: string, matcher: MoneyPatterns): Money[] {
-  const value = parseNumber(match.number ?? '', matcher.decimal);
+  const { number = '' } = match;
+  const factor = matcher.factors.get(match.factor ?? match.symbol ?? '') ?? 1;
+  // In "0,865 mio. kr." the three digits are decimals.
+  const isFraction = factor > 1 && /^\d{1,3}[.,]\d{3}$/u.test(number) && number.includes(matcher.decimal);
+  const value = isFraction ? Number(number.replace(',', '.')) : parseNumber(number.replace('−', '-'), matcher.decimal);
   if (value === null) return [];
-  const factor = matcher.factors.get(match.factor ?? '') ?? 1;
   const verbatim = text
     .slice(match.start, match.start + match.all.length)
     .replaceAll(/\s+/gu, ' ')

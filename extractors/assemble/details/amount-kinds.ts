@@ -1,0 +1,79 @@
+// Finds the amounts of a text, and gives each the kind of the nearest word that has one.
+import type { AmountKind } from '../../../schemas/record.ts';
+import { type Money, moneyIn } from '../../facts/decisions/fields/amounts.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { fold } from '../../text/folding.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import type { Span } from '../../text/span.ts';
+import type { Place } from './place.ts';
+import { type Cue, cuesIn, detailWords, hasCue } from './words.ts';
+
+export interface Passage {
+  readonly text: string;
+  /** Its offset in the canonical text; null if a reviewer typed it. */
+  readonly offset: number | null;
+}
+
+/** The span counts from `offset`. */
+export interface FoundAmount extends Money, Pick<Passage, 'offset'> {
+  kind: AmountKind;
+  /** It stands in a row of a list, where an equal sum is another payment. */
+  readonly isListed: boolean;
+}
+
+/** A word after an amount counts as so many times further away than one before it. */
+const afterFactor = 2;
+/** Characters between an amount and a word that stands directly next to it. */
+const maxGap = 2;
+
+export function amountsIn(passages: readonly Passage[], { segmented, segment }: Place): FoundAmount[] {
+  if (!passages.some(({ text }) => /\d/u.test(text))) return [];
+  const { lexicon } = segmented;
+  const words = detailWords(lexicon);
+  let paysBills = hasCue(words.payments, segmented.folded, segment.title);
+  // For a sentence without a word of its own: the kind of the list's opening, or of the item's title.
+  let context = paysBills ? 'expenditure' : cuesIn(words.amounts, segmented.folded, segment.title).at(-1)?.meaning;
+  return passages.flatMap(({ text, offset }) => {
+    const folded = fold(text);
+    const all = moneyIn(text, lexicon);
+    return sentencesIn(text, { start: 0, end: text.length }, lexicon).flatMap((sentence) => {
+      const payments = cuesIn(words.payments, folded, sentence);
+      const kinds = cuesIn(words.amounts, folded, sentence);
+      // "Payment of the audit fee" is a bill; "the fee for late payment" is not.
+      paysBills ||= payments.some((bill) =>
+        kinds.every((cue) => cue.meaning === 'expenditure' || cue.start >= bill.start),
+      );
+      const cues: Cue<AmountKind>[] = [
+        ...payments.flatMap((cue) => (paysBills ? [{ ...cue, meaning: 'expenditure' as const }] : [])),
+        ...kinds.filter(({ meaning }) => !paysBills || meaning !== 'fee'),
+      ];
+      const amounts = all.filter(({ start }) => start >= sentence.start && start < sentence.end);
+      if (amounts.length === 0 && /[:\p{L}]/u.test(text.charAt(sentence.end - 1)))
+        context = cues.at(-1)?.meaning ?? context;
+      const isListed = payments.length === 0 && (cues.length === 0 || paysBills);
+      return amounts.map((money): FoundAmount => {
+        const kind = nearest(cues, money)?.meaning ?? context ?? 'other';
+        const isShare = hasCue(words.breakdown, folded, { start: sentence.start, end: money.start });
+        const counts = !isShare && (kind === 'fee' || isWholeSum(money, sentence, folded, lexicon));
+        return { ...money, offset, isListed, kind: counts ? kind : 'other' };
+      });
+    });
+  });
+}
+
+function nearest(cues: readonly Cue<AmountKind>[], money: Span): Cue<AmountKind> | undefined {
+  const distance = ({ start, end }: Span): number =>
+    end <= money.start ? money.start - end : afterFactor * Math.max(0, start - money.end);
+  return cues.toSorted((a, b) => distance(a) - distance(b))[0];
+}
+
+/** False for a rate and a former sum. */
+function isWholeSum({ start, end, value }: Money, sentence: Span, folded: string, lexicon: Lexicon): boolean {
+  const { rates, former } = detailWords(lexicon);
+  const before = { start: sentence.start, end: start };
+  return (
+    value > 0 &&
+    !cuesIn(rates, folded, { start: end, end: sentence.end }).some((cue) => cue.start - end <= maxGap) &&
+    !cuesIn(former, folded, before).some((cue) => start - cue.end <= maxGap)
+  );
+}

@@ -1,0 +1,93 @@
+// Finds the candidates that a sentence names, each with an office.
+import type { Span } from '../../text/span.ts';
+import { areListed, followsArticle, type Name, namesIn, wordBefore } from './names.ts';
+import { labelOf, officeCues, officeFor } from './offices.ts';
+import { isParty } from './parties.ts';
+import type { Place } from './place.ts';
+import { cuesIn, detailWords } from './words.ts';
+
+export interface Candidate {
+  readonly name: Name;
+  readonly office: Span | undefined;
+}
+
+/** Between a single unknown word and the words that elect or nominate it: at most two other words. */
+const nearCue = /^[,:]? (?:\p{L}{1,14} ){0,2}$/u;
+/** Characters between a name and the words that give its part: ": ". */
+const maxGap = 3;
+
+export function bracketsIn({ start, end }: Span, folded: string): Span[] {
+  return Array.from(folded.slice(start, end).matchAll(/\([^()]{1,200}(?:\)|$)/gu), ({ 0: all, index }) => ({
+    start: start + index,
+    end: start + index + all.length,
+  }));
+}
+
+export function candidatesAt(sentence: Span, place: Place): Candidate[] {
+  const { folded, lexicon } = place.segmented;
+  const { electing, nominating, othersAfter } = detailWords(lexicon);
+  const label = labelOf(sentence, place);
+  const cues = [electing, nominating, othersAfter].flatMap((book) => cuesIn(book, folded, sentence));
+  const skipped = [...officeCues(sentence, place), ...(label ? [label] : []), ...bracketsIn(sentence, folded), ...cues];
+  const all = personal(namesIn(sentence, skipped, place), sentence, place);
+  const names = withoutOthers(all, sentence, place);
+  const officeOf = officeFor(sentence, names, all, place);
+  return names.map((name) => ({ name, office: label ?? officeOf(name) }));
+}
+
+/** Leaves out the unknown capitals that more likely name a place, an institution or a thing. */
+function personal(names: readonly Name[], sentence: Span, place: Place): Name[] {
+  const { layout, folded, lexicon } = place.segmented;
+  const { electing, nominating } = detailWords(lexicon);
+  const cues = [electing, nominating].flatMap((book) => cuesIn(book, folded, sentence));
+  const offices = officeCues(sentence, place);
+  const isFull = (name: Name): boolean => name.isPerson || /[ .]/u.test(name.text);
+  const isObject = (name: Name): boolean =>
+    !name.isPerson && lexicon.language.details.prepositions.includes(wordBefore(name, folded));
+  return names.filter((name, i) => {
+    if (name.isPerson) return name.text.length > 1;
+    if (followsArticle(name, place) || isParty(name.text, place) || (isObject(name) && (i > 0 || !isFull(name))))
+      return false;
+    if (isFull(name)) return true;
+    const [previous, next] = [names[i - 1], names[i + 1]];
+    const isListed =
+      (previous && !isObject(previous) && areListed(previous, name, place)) || (next && areListed(name, next, place));
+    if (name.text.length < 2 || /^(?:\s?[:\d]| \p{Lu})/u.test(layout.text.slice(name.end, name.end + 2))) return false;
+    // "46 Ja-Stimmen"
+    if (/\d $/u.test(folded.slice(name.start - 2, name.start))) return false;
+    const isNear = cues.some(
+      ({ start, end }) => nearCue.test(folded.slice(name.end, start)) || /^:? $/u.test(folded.slice(end, name.start)),
+    );
+    const hasOffice = offices.some(
+      ({ start, end }) =>
+        /^(?::|\s[-–])\s$/u.test(folded.slice(end, name.start)) || folded.slice(name.end, start) === ' (',
+    );
+    const isAlone = name.start === sentence.start && sentence.end - name.end <= 1;
+    return isListed || hasOffice || isAlone || (isNear && !names.some(isFull));
+  });
+}
+
+/** Leaves out movers, seconders, predecessors and the like. */
+function withoutOthers(names: readonly Name[], sentence: Span, place: Place): Name[] {
+  const { folded, lexicon } = place.segmented;
+  const words = detailWords(lexicon);
+  const leads = new Set(cuesIn(words.othersAfter, folded, sentence));
+  const verbs = cuesIn(words.othersBefore, folded, sentence);
+  const others = new Set<Name>();
+  for (const [i, name] of names.entries()) {
+    const previous = names[i - 1];
+    const isLed = [...leads].some(({ end }) => end <= name.start && name.from - end <= maxGap);
+    const follows = previous && others.has(previous) && areListed(previous, name, place);
+    const verb = verbs.find(
+      ({ start }) => start >= name.end && /^(?:\s?\([^()]{0,40}\))?\s{1,2}$/u.test(folded.slice(name.end, start)),
+    );
+    const lead = verb && [...leads].find(({ start }) => start === verb.start);
+    // "Ek proposed Lund" names a mover and a candidate; "Lund, proposed by Ek" and "proposed Ek seconded Holm" do not.
+    const acts = !isLed && verb && (!lead || lead.end <= verb.end + 1);
+    const startsClause = /^ \p{L}/u.test(folded.slice(name.end, Math.min(name.end + 2, sentence.end)));
+    if (acts && lead) leads.delete(lead);
+    if (isLed || acts || (follows && !(startsClause && folded.slice(previous.end, name.from).includes(','))))
+      others.add(name);
+  }
+  return names.filter((name) => !others.has(name));
+}

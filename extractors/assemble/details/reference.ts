@@ -1,0 +1,69 @@
+// Tells whether a decision states its substance, or only refers to it.
+import { sharedLength } from '../../annotations/spans.ts';
+import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
+import { decisionMatchers } from '../../facts/decisions/phrase-matchers.ts';
+import { voteBooks } from '../../facts/votes/books.ts';
+import type { PhraseBook } from '../../text/phrase.ts';
+import type { Span } from '../../text/span.ts';
+import { type Place, sentencesOf, wordsIn } from './place.ts';
+import { cuesIn, detailWords, hasCue } from './words.ts';
+
+/** `bare`: only an outcome, such as "Approved." */
+export type Reference = 'recommendation' | 'motion' | 'bare';
+
+/** Words of a sentence that has room for its substance, with or without a word that announces it. */
+const maxReferringWords = 16;
+/** Words after "to" or "that" that state a substance, unlike "to the vote". */
+const minSubstanceWords = 3;
+
+export function referenceIn(spans: readonly Span[], place: Place): Reference | null {
+  const { segmented } = place;
+  const { folded, lexicon } = segmented;
+  const words = detailWords(lexicon);
+  const sentences = sentencesOf(place, spans).filter((each) => !hasCue(words.opposing, folded, each));
+  const [first] = sentences;
+  if (!first) return null;
+  if (
+    sentences.some(
+      (each) => hasCue(words.recommendations, folded, each) && (each === first || outcomeIn(segmented, [each])),
+    )
+  )
+    return 'recommendation';
+  if (sentences.some((each) => hasCue(words.moving, folded, each) && statesSubstance(each, place))) return null;
+  const [motion] = cuesIn(words.motions, folded, first);
+  if (!motion) return isBare(first, place) ? 'bare' : null;
+  const sides = [
+    { ...first, end: motion.start },
+    { ...first, start: motion.end },
+  ];
+  return wordsIn(place, first) > maxReferringWords || sides.some((side) => statesSubstance(side, place))
+    ? null
+    : 'motion';
+}
+
+export function statesSubstance(span: Span, place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  const colon = folded.slice(span.start, span.end).search(/:\s\D/u);
+  const [lead] = cuesIn(detailWords(lexicon).substance, folded, span);
+  const start = Math.min(lead?.end ?? span.end, colon < 0 ? span.end : span.start + colon);
+  return wordsIn(place, { start, end: span.end }) >= minSubstanceWords;
+}
+
+/** Every word states the outcome or the vote: "Approved unanimously.", but not "Minutes approved." */
+function isBare(sentence: Span, place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  const { functionWords, that } = lexicon.language.general;
+  const [{ bare, outcomes }, { majorities, verdicts, beside }] = [decisionMatchers(lexicon), voteBooks(lexicon)];
+  const known = [bare, outcomes, detailWords(lexicon).points, majorities, verdicts, beside]
+    .flatMap((book: PhraseBook<unknown>) => cuesIn(book, folded, sentence))
+    .filter((cue) => wordsIn(place, cue) < minSubstanceWords);
+  const [clause = '', rest = ''] = folded.slice(sentence.start, sentence.end).split(/,(?! ?\d)/u);
+  const isKnown = ({ 0: word, index }: RegExpExecArray): boolean =>
+    functionWords.includes(word) ||
+    sharedLength(known, [{ start: sentence.start + index, end: sentence.start + index + 1 }]) > 0;
+  return (
+    known.length > 0 &&
+    !that.some((word) => rest.startsWith(` ${word} `)) &&
+    [...clause.matchAll(/\p{L}{2,40}/gu)].every(isKnown)
+  );
+}

@@ -1,0 +1,108 @@
+// Finds the recommendation or motion to which a decision refers.
+import { textKey } from '../../annotations/quotes.ts';
+import { firstOffset, hull, sharedLength } from '../../annotations/spans.ts';
+import type { SectionSegment } from '../../segment/model.ts';
+import type { Span } from '../../text/span.ts';
+import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from './place.ts';
+import { type Reference, statesSubstance } from './reference.ts';
+import { cuesIn, detailWords, hasCue } from './words.ts';
+
+/** Characters of a proposal beyond which it also holds its reasons. */
+const maxProposalLength = 1200;
+
+/** "As recommended by the finance committee": what that body last said, by the item's history. */
+export function earlierHandling(place: Place): Span | undefined {
+  const { item, passages } = place;
+  const entry = item.history.findLast(
+    ({ body, evidence }) => body && isNamed(body, place) && sharedLength(evidence, passages) === 0,
+  );
+  if (!entry) return undefined;
+  const whole = hull(entry.evidence);
+  const lead = entry.text.slice(0, 20);
+  const at = place.segmented.layout.text.slice(whole.start, whole.end).indexOf(lead);
+  return at < 0 ? undefined : { start: whole.start + at, end: whole.end };
+}
+
+/** The decision names the body, perhaps in the genitive. The body that met is not meant. */
+function isNamed(body: string, { decision, context }: Place): boolean {
+  const key = textKey(body);
+  return (
+    key !== '' &&
+    ` ${textKey(decision.text)}`.includes(` ${key}`) &&
+    !context.bodies.some((own) => textKey(own) === key)
+  );
+}
+
+export function sectionOf(reference: Reference, place: Place): SectionSegment | undefined {
+  const { segment, segmented, item, passages } = place;
+  const { reasons, amendments } = detailWords(segmented.lexicon);
+  const attachments = item.attachments.flatMap(({ evidence }) => evidence.slice(0, 1));
+  const sections = (role: SectionSegment['role']): SectionSegment[] =>
+    segment.sections.filter(
+      ({ role: own, heading, body }, i) =>
+        own === role &&
+        wordsIn(place, body) > 0 &&
+        !(heading && hasCue(reasons, segmented.folded, heading)) &&
+        !(segment.sections[i - 1]?.role === 'attachments' && sharedLength([body], attachments) > 0),
+    );
+  const [recommendations, proposals] = [sections('recommendation'), sections('proposal')];
+  const nearest = (list: SectionSegment[]): SectionSegment | undefined =>
+    list.findLast(({ body }) => body.start < firstOffset(passages)) ?? list.at(-1);
+  if (recommendations.length > 0) {
+    if (reference !== 'recommendation' && (proposals.length > 0 || !isOnlyDecision(nearest(recommendations), place)))
+      return undefined;
+    const named = recommendations.filter(({ heading }) => heading && namesAuthor(heading, place));
+    return nearest(named.length > 0 ? named : recommendations);
+  }
+  const proposal = proposals.findLast(({ body }) => body.start < firstOffset(passages));
+  if (!proposal || !isOnlyDecision(proposal, place)) return undefined;
+  const body = { start: proposal.body.start, end: Math.min(proposal.body.end, firstOffset(passages)) };
+  const isSingle =
+    proposals.filter((each) => each.body.start >= surroundings(place).before.start).length <= 1 &&
+    !hasCue(amendments, segmented.folded, { ...body, end: firstOffset(passages) }) &&
+    cuesIn(detailWords(segmented.lexicon).moving, segmented.folded, body).length <= 1;
+  return isSingle && body.end - body.start <= maxProposalLength ? { ...proposal, body } : undefined;
+}
+
+/** No other decision is printed between the section and this one. */
+function isOnlyDecision(section: SectionSegment | undefined, place: Place): boolean {
+  const { before, after } = surroundings(place);
+  return section !== undefined && section.body.end > before.start && section.body.start < after.end;
+}
+
+/** "Finance Committee recommendation": the decision repeats the words of the label that name its author. */
+function namesAuthor(heading: Span, place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  const [label] = cuesIn(detailWords(lexicon).recommendations, folded, heading);
+  const author = label && label.start > heading.start ? { start: heading.start, end: label.start } : heading;
+  return (
+    (author !== heading || wordsIn(place, heading) > 1) &&
+    isNamed(folded.slice(author.start, author.end).replace(/'s\s?$/u, ''), place)
+  );
+}
+
+/** The only motion since the previous decision, with the list that it opens. */
+export function motionBefore(place: Place): Span[] {
+  const { layout, folded, lexicon } = place.segmented;
+  const { moving, amendments } = detailWords(lexicon);
+  const { before } = surroundings(place);
+  const opensList = ({ end }: Span): boolean => layout.text[end - 1] === ':';
+  const motions = sentencesOf(place, [before]).filter((sentence) => {
+    const [cue] = cuesIn(moving, folded, sentence);
+    return cue && (opensList(sentence) || statesSubstance({ ...sentence, start: cue.start }, place));
+  });
+  const [motion] = motions;
+  if (!motion || motions.length > 1 || before.end - motion.end > maxProposalLength) return [];
+  if (hasCue(amendments, folded, { start: motion.end, end: hull(place.passages).end })) return [];
+  return opensList(motion) ? listIn({ start: motion.end, end: before.end }, place) : [motion];
+}
+
+/** The first paragraph, and those after it that start with a marker or in lowercase. */
+export function listIn(span: Span, place: Place): Span[] {
+  const { layout } = place.segmented;
+  const paragraphs = paragraphsOf(place, span).filter((paragraph) => wordsIn(place, paragraph) > 0);
+  const end = paragraphs.findIndex(
+    ({ start }, i) => i > 0 && !/^(?:[^\p{Lu}]|\p{Lu}[.)])/u.test(layout.text.slice(start, start + 2)),
+  );
+  return paragraphs.length > 0 ? [hull(paragraphs.slice(0, end < 0 ? undefined : end))] : [];
+}
