@@ -66,7 +66,8 @@ type Tokens = ReturnType<typeof tokensOf>;
 
 function cut(passage: Passage, tokens: Tokens, matches: readonly Match[]): Snippet {
   const first = densest(matches);
-  const from = Math.max(0, first - searchLimits.snippetBefore);
+  const isShortDecision = passage.kind === 'decision' && tokens.length <= searchLimits.snippetWords;
+  const from = isShortDecision ? 0 : Math.max(0, first - searchLimits.snippetBefore);
   const to = Math.min(tokens.length, from + searchLimits.snippetWords);
   const start = from === 0 ? 0 : (tokens[from]?.start ?? 0);
   const end = to === tokens.length ? passage.text.length : (tokens[to - 1]?.end ?? passage.text.length);
