@@ -4,11 +4,11 @@ import { copyFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
-import { identify, isIntact } from '../stages/intake.ts';
+import { identify } from '../stages/intake.ts';
 import type { Original } from '../stages/stage.ts';
 import { errnoOf } from '../store/faults.ts';
-import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
+import { noteConversion, storedPdf } from './conversions.ts';
 import { acquireConverter, type Converter } from './converter.ts';
 import type { Image } from './messages.ts';
 import { pageError, type Source } from './source.ts';
@@ -79,7 +79,6 @@ export async function localFile(
   return output;
 }
 
-/** The store maps each scan to its PDF, so a repeated import decodes nothing and a newer decoder changes no id. */
 async function pdfOfScan(scan: Scan, converter: Converter, { store, maxBytes }: Target): Promise<Original> {
   const known = store && (await storedPdf(scan, store));
   if (known) return known;
@@ -90,17 +89,6 @@ async function pdfOfScan(scan: Scan, converter: Converter, { store, maxBytes }: 
     z.undefined(),
   );
   const pdf = await identify(output, scan.name, maxBytes);
-  await store?.putIfAbsent(keys.scan(scan.sha256, pdf.sha256), new Uint8Array());
+  if (store) await noteConversion(scan.sha256, pdf.sha256, store);
   return pdf;
-}
-
-async function storedPdf({ sha256, name }: Original, store: Store): Promise<Original | null> {
-  const prefix = keys.scan(sha256, '');
-  for await (const { key } of store.list(prefix)) {
-    const id = key.slice(prefix.length);
-    const pdf = await store.stat(keys.original(id));
-    if (pdf !== null && (await isIntact(store, id)))
-      return { path: store.filePath(pdf.key) ?? '', name, sha256: id, size: pdf.size, stored: true };
-  }
-  return null;
 }

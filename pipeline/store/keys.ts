@@ -13,7 +13,7 @@ const mostParts = 5;
 export const keys = {
   original: (id: string) => `originals/${id}.pdf`,
   sourcePath: (id: string) => `sources/${id}/path.json`,
-  /** Empty. Maps the hash of a scan to the id of its PDF. */
+  /** Empty. Maps the hash of a scan to the id of its PDF, followed by the version of the decoders. */
   scan: (sha256: string, id: string) => `scans/${sha256}/${id}`,
   pages: (id: string, readVersion: string) => `pages/${id}/${readVersion}.json.gz`,
   ocr: (id: string, ocrVersion: string, page: number) => `ocr/${id}/${ocrVersion}/${page}.json.gz`,

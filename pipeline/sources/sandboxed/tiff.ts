@@ -8,6 +8,8 @@ import {
   type PageImage,
   type Placement,
 } from './page-image.ts';
+import { withStoredJpegSamples } from './tiff-codecs.ts';
+import { rgbaOf } from './tiff-samples.ts';
 
 /** TIFF 6.0, appendix A. */
 const tags = {
@@ -26,13 +28,18 @@ const tags = {
   yResolution: 283,
   planar: 284,
   unit: 296,
+  predictor: 317,
   tileOffsets: 324,
   tileBytes: 325,
+  extraSamples: 338,
+  sampleFormat: 339,
 } as const;
 
 /** Values of the compression tag; `plain` is none, LZW, Deflate and PackBits. UTIF gives a blank page for unknown ones. */
 const compressions = { ccitt: [2, 3, 4], jpeg: [6, 7], plain: [1, 5, 8, 32_946, 32_773] };
 const colours = { whiteIsZero: 0, blackIsZero: 1, rgb: 2, cmyk: 5 } as const;
+/** Samples per pixel of each, without extra ones. */
+const colourSamples: Readonly<Record<number, number>> = { 0: 1, 1: 1, 2: 3, 5: 4 };
 const reversedBits = Uint8Array.from({ length: 256 }, (_, byte) =>
   Number.parseInt([...byte.toString(2).padStart(8, '0')].reverse().join(''), 2),
 );
@@ -106,15 +113,27 @@ function decodePage(bytes: ArrayBuffer, page: IFD): EncodedImage {
   const [width, height] = [tag(page, 'width'), tag(page, 'height')];
   checkPixels(width, height);
   decompress(bytes, page);
-  const [bits, colour] = [tag(page, 'bits', 1), tag(page, 'photometric')];
-  if (tag(page, 'samples', 1) === 1 && colour <= colours.blackIsZero && (bits === 1 || bits === 8))
+  const [bits, samples] = [tag(page, 'bits', 1), tag(page, 'samples', 1)];
+  const colour = tag(page, 'photometric', samples >= 3 ? colours.rgb : colours.whiteIsZero);
+  if (samples === 1 && colour <= colours.blackIsZero && (bits === 1 || bits === 8))
     return encodeGrey(colour === colours.whiteIsZero ? inverted(page.data) : page.data, width, height, bits);
-  // UTIF reads `window` when it converts CMYK.
-  if (colour === colours.cmyk) Object.assign(globalThis, { window: {} });
-  const rgba = UTIF.toRGBA8(page);
-  Reflect.deleteProperty(globalThis, 'window');
-  if (colour > colours.cmyk || rgba.every((byte) => byte === 0)) throw unsupported('this colour format');
-  return encodeRgba(rgba, width, height);
+  return encodeRgba(rgbaOfPage(page, colour), width, height);
+}
+
+function rgbaOfPage(page: IFD, colour: number): Uint8Array {
+  const [bits, samples] = [tag(page, 'bits', 1), tag(page, 'samples', 1)];
+  const count = colourSamples[colour] ?? Number.POSITIVE_INFINITY;
+  if ((bits === 8 || bits === 16) && samples >= count) {
+    if (tag(page, 'sampleFormat', 1) !== 1) throw unsupported('signed or floating-point samples');
+    const layout = { pixels: page.width * page.height, bits, samples, colours: count } as const;
+    const isInverted = colour === colours.whiteIsZero;
+    return rgbaOf(page.data, { ...layout, isInverted, extra: valuesOf(page, 'extraSamples') });
+  }
+  // UTIF handles palettes and the other bit depths, and gives zeros for what it does not know.
+  const isKnown = colour < colours.cmyk && (samples === 1 || bits >= 8);
+  const rgba = isKnown ? UTIF.toRGBA8(page) : new Uint8Array();
+  if (rgba.every((byte) => byte === 0)) throw unsupported('this colour format');
+  return rgba;
 }
 
 const inverted = (samples: Uint8Array): Uint8Array => samples.map((byte) => ~byte);
@@ -124,14 +143,18 @@ function decompress(bytes: ArrayBuffer, page: IFD): void {
   const [compression, colour] = [tag(page, 'compression', 1), tag(page, 'photometric')];
   if (!Object.values(compressions).flat().includes(compression)) throw unsupported(`compression ${compression}`);
   if (tag(page, 'samples') > 1 && tag(page, 'planar') === 2) throw unsupported('separate colour planes');
+  if (tag(page, 'predictor') === 3) throw unsupported('the floating-point predictor');
   const strips = stripsOf(bytes, page);
-  // UTIF decodes every JPEG to RGB, but allocates by the tags.
-  const isJpeg = compressions.jpeg.includes(compression);
+  const keepsSamples = compression === 7 && (tag(page, 'samples') === 2 || tag(page, 'samples') === 4);
+  // UTIF decodes every other JPEG to RGB, but allocates by the tags.
+  const isJpeg = compressions.jpeg.includes(compression) && !keepsSamples;
+  if (isJpeg && colour === colours.cmyk) throw unsupported('CMYK in old-style JPEG');
   if (isJpeg) Object.assign(page, { [`t${tags.samples}`]: [3], [`t${tags.bits}`]: [8, 8, 8] });
   // It honours the fill order only for CCITT. Reversing twice restores the file.
   const isReversed = tag(page, 'fillOrder') === 2 && compressions.plain.includes(compression);
   if (isReversed) strips.forEach(reverseBits);
-  UTIF.decodeImage(bytes, page);
+  if (keepsSamples) withStoredJpegSamples(() => UTIF.decodeImage(bytes, page));
+  else UTIF.decodeImage(bytes, page);
   if (isReversed) strips.forEach(reverseBits);
   if (isJpeg) page[`t${tags.photometric}`] = [colours.rgb];
   if (isJpeg && colour === colours.whiteIsZero) page.data = inverted(page.data);

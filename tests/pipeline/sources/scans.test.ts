@@ -28,6 +28,26 @@ it.each(['g4-white-is-zero', 'g3-fax', 'lzw-reversed-bits', 'lzw-rgb', 'lzw-cmyk
   },
 );
 
+it.each(['jpeg-cmyk', 'cmyk-16-bit', 'deflate-padded-strip', 'rgb-unspecified-sample', 'rgb-alpha', 'grey-alpha'])(
+  'decodes %s.tif',
+  (name) => {
+    expect([...tiffPages(image(`${name}.tif`))].map(quarters)).toEqual(['#...']);
+  },
+);
+
+it('decodes CCITT type 2 whose rows end in a dark border', () => {
+  const rows = [...tiffPages(image('ccitt-rle-dark-border.tif'))].map(({ data }) => inflateSync(data).toString('hex'));
+  const [black, white] = ['00'.repeat(8), 'ff'.repeat(8)];
+  expect(rows).toEqual([(black + black + white + black).repeat(24) + (white + white + white + black).repeat(24)]);
+});
+
+it('rejects samples that it would misread, with advice', () => {
+  const file = image('cmyk-16-bit.tif');
+  const bits = file.indexOf(Buffer.from('0010001000100010', 'hex'));
+  file.write('0004000400040004', bits, 'hex');
+  expect(() => wrapped(file)).toThrow(/colour format is not supported. Save it as/);
+});
+
 it('decodes every page', () => {
   expect([...tiffPages(image('g4-two-pages.tif'))].map(quarters)).toEqual(['#...', '...#']);
 });
