@@ -33,7 +33,8 @@ export const issueAdvice: Readonly<Partial<Record<IssueCode, string>>> = {
   PERSONAL_NUMBER: 'Teksten ser ud til at indeholde et personnummer. Det skjules i den offentlige visning.',
   HIDDEN_TEXT: 'Siden har ord, som en læser ikke kan se. De er udeladt.',
   TEXT_STRUCK: 'Siden har overstregede ord. De er udeladt.',
-  TEXT_EXCLUDED: 'Noget af sidens tekst er udeladt. Se på siden, om den hører til referatet.',
+  TEXT_EXCLUDED:
+    'Kommentarer i margenen, en spalte på et andet sprog eller et vedlagt referat har ikke givet oplysninger.',
   TEXT_LOST: 'Nogle af sidens ord er ikke kommet med i teksten.',
   CORRECTION_UNANCHORED: 'En rettelse passer ikke længere til teksten. Fortryd den under Historik, og lav den igen.',
   REVIEW_OUTDATED: 'Mødet har fået mere tekst siden gennemgangen. Gennemgå det igen.',
