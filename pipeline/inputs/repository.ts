@@ -39,3 +39,11 @@ export async function appendInput(
     if ((await store.putIfAbsent(inputKey(fileId, number), bytes)) === 'written') return { number, ...input };
   }
 }
+
+/** Copies one file's inputs to another, under the same numbers, by which inputs refer to each other. */
+export async function copyInputs(from: string, to: string, store: Store): Promise<void> {
+  for await (const { key } of store.list(keys.inputs(from))) {
+    const bytes = await store.get(key);
+    if (bytes !== null) await store.putIfAbsent(key.replace(from, to), bytes);
+  }
+}

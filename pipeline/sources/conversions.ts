@@ -1,4 +1,5 @@
 // Remembers the PDF that was made from each scan, so that a repeated import decodes nothing.
+import { copyInputs } from '../inputs/repository.ts';
 import { isIntact } from '../stages/intake.ts';
 import type { Original } from '../stages/stage.ts';
 import { keys } from '../store/keys.ts';
@@ -38,12 +39,4 @@ async function conversionsOf(scan: string, store: Store): Promise<{ id: string; 
   return names
     .sort(([, a = '1'], [, b = '1']) => Number(b) - Number(a))
     .map(([id = '', version]) => ({ id, isCurrent: `.${version}` === decoderSuffix }));
-}
-
-/** Under the same numbers, by which inputs refer to each other. */
-async function copyInputs(from: string, to: string, store: Store): Promise<void> {
-  for await (const { key } of store.list(keys.inputs(from))) {
-    const bytes = await store.get(key);
-    if (bytes !== null) await store.putIfAbsent(key.replace(from, to), bytes);
-  }
 }
