@@ -4,7 +4,9 @@ import fs from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
-import { judgePages, type PageJudgement } from '../extractors/judgement/judgement.ts';
+import { inspected, inspectionOf } from '../extractors/judgement/inspection.ts';
+import { type JudgedDocument, judgePages, type PageJudgement } from '../extractors/judgement/judgement.ts';
+import { type OcrPool, openOcrPool } from '../pipeline/ocr/pool.ts';
 import { openReaderPool } from '../pipeline/pdf/pool.ts';
 
 /** Hex digits of a SHA-256 that name a document in the list. */
@@ -34,6 +36,7 @@ export type JudgedFolder = ReadonlyMap<string, readonly PageJudgement[]>;
 export async function judgeFolder(folder: string, onDocument: () => void = () => undefined): Promise<JudgedFolder> {
   const files = fs.globSync('**/*.pdf', { cwd: folder }).map((file) => path.join(folder, file));
   const pool = await openReaderPool({ size: readers });
+  const ocr = await openOcrPool({ size: 1 });
   try {
     const judged = await Promise.all(
       files.map(async (file) => {
@@ -41,15 +44,32 @@ export async function judgeFolder(folder: string, onDocument: () => void = () =>
           .update(await readFile(file))
           .digest('hex')
           .slice(0, nameLength);
-        const judgements = judgePages(await pool.read(file)).judgements;
+        const judgements = await withPicturesInspected(file, judgePages(await pool.read(file)), ocr);
         onDocument();
         return [name, judgements] as const;
       }),
     );
     return new Map(judged);
   } finally {
-    await pool.close();
+    await Promise.all([pool.close(), ocr.close()]);
   }
+}
+
+/** The pipeline also chooses pages for OCR because a picture on them shows text. */
+function withPicturesInspected(
+  file: string,
+  { document, judgements }: JudgedDocument,
+  ocr: OcrPool,
+): Promise<PageJudgement[]> {
+  const final = judgements.map(async (judgement, index) => {
+    const page = document.pages[index];
+    const inspection = page && inspectionOf({ page, judgement }, document.pages);
+    if (!page || !inspection?.pictures.length) return judgement;
+    const request = { path: file, page: page.number, images: page.images.length, languages: [], inspection };
+    const found = (await ocr.recognise(request)).inspection;
+    return found ? inspected({ page, judgement }, inspection, found).judgement : judgement;
+  });
+  return Promise.all(final);
 }
 
 /** Reader processes: as many as the machines that check us have cores. */
