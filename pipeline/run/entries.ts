@@ -48,6 +48,7 @@ export interface Intake {
   readonly maxBytes: number;
   readonly log: RunLog | null;
   readonly offer?: ProfileOffer | undefined;
+  onSuperseded?(name: string, id: string): void;
 }
 
 /** For callers without a store: one task per file, duplicates included. */

@@ -20,16 +20,19 @@ export async function storedPdf({ sha256, name }: Original, store: Store): Promi
 
 /**
  * A scan that was decoded correctly before has the same PDF. Otherwise it is a new document, which takes over the
- * metadata and corrections of the old one, so that what was closed stays closed.
+ * metadata and corrections of the old one, so that what was closed stays closed. Returns the old one's id.
  */
-export async function noteConversion(scan: string, id: string, store: Store): Promise<void> {
+export async function noteConversion(scan: string, id: string, store: Store): Promise<string | null> {
+  let superseded: string | null = null;
   const isStored = async (pdf: string): Promise<boolean> => (await store.stat(keys.original(pdf))) !== null;
   for (const earlier of (await isStored(id)) ? [] : await conversionsOf(scan, store)) {
     if (!(await isStored(earlier.id))) continue;
     await copyInputs(earlier.id, id, store);
+    superseded = earlier.id;
     break;
   }
   await store.putIfAbsent(keys.scan(scan, id + decoderSuffix), new Uint8Array());
+  return superseded;
 }
 
 /** Newest decoder first. */

@@ -24,6 +24,8 @@ type Scan = Original & { readonly images?: readonly Image[] };
 interface Target {
   readonly maxBytes: number;
   readonly store?: Store;
+  /** Is told of the document that an older decoder made from the same scan. */
+  onSuperseded?(name: string, id: string): void;
 }
 
 /** Rejects with a MinutebookError if the source cannot be read. */
@@ -79,7 +81,8 @@ export async function localFile(
   return output;
 }
 
-async function pdfOfScan(scan: Scan, converter: Converter, { store, maxBytes }: Target): Promise<Original> {
+async function pdfOfScan(scan: Scan, converter: Converter, target: Target): Promise<Original> {
+  const { store, maxBytes } = target;
   const known = store && (await storedPdf(scan, store));
   if (known) return known;
   const output = converter.temporaryFile();
@@ -89,6 +92,7 @@ async function pdfOfScan(scan: Scan, converter: Converter, { store, maxBytes }: 
     z.undefined(),
   );
   const pdf = await identify(output, scan.name, maxBytes);
-  if (store) await noteConversion(scan.sha256, pdf.sha256, store);
+  const superseded = store && (await noteConversion(scan.sha256, pdf.sha256, store));
+  if (superseded) target.onSuperseded?.(scan.name, superseded);
   return pdf;
 }

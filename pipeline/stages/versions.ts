@@ -7,17 +7,17 @@ import { engineVersion } from '../ocr/engine/version.ts';
 /** In the order in which a document passes them. Raised whenever the same input may give another output. */
 const versions = {
   intake: '1',
-  read: `5 pdfjs ${pdfjs.version}`,
-  judge: '1',
+  read: `6 pdfjs ${pdfjs.version}`,
+  judge: '2',
   recognise: `6 ${engineVersion}`,
-  'lay out': '9',
-  split: '1',
-  segment: '11',
-  extract: '10',
-  tag: `1 ${checksums['network.onnx']}`,
-  annotate: '4',
-  assemble: '1',
-  validate: '6',
+  'lay out': '10',
+  split: '2',
+  segment: '12',
+  extract: '11',
+  tag: `2 ${checksums['network.onnx']}`,
+  annotate: '5',
+  assemble: '2',
+  validate: '7',
   emit: '1',
 };
 

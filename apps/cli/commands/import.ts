@@ -19,6 +19,7 @@ import { noSplitOption, storeOption, strictOption } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { runAndReport } from '../reported-run.ts';
 import { settingsOf } from '../settings.ts';
+import { notice, oneLine } from '../terminal.ts';
 
 interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;
@@ -78,6 +79,11 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   const store = await openStore(options.store, { create: true });
   const { sources, skipped } = await listSources(paths, isS3Address(options.store) ? null : store.place, options);
   const configuration = configurationOf(options);
+  const superseded: string[] = [];
+  const onSuperseded = (name: string, id: string): void =>
+    void superseded.push(
+      `${oneLine(name)} was decoded wrongly before, and is now a new document. Delete the old one: minutebook remove ${id.slice(0, 12)} --whole-file`,
+    );
   process.exitCode = await runAndReport({
     command: 'import',
     store: options.store,
@@ -85,7 +91,7 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
     offer,
     settings,
     total: sources.length,
-    entries: (intake) => eachNewContent(sources, intake, { aid, skipped }),
+    entries: (intake) => eachNewContent(sources, { ...intake, onSuperseded }, { aid, skipped }),
     skipped,
     joined: await announceFolders(sources, settings),
     aid,
@@ -94,4 +100,5 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
     strict: options.strict ?? false,
     besideResults: false,
   });
+  for (const line of superseded) notice(line);
 }

@@ -1,6 +1,6 @@
 // Importing a scan that an older decoder has converted.
 import fs from 'node:fs';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { appendInput, readInputs } from '../../../pipeline/inputs/repository.ts';
 import { openSource } from '../../../pipeline/sources/open.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
@@ -12,10 +12,10 @@ import { folderWith, image } from './folder.ts';
 const scan = image('deflate-padded-strip.tif');
 const closed = { kind: 'metadata', at: null, data: { access: 'closed' } } as const;
 
-async function imported(store: Store) {
+async function imported(store: Store, onSuperseded = vi.fn()) {
   const path = `${folderWith({ 'a.tif': scan })}/a.tif`;
   const source = { path, name: 'a.tif', relative: 'a.tif', size: scan.length, kind: 'scan' } as const;
-  const { original, release } = await openSource(source, { maxBytes: 1e6, store });
+  const { original, release } = await openSource(source, { maxBytes: 1e6, store, onSuperseded });
   if (!original.stored) await store.putIfAbsent(keys.original(original.sha256), fs.readFileSync(original.path));
   await release();
   return original;
@@ -31,8 +31,10 @@ async function storeWithOldConversion(pdf: Uint8Array): Promise<Store> {
 
 it('replaces a bad conversion once, and keeps its inputs', async () => {
   const right = await imported(openMemoryStore());
-  const store = await storeWithOldConversion(Buffer.from('%PDF-1.7 with a black last strip'));
-  expect((await imported(store)).sha256).toBe(right.sha256);
+  const [bad, onSuperseded] = [Buffer.from('%PDF-1.7 with a black last strip'), vi.fn()];
+  const store = await storeWithOldConversion(bad);
+  expect((await imported(store, onSuperseded)).sha256).toBe(right.sha256);
+  expect(onSuperseded.mock.calls).toEqual([['a.tif', sha256(bad)]]);
   expect(await readInputs(store, right.sha256)).toEqual([{ number: 1, ...closed }]);
   expect(await imported(store)).toMatchObject({ sha256: right.sha256, stored: true });
 });
