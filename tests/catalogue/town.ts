@@ -39,7 +39,7 @@ export async function importTown(folder: string): Promise<string> {
 
 /** One paragraph for each line. `# ` starts a heading, and `## ` a subheading. */
 function typeset(text: string): Promise<Buffer> {
-  const document = new PDFDocument({ size: 'A4', margin: 60, info: { CreationDate: new Date(0) } });
+  const document = new PDFDocument({ size: 'A4', margin: 60, compress: false, info: { CreationDate: new Date(0) } });
   for (const line of text.trimEnd().split('\n')) {
     const [marks = ''] = /^#{1,2} /.exec(line) ?? [];
     document.font(marks === '' ? 'Helvetica' : 'Helvetica-Bold').fontSize(marks === '# ' ? 13 : 10);
