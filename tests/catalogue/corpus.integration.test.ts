@@ -46,8 +46,11 @@ describe.skipIf(!whereShared(corpus))('the development documents (skipped where 
     }
     const failed = (await Array.fromAsync(store.list('failures/'))).length;
     const counts = reading(fresh, rowCounts);
-    expect(recordTables.map(({ name }) => [name, counts[name]])).toEqual(
-      recordTables.map(({ name }) => [
+    // Passages come from the canonical texts.
+    const fromRecords = recordTables.filter(({ name }) => name !== 'passages');
+    expect(counts.passages).toBeGreaterThan(30);
+    expect(fromRecords.map(({ name }) => [name, counts[name]])).toEqual(
+      fromRecords.map(({ name }) => [
         name,
         (sums[name] ?? 0) + (name === 'documents' || name === 'failures' ? failed : 0),
       ]),

@@ -20,7 +20,13 @@ export function referenceIn(spans: readonly Span[], place: Place): Reference | n
   const { segmented } = place;
   const { folded, lexicon } = segmented;
   const words = detailWords(lexicon);
-  const sentences = sentencesOf(place, spans).filter((each) => !hasCue(words.opposing, folded, each));
+  // A sentence of dissent is skipped, but not a result with its tally: "rejected with 3 votes against".
+  const sentences = sentencesOf(place, spans).filter((each) => {
+    const [cue] = cuesIn(words.opposing, folded, each);
+    if (cue === undefined) return true;
+    const before = { start: each.start, end: cue.start };
+    return /\d $/u.test(folded.slice(before.start, before.end)) && Boolean(outcomeIn(segmented, [before]));
+  });
   const [first] = sentences;
   if (!first) return null;
   if (

@@ -40,6 +40,7 @@ describe('the operative text', () => {
     ['Indstillingen godkendt, idet punkt 2 udgår.', [1, 3, 4]],
     ['Indstillingens punkt 2 blev forkastet.', [2], 'rejected'],
     ['Indstillingen godkendt. Bo Holm kunne ikke tiltræde punkt 2.', [1, 2, 3, 4]],
+    ['Indstillingen blev godkendt med 4 stemmer for og 3 stemmer imod.', [1, 2, 3, 4]],
     ['Indstillingens punkt 7 blev godkendt.', []],
   ])('of "%s" is the points %j', async (decision, numbers, outcome) => {
     const expected = points.filter((_, i) => numbers.includes(i + 1));
