@@ -4,8 +4,8 @@
 import { createHash } from 'node:crypto';
 import { languageOf } from '../../extractors/judgement/judgement.ts';
 import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
+import { cachedOrNew } from '../ocr/cache.ts';
 import { fallbackLanguages, type OcrLanguage, ocrLanguageOf } from '../ocr/languages.ts';
-import { cachedOrNew } from '../stages/ocr.ts';
 import type { Context, Original } from '../stages/stage.ts';
 import { type Occurrence, occurrencesIn, replaced } from './occurrences.ts';
 import { samplesOf } from './samples.ts';

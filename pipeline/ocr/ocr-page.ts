@@ -30,7 +30,7 @@ export const ocrPage = z.strictObject({
   styles: z.array(textStyle),
   words: z.array(ocrWord).max(20_000).describe('line by line, each from left to right'),
   rules: z.array(rule).max(20_000),
-  blank: z.literal(true).optional().describe('the sheet shows nothing but specks'),
+  blank: z.boolean().optional().describe('if no word was found: whether the sheet shows nothing but specks'),
   inspection: z.strictObject({ erasedWords: indices, textPictures: indices }).optional(),
 });
 export type OcrPage = z.infer<typeof ocrPage>;

@@ -49,7 +49,7 @@ export async function processPage(
     skew: reading.skew,
     resolution: Math.round(resolutionOf(drawn.placed)),
     ...text,
-    ...(text.words.length === 0 && isBlankSheet(placed) ? { blank: true } : {}),
+    ...(text.words.length === 0 ? { blank: isBlankSheet(placed) } : {}),
     rules: rulesInImage(reading.ink, reading.placed),
   };
 }

@@ -1,19 +1,17 @@
 // The OCR stage: runs OCR on the pages that need it, caches each page, and merges the results with the text layers.
-import { hash } from 'node:crypto';
 import { type Inspection, inspected, inspectionOf, type JudgedPage } from '../../extractors/judgement/inspection.ts';
 import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/judgement.ts';
 import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { ocrLimits as defaultLimits } from '../limits.ts';
+import { cachedOrNew, cachedPage, isCacheable } from '../ocr/cache.ts';
 import { withFraktur } from '../ocr/fraktur.ts';
 import { languagesOf } from '../ocr/language-choice.ts';
 import type { OcrLanguage } from '../ocr/languages.ts';
-import { failedPage, type OcrPage, ocrPage } from '../ocr/ocr-page.ts';
+import { failedPage, type OcrPage } from '../ocr/ocr-page.ts';
 import { mergedPage } from '../ocr/postprocess/merged-page.ts';
 import { withTitlesCorrected } from '../ocr/postprocess/misread-titles.ts';
 import type { OcrRequest } from '../ocr/request.ts';
-import { gzipped, readCache } from '../store/cache.ts';
-import { keys } from '../store/keys.ts';
 import type { Carried, Context, Original, Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
 
@@ -133,7 +131,7 @@ async function ocrPages(
     if (model === undefined || tooLarge.has(page)) return failedPage(page, [...languages], 'limit');
     const key = `${page} ${languages.join('+')}`;
     const request = { ...requestFor(model, original, inspections.get(page)?.known), languages };
-    const result = results.get(key) ?? cachedOrNew(request, original, context);
+    const result = results.get(key) ?? cachedPage(model, request, original, context);
     results.set(key, result);
     return result;
   };
@@ -156,33 +154,6 @@ function pagesTooLarge({ document }: JudgedDocument, { ocrLimits }: Configuratio
     images.some((image) => image.pixelWidth * image.pixelHeight > max),
   );
   return new Set(large.map(({ number }) => number));
-}
-
-/** Returns the cached page, or runs OCR if it is missing or corrupt. `part` names a request for less than the page. */
-export async function cachedOrNew(
-  request: OcrRequest,
-  original: Original,
-  context: Context,
-  part = '',
-): Promise<OcrPage> {
-  const { store, build, recognise, signal } = context;
-  const key = keys.ocr(original.sha256, `${build.ocrVersion}-${variantOf(request)}${part}`, request.page);
-  const cached = await readCache(key, ocrPage, context);
-  if (cached !== null) return cached;
-  const found = await recognise(request, signal);
-  if (isCacheable(found)) await store.putIfAbsent(key, gzipped(found));
-  return found;
-}
-
-/** What the result depends on besides the page and the OCR version. */
-function variantOf({ languages, erase, inspection }: OcrRequest): string {
-  if (!erase && !inspection) return languages.join('-');
-  return [...languages, hash('sha256', JSON.stringify([erase, inspection])).slice(0, 12)].join('-');
-}
-
-/** A timeout, memory kill or crash may not recur, so those results are not cached. */
-function isCacheable({ failed }: OcrPage): boolean {
-  return failed === null || failed === 'limit' || failed === 'malformed';
 }
 
 function merged(

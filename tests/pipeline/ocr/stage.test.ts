@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { JudgedDocument, PageJudgement } from '../../../extractors/judgement/judgement.ts';
 import { describeBuild } from '../../../pipeline/config/build.ts';
 import { type Configuration, defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { cachedOrNew } from '../../../pipeline/ocr/cache.ts';
 import type { OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
 import type { OcrRequest } from '../../../pipeline/ocr/request.ts';
 import { pipeline } from '../../../pipeline/pipeline.ts';
@@ -210,5 +211,29 @@ describe('the version of recognised pages', () => {
       now,
     );
     for (const stage of ['read', 'judge', 'lay out', 'extract']) expect(versionWith(raised(stage))).toBe(now);
+  });
+});
+
+describe('a page that an earlier release cached', () => {
+  const scan = (pixelHeight: number): JudgedDocument => {
+    const judged = judgedDocument(1, [1]);
+    const images = [{ box: whole, pixelWidth: 1686, pixelHeight }];
+    const pages = judged.document.pages.map((page) => ({ ...page, images }));
+    return { ...judged, document: { ...judged.document, pages } };
+  };
+
+  it.each([
+    ['is reused', 2386, danish, 0],
+    ['is read again if it is a fax', 1146, danish, 1],
+    ['is read again if it has no words', 2386, null, 1],
+  ])('%s', async (_, pixelHeight, text, expected) => {
+    const context = contextWith();
+    await ocrAndCache(original, scan(2386), [1], { ...context, store: openMemoryStore() });
+    const asked = requests[0] as OcrRequest;
+    const old = await context.recognise(asked, context.signal);
+    await cachedOrNew(asked, original, { ...context, recognise: async () => (text ? old : { ...old, words: [] }) });
+    requests = [];
+    for (const _run of [1, 2]) await ocrAndCache(original, scan(pixelHeight), [1], context);
+    expect(requests).toHaveLength(expected);
   });
 });

@@ -1,0 +1,61 @@
+// Caches the results of OCR requests in the store.
+import { hash } from 'node:crypto';
+import type { PageModel } from '../../schemas/pages.ts';
+import type { Context, Original } from '../stages/stage.ts';
+import { gzipped, readCache } from '../store/cache.ts';
+import { keys } from '../store/keys.ts';
+import { type OcrPage, ocrPage } from './ocr-page.ts';
+import type { OcrRequest } from './request.ts';
+import { rendering } from './thresholds.ts';
+
+/**
+ * Earlier releases read a fax unscaled and did not note a blank sheet. Only such pages get new cache keys, so that an
+ * upgrade does not repeat the OCR of a whole archive.
+ */
+export async function cachedPage(
+  page: PageModel,
+  request: OcrRequest,
+  original: Original,
+  context: Context,
+): Promise<OcrPage> {
+  const found = await cachedOrNew(request, original, context, hasOblongPixels(page) ? '-square' : '');
+  const mayBeBlank = found.failed === null && found.words.length === 0 && found.blank === undefined;
+  return mayBeBlank ? cachedOrNew(request, original, context, '-empty') : found;
+}
+
+function hasOblongPixels({ images, rotation }: PageModel): boolean {
+  return images.some(({ box: [, , width, height], pixelWidth, pixelHeight }) => {
+    const ratio = (pixelWidth / pixelHeight) * (rotation % 180 === 0 ? height / width : width / height);
+    return width * height >= minScanArea && Math.max(ratio, 1 / ratio) >= rendering.oblongPixels;
+  });
+}
+
+/** Square points: a quarter of A4. Smaller stretched images are lines and logos. */
+const minScanArea = 125_000;
+
+/** Returns the cached page, or runs OCR if it is missing or corrupt. `part` names a request for less than the page. */
+export async function cachedOrNew(
+  request: OcrRequest,
+  original: Original,
+  context: Context,
+  part = '',
+): Promise<OcrPage> {
+  const { store, build, recognise, signal } = context;
+  const key = keys.ocr(original.sha256, `${build.ocrVersion}-${variantOf(request)}${part}`, request.page);
+  const cached = await readCache(key, ocrPage, context);
+  if (cached !== null) return cached;
+  const found = await recognise(request, signal);
+  if (isCacheable(found)) await store.putIfAbsent(key, gzipped(found));
+  return found;
+}
+
+/** What the result depends on besides the page and the OCR version. */
+function variantOf({ languages, erase, inspection }: OcrRequest): string {
+  if (!erase && !inspection) return languages.join('-');
+  return [...languages, hash('sha256', JSON.stringify([erase, inspection])).slice(0, 12)].join('-');
+}
+
+/** A timeout, memory kill or crash may not recur, so those results are not cached. */
+export function isCacheable({ failed }: OcrPage): boolean {
+  return failed === null || failed === 'limit' || failed === 'malformed';
+}
