@@ -72,6 +72,9 @@ export const companyWords: ReadonlySet<string> = new Set(
   ),
 );
 
+/** Particles that stay inside a name although they are also common words. */
+export const commonParticles: ReadonlySet<string> = new Set(['van', 'von', 'de', 'der', 'da', 'dos', "d'"]);
+
 /** Postal addresses that show the currency of a "$". */
 export const dollarAddresses: Readonly<Record<string, RegExp>> = {
   USD: /\p{L}{3},? (?:A[KLRZ]|C[AOT]|D[CE]|FL|GA|HI|I[ADLN]|K[SY]|LA|M[ADEINOST]|N[CDEHJMVY]|O[HKR]|PA|RI|S[CD]|T[NX]|UT|V[AT]|W[AIVY])\.?,? {1,2}\d{5}(?!\d)/gu,

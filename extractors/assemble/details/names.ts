@@ -3,7 +3,7 @@
 import { hull, sharedLength } from '../../annotations/spans.ts';
 import { isTitle } from '../../facts/votes/names.ts';
 import { ambiguousGivenNames, nameParticles } from '../../languages/attendance-words.ts';
-import { companyWords } from '../../languages/detail-words.ts';
+import { commonParticles, companyWords } from '../../languages/detail-words.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { vocabularyOf } from '../../languages/vocabulary.ts';
 import type { Segmented } from '../../segment/model.ts';
@@ -68,9 +68,6 @@ function wordsOf(span: Span, skipped: readonly Span[], { layout, folded, lexicon
   }
   return words;
 }
-
-/** Particles that stay inside a name although they are also common words. */
-const commonParticles: ReadonlySet<string> = new Set(['van', 'von', 'de', 'der', 'da', 'dos', "d'"]);
 
 function typeOf(printed: string, key: string, lexicon: Lexicon): Word['type'] {
   const isFunctionWord = lexicon.language.general.functionWords.includes(key);

@@ -46,9 +46,15 @@ export function sentencesOf({ segmented: { layout, lexicon } }: Scope, spans: re
 
 /** Paragraphs and table rows. */
 export function paragraphsOf({ segmented: { layout } }: Scope, { start, end }: Span): Span[] {
-  return Array.from(layout.text.slice(start, end).matchAll(/[^\n]{1,20000}/gu), ({ 0: line, index }) =>
-    trimmed(layout.text, { start: start + index, end: start + index + line.length }),
-  ).filter((span) => span.start < span.end);
+  let from = start;
+  return layout.text
+    .slice(start, end)
+    .split('\n')
+    .flatMap(({ length }) => {
+      const span = trimmed(layout.text, { start: from, end: from + length });
+      from += length + 1;
+      return span.start < span.end ? [span] : [];
+    });
 }
 
 export function wordsIn({ segmented }: Scope, { start, end }: Span): number {

@@ -6,8 +6,9 @@ import { hull } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
 import { partsIn } from '../../facts/decisions/fields/parts.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { cite, isCarried, type Place, paragraphsOf, sentencesOf, wordsIn } from './place.ts';
-import { cuesIn, detailWords, hasCue } from './words.ts';
+import { cite, isCarried, type Place, paragraphsOf, wordsIn } from './place.ts';
+import { decidingParts } from './reference.ts';
+import { cuesIn, detailWords } from './words.ts';
 
 const rule = 'operative';
 
@@ -35,11 +36,11 @@ function opensWithThat({ start }: Span, { segmented: { folded, lexicon } }: Plac
   );
 }
 
-/** Up to a decision that is printed under the same label, a ruled line, or a heading after a full sentence. */
+/** Up to a decision or vote that is printed under the same label, a ruled line, or a heading after a full sentence. */
 function ownParagraphs(section: Span, place: Place): Span[] {
   const { text } = place.segmented.layout;
-  const starts = place.item.decisions.map(({ evidence }) => evidence[0]?.start ?? 0);
-  const end = Math.min(section.end, ...starts.filter((start) => start >= section.start));
+  const starts = [...place.item.decisions, ...place.item.votes].map(({ evidence }) => evidence[0]?.start ?? 0);
+  const end = Math.min(section.end, ...starts.filter((start) => start > section.start));
   const paragraphs = paragraphsOf(place, { start: section.start, end });
   const stop = paragraphs.findIndex((paragraph, i) => {
     const printed = text.slice(paragraph.start, paragraph.end);
@@ -59,12 +60,9 @@ interface Mention extends Span {
 /** All points, unless the decision names some. None if it names one that is not there. */
 export function namedPoints(points: readonly DecisionPart[], place: Place): DecisionPart[] {
   const { segmented, decision } = place;
-  const { opposing } = detailWords(segmented.lexicon);
   const [agreed, others] = [new Set<number>(), new Set<number>()];
   let isWhole = false;
-  for (const sentence of sentencesOf(place, place.passages).filter(
-    (each) => !hasCue(opposing, segmented.folded, each),
-  )) {
+  for (const sentence of decidingParts(place.passages, place)) {
     const mentions = mentionsIn(sentence, place);
     const lead = { start: sentence.start, end: mentions[0]?.start ?? sentence.end };
     const opening = outcomeIn(segmented, [lead])?.outcome;

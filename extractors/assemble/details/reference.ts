@@ -20,14 +20,8 @@ export function referenceIn(spans: readonly Span[], place: Place): Reference | n
   const { segmented } = place;
   const { folded, lexicon } = segmented;
   const words = detailWords(lexicon);
-  // A sentence of dissent is skipped, but not a result with its tally: "rejected with 3 votes against".
-  const sentences = sentencesOf(place, spans).filter((each) => {
-    const [cue] = cuesIn(words.opposing, folded, each);
-    if (cue === undefined) return true;
-    const before = { start: each.start, end: cue.start };
-    return /\d $/u.test(folded.slice(before.start, before.end)) && Boolean(outcomeIn(segmented, [before]));
-  });
-  const [first] = sentences;
+  const sentences = decidingParts(spans, place);
+  const first = sentences.find((each) => !isSeconding(each, place));
   if (!first) return null;
   if (
     sentences.some(
@@ -35,7 +29,7 @@ export function referenceIn(spans: readonly Span[], place: Place): Reference | n
     )
   )
     return 'recommendation';
-  if (sentences.some((each) => hasCue(words.moving, folded, each) && statesSubstance(each, place))) return null;
+  if (sentences.some((each) => putsMotion(each, place))) return null;
   const [motion] = cuesIn(words.motions, folded, first);
   if (!motion) return isBare(first, place) ? 'bare' : null;
   const sides = [
@@ -45,6 +39,51 @@ export function referenceIn(spans: readonly Span[], place: Place): Reference | n
   return wordsIn(place, first) > maxReferringWords || sides.some((side) => statesSubstance(side, place))
     ? null
     : 'motion';
+}
+
+/** The sentences without their dissent. Of "Rejected with 3 votes against", the result is kept. */
+export function decidingParts(spans: readonly Span[], place: Place): Span[] {
+  const { folded, lexicon } = place.segmented;
+  return sentencesOf(place, spans).flatMap((sentence) => {
+    const [cue] = cuesIn(detailWords(lexicon).opposing, folded, sentence);
+    if (!cue) return [sentence];
+    const before = { start: sentence.start, end: cue.start };
+    return outcomeIn(place.segmented, [before]) ? [before] : [];
+  });
+}
+
+/** "Seconded by Ek." */
+function isSeconding(sentence: Span, place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  const { othersAfter, othersBefore } = detailWords(lexicon);
+  const names = hasCue(othersAfter, folded, sentence) || hasCue(othersBefore, folded, sentence);
+  return names && contentWords(sentence, place) === 0 && outcomeIn(place.segmented, [sentence]) === null;
+}
+
+/** "Ek moved to sell the hall" and "Ek proposed a deposit", but not "Proposed by Ek" or "the proposed plan". */
+export function putsMotion(sentence: Span, place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  return cuesIn(detailWords(lexicon).moving, folded, sentence).some(({ start, end }) => {
+    if (statesSubstance({ start, end: sentence.end }, place)) return true;
+    const previous = folded.slice(sentence.start, start).trim().split(' ').at(-1) ?? '';
+    const hasSubject = /\p{L}/u.test(previous) && !lexicon.language.meeting.articles.includes(previous);
+    return (
+      hasSubject &&
+      contentWords({ start, end: sentence.end }, place, end) > 0 &&
+      outcomeIn(place.segmented, [{ start: end, end: sentence.end }]) === null
+    );
+  });
+}
+
+/** Counts the words in lowercase from `from` on, apart from function words and those for moving and seconding. */
+function contentWords(span: Span, { segmented: { layout, folded, lexicon } }: Place, from = span.start): number {
+  const { othersAfter, othersBefore } = detailWords(lexicon);
+  const cues = [othersAfter, othersBefore].flatMap((book) => cuesIn(book, folded, span));
+  return [...layout.text.slice(from, span.end).matchAll(/(?<!\p{L})\p{Ll}{3,40}/gu)].filter(
+    ({ 0: word, index }) =>
+      !lexicon.language.general.functionWords.includes(word) &&
+      sharedLength(cues, [{ start: from + index, end: from + index + 1 }]) === 0,
+  ).length;
 }
 
 export function statesSubstance(span: Span, place: Place): boolean {

@@ -3,12 +3,15 @@ import { textKey } from '../../annotations/quotes.ts';
 import { firstOffset, hull, sharedLength } from '../../annotations/spans.ts';
 import type { SectionSegment } from '../../segment/model.ts';
 import type { Span } from '../../text/span.ts';
+import { namesIn } from './names.ts';
 import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from './place.ts';
-import { type Reference, statesSubstance } from './reference.ts';
+import { putsMotion, type Reference, statesSubstance } from './reference.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Characters of a proposal beyond which it also holds its reasons. */
 const maxProposalLength = 1200;
+/** Characters under a title that are too few to hold the wording of its motion. */
+const maxRemarkLength = 120;
 
 /** "As recommended by the finance committee": what that body last said, by the item's history. */
 export function earlierHandling(place: Place): Span | undefined {
@@ -61,7 +64,11 @@ export function sectionOf(reference: Reference, place: Place): SectionSegment | 
     proposals.filter((each) => each.body.start >= surroundings(place).before.start).length <= 1 &&
     !hasCue(amendments, segmented.folded, { ...body, end: firstOffset(passages) }) &&
     cuesIn(detailWords(segmented.lexicon).moving, segmented.folded, body).length <= 1;
-  return isSingle && body.end - body.start <= maxProposalLength ? { ...proposal, body } : undefined;
+  // The debate often follows under the same label.
+  const [wording] = listIn(body, place);
+  return isSingle && wording && wording.end - wording.start <= maxProposalLength
+    ? { ...proposal, body: wording }
+    : undefined;
 }
 
 /** No other decision is printed between the section and this one. */
@@ -87,22 +94,41 @@ export function motionBefore(place: Place): Span[] {
   const { moving, amendments } = detailWords(lexicon);
   const { before } = surroundings(place);
   const opensList = ({ end }: Span): boolean => layout.text[end - 1] === ':';
-  const motions = sentencesOf(place, [before]).filter((sentence) => {
-    const [cue] = cuesIn(moving, folded, sentence);
-    return cue && (opensList(sentence) || statesSubstance({ ...sentence, start: cue.start }, place));
-  });
-  const [motion] = motions;
-  if (!motion || motions.length > 1 || before.end - motion.end > maxProposalLength) return [];
+  const recent = sentencesOf(place, [before]).filter(({ end }) => before.end - end <= maxProposalLength);
+  const all = recent.filter((each) => putsMotion(each, place) || (opensList(each) && hasCue(moving, folded, each)));
+  const named = all.filter((each) => namesMover(each, place));
+  const [motion, rival] = named.length > 0 ? named : all;
+  if (!motion) return motionInTitle(place);
+  if (rival) return [];
   if (hasCue(amendments, folded, { start: motion.end, end: hull(place.passages).end })) return [];
   return opensList(motion) ? listIn({ start: motion.end, end: before.end }, place) : [motion];
 }
 
-/** The first paragraph, and those after it that start with a marker or in lowercase. */
+/** "Ek proposed …" and "Ek's proposal was adopted." */
+function namesMover(motion: Span, place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  const [cue] = cuesIn(detailWords(lexicon).moving, folded, motion);
+  const mover = cue && namesIn({ start: motion.start, end: cue.start }, [], place).at(-1);
+  return mover !== undefined && isNamed(mover.text, place);
+}
+
+/** "Proposal to sell the hall", with next to nothing between this title and its only decision. */
+function motionInTitle(place: Place): Span[] {
+  const { item, segment, segmented } = place;
+  const { before } = surroundings(place);
+  const [cue] = cuesIn(detailWords(segmented.lexicon).motions, segmented.folded, segment.title);
+  const isAlone = item.decisions.length === 1 && before.end - before.start <= maxRemarkLength;
+  return cue && isAlone && statesSubstance({ start: cue.end, end: segment.title.end }, place) ? [segment.title] : [];
+}
+
+/** The first paragraph with any that it announces, and those after it that start with a marker or in lowercase. */
 export function listIn(span: Span, place: Place): Span[] {
-  const { layout } = place.segmented;
+  const { layout, folded, lexicon } = place.segmented;
   const paragraphs = paragraphsOf(place, span).filter((paragraph) => wordsIn(place, paragraph) > 0);
+  const [first] = paragraphs;
+  const isLead = first && (layout.text[first.end - 1] === ':' || hasCue(detailWords(lexicon).following, folded, first));
   const end = paragraphs.findIndex(
-    ({ start }, i) => i > 0 && !/^(?:[^\p{Lu}]|\p{Lu}[.)])/u.test(layout.text.slice(start, start + 2)),
+    ({ start }, i) => i > (isLead ? 1 : 0) && !/^(?:[^\p{Lu}]|\p{Lu}[.)])/u.test(layout.text.slice(start, start + 2)),
   );
   return paragraphs.length > 0 ? [hull(paragraphs.slice(0, end < 0 ? undefined : end))] : [];
 }

@@ -35,6 +35,7 @@ describe('the operative text', () => {
   it.each<[string, number[], Outcome?]>([
     ['Indstillingen tiltrådt.', [1, 2, 3, 4]],
     ['At 1 og 3 tiltrådt.', [1, 3]],
+    ['Indstillingens punkt 1 og 3 tiltrådt med 9 stemmer mod 2.', [1, 3]],
     ['1. og 4. at godkendt.', [1, 4]],
     ['Indstillingens punkt 1-3 blev godkendt. Punkt 4 blev udsat.', [1, 2, 3]],
     ['Indstillingen godkendt, idet punkt 2 udgår.', [1, 3, 4]],
@@ -70,11 +71,25 @@ describe('the operative text', () => {
     ['en', 'Ann Ek moved that the old hall be sold.', 'The motion was carried.', 'adopted'],
     ['en', 'Ann Ek moved to sell the old hall.', 'Motion failed.', 'rejected'],
     ['sv', 'Ann Ek yrkade att den gamla hallen säljs.', 'Mötet biföll yrkandet.', 'adopted'],
+    ['en', 'Ann Ek moved to sell the old hall.', 'Seconded by Bo Holm. Motion carried.', 'adopted'],
+    ['da', 'Ann Ek foreslog et depositum på nøglerne.', 'Forslaget blev vedtaget.', 'adopted'],
   ])('%s: is the motion "%s"', async (code, motion, decision, outcome) => {
     expect(await operativeIn(code, `${motion}\n«${decision}»`, outcome)).toEqual([motion]);
   });
 
+  it('is the motion of the mover that the decision names', async () => {
+    const motions = ['Ann Ek föreslog att hallen säljs i år.', 'Bo Holm föreslog att hallen hyrs ut.'];
+    expect(await operativeIn('sv', `${motions.join('\n')}\n«Enligt Bo Holms förslag.»`)).toEqual([motions[1]]);
+  });
+
+  it('is a title that words the motion', async () => {
+    const title = 'Forslag om at sælge den gamle hal';
+    expect(await operativeIn('da', `Intet.\n!3. ${title}\n«Forslaget blev vedtaget.»`)).toEqual([title]);
+  });
+
   it.each<[string, string, Outcome?]>([
+    ['only a mover is named', 'Proposed by Ann Ek, seconded by Bo Holm.\n«Carried.»'],
+    ['a plan is only called proposed', 'The proposed plan was shown.\n«Approved.»'],
     [
       'the decision states its substance',
       'Recommendation:\nThat the hall be sold.\nDecision:\n«Agreed that the hall be let.»',
