@@ -100,6 +100,7 @@ export const details = {
   sharedSigns: ['$', 'dollar', 'dollars'],
   regions: {},
   opposing: [
+    '(ønskede|ønsker) … (tilført|ført til) (beslutningsprotokollen|protokol*|referat*)',
     '(kunne|kan) ikke (tiltræde|godkende|støtte|anbefale|tilslutte|gå ind for|stemme for)',
     '(tog|tager) forbehold',
     '(stemte|stemmer) [*] (imod|mod|nej)',

@@ -100,6 +100,7 @@ export const details = {
   sharedSigns: ['$', 'dollar'],
   regions: {},
   opposing: [
+    '(gibt|gab|geben|gaben) … (ablehnung|widerspruch|bedenken) zu protokoll',
     '(stimmt|stimmte|stimmen|stimmten) (dagegen|mit nein|gegen)',
     '(hat|haben) dagegen gestimmt',
     '(konnte|kann|können|konnten) … nicht zustimmen',

@@ -88,6 +88,7 @@ export const details = {
   sharedSigns: ['$', 'dollar'],
   regions: {},
   opposing: [
+    '(ba om|ønsket) … (protokolltilførsel|protokollført|protokollert)',
     '(kunne|kan) (ikke|ikkje) (tiltre|godkjenne|støtte|anbefale|slutte|gå inn for)',
     '(tok|tar) (forbehold|dissens)',
     '(stemte|stemmer|røysta|røyster) (mot|imot|i mot)',

@@ -16,6 +16,7 @@ describe('dissent', () => {
       '[Radikale Venstre], [Ølisten], Ib Skov',
     ],
     ['da', '«Godkendt.» Bo Holm (V) stemte imod. Eva Lund undlod at stemme.', 'Bo Holm p2 [V]'],
+    ['da', '«Godkendt. Bo Holm (Ø) ønskede ført til protokols, at prisen er for høj.»', 'Bo Holm p2 [Ø]'],
     ['en', '«The plan was approved», with Councillors Ek and Lund voting against.', 'Ek p1, Lund p3'],
     ['en', '«The plan was approved.»\nAyes: Ek, Lund\nNoes: Holm', 'Holm p2'],
     ['en', '«The plan was approved.» Two opposed. The Parish Council objected.', ''],
