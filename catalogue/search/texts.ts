@@ -5,7 +5,7 @@ import { isPassages, passagesSuffix } from './definitions.ts';
 import type { Passage } from './snippet.ts';
 
 /** Stands between a decision and its operative text wherever they are shown as one text. */
-export const operativeArrow = ' → ';
+const operativeArrow = ' → ';
 
 /** SQL for a row of `decisions` with its operative text. */
 export const fullDecision = `concat_ws('${operativeArrow}', text, operative)`;

@@ -165,7 +165,7 @@ describe('under serve', () => {
     await expectAccessible(page, 'This key is not valid');
     await page.getByLabel('API key').fill(site.key('public'));
     await page.keyboard.press('Enter');
-    await page.getByText('5 documents').waitFor();
+    await page.getByText('9 documents').waitFor();
     expect(await page.textContent('body')).not.toMatch(/Upload|Teach|Merge/);
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByLabel('API key').waitFor();
