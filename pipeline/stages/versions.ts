@@ -18,7 +18,7 @@ const versions = {
   annotate: '5',
   assemble: '2',
   validate: '7',
-  emit: '1',
+  emit: '2',
 };
 
 /** The label of one stage. */
