@@ -166,7 +166,8 @@ describe('a cluster of which a part breaks', () => {
       cluster.intake.accept(fs.createReadStream(file), '000.pdf', { priority: 'interactive' }),
     );
     const receipts = await Promise.all(uploads);
-    expect(new Set(receipts.map((receipt) => JSON.stringify(receipt))).size).toBe(1);
+    expect(new Set(receipts.map((receipt) => JSON.stringify({ ...receipt, duplicate: null }))).size).toBe(1);
+    expect(receipts.filter(({ duplicate }) => !duplicate)).toHaveLength(1);
     expect((await cluster.intake.depth()).read.waiting).toBe(1);
     await cluster.work();
     await until(async () => (await recordsIn(cluster.store)) === 1);

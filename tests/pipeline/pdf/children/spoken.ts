@@ -15,7 +15,7 @@ export function page(number: number, text = 'Referat'): object {
   const size = { width: 595, height: 842, rotation: 0 };
   const source = { textSource: 'text-layer', textTrust: 1, ocrConfidence: null, failed: null };
   const styles = [{ font: 'Plain', size: 10, bold: false, italic: false, colour: '#000000' }];
-  const words = { texts: text, wordNumbers: [5000, 9200, 3000, 1000, 10000, 0, 0], ruleNumbers: [] };
+  const words = { texts: text, wordNumbers: [5000, 9200, 3000, 1000, 10000, 0, 0, 0], ruleNumbers: [] };
   return { kind: 'page', page: { number, ...size, ...source, styles, ...words, areas: [], images: [], links: [] } };
 }
 
