@@ -124,3 +124,9 @@ describe('closures', () => {
     expect(await shown(wording, roof, staff, ['heading', 'The zebra'], garden)).toEqual(['otter', 'walrus']);
   });
 });
+
+it('takes no attachment from the bare word for one', async () => {
+  const lines = ['!1. Roof', 'The surveyor brought the roof survey along. More is in the appendix.'];
+  const { items } = await recordWith(lines, roof, ['attachment', 'roof survey'], ['attachment', 'appendix.']);
+  expect(items.flatMap(({ attachments }) => attachments.map(({ name }) => name))).toEqual(['roof survey']);
+});
