@@ -37,7 +37,7 @@ beforeAll(async () => {
   write('minutes/readme.txt', 'no PDF');
   write('broken/broken.pdf', 'this is no PDF at all');
   write('broken/good.pdf', second);
-  write('scans/scan.pdf', await makePdf([{ lines: minutesLines(4) }, { picture: true }]));
+  write('scans/scan.pdf', await makePdf([{ lines: minutesLines(4) }, { picture: true, drawing: true }]));
 });
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
 

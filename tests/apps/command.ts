@@ -56,6 +56,8 @@ export interface Page {
   readonly lines?: readonly string[];
   /** Fills the page with a picture, as a scanner does. */
   readonly picture?: true;
+  /** A ring, so that the page is not blank. */
+  readonly drawing?: true;
 }
 
 /** A PDF of these pages; the same pages give the same bytes. */
@@ -63,9 +65,10 @@ export async function makePdf(pages: readonly Page[]): Promise<Buffer> {
   const document = new PDFDocument({ autoFirstPage: false, info: { CreationDate: new Date(0) } });
   const pieces: Buffer[] = [];
   document.on('data', (piece: Buffer) => pieces.push(piece));
-  for (const { lines = [], picture } of pages) {
+  for (const { lines = [], picture, drawing } of pages) {
     document.addPage({ size: 'A4', margin: 60 });
     if (picture) document.image(onePixel, 0, 0, { width: 595, height: 842 });
+    if (drawing) document.circle(300, 400, 150).lineWidth(6).stroke();
     for (const line of lines) document.fontSize(11).text(line);
   }
   document.end();
