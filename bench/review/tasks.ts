@@ -41,7 +41,7 @@ export function tasksOf(record: MinutesRecord, listed: readonly Fact[], gold: Go
     const parsed = { ...wanted.values, ...parsedValues(wanted, span, rules, replaced?.values) };
     const offers = listed
       .map((fact) => (isPassage(fact) ? asFact(fact, rules) : fact))
-      .filter((fact) => (fact.suggestion || fact.issue) && likeness(wanted, fact) > 0)
+      .filter((fact) => (fact.suggestion || fact.issue) && matchScore(wanted, fact) > 0)
       .map(({ key, values }) => ({ key, values: differences(wanted, { ...parsed, ...values }) }));
     return { op: 'add', wanted, span, values: differences(wanted, parsed), offers };
   };
@@ -60,7 +60,7 @@ export function tasksOf(record: MinutesRecord, listed: readonly Fact[], gold: Go
   };
   const lists = Object.entries(isLabelled).flatMap(([role, isKnown]): Task[] => {
     const own = (facts: readonly Fact[]): Fact[] => facts.filter(({ kind }) => isKnown && kind === role);
-    const { pairs, missed, extra } = pairUp(own(labelled), own(found), likeness);
+    const { pairs, missed, extra } = pairUp(own(labelled), own(found), matchScore);
     const isReplaced = ({ evidence }: Fact): boolean =>
       missed.some((fact) => sharedLength(fact.evidence, evidence) > 0);
     return [
@@ -76,7 +76,7 @@ export function tasksOf(record: MinutesRecord, listed: readonly Fact[], gold: Go
 }
 
 /** By the thresholds of `minutebook evaluate`. */
-function likeness(wanted: Fact, fact: Fact): number {
+function matchScore(wanted: Fact, fact: Fact): number {
   if (wanted.kind !== fact.kind) return 0;
   if (wanted.kind === 'attendee') return samePerson(wanted.text, fact.text);
   if (wanted.group !== 'meeting' && sharedLength(wanted.evidence, fact.evidence) === 0) return 0;
