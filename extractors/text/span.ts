@@ -51,19 +51,24 @@ export function evidenceOf(layout: Layout, span: Span, rule: string): Evidence[]
   });
 }
 
-/** The same, one entry a page: for long texts of which nobody wants each line's box. */
+/**
+ * The same, with one entry for each run of lines on a page, for long texts. A table row that continues on the next page
+ * returns to the first page for each cell, so a page can have several entries; they never overlap.
+ */
 export function pageEvidenceOf(layout: Layout, span: Span, rule: string): Evidence[] {
-  const byPage = new Map<number, Evidence[]>();
-  for (const entry of evidenceOf(layout, span, rule))
-    byPage.set(entry.page, [...(byPage.get(entry.page) ?? []), entry]);
-  return [...byPage].map(([page, entries]) => ({
-    page,
-    box: enclosing(entries.map((entry) => entry.box)),
-    start: Math.min(...entries.map((entry) => entry.start)),
-    end: Math.max(...entries.map((entry) => entry.end)),
-    source: entries.some((entry) => entry.source === 'ocr') ? 'ocr' : 'text-layer',
-    rule,
-  }));
+  const runs: Evidence[] = [];
+  for (const line of evidenceOf(layout, span, rule)) {
+    const run = runs.at(-1);
+    if (run?.page !== line.page) runs.push(line);
+    else
+      runs[runs.length - 1] = {
+        ...run,
+        box: enclosing([run.box, line.box]),
+        end: line.end,
+        source: run.source === 'ocr' ? run.source : line.source,
+      };
+  }
+  return runs;
 }
 
 /** The logical page of a span's first word, and its box there. */

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { roles, scoresPerRole, scoresPerToken } from '../../../extractors/sources/tagger/labels.ts';
+import { pageEvidenceOf } from '../../../extractors/text/span.ts';
 import { extractDraft, extractPages, extractPagesWithoutTagger } from '../../../pipeline/run/extract-pages.ts';
 import { installedNetwork, type Network } from '../../../pipeline/tagger/network.ts';
 import type { ReadDocument } from '../../../schemas/pages.ts';
@@ -164,5 +165,21 @@ describe('a continued table', () => {
     const second = [{ text: 'Amendment', x: 60, y: 90, bold: true }, ...header(110), ...row(128, 'Clara Lund', 220)];
     const { text, bodyEnd } = layOut(placedDocument({ texts: first }, { texts: second }));
     expect(text.slice(0, bodyEnd)).toContain('Amendment\nMember\tAye\tNay\nClara Lund');
+  });
+
+  it('cites the cells of a row that runs over the page break once each', () => {
+    const cells = (y: number, ...texts: string[]): Placed[] =>
+      texts.map((text, i) => ({ text, x: 60 + 170 * i, y })).filter(({ text }) => text !== '');
+    const rows = [
+      ...cells(720, 'Date', 'Department', 'Position'),
+      ...cells(738, '02/03/19', 'Library', 'Archivist'),
+      ...cells(756, '09/03/19', 'Parks and', 'Head of'),
+    ];
+    const rest = [...cells(90, '', 'gardens', 'maintenance'), ...cells(108, '16/03/19', 'Harbour', 'Pilot')];
+    const layout = layOut(placedDocument({ texts: rows }, { texts: rest }));
+    const evidence = pageEvidenceOf(layout, { start: 0, end: layout.bodyEnd }, 'section');
+    expect(evidence.map(({ page }) => page)).toEqual([1, 2, 1, 2]);
+    const cited = evidence.flatMap(({ start, end }) => layout.text.slice(start, end).split(/\s+/u));
+    expect(cited).toEqual(layout.text.trim().split(/\s+/u));
   });
 });
