@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { anchor } from './anchor.ts';
 import { issueCode } from './codes.ts';
 import { evidenceList } from './evidence.ts';
-import { position } from './input.ts';
+import { meetingRange, position } from './input.ts';
 import {
   amountKind,
   attendanceRole,
@@ -116,6 +116,15 @@ export const edit = z.discriminatedUnion('op', [
   z.strictObject({ op: z.literal('split'), selection }).describe('starts an item with the selection as its heading'),
   z.strictObject({ op: z.literal('close'), fact }).describe('an item or attachment'),
   z.strictObject({ op: z.literal('open'), fact }).describe('an item or attachment'),
+  z
+    .strictObject({
+      op: z.literal('mask'),
+      selection,
+      everywhere: z.boolean().optional().describe('also wherever else the file has the same words'),
+    })
+    .describe('hides a passage in all public output'),
+  z.strictObject({ op: z.literal('dismiss-mask'), selection }).describe('hides a suggested mask'),
+  z.strictObject({ op: z.literal('clear') }).describe('clears the document for publication, without confirming facts'),
   z.strictObject({ op: z.literal('add-boundary'), selection }).describe('starts a meeting at the selected line'),
   z.strictObject({ op: z.literal('remove-boundary'), edge }),
   z.strictObject({ op: z.literal('move-boundary'), edge, selection }).describe('to above the selected line'),
@@ -133,7 +142,9 @@ export const correctionRequest = z.strictObject({
     .array(edit)
     .min(1)
     .max(1000)
-    .describe('saved and undone together. Send undo, review and boundary edits alone'),
+    .describe(
+      'saved and undone together. Send undo, review, clear and boundary edits alone, and masks only with masks',
+    ),
 });
 export type CorrectionRequest = z.infer<typeof correctionRequest>;
 
@@ -146,7 +157,26 @@ const target = z.strictObject({
 });
 export type Target = z.infer<typeof target>;
 
+const mask = z.strictObject({
+  op: z.literal('mask'),
+  quote: z.string(),
+  lines: z.array(z.strictObject({ at: position, anchor })).describe('the selection; each line must be found again'),
+  everywhere: z.array(anchor).optional().describe('the lines of the other occurrences that the author saw masked'),
+});
+export type Mask = z.infer<typeof mask>;
+
+/** What the public could not see when a meeting was cleared or reviewed. */
+const unpublished = z.strictObject({
+  document: z.boolean().describe('true if the whole meeting was closed'),
+  passages: z.array(z.array(anchor)).describe('the two ends of each withheld passage'),
+  emptyPages: z.array(z.int().positive()).describe('pages on which no text was read'),
+});
+export type Unpublished = z.infer<typeof unpublished>;
+
 const change = z.discriminatedUnion('op', [
+  mask,
+  z.strictObject({ op: z.literal('dismiss-mask'), anchors: z.array(anchor) }),
+  meetingRange.extend({ op: z.literal('clear'), unpublished }),
   target.extend({ op: z.enum(['add', 'set', 'delete', 'close', 'open']) }),
   z.strictObject({
     op: z.literal('dismiss'),
@@ -162,6 +192,7 @@ const change = z.discriminatedUnion('op', [
     to: position.nullable().describe('where it ended; null at the end of the file'),
     facts: z.array(target),
     closed: z.array(target),
+    unpublished: unpublished.optional(),
   }),
 ]);
 export type Change = z.infer<typeof change>;
@@ -199,6 +230,9 @@ const correctionEntry = z.strictObject({
         'dismiss',
         'close',
         'open',
+        'mask',
+        'dismiss-mask',
+        'clear',
         'add-boundary',
         'remove-boundary',
         'undo',
@@ -208,6 +242,7 @@ const correctionEntry = z.strictObject({
       role: role.optional(),
       page: z.int().positive().optional(),
       quote: z.string().optional(),
+      everywhere: z.boolean().optional().describe('of a mask'),
       values: values.optional(),
       number: z.int().positive().optional().describe('the correction that is undone'),
     }),
@@ -242,3 +277,17 @@ export const suggestionList = z.strictObject({
   suggestions: z.array(suggestion).describe('in printed order, whether or not they were accepted or dismissed'),
 });
 export type SuggestionList = z.infer<typeof suggestionList>;
+
+const maskSuggestion = z.strictObject({
+  kind: z.enum(['email', 'phone']),
+  selection: suggestion.shape.selection.describe('to accept it, send this in a `mask` edit'),
+  text: z.string().describe('as printed'),
+  evidence: evidenceList,
+});
+export type MaskSuggestion = z.infer<typeof maskSuggestion>;
+
+/** The response of GET /v1/documents/:id/mask-suggestions. */
+export const maskSuggestionList = suggestionList.extend({
+  suggestions: z.array(maskSuggestion).describe('in printed order, without those that are masked or dismissed'),
+});
+export type MaskSuggestionList = z.infer<typeof maskSuggestionList>;

@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { closure } from './closure.ts';
 import { issue } from './codes.ts';
+import { evidenceList } from './evidence.ts';
 import { attachment, item } from './item.ts';
 import { attendance, attendanceChange, meeting } from './meeting.ts';
 import { textSource } from './pages.ts';
@@ -114,6 +115,13 @@ export type Extraction = z.infer<typeof extraction>;
 export const reviewStatus = z.enum(['unreviewed', 'corrected', 'reviewed']);
 export type ReviewStatus = z.infer<typeof reviewStatus>;
 
+const maskedSpan = z.strictObject({
+  start: z.int(),
+  end: z.int(),
+  correction: z.int().positive().optional().describe('the number of the correction that masks it'),
+  evidence: evidenceList.optional(),
+});
+
 export const review = z.strictObject({
   status: reviewStatus,
   unanchored: z.array(z.int().positive()).describe('numbers of the corrections whose text is no longer found'),
@@ -121,6 +129,19 @@ export const review = z.strictObject({
   closedText: z.array(z.strictObject({ start: z.int(), end: z.int() })).describe('spans that stay withheld'),
   closedNames: z.array(z.string()).describe('closed titles and attachment names that a correction replaced or deleted'),
   dismissedSuggestions: z.array(z.strictObject({ role: z.string(), start: z.int(), end: z.int() })).optional(),
+  masks: z.array(maskedSpan).optional().describe('every masked occurrence, in printed order; they may overlap'),
+  maskedQuotes: z
+    .array(z.string())
+    .optional()
+    .describe('masked wherever they occur, also in values that are not printed'),
+  lostMasks: z
+    .array(z.int().positive())
+    .optional()
+    .describe('numbers of the masks whose text is no longer found; the document is then withheld'),
+  clearance: z
+    .enum(['cleared', 'lapsed'])
+    .optional()
+    .describe('for publication; it lapses if text has become public since the document was cleared or reviewed'),
 });
 export type Review = z.infer<typeof review>;
 

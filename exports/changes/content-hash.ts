@@ -9,14 +9,19 @@ import { itemLine } from '../ndjson/item-line.ts';
  * sees it. So an item changes when another one closes it, or when one that was closed is opened again.
  */
 export function itemHashes(record: MinutesRecord): ReadonlyMap<string, string> {
-  const shown = publicView(record).record;
+  const { masks, maskedQuotes } = record.review ?? {};
+  // Applying masks needs the text. Instead, every item changes with them.
+  const masking = masks ? JSON.stringify([masks, maskedQuotes]) : '';
+  const shown = publicView(
+    record.review ? { ...record, review: { ...record.review, masks: undefined } } : record,
+  ).record;
   const open = new Map(shown?.items.map((item) => [item.id, JSON.stringify(itemLine(shown, item))]));
   return new Map(
     record.items.map((item) => {
       const whole = JSON.stringify(itemLine(record, item));
       const seen = open.get(item.id);
       // Most items are the same for everyone; their text is hashed once.
-      return [item.id, digest(seen === whole ? `open ${whole}` : `part ${seen ?? ''}\n${whole}`)];
+      return [item.id, digest(masking + (seen === whole ? `open ${whole}` : `part ${seen ?? ''}\n${whole}`))];
     }),
   );
 }

@@ -2,7 +2,7 @@
 import type { Closure } from '../../schemas/closure.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 
-export type Reason = `closed-${Closure['scope'] | 'parent' | 'attachment'}` | 'possibly-closed';
+export type Reason = `closed-${Closure['scope'] | 'parent' | 'attachment'}` | 'possibly-closed' | 'mask-unanchored';
 
 /** The reason for each withheld item, by id. */
 export function withheldItems(

@@ -62,7 +62,7 @@ function alignedNear(layout: Layout, quote: string, words: readonly Span[]): Spa
 }
 
 /** The words that touch a place, nearest first. */
-function wordsAt(layout: Layout, { page, box: [x, y, width, height] }: Place): PlacedSpan[] {
+export function wordsAt(layout: Layout, { page, box: [x, y, width, height] }: Place): PlacedSpan[] {
   const dx = ({ box }: Place): number => Math.abs(box[0] + box[2] / 2 - x - width / 2);
   const dy = ({ box }: Place): number => Math.abs(box[1] + box[3] / 2 - y - height / 2);
   return (wordsOf(layout).byPage.get(page) ?? [])

@@ -17,6 +17,7 @@ import type { Supplied } from '../../schemas/supplied.ts';
 import type { ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
 import type { Segmented } from '../segment/model.ts';
 import type { Dismissal } from '../sources/corrections/dismissals.ts';
+import type { Publication } from '../sources/corrections/publication.ts';
 import type { Span } from '../text/span.ts';
 import type { AttendanceFacts } from './attendance/attendance.ts';
 import type { FactContext } from './context.ts';
@@ -60,6 +61,7 @@ export interface SourceNotes {
     readonly score: number | null;
   };
   readonly corrections?: AppliedCorrections;
+  readonly publication?: Publication;
 }
 
 export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'> {

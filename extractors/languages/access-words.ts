@@ -39,4 +39,8 @@ export interface AccessWords {
   readonly rangeWords: readonly string[];
   /** Labels of personal identity numbers. */
   readonly idLabels: readonly string[];
+  /** Labels of telephone numbers. */
+  readonly phoneLabels: readonly string[];
+  /** Genitive endings of names besides "s". After a slash comes the ending that it replaces: "sen/nen". */
+  readonly genitives: readonly string[];
 }

@@ -5,6 +5,7 @@ import type { Annotation } from '../annotations/annotation.ts';
 import { assemble } from '../assemble/assemble.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
 import { withCorrections } from './corrections/apply.ts';
+import { withPublication } from './corrections/publication.ts';
 import { withMetadata } from './metadata/apply.ts';
 import { withModel } from './model/apply.ts';
 import { withProfile } from './profile/apply.ts';
@@ -34,7 +35,7 @@ export function annotateFound(found: Found, profile?: Profile): Annotated {
 type InputSource = (draft: Draft, inputs: readonly DocumentInput[], range: MeetingRange | null) => Annotated;
 
 /** Each picks the inputs of its kind. */
-const inputSources: readonly InputSource[] = [withModel, withMetadata, withCorrections];
+const inputSources: readonly InputSource[] = [withModel, withMetadata, withCorrections, withPublication];
 
 export function annotateInputs(
   found: Annotated,

@@ -8,6 +8,7 @@ import { type CalibrationTable, committedTable } from '../confidence.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import type { Build, Minutes, Original } from '../making.ts';
 import { withDismissals } from '../sources/corrections/dismissals.ts';
+import { withPublicationStatus } from '../sources/corrections/publication.ts';
 import { withReview } from '../sources/corrections/review.ts';
 import { coverageOf } from './coverage.ts';
 import { evidenceIssues } from './evidence-checks.ts';
@@ -60,13 +61,8 @@ export function validate(
     issues,
   };
   const closed = withInheritedClosures(withClosures(record, facts), facts);
-  return {
-    record: withReview(
-      withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed),
-      facts,
-    ),
-    text: layout.text,
-  };
+  const estimated = withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed);
+  return { record: withPublicationStatus(withReview(estimated, facts), facts), text: layout.text };
 }
 
 function fileFacts(facts: MinutesFacts, original: Original): MinutesRecord['file'] {

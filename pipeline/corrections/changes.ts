@@ -12,6 +12,7 @@ import type { MeetingRange, Position } from '../../schemas/input.ts';
 import { MinutebookError } from '../errors.ts';
 import { displacedBy, peopleIn } from './attendees.ts';
 import { issueDismissal } from './dismissals.ts';
+import { isMaskEdit, maskChange, unpublishedOf } from './publication.ts';
 import { findFact, type RecordFact, recordFacts } from './record-facts.ts';
 import { selectedSpan } from './selection.ts';
 import { accessTarget, anchorsOf, factTarget, type LaidOutRecord } from './targets.ts';
@@ -20,7 +21,11 @@ const invalid = (message: string): MinutebookError => new MinutebookError('bad_a
 
 /** For all edits but undo and those of boundaries. Throws `bad_args`. */
 export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range: MeetingRange | null): Change[] {
-  if (edits.length === 1 && edits[0]?.op === 'review') return [reviewOf(source, range)];
+  const whole = range ?? { from: startOfFile, to: null };
+  if (edits.length === 1 && edits[0]?.op === 'review') return [reviewOf(source, whole)];
+  if (edits.length === 1 && edits[0]?.op === 'clear')
+    return [{ op: 'clear', ...whole, unpublished: unpublishedOf(source) }];
+  if (edits.every(isMaskEdit)) return edits.map((edit) => maskChange(source, edit));
   let segmented: Segmented | undefined;
   const lazySegmented = (): Segmented => {
     segmented ??= segment(source.layout);
@@ -62,6 +67,7 @@ export function positionOf(
   range: MeetingRange | null,
 ): Position {
   if (layout.lines.length === 0) return range?.from ?? startOfFile;
+  if (first?.op === 'mask' && first.lines[0]) return first.lines[0].at;
   const anchor = first && 'anchors' in first ? first.anchors[0] : undefined;
   return positionAt(layout, (anchor && resolveAnchor(layout, anchor)?.start) ?? 0);
 }
@@ -116,12 +122,13 @@ function checkValues(role: FactRole, values: FactValues = {}): void {
   if (issue) throw invalid(`${issue.message}.`);
 }
 
-function reviewOf(source: LaidOutRecord, range: MeetingRange | null): Change {
+function reviewOf(source: LaidOutRecord, range: MeetingRange): Change {
   const facts = recordFacts(source.record).filter(({ values }) => Object.keys(values).length > 0);
   return {
     op: 'review',
-    ...(range ?? { from: startOfFile, to: null }),
+    ...range,
     facts: facts.map((fact) => ({ ...factTarget(source, fact), values: fact.values })),
     closed: facts.filter(({ isClosed }) => isClosed).map((fact) => accessTarget(source, fact)),
+    unpublished: unpublishedOf(source),
   };
 }

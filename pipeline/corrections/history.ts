@@ -35,12 +35,13 @@ export function lastUndoable(history: readonly CorrectionEntry[]): number | null
 
 function summaryOf(change: Change): Summary {
   if (change.op === 'undo') return change;
-  if (change.op === 'review') return { op: 'review' };
+  if (change.op === 'review' || change.op === 'clear') return { op: change.op };
+  if (change.op === 'mask')
+    return { op: 'mask', page: change.lines[0]?.anchor.page, quote: change.quote, everywhere: !!change.everywhere };
   const [anchor] = change.anchors;
-  const place = {
-    ...(change.role && { role: change.role }),
-    ...(anchor && { page: anchor.page, quote: anchor.quote }),
-  };
+  const printed = anchor && { page: anchor.page, quote: anchor.quote };
+  if (change.op === 'dismiss-mask') return { op: change.op, ...printed };
+  const place = { ...(change.role && { role: change.role }), ...printed };
   if (change.op === 'dismiss') return { op: 'dismiss', ...place, ...(change.code && { code: change.code }) };
   const { op, before, values } = change;
   // Accepting is stored as setting the values that a fact has, or as deleting an empty field.

@@ -1,8 +1,10 @@
 // Saves a correction: checks the revision, anchors the edits, appends them and rebuilds the record.
+import { isPublicationOp } from '../../extractors/sources/corrections/log.ts';
 import { isInRange, positionAt } from '../../extractors/split/position.ts';
 import {
   boundaryCorrection,
   type Change,
+  type CorrectionEntry,
   type CorrectionState,
   correctionVersion,
   type Edit,
@@ -73,7 +75,9 @@ export async function saveCorrection(
     });
     seen = appended?.number ?? seen;
   }
-  await rebuilder.rebuild(follow ? fileId : id).catch((error: unknown) => {
+  // A mask, or its undoing, can reach the other meetings of a volume.
+  const reachesFile = follow || edits.some(({ op }) => op === 'mask' || op === 'undo');
+  await rebuilder.rebuild(reachesFile ? fileId : id).catch((error: unknown) => {
     if (!(error instanceof MinutebookError)) throw error;
     throw new MinutebookError(
       error.code,
@@ -132,12 +136,18 @@ function planUndo({ state: { corrections }, inputs, range }: CorrectedMeeting, n
     return { inputs: [inverse], ...(range && { follow: range.from }) };
   }
   const review = inForce.find((each) => each.number > entry.number && each.changes[0]?.op === 'review');
-  if (review && entry.state === 'applied')
+  if (review && entry.state === 'applied' && !isPublicationOp(undoneOp(corrections, entry)))
     throw new MinutebookError(
       'bad_args',
       `A review (${review.number}) has confirmed correction ${number}. Undo the review first, or correct the fact again.`,
     );
   return { inputs: [{ kind: 'correction', at: input.at, data: { changes: [{ op: 'undo', number }] } }] };
+}
+
+/** What a correction does, or what the correction that it undoes did. */
+function undoneOp(corrections: readonly CorrectionEntry[], { changes: [first] }: CorrectionEntry): string | undefined {
+  const undone = first?.op === 'undo' && corrections.find(({ number }) => number === first.number);
+  return undone ? undoneOp(corrections, undone) : first?.op;
 }
 
 /** The boundary is appended last, so that no record in between opens anything. */

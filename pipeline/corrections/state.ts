@@ -1,6 +1,7 @@
 // Reads a meeting's current record together with its corrections.
 import { hash } from 'node:crypto';
 import { layOut } from '../../extractors/layout/lay-out.ts';
+import { isInRange } from '../../extractors/split/position.ts';
 import type { CorrectionState } from '../../schemas/correction.ts';
 import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
 import { MinutebookError } from '../errors.ts';
@@ -32,11 +33,15 @@ export async function readCorrections(store: Store, id: string): Promise<Correct
   const meetings = await listedMeetings(store, document);
   const range = meetings.find((meeting) => meeting.id === id)?.range ?? null;
   const corrections = correctionHistory(inputs, range, record.review?.unanchored);
+  // A mask that was made in another meeting of the volume is undone only by its number.
+  const madeElsewhere = new Set(
+    inputs.flatMap(({ at, number }) => (at && range && !isInRange(at, range) ? number : [])),
+  );
   const state: CorrectionState = {
     id,
     revision: `${corrections.at(-1)?.number ?? 0}-${loaded.sha256.slice(0, 12)}`,
     status: record.review?.status ?? 'unreviewed',
-    undoable: lastUndoable(corrections),
+    undoable: lastUndoable(corrections.filter(({ number }) => !madeElsewhere.has(number))),
     corrections,
     record,
   };

@@ -12,6 +12,15 @@ export interface PlannedMeeting extends ListedMeeting {
 
 const boundaryEdit = z.looseObject({ add: z.array(position).default([]), remove: z.array(position).default([]) });
 
+/** A mask applies to each meeting that has one of its lines, or to all if it is for everywhere. So does its undoing. */
+const reach = z.object({
+  changes: z.array(
+    z.object({ everywhere: z.unknown(), lines: z.array(z.object({ at: position })), number: z.number() }).partial(),
+  ),
+});
+
+type Reach = z.infer<typeof reach>['changes'];
+
 /** As a share of the page height, about two lines: new OCR moves a detected boundary by less. */
 const sameBoundaryDistance = 0.035;
 
@@ -36,7 +45,30 @@ export function planMeetings(
 }
 
 export function inputsIn(range: MeetingRange | null, inputs: readonly DocumentInput[]): DocumentInput[] {
-  return inputs.filter(({ kind, at }) => kind !== 'boundary' && (!at || !range || isInRange(at, range)));
+  const shared = new Set<number>();
+  for (const { data, number } of range ? inputs : []) {
+    const changes = changesOf(data);
+    const reaches = changes.some(
+      (change) =>
+        change.everywhere !== undefined ||
+        change.lines?.some(({ at }) => range && isInRange(at, range)) ||
+        shared.has(change.number ?? 0),
+    );
+    if (reaches) shared.add(number);
+  }
+  return inputs.filter(
+    ({ kind, at, number }) => kind !== 'boundary' && (!at || !range || isInRange(at, range) || shared.has(number)),
+  );
+}
+
+const parsed = new WeakMap<object, Reach>();
+
+/** Cached, because every meeting of a volume asks about every input. */
+function changesOf(data: unknown): Reach {
+  if (typeof data !== 'object' || data === null) return [];
+  const changes = parsed.get(data) ?? reach.safeParse(data).data?.changes ?? [];
+  parsed.set(data, changes);
+  return changes;
 }
 
 function correctedBoundaries(detected: readonly Position[], inputs: readonly DocumentInput[]): Position[] {

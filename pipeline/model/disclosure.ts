@@ -1,13 +1,13 @@
 // Decides what a model may see of a document. By default, what the public view withholds is not sent.
 
+import { closedTextTest, isClosedDocument } from '../../extractors/access/closed-text.ts';
 import { withheldItems } from '../../extractors/access/withheld.ts';
 import { overlap } from '../../extractors/annotations/spans.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import type { Disclosure } from '../../extractors/sources/model/blocks.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
-import { maskerFor } from '../public/masking.ts';
-import { closedTextTest } from '../public/withheld.ts';
+import { blackOut, maskerFor } from '../public/masking.ts';
 import type { RequestSettings } from './settings.ts';
 
 /** `record` must have been made from the same text, with the document's corrections and metadata. */
@@ -18,9 +18,8 @@ export function disclosureOf(
 ): Disclosure {
   const { text, bodyEnd } = segmented.layout;
   if (sendConfidential) return { text, isWithheld: () => false };
-  const { closures = [], items } = record;
-  if (record.supplied?.restricted || closures.some(({ scope }) => scope === 'document'))
-    return { text: '', isWithheld: () => true };
+  const { closures = [], items, review } = record;
+  if (isClosedDocument(record, closures) || review?.lostMasks?.length) return { text: '', isWithheld: () => true };
 
   const reasons = withheldItems(record, closures);
   const isClosed = closedTextTest(record, closures, reasons);
@@ -37,7 +36,7 @@ export function disclosureOf(
     ...(closedItems.length > 0 ? segmented.announced : []),
   ];
   return {
-    text: maskerFor(record, closedItems)(text),
+    text: blackOut(maskerFor(record, closedItems)(text), review?.masks ?? []),
     isWithheld(block, page) {
       // A running header may name the item on its page.
       const closedPages = block.start >= bodyEnd ? [...appended, ...closedItems] : appended;

@@ -1,5 +1,6 @@
 // Masks identity numbers, and the names of withheld items and attachments, in the texts of a record.
 import { signalOf } from '../../extractors/access/signals.ts';
+import type { Span } from '../../extractors/text/span.ts';
 import { labelledNumbersIn } from '../../extractors/validation/labelled-numbers.ts';
 import { personalNumbersIn } from '../../extractors/validation/personal-number-forms.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
@@ -9,7 +10,14 @@ const minNameLength = 8;
 /** Keeps the pattern of a runaway title small. */
 const maxNameLength = 300;
 
-const blackOut = (text: string): string => '█'.repeat(text.length);
+/** Offsets stay as they are, and so do the breaks between paragraphs and cells. */
+export function blackOut(text: string, spans: readonly Span[]): string {
+  if (spans.length === 0) return text;
+  const units = text.split('');
+  for (const { start, end } of spans)
+    for (let i = start; i < Math.min(end, units.length); i++) if (!'\n\t\f'.includes(text.charAt(i))) units[i] = '█';
+  return units.join('');
+}
 
 /** Numbers that are labelled in `otherTexts` are masked too. */
 export function maskerFor(
@@ -24,7 +32,7 @@ export function maskerFor(
       Array.from(text.matchAll(pattern), (match) => ({ start: match.index, end: match.index + match[0].length })),
     );
     return [...numbers, ...names].reduce(
-      (masked, { start, end }) => masked.slice(0, start) + blackOut(text.slice(start, end)) + masked.slice(end),
+      (masked, { start, end }) => masked.slice(0, start) + '█'.repeat(end - start) + masked.slice(end),
       text,
     );
   };

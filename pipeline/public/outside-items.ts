@@ -5,11 +5,11 @@ import { isOpening, signalOf } from '../../extractors/access/signals.ts';
 import { sentencesIn } from '../../extractors/text/sentences.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
-import { maskerFor } from './masking.ts';
+import { blackOut, maskerFor } from './masking.ts';
 import type { PublicView } from './view.ts';
 
 /**
- * The canonical text with identity numbers masked and offsets unchanged, or null if `lines` must be withheld. They are
+ * The canonical text with masks applied, identity numbers masked and offsets unchanged, or null if `lines` must be withheld. They are
  * withheld if anything in the document is closed, since a printed agenda or an appendix may describe that business in
  * any words.
  */
@@ -25,5 +25,5 @@ export function publicTextOutsideItems(
   const sentences = lines.flatMap((line) => sentencesIn(text, line, lexiconFor(language)));
   const signals = sentences.flatMap((sentence) => signalOf(sliceOf(text, sentence), language, 'meta') ?? []);
   if (!signals.every(isOpening)) return null;
-  return maskerFor(record, [], [text])(text);
+  return blackOut(maskerFor(record, [], [text])(text), review?.masks ?? []);
 }

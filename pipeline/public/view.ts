@@ -1,7 +1,8 @@
 // The public view of a record, shared by exports, search and the HTTP API. See docs/public.md.
 // After a change, raise `publicRules` in catalogue/version.ts so that public catalogues are rebuilt.
+import { closedTextTest, isClosedDocument } from '../../extractors/access/closed-text.ts';
 import { closuresOf } from '../../extractors/access/closures.ts';
-import { withheldItems } from '../../extractors/access/withheld.ts';
+import { type Reason, withheldItems } from '../../extractors/access/withheld.ts';
 import type { Issue } from '../../schemas/codes.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Attachment, Decision, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
@@ -9,31 +10,35 @@ import { readText } from '../records/repository.ts';
 import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import { allowedFields } from './fields.ts';
+import { withMasks } from './masked-facts.ts';
 import { maskerFor } from './masking.ts';
-import { closedTextTest, type Withheld } from './withheld.ts';
+import type { Withheld } from './withheld.ts';
 
 export interface PublicView {
-  /** A valid record whose items keep their ids. Null if the whole document is closed. */
+  /** A valid record whose items keep their ids. Null if the whole document is withheld. */
   readonly record: MinutesRecord | null;
   readonly withheld: readonly Withheld[];
 }
 
 type IsClosed = (evidence: Evidence) => boolean;
 
-/** Loads the canonical text if the record is too old to list its closures. */
+/** Loads the canonical text if the record has masks, or is too old to list its closures. */
 export async function readPublicView(store: Store, record: MinutesRecord, version: string): Promise<PublicView> {
-  const text = record.closures ? null : await orCorruption(readText(store, record, version));
+  const text = record.closures && !record.review?.masks ? null : await orCorruption(readText(store, record, version));
   return publicView(record, text instanceof Uint8Array ? Buffer.from(text).toString() : null);
 }
 
+/** A record with masks needs its canonical `text`, and is withheld without it. */
 export function publicView(record: MinutesRecord, text: string | null = null): PublicView {
   const document = record.id;
   const closures = closuresOf(record, text);
-  if (record.supplied?.restricted || closures.some(({ scope }) => scope === 'document'))
-    return {
-      record: null,
-      withheld: [{ document, type: 'document', id: document, page: null, reason: 'closed-document' }],
-    };
+  const nothing = (reason: Reason): PublicView => ({
+    record: null,
+    withheld: [{ document, type: 'document', id: document, page: null, reason }],
+  });
+  if (isClosedDocument(record, closures)) return nothing('closed-document');
+  const { masks, lostMasks } = record.review ?? {};
+  if (lostMasks?.length || (masks?.length && text === null)) return nothing('mask-unanchored');
   const reasons = withheldItems(record, closures);
   const open = openParts(record, new Set(reasons.keys()), closedTextTest(record, closures, reasons));
   const withheldIds = idsIn(record).difference(idsIn(open));
@@ -58,7 +63,7 @@ export function publicView(record: MinutesRecord, text: string | null = null): P
       : attachments(item.attachments);
   });
   return {
-    record: allowedFields(open, 'record', { mask, withheldIds }),
+    record: allowedFields(masks ? withMasks(open, text ?? '', mask) : open, 'record', { mask, withheldIds }),
     withheld: [...items, ...attachments(record.attachments)],
   };
 }

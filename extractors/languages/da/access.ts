@@ -96,4 +96,6 @@ export const access: AccessWords = {
     'pasnr',
     'kørekortnummer',
   ],
+  phoneLabels: ['tlf', 'telefon*', 'mobil', 'mobilnr', 'mobilnummer', 'mob', 'ring [til|på]'],
+  genitives: [],
 };

@@ -80,4 +80,6 @@ export const access: AccessWords = {
     'ausweisn*',
     'reisepassn*',
   ],
+  phoneLabels: ['tel', 'telefon*', 'rufnummer', 'mobil', 'handy*'],
+  genitives: ['es', 'ens'],
 };

@@ -148,4 +148,6 @@ export const access: AccessWords = {
     'tax file number',
     "(driver's|driving) (license|licence)",
   ],
+  phoneLabels: ['tel', '*phone', 'mobile', 'cell', 'call', 'fax'],
+  genitives: [],
 };

@@ -69,4 +69,6 @@ export const access: AccessWords = {
     'pasaporte',
     'número de [la] seguridad social',
   ],
+  phoneLabels: ['tel', 'tfno', 'teléfono*', 'móvil', 'celular'],
+  genitives: [],
 };

@@ -51,4 +51,6 @@ export const access: AccessWords = {
   itemWords: ['pykälä*', 'asia', 'asiat', 'kohta', 'kohdat'],
   rangeWords: [],
   idLabels: ['henkilötunnu*', 'hetu', 'sotu', 'sosiaaliturvatunnu*', 'passin numero'],
+  phoneLabels: ['puh', 'puhelin*', 'gsm'],
+  genitives: ['n', 'in', 'sen/nen'],
 };

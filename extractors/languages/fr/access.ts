@@ -73,4 +73,6 @@ export const access: AccessWords = {
     "carte d'identité",
     'passeport',
   ],
+  phoneLabels: ['tél', 'téléphone', 'portable'],
+  genitives: [],
 };

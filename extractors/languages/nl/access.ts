@@ -60,4 +60,6 @@ export const access: AccessWords = {
   itemWords: ['punt', 'punten', 'agendapunt*'],
   rangeWords: ['tot', 't/m'],
   idLabels: ['bsn*', 'burgerservicen*', 'sofinummer', 'sofi-nummer', 'rijksregistern*', 'insz', 'paspoortn*'],
+  phoneLabels: ['tel', 'telefoon*', 'mobiel', 'gsm'],
+  genitives: [],
 };

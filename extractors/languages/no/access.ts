@@ -62,4 +62,6 @@ export const access: AccessWords = {
   itemWords: ['sak', 'sakene', 'saker', 'ps'],
   rangeWords: ['til'],
   idLabels: ['fødselsn*', 'fødsels-nr', 'fnr', 'f.nr', 'd-nummer', 'pers.nr', 'passnummer'],
+  phoneLabels: ['tlf', 'telefon*', 'mobil', 'mobilnr', 'mobilnummer', 'mob'],
+  genitives: [],
 };

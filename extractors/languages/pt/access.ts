@@ -66,4 +66,6 @@ export const access: AccessWords = {
     'identificação (fiscal|civil)',
     'passaporte',
   ],
+  phoneLabels: ['tel', 'telefone*', 'telemóvel', 'celular'],
+  genitives: [],
 };

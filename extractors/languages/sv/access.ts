@@ -59,4 +59,6 @@ export const access: AccessWords = {
   itemWords: ['ärende', 'ärendena', 'punkt*'],
   rangeWords: ['till'],
   idLabels: ['personnum*', 'personnr', 'pnr', 'p-nr', 'samordningsnum*', 'personbeteckning*'],
+  phoneLabels: ['tel', 'tfn', 'telefon*', 'mobil', 'mobilnr', 'mobilnummer'],
+  genitives: [],
 };

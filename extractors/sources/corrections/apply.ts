@@ -9,13 +9,13 @@ import { withSource } from '../contribution.ts';
 import { type Batch, editAnnotations } from './edits.ts';
 import { fieldAnnotations } from './fields.ts';
 import { type Located, locate } from './locate.ts';
-import { correctionLog, type LoggedCorrection } from './log.ts';
+import { correctionLog, isPublicationOp, type LoggedCorrection } from './log.ts';
 import { withCorrectedOutline } from './outline.ts';
 
 /** Closing and opening take effect later, in `withReview`, because closures are found in the finished record. */
 export function withCorrections(before: Draft, inputs: readonly DocumentInput[]): Annotated {
   const inForce = correctionLog(inputs).filter(
-    ({ undone, changes }) => !undone && changes.some(({ op }) => op !== 'undo'),
+    ({ undone, changes }) => !undone && changes.some(({ op }) => op !== 'undo' && !isPublicationOp(op)),
   );
   if (inForce.length === 0) return before.input;
   const { layout } = before.segmented;

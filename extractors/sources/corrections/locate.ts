@@ -60,7 +60,8 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[])
       const passages = change.anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
       located.dismissals.push({ ...change, passages });
     } else if (change.op === 'close' || change.op === 'open') addAccess(change.op, change, number);
-    else if (change.op !== 'undo') pending.push(...locateFact(change.op, change, number));
+    else if (change.op === 'add' || change.op === 'set' || change.op === 'delete')
+      pending.push(...locateFact(change.op, change, number));
   };
   for (const { number, changes } of corrections) for (const change of changes) add(change, number);
   return located;

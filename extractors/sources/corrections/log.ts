@@ -17,3 +17,8 @@ export function correctionLog(inputs: readonly DocumentInput[]): LoggedCorrectio
     for (const change of changes) if (change.op === 'undo' && !undone.has(number)) undone.add(change.number);
   return log.map((entry) => ({ ...entry, undone: undone.has(entry.number) }));
 }
+
+/** These concern the public output alone, and leave the facts and the review status as they are. */
+export function isPublicationOp(op: string | undefined): boolean {
+  return op === 'mask' || op === 'dismiss-mask' || op === 'clear';
+}

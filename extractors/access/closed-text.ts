@@ -1,0 +1,34 @@
+// Decides which text of a record is closed.
+import type { Closure } from '../../schemas/closure.ts';
+import type { Evidence } from '../../schemas/evidence.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Reason } from './withheld.ts';
+
+export function isClosedDocument({ supplied }: MinutesRecord, closures: readonly Closure[]): boolean {
+  return supplied?.restricted === true || closures.some(({ scope }) => scope === 'document');
+}
+
+/** Returns a test for evidence that lies in closed text. Text belongs to the last heading before it. */
+export function closedTextTest(
+  { items, review }: MinutesRecord,
+  closures: readonly Closure[],
+  withheld: ReadonlyMap<string, Reason>,
+): (place: Pick<Evidence, 'start' | 'end' | 'page'>) => boolean {
+  const headings = [...Map.groupBy(items, ({ evidence }) => evidence[0]?.start ?? Infinity)]
+    .map(([start, group]) => ({
+      start,
+      page: group[0]?.pageStart ?? 1,
+      closed: group.every(({ id }) => withheld.has(id)),
+    }))
+    .sort((a, b) => a.start - b.start);
+  // A closure without items began after the last one, and covers what is appended.
+  const last = items.at(-1)?.sections.at(-1)?.evidence.at(-1);
+  if (last !== undefined && closures.some((closure) => closure.items.length + closure.suspectedItems.length === 0))
+    headings.push({ start: last.end, page: last.page, closed: true });
+  // Page furniture follows the body in the canonical text. That of an open page is open.
+  return ({ start, end, page }) => {
+    if (review?.closedText.some((span) => span.start < end && start < span.end)) return true;
+    const heading = headings.findLast((candidate) => candidate.start <= start);
+    return heading?.closed === true && page >= heading.page;
+  };
+}

@@ -1,0 +1,144 @@
+// Finds the other places where a masked passage occurs.
+import { lexiconFor } from '../access/phrases.ts';
+import { type Token, tokenize } from '../annotations/quotes.ts';
+import { byStart, overlap } from '../annotations/spans.ts';
+import type { Span } from '../text/span.ts';
+
+/** Letters of a quote for each letter that may differ. With fewer, "Anne Jensen" would match "Anna Jensen". */
+const lettersPerEdit = 12;
+/** Bounds the work for each word of the text. */
+const maxEdits = 6;
+/** A shorter quote that is divided by a space may be other words: "Ida" is not in "i da". */
+const minDivisibleLength = 8;
+/** Words of a name that may be printed with the surname first. */
+const maxNameWords = 4;
+
+/** Extends a span to the ends of the words and numbers that it cuts. */
+export function wholeWords(text: string, { start, end }: Span): Span {
+  const continues = (at: number): boolean =>
+    /^(?:[\p{L}\p{M}]{2}|\p{N}{2})$/u.test(text.slice(Math.max(0, at - 1), at + 1));
+  while (continues(start)) start--;
+  while (continues(end)) end++;
+  return { start, end };
+}
+
+/**
+ * Whole words only, in printed order. Case, accents, spacing, punctuation, hyphenation and a genitive ending are
+ * ignored, and so are letters that OCR confuses. A long quote may differ in a few more.
+ */
+export function occurrencesIn(text: string, quotes: readonly string[], language: string): Span[] {
+  if (quotes.length === 0) return [];
+  const letters = lettersOf(text);
+  const found = quotes.flatMap((quote) => {
+    const matches = formsOf(quote, language).flatMap((form) => matchesOf(form, letters));
+    const exact = matches.filter(({ edits }) => edits === 0);
+    return matches.filter((match) => match.edits === 0 || !exact.some((other) => overlap(other, match) > 0));
+  });
+  return merged(found);
+}
+
+/** Joins the spans that overlap. */
+export function merged(spans: readonly Span[]): Span[] {
+  const joined: { start: number; end: number }[] = [];
+  for (const { start, end } of spans.toSorted(byStart)) {
+    const last = joined.at(-1);
+    if (last && start < last.end) last.end = Math.max(last.end, end);
+    else joined.push({ start, end });
+  }
+  return joined;
+}
+
+/** The words of a text without anything between them. */
+interface Letters {
+  readonly text: string;
+  readonly joined: string;
+  readonly words: readonly (Token & { readonly at: number })[];
+  /** The index of the word that ends at an offset of `joined`. */
+  readonly endings: ReadonlyMap<number, number>;
+}
+
+function lettersOf(text: string): Letters {
+  let joined = '';
+  const endings = new Map<number, number>();
+  const words = tokenize(text).map((token, i) => {
+    const at = joined.length;
+    joined += token.key;
+    endings.set(joined.length, i);
+    return { ...token, at };
+  });
+  return { text, joined, words, endings };
+}
+
+/** The words of a quote as selected, in and out of the genitive, and with the surname first. */
+function formsOf(quote: string, language: string): string[][] {
+  const words = tokenize(quote).map(({ key }) => key);
+  const [last = '', others] = [words.at(-1), words.slice(0, -1)];
+  if (!/^\p{L}{2}/u.test(last)) return [words];
+  const genitives = [['s', ''], ...lexiconFor(language).language.access.genitives.map((each) => each.split('/'))];
+  const inflected = genitives.flatMap(([ending = '', plain = '']) => [
+    ...(last.endsWith(plain) ? [last.slice(0, last.length - plain.length) + ending] : []),
+    // A single word may only seem to be a genitive: "Hans" is not "han".
+    ...(others.length > 0 && last.endsWith(ending) ? [last.slice(0, -ending.length) + plain] : []),
+  ]);
+  const isName = others.length > 0 && words.length <= maxNameWords && !/\d|(?:^|\s)\p{Ll}/u.test(quote);
+  const reordered = quote.includes(',') ? [...words.slice(1), ...words.slice(0, 1)] : [last, ...others];
+  return [words, ...[...new Set(inflected)].map((form) => [...others, form]), ...(isName ? [reordered] : [])];
+}
+
+function matchesOf(form: readonly string[], letters: Letters): (Span & { edits: number })[] {
+  const { text, joined, words, endings } = letters;
+  const quote = form.join('');
+  const letterCount = quote.replaceAll(/\d/gu, '').length;
+  const allowed = Math.min(maxEdits, Math.floor(letterCount / lettersPerEdit));
+  const isLong = quote.length >= minDivisibleLength;
+  const same = isLong && letterCount >= minDivisibleLength ? isAlike : Object.is;
+  return words.flatMap(({ at, start }, first) => {
+    for (const { length, edits } of alignments(quote, joined, at, allowed, same)) {
+      const last = endings.get(at + length) ?? -1;
+      const end = words[last]?.end;
+      if (end === undefined || last < first) continue;
+      const printed = text.slice(start, end);
+      const parts = tokenize(printed.replaceAll(/[-\u00AD]\s{0,3}(?=\p{Ll})/gu, '')).length;
+      if (!isLong && parts > form.length) continue;
+      if (edits === 0 || !isOtherNumber(quote, joined.slice(at, at + length))) return { start, end, edits };
+    }
+    return [];
+  });
+}
+
+/** Pairs of characters that OCR confuses. */
+const lookAlikes = ['o0', 'oø', 'l1', 'i1', 'il', 's5'];
+
+function isAlike(one: string, other: string): boolean {
+  return one === other || lookAlikes.includes(one + other) || lookAlikes.includes(other + one);
+}
+
+/** Another house number is another address. */
+function isOtherNumber(one: string, other: string): boolean {
+  const [a = '', b = ''] = [one, other].map((text) => text.replaceAll(/\D/gu, ''));
+  return a !== b && a.length === b.length;
+}
+
+/** The lengths of the text at `at` that are within `allowed` edits of the quote, closest first (Landau–Vishkin). */
+function* alignments(
+  quote: string,
+  text: string,
+  at: number,
+  allowed: number,
+  same: (one: string, other: string) => boolean,
+): Generator<{ length: number; edits: number }> {
+  // For each diagonal, how many characters of the quote are matched.
+  let previous: number[] = [];
+  for (let edits = 0; edits <= allowed; edits++) {
+    const reached: number[] = [];
+    for (let shift = -edits; shift <= edits; shift++) {
+      const i = shift + edits;
+      const steps = [(previous[i - 1] ?? -2) + 1, previous[i - 2] ?? -1, (previous[i] ?? -2) + 1];
+      let row = Math.min(quote.length, Math.max(0, ...steps));
+      while (row < quote.length && same(quote.charAt(row), text.charAt(at + row + shift))) row++;
+      reached.push(row);
+      if (row === quote.length) yield { length: row + shift, edits };
+    }
+    previous = reached;
+  }
+}

@@ -1,0 +1,77 @@
+// Checks that a meeting shows the public no text that was withheld or missing when it was cleared for publication.
+import type { Unpublished } from '../../../schemas/correction.ts';
+import type { MeetingRange } from '../../../schemas/input.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import { closedTextTest, isClosedDocument } from '../../access/closed-text.ts';
+import { withheldItems } from '../../access/withheld.ts';
+import { resolveAnchor } from '../../annotations/anchor.ts';
+import { tokensOf } from '../../annotations/quotes.ts';
+import { hull, overlap, spansIn } from '../../annotations/spans.ts';
+import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
+import type { Layout } from '../../layout/model.ts';
+import { isInRange, positionAt } from '../../split/position.ts';
+import type { Span } from '../../text/span.ts';
+
+/** A `clear` or a `review`. Older reviews do not say what was withheld. */
+export interface Clearance extends MeetingRange {
+  readonly op: 'clear' | 'review';
+  readonly unpublished?: Unpublished | undefined;
+}
+
+/** For each part of the meeting, the latest clearance that covers it. Null if a part has none. */
+export function clearancesInForce(layout: Layout, clearances: readonly Clearance[]): Clearance[] | null {
+  const positions = layout.blocks.map(({ start }) => positionAt(layout, start));
+  const latest = positions.map((position) => clearances.findLast((range) => isInRange(position, range)));
+  if (latest.includes(undefined)) return null;
+  return positions.length === 0 ? clearances.slice(-1) : clearances.filter((each) => latest.includes(each));
+}
+
+/** `opened` is the text that a reviewer has opened, which needs no second look. */
+export function staysUnpublished(
+  { document, passages, emptyPages: wereEmpty }: Unpublished,
+  record: MinutesRecord,
+  layout: Layout,
+  opened: readonly Span[],
+): boolean {
+  if (isClosedDocument(record, record.closures ?? [])) return true;
+  if (document) return false;
+  const pages = new Set(layout.lines.map(({ page }) => pdfPageOf(layout, page)));
+  if (wereEmpty.some((page) => pages.has(page))) return false;
+  const allowed = [...closedPassages(record, layout), ...opened];
+  return passages.every((anchors) => {
+    const ends = anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
+    const words = spansIn(tokensOf(layout), hull(ends));
+    return ends.length === anchors.length && words.every((word) => allowed.some((span) => overlap(span, word) > 0));
+  });
+}
+
+/** The text of the body that the public view withholds, in runs of words. */
+export function closedPassages(record: MinutesRecord, layout: Layout): Span[] {
+  const { closures = [], items } = record;
+  const isClosed = closedTextTest(record, closures, withheldItems(record, closures));
+  const attachments = [record, ...items]
+    .flatMap((owner) => owner.attachments)
+    .flatMap((attachment) => (attachment.public === false ? attachment.evidence.slice(0, 1) : []));
+  const passages: { start: number; end: number }[] = [];
+  let current: { start: number; end: number } | undefined;
+  for (const line of layout.blocks.flatMap(({ lines }) => lines))
+    for (const { start, end } of line.words) {
+      const word = { start, end, page: pdfPageOf(layout, line.page) };
+      if (!isClosed(word) && !attachments.some((span) => overlap(span, word) > 0)) current = undefined;
+      else if (current) current.end = end;
+      else {
+        current = { start, end };
+        passages.push(current);
+      }
+    }
+  return passages;
+}
+
+export function emptyPages(layout: Layout): number[] {
+  const withText = new Set(layout.lines.map(({ page }) => pdfPageOf(layout, page)));
+  const last = layout.info.slice
+    ? (layout.pdfPages.at(-1)?.number ?? 0) + layout.info.slice.unreadPages
+    : layout.info.pageCount;
+  const first = layout.info.slice?.from.page ?? 1;
+  return Array.from({ length: last - first + 1 }, (_, i) => first + i).filter((page) => !withText.has(page));
+}

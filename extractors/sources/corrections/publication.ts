@@ -1,0 +1,88 @@
+// Applies the corrections that concern publication alone: masks and clearances. They change no fact.
+import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';
+import type { MinutesRecord, Review } from '../../../schemas/record.ts';
+import { resolveAnchor } from '../../annotations/anchor.ts';
+import { byStart } from '../../annotations/spans.ts';
+import type { Annotated, Draft } from '../../assemble/draft.ts';
+import type { MinutesFacts } from '../../facts/facts.ts';
+import { evidenceOf, type Span } from '../../text/span.ts';
+import { issueOf } from '../../validation/issues.ts';
+import { type Clearance, clearancesInForce, staysUnpublished } from './clearance.ts';
+import { correctionLog } from './log.ts';
+import { locateMask } from './masks.ts';
+
+export interface Publication {
+  readonly masks: NonNullable<Review['masks']>;
+  readonly quotes: string[];
+  /** Numbers of corrections. */
+  readonly lost: number[];
+  /** Suggested masks that a reviewer has dismissed. */
+  readonly dismissed: Span[];
+  readonly clearances: Clearance[];
+}
+
+export function withPublication(
+  { input, segmented }: Draft,
+  inputs: readonly DocumentInput[],
+  range: MeetingRange | null,
+): Annotated {
+  const { layout } = segmented;
+  const publication: Publication = { masks: [], quotes: [], lost: [], dismissed: [], clearances: [] };
+  const { masks, quotes, lost, dismissed, clearances } = publication;
+  for (const { number, changes } of correctionLog(inputs).filter(({ undone }) => !undone))
+    for (const change of changes) {
+      if (change.op === 'clear' || change.op === 'review') clearances.push(change);
+      if (change.op === 'dismiss-mask')
+        dismissed.push(...change.anchors.flatMap((each) => resolveAnchor(layout, each) ?? []));
+      if (change.op !== 'mask') continue;
+      const { spans, isLost } = locateMask(segmented, change, range);
+      masks.push(...spans.map((span) => ({ ...span, correction: number, evidence: evidenceOf(layout, span, 'mask') })));
+      if (change.everywhere && !quotes.includes(change.quote)) quotes.push(change.quote);
+      if (isLost && !lost.includes(number)) lost.push(number);
+    }
+  const isEmpty = Object.values(publication).every((list) => list.length === 0);
+  return isEmpty ? input : { ...input, notes: { ...input.notes, publication } };
+}
+
+const unreviewed: Review = { status: 'unreviewed', unanchored: [], openedItems: [], closedText: [], closedNames: [] };
+
+/** `record` is finished, with its closures and its review status. */
+export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
+  if (!facts.publication) return record;
+  const { masks, quotes, lost, dismissed } = facts.publication;
+  const before = record.review ?? unreviewed;
+  const dismissals = dismissed.map(({ start, end }) => ({ role: 'mask', start, end }));
+  const clearance = clearanceOf(record, facts, facts.publication.clearances);
+  const review: Review = {
+    ...before,
+    unanchored: [...before.unanchored, ...lost],
+    ...(dismissals.length > 0 && { dismissedSuggestions: [...(before.dismissedSuggestions ?? []), ...dismissals] }),
+    ...(masks.length + quotes.length > 0 && { masks: masks.toSorted(byStart), maskedQuotes: quotes }),
+    ...(lost.length > 0 && { lostMasks: lost }),
+    ...(clearance && { clearance }),
+  };
+  const issues = lost.map((number) =>
+    issueOf(
+      'CORRECTION_UNANCHORED',
+      'warning',
+      '/review',
+      `The text that correction ${number} masks is no longer found, so the document is withheld from the public. Mask the text again, then undo correction ${number}.`,
+    ),
+  );
+  return { ...record, review, issues: [...record.issues, ...issues] };
+}
+
+/** A review that still holds needs no entry, and an outdated one has its own issue. */
+function clearanceOf(
+  record: MinutesRecord,
+  { segmented: { layout }, corrections }: MinutesFacts,
+  clearances: readonly Clearance[],
+): Review['clearance'] {
+  const wasCleared = clearances.some(({ op }) => op === 'clear');
+  const inForce = clearances.length > 0 ? clearancesInForce(layout, clearances) : null;
+  if (inForce === null) return wasCleared ? 'lapsed' : undefined;
+  const opened = corrections?.access.filter(({ op }) => op === 'open') ?? [];
+  if (inForce.some(({ unpublished }) => unpublished && !staysUnpublished(unpublished, record, layout, opened)))
+    return 'lapsed';
+  return wasCleared ? 'cleared' : undefined;
+}

@@ -1,0 +1,52 @@
+// Turns masks and clearances into anchored changes.
+import { isClosedDocument } from '../../extractors/access/closed-text.ts';
+import { anchorOf } from '../../extractors/annotations/anchor.ts';
+import { overlap } from '../../extractors/annotations/spans.ts';
+import type { Layout } from '../../extractors/layout/model.ts';
+import { occurrencesIn, wholeWords } from '../../extractors/masks/occurrences.ts';
+import { closedPassages, emptyPages } from '../../extractors/sources/corrections/clearance.ts';
+import { positionAt } from '../../extractors/split/position.ts';
+import { evidenceOf, type Span, sliceOf } from '../../extractors/text/span.ts';
+import type { Change, Edit, Mask, Unpublished } from '../../schemas/correction.ts';
+import { MinutebookError } from '../errors.ts';
+import { selectedSpan } from './selection.ts';
+import { anchorsOf, type LaidOutRecord, textTarget } from './targets.ts';
+
+type MaskEdit = Extract<Edit, { op: 'mask' | 'dismiss-mask' }>;
+
+export function isMaskEdit(edit: Edit): edit is MaskEdit {
+  return edit.op === 'mask' || edit.op === 'dismiss-mask';
+}
+
+/** Throws `bad_args` if the selection has no word. */
+export function maskChange({ layout, record }: LaidOutRecord, edit: MaskEdit): Change {
+  const { selection } = edit;
+  // Masking a quote everywhere needs no particular occurrence.
+  const first = edit.op === 'mask' && edit.everywhere && 'quote' in selection;
+  const selected = selectedSpan(layout, first ? { ...selection, occurrence: selection.occurrence ?? 1 } : selection);
+  if (edit.op === 'dismiss-mask') return { op: edit.op, anchors: anchorsOf(layout, [selected]) };
+  const span = wholeWords(layout.text, selected);
+  const quote = sliceOf(layout.text, span);
+  if (!/[\p{L}\p{N}]/u.test(quote))
+    throw new MinutebookError('bad_args', 'Select at least one word or number to mask.');
+  const mask: Mask = { op: 'mask', quote, lines: linesOf(layout, span) };
+  if (!edit.everywhere) return mask;
+  const others = occurrencesIn(layout.text, [quote], record.language).filter((other) => overlap(other, span) === 0);
+  return { ...mask, everywhere: others.flatMap((other) => linesOf(layout, other)).map(({ anchor }) => anchor) };
+}
+
+/** Line by line, so that a mask outlasts another reading order, or a meeting boundary that divides it. */
+function linesOf(layout: Layout, span: Span): Mask['lines'] {
+  return evidenceOf(layout, span, 'mask').flatMap((line) => {
+    const anchor = anchorOf(layout, line);
+    return anchor ? { at: positionAt(layout, line.start), anchor } : [];
+  });
+}
+
+export function unpublishedOf({ record, layout }: LaidOutRecord): Unpublished {
+  return {
+    document: isClosedDocument(record, record.closures ?? []),
+    passages: closedPassages(record, layout).map((span) => textTarget(layout, span).anchors),
+    emptyPages: emptyPages(layout),
+  };
+}
