@@ -1,6 +1,7 @@
 // A store into an export: the documents that were asked for, in one format, in a folder that is whole or not there.
 
 import { readEdits } from '../catalogue/links/edits/repository.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
 import { storeFault } from '../pipeline/store/faults.ts';
 import type { Store } from '../pipeline/store/store.ts';
 import { openChangeFeed } from './changes/feed.ts';
@@ -8,6 +9,7 @@ import type { ExportFormat, ExportSettings, ExportWriter } from './format.ts';
 import { openOutFolder } from './output/out-folder.ts';
 import { openWithheldList } from './output/withheld-list.ts';
 import { documentsOf, type Selection, type Step } from './selection/documents.ts';
+import type { ExportSummary } from './summary.ts';
 
 export interface ExportOrder {
   readonly store: Store;
@@ -23,24 +25,7 @@ export interface ExportOrder {
   readonly onStaleFeed?: () => void;
 }
 
-/** What an export holds; it stands in its `export.json`. */
-export interface ExportSummary {
-  readonly format: string;
-  readonly public: boolean;
-  readonly filter: Selection['filter'];
-  /** Cursor since which changes were asked for, null for a whole export. */
-  readonly since: string | null;
-  /** Hand it to the next export as `--since`. */
-  readonly cursor: string;
-  readonly documents: number;
-  readonly items: number;
-  /** Documents of which something was taken out of the feed. */
-  readonly removed: number;
-  /** Documents that the filter left out. */
-  readonly passed: number;
-  /** Number of entries in `withheld.ndjson`, for a public export. */
-  readonly withheld?: number;
-}
+export type { ExportSummary };
 
 /**
  * Writes an export, one document in memory at a time. Rejects with a MinutebookError, or with the reason of the signal
@@ -48,11 +33,12 @@ export interface ExportSummary {
  */
 export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   const { store, format, selection, signal } = order;
+  checkSelection(format, selection);
   // Taken first: what changes while the export runs is in the next one again, so nothing is missed.
   const cursor = await openChangeFeed(store, order.onStaleFeed).head();
   const folder = await openOutFolder(order.out);
   try {
-    const writer = await format.open(folder, order.settings, store);
+    const writer = await format.open(folder, order.settings, store, signal);
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
     for await (const step of documentsOf(store, selection)) {
@@ -64,7 +50,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     await writer.finish(await readEdits(store));
     const withheldCount = await withheld.finish();
     const { filter, since } = selection;
-    const summary = {
+    const counted = {
       format: format.name,
       public: selection.onlyPublic,
       filter,
@@ -73,6 +59,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       ...counts,
       ...(selection.onlyPublic && { withheld: withheldCount }),
     };
+    const summary = (await writer.seal?.(counted)) ?? counted;
     await folder.commit(summary);
     return summary;
   } catch (error) {
@@ -80,6 +67,12 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     if (signal.aborted) throw error;
     throw storeFault(error, `Writing ${order.out}`);
   }
+}
+
+/** Throws `bad_args` if the format refuses the selection. */
+export function checkSelection({ refuses }: ExportFormat, { onlyPublic, since }: Selection): void {
+  if (onlyPublic && refuses?.public) throw new MinutebookError('bad_args', refuses.public);
+  if (since !== null && refuses?.since) throw new MinutebookError('bad_args', refuses.since);
 }
 
 interface Counts {

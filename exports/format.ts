@@ -4,6 +4,7 @@ import type { LinkEdit } from '../catalogue/links/edits/repository.ts';
 import type { Store } from '../pipeline/store/store.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import type { OutFolder } from './output/out-folder.ts';
+import type { ExportSummary } from './summary.ts';
 
 /** A document that is to be written. */
 export interface Shown {
@@ -30,6 +31,8 @@ export interface ExportWriter {
   remove(gone: Gone): Promise<void>;
   /** Writes what is left; the folder is complete then. Tables apply the users' edits of bodies and people. */
   finish(edits?: readonly LinkEdit[]): Promise<void>;
+  /** Called last, by a format that adds to the summary or needs its checksum. Returns what `export.json` will hold. */
+  seal?(summary: ExportSummary): Promise<ExportSummary>;
 }
 
 export interface ExportSettings {
@@ -39,6 +42,8 @@ export interface ExportSettings {
   readonly timeZone?: string | undefined;
   /** Leaves out the fields that an OpenSearch index of an earlier release rejects. */
   readonly olderIndex?: boolean;
+  /** Labels and values for the `bag-info.txt` of a bag. */
+  readonly bagInfo?: readonly (readonly [label: string, value: string])[] | undefined;
 }
 
 export interface ExportFormat {
@@ -47,5 +52,7 @@ export interface ExportFormat {
   readonly summary: string;
   /** Feeds of search engines show only what is public unless the user says otherwise. */
   readonly publicByDefault: boolean;
-  open(folder: OutFolder, settings: ExportSettings, store: Store): Promise<ExportWriter>;
+  /** Error messages for the selections that the format does not support. */
+  readonly refuses?: { readonly public?: string; readonly since?: string };
+  open(folder: OutFolder, settings: ExportSettings, store: Store, signal: AbortSignal): Promise<ExportWriter>;
 }

@@ -1,6 +1,7 @@
 // Files of an export into a folder that a user named: all of them at once when the last is written, or none.
 import { randomBytes } from 'node:crypto';
-import { mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { renameSync } from 'node:fs';
+import { mkdir, readdir, rename, rm, rmdir, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { errnoOf, storeFault } from '../../pipeline/store/faults.ts';
@@ -8,7 +9,9 @@ import { statUnlinked } from '../../pipeline/store/links.ts';
 import { openTextFile, type TextFile } from './text-file.ts';
 
 /** Stands in every folder that an export wrote: only such a folder is ever replaced. */
-const manifestName = 'export.json';
+export const manifestName = 'export.json';
+
+export const manifestText = (manifest: object): string => `${JSON.stringify(manifest, null, 2)}\n`;
 
 export interface OutFolder {
   /** Opens a file below the folder, with `/` between folders. Names are made of ids and our own words. */
@@ -36,8 +39,16 @@ export async function openOutFolder(place: string): Promise<OutFolder> {
     await mkdir(path.dirname(target), { recursive: true });
     await sweep(target);
     const temporary = besides(target, 'part');
-    await mkdir(temporary);
-    return outFolder(target, temporary);
+    ownFolders.add(temporary);
+    const folder = outFolder(target, temporary);
+    try {
+      // `commit` needs this file, so it fails if the folder was removed and only partly written again.
+      await folder.put(manifestName, '');
+    } catch (error) {
+      await folder.discard();
+      throw error;
+    }
+    return folder;
   });
 }
 
@@ -64,24 +75,47 @@ function outFolder(target: string, temporary: string): OutFolder {
     },
     async commit(manifest) {
       await attempt(`Writing ${target}`, async () => {
-        await put(manifestName, `${JSON.stringify(manifest, null, 2)}\n`);
+        await writeFile(path.join(temporary, manifestName), manifestText(manifest), { flag: 'r+', flush: true });
         await replace(target, temporary);
+        ownFolders.delete(temporary);
       });
     },
     async discard() {
+      ownFolders.delete(temporary);
       for (const close of open) await close();
       await rm(temporary, { recursive: true, force: true });
     },
   };
 }
 
-/** Between the two renames nothing has the name: whoever looks then sees no export, never half of one. */
+/**
+ * Node.js cannot exchange two folders in one step. The renames follow each other without yielding, and if the process
+ * is killed between them, the next export restores the earlier folder before it does anything else.
+ */
 async function replace(target: string, temporary: string): Promise<void> {
   await demandReplaceable(target);
+  if ((await statUnlinked(target)) === null) return rename(temporary, target);
   const old = besides(target, 'old');
-  if ((await statUnlinked(target)) !== null) await rename(target, old);
-  await rename(temporary, target);
-  await rm(old, { recursive: true, force: true });
+  renameSync(target, old);
+  try {
+    renameSync(temporary, target);
+  } catch (error) {
+    renameSync(old, target);
+    throw error;
+  }
+  await remove(target, old);
+}
+
+/** Renames the folder first, so that one whose name ends in `.old` is always complete. */
+async function remove(target: string, folder: string): Promise<void> {
+  const removed = besides(target, 'part');
+  try {
+    await rename(folder, removed);
+  } catch (error) {
+    // Another export removed it first.
+    if (errnoOf(error) !== 'ENOENT') throw error;
+  }
+  await rm(removed, { recursive: true, force: true });
 }
 
 async function demandReplaceable(target: string): Promise<void> {
@@ -103,18 +137,34 @@ function besides(target: string, ending: 'part' | 'old'): string {
   return path.join(path.dirname(target), name);
 }
 
-/** Milliseconds after which what an export left behind is not in work any more: no export takes a day. */
+/** Milliseconds after which a hidden folder counts as abandoned, because its process id may have been reused. */
 const leftOverAfter = 24 * 60 * 60 * 1000;
 
-/** Removes what exports to the same folder left behind when they were killed. */
+/** The hidden folders that this process is writing. */
+const ownFolders = new Set<string>();
+
+/** Cleans up after killed exports to the same folder. If one had set the earlier export aside, that is restored. */
 async function sweep(target: string): Promise<void> {
   const parent = path.dirname(target);
   for (const name of await readdir(parent)) {
-    if (!name.startsWith(`.${path.basename(target)}.`) || !/\.\d+\.[0-9a-f]{8}\.(?:part|old)$/u.test(name)) continue;
+    const [, base, pid, ending] = /^\.(.{1,255})\.(\d{1,10})\.[0-9a-f]{8}\.(part|old)$/su.exec(name) ?? [];
+    if (base !== path.basename(target)) continue;
     const left = path.join(parent, name);
-    const pid = Number(name.split('.').at(-3));
-    if (!isRunning(pid) || (await ageOf(left)) > leftOverAfter) await rm(left, { recursive: true, force: true });
+    if (ending === 'old' && (await isVacant(target))) {
+      await rmdir(target).catch(() => undefined);
+      await rename(left, target);
+    } else if (await isAbandoned(left, Number(pid))) await remove(target, left);
   }
+}
+
+async function isVacant(target: string): Promise<boolean> {
+  return (await statUnlinked(target)) === null || (await readdir(target)).length === 0;
+}
+
+async function isAbandoned(folder: string, pid: number): Promise<boolean> {
+  // In a container, every run gets the same process id.
+  if (pid === process.pid) return !ownFolders.has(folder);
+  return !isRunning(pid) || (await ageOf(folder)) > leftOverAfter;
 }
 
 function isRunning(pid: number): boolean {

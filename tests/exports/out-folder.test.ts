@@ -91,3 +91,56 @@ describe('the folder of an export', () => {
     }
   });
 });
+
+describe('after a killed export', () => {
+  /** No process has this id. */
+  const deadPid = 2 ** 30;
+  const content = (place: string) => fs.readFileSync(path.join(place, 'a', 'b.txt'), 'utf8');
+
+  async function setAside(place: string, pid: number, ending: string): Promise<string> {
+    await write(place, 'before');
+    const hidden = path.join(path.dirname(place), `.${path.basename(place)}.${pid}.0123abcd.${ending}`);
+    fs.renameSync(place, hidden);
+    return hidden;
+  }
+
+  it.each([
+    ['is gone', deadPid, false],
+    ['has an id that was reused', process.ppid, false],
+    ['is gone, and an empty folder was made since', deadPid, true],
+  ])('the earlier export is restored at once if the process %s', async (_, pid, recreated) => {
+    const place = path.join(emptyFolder(), 'out');
+    await setAside(place, pid, 'old');
+    if (recreated) fs.mkdirSync(place);
+    await (await openOutFolder(place)).discard();
+    expect(content(place)).toBe('before');
+    expect(fs.readdirSync(path.dirname(place))).toEqual(['out']);
+  });
+
+  it.each([deadPid, process.pid])('an unfinished folder is removed, and never restored (%#)', async (pid) => {
+    const place = path.join(emptyFolder(), 'out');
+    await setAside(place, pid, 'part');
+    await (await openOutFolder(place)).discard();
+    expect(fs.readdirSync(path.dirname(place))).toEqual([]);
+  });
+
+  it('what belongs to a folder with a longer name is left alone', async () => {
+    const parent = emptyFolder();
+    const hidden = await setAside(path.join(parent, 'out.v2'), deadPid, 'old');
+    await write(path.join(parent, 'out'), 'other');
+    expect(content(hidden)).toBe('before');
+  });
+
+  it('a running export keeps its folder, and fails if it loses it', async () => {
+    const place = path.join(emptyFolder(), 'out');
+    const running = await openOutFolder(place);
+    await write(place, 'before');
+    const hidden = fs.globSync(path.join(path.dirname(place), '.out.*'));
+    expect(hidden).toHaveLength(1);
+    for (const folder of hidden) fs.rmSync(folder, { recursive: true });
+    await running.put('a/b.txt', 'the rest');
+    await expect(running.commit({})).rejects.toMatchObject({ code: 'store_unavailable' });
+    await running.discard();
+    expect(content(place)).toBe('before');
+  });
+});

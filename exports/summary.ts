@@ -1,0 +1,25 @@
+// The content of `export.json`.
+import type { Filter } from './selection/filter.ts';
+
+/** What an export holds; it stands in its `export.json`. */
+export interface ExportSummary {
+  readonly format: string;
+  readonly public: boolean;
+  readonly filter: Filter;
+  /** Cursor since which changes were asked for, null for a whole export. */
+  readonly since: string | null;
+  /** Hand it to the next export as `--since`. */
+  readonly cursor: string;
+  readonly documents: number;
+  readonly items: number;
+  /** Documents of which something was taken out of the feed. */
+  readonly removed: number;
+  /** Documents that the filter left out. */
+  readonly passed: number;
+  /** Number of entries in `withheld.ndjson`, for a public export. */
+  readonly withheld?: number;
+  /** Original files in a bag. */
+  readonly files?: number;
+  /** Files that failed or are not processed yet. A bag includes them unless it has a filter. */
+  readonly filesWithoutRecord?: { readonly included: number; readonly omitted: number };
+}
