@@ -90,8 +90,10 @@ const items = Number(values.items);
 if (values.one !== undefined) {
   keepHeapSmall();
   console.log(JSON.stringify(await measure(values.one, items)));
-} else
-  for (const format of values.to ?? exportFormats.map(({ name }) => name)) {
+}
+// The generated store has no originals, which a bag needs.
+else
+  for (const format of values.to ?? exportFormats.filter(({ name }) => name !== 'bagit').map(({ name }) => name)) {
     const { seconds, megabytes, items: written } = inOwnProcess(format, items);
     const rate = Math.round(written / seconds).toLocaleString('en');
     console.log(

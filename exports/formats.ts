@@ -1,5 +1,6 @@
 // All formats of export, by name.
 import { akomaNtoso } from './akoma-ntoso/akoma-ntoso.ts';
+import { bagit } from './bagit/bagit.ts';
 import { csv } from './csv/csv-tables.ts';
 import type { ExportFormat } from './format.ts';
 import { meilisearch } from './meilisearch/meilisearch.ts';
@@ -20,4 +21,5 @@ export const exportFormats: readonly ExportFormat[] = [
   popolo,
   akomaNtoso,
   oparl,
+  bagit,
 ];

@@ -31,6 +31,8 @@ function contentOf(child: Child): string {
 /** Characters that XML 1.0 does not know at all, not even escaped; lone halves of pairs are among them. */
 const unknownToXml = /[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
 
+export const xmlCharacters = (text: string): string => text.replaceAll(unknownToXml, '\u{FFFD}');
+
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',
@@ -44,5 +46,5 @@ const entities: Readonly<Record<string, string>> = {
 
 /** White space is written as references, so that it comes back as it was, also from attributes. */
 function escaped(text: string): string {
-  return text.replaceAll(unknownToXml, '\u{FFFD}').replaceAll(/[&<>"'\t\n\r]/gu, (sign) => entities[sign] ?? sign);
+  return xmlCharacters(text).replaceAll(/[&<>"'\t\n\r]/gu, (sign) => entities[sign] ?? sign);
 }

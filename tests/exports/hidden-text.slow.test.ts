@@ -1,12 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { exportFormats } from '../../exports/formats.ts';
 import { hiddenSentences, hiddenText } from '../../fixtures/hostile/hidden.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { minutebook } from '../apps/command.ts';
-import { emptyFolder, exported, removeFolders } from './exporting.ts';
+import { emptyFolder, exported, publicFormats, removeFolders } from './exporting.ts';
 
 afterAll(removeFolders);
 
@@ -26,14 +25,11 @@ describe('minutes with hidden sentences, read from their PDF', () => {
     store = await openFolderStore(path.join(folder, 'store'), { create: false });
   });
 
-  it.each(exportFormats.filter(({ name }) => name !== 'parquet').map(({ name }) => name))(
-    'go to %s without any of them',
-    async (format) => {
-      const { files, summary } = await exported(store, format, { onlyPublic: true });
-      expect(summary.documents).toBe(1);
-      const words = [...files.values()].map((content) => content.toString()).join('\n');
-      const hidden = hiddenSentences.map(({ text }) => text).flatMap((text) => [text, text.split(' ')[0] ?? text]);
-      expect(hidden.filter((text) => words.includes(text))).toEqual([]);
-    },
-  );
+  it.each(publicFormats.filter((name) => name !== 'parquet'))('go to %s without any of them', async (format) => {
+    const { files, summary } = await exported(store, format, { onlyPublic: true });
+    expect(summary.documents).toBe(1);
+    const words = [...files.values()].map((content) => content.toString()).join('\n');
+    const hidden = hiddenSentences.map(({ text }) => text).flatMap((text) => [text, text.split(' ')[0] ?? text]);
+    expect(hidden.filter((text) => words.includes(text))).toEqual([]);
+  });
 });

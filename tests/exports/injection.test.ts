@@ -3,9 +3,8 @@ import { parse } from 'csv-parse/sync';
 import { XmlDocument } from 'libxml2-wasm';
 import { afterAll, describe, expect, it } from 'vitest';
 import { textOfCell } from '../../exports/csv/csv.ts';
-import { exportFormats } from '../../exports/formats.ts';
 import { parquetRows } from './duck.ts';
-import { type Exported, exported, removeFolders } from './exporting.ts';
+import { type Exported, exported, publicFormats, removeFolders } from './exporting.ts';
 import { attachment, attendee, decision, inventedRecord, item, storeOf, vote } from './invented.ts';
 
 afterAll(removeFolders);
@@ -71,7 +70,7 @@ async function textsOf({ folder }: Exported, name: string, content: string): Pro
 const asIn = (format: string, text: string): string =>
   format === 'akoma-ntoso' ? text.replace('\u001B', '\u{FFFD}') : text;
 
-describe.each(exportFormats.map(({ name }) => name))('hostile text exported to %s', (format) => {
+describe.each(publicFormats)('hostile text exported to %s', (format) => {
   it('is the same text for whoever reads it, and no name of a file', async () => {
     const result = await exported(await storeOf([record]), format);
     const found = await Promise.all(

@@ -6,13 +6,12 @@ import { buildServer } from '../../apps/server/server.ts';
 import { search } from '../../catalogue/search/search.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
 import { openChangeFeed } from '../../exports/changes/feed.ts';
-import { exportFormats } from '../../exports/formats.ts';
 import { openReaderPool } from '../../pipeline/pdf/pool.ts';
 import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { granted, testContext } from '../apps/server/context.ts';
 import { reading, testFolder } from '../catalogue/archive.ts';
-import { everyWord, exported, removeFolders } from './exporting.ts';
+import { everyWord, exported, publicFormats, removeFolders } from './exporting.ts';
 import { idOf, storeOf } from './invented.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/public');
@@ -41,7 +40,7 @@ describe.each([
   ['current records', () => storeOf(records)],
   ['records without closures', () => storeOf(records.map(withoutClosures))],
 ])('the public view of %s', (_name, newStore) => {
-  it.each(exportFormats.map(({ name }) => name))('exports only open items to %s', async (format) => {
+  it.each(publicFormats)('exports only open items to %s', async (format) => {
     const result = await exported(await newStore(), format, { onlyPublic: true });
     const words = await everyWord(format, result);
     expect(words).not.toMatch(secrets);

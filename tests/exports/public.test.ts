@@ -1,8 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { exportFormats } from '../../exports/formats.ts';
 import { publicView } from '../../pipeline/public/view.ts';
 import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
-import { everyWord, exported, removeFolders } from './exporting.ts';
+import { everyWord, exported, publicFormats, removeFolders } from './exporting.ts';
 import { attachment, attendee, decision, idOf, inventedRecord, item, storeOf, vote } from './invented.ts';
 
 afterAll(removeFolders);
@@ -103,7 +102,7 @@ function found(words: string): string[] {
   );
 }
 
-describe.each(exportFormats.map(({ name }) => name))('an export to %s', (format) => {
+describe.each(publicFormats)('an export to %s', (format) => {
   it('shows nothing that is closed, hidden or a personal number when it is public', async () => {
     const result = await exported(await storeOf([planted()]), format, { onlyPublic: true });
     const words = await everyWord(format, result);

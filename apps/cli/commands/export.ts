@@ -3,8 +3,9 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import * as z from 'zod';
 import { parseFilter } from '../../../catalogue/filter.ts';
+import { parseBagField } from '../../../exports/bagit/bag-info.ts';
 import { offsetFormat } from '../../../exports/date-time.ts';
-import { type ExportSummary, exportStore } from '../../../exports/export.ts';
+import { checkSelection, type ExportSummary, exportStore } from '../../../exports/export.ts';
 import { exportFormats } from '../../../exports/formats.ts';
 import { mayHaveOlderIndex } from '../../../exports/opensearch/older-index.ts';
 import { countDocuments, type Selection } from '../../../exports/selection/documents.ts';
@@ -31,6 +32,7 @@ const exportOptions = z.object({
   since: z.string().optional(),
   baseUrl: z.string(),
   timeZone: z.string().optional(),
+  bagInfo: z.array(z.string()).optional(),
   newFields: z.boolean().default(false),
   public: z.boolean().default(false),
   all: z.boolean().default(false),
@@ -41,7 +43,7 @@ export function addExport(program: Command): void {
   const names = exportFormats.map(({ name }) => name);
   const command = program
     .command('export')
-    .summary('export records as CSV, Parquet, search feeds or open standards')
+    .summary('export records as CSV, Parquet, search feeds, open standards or a deposit package')
     .description(
       `Writes the current records of a store into a folder, in one of these formats:\n\n${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nThe folder is written atomically and replaces an earlier export. --public excludes closed documents, items and attachments, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. Search feeds are public unless --all is given.`,
     )
@@ -57,6 +59,11 @@ export function addExport(program: Command): void {
     .option('--new-fields', 'with --since: the OpenSearch index of an upgraded store has the current mapping')
     .option('--base-url <url>', 'URL prefix of OParl object ids', addressFrom, unknownAddress)
     .option('--time-zone <name>', 'time zone of the meetings, for OParl and Popolo (default: UTC)', timeZoneFrom)
+    .option(
+      '--bag-info <label=value>',
+      'a field of bag-info.txt, such as Source-Organization; repeatable',
+      (field: string, fields: string[] = []) => [...fields, field],
+    )
     .addOption(new Option('--public', 'only the public part of each record').conflicts('all'))
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .action(exportRecords);
@@ -65,6 +72,7 @@ export function addExport(program: Command): void {
     ['export --to opensearch --out feed/ --language da', 'writes bulk requests with the public part of Danish minutes'],
     ['export --to opensearch --out feed/ --since 5a1d9c02-118', 'writes the index updates since that cursor'],
     ['export --to akoma-ntoso --out xml/ --body council --from 2020-01-01 --public', 'writes XML for an archive'],
+    ['export --to bagit --out bag/ --bag-info "Source-Organization=City Archive"', 'writes a deposit package'],
   ]);
 }
 
@@ -89,8 +97,11 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   const settings = settingsOf(command);
   const format = exportFormats.find(({ name }) => name === options.to);
   if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${options.to}.`);
-  const store = await openStore(options.store, { create: false });
   const selection = selectionFrom(options, format.publicByDefault);
+  checkSelection(format, selection);
+  const bagInfo = options.bagInfo?.map(parseBagField);
+  if (bagInfo && format.name !== 'bagit') throw new MinutebookError('bad_args', '--bag-info needs --to bagit.');
+  const store = await openStore(options.store, { create: false });
   if (['oparl', 'popolo'].includes(format.name) && !options.timeZone && !settings.quiet && !settings.json)
     notice('Printed times are exported as UTC. Give their zone with --time-zone, such as Europe/Copenhagen.');
   const isIndexUpdate = format.name === 'opensearch' && selection.since !== null;
@@ -102,7 +113,10 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   const { signal } = interruption;
   const counting = startCounting(await countDocuments(store, selection), settings, signal);
   try {
-    const target = { out: options.out, settings: { baseUrl: options.baseUrl, timeZone: options.timeZone, olderIndex } };
+    const target = {
+      out: options.out,
+      settings: { baseUrl: options.baseUrl, timeZone: options.timeZone, olderIndex, bagInfo },
+    };
     const order = {
       store,
       format,
@@ -114,7 +128,7 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
     };
     const summary = await exportStore(order).finally(counting.end);
     if (settings.json) printJson(summary);
-    else if (!settings.quiet) print(summaryText(summary, options.out));
+    else if (!settings.quiet) print(summaryText(summary, options.out, !format.refuses?.since));
   } catch (error) {
     const exitCode = interruption.exitCode();
     if (exitCode === null) throw error;
@@ -130,14 +144,18 @@ function selectionFrom(options: ExportOptions, publicByDefault: boolean): Select
   };
 }
 
-function summaryText(summary: ExportSummary, out: string): string {
-  const { documents, items, removed, passed, withheld, cursor } = summary;
+function summaryText(summary: ExportSummary, out: string, isIncremental: boolean): string {
+  const { documents, items, removed, passed, withheld, cursor, files } = summary;
+  const { included, omitted } = summary.filesWithoutRecord ?? {};
   return [
     `${counted(documents, 'document')} with ${counted(items, 'item')} written to ${out} (${summary.public ? 'public part' : 'everything'}).`,
+    files === undefined ? '' : `The bag has ${counted(files, 'original file')}.`,
+    included ? `${counted(included, 'file')} failed or not yet processed, included without a record.` : '',
+    omitted ? `${counted(omitted, 'file')} failed or not yet processed, left out because of the filter.` : '',
     removed > 0 ? `${counted(removed, 'document')} with deletions.` : '',
     passed > 0 ? `${counted(passed, 'document')} excluded by the filter.` : '',
     withheld ? `${counted(withheld, 'closed part')} withheld; withheld.ndjson gives the reasons.` : '',
-    `Next incremental export: --since ${cursor}`,
+    isIncremental ? `Next incremental export: --since ${cursor}` : '',
   ]
     .filter((line) => line !== '')
     .join('\n');

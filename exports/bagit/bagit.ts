@@ -1,0 +1,87 @@
+// Exports a deposit package: a bag with the originals and all that the store knows about them.
+import { documentAnchor, type LinkEdit } from '../../catalogue/links/edits/repository.ts';
+import { documentState, listDocuments } from '../../pipeline/records/repository.ts';
+import type { Store } from '../../pipeline/store/store.ts';
+import correction from '../../schemas/correction.schema.json' with { type: 'json' };
+import failure from '../../schemas/failure.schema.json' with { type: 'json' };
+import record from '../../schemas/minutes-record.schema.json' with { type: 'json' };
+import profile from '../../schemas/profile.schema.json' with { type: 'json' };
+import type { ExportFormat, ExportSettings, ExportWriter } from '../format.ts';
+import type { OutFolder } from '../output/out-folder.ts';
+import { openBag } from './bag.ts';
+import { dublinCore } from './dublin-core.ts';
+import { openMetadataCsv } from './metadata-csv.ts';
+import { fileWriter, json } from './payload.ts';
+import { readmeText } from './readme.ts';
+
+export const bagit: ExportFormat = {
+  name: 'bagit',
+  summary: 'a BagIt deposit package with originals, records, text and Dublin Core metadata',
+  publicByDefault: false,
+  refuses: {
+    public:
+      'A bag contains the originals and their full text, so it cannot be public. Remove --public to deposit the archive, or run `minutebook publish` for a public version.',
+    since:
+      'A bag cannot be made with --since, because the change feed omits failed files and some stored inputs. Export a full bag, or select meetings with --from and --until.',
+  },
+  open: openDeposit,
+};
+
+const schemas = { 'minutes-record': record, failure, correction, profile };
+
+async function openDeposit(
+  folder: OutFolder,
+  { bagInfo = [] }: ExportSettings,
+  store: Store,
+  signal: AbortSignal,
+): Promise<ExportWriter> {
+  const bag = await openBag(folder, signal);
+  const csv = await openMetadataCsv(folder);
+  const writeFile = fileWriter(store, bag);
+  const files = new Set<string>();
+  const anchors = new Set<string>();
+  const counts = { documents: 0, items: 0 };
+  const addFile = async (id: string): Promise<number> => {
+    files.add(id);
+    const file = await writeFile(await documentState(store, id));
+    await csv.add(dublinCore(file));
+    for (const meeting of file.meetings) {
+      anchors.add(documentAnchor(meeting.id));
+      counts.documents += 1;
+      counts.items += meeting.items;
+    }
+    return file.meetings.length;
+  };
+  const filesWithoutRecord = { included: 0, omitted: 0 };
+  const concernsBag = ({ targets }: LinkEdit): boolean =>
+    targets.some(({ documents }) => documents.some((anchor) => anchors.has(anchor)));
+  let links: readonly LinkEdit[] = [];
+  return {
+    async add({ record: { file } }) {
+      if (!files.has(file.sha256)) await addFile(file.sha256);
+    },
+    remove: async () => undefined,
+    async finish(edits = []) {
+      links = edits;
+    },
+    async seal(selected) {
+      const isFiltered = Object.values(selected.filter).some((value) => value != null);
+      for await (const { id, fileId, record } of listDocuments(store)) {
+        if (id !== fileId || files.has(id)) continue;
+        if (isFiltered) filesWithoutRecord.omitted += record === null ? 1 : 0;
+        // It has a record if it was processed while the export ran.
+        else if ((await addFile(id)) === 0) filesWithoutRecord.included += 1;
+      }
+      for (const [name, schema] of Object.entries(schemas))
+        await bag.add(`data/metadata/schemas/${name}.schema.json`, json(schema));
+      const edits = isFiltered ? links.filter(concernsBag) : links;
+      if (edits.length > 0) await bag.add('data/metadata/link-edits.json', json(edits));
+      await bag.add('data/metadata/metadata.csv', csv.lines());
+      // The other meetings of a selected volume are in the bag too.
+      const passed = Math.max(0, selected.passed + selected.documents - counts.documents);
+      const summary = { ...selected, ...counts, passed, files: files.size, filesWithoutRecord };
+      await bag.close(bagInfo, readmeText(summary), summary);
+      return summary;
+    },
+  };
+}
