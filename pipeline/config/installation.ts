@@ -18,6 +18,7 @@ export const programs = {
   learner: 'apps/server/teaching/child.ts',
   ocr: 'pipeline/ocr/child.ts',
   converter: 'pipeline/sources/sandboxed/child.ts',
+  'pdf-writer': 'pipeline/pdf-output/sandboxed/child.ts',
   query: 'catalogue/query/child.ts',
   indexer: 'catalogue/live/child.ts',
 } as const;

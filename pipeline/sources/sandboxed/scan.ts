@@ -1,7 +1,8 @@
 // Wraps a scan, or the images of a folder, in a PDF: one page per image, with the unchanged file as an attachment.
-// The hash of the output is the document's id, so it depends on the bytes of the scan alone. It is written here, one page
-// at a time, because a PDF library would add its own version and hold all pages in memory.
-import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+// The hash of the output is the document's id, so it depends on the bytes of the scan alone. No PDF library writes it,
+// because that would add its own version and hold all pages in memory.
+import { closeSync, openSync, readFileSync } from 'node:fs';
+import { type PdfFile, startPdf } from '../../pdf-output/objects.ts';
 import { imageFormat } from '../file-kind.ts';
 import type { Operation } from '../messages.ts';
 import { pageError } from '../source.ts';
@@ -10,12 +11,6 @@ import type { PageImage } from './page-image.ts';
 import { pngPage } from './png.ts';
 import { checkSize, problemOf } from './problems.ts';
 import { tiffPages } from './tiff.ts';
-
-interface PdfWriter {
-  /** Writes a dictionary or a stream, and returns a reference to it. */
-  add(entries: string, stream?: Uint8Array): string;
-  finish(pages: readonly string[], catalog: string): void;
-}
 
 interface AddedScan {
   readonly pages: readonly string[];
@@ -43,7 +38,7 @@ const minDpi = 99;
 export function wrapScan(file: Buffer, request: Extract<Operation, { kind: 'wrap' }>, progress: () => void): void {
   const descriptor = openSync(request.output, 'w');
   try {
-    const pdf = startPdf(descriptor, request.maxBytes);
+    const pdf = startPdf(descriptor, { onSize: (size) => checkSize(size, request.maxBytes, 'PDF of the scan') });
     const scans = request.images?.map(({ path, name }, index) => {
       try {
         return addScan(pdf, path, index + 1, progress);
@@ -64,7 +59,7 @@ export function wrapScan(file: Buffer, request: Extract<Operation, { kind: 'wrap
 }
 
 /** `number` is its place among joined images. A joined JPEG is not attached, because its page has the same bytes. */
-function addScan(pdf: PdfWriter, file: Buffer | string, number: number | null, progress: () => void): AddedScan {
+function addScan(pdf: PdfFile, file: Buffer | string, number: number | null, progress: () => void): AddedScan {
   const source = readFileSync(file);
   const format = imageFormat(source);
   if (format === null) throw new Error('it is not a JPEG, PNG or standard TIFF file');
@@ -81,12 +76,12 @@ function addScan(pdf: PdfWriter, file: Buffer | string, number: number | null, p
   return { pages, attachment: { name, reference } };
 }
 
-function addPage(pdf: PdfWriter, image: PageImage): string {
+function addPage(pdf: PdfFile, image: PageImage): string {
   const [width, height] = pageSize(image).map((points) => Math.max(1, points).toFixed(2));
   const pixels = pdf.add(`/Subtype /Image /Width ${image.width} /Height ${image.height} ${image.format}`, image.data);
   const drawing = `${width} 0 0 ${height} 0 0 cm ${orientations[image.orientation] ?? upright} cm /Scan Do`;
   const contents = `/Contents ${pdf.add('', Buffer.from(drawing))} /Resources << /XObject << /Scan ${pixels} >> >>`;
-  return pdf.add(`/Type /Page /Parent 1 0 R /MediaBox [0 0 ${width} ${height}] ${contents}`);
+  return pdf.add(`/Type /Page /Parent ${pdf.tree} /MediaBox [0 0 ${width} ${height}] ${contents}`);
 }
 
 /** In points. The two resolutions of a fax differ. */
@@ -97,34 +92,4 @@ function pageSize({ width, height, dpi, orientation }: PageImage): number[] {
   const isPlausible = x >= minDpi && long >= longSide.min && long <= longSide.max;
   const size = isPlausible ? stated : stated.map((side) => (side * longSide.assumed) / long);
   return orientation >= 5 && orientation <= 8 ? size.reverse() : size;
-}
-
-/** Object 1 is the page tree, which is written after its pages. */
-function startPdf(descriptor: number, maxBytes: number): PdfWriter {
-  const offsets = [0];
-  let size = 0;
-  const write = (...parts: (string | Uint8Array)[]): void => {
-    for (const part of parts) {
-      size += part.length;
-      checkSize(size, maxBytes, 'PDF of the scan');
-      writeFileSync(descriptor, part, 'latin1');
-    }
-  };
-  const add = (entries: string, stream?: Uint8Array, number = offsets.length + 1): string => {
-    offsets[number - 1] = size;
-    if (stream === undefined) write(`${number} 0 obj\n<< ${entries} >>\nendobj\n`);
-    else write(`${number} 0 obj\n<< ${entries} /Length ${stream.length} >>\nstream\n`, stream, '\nendstream\nendobj\n');
-    return `${number} 0 R`;
-  };
-  write('%PDF-1.7\n%\xe2\xe3\xcf\xd3\n');
-  return {
-    add,
-    finish(pages, catalog) {
-      const tree = add(`/Type /Pages /Count ${pages.length} /Kids [${pages.join(' ')}]`, undefined, 1);
-      const root = add(`/Type /Catalog /Pages ${tree} ${catalog}`);
-      const table = offsets.map((offset) => `${String(offset).padStart(10, '0')} 00000 n \n`).join('');
-      const trailer = `trailer\n<< /Size ${offsets.length + 1} /Root ${root} >>\nstartxref\n${size}\n%%EOF\n`;
-      write(`xref\n0 ${offsets.length + 1}\n0000000000 65535 f \n`, table, trailer);
-    },
-  };
 }

@@ -1,0 +1,62 @@
+// Writes words as invisible text at their places on the page, for searching and copying.
+import { displayedBox } from '../../extractors/layout/geometry/logical-pages.ts';
+import { quarterTurn } from '../../extractors/layout/geometry/rotation.ts';
+import type { Layout, Line, PlacedWord } from '../../extractors/layout/model.ts';
+import type { Box } from '../../schemas/pages.ts';
+import { compose, type Matrix } from '../pdf/matrix.ts';
+import { type GlyphlessFont, glyph } from './glyphless-font.ts';
+import { numbers } from './objects.ts';
+
+export interface TextLine {
+  /** Clockwise degrees on the displayed page. */
+  readonly turned: 0 | 90 | 180 | 270;
+  readonly words: readonly { readonly text: string; readonly box: Box }[];
+}
+
+/** The name of the font in a page's resources. */
+export const fontName = 'MinutebookText';
+
+/** In font sizes. Readers take a narrower gap for kerning, and join the words. */
+const minGap = 0.2;
+/** The cosine and sine of each direction. */
+const directions = { 0: [1, 0], 90: [0, 1], 180: [-1, 0], 270: [0, -1] } as const;
+
+/** Some words of a line, on the PDF page as displayed. */
+export function textLineOf(layout: Layout, { page }: Line, words: readonly PlacedWord[]): TextLine {
+  return {
+    turned: quarterTurn(360 + (words[0]?.word.turned ?? 0) - (layout.origins[page - 1]?.turn ?? 0)),
+    words: words.map(({ word }) => ({ text: word.text, box: displayedBox(layout, page, word.box) })),
+  };
+}
+
+/** The operators of a content stream. `toUser` maps the displayed page to user space. */
+export function invisibleText(lines: readonly TextLine[], font: GlyphlessFont, toUser: Matrix): string {
+  return `BT 3 Tr /${fontName} 1 Tf\n${lines.flatMap((line) => lineOperators(line, font, toUser)).join('\n')}\nET`;
+}
+
+function lineOperators({ turned, words }: TextLine, font: GlyphlessFont, toUser: Matrix): string[] {
+  const [cos, sin] = directions[turned];
+  const placed = words.map(({ text, box: [left, top, wide, high] }) => {
+    const [x, y] = [left + wide / 2, top + high / 2];
+    const [length, height] = sin === 0 ? [wide, high] : [high, wide];
+    const printed = text.replace(/\u00AD$/u, '-').replaceAll(/[\p{Cc}\u00AD\uFEFF\uFFFE\uFFFF]/gu, '');
+    return { text: printed, start: x * cos + y * sin - length / 2, middle: y * cos - x * sin, length, height };
+  });
+  // One size for the line, since readers start a new line where the size changes.
+  const size = Math.max(1, placed.map(({ height }) => height).sort((a, b) => a - b)[placed.length >> 1] ?? 0);
+  return placed.flatMap(({ text, start, middle, length }, index) => {
+    if (text === '') return [];
+    const room = (placed[index + 1]?.start ?? Infinity) - start - minGap * size;
+    const advance = Math.max(1, length / 2, Math.min(length, room)) / [...text].length;
+    const baseline = middle + (size * (glyph.ascent + glyph.descent)) / 2000;
+    const inLine: Matrix = [(1000 * advance) / glyph.width, 0, 0, -size, start, baseline];
+    const matrix = compose(toUser, compose([cos, sin, -sin, cos, 0, 0], inLine));
+    return [`${numbers(matrix)} Tm ${font.encode(`${text} `)} Tj`];
+  });
+}
+
+export function inverse([a, b, c, d, e, f]: Matrix): Matrix {
+  const determinant = a * d - b * c;
+  const [ia, ib, ic, id] = [d / determinant, -b / determinant, -c / determinant, a / determinant];
+  return [ia, ib, ic, id, -(ia * e + ic * f), -(ib * e + id * f)];
+}

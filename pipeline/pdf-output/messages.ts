@@ -1,0 +1,70 @@
+// The messages between the sandboxed PDF writer and its parent. Positions are points on the displayed page.
+import * as z from 'zod';
+import type { PageModel } from '../../schemas/pages.ts';
+import type { TextLine } from './invisible-text.ts';
+import type { Description } from './pdfa.ts';
+
+/** Top left, top right, bottom right and bottom left in the direction of reading. It is skewed as the text is. */
+export type Quad = readonly (readonly [x: number, y: number])[];
+
+export interface Redactions {
+  /** Only these areas are taken from the page, and the rest is white. Null for the whole page. */
+  readonly windows: readonly Quad[] | null;
+  /** Grey and labelled, behind the windows. */
+  readonly bands: readonly Quad[];
+  /** Hidden text: painted in the colour around it. */
+  readonly erased: readonly Quad[];
+  /** Grey, over the windows. */
+  readonly closed: readonly Quad[];
+  /** Black. */
+  readonly masked: readonly Quad[];
+}
+
+/** `rotation` includes the turn that OCR found. */
+export type PageShape = Pick<PageModel, 'number' | 'width' | 'height' | 'rotation'>;
+
+export interface RenderRequest {
+  readonly kind: 'render';
+  readonly path: string;
+  readonly page: PageShape;
+  readonly redactions: Redactions;
+  readonly label: string;
+}
+
+export interface LayerPage extends PageShape {
+  readonly lines: readonly TextLine[];
+  /** The page is a scan with a poor text layer, which must go. */
+  readonly replacesLayer: boolean;
+}
+
+export interface SearchableRequest extends Description {
+  readonly kind: 'searchable';
+  readonly path: string;
+  readonly output: string;
+  readonly pages: readonly LayerPage[];
+  /** Of the whole file, as it was read. */
+  readonly pageCount: number;
+  /** Leaves out the pages that are not in `pages`. */
+  readonly isPart: boolean;
+}
+
+export type WriterRequest = RenderRequest | SearchableRequest;
+
+/** Data only, so that the sandbox cannot add PDF syntax to a public file. */
+export const encodedImage = z.strictObject({
+  width: z.int().positive(),
+  height: z.int().positive(),
+  /** RGB in hexadecimal, for deflated indices. Null for a JPEG. */
+  palette: z.hex().max(1_536).nullable(),
+  data: z.base64(),
+});
+export type EncodedImage = z.infer<typeof encodedImage>;
+
+export const writerMessage = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('done'), value: z.unknown().optional() }),
+  z.object({
+    kind: z.literal('failed'),
+    code: z.enum(['malformed', 'encrypted', 'unsupported', 'disk_full']),
+    message: z.string().max(500),
+  }),
+]);

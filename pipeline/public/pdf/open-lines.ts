@@ -1,0 +1,121 @@
+// Decides which printed lines of a meeting are public. If anything is closed, only lines known to be open are.
+import { closedTextTest } from '../../../extractors/access/closed-text.ts';
+import { closuresOf } from '../../../extractors/access/closures.ts';
+import { isOpening, signalOf } from '../../../extractors/access/signals.ts';
+import { withheldItems } from '../../../extractors/access/withheld.ts';
+import { overlap } from '../../../extractors/annotations/spans.ts';
+import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
+import type { FurnitureKind, Layout, Line } from '../../../extractors/layout/model.ts';
+import { linesIn, type Span } from '../../../extractors/text/span.ts';
+import type { Item, MinutesRecord } from '../../../schemas/record.ts';
+import { publicTextOutsideItems } from '../outside-items.ts';
+import type { PublicView } from '../view.ts';
+
+export interface OpenLines {
+  /** Something is closed, so whatever has no words may be closed too. */
+  readonly hasClosed: boolean;
+  readonly lines: ReadonlySet<Line>;
+  /** The open item to which a line belongs. */
+  readonly items: ReadonlyMap<Line, Item>;
+}
+
+/** A volume's index describes its other meetings, and comments are no part of the minutes. */
+const neverOpen: ReadonlySet<FurnitureKind> = new Set(['index', 'comment']);
+/** These belong to the text of their own page. */
+const pageNotes: ReadonlySet<FurnitureKind> = new Set(['footnote', 'margin', 'struck', 'table-header', 'watermark']);
+/** A label such as "Members present:". */
+const label = /^(?:[\p{L}/()]{1,30}:? ?){1,3}$/u;
+
+const spanOf = ({ words }: Line): Span => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 });
+const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/\P{L}/gu, '');
+
+/** `open` is the record of `view`. */
+export function openLinesOf(record: MinutesRecord, view: PublicView, open: MinutesRecord, layout: Layout): OpenLines {
+  const excluded = new Set(layout.furniture.filter(({ kind }) => neverOpen.has(kind)).map(({ line }) => line));
+  const candidates = layout.lines.filter((line) => !excluded.has(line));
+  const items = new Map(open.items.flatMap((item) => itemLines(layout, item).map((line) => [line, item] as const)));
+  const outside = [
+    ...layout.blocks.filter(({ lines }) => lines.some((line) => !items.has(line))),
+    ...layout.furniture.filter(({ line }) => !excluded.has(line)).map(({ line }) => spanOf(line)),
+  ];
+  if (publicTextOutsideItems(record, view, layout.text, outside) !== null)
+    return { hasClosed: false, lines: new Set(candidates), items };
+  const closed = closedLines(record, open, layout);
+  const body = new Set([...items.keys(), ...headerLines(open, layout)]).difference(closed);
+  const furniture = openFurniture(layout, body, closed).filter((line) => isHarmless(line, record));
+  return { hasClosed: true, lines: new Set([...body, ...furniture]), items };
+}
+
+function itemLines(layout: Layout, item: Item): Line[] {
+  const facts = [item, ...item.sections, ...item.decisions, ...item.votes, ...item.attachments];
+  const spans = facts.flatMap(({ evidence }) => evidence).filter(({ end }) => end <= layout.bodyEnd);
+  // Evidence leaves out an item's number, its case number and the headings of its sections.
+  const start = item.evidence[0]?.start ?? Infinity;
+  const end = item.sections.flatMap(({ evidence }) => evidence).reduce((last, span) => Math.max(last, span.end), start);
+  return [...spans, ...(end <= layout.bodyEnd ? [{ start, end }] : [])].flatMap((span) => linesIn(layout, span));
+}
+
+/** The lines of withheld items, of the sections and attachments that the view drops, and of attached closed pages. */
+function closedLines(record: MinutesRecord, open: MinutesRecord, layout: Layout): Set<Line> {
+  const closures = closuresOf(record, layout.text);
+  const isClosed = closedTextTest(record, closures, withheldItems(record, closures));
+  const partsOf = ({ items, attachments }: MinutesRecord) => [
+    ...attachments,
+    ...items.flatMap((item) => [item, ...item.sections, ...item.attachments]),
+  ];
+  const keyOf = (part: ReturnType<typeof partsOf>[number]): string =>
+    'id' in part ? part.id : JSON.stringify(part.evidence);
+  const kept = new Set(partsOf(open).map(keyOf));
+  const dropped = partsOf(record).filter((part) => !kept.has(keyOf(part)));
+  const appended = dropped.flatMap((part) => ('appended' in part && part.appended) || []);
+  const lines = layout.lines.filter((line) => {
+    const [span, page] = [spanOf(line), pdfPageOf(layout, line.page)];
+    if (appended.some(({ pageStart, pageEnd }) => pageStart <= page && page <= pageEnd)) return true;
+    if (span.start >= layout.bodyEnd) return record.review?.closedText.some((text) => overlap(text, span) > 0);
+    return line.words.some(({ start, end }) => isClosed({ start, end, page }));
+  });
+  return new Set([...lines, ...dropped.flatMap(({ evidence }) => evidence.flatMap((span) => linesIn(layout, span)))]);
+}
+
+/** Lines with public facts of the meeting, the labels before them, and agenda entries that repeat an open title. */
+function headerLines(open: MinutesRecord, layout: Layout): Line[] {
+  const { meeting, attendance, attendanceChanges, attachments } = open;
+  const cleared = new Set(Object.entries(meeting).flatMap(([field, value]) => (value === null ? field : [])));
+  const evidence = [
+    ...Object.entries(meeting.evidence).flatMap(([field, list]) => (cleared.has(field) ? [] : (list ?? []))),
+    ...attendance.flatMap((person) => person.evidence.slice(0, 1)),
+    ...[...attendanceChanges, ...attachments].flatMap((fact) => fact.evidence),
+  ];
+  const facts = new Set(evidence.flatMap((span) => linesIn(layout, span)));
+  const titles = new Set(open.items.map(({ title }) => lettersOf(title)).filter(Boolean));
+  const body = layout.blocks.flatMap(({ lines }) => lines);
+  return body.filter((line, index) => {
+    const [previous, next] = [body[index - 1], body[index + 1]];
+    // A short line after a hidden one may be the end of an agenda entry.
+    const standsAlone = line.text.endsWith(':') || previous === undefined || facts.has(previous);
+    const isLabel = next !== undefined && facts.has(next) && standsAlone && label.test(line.text);
+    return (facts.has(line) || isLabel || titles.has(lettersOf(line.text))) && isHarmless(line, open);
+  });
+}
+
+function isHarmless({ text }: Line, { language }: MinutesRecord): boolean {
+  const signal = signalOf(text, language, 'meta');
+  return signal === null || signal.bare || isOpening(signal);
+}
+
+/** A running header may name the item of its page, so it must also be on a page without closed business. */
+function openFurniture(layout: Layout, body: ReadonlySet<Line>, closed: ReadonlySet<Line>): Line[] {
+  const pagesOf = (lines: Iterable<Line>): Set<number> => new Set(Array.from(lines, ({ page }) => page));
+  const hidden = layout.blocks.flatMap(({ lines }) => lines).filter((line) => !body.has(line));
+  const withoutClosed = pagesOf(body).difference(pagesOf(closed));
+  const allOpen = withoutClosed.difference(pagesOf(hidden));
+  const running = layout.furniture.filter(({ kind, line }) => kind === 'running-line' && withoutClosed.has(line.page));
+  const texts = new Set(running.map(({ line }) => lettersOf(line.text)));
+  return layout.furniture
+    .filter(({ kind, line }) => {
+      if (kind === 'running-line') return texts.has(lettersOf(line.text));
+      return kind === 'page-number' || (pageNotes.has(kind) && allOpen.has(line.page));
+    })
+    .map(({ line }) => line)
+    .filter((line) => !closed.has(line));
+}

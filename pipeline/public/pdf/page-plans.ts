@@ -1,0 +1,153 @@
+// Plans the pages of a public PDF: what is shown, what is painted out, and which words form the text layer.
+import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
+import type { FurnitureKind, Layout, Line, PlacedWord } from '../../../extractors/layout/model.ts';
+import type { Box, LayerFinding, PageModel } from '../../../schemas/pages.ts';
+import { ocrLimits } from '../../limits.ts';
+import { type Bounds, intersection } from '../../pdf/matrix.ts';
+import { type TextLine, textLineOf } from '../../pdf-output/invisible-text.ts';
+import type { PageShape, Quad, Redactions } from '../../pdf-output/messages.ts';
+import type { OpenLines } from './open-lines.ts';
+import { cornersOf, geometryOf } from './page-geometry.ts';
+import { runsOf, windowMargin, windowsOf } from './windows.ts';
+
+export interface PagePlan {
+  readonly page: PageShape;
+  readonly redactions: Redactions;
+  readonly lines: readonly TextLine[];
+}
+
+export interface PublicMeeting {
+  readonly layout: Layout;
+  readonly open: OpenLines;
+  /** The canonical text with `█` in place of each masked character. */
+  readonly masked: string;
+  /** The PDF pages on which another meeting ends or begins. */
+  readonly shared: { readonly first: number | null; readonly last: number | null };
+  readonly hasOcr: boolean;
+}
+
+/** In line heights. Accents and italics reach beyond a word's box, and OCR boxes are tight. */
+const paintMargin = 0.15;
+/** Points around hidden words and Redact annotations. */
+const hiddenMargin = 1;
+/** Findings that leave no text unread, even without OCR. */
+const readable: ReadonlySet<LayerFinding | undefined> = new Set([undefined, 'blank', 'hidden-layer'] as const);
+/** Shown where they are open, but no part of the text. */
+const unsearchable: ReadonlySet<FurnitureKind | undefined> = new Set(['struck', 'watermark'] as const);
+
+/** One page at a time. Pages that hold nothing of this meeting are left out. */
+export function* pagePlans(meeting: PublicMeeting): Generator<PagePlan> {
+  const { layout, shared } = meeting;
+  const kinds = new Map(layout.furniture.map(({ kind, line }) => [line, kind]));
+  const body = layout.blocks.flatMap(({ lines }) => lines);
+  const linesOn = Map.groupBy(layout.lines, ({ page }) => page);
+  const hiddenOn = Map.groupBy(layout.hidden, ({ page }) => page);
+  const logicalPages = Map.groupBy(layout.pages, ({ number }) => pdfPageOf(layout, number));
+  for (const model of layout.pdfPages) {
+    const { number, width, height, rotation } = model;
+    const page = { number, width, height, rotation };
+    const logical = (logicalPages.get(number) ?? []).map((part) => part.number);
+    const lines = logical.flatMap((part) => linesOn.get(part) ?? []);
+    const isShared = number === shared.first || number === shared.last;
+    const isForeign = isShared || lines.some((line) => kinds.get(line) === 'index');
+    if (isForeign && lines.every((line) => kinds.has(line)) && layout.pdfPages.length > 1) continue;
+    if (isUnread(model, meeting)) {
+      const bands = [cornersOf([0, 0, width, height])];
+      yield { page, lines: [], redactions: { windows: [], bands, erased: [], closed: [], masked: [] } };
+      continue;
+    }
+    const parts = logical.map((part) => planPart(meeting, part, linesOn.get(part) ?? [], body, kinds));
+    const all = (name: Exclude<keyof Redactions, 'erased'>): Quad[] => parts.flatMap((part) => part[name]);
+    const text = parts.flatMap((part) => part.lines);
+    const shown = lines.flatMap((line) =>
+      textLineOf(layout, line, line.words).words.map(({ box }) => grown(box, -hiddenMargin)),
+    );
+    const hidden = (hiddenOn.get(number) ?? []).map(({ word }) => ({ ...word, bounds: grown(word.box, hiddenMargin) }));
+    // Text that is printed over a hidden word must stay.
+    const erased = hidden.filter(
+      ({ hidden: reason, box }) =>
+        reason !== 'invisible' &&
+        reason !== 'off-page' &&
+        !shown.some((other) => intersection(other, grown(box, -hiddenMargin))),
+    );
+    const blackouts = [
+      ...hidden.filter((word) => word.hidden === 'redacted').map(({ bounds }) => bounds),
+      ...(model.redactionMarks ?? []).map((box) => grown(box, hiddenMargin)),
+    ];
+    const redactions = {
+      windows: meeting.open.hasClosed || isForeign ? all('windows') : null,
+      bands: all('bands'),
+      erased: erased.map(({ bounds }) => cornersOf(bounds)),
+      closed: all('closed'),
+      masked: [...all('masked'), ...blackouts.map(cornersOf)],
+    };
+    yield { page, redactions, lines: text };
+  }
+}
+
+const grown = ([x, y, width, height]: Box, by: number): Bounds => [x - by, y - by, x + width + by, y + height + by];
+
+/** Nothing is known of what such a page says. An image beyond the limit is not rendered, and may have covered text. */
+function isUnread({ failed, layerFinding, images }: PageModel, { hasOcr }: PublicMeeting): boolean {
+  const isTooLarge = images.some((image) => image.pixelWidth * image.pixelHeight > ocrLimits.imageMegapixels * 1e6);
+  return failed !== null || isTooLarge || !(hasOcr || readable.has(layerFinding));
+}
+
+function planPart(
+  meeting: PublicMeeting,
+  number: number,
+  lines: readonly Line[],
+  allBody: readonly Line[],
+  kinds: ReadonlyMap<Line, FurnitureKind>,
+): Record<Exclude<keyof Redactions, 'erased'>, Quad[]> & { lines: TextLine[] } {
+  const { layout, open, masked } = meeting;
+  const geometry = geometryOf(layout, number, lines);
+  const { around, quadOf } = geometry;
+  const isOpen = (line: Line): boolean => open.lines.has(line);
+  const isMasked = ({ start, end }: PlacedWord): boolean => masked.slice(start, end).includes('█');
+  const body = lines.filter((line) => !kinds.has(line));
+  const surroundings = surroundingsOf(meeting, number, body, allBody);
+  const { windows, bands } = windowsOf(layout, { number, body, isOpen, ...surroundings }, geometry);
+  // The box of a watermark spans the text behind it.
+  const printed = lines.filter((line) => kinds.get(line) !== 'watermark');
+  const furniture = printed.filter((line) => kinds.has(line) && isOpen(line));
+  const maskedRuns = lines
+    .filter((line) => isOpen(line) || kinds.get(line) === 'watermark')
+    .flatMap(({ words }) => runsOf(words, (one, next) => isMasked(one) === isMasked(next)))
+    .filter((words) => words.some(isMasked));
+  return {
+    windows: [...windows, ...furniture.map(({ words }) => around(words, windowMargin))].map(quadOf),
+    bands: bands.map(quadOf),
+    closed: printed.filter((line) => !isOpen(line)).map(({ words }) => quadOf(around(words, paintMargin))),
+    masked: maskedRuns.map((words) => quadOf(around(words, paintMargin))),
+    lines: lines
+      .filter((line) => isOpen(line) && !unsearchable.has(kinds.get(line)))
+      .map((line) =>
+        textLineOf(
+          layout,
+          line,
+          line.words.filter((word) => !isMasked(word)),
+        ),
+      ),
+  };
+}
+
+/** What has no words belongs to the line before it. A page without text must lie within one open item. */
+function surroundingsOf(
+  { layout, open, shared }: PublicMeeting,
+  number: number,
+  body: readonly Line[],
+  allBody: readonly Line[],
+): { isOpenAbove: boolean; isOpenBelow: boolean } {
+  const before = allBody.findLast(({ page }) => page < number);
+  const after = allBody.find(({ page }) => page > number);
+  const page = pdfPageOf(layout, number);
+  const isOpen = (line: Line | undefined): boolean => !open.hasClosed || (line !== undefined && open.lines.has(line));
+  const item = before && open.items.get(before);
+  const isWithinItem = item !== undefined && after !== undefined && open.items.get(after) === item;
+  const isKnown = body.length > 0 || !open.hasClosed || isWithinItem;
+  return {
+    isOpenAbove: isKnown && page !== shared.first && (before === undefined || isOpen(before)),
+    isOpenBelow: isKnown && page !== shared.last && isOpen(after),
+  };
+}

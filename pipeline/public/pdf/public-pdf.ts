@@ -1,0 +1,105 @@
+// Builds the public PDF of a meeting from images of its pages and the text of its public view. See docs/pdf.md.
+import { hash } from 'node:crypto';
+import { closeSync, openSync } from 'node:fs';
+import { copyFile, readFile } from 'node:fs/promises';
+import { layOut } from '../../../extractors/layout/lay-out.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import { MinutebookError } from '../../errors.ts';
+import { readMeeting } from '../../inputs/meeting-pages.ts';
+import { optionsOfVersion } from '../../inputs/stored-options.ts';
+import type { Bounds } from '../../pdf/matrix.ts';
+import { bookmarksOf, titleOf } from '../../pdf-output/bookmarks.ts';
+import { addPageImage } from '../../pdf-output/image-object.ts';
+import { encodedImage } from '../../pdf-output/messages.ts';
+import { openPdfWriter, type PdfWriterOptions } from '../../pdf-output/writer.ts';
+import type { Store } from '../../store/store.ts';
+import { textLayerOf } from '../../text-layer/text-layer.ts';
+import { blackOut, maskerFor } from '../masking.ts';
+import { publicView } from '../view.ts';
+import { omissionLabel } from './labels.ts';
+import { openLinesOf } from './open-lines.ts';
+import { type PublicMeeting, pagePlans } from './page-plans.ts';
+
+/** Raise it whenever the same record may give another PDF. */
+export const publicPdfVersion = '1';
+
+export interface PublicPdf {
+  readonly bytes: Uint8Array;
+  /** The original's number of each page. */
+  readonly pages: number[];
+}
+
+/** `record` is the full record. Both methods reject with a MinutebookError or the abort reason. */
+export interface PublicPdfs {
+  build(record: MinutesRecord, version: string): Promise<PublicPdf>;
+  /** Writes the PDF to a file without holding it in memory. */
+  write(record: MinutesRecord, version: string, file: string): Promise<void>;
+  close(): Promise<void>;
+}
+
+export async function openPublicPdfs(store: Store, options: PdfWriterOptions = {}): Promise<PublicPdfs> {
+  const writer = await openPdfWriter(store, options);
+  async function rebuild<Value>(
+    record: MinutesRecord,
+    version: string,
+    use: (file: string, pages: number[]) => Promise<Value>,
+  ): Promise<Value> {
+    const { startPdfA } = await import('../../pdf-output/pdfa.ts');
+    const { meeting, shown } = await readPublicMeeting(store, record, version);
+    const label = omissionLabel(shown.language);
+    return writer.withOriginal(record.file.sha256, async (path, output) => {
+      const pages: number[] = [];
+      const descriptor = openSync(output, 'w');
+      try {
+        const pdf = startPdfA(descriptor);
+        for (const { page, redactions, lines } of pagePlans(meeting)) {
+          const image = await writer.send({ kind: 'render', path, page, redactions, label }, encodedImage);
+          const bounds: Bounds = [0, 0, page.width, page.height];
+          pdf.addPage({ number: page.number, bounds, rotation: 0, lines, ...addPageImage(pdf.objects, image, bounds) });
+          pages.push(page.number);
+        }
+        if (pages.length === 0) throw new MinutebookError('malformed', 'The meeting has no page that can be shown.');
+        pdf.finish({ title: titleOf(shown), language: shown.language, bookmarks: bookmarksOf(shown) });
+      } finally {
+        closeSync(descriptor);
+      }
+      return use(output, pages);
+    });
+  }
+  return {
+    build: (record, version) =>
+      rebuild(record, version, async (file, pages) => ({ bytes: await readFile(file), pages })),
+    write: (record, version, target) => rebuild(record, version, (file) => copyFile(file, target)),
+    close: writer.close,
+  };
+}
+
+async function readPublicMeeting(
+  store: Store,
+  record: MinutesRecord,
+  version: string,
+): Promise<{ meeting: PublicMeeting; shown: MinutesRecord }> {
+  const { pages, range } = await readMeeting(store, record.id);
+  const layout = layOut(pages);
+  if (hash('sha256', layout.text) !== record.extraction.textSha256)
+    throw new MinutebookError(
+      'conflict',
+      'The pages are now read differently than when the record was made. Run minutebook reextract --apply.',
+    );
+  const view = publicView(record, layout.text);
+  const shown = view.record;
+  if (shown === null) throw new MinutebookError('bad_args', 'The whole document is withheld from the public.');
+  const withheld = record.items.filter(({ id }) => !shown.items.some((item) => item.id === id));
+  const areas = textLayerOf(layout, range).index.pages;
+  const meeting = {
+    layout,
+    open: openLinesOf(record, view, shown, layout),
+    masked: blackOut(maskerFor(record, withheld, [layout.text])(layout.text), record.review?.masks ?? []),
+    shared: {
+      first: areas.find(({ before }) => before.length > 0)?.number ?? null,
+      last: areas.find(({ after }) => after.length > 0)?.number ?? null,
+    },
+    hasOcr: (await optionsOfVersion(store, version)).ocr !== 'never',
+  };
+  return { meeting, shown };
+}
