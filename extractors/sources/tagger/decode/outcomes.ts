@@ -58,7 +58,12 @@ export function likelyOutcome({ values }: Candidate, passages: readonly Span[], 
   const total = odds.reduce((a, b) => a + b, 0);
   const share = (group: ReadonlySet<Outcome>): number =>
     outcomes.reduce((sum, outcome, i) => sum + (group.has(outcome) ? (odds[i] ?? 0) / total : 0), 0);
-  const { value = 'unknown', probability } = bestValue(outcomes, odds);
+  // The ways of dropping a motion split their probability, so `unknown` must outweigh them together.
+  const isDecided = share(dropped) > share(new Set(['unknown']));
+  const { value = 'unknown', probability } = bestValue(
+    outcomes,
+    odds.map((own, i) => (isDecided && outcomes[i] === 'unknown' ? 0 : own)),
+  );
   const isDoubtful =
     probability / total < thresholds.minOutcome || (carried.has(value) && share(dropped) > thresholds.maxDropped);
   return isDoubtful ? 'unknown' : value;
