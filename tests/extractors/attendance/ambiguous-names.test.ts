@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { recordOf } from '../recorded.ts';
+import { recordOf, ruleRecordOf } from '../recorded.ts';
 
 it.each([
   ['en', 'Will May'],
@@ -11,6 +11,6 @@ it.each([
 });
 
 it('reports an entry that is not read as a name', async () => {
-  const { issues } = await recordOf('en', 'Anna Holm, The Vu, Ida Berg');
+  const { issues } = await ruleRecordOf('en', 'Anna Holm, The Vu, Ida Berg');
   expect(issues.find(({ code }) => code === 'NAME_UNRESOLVED')?.message).toContain('The Vu');
 });
