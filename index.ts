@@ -4,6 +4,7 @@ export { extract } from './apps/library/extract.ts';
 export { schemas } from './apps/library/schemas.ts';
 export type * from './apps/library/types.ts';
 export type { Change } from './exports/changes/entry.ts';
+export type { PublishReport } from './exports/site/options.ts';
 export type { LimitName, LimitOverrides } from './pipeline/config/limit-overrides.ts';
 export { MinutebookError } from './pipeline/errors.ts';
 export type { Issue, IssueCode } from './schemas/codes.ts';

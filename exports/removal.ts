@@ -9,6 +9,7 @@ import { orCorruption } from '../pipeline/store/faults.ts';
 import { keys } from '../pipeline/store/keys.ts';
 import type { Store } from '../pipeline/store/store.ts';
 import { openChangeFeed } from './changes/feed.ts';
+import { deleteSiteCaches } from './site/documents/cache.ts';
 
 export interface RemovalOptions {
   /** Confirms that the other meetings of a volume go too. */
@@ -32,7 +33,10 @@ export async function removeFiles(store: Store, plans: readonly RemovalPlan[], o
   await orCorruption(feed.head());
   for (const plan of plans) await eraseFromStore(store, plan, options);
   await orCorruption(feed.head());
-  for (const file of catalogueFiles(store, options)) await purgeCatalogue(store, file);
+  for (const file of catalogueFiles(store, options)) {
+    await purgeCatalogue(store, file);
+    deleteSiteCaches(file);
+  }
   for (const { file } of plans) await store.delete(keys.pendingRemoval(file));
 }
 

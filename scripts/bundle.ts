@@ -1,9 +1,9 @@
 // Compiles the package's JavaScript into dist/.
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
 import packageFile from '../package.json' with { type: 'json' };
-import { packageRoot, programs } from '../pipeline/config/installation.ts';
+import { packageRoot, programs, siteAssetsFolder } from '../pipeline/config/installation.ts';
 
 const dist = path.join(packageRoot, 'dist');
 
@@ -49,6 +49,7 @@ export async function bundle(): Promise<void> {
     splitting: true,
     chunkNames: 'chunks/[name]-[hash]',
   });
+  cpSync(siteAssetsFolder, path.join(dist, 'site'), { recursive: true });
   const folders = Object.keys(metafile.inputs).flatMap((input) => packageFolder.exec(input)?.[0] ?? []);
   writeFileSync(path.join(dist, 'THIRD-PARTY-LICENSES.txt'), [...new Set(folders)].map(licenceOf).join('\n\n'));
 }

@@ -17,14 +17,14 @@ export interface Interruption {
 }
 
 /** Starts to listen; until then a signal ends the process as usual. */
-export function listenForInterruption(): Interruption {
+export function listenForInterruption(message = 'Stopping. Finished documents are saved.'): Interruption {
   const controller = new AbortController();
   let first: { name: Signal; at: number } | null = null;
   const onSignal = (name: Signal): void => {
     if (first === null) {
       first = { name, at: performance.now() };
       controller.abort();
-      notice('Stopping. Finished documents are saved. Press Ctrl-C again to stop immediately.');
+      notice(`${message} Press Ctrl-C again to stop immediately.`);
     } else if (performance.now() - first.at > echoWithin) process.exit(exitCodes[name]);
   };
   process.on('SIGINT', onSignal);

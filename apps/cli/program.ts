@@ -50,6 +50,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   },
   'Export and update:': {
     export: async () => (await import('./commands/export.ts')).addExport,
+    publish: async () => (await import('./commands/publish.ts')).addPublish,
     push: async () => (await import('./commands/push.ts')).addPush,
     changes: async () => (await import('./commands/changes.ts')).addChanges,
   },

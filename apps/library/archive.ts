@@ -33,6 +33,12 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
     search: (query, options = {}) => call('search', { archive, query, options }),
     query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),
     changes: (options = {}) => call('changes', { archive, options }),
+    publish: async (out, { signal, logo, ...options } = {}) =>
+      call(
+        'publish',
+        { archive, out: absolutePath(out), options: { ...options, logo: logo && absolutePath(logo) } },
+        { signal },
+      ),
     close,
   };
 }

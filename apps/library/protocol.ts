@@ -1,4 +1,5 @@
 // The messages between the library's client, in the caller's process, and its host process.
+import type { PublishReport } from '../../exports/site/options.ts';
 import type { CorrectionState } from '../../schemas/correction.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -15,6 +16,7 @@ export interface Results {
   search: SearchResult;
   query: Record<string, SqlValue>[];
   changes: ChangePage;
+  publish: PublishReport;
 }
 
 export type Request =

@@ -1,6 +1,7 @@
 // The public types of the library. They are written out so that an internal change cannot alter the API unnoticed.
 
 import type { Change } from '../../exports/changes/entry.ts';
+import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/ocr/languages.ts';
 import type { CorrectionState, Edit } from '../../schemas/correction.ts';
@@ -193,6 +194,8 @@ export interface CorrectOptions {
   readonly revision?: string;
 }
 
+export interface PublishOptions extends SiteOptions, Abortable {}
+
 export interface Archive {
   /** Imports PDFs, scans, ZIP files and folders. A document that fails is reported and does not stop the others. */
   import(paths: string | URL | readonly (string | URL)[], options?: ImportOptions): Promise<ImportReport>;
@@ -208,6 +211,8 @@ export interface Archive {
   query(sql: string, options?: QueryOptions): Promise<Record<string, SqlValue>[]>;
   /** One page of the change feed, oldest first. */
   changes(options?: ChangesOptions): Promise<ChangePage>;
+  /** Writes or updates a public website in the folder `out`. */
+  publish(out: string | URL, options?: PublishOptions): Promise<PublishReport>;
   /** Waits for running calls and frees the archive's resources. An open archive does not keep the program alive. */
   close(): Promise<void>;
 }

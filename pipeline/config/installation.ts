@@ -9,6 +9,12 @@ export const packageRoot: string = path.dirname(createRequire(import.meta.url).r
 /** The compiled review app. */
 export const reviewAppFolder: string = path.join(packageRoot, 'dist', 'review');
 
+/** The style sheet and script of a published site. */
+export const siteAssetsFolder: string = path.join(
+  packageRoot,
+  import.meta.url.endsWith('.ts') ? 'exports/site/assets' : 'dist/site',
+);
+
 /** Modules that are started as a process or thread. The build makes each an entry point. */
 export const programs = {
   cli: 'apps/cli/main.ts',

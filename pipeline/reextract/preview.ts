@@ -15,6 +15,7 @@ import type { Store } from '../store/store.ts';
 export interface Preview {
   /** Address of its store. */
   readonly place: string;
+  readonly store: Store;
   /** Copies a document's PDF, profile pin, inputs, cached pages and cached OCR from the real store. */
   fetch(id: string): Promise<void>;
   /** Copies new cache entries to the real store, unless it is read-only, and deletes the document here. */
@@ -37,6 +38,7 @@ export async function openPreview(store: Store): Promise<Preview> {
   }
   return {
     place,
+    store: preview,
     async fetch(id) {
       await copy(store, preview, keys.original(id));
       const { pin } = await readHistory(store, id);

@@ -72,6 +72,8 @@ export interface ReextractOptions {
   readonly apply: boolean;
   /** Called once for each document, as soon as it is done. */
   onDocument(done: Reextracted): void;
+  /** Without `apply`: called while the document's new records are in the temporary store. */
+  onPreview?(store: Store, outcome: Outcome): Promise<void>;
 }
 
 /** Reuses cached pages and OCR where they are still valid. With `apply`, the new records become current. */
@@ -92,6 +94,7 @@ export async function reextract(options: ReextractOptions): Promise<RunResult> {
         const document = byId.get(outcome.id ?? '');
         if (document === undefined) return;
         const differences = await differencesOf(store, document, result);
+        if (preview !== null) await options.onPreview?.(preview.store, outcome);
         await preview?.release(document.id);
         options.onDocument({ outcome, document, differences });
       },

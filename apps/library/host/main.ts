@@ -4,6 +4,7 @@ import type { CallContext, Request, Response, Results } from '../protocol.ts';
 import { correct, getCorrections } from './corrections.ts';
 import { closeWorkers, extractFile } from './extract.ts';
 import { importPaths } from './import.ts';
+import { publish } from './publish.ts';
 import { getRecord, listChanges, open, queryCatalogue, searchCatalogue } from './read.ts';
 
 const methods: { [Method in keyof Results]: (input: unknown, context: CallContext) => Promise<Results[Method]> } = {
@@ -16,6 +17,7 @@ const methods: { [Method in keyof Results]: (input: unknown, context: CallContex
   search: searchCatalogue,
   query: queryCatalogue,
   changes: listChanges,
+  publish,
 };
 
 /** Milliseconds for a graceful shutdown. */

@@ -1,0 +1,143 @@
+// `minutebook publish`: writes the public view of a store as a static website.
+import { type Command, Option } from 'commander';
+import pc from 'picocolors';
+import type { Run } from '../../../exports/site/documents/sources.ts';
+import {
+  type PublishReport,
+  type ReportedDocument,
+  type SiteOptions,
+  siteLocales,
+} from '../../../exports/site/options.ts';
+import { publishSite } from '../../../exports/site/publish.ts';
+import { keepHeapSmall } from '../../../exports/small-heap.ts';
+import { errorTable } from '../../../pipeline/errors.ts';
+import { openStore } from '../../../pipeline/store/address.ts';
+import { type Counting, startCounting } from '../counting.ts';
+import { addExamples } from '../examples.ts';
+import { listenForInterruption } from '../interruption.ts';
+import { storeOption } from '../options.ts';
+import { settingsOf } from '../settings.ts';
+import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
+
+/** Names listed for one reason. `--json` has all. */
+const maxNames = 10;
+
+/** Shorter steps are not announced. */
+const minAnnounced = 50;
+
+const steps: Readonly<Record<Parameters<Run['startStep']>[0], string>> = {
+  read: 'Reading records',
+  pdf: 'Rebuilding PDFs',
+  pages: 'Updating pages',
+  search: 'Building the search index',
+};
+
+const unreviewedRisk =
+  'With --unreviewed, documents that nobody has checked are published. Closed business that was not detected, and names, addresses or health data in open items, become public and may be copied by search engines.';
+
+export function addPublish(program: Command): void {
+  const command = program
+    .command('publish')
+    .summary('write a public website with search, PDFs and downloads')
+    .description(
+      'Writes a static website of the documents that are reviewed or cleared for publication, without closed business and masked text. It reports what it left out. ' +
+        'A rerun writes only what changed, and deletes what was removed or closed, but no file of yours. Options are not remembered: give the same ones each time.',
+    )
+    .addOption(storeOption())
+    .requiredOption('--out <dir>', 'folder of the site')
+    .option('--title <text>', 'title of the site (default: the name of the organization)')
+    .option('--logo <file>', 'PNG, JPEG or SVG image for the top of each page')
+    .addOption(
+      new Option(
+        '--locale <code>',
+        "language of the site's own text (default: da if most minutes are Danish, otherwise en)",
+      ).choices(siteLocales),
+    )
+    .option('--base-url <url>', 'public address of the site; needed for sitemap.xml')
+    .option('--unreviewed', 'also publish unchecked documents, which may reveal closed business and personal data')
+    .option('--people', 'add a page for each member, with attendance and votes')
+    .option('--no-pdf', 'leave out the rebuilt PDFs')
+    .option('--body <name>', 'only bodies whose name contains these words or this text')
+    .option('--organization <name>', 'only this municipality, company or association')
+    .option('--from <date>', 'only meetings in or after this year, month or day: 2024, 2024-01 or 2024-01-31')
+    .option('--until <date>', 'only meetings in or before this year, month or day')
+    .option('--language <code>', 'only minutes in this language (da, en …)')
+    .action(publish);
+  addExamples(command, [
+    ['publish --out site/', 'publishes the reviewed and cleared documents of ./minutes-store'],
+    [
+      'publish --out site/ --title "Klithede Kommune" --logo arms.svg --base-url https://example.org/minutes/',
+      'adds a title, a logo and a sitemap',
+    ],
+    ['publish --out preview/ --unreviewed --no-pdf', 'writes a quick preview of all documents'],
+  ]);
+}
+
+async function publish(
+  { store: address, out, ...options }: SiteOptions & { store: string; out: string },
+  command: Command,
+): Promise<void> {
+  const settings = settingsOf(command);
+  const store = await openStore(address, { create: false });
+  if (options.unreviewed) notice(`${pc.yellow('warning')} ${unreviewedRisk}`);
+  keepHeapSmall();
+  const { signal, exitCode } = listenForInterruption('Stopping. The site stays as it was.');
+  let counting: Counting | undefined;
+  const startStep: Run['startStep'] = (step, total) => {
+    counting?.end();
+    if (!settings.quiet && total >= (step === 'pdf' ? 2 : minAnnounced)) notice(`${steps[step]} …`);
+    counting = startCounting(total, settings, signal);
+    return counting.add;
+  };
+  try {
+    const run = { store, address, jobs: settings.jobs, signal, startStep };
+    const report = await publishSite(run, out, options).finally(() => counting?.end());
+    const hasErrors = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)].some(
+      ({ message }) => message,
+    );
+    process.exitCode = report.written ? (hasErrors ? errorTable.partial.exitCode : 0) : errorTable.bad_args.exitCode;
+    if (settings.json) printJson(report);
+    else if (!settings.quiet || process.exitCode !== 0) print(reportText(report, out, options));
+  } catch (error) {
+    if (exitCode() === null) throw error;
+    process.exitCode = exitCode() ?? undefined;
+  }
+}
+
+function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions): string {
+  const { published, unreviewed, withheld, reextracted, leftOut, withoutPdf, files } = report;
+  const flags = report.droppedOptions.map((name) => (name === 'pdf' ? '--no-pdf' : `--${name.replace('Url', '-url')}`));
+  return [
+    report.written
+      ? `${counted(published, 'document')} published to ${out}: ${counted(files.written, 'file')} written, ${files.unchanged.toLocaleString('en')} unchanged, ${files.deleted.toLocaleString('en')} deleted.`
+      : `No site was written, because ${leftOut.length > 0 ? 'no document can be published' : 'the store has no documents'}.`,
+    unreviewed > 0 && `Neither reviewed nor cleared: ${counted(unreviewed, 'published document')}.`,
+    withheld > 0 && `${counted(withheld, 'closed item or attachment', 'closed items and attachments')} withheld.`,
+    reextracted > 0 &&
+      `${counted(reextracted, 'outdated record')} extracted again for the site only. Run \`minutebook reextract --apply\` to update the store.`,
+    flags.length > 0 &&
+      `The previous run had ${flags.join(', ')}. Options are not remembered, so the site now lacks their effect.`,
+    report.written && baseUrl === undefined && 'Add --base-url to get a sitemap.',
+    ...leftOut.flatMap(({ reason, count, advice, documents }) => [
+      `\n${counted(count, 'document')} left out (${reason}). ${advice}`,
+      ...namesOf(documents),
+    ]),
+    withoutPdf.length > 0 &&
+      `\n${counted(withoutPdf.length, 'document')} published without a PDF. The next run tries again.`,
+    ...namesOf(withoutPdf),
+  ]
+    .filter(Boolean)
+    .join('\n');
+}
+
+function namesOf(documents: readonly ReportedDocument[]): string[] {
+  const lines = documents
+    .slice(0, maxNames)
+    .map(
+      ({ id, name, message }) =>
+        `  ${pc.dim(id.slice(0, 12))}  ${oneLine(name)}${message ? `: ${oneLine(message, Infinity)}` : ''}`,
+    );
+  return documents.length > maxNames
+    ? [...lines, `  and ${documents.length - maxNames} more; --json lists all`]
+    : lines;
+}

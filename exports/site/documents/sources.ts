@@ -1,0 +1,92 @@
+// Lists the files of a store, and extracts those again whose records cannot be trusted to hide what they must.
+import PQueue from 'p-queue';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { optionsOfVersion } from '../../../pipeline/inputs/stored-options.ts';
+import { documentState, listDocuments, meetingsOf, type RecordRef } from '../../../pipeline/records/repository.ts';
+import { baseVersion, isOutdated, optionsOf } from '../../../pipeline/records/versions.ts';
+import { reextract } from '../../../pipeline/reextract/reextract.ts';
+import { buildWith } from '../../../pipeline/run/run.ts';
+import type { Store } from '../../../pipeline/store/store.ts';
+
+export interface Run {
+  readonly store: Store;
+  /** What the store was opened with. */
+  readonly address: string;
+  readonly jobs: number;
+  readonly signal: AbortSignal;
+  /** Announces a step, and returns a function to call after each of its `total` units. */
+  startStep(step: 'read' | 'pdf' | 'pages' | 'search', total: number): () => void;
+}
+
+export interface StoredFile {
+  readonly id: string;
+  /** Null if the store lacks the PDF. */
+  size: number | null;
+  /** The current records of its meetings. */
+  readonly records: RecordRef[];
+  /** A record comes from an earlier release, or lacks the latest correction or metadata. */
+  isOutdated: boolean;
+  /** The number of its stored inputs. */
+  revision: number;
+}
+
+export const currentVersion: string = buildWith(defaultConfiguration).version;
+
+export async function listFiles({ store, signal }: Run): Promise<Map<string, StoredFile>> {
+  const files = new Map<string, StoredFile>();
+  for await (const { id, fileId, record, records, originalSize, history } of listDocuments(store)) {
+    signal.throwIfAborted();
+    const file = files.get(fileId) ?? { id: fileId, size: null, records: [], isOutdated: false, revision: 0 };
+    files.set(fileId, file);
+    if (id === fileId) Object.assign(file, { size: originalSize, revision: history.revision });
+    if (record === null) continue;
+    file.records.push(record);
+    file.isOutdated ||= isOutdated(record.version, currentVersion) || !records.has(baseVersion(record.version));
+  }
+  return files;
+}
+
+/** The new records of a file in a temporary store, or why there are none. */
+export type Reextraction =
+  | { readonly store: Store; readonly records: readonly RecordRef[] }
+  | { readonly error: string };
+
+/** Extracts each file with the options of its import, and calls `visit` for one at a time. No stored record changes. */
+export async function visitReextracted(
+  run: Run,
+  files: readonly StoredFile[],
+  visit: (file: StoredFile, result: Reextraction) => Promise<void>,
+): Promise<void> {
+  const visits = new PQueue({ concurrency: 1 });
+  const failed = new AbortController();
+  const signal = AbortSignal.any([run.signal, failed.signal]);
+  const versionOf = ({ records }: StoredFile): string => records[0]?.version ?? currentVersion;
+  for (const file of files) if (file.size === null) await visit(file, { error: 'The store lacks its PDF.' });
+  const complete = files.filter(({ size }) => size !== null);
+  for (const group of Map.groupBy(complete, (file) => optionsOf(versionOf(file))).values()) {
+    const byId = new Map(group.map((file) => [file.id, file]));
+    const { stop } = await reextract({
+      store: run.address,
+      documents: group.map(({ id, size }) => ({ id, name: `${id}.pdf`, size: size ?? 0, version: null, records: [] })),
+      configuration: await optionsOfVersion(run.store, group.map(versionOf)[0]),
+      jobs: run.jobs,
+      signal,
+      apply: false,
+      onDocument: () => undefined,
+      async onPreview(store, { id, fault }) {
+        const file = byId.get(id ?? '');
+        if (file === undefined || signal.aborted) return;
+        const visitFile = async (): Promise<void> => {
+          const state = await documentState(store, file.id);
+          if (state.record === null) return visit(file, { error: fault?.message ?? 'It could not be read.' });
+          const meetings = await meetingsOf(store, state, baseVersion(state.record.version));
+          return visit(file, { store, records: meetings.flatMap(({ record }) => record ?? []) });
+        };
+        await visits.add(visitFile).catch((error: unknown) => failed.abort(error));
+      },
+    });
+    signal.throwIfAborted();
+    if (stop !== null) throw new MinutebookError(stop.code, stop.message);
+  }
+}

@@ -1,0 +1,125 @@
+// Brings the cache of a site up to date. Only changed files are read, and only published documents are linked.
+import type { DatabaseSync } from 'node:sqlite';
+import { deflateRawSync } from 'node:zlib';
+import { inTransaction } from '../../../catalogue/database.ts';
+import { insertInto } from '../../../catalogue/inserts.ts';
+import type { Placement } from '../../../catalogue/links/bodies/writing.ts';
+import { readEdits } from '../../../catalogue/links/edits/repository.ts';
+import { relink } from '../../../catalogue/links/relinking.ts';
+import { signatureWriter } from '../../../catalogue/links/signature.ts';
+import { hasRepeatedIds, recordRows } from '../../../catalogue/rows/record-rows.ts';
+import { recordTables } from '../../../catalogue/tables/tables.ts';
+import { documentDescriber } from '../../../pipeline/records/backlog.ts';
+import { documentState, type RecordRef, readRecord } from '../../../pipeline/records/repository.ts';
+import { orCorruption } from '../../../pipeline/store/faults.ts';
+import type { Store } from '../../../pipeline/store/store.ts';
+import { shortId } from '../paths.ts';
+import { digestOf, keyOf } from '../version.ts';
+import { type Criteria, judge, type Verdict } from './selection.ts';
+import { currentVersion, type Run, type StoredFile, visitReextracted } from './sources.ts';
+
+export async function updateCache(
+  db: DatabaseSync,
+  run: Run,
+  files: ReadonlyMap<string, StoredFile>,
+  criteria: Criteria,
+): Promise<void> {
+  const fingerprintOf = ({ records, revision, isOutdated }: StoredFile): string =>
+    keyOf(criteria, revision, isOutdated && currentVersion, ...records.map(({ key, size }) => [key, size]));
+  const rows = db.prepare('SELECT id, fingerprint FROM site_files').all();
+  const known = new Map(rows.map(({ id, fingerprint }) => [String(id), fingerprint]));
+  const incoming = [...files.values()].filter((file) => known.get(file.id) !== fingerprintOf(file));
+  const outgoing = [...known.keys()].filter((id) => !files.has(id)).concat(incoming.map(({ id }) => id));
+  const edits = await readEdits(run.store);
+  const editsChanged = db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== keyOf(edits);
+  if (outgoing.length === 0 && !editsChanged) return;
+  await inTransaction(db, async () => {
+    const stale = deleteFiles(db, outgoing, editsChanged);
+    const write = verdictWriter(db);
+    const addFile = db.prepare('INSERT INTO site_files VALUES (?, ?)');
+    await judgeFiles(run, incoming, criteria, (file, verdicts) => {
+      // A repair need not change the fingerprint, so a file with an error is read again by every run.
+      addFile.run(file.id, verdicts.some(({ message }) => message !== undefined) ? '' : fingerprintOf(file));
+      for (const verdict of verdicts) write(file, verdict);
+    });
+    relink(db, edits, stale);
+    db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(keyOf(edits));
+  });
+}
+
+/** Returns the places whose links must be recomputed. */
+function deleteFiles(db: DatabaseSync, files: readonly string[], relinkAll: boolean): Placement[] {
+  const ids = JSON.stringify(files);
+  const documents = 'SELECT id FROM site_documents WHERE file IN (SELECT value FROM json_each(?))';
+  const stale = db
+    .prepare(`SELECT scope, body_id, date FROM meetings WHERE ? OR id IN (${documents})`)
+    .all(Number(relinkAll), ids);
+  db.prepare(`DELETE FROM documents WHERE id IN (${documents})`).run(ids);
+  db.prepare('DELETE FROM site_files WHERE id IN (SELECT value FROM json_each(?))').run(ids);
+  return stale;
+}
+
+async function judgeFiles(
+  run: Run,
+  files: readonly StoredFile[],
+  criteria: Criteria,
+  onFile: (file: StoredFile, verdicts: readonly Verdict[]) => void,
+): Promise<void> {
+  const { store } = run;
+  const advance = run.startStep('read', files.length);
+  const describe = documentDescriber(store);
+  const outdated: StoredFile[] = [];
+  const judgeAll = (source: Store, { records }: { records: readonly RecordRef[] }): Promise<Verdict[]> =>
+    Array.fromAsync(records, (ref) => judge(source, ref, criteria));
+  for (const file of files) {
+    run.signal.throwIfAborted();
+    const verdicts = await judgeAll(store, file);
+    if (verdicts.length === 0) {
+      const { id, name } = await describe(await documentState(store, file.id));
+      verdicts.push({ id, name, reason: 'no-record' });
+    }
+    if (file.isOutdated && verdicts.some((verdict) => 'content' in verdict)) outdated.push(file);
+    else {
+      onFile(file, verdicts);
+      advance();
+    }
+  }
+  await visitReextracted(run, outdated, async (file, result) => {
+    const stored = await orCorruption(readRecord(store, file.records[0] ?? null));
+    const name = stored instanceof Error || stored === null ? `${shortId(file.id)}.pdf` : stored.record.file.name;
+    const verdicts: Verdict[] =
+      'error' in result
+        ? [{ id: file.id, name, reason: 'outdated', message: result.error }]
+        : await judgeAll(result.store, result);
+    onFile(
+      file,
+      verdicts.map((verdict) => ({ ...verdict, name })),
+    );
+    advance();
+  });
+}
+
+function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) => void {
+  const leaveOut = db.prepare('INSERT INTO site_documents (id, file, name, reason, message) VALUES (?, ?, ?, ?, ?)');
+  const publish = db.prepare('INSERT INTO site_documents VALUES (?, ?, ?, NULL, NULL, ?, ?, ?, ?, ?, ?, ?)');
+  const addContent = db.prepare('INSERT INTO site_contents VALUES (?, ?)');
+  const inserts = recordTables.map((table) => [table.name, insertInto(db, table)] as const);
+  const writeSignature = signatureWriter(db);
+  return (file, verdict) => {
+    const document = [verdict.id, file.id, verdict.name];
+    if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
+    const { version, cleared, reviewed, content } = verdict;
+    const { record, withheldItems, withheldAttachments, text } = content;
+    const rows = recordRows(record, version, '');
+    if (hasRepeatedIds(rows)) return void leaveOut.run(...document, 'damaged', 'It uses one id for two entries.');
+    for (const [table, insert] of inserts) insert(rows[table]);
+    writeSignature(record);
+    const json = JSON.stringify(content);
+    const size = [...text, ...rows.sections.map((row) => row.text), ...rows.items.map((row) => row.title)].join()
+      .length;
+    const flags = [cleared, reviewed, file.isOutdated].map(Number);
+    const withheld = withheldItems.length + withheldAttachments;
+    publish.run(...document, version, ...flags, withheld, digestOf(`${reviewed} ${json}`), size);
+    addContent.run(verdict.id, deflateRawSync(json, { level: 1 }));
+  };
+}

@@ -1,0 +1,71 @@
+// The options and the report of `publish`, which the CLI and the library share.
+
+export const siteLocales = ['da', 'en'] as const;
+export type SiteLocale = (typeof siteLocales)[number];
+
+/** None of them is remembered from an earlier run. */
+export interface SiteOptions {
+  /** Default: the name of the organization, if there is only one. */
+  readonly title?: string | undefined;
+  /** Path of a PNG, JPEG or SVG file. */
+  readonly logo?: string | undefined;
+  /** Language of the site's own text. Default: Danish if most of the minutes are, otherwise English. */
+  readonly locale?: SiteLocale | undefined;
+  /** The public address of the site. Without it there is no sitemap. */
+  readonly baseUrl?: string | undefined;
+  /** Also publishes the documents that are neither reviewed nor cleared. */
+  readonly unreviewed?: boolean | undefined;
+  /** Adds a page for each member. */
+  readonly people?: boolean | undefined;
+  /** Default: true. */
+  readonly pdf?: boolean | undefined;
+  readonly body?: string | undefined;
+  readonly organization?: string | undefined;
+  readonly from?: string | undefined;
+  readonly until?: string | undefined;
+  readonly language?: string | undefined;
+}
+
+export type LeftOutReason =
+  | 'not-cleared'
+  | 'closed-document'
+  | 'mask-unanchored'
+  | 'superseded'
+  | 'filtered'
+  | 'no-record'
+  | 'damaged'
+  | 'outdated';
+
+export interface ReportedDocument {
+  readonly id: string;
+  /** File name at import. */
+  readonly name: string;
+  /** The error, if there was one. */
+  readonly message?: string;
+}
+
+export interface LeftOut {
+  readonly reason: LeftOutReason;
+  readonly advice: string;
+  readonly count: number;
+  readonly documents: readonly ReportedDocument[];
+}
+
+/** It names closed documents, so it is never written into the site. */
+export interface PublishReport {
+  /** False if there was nothing to publish and no earlier site to empty. */
+  readonly written: boolean;
+  readonly published: number;
+  /** Published documents that are neither reviewed nor cleared. */
+  readonly unreviewed: number;
+  /** Closed items and attachments of the published documents. */
+  readonly withheld: number;
+  /** Published documents whose stored record is outdated, and was extracted again for the site. */
+  readonly reextracted: number;
+  readonly leftOut: readonly LeftOut[];
+  /** Published without a PDF, because it could not be rebuilt. */
+  readonly withoutPdf: readonly ReportedDocument[];
+  readonly files: { readonly written: number; readonly unchanged: number; readonly deleted: number };
+  /** Options that the previous run had and this one lacks. */
+  readonly droppedOptions: readonly string[];
+}

@@ -1,0 +1,138 @@
+// One item of a meeting: its text as printed, with decisions and votes set off.
+import type { Attachment, BallotOption, Decision, Item, Section, Vote } from '../../../schemas/record.ts';
+import type { Meeting } from '../documents/archive.ts';
+import { type Html, html, joined, type Part } from './html.ts';
+import { langOf, outcomeBadges, paragraphs, sourceLabel } from './layout.ts';
+import type { Site } from './site.ts';
+
+export interface ItemLinks {
+  readonly anchor: string;
+  readonly matter: string | null;
+  readonly pdf: { readonly href: string; readonly page: number } | null;
+}
+
+/** Lines of a section, and the decisions that are printed in them. */
+interface Passage {
+  readonly lines: string[];
+  readonly decisions: Decision[];
+}
+
+export function itemSection(site: Site, meeting: Meeting, item: Item, { anchor, matter, pdf }: ItemLinks): Html {
+  const { text } = site;
+  const lang = langOf(meeting);
+  const level = item.level > 1 ? 3 : 2;
+  const heading = (content: Part, attributes: Part): Html =>
+    html`<h${level + 1} class="part" ${attributes}>${content}</h${level + 1}>\n`;
+  const [decisions, votes] = [new Set(item.decisions), new Set(item.votes)];
+  const box = ({ lines, decisions: own }: Passage): Html => {
+    const ownVotes = item.votes.filter((vote) => own.some((one) => one.votes.includes(vote.id)) && votes.delete(vote));
+    const badges = outcomeBadges(
+      site,
+      own.map(({ outcome }) => outcome),
+    );
+    return html`<div class="decision"><p class="label"><strong>${text.decision}</strong> ${badges} ${sourceLabel(site, meeting)}</p>
+<div class="text" ${lang}>${paragraphs(lines)}</div>${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
+  };
+  const sections = item.sections
+    .filter((section) => !isShownElsewhere(section, item))
+    .map((section) => [
+      section.heading !== null && heading(section.heading, lang),
+      passagesOf(section, decisions).map((passage) =>
+        passage.decisions.length > 0
+          ? box(passage)
+          : html`<div class="text" ${lang}>${paragraphs(passage.lines)}</div>`,
+      ),
+    ]);
+  const otherDecisions = [...decisions].map((decision) => box({ lines: [decision.text], decisions: [decision] }));
+  const details = joined(
+    [
+      item.caseNumber !== null && html`<span>${text.caseNumber} ${item.caseNumber}</span>`,
+      matter !== null && html`<a class="screen" href="${matter}">${text.followMatter}</a>`,
+      pdf !== null && html`<a href="${pdf.href}#page=${pdf.page}">${text.pdfPage(pdf.page)}</a>`,
+    ],
+    ' ',
+  );
+  return html`<section class="item level-${level}" id="${anchor}">
+<h${level} ${lang}>${item.number !== null && html`<span class="number">${item.number}</span> `}<span>${item.title}</span></h${level}>
+${details.html !== '' && html`<p class="details">${details}</p>`}
+${sections}${otherDecisions}${[...votes].map((vote) => voteBox(site, meeting, vote))}
+${item.attachments.length > 0 && [heading(text.attachments, null), attachmentList(meeting, item.attachments)]}</section>\n`;
+}
+
+/** The case number, and a printed list that holds little but the names of the attachments. */
+function isShownElsewhere({ role, heading, text }: Section, { caseNumber, attachments }: Item): boolean {
+  if (heading === null && text === caseNumber) return true;
+  return role === 'attachments' && attachments.length > 0 && text.split('\n').length <= attachments.length;
+}
+
+const compact = (text: string): string => text.replaceAll(/\s/g, '');
+
+/** Splits a section at the lines that hold decisions, and takes those decisions out of `unplaced`. */
+function passagesOf(section: Section, unplaced: Set<Decision>): Passage[] {
+  const lines = section.text.split('\n');
+  const whole = compact(section.text);
+  let from = 0;
+  const spans = [...unplaced].flatMap((decision) => {
+    const [wanted, [place]] = [compact(decision.text), decision.evidence];
+    const isHere =
+      place === undefined || section.evidence.some(({ start, end }) => start < place.end && place.start < end);
+    // "Approved." can occur several times, so the search begins where the evidence points.
+    const offset = compact(
+      section.text.slice(0, Math.max(0, (place?.start ?? 0) - (section.evidence[0]?.start ?? 0))),
+    ).length;
+    const start = whole.startsWith(wanted, offset) ? offset : whole.indexOf(wanted, from);
+    if (!isHere || start < 0 || wanted === '') return [];
+    unplaced.delete(decision);
+    from = start + wanted.length;
+    return [{ decision, start, end: from }];
+  });
+  if (section.role === 'decision' && spans.length === 1)
+    return [{ lines, decisions: spans.map(({ decision }) => decision) }];
+  const passages: Passage[] = [];
+  let end = 0;
+  for (const line of lines) {
+    const start = end;
+    end += compact(line).length;
+    const decisions = spans.filter((span) => span.start < end && start < span.end).map(({ decision }) => decision);
+    const last = passages.at(-1);
+    const continues =
+      decisions.length === 0 ? last?.decisions.length === 0 : decisions.some((one) => last?.decisions.includes(one));
+    if (last === undefined || !continues) passages.push({ lines: [line], decisions });
+    else {
+      last.lines.push(line);
+      last.decisions.push(...decisions.filter((one) => !last.decisions.includes(one)));
+    }
+  }
+  return passages;
+}
+
+function voteBox(site: Site, meeting: Meeting, vote: Vote): Part {
+  const { text } = site;
+  const lang = langOf(meeting);
+  const counts: Partial<Record<BallotOption, number | null>> = vote.counts;
+  const tally = (Object.keys(text.ballots) as BallotOption[]).map((option) => {
+    const ballots = vote.ballots.filter((ballot) => ballot.option === option);
+    const names = ballots.map(({ name, party }) => (party === null || party === name ? name : `${name} (${party})`));
+    const count = counts[option] ?? null;
+    if (count === null && names.length === 0) return null;
+    return html`<div><dt>${text.ballots[option]}</dt><dd>${count !== null && html`<strong>${count}</strong> `}<span ${lang}>${names.join(', ')}</span></dd></div>`;
+  });
+  const movers = (['mover', 'seconder'] as const).map(
+    (role) => vote[role] !== null && html`<div><dt>${text[role]}</dt><dd ${lang}>${vote[role]}</dd></div>`,
+  );
+  const rows = joined([...movers, ...tally], '');
+  const result =
+    vote.result !== null && html`<span class="badge ${vote.result}">${text.voteResults[vote.result]}</span>`;
+  const majority = vote.majority === 'unanimous' && html`<span class="badge">${text.unanimous}</span>`;
+  if (rows.html === '' && !result && !majority) return null;
+  return html`<div class="vote"><p class="label"><strong>${text.vote}</strong> ${result} ${majority} ${sourceLabel(site, meeting)}</p>
+${vote.motion !== null && html`<p class="motion" ${lang}>${vote.motion}</p>`}${rows.html !== '' && html`<dl class="facts">${rows}</dl>`}</div>\n`;
+}
+
+export function attachmentList(meeting: Meeting, attachments: readonly Attachment[]): Html {
+  const entries = attachments.map(({ name, url }) => {
+    const isLink = url !== null && /^https?:\/\/[^█]+$/i.test(url);
+    return html`<li>${isLink ? html`<a href="${url}" rel="nofollow noreferrer">${name}</a>` : name}</li>`;
+  });
+  return html`<ul class="attachments" ${langOf(meeting)}>${entries}</ul>\n`;
+}

@@ -1,0 +1,125 @@
+// The pages for browsing: the home page, and the meetings and matters of each body and year.
+import type { Body, Meeting } from '../documents/archive.ts';
+import type { SiteFile } from '../folder/site-folder.ts';
+import { paths, undated } from '../paths.ts';
+import { keyOf } from '../version.ts';
+import { type Html, html, joined, type Part } from './html.ts';
+import { bodyLabel, kindLabel, langOf, listPages, page } from './layout.ts';
+import type { Matter } from './matter.ts';
+import type { Site } from './site.ts';
+
+/** Meetings on the home page and on the page of a body. */
+const latestCount = 8;
+
+export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter[]>): Promise<void> {
+  const { folder, text } = site;
+  const keyFor = (path: string, meetings: readonly Meeting[]): string =>
+    keyOf(path, site.key, ...meetings.map(({ digest, body }) => [digest, body]));
+  const yearTitle = (year: string): string => (year === undated ? text.undated : text.meetingsIn(year));
+  folder.add('home', [homePage(site)]);
+  for (const [year, meetings] of site.years) {
+    const head = { path: paths.year(year), title: yearTitle(year) };
+    await folder.update(keyFor(head.path, meetings), () =>
+      listPages(site, head, meetings, (some) => meetingList(site, '../', some)),
+    );
+  }
+  for (const [body, meetings] of site.bodies) {
+    const [latest] = meetings;
+    if (latest === undefined) continue;
+    const label = bodyLabel(site, latest);
+    const headOf = (name: string, title: string) => ({
+      path: paths.body(body.key, name),
+      title: `${site.bodyName(body)}: ${title}`,
+      heading: html`<p class="kicker">${label}</p><h1>${title}</h1>`,
+      parents: [[paths.body(body.key), label] as const],
+    });
+    for (const [year, ofYear] of Map.groupBy(meetings, ({ year }) => year)) {
+      const head = headOf(year, yearTitle(year));
+      await folder.update(keyFor(head.path, ofYear), () =>
+        listPages(site, head, ofYear, (some) => agendaList(site, some)),
+      );
+    }
+    const own =
+      matters.get(body)?.sort((one, other) => (other.meeting.date ?? '').localeCompare(one.meeting.date ?? '')) ?? [];
+    const matterPages =
+      own.length === 0 ? [] : listPages(site, headOf('matters', text.matters), own, (some) => matterList(site, some));
+    folder.add(keyOf('matters', body.key), matterPages);
+    folder.add(keyOf('body', body.key), [bodyPage(site, latest, meetings, own.length > 0)]);
+  }
+}
+
+function homePage(site: Site): SiteFile {
+  const { text, archive } = site;
+  const content = html`<p class="lead">${text.homeLead}</p>
+<form class="query" action="${paths.search}" role="search"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></form>
+<div class="columns"><section><h2>${text.bodies}</h2>${bodyList(site)}</section>
+<section><h2>${text.latest}</h2>${meetingList(site, '', archive.meetings.slice(0, latestCount))}
+<h2>${text.years}</h2>${yearLinks(site, [...site.years.keys()], paths.year)}</section></div>`;
+  return page(
+    site,
+    { path: paths.home, title: text.homeTitle },
+    archive.meetings.length > 0 ? content : html`<p>${text.empty}</p>`,
+  );
+}
+
+/** For a page at the root. */
+export function bodyList(site: Site): Html {
+  const entries = [...site.bodies].map(([body, meetings]) => {
+    const years = meetings.map(({ year }) => year).filter((year) => year !== undated);
+    const period = [...new Set([years.at(-1), years[0]])].join('–');
+    const label = meetings.slice(0, 1).map((latest) => bodyLabel(site, latest));
+    return html`<li><a href="${paths.body(body.key)}">${label}</a> <small>${joined([site.text.meetingCount(meetings.length), period])}</small></li>\n`;
+  });
+  return html`<ul class="rows">${entries}</ul>`;
+}
+
+function yearLinks(site: Site, years: readonly string[], linkOf: (year: string) => string, more: Part = null): Html {
+  return html`<ul class="links">${years.map((year) => html`<li><a href="${linkOf(year)}">${site.year(year)}</a></li>`)}${more}</ul>`;
+}
+
+function bodyPage(site: Site, latest: Meeting, meetings: readonly Meeting[], hasMatters: boolean): SiteFile {
+  const { text } = site;
+  const { key, name, organization } = latest.body;
+  const lang = name !== null && langOf(latest);
+  const heading = html`${organization !== null && html`<p class="kicker" ${lang}>${organization}</p>`}<h1 ${lang}>${name ?? text.otherMeetings}</h1>`;
+  const years = [...new Set(meetings.map(({ year }) => year))];
+  const content = html`<p class="lead">${text.meetingCount(meetings.length)}</p>
+${yearLinks(site, years, (year) => `${year}.html`, hasMatters && html`<li><a href="matters.html">${text.mattersOfBody}</a></li>`)}
+<h2>${text.latest}</h2>${agendaList(site, meetings.slice(0, latestCount))}`;
+  return page(site, { path: paths.body(key), title: site.bodyName(latest.body), heading }, content);
+}
+
+function meetingList(site: Site, root: string, meetings: readonly Meeting[]): Html {
+  const entries = meetings.map(
+    (meeting) =>
+      html`<li><a href="${root}${paths.meeting(meeting.id)}">${bodyLabel(site, meeting)}</a> <small>${site.date(meeting.date)}${kindLabel(site, meeting)}</small></li>\n`,
+  );
+  return html`<ul class="rows">${entries}</ul>`;
+}
+
+/** With the titles of the items, so that a reader without JavaScript can find one in the page. */
+function agendaList(site: Site, meetings: readonly Meeting[]): Html {
+  const entries = meetings.map((meeting) => {
+    const items = site.itemsOf(meeting.id).filter(({ level }) => level === 1);
+    const titles = items.map(
+      ({ link, number, title }) =>
+        html`<li><a href="../../${link}"><span class="number">${number}</span> <span>${title}</span></a></li>`,
+    );
+    return html`<li><p><a href="../../${paths.meeting(meeting.id)}">${site.date(meeting.date)}</a>${kindLabel(site, meeting)}</p>
+${items.length > 0 && html`<ol class="agenda" ${langOf(meeting)}>${titles}</ol>`}</li>\n`;
+  });
+  return html`<ul class="rows dated">${entries}</ul>`;
+}
+
+function matterList(site: Site, matters: readonly Matter[]): Html {
+  const { text } = site;
+  const entries = matters.map(({ path, title, number, meeting, meetingCount }) => {
+    const details = [
+      number && `${text.caseNumber} ${number}`,
+      text.meetingCount(meetingCount),
+      site.date(meeting.date),
+    ];
+    return html`<li><a href="../../${path}" ${langOf(meeting)}>${title}</a> <small>${joined(details)}</small></li>\n`;
+  });
+  return html`<ul class="rows">${entries}</ul>`;
+}

@@ -1,0 +1,94 @@
+// The page of each matter: its items across meetings and bodies.
+import { textOrNull } from '../../../catalogue/links/values.ts';
+import type { Outcome } from '../../../schemas/record.ts';
+import type { Body, Meeting } from '../documents/archive.ts';
+import type { SiteFile } from '../folder/site-folder.ts';
+import { paths } from '../paths.ts';
+import { keyOf } from '../version.ts';
+import { html, joined } from './html.ts';
+import { bodyLabel, kindLabel, langOf, outcomeBadges, page, paragraphs, sourceLabel } from './layout.ts';
+import type { Site } from './site.ts';
+
+export interface Matter {
+  readonly path: string;
+  readonly title: string;
+  readonly number: string | null;
+  /** Of its latest item. */
+  readonly meeting: Meeting;
+  readonly meetingCount: number;
+}
+
+/** Null for a masked case number, which may be that of several cases. */
+export function matterPath(site: Site, caseId: string): string | null {
+  if (caseId.includes('█')) return null;
+  // A case without a number is named after its first item, whose link is more stable than its id.
+  const [, item, document] = /\/(([0-9a-f]{64})\.i\d+)$/.exec(caseId) ?? [];
+  return paths.matter((document && site.itemsOf(document).find(({ id }) => id === item)?.link) ?? caseId);
+}
+
+/** Returns the matters of each body. */
+export async function addMatterPages(site: Site): Promise<ReadonlyMap<Body, Matter[]>> {
+  const { db, byId } = site.archive;
+  const byBody = new Map([...site.bodies.keys()].map((body): [Body, Matter[]] => [body, []]));
+  const cases = db.prepare(
+    `SELECT c.id, c.number, c.title, group_concat(i.id ORDER BY m.date NULLS LAST, m.start_time, m.id, i.position) AS items
+      FROM cases c JOIN items i ON i.case_id = c.id JOIN meetings m ON m.id = i.meeting GROUP BY c.id ORDER BY c.id`,
+  );
+  const render = matterRenderer(site);
+  for (const row of cases.iterate()) {
+    const path = matterPath(site, String(row.id));
+    const steps = String(row.items)
+      .split(',')
+      .flatMap((item) => {
+        const meeting = byId.get(item.slice(0, item.indexOf('.')));
+        return meeting ? [{ item, meeting }] : [];
+      });
+    const meetings = [...new Set(steps.map(({ meeting }) => meeting))];
+    const meeting = meetings.at(-1);
+    if (path === null || meeting === undefined) continue;
+    const matter = {
+      path,
+      title: String(row.title),
+      number: textOrNull(row.number),
+      meeting,
+      meetingCount: meetings.length,
+    };
+    for (const body of new Set(meetings.map(({ body }) => body))) byBody.get(body)?.push(matter);
+    const inputs = steps.map(({ item, meeting }) => [item, meeting.digest, meeting.body]);
+    await site.folder.update(keyOf('matter', site.key, path, inputs), () => [render(matter, steps)]);
+  }
+  return byBody;
+}
+
+function matterRenderer(
+  site: Site,
+): (matter: Matter, steps: readonly { item: string; meeting: Meeting }[]) => SiteFile {
+  const { text, archive } = site;
+  const decisionsOf = archive.db.prepare(
+    'SELECT text, operative, outcome FROM decisions WHERE item = ? ORDER BY position',
+  );
+  return ({ path, title, number, meeting: latest }, steps) => {
+    const entries = steps.map(({ item: id, meeting }) => {
+      const item = site.itemsOf(meeting.id).find((one) => one.id === id);
+      const decisions = decisionsOf.all(id).map(
+        (
+          row,
+        ) => html`<div class="decision"><p class="label"><strong>${text.decision}</strong> ${outcomeBadges(site, [row.outcome as Outcome])} ${sourceLabel(site, meeting)}</p>
+<div class="text" ${langOf(meeting)}>${paragraphs(`${row.operative ?? ''}\n${row.text}`.split('\n'))}</div></div>`,
+      );
+      return html`<li><h2>${site.date(meeting.date)} · ${bodyLabel(site, meeting)}${kindLabel(site, meeting)}</h2>
+<p><a href="../${item?.link}" ${langOf(meeting)}>${joined([item?.number, item?.title], ' ')}</a></p>${decisions}</li>\n`;
+    });
+    const heading = html`<p class="kicker">${number === null ? text.matter : `${text.caseNumber} ${number}`}</p><h1 ${langOf(latest)}>${title}</h1>`;
+    const { key } = latest.body;
+    const parents = [
+      [paths.body(key), bodyLabel(site, latest)],
+      [paths.body(key, 'matters'), text.matters],
+    ] as const;
+    return page(
+      site,
+      { path, title, heading, parents },
+      html`<p class="lead">${text.matterLead}</p><ol class="timeline">${entries}</ol>`,
+    );
+  };
+}

@@ -1,0 +1,163 @@
+// The page and the JSON file of each meeting.
+import { textOrNull } from '../../../catalogue/links/values.ts';
+import type { AttendanceStatus, Item, MinutesRecord } from '../../../schemas/record.ts';
+import type { Meeting } from '../documents/archive.ts';
+import type { Content } from '../documents/selection.ts';
+import type { SiteFile } from '../folder/site-folder.ts';
+import { itemAnchors, paths } from '../paths.ts';
+import { keyOf } from '../version.ts';
+import { type Html, html, joined, type Part } from './html.ts';
+import { attachmentList, itemSection } from './item.ts';
+import { bodyLabel, langOf, page, paragraphs } from './layout.ts';
+import { matterPath } from './matter.ts';
+import type { Site } from './site.ts';
+
+interface Targets {
+  readonly pdfPages: ReadonlyMap<string, readonly number[]>;
+  /** Paths of the pages of people, by their id in the catalogue. */
+  readonly people: ReadonlyMap<string, string>;
+}
+
+interface Links {
+  readonly pdfPages: readonly number[] | undefined;
+  /** Paths of matters and people, by the id of the item or the attendance entry in the record. */
+  readonly paths: Readonly<Record<string, string | null>>;
+}
+
+export async function addMeetingPages(site: Site, targets: Targets, advance: () => void): Promise<void> {
+  const { archive, folder } = site;
+  const cases = archive.db.prepare(
+    'SELECT id, case_id FROM items WHERE meeting = ? AND case_id NOT NULL ORDER BY position',
+  );
+  const people = archive.db.prepare('SELECT id, person FROM attendance WHERE meeting = ? ORDER BY position');
+  for (const meeting of archive.meetings) {
+    const { id, digest, body } = meeting;
+    const entries = [
+      ...cases.all(id).map((row) => [row.id, matterPath(site, String(row.case_id))]),
+      ...(site.hasPeople ? people.all(id) : []).map((row) => [row.id, targets.people.get(String(row.person)) ?? null]),
+    ];
+    const links: Links = {
+      pdfPages: targets.pdfPages.get(id),
+      paths: Object.fromEntries(entries.map(([entry, path]) => [String(entry).slice(id.length + 1), textOrNull(path)])),
+    };
+    await folder.update(keyOf('meeting', site.key, digest, body, links), () => {
+      const content = archive.contentOf(meeting);
+      return [
+        [paths.meeting(id, 'json'), `${JSON.stringify(content.record)}\n`],
+        meetingPage(site, meeting, content, links),
+      ];
+    });
+    advance();
+  }
+}
+
+/** The address of a superseded draft or agenda leads to the version that replaced it, and shows nothing of its own. */
+export function addForwardingPages(site: Site): void {
+  const rows = site.archive.db.prepare('SELECT id, superseded_by FROM meetings WHERE NOT preferred ORDER BY id').all();
+  const pages = rows.map(({ id, superseded_by }) => {
+    const head = {
+      path: paths.meeting(String(id)),
+      title: site.text.replaced,
+      head: html`<meta name="robots" content="noindex">`,
+    };
+    return page(
+      site,
+      head,
+      html`<p><a href="../${paths.meeting(String(superseded_by))}">${site.text.currentVersion}</a></p>`,
+    );
+  });
+  site.folder.add('forwarding', pages);
+}
+
+function meetingPage(site: Site, meeting: Meeting, content: Content, links: Links): SiteFile {
+  const { text } = site;
+  const { record } = content;
+  const { id, body, year } = meeting;
+  const lang = langOf(meeting);
+  const anchors = itemAnchors(record.items);
+  const position = (entry: Item | string): number => Number((typeof entry === 'string' ? entry : entry.id).slice(1));
+  const entries = [...record.items, ...content.withheldItems].sort((one, other) => position(one) - position(other));
+  const contents = entries.map((item) =>
+    typeof item === 'string'
+      ? html`<li class="withheld">${text.withheldItem}</li>`
+      : html`<li${item.level > 1 && html` class="sub"`}><a href="#${anchors.get(item.id)}" ${lang}><span class="number">${item.number}</span> <span>${item.title}</span></a></li>`,
+  );
+  const items = entries.map((item) => {
+    if (typeof item === 'string') return html`<p class="item withheld">${text.withheldItem}</p>\n`;
+    const page = (links.pdfPages?.indexOf(item.pageStart) ?? -1) + 1;
+    const matter = links.paths[item.id];
+    return itemSection(site, meeting, item, {
+      anchor: anchors.get(item.id) ?? '',
+      matter: matter ? `../${matter}` : null,
+      pdf: page > 0 ? { href: `../${paths.meeting(id, 'pdf')}`, page } : null,
+    });
+  });
+  const organization = body.organization ?? record.meeting.organization;
+  const printedName = body.name ?? record.meeting.title;
+  const name = printedName ?? text.kinds[meeting.kind];
+  const heading = html`<header class="title">
+<p class="kicker">${joined([text.kinds[meeting.kind], text.approvals[meeting.approval], organization && html`<span ${lang}>${organization}</span>`])}</p>
+<h1><span ${printedName !== null && lang}>${name}</span> <span class="date">${site.date(meeting.date)}</span></h1>
+${headerFacts(site, meeting, record)}
+<p class="actions">${links.pdfPages && html`<a class="button" href="../${paths.meeting(id, 'pdf')}">${text.openPdf}</a> `}<a href="../${paths.meeting(id, 'json')}" download>${text.json}</a></p>
+${notes(site, meeting, content, links)}</header>`;
+  const parents = [
+    [paths.body(body.key), bodyLabel(site, meeting)],
+    [paths.body(body.key, year), site.year(year)],
+  ] as const;
+  return page(
+    site,
+    { path: paths.meeting(id), title: `${name}, ${site.date(meeting.date)}`, heading, parents },
+    html`<div class="minutes">
+${contents.length > 0 && html`<nav class="contents" aria-labelledby="contents"><h2 id="contents">${text.contents}</h2><ol>${contents}</ol></nav>`}
+<div class="business">${attendanceSection(site, meeting, record, links)}${items}
+${entries.length === 0 && html`<p class="withheld">${text.noItems}</p><div class="text" ${lang}>${paragraphs(content.text)}</div>`}
+${record.attachments.length > 0 && html`<section class="item"><h2>${text.attachments}</h2>${attachmentList(meeting, record.attachments)}</section>`}
+</div></div>`,
+  );
+}
+
+function headerFacts({ text, locale }: Site, meeting: Meeting, record: MinutesRecord): Part {
+  const { startTime, endTime, location, number } = record.meeting;
+  const times = [startTime, endTime].filter(Boolean).join('–');
+  const facts = [
+    [text.time, startTime && (locale === 'da' ? `kl. ${times.replaceAll(':', '.')}` : times)],
+    [text.location, location && html`<span ${langOf(meeting)}>${location}</span>`],
+    [text.meetingNumber, number],
+  ].flatMap(([name, value]) => (value ? [html`<div><dt>${name}</dt><dd>${value}</dd></div>`] : []));
+  return facts.length > 0 && html`<dl class="facts">${facts}</dl>`;
+}
+
+function notes({ text }: Site, { reviewed }: Meeting, content: Content, { pdfPages }: Links): Html {
+  const { record, withheldItems, withheldAttachments } = content;
+  const source = reviewed
+    ? html`<strong>${text.reviewed}.</strong> ${text.reviewedNote}`
+    : html`<strong>${text.machineRead}.</strong> ${text.machineReadNote} ${pdfPages && text.checkPdf}`;
+  const gaps = [
+    withheldItems.length > 0 && text.withheldItems(withheldItems.length),
+    withheldAttachments > 0 && text.withheldAttachments(withheldAttachments),
+    record.extraction.coverage.failedPages.length > 0 && text.unreadablePages,
+  ].filter(Boolean);
+  return html`<div class="note"><p>${source}</p>${gaps.length > 0 && html`<p>${joined(gaps, ' ')}</p>`}</div>`;
+}
+
+function attendanceSection({ text }: Site, meeting: Meeting, { attendance }: MinutesRecord, links: Links): Part {
+  if (attendance.length === 0) return null;
+  const lang = langOf(meeting);
+  const groups = (Object.keys(text.statuses) as AttendanceStatus[]).map((status) => {
+    const people = attendance
+      .filter((person) => person.status === status)
+      .map(({ id, name, party, role, title, substituteFor }) => {
+        const replaced = attendance.find((other) => other.id === substituteFor)?.name;
+        const path = links.paths[id];
+        const office = replaced
+          ? `${text.substituteFor} ${replaced}`
+          : title
+            ? html`<span ${lang}>${title}</span>`
+            : text.roles[role];
+        return html`<li><span ${lang}>${path ? html`<a href="../${path}">${name}</a>` : name}${party && ` (${party})`}</span>${office && html` <small>${office}</small>`}</li>`;
+      });
+    return people.length > 0 && html`<div><dt>${text.statuses[status]}</dt><dd><ul>${people}</ul></dd></div>\n`;
+  });
+  return html`<section class="attendance"><h2>${text.attendance}</h2><dl class="facts">${groups}</dl></section>\n`;
+}

@@ -1,0 +1,89 @@
+// The optional pages of members: their attendance and named votes. Staff, guests and ambiguous names get none.
+import type { SQLOutputValue } from 'node:sqlite';
+import { textOrNull } from '../../../catalogue/links/values.ts';
+import type { AttendanceStatus, BallotOption } from '../../../schemas/record.ts';
+import type { Meeting } from '../documents/archive.ts';
+import type { SiteFile } from '../folder/site-folder.ts';
+import { paths } from '../paths.ts';
+import { keyOf } from '../version.ts';
+import { html, joined } from './html.ts';
+import { bodyLabel, langOf, listPages, sourceLabel } from './layout.ts';
+import type { Site } from './site.ts';
+
+type Row = Record<string, SQLOutputValue>;
+
+const members = `SELECT p.id, p.name, p.across, p.parties ->> 0 AS party FROM people p
+  WHERE NOT p.ambiguous AND p.body_id NOT NULL AND EXISTS (SELECT 1 FROM attendance a JOIN meetings m ON m.id = a.meeting
+    WHERE a.person = p.id AND m.preferred AND a.role NOT IN ('staff', 'guest', 'secretary', 'keeper-of-minutes'))
+  AND NOT instr(p.names, '█') ORDER BY p.id`;
+
+const ofPeople = (column: string): string => `${column} IN (SELECT value FROM json_each(?))`;
+
+/** Returns the path of each person's page. Someone who sits on several bodies has one page. */
+export async function addPeoplePages(site: Site): Promise<ReadonlyMap<string, string>> {
+  const { archive, folder, text } = site;
+  const attendanceOf = archive.db.prepare(
+    `SELECT a.meeting, a.status FROM attendance a JOIN meetings m ON m.id = a.meeting JOIN documents d ON d.id = m.id
+      WHERE ${ofPeople('a.person')} AND d.kind <> 'agenda' ORDER BY m.date DESC, m.id, a.position`,
+  );
+  const ballotsOf = archive.db.prepare(
+    `SELECT i.meeting, v.item, v.motion, b."option" FROM ballots b JOIN votes v ON v.id = b.vote JOIN items i ON i.id = v.item
+      WHERE ${ofPeople('b.person')} ORDER BY i.meeting, i.position, v.position, b.position`,
+  );
+  const pathOf = new Map<string, string>();
+  const listed: { path: string; name: string; bodies: string }[] = [];
+  for (const same of Map.groupBy(archive.db.prepare(members).all(), ({ id, across }) => across ?? id).values()) {
+    const [first] = same;
+    const path = paths.person(String(first?.id));
+    const name = first?.party ? `${first.name} (${first.party})` : String(first?.name);
+    const ids = JSON.stringify(same.map(({ id }) => id));
+    const ballots = Map.groupBy(ballotsOf.all(ids), ({ meeting }) => meeting);
+    const statuses = new Map(attendanceOf.all(ids).map(({ meeting, status }) => [meeting, status as AttendanceStatus]));
+    const entries = [...new Set([...statuses.keys(), ...ballots.keys()])].flatMap((id) => {
+      const meeting = archive.byId.get(String(id));
+      return meeting ? [{ meeting, status: statuses.get(id), ballots: ballots.get(id) ?? [] }] : [];
+    });
+    if (entries.length === 0) continue;
+    entries.sort((one, other) => (other.meeting.date ?? '').localeCompare(one.meeting.date ?? ''));
+    for (const { id } of same) pathOf.set(String(id), path);
+    listed.push({
+      path,
+      name,
+      bodies: [...new Set(entries.map(({ meeting }) => site.bodyName(meeting.body)))].join(' · '),
+    });
+    await folder.update(keyOf(site.key, path, name, entries), () => personPages(site, path, name, entries));
+  }
+  const { compare } = new Intl.Collator(site.locale);
+  listed.sort((one, other) => compare(one.name, other.name));
+  const index = listPages(site, { path: paths.people, title: text.people }, listed, (some) => {
+    const entries = some.map(
+      ({ path, name, bodies }) => html`<li><a href="${path}">${name}</a> <small>${bodies}</small></li>\n`,
+    );
+    return html`<p class="lead">${text.personLead}</p><ul class="rows">${entries}</ul>`;
+  });
+  folder.add('people', index);
+  return pathOf;
+}
+
+interface Appearance {
+  readonly meeting: Meeting;
+  readonly status: AttendanceStatus | undefined;
+  readonly ballots: readonly Row[];
+}
+
+function personPages(site: Site, path: string, title: string, appearances: readonly Appearance[]): Iterable<SiteFile> {
+  const { text } = site;
+  return listPages(site, { path, title, parents: [[paths.people, text.people]] }, appearances, (some) => {
+    const entries = some.map(({ meeting, status, ballots }) => {
+      const items = ballots.length > 0 ? site.itemsOf(meeting.id) : [];
+      const votes = ballots.map(({ item: id, motion, option }) => {
+        const item = items.find((one) => one.id === id);
+        return html`<div><dt>${text.ballots[option as BallotOption]}</dt><dd ${langOf(meeting)}><a href="../${item?.link}">${item?.title}</a> <small>${textOrNull(motion)}</small></dd></div>`;
+      });
+      return html`<li><p><a href="../${paths.meeting(meeting.id)}">${site.date(meeting.date)}</a></p>
+<div><p>${joined([bodyLabel(site, meeting), status && status !== 'unknown' && text.statuses[status]])} ${sourceLabel(site, meeting)}</p>
+${votes.length > 0 && html`<dl class="facts">${votes}</dl>`}</div></li>\n`;
+    });
+    return html`<p class="lead">${text.personLead}</p><ul class="rows dated">${entries}</ul>`;
+  });
+}

@@ -1,0 +1,38 @@
+// The search page. It lists the bodies to browse until `assets/search.js` has loaded the index.
+import type { SiteFile } from '../folder/site-folder.ts';
+import { paths } from '../paths.ts';
+import { type Html, html } from './html.ts';
+import { page } from './layout.ts';
+import { bodyList } from './lists.ts';
+import type { Site } from './site.ts';
+
+export function searchPage(site: Site): SiteFile {
+  const { text } = site;
+  const filter = (name: 'body' | 'year' | 'outcome', options: readonly (readonly string[])[]): Html =>
+    html`<div><label for="${name}">${text[name]}</label><select id="${name}" name="${name}"><option value="">${text.all}</option>
+${options.map(([value, label]) => html`<option value="${value}">${label}</option>`)}</select></div>\n`;
+  const { dateLocale, searching, noResults, oneResult, results, machineRead, reviewed, undated } = text;
+  const forScript = { dateLocale, searching, noResults, oneResult, results, machineRead, reviewed, undated };
+  const content = html`<form id="search" role="search" data-text="${JSON.stringify(forScript)}" hidden>
+<div class="query"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></div>
+<div class="filters">${[
+    filter(
+      'body',
+      [...site.bodies.keys()].map((body) => [body.key, site.bodyName(body)]),
+    ),
+    filter(
+      'year',
+      [...site.years.keys()].map((year) => [year, site.year(year)]),
+    ),
+    filter(
+      'outcome',
+      Object.entries(text.outcomes).filter(([, label]) => label !== ''),
+    ),
+  ]}</div></form>
+<p id="status" role="status"></p>
+<ol id="results" class="rows results"></ol>
+<button id="more" class="button" hidden>${text.moreResults}</button>
+<div id="fallback"><p class="lead">${text.searchFallback}</p>${bodyList(site)}</div>`;
+  const head = html`\n<script src="${paths.script}" defer></script>`;
+  return page(site, { path: paths.search, title: text.search, head }, content);
+}

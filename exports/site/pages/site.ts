@@ -1,0 +1,90 @@
+// What all pages of a site share: its title, its language, and the ways to name things.
+import { textOrNull } from '../../../catalogue/links/values.ts';
+import { memoised } from '../../../catalogue/memoised.ts';
+import { isDay } from '../../akoma-ntoso/moments.ts';
+import type { Archive, Body, Meeting } from '../documents/archive.ts';
+import type { SiteFolder } from '../folder/site-folder.ts';
+import type { SiteLocale, SiteOptions } from '../options.ts';
+import { itemAnchors, paths, undated } from '../paths.ts';
+import { keyOf, siteVersion } from '../version.ts';
+import { danish } from './danish.ts';
+import { english, type SiteText } from './english.ts';
+
+export interface ListedItem {
+  /** As in the catalogue. */
+  readonly id: string;
+  readonly number: string | null;
+  readonly title: string;
+  readonly level: number;
+  /** From the root of the site, with its anchor. */
+  readonly link: string;
+  readonly caseId: string | null;
+}
+
+export interface Site {
+  readonly archive: Archive;
+  readonly folder: SiteFolder;
+  readonly title: string;
+  readonly locale: SiteLocale;
+  readonly text: SiteText;
+  readonly hasLogo: boolean;
+  readonly hasPeople: boolean;
+  /** Changes with anything that is on every page. */
+  readonly key: string;
+  /** By organization and name. */
+  readonly bodies: ReadonlyMap<Body, readonly Meeting[]>;
+  /** The latest first. */
+  readonly years: ReadonlyMap<string, readonly Meeting[]>;
+  /** With its organization, if the site has several. */
+  bodyName(body: Body): string;
+  date(date: string | null): string;
+  year(year: string): string;
+  itemsOf(document: string): ListedItem[];
+}
+
+export function siteOf(archive: Archive, folder: SiteFolder, options: SiteOptions): Site {
+  const { meetings, db } = archive;
+  const isDanish = 2 * meetings.filter(({ language }) => language === 'da').length > meetings.length;
+  const locale = options.locale ?? (isDanish ? 'da' : 'en');
+  const text = locale === 'da' ? danish : english;
+  const organizations = [...new Set(meetings.flatMap(({ body }) => body.organization ?? []))];
+  const hasSeveral = organizations.length > 1;
+  const title = options.title?.trim() || (!hasSeveral && organizations[0]) || text.defaultTitle;
+  const dates = new Intl.DateTimeFormat(text.dateLocale, { dateStyle: 'long', timeZone: 'UTC' });
+  const formatDate = memoised((date) => (isDay(date) ? dates.format(new Date(date)) : date));
+  const { compare } = new Intl.Collator(locale);
+  const bodies = [...Map.groupBy(meetings, ({ body }) => body)].sort(
+    ([one], [other]) =>
+      Number(one.organization === null) - Number(other.organization === null) ||
+      Number(one.id === null) - Number(other.id === null) ||
+      compare(`${one.organization}\t${one.name}`, `${other.organization}\t${other.name}`),
+  );
+  const items = db.prepare('SELECT id, number, title, level, case_id FROM items WHERE meeting = ? ORDER BY position');
+  const shared = { title, locale, hasLogo: options.logo !== undefined, hasPeople: options.people === true };
+  return {
+    ...shared,
+    archive,
+    folder,
+    text,
+    key: keyOf(siteVersion, shared, hasSeveral),
+    bodies: new Map(bodies),
+    years: Map.groupBy(meetings, ({ year }) => year),
+    bodyName: ({ name, organization }) =>
+      hasSeveral && organization !== null && organization !== name
+        ? `${name}, ${organization}`
+        : (name ?? text.otherMeetings),
+    date: (date) => (date === null ? text.undated : formatDate(date)),
+    year: (year) => (year === undated ? text.undated : year),
+    itemsOf(document) {
+      const rows = items.all(document).map((row) => ({
+        id: String(row.id),
+        number: textOrNull(row.number),
+        title: String(row.title),
+        level: Number(row.level),
+        caseId: textOrNull(row.case_id),
+      }));
+      const anchors = itemAnchors(rows);
+      return rows.map((item) => ({ ...item, link: `${paths.meeting(document)}#${anchors.get(item.id)}` }));
+    },
+  };
+}

@@ -1,0 +1,65 @@
+// The paths of a site. They are lowercase ASCII, and made of ids and public names only.
+import { slug } from '../../catalogue/links/names.ts';
+import type { Item } from '../../schemas/record.ts';
+import { digestOf } from './version.ts';
+
+const idDigits = 16;
+const maxSlugLength = 100;
+
+export const shortId = (id: string): string => id.slice(0, idDigits);
+
+/** Stands for the year of meetings without a date. */
+export const undated = 'undated';
+
+export const paths = {
+  home: 'index.html',
+  search: 'search.html',
+  downloads: 'downloads.html',
+  people: 'people.html',
+  style: 'assets/site.css',
+  script: 'assets/search.js',
+  shardList: 'search/shards.json',
+  meeting: (id: string, extension: 'html' | 'pdf' | 'json' = 'html') => `meetings/${shortId(id)}.${extension}`,
+  body: (key: string, page = 'index') => `bodies/${key}/${page}.html`,
+  year: (year: string) => `years/${year}.html`,
+  matter: (id: string) => `matters/${shortId(digestOf(id))}.html`,
+  person: (id: string) => `people/${shortId(digestOf(id))}.html`,
+} as const;
+
+const anyYear = String.raw`(?:\d{4}|${undated})`;
+const page = String.raw`(?:-\d{1,6})?\.html`;
+const anyId = `[0-9a-f]{${idDigits}}`;
+const sitePath = new RegExp(
+  `^(?:${[
+    `(?:index|search|downloads|people|years/${anyYear}|(?:matters|people)/${anyId})${page}`,
+    `bodies/[a-z0-9-]{1,120}/(?:index|matters|${anyYear})${page}`,
+    String.raw`meetings/${anyId}\.(?:html|pdf|json)`,
+    String.raw`downloads/${anyYear}(?:\.json|-(?:meetings|decisions|votes)\.csv)`,
+    String.raw`sitemap(?:-\d{1,6})?\.xml|assets/(?:site\.css|search\.js)|search/(?:shards\.json|pagefind\.js)`,
+    String.raw`search/[a-z]{2,3}-[0-9a-f]{20}/(?:(?:index|fragment|filter)/)?\w[\w.-]{1,100}`,
+  ].join('|')})$`,
+);
+
+/** True for the paths that a site can have. No other path is written or deleted, whatever the manifest says. */
+export const isSitePath = (path: string): boolean => sitePath.test(path);
+
+/** The folder of a body: `klithede-kommune--byraadet`. A digest keeps apart the ids that lose characters. */
+export function bodyKey(id: string | null): string {
+  if (id === null) return 'other';
+  const key = id.replace('/', '--');
+  const safe = key.replaceAll(/[^a-z0-9-]+/g, '-').slice(0, maxSlugLength);
+  return safe === key ? key : `${safe}-${digestOf(id).slice(0, 8)}`;
+}
+
+/** Anchors by item id. They use the printed number, which stays when a correction adds an item before it. */
+export function itemAnchors(items: readonly Pick<Item, 'id' | 'number'>[]): Map<string, string> {
+  const uses = new Map<string, number>();
+  return new Map(
+    items.map(({ id, number }) => {
+      const name = slug(number ?? '').replaceAll(/[^a-z0-9-]/g, '');
+      const use = (uses.get(name) ?? 0) + 1;
+      uses.set(name, use);
+      return [id, `item-${name.slice(0, maxSlugLength)}${use > 1 || name === '' ? `_${use}` : ''}`];
+    }),
+  );
+}

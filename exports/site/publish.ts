@@ -1,0 +1,100 @@
+// Publishes the public view of a store as a static website. See docs/publishing.md.
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import path from 'node:path';
+import { catalogueFault } from '../../catalogue/faults.ts';
+import { parseFilter } from '../../catalogue/filter.ts';
+import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { storeFault } from '../../pipeline/store/faults.ts';
+import { readArchive } from './documents/archive.ts';
+import { openCache } from './documents/cache.ts';
+import { listFiles, type Run } from './documents/sources.ts';
+import { updateCache } from './documents/update.ts';
+import { addDownloads } from './downloads.ts';
+import { openSiteFolder, type SiteFile } from './folder/site-folder.ts';
+import { logoStyle } from './logo.ts';
+import type { PublishReport, SiteOptions } from './options.ts';
+import { addListPages } from './pages/lists.ts';
+import { addMatterPages } from './pages/matter.ts';
+import { addForwardingPages, addMeetingPages } from './pages/meeting.ts';
+import { addPeoplePages } from './pages/people.ts';
+import { searchPage } from './pages/search.ts';
+import { siteOf } from './pages/site.ts';
+import { paths } from './paths.ts';
+import { addPdfs } from './pdfs.ts';
+import { reportOn } from './report.ts';
+import { addSearchIndex, findPagefind } from './search-index.ts';
+import { parseBaseUrl, sitemaps } from './sitemap.ts';
+
+/** Rejects with a MinutebookError, or with the reason of the signal. The previous site then remains usable. */
+export async function publishSite(run: Run, out: string, options: SiteOptions): Promise<PublishReport> {
+  try {
+    return await publish(run, out, options);
+  } catch (error) {
+    run.signal.throwIfAborted();
+    throw storeFault(catalogueFault(error, 'of the site'), `Writing ${out}`);
+  }
+}
+
+async function publish(run: Run, out: string, options: SiteOptions): Promise<PublishReport> {
+  const criteria = { filter: parseFilter({ ...options, to: options.until }), unreviewed: options.unreviewed === true };
+  const baseUrl = options.baseUrl === undefined ? null : parseBaseUrl(options.baseUrl);
+  const logo = options.logo === undefined ? '' : await logoStyle(options.logo);
+  const pagefind = await findPagefind();
+  checkApart(out, run.store.place);
+  using folder = openSiteFolder(out, run.signal);
+  using db = openCache(run.store, folder.root);
+  const files = await listFiles(run);
+  await updateCache(db, run, files, criteria);
+  const archive = readArchive(db);
+  if (archive.meetings.length === 0 && folder.previousOptions === null)
+    return {
+      written: false,
+      ...reportOn(db, new Map()),
+      files: { written: 0, unchanged: 0, deleted: 0 },
+      droppedOptions: [],
+    };
+
+  const pdfs = await addPdfs(folder, run, options.pdf === false ? [] : archive.meetings, files);
+  const site = siteOf(archive, folder, options);
+  const people = options.people ? await addPeoplePages(site) : new Map<string, string>();
+  const matters = await addMatterPages(site);
+  await addMeetingPages(site, { pdfPages: pdfs.pages, people }, run.startStep('pages', archive.meetings.length));
+  await addListPages(site, matters);
+  await addDownloads(site);
+  await addSearchIndex(site, run, pagefind);
+  folder.add('assets', [searchPage(site), ...assets(logo)]);
+  const pages = folder.paths().filter((file) => file.endsWith('.html'));
+  if (baseUrl !== null) folder.add('sitemap', sitemaps(baseUrl, pages));
+  // After the sitemap, which must not list them.
+  addForwardingPages(site);
+  run.signal.throwIfAborted();
+
+  const given = Object.entries(options).flatMap(([name, value]) => (isGiven(name, value) ? [name] : []));
+  const droppedOptions = folder.previousOptions?.filter((name) => !given.includes(name)) ?? [];
+  return { written: true, ...reportOn(db, pdfs.errors), files: folder.commit(given.sort()), droppedOptions };
+}
+
+const isGiven = (name: string, value: unknown): boolean => (name === 'pdf' ? value === false : Boolean(value));
+
+function assets(logo: string): SiteFile[] {
+  const read = (file: string): string => readFileSync(path.join(siteAssetsFolder, path.basename(file)), 'utf8');
+  return [
+    [paths.style, read(paths.style) + logo],
+    [paths.script, read(paths.script)],
+  ];
+}
+
+/** A store inside the site would be uploaded with it. */
+function checkApart(out: string, store: string): void {
+  if (out.trim() === '' || /^[a-z0-9]{2,10}:\/\//i.test(out))
+    throw new MinutebookError('bad_args', 'The site must be written to a local folder. Upload it from there.');
+  const real = (file: string): string =>
+    existsSync(file) ? realpathSync(file) : path.join(real(path.dirname(file)), path.basename(file));
+  const [one = '', other = ''] = [out, store].map((folder) => path.join(real(path.resolve(folder)), path.sep));
+  if (existsSync(store) && (one.startsWith(other) || other.startsWith(one)))
+    throw new MinutebookError(
+      'bad_args',
+      `The site ${out} and the store must not contain each other. Choose another --out.`,
+    );
+}

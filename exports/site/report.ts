@@ -1,0 +1,43 @@
+// Reports what was published, what was left out, and what to do about it.
+import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import type { LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
+
+const advice: Readonly<Record<LeftOutReason, string>> = {
+  'not-cleared': 'Neither reviewed nor cleared for publication. Do that in `minutebook review`, or add --unreviewed.',
+  'closed-document': 'Marked as closed, or restricted by its metadata.',
+  'mask-unanchored': 'A masked passage is no longer found. Mask it again in `minutebook review`.',
+  superseded: 'Another version of the meeting is published instead.',
+  filtered: 'Excluded by the filter.',
+  'no-record': 'Not read yet, or reading failed. See `minutebook failures`.',
+  damaged: 'The stored record is damaged. Run `minutebook verify`.',
+  outdated: 'The record is outdated, and extracting it again failed. Import the PDF again.',
+};
+
+export function reportOn(
+  db: DatabaseSync,
+  pdfErrors: ReadonlyMap<string, string>,
+): Omit<PublishReport, 'written' | 'files' | 'droppedOptions'> {
+  const rows = db
+    .prepare(
+      `SELECT id, name, iif(m.preferred = 0, 'superseded', reason) AS reason, message, cleared, reextracted, withheld
+        FROM site_documents LEFT JOIN meetings m USING (id) ORDER BY name, id`,
+    )
+    .all();
+  const byReason = Map.groupBy(rows, ({ reason }) => reason);
+  const published = byReason.get(null) ?? [];
+  const reported = ({ id, name, message }: Record<string, SQLOutputValue>): ReportedDocument => {
+    const error = message ?? pdfErrors.get(String(id));
+    return { id: String(id), name: String(name), ...(error !== undefined && { message: String(error) }) };
+  };
+  return {
+    published: published.length,
+    unreviewed: published.filter(({ cleared }) => cleared === 0).length,
+    withheld: published.reduce((sum, { withheld }) => sum + Number(withheld), 0),
+    reextracted: published.filter(({ reextracted }) => reextracted === 1).length,
+    leftOut: (Object.keys(advice) as LeftOutReason[]).flatMap((reason) => {
+      const documents = byReason.get(reason)?.map(reported);
+      return documents ? [{ reason, advice: advice[reason], count: documents.length, documents }] : [];
+    }),
+    withoutPdf: published.filter(({ id }) => pdfErrors.has(String(id))).map(reported),
+  };
+}

@@ -1,0 +1,16 @@
+// Keys that change whenever the files of a site may, so that a rerun can skip the others.
+import { hash } from 'node:crypto';
+import { catalogueVersion } from '../../catalogue/version.ts';
+import packageFile from '../../package.json' with { type: 'json' };
+
+/** Raised whenever the same public records may give other files. */
+const rules = '1';
+
+/** 80 bits, so that no two keys or files of one site collide. */
+const digits = 20;
+
+export const digestOf = (content: string | Uint8Array): string => hash('sha256', content).slice(0, digits);
+
+export const keyOf = (...inputs: readonly unknown[]): string => digestOf(JSON.stringify(inputs));
+
+export const siteVersion: string = keyOf(rules, packageFile.version, packageFile.dependencies, catalogueVersion(true));
