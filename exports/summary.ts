@@ -22,4 +22,6 @@ export interface ExportSummary {
   readonly files?: number;
   /** Files that failed or are not processed yet. A bag includes them unless it has a filter. */
   readonly filesWithoutRecord?: { readonly included: number; readonly omitted: number };
+  /** Files that were rejected at import and never stored, which a bag therefore lacks. */
+  readonly rejectedFiles?: number;
 }

@@ -1,6 +1,7 @@
 // Exports a deposit package: a bag with the originals and all that the store knows about them.
 import { documentAnchor, type LinkEdit } from '../../catalogue/links/edits/repository.ts';
 import { documentState, listDocuments } from '../../pipeline/records/repository.ts';
+import { rejectedFiles } from '../../pipeline/sources/rejected.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import correction from '../../schemas/correction.schema.json' with { type: 'json' };
 import failure from '../../schemas/failure.schema.json' with { type: 'json' };
@@ -79,7 +80,8 @@ async function openDeposit(
       await bag.add('data/metadata/metadata.csv', csv.lines());
       // The other meetings of a selected volume are in the bag too.
       const passed = Math.max(0, selected.passed + selected.documents - counts.documents);
-      const summary = { ...selected, ...counts, passed, files: files.size, filesWithoutRecord };
+      const fileCounts = { files: files.size, filesWithoutRecord, rejectedFiles: (await rejectedFiles(store)).length };
+      const summary = { ...selected, ...counts, passed, ...fileCounts };
       await bag.close(bagInfo, readmeText(summary), summary);
       return summary;
     },

@@ -14,7 +14,10 @@ export interface BaggedMeeting {
   readonly language: string;
   readonly pages: string | null;
   readonly items: number;
-  readonly withheld: 'all' | 'part' | 'none';
+  readonly isWithheld: boolean;
+  /** What the original has that the public must not see, in words. */
+  readonly restrictions: readonly string[];
+  readonly hasUnreadPages: boolean;
 }
 
 export interface BaggedFile {
@@ -36,9 +39,14 @@ export interface BaggedFile {
 export type Row = Readonly<Record<string, readonly (string | null | undefined)[]>>;
 
 export function describeMeeting(record: MinutesRecord, text: string): BaggedMeeting {
-  const { id, language, file, meeting, items, review } = record;
+  const { id, language, file, meeting, items, review, issues } = record;
   const view = publicView(record, text);
-  const closedParts = view.withheld.length + closuresOf(record, text).length + (review?.masks?.length ?? 0);
+  const found = {
+    'closed business': view.withheld.length > 0 || closuresOf(record, text).length > 0,
+    'masked passages': Boolean(review?.masks?.length),
+    'personal identity numbers': issues.some(({ code }) => code === 'PERSONAL_NUMBER'),
+    'hidden or redacted text': issues.some(({ code }) => code === 'HIDDEN_TEXT'),
+  };
   return {
     id,
     organization: meeting.organization,
@@ -47,7 +55,11 @@ export function describeMeeting(record: MinutesRecord, text: string): BaggedMeet
     language,
     pages: file.part ? `pages ${file.part.firstPage}-${file.part.lastPage}` : null,
     items: items.length,
-    withheld: view.record === null ? 'all' : closedParts > 0 ? 'part' : 'none',
+    isWithheld: view.record === null,
+    restrictions: Object.entries(found).flatMap(([name, isFound]) => (isFound ? [name] : [])),
+    hasUnreadPages: issues.some(
+      ({ code, severity }) => code === 'PAGE_FAILED' || (code === 'PAGE_WITHOUT_TEXT' && severity !== 'info'),
+    ),
   };
 }
 
@@ -87,8 +99,9 @@ function status({ meetings, failure, isPending }: BaggedFile): string {
   const failed = failure && `(${failure.code}): ${failure.message}`;
   if (meetings.length === 0) return failed ? `Extraction failed ${failed}` : 'Not processed yet.';
   return [
-    meetings.length === 1 ? 'One meeting.' : `${meetings.length} meetings.`,
+    meetings.length > 1 && `A volume of ${meetings.length} meetings.`,
     'Values that were not supplied or corrected are machine-read.',
+    meetings.some(({ hasUnreadPages }) => hasUnreadPages) && 'Some pages could not be read.',
     failed && `A later extraction failed ${failed}`,
     isPending && 'An update of the records was pending.',
   ]
@@ -98,10 +111,11 @@ function status({ meetings, failure, isPending }: BaggedFile): string {
 
 function rights({ supplied, meetings, isPending }: BaggedFile): string {
   if (supplied.restricted) return `Restricted: the supplied access condition is "${supplied.access ?? 'restricted'}".`;
-  if (meetings.length > 0 && meetings.every(({ withheld }) => withheld === 'all'))
+  if (meetings.length > 0 && meetings.every(({ isWithheld }) => isWithheld))
     return 'Restricted: the whole document is withheld from the public.';
-  if (meetings.some(({ withheld }) => withheld !== 'none'))
-    return 'Partly restricted: the document has closed or masked parts.';
-  if (meetings.length === 0 || isPending) return 'Unknown: the document has not been checked for restrictions.';
+  const found = new Set(meetings.flatMap(({ restrictions }) => restrictions));
+  if (found.size > 0) return `Partly restricted: the document has ${[...found].join(', ')}.`;
+  if (meetings.length === 0 || isPending || meetings.some(({ hasUnreadPages }) => hasUnreadPages))
+    return 'Unknown: the document has not been fully checked for restrictions.';
   return 'No restriction detected. Detection is incomplete, and the document may contain personal data.';
 }

@@ -1,7 +1,7 @@
 // The README.txt of a bag, for a reader who does not have minutebook.
 import type { ExportSummary } from '../summary.ts';
 
-export function readmeText({ files, documents, filesWithoutRecord }: ExportSummary): string {
+export function readmeText({ files, documents, filesWithoutRecord, rejectedFiles }: ExportSummary): string {
   return `Meeting minutes: deposit package
 ================================
 
@@ -15,9 +15,9 @@ Original files: ${files}
 Meetings: ${documents}
 Files without a record (failed or not processed), included: ${filesWithoutRecord?.included}
 Files without a record, left out because of a filter: ${filesWithoutRecord?.omitted}
+Files rejected at import (such as unreadable images), not stored: ${rejectedFiles}
 
-export.json gives the filter. Files that were rejected at import, such as
-unreadable images, were never stored and are not here.
+export.json gives the filter.
 
 Contents
 --------

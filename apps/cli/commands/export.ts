@@ -145,13 +145,16 @@ function selectionFrom(options: ExportOptions, publicByDefault: boolean): Select
 }
 
 function summaryText(summary: ExportSummary, out: string, isIncremental: boolean): string {
-  const { documents, items, removed, passed, withheld, cursor, files } = summary;
+  const { documents, items, removed, passed, withheld, cursor, files, rejectedFiles } = summary;
   const { included, omitted } = summary.filesWithoutRecord ?? {};
   return [
     `${counted(documents, 'document')} with ${counted(items, 'item')} written to ${out} (${summary.public ? 'public part' : 'everything'}).`,
     files === undefined ? '' : `The bag has ${counted(files, 'original file')}.`,
     included ? `${counted(included, 'file')} failed or not yet processed, included without a record.` : '',
     omitted ? `${counted(omitted, 'file')} failed or not yet processed, left out because of the filter.` : '',
+    rejectedFiles
+      ? `${counted(rejectedFiles, 'file')} rejected at import, not in the bag; see minutebook failures.`
+      : '',
     removed > 0 ? `${counted(removed, 'document')} with deletions.` : '',
     passed > 0 ? `${counted(passed, 'document')} excluded by the filter.` : '',
     withheld ? `${counted(withheld, 'closed part')} withheld; withheld.ndjson gives the reasons.` : '',

@@ -6,6 +6,7 @@ import { parseBagField } from '../../../exports/bagit/bag-info.ts';
 import { everything } from '../../../exports/selection/filter.ts';
 import { appendInput } from '../../../pipeline/inputs/repository.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
+import type { Issue } from '../../../schemas/codes.ts';
 import { type Exported, exported, removeFolders } from '../exporting.ts';
 import { idOf, inventedRecord, item, version } from '../invented.ts';
 import { frozenStore, hostileNames, rowsOf, storeWith } from './stores.ts';
@@ -146,6 +147,19 @@ describe('a bag', () => {
     ]);
   });
 
+  it('counts the files that were rejected at import', async () => {
+    const store = await storeWith([]);
+    const event = {
+      event: 'refused',
+      time: '2024-01-31T12:00:00.000Z',
+      path: 'a.tif',
+      code: 'not_pdf',
+      message: 'Damaged.',
+    };
+    await store.append(keys.run('20240131T120000Z-000000'), Buffer.from(`${JSON.stringify(event)}\n`));
+    expect((await exported(store, 'bagit')).text('README.txt')).toContain('not stored: 1');
+  });
+
   it('is empty for an empty selection', async () => {
     const bag = await exported(await frozenStore('0.3.0'), 'bagit', { filter: { ...everything, from: '2999-01-01' } });
     expect(bag.summary).toMatchObject({ files: 0, documents: 0, passed: 3 });
@@ -176,14 +190,22 @@ describe('a bag', () => {
 
   it('marks restrictions in dc.rights', async () => {
     const review = { status: 'corrected' as const, unanchored: [], openedItems: [], closedText: [], closedNames: [] };
+    const issues = (code: Issue['code'], severity: Issue['severity']) => [
+      { code, severity, path: '/file', message: '', evidence: [] },
+    ];
     const store = await storeWith([
       { name: 'No restriction detected' },
+      { name: 'No restriction detected', issues: issues('PAGE_WITHOUT_TEXT', 'info') },
+      { name: 'Unknown', issues: issues('PAGE_WITHOUT_TEXT', 'warning') },
+      { name: 'Unknown', issues: issues('PAGE_FAILED', 'error') },
+      { name: 'Partly restricted: the document has personal', issues: issues('PERSONAL_NUMBER', 'warning') },
+      { name: 'Partly restricted: the document has hidden', issues: issues('HIDDEN_TEXT', 'warning') },
       { name: 'Partly restricted', items: [item('i1', 'Roads'), item('i2', 'Staff', { public: false })] },
       { name: 'Partly restricted', text: 'Anna', review: { ...review, masks: [{ start: 0, end: 4 }] } },
       { name: 'Restricted', supplied: { restricted: true } },
     ]);
     const rows = rowsOf(await exported(store, 'bagit'));
-    expect(rows).toHaveLength(4);
+    expect(rows).toHaveLength(9);
     for (const row of rows) expect(row['dc.rights']?.[0]).toMatch(new RegExp(`^${row.original_filename}`));
   });
 });
