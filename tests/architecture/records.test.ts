@@ -26,6 +26,7 @@ describe('outside pipeline/records', () => {
       'apps/cli/corrections/reports.ts',
       'apps/server/routes/documents.ts',
       'catalogue/links/edits/repository.ts',
+      'exports/bagit/payload.ts',
       'exports/changes/journal.ts',
       'pipeline/inputs/repository.ts',
       'pipeline/inputs/stored-options.ts',
