@@ -29,6 +29,7 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
       ),
     get: (id) => call('get', { archive, id }),
     corrections: (id) => call('corrections', { archive, id }),
+    maskSuggestions: (id) => call('maskSuggestions', { archive, id }),
     correct: (id, edits, options = {}) => call('correct', { archive, id, edits, options }),
     search: (query, options = {}) => call('search', { archive, query, options }),
     query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),

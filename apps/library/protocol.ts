@@ -1,6 +1,6 @@
 // The messages between the library's client, in the caller's process, and its host process.
 import type { PublishReport } from '../../exports/site/options.ts';
-import type { CorrectionState } from '../../schemas/correction.ts';
+import type { CorrectionState, MaskSuggestion } from '../../schemas/correction.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { ChangePage, ImportProgress, ImportReport, SearchResult, SqlValue } from './types.ts';
@@ -12,6 +12,7 @@ export interface Results {
   import: ImportReport;
   get: MinutesRecord | null;
   corrections: CorrectionState;
+  maskSuggestions: MaskSuggestion[];
   correct: CorrectionState;
   search: SearchResult;
   query: Record<string, SqlValue>[];

@@ -4,7 +4,7 @@ import type { Change } from '../../exports/changes/entry.ts';
 import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/ocr/languages.ts';
-import type { CorrectionState, Edit } from '../../schemas/correction.ts';
+import type { CorrectionState, Edit, MaskSuggestion } from '../../schemas/correction.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Box } from '../../schemas/pages.ts';
 import type { Profile } from '../../schemas/profile.ts';
@@ -203,6 +203,8 @@ export interface Archive {
   get(id: string): Promise<MinutesRecord | null>;
   /** The corrections of a document, with its record and revision. */
   corrections(id: string): Promise<CorrectionState>;
+  /** The e-mail addresses and telephone numbers that the public can read in a document. */
+  maskSuggestions(id: string): Promise<MaskSuggestion[]>;
   /** Saves the edits as one correction, and resolves once the record is updated. */
   correct(id: string, edits: readonly Edit[], options?: CorrectOptions): Promise<CorrectionState>;
   /** Full-text search over items, best first. */

@@ -16,6 +16,7 @@ export const documentsQuery = z.strictObject({
     .optional(),
   grade: grade.optional(),
   review: review.optional(),
+  cleared: z.enum(['true', 'false']).optional().describe('for publication, by itself or by a review'),
   order: z.enum(['newest', 'oldest']).default('newest').describe('undated documents count as the oldest'),
   cursor: z
     .string()
@@ -38,6 +39,7 @@ const listedDocument = z.object({
   status: z.enum(['read', 'partly-read']),
   grade,
   review: review.nullable(),
+  cleared: z.boolean().describe('for publication, by itself or by a review'),
   supersededBy: optionalText.describe('the preferred version of this document'),
   firstPage: z.int(),
   pages: z.int(),
@@ -73,7 +75,7 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): Docum
     .prepare(
       `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization, coalesce(b.name, m.body) AS body,
           m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, d.first_page AS firstPage, d.pages,
-          d.path, d.shelf_mark AS shelfMark, d.restricted,
+          d.path, d.shelf_mark AS shelfMark, d.restricted, d.cleared,
           (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
           (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues
         FROM ${scan.tables}
@@ -84,12 +86,15 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): Docum
     .all(...conditions.flatMap(([, ...values]) => values), query.limit + 1);
   const documents = rows
     .slice(0, query.limit)
-    .map((row) => listedDocument.parse({ ...row, restricted: row.restricted === 1 }));
+    .map((row) => listedDocument.parse({ ...row, restricted: row.restricted === 1, cleared: row.cleared === 1 }));
   const last = rows.length > query.limit ? documents.at(-1) : undefined;
   return { documents, next: last ? `${last.date ?? ''}_${last.id}` : null };
 }
 
-function conditionsOf({ body, year, grade, review, order, cursor }: DocumentsQuery, { date, id }: Scan): Condition[] {
+function conditionsOf(
+  { body, year, grade, review, cleared, order, cursor }: DocumentsQuery,
+  { date, id }: Scan,
+): Condition[] {
   const conditions: Condition[] = [];
   if (cursor) {
     const [day = '', last = ''] = cursor.split('_');
@@ -101,5 +106,6 @@ function conditionsOf({ body, year, grade, review, order, cursor }: DocumentsQue
   if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);
   if (grade) conditions.push(['d.grade = ?', grade]);
   if (review) conditions.push(['d.review = ?', review]);
+  if (cleared) conditions.push(['d.cleared = ?', cleared === 'true' ? 1 : 0]);
   return conditions;
 }

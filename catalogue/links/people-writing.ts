@@ -1,5 +1,6 @@
 // Writes the people of a body, and links attendance, ballots, dissent and elections to them.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { maskedName } from '../../schemas/redacted-text.ts';
 import { replaceRows } from '../inserts.ts';
 import { type PersonRow, people as peopleTable } from '../tables/meetings.ts';
 import { editPeople, mergedPrefix, type Person, printedName } from './edits/people.ts';
@@ -17,7 +18,7 @@ type Row = Record<string, SQLOutputValue>;
 
 /** The tables that name people, besides attendance. */
 export const mentionTables = [
-  { table: 'ballots', owner: 'vote', party: 'x.party', isPerson: 'NOT x.whole_party' },
+  { table: 'ballots', owner: 'vote', party: 'x.party', isPerson: `NOT x.whole_party AND x.name <> '${maskedName}'` },
   { table: 'dissent', owner: 'decision', party: 'x.party', isPerson: 'x.name IS NOT NULL' },
   { table: 'elections', owner: 'decision', party: 'NULL', isPerson: 'true' },
 ] as const;
@@ -32,7 +33,8 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
   const rows = db
     .prepare(
       `SELECT a.id, a.meeting, m.date, a.name, a.party, a.person, a.person_reason FROM attendance a
-        JOIN meetings m ON m.id = a.meeting WHERE ${inGroup} ORDER BY m.date, m.id, a.position`,
+        JOIN meetings m ON m.id = a.meeting WHERE ${inGroup} AND a.name <> '${maskedName}'
+        ORDER BY m.date, m.id, a.position`,
     )
     .all(key);
   const mentions = new Map(mentionRows(db, inGroup, key).map((row) => [entryOf(row), row]));

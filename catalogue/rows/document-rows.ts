@@ -1,4 +1,5 @@
 // Builds the document, failure and issue rows.
+import { isCleared } from '../../pipeline/public/clearance.ts';
 import { summarise } from '../../pipeline/records/summary.ts';
 import type { Failure } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -40,6 +41,7 @@ const unknown = {
   access: null,
   restricted: null,
   supplied: null,
+  cleared: null,
 } as const;
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
@@ -84,6 +86,7 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     access: supplied?.access ?? null,
     restricted: supplied?.restricted ? 1 : 0,
     supplied: supplied ? JSON.stringify(supplied) : null,
+    cleared: isCleared(record) ? 1 : 0,
   };
 }
 

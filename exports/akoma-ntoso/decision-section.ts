@@ -1,5 +1,6 @@
 // Decisions and votes into sections of a debate that say what they decided.
 import type { Ballot, Decision, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { maskedName } from '../../schemas/redacted-text.ts';
 import { element, type Markup } from '../xml/markup.ts';
 import type { References } from './references.ts';
 import { personNamed, personOf } from './roll-call.ts';
@@ -40,19 +41,20 @@ export function voteSection(vote: Vote, record: MinutesRecord, references: Refer
     { eId: id, class: method, refersTo: outcome },
     motion === null ? null : element('p', { class: 'motion' }, motion),
     element('p', { class: 'movers' }, named(mover, 'mover'), named(seconder, 'seconder')),
-    ...ballots.map((ballot) => ballotLine(ballot, record, references)),
+    ...ballots.map((ballot, i) => ballotLine(ballot, `${id}.b${i + 1}`, record, references)),
     resultVerbatim === null ? null : element('p', {}, element('outcome', { refersTo: outcome }, resultVerbatim)),
   );
 }
 
 function ballotLine(
   { name, person, party, option }: Ballot,
+  id: string,
   { attendance }: MinutesRecord,
   references: References,
 ): Markup {
   const by =
     person === null
-      ? references.to(party === name ? 'Organization' : 'Person', name, name)
+      ? references.to(party === name ? 'Organization' : 'Person', name === maskedName ? id : name, name)
       : personOf(person, attendance, references);
   const choice = references.to('Concept', `vote.${option}`, option);
   return element(

@@ -1,5 +1,6 @@
 // The names of a record into people and organizations of Popolo, each once.
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { maskedName } from '../../schemas/redacted-text.ts';
 
 export interface Person {
   readonly id: string;
@@ -53,9 +54,9 @@ export function openRoster(record: MinutesRecord): Roster {
     named(name) {
       if (name === null) return null;
       const known = byName.get(name);
-      if (known !== undefined) return known;
+      if (known !== undefined && name !== maskedName) return known;
       const id = `${record.id}.n${byName.size + 1}`;
-      byName.set(name, id);
+      byName.set(name === maskedName ? id : name, id);
       persons.set(id, { id, name, other_names: [] });
       return id;
     },

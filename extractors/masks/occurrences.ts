@@ -62,7 +62,7 @@ function lettersOf(text: string): Letters {
   const endings = new Map<number, number>();
   const words = tokenize(text).map((token, i) => {
     const at = joined.length;
-    joined += token.key;
+    joined += unligated(token.key);
     endings.set(joined.length, i);
     return { ...token, at };
   });
@@ -87,10 +87,10 @@ function formsOf(quote: string, language: string): string[][] {
 
 function matchesOf(form: readonly string[], letters: Letters): (Span & { edits: number })[] {
   const { text, joined, words, endings } = letters;
-  const quote = form.join('');
-  const letterCount = quote.replaceAll(/\d/gu, '').length;
+  const quote = form.map(unligated).join('');
+  const letterCount = form.join('').replaceAll(/\d/gu, '').length;
   const allowed = Math.min(maxEdits, Math.floor(letterCount / lettersPerEdit));
-  const isLong = quote.length >= minDivisibleLength;
+  const isLong = form.join('').length >= minDivisibleLength;
   const same = isLong && letterCount >= minDivisibleLength ? isAlike : Object.is;
   return words.flatMap(({ at, start }, first) => {
     for (const { length, edits } of alignments(quote, joined, at, allowed, same)) {
@@ -106,6 +106,9 @@ function matchesOf(form: readonly string[], letters: Letters): (Span & { edits: 
   });
 }
 
+/** OCR reads "rn" as "m", and the reverse. */
+const unligated = (word: string): string => word.replaceAll('m', 'rn');
+
 /** Pairs of characters that OCR confuses. */
 const lookAlikes = ['o0', 'oø', 'l1', 'i1', 'il', 's5'];
 
@@ -116,7 +119,8 @@ function isAlike(one: string, other: string): boolean {
 /** Another house number is another address. */
 function isOtherNumber(one: string, other: string): boolean {
   const [a = '', b = ''] = [one, other].map((text) => text.replaceAll(/\D/gu, ''));
-  return a !== b && a.length === b.length;
+  const isMisread = b.length < a.length && one.length === other.length;
+  return a !== '' && a !== b && !isMisread;
 }
 
 /** The lengths of the text at `at` that are within `allowed` edits of the quote, closest first (Landau–Vishkin). */

@@ -3,12 +3,10 @@ import { hull, sharedLength } from '../../extractors/annotations/spans.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Attachment, Decision, Item, Meeting, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { maskedName } from '../../schemas/redacted-text.ts';
 import { fieldPolicies } from './fields.ts';
 import { MaskedWords, type Origin } from './masked-words.ts';
 import { blackOut } from './masking.ts';
-
-/** Stands for any name, so that its length and its other words identify nobody. */
-const hidden = '█████';
 
 const isMasked = (text: string | null | undefined): boolean => text?.includes('█') === true;
 const isReadable = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
@@ -31,12 +29,12 @@ export function withMasks(record: MinutesRecord, text: string, mask: (text: stri
   if (isMasked(supplied?.sourceUrl) || words.isEmbeddedIn(supplied?.sourceUrl ?? '')) delete supplied?.sourceUrl;
   return {
     ...masked,
-    file: { ...masked.file, ...(hidesName && { name: `${hidden}.pdf` }), ...(hidesDate && { createdAt: null }) },
+    file: { ...masked.file, ...(hidesName && { name: `${maskedName}.pdf` }), ...(hidesDate && { createdAt: null }) },
     ...(supplied && { supplied }),
     meeting,
     attendance: masked.attendance.map((person) => ({
       ...person,
-      ...(people.has(person.id) && { name: hidden }),
+      ...(people.has(person.id) && { name: maskedName }),
       party: unlessMasked(person.party),
       organization: unlessMasked(person.organization),
     })),
@@ -155,7 +153,7 @@ function maskedVote(vote: Vote, { words, people }: Scope): Vote {
     ballots: (isHidden ? [] : vote.ballots).map((ballot) => ({
       ...ballot,
       ...(people.has(ballot.person ?? '') && { person: null }),
-      ...(isMasked(ballot.name) && { name: hidden, person: null }),
+      ...(isMasked(ballot.name) && { name: maskedName, person: null }),
       party: unlessMasked(ballot.party),
     })),
     reconciliation: { ...vote.reconciliation, notes: null },

@@ -1,6 +1,6 @@
 // Traces the words of a value back to the canonical text, to tell a masked occurrence from the same word elsewhere.
 import { type Token, tokenize } from '../../extractors/annotations/quotes.ts';
-import { overlap, spansIn } from '../../extractors/annotations/spans.ts';
+import { spansIn } from '../../extractors/annotations/spans.ts';
 import { merged, occurrencesIn } from '../../extractors/masks/occurrences.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -11,6 +11,11 @@ export interface Origin {
   /** The text of its item. */
   readonly item?: Span | undefined;
   readonly isTyped?: boolean;
+}
+
+interface Place extends Token {
+  readonly index: number;
+  readonly isMasked: boolean;
 }
 
 /** Neighbouring words that are compared on each side. If they do not decide, the word is masked. */
@@ -25,10 +30,9 @@ export class MaskedWords {
   readonly #quotes: readonly string[];
   readonly #language: string;
   readonly #text: string;
-  readonly #tokens: readonly Token[];
-  readonly #isMasked: readonly boolean[];
-  /** The indices of each word in `#tokens`. */
-  readonly #places: ReadonlyMap<string, number[]>;
+  readonly #tokens: readonly Place[];
+  /** The occurrences of each word. */
+  readonly #places: ReadonlyMap<string, Place[]>;
   readonly #maskedKeys: ReadonlySet<string>;
 
   constructor({ review, language }: MinutesRecord, text: string) {
@@ -36,10 +40,9 @@ export class MaskedWords {
     this.#quotes = review?.maskedQuotes ?? [];
     this.#language = language;
     this.#text = text;
-    this.#tokens = tokenize(text);
-    this.#isMasked = this.#tokens.map((token) => this.touches([token]));
-    this.#places = Map.groupBy(this.#tokens.keys(), (i) => this.#tokens[i]?.key ?? '');
-    this.#maskedKeys = new Set(this.#tokens.filter((_, i) => this.#isMasked[i]).map(({ key }) => key));
+    this.#tokens = tokenize(text).map((token, index) => ({ ...token, index, isMasked: this.touches([token]) }));
+    this.#places = Map.groupBy(this.#tokens, ({ key }) => key);
+    this.#maskedKeys = new Set(this.#tokens.filter(({ isMasked }) => isMasked).map(({ key }) => key));
   }
 
   touches(evidence: readonly Span[] = []): boolean {
@@ -59,7 +62,7 @@ export class MaskedWords {
   /** The words and numbers of some evidence that stay readable. */
   readable(evidence: readonly Span[]): string[] {
     return evidence.flatMap((span) =>
-      spansIn(this.#tokens, span).flatMap((token) => (this.touches([token]) ? [] : token.key)),
+      spansIn(this.#tokens, span).flatMap((token) => (token.isMasked ? [] : token.key)),
     );
   }
 
@@ -82,7 +85,7 @@ export class MaskedWords {
     const secrets = [
       ...this.#quotes,
       ...this.#masks.map(({ start, end }) => this.#text.slice(start, end)),
-      ...[...this.#maskedKeys].filter((key) => this.#places.get(key)?.every((i) => this.#isMasked[i])),
+      ...[...this.#maskedKeys].filter((key) => this.#places.get(key)?.every(({ isMasked }) => isMasked)),
     ];
     return secrets.map(squashed).some((secret) => secret.length >= minEmbeddedLength && name.includes(secret));
   }
@@ -91,12 +94,11 @@ export class MaskedWords {
   #tracesToMask(words: readonly Token[], index: number, origin: Origin, isTouched: boolean): boolean {
     const key = words[index]?.key ?? '';
     const places = this.#places.get(key) ?? [];
-    const within = (spans: readonly Span[]): number[] =>
-      places.filter((i) => spans.some((span) => overlap(span, this.#tokens[i] ?? span) > 0));
-    const best = (candidates: readonly number[]): { score: number; masked: boolean[] } => {
-      const scores = candidates.map((place) => this.#sharedContext(words, index, place));
+    const within = (spans: readonly Span[]): Place[] => spans.flatMap((span) => spansIn(places, span));
+    const best = (candidates: readonly Place[]): { score: number; masked: boolean[] } => {
+      const scores = candidates.map((place) => this.#sharedContext(words, index, place.index));
       const score = scores.reduce((max, each) => Math.max(max, each), -1);
-      return { score, masked: candidates.filter((_, i) => scores[i] === score).map((i) => this.#isMasked[i] === true) };
+      return { score, masked: candidates.filter((_, i) => scores[i] === score).map(({ isMasked }) => isMasked) };
     };
     // A word that is not printed may be a typed or normalised form of a masked one.
     if (!this.#maskedKeys.has(key))

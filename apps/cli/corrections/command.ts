@@ -4,14 +4,18 @@ import { correctOnce } from '../../../pipeline/corrections/local.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
-import { print, printJson } from '../terminal.ts';
+import { counted, print, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 import { parseRequest, parseValues, readEdits } from './edits.ts';
 import { correctionText } from './fact-view.ts';
-import { exportGold, listCorrections, listFacts, storeOf } from './reports.ts';
+import { exportGold, listCorrections, listFacts, listMaskSuggestions, statusText, storeOf } from './reports.ts';
 
 /** Each subcommand's usage and help, and how its arguments after the id become an edit. */
-const editCommands: readonly (readonly [string, string, (args: string[], place: object) => unknown])[] = [
+const editCommands: readonly (readonly [
+  string,
+  string,
+  (args: string[], place: object, everywhere?: boolean) => unknown,
+])[] = [
   [
     'add <id> <role> <quote> [field=value...]',
     'make quoted text a heading, decision, vote, attendee, attachment or meeting field',
@@ -39,6 +43,12 @@ const editCommands: readonly (readonly [string, string, (args: string[], place: 
   ],
   ['open <id> <fact...>', 'make items or attachments public', (facts) => facts.map((fact) => ({ op: 'open', fact }))],
   [
+    'mask <id> <quote...>',
+    'hide quoted text in all public output',
+    (quotes, place, everywhere) => quotes.map((quote) => ({ op: 'mask', selection: { quote, ...place }, everywhere })),
+  ],
+  ['clear <id>', 'clear a document for publication, without confirming its facts', () => ({ op: 'clear' })],
+  [
     'add-boundary <id> <quote>',
     'start another meeting at the quoted line',
     ([quote], place) => ({ op: 'add-boundary', selection: { quote, ...place } }),
@@ -64,7 +74,8 @@ export function addCorrections(program: Command): void {
     .option('--author <name>', 'name to save corrections under (default: your user name)')
     .option('--revision <revision>', 'fail with a conflict unless the document still has this revision')
     .option('--page <number>', 'the page of a quote', Number)
-    .option('--occurrence <number>', 'which occurrence of a quote, from 1', Number);
+    .option('--occurrence <number>', 'which occurrence of a quote, from 1', Number)
+    .option('--everywhere', 'mask a quote wherever it occurs in the file');
   command
     .command('list [id]')
     .description("list corrected documents, or one document's corrections")
@@ -73,12 +84,16 @@ export function addCorrections(program: Command): void {
     .command('facts <id>')
     .description('list the facts of a document with their ids')
     .action((id: string) => listFacts(id, command));
+  command
+    .command('suggest-masks <id>')
+    .description('list the e-mail addresses and telephone numbers that the public can read')
+    .action((id: string) => listMaskSuggestions(id, command));
   for (const [usage, description, editsOf] of editCommands) {
     const subcommand = command.command(usage).description(description);
     subcommand.action(async () => {
       const [id = '', ...args] = subcommand.args;
-      const { page, occurrence } = command.opts();
-      await save(id, await editsOf(args, { page, occurrence }), command);
+      const { page, occurrence, everywhere } = command.opts();
+      await save(id, await editsOf(args, { page, occurrence }, everywhere), command);
     });
   }
   command
@@ -89,6 +104,7 @@ export function addCorrections(program: Command): void {
     ['corrections facts 47fd6b', 'shows what can be corrected'],
     ['corrections set 47fd6b i2.d1 outcome=rejected', 'changes the outcome of a decision'],
     ['corrections add 47fd6b attendee "Alma Quill" status=excused', 'adds a person who was missed'],
+    ['corrections mask 47fd6b "Alma Quill" --everywhere', 'hides a name from the public'],
     ['corrections gold labelled/', 'writes the reviewed documents as gold records'],
   ]);
 }
@@ -96,12 +112,14 @@ export function addCorrections(program: Command): void {
 async function save(id: string, edits: unknown, command: Command): Promise<void> {
   const request = parseRequest(edits);
   const { author = request.author, revision = request.revision } = command.opts();
-  const { record: _record, ...state } = await correctOnce(await storeOf(command), id, {
+  const { record, ...state } = await correctOnce(await storeOf(command), id, {
     edits: request.edits,
     author,
     revision,
   });
   if (settingsOf(command).json) return printJson(state);
   for (const entry of state.corrections.slice(-1)) print(correctionText(entry));
-  print(`Saved. Document ${state.id.slice(0, shownDigits)} is ${state.status}.`);
+  const places = record.review?.masks?.filter(({ correction }) => correction === state.corrections.at(-1)?.number);
+  if (places?.length) print(`Masked in ${counted(places.length, 'place')} of this meeting.`);
+  print(`Saved. Document ${state.id.slice(0, shownDigits)} is ${statusText(record)}.`);
 }

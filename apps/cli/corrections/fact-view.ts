@@ -17,8 +17,17 @@ export function valuesText({ title, text, name, value, ballots: _ballots, ...res
 }
 
 export function correctionText({ number, time, author, state, changes }: CorrectionEntry): string {
-  const lines = changes.map(({ op, role, code, page, quote, values, number: undone }) =>
-    [op, undone, role, code, quoted(quote), page && `(p. ${page})`, values && `→ ${valuesText(values) || 'none'}`]
+  const lines = changes.map(({ op, role, code, page, quote, everywhere, values, number: undone }) =>
+    [
+      op,
+      undone,
+      role,
+      code,
+      quoted(quote),
+      everywhere && 'everywhere',
+      page && `(p. ${page})`,
+      values && `→ ${valuesText(values) || 'none'}`,
+    ]
       .filter(Boolean)
       .join(' '),
   );

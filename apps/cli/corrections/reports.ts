@@ -1,15 +1,18 @@
 // The parts of `minutebook corrections` that only read: lists, and the export of gold records.
 import type { Command } from 'commander';
 import { goldOf } from '../../../pipeline/corrections/gold.ts';
+import { findMaskSuggestions } from '../../../pipeline/corrections/mask-suggestions.ts';
 import { recordFacts } from '../../../pipeline/corrections/record-facts.ts';
 import { type CorrectedMeeting, findCorrections, readCorrections } from '../../../pipeline/corrections/state.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { currentRecords } from '../../../pipeline/records/repository.ts';
 import { inputsOfVersion } from '../../../pipeline/records/versions.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { orCorruption } from '../../../pipeline/store/faults.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
 import { reportSkipped } from '../labelled-pages.ts';
 import { writeBelow } from '../out-folder.ts';
 import { settingsOf } from '../settings.ts';
@@ -30,7 +33,7 @@ export async function listCorrections(id: string | undefined, command: Command):
     if (json) return printJson(state);
     return print(
       [
-        `${oneLine(record.file.name)}: ${state.status}, revision ${state.revision}`,
+        `${oneLine(record.file.name)}: ${statusText(record)}, revision ${state.revision}`,
         ...state.corrections.map(correctionText),
       ].join('\n'),
     );
@@ -43,6 +46,7 @@ export async function listCorrections(id: string | undefined, command: Command):
       status,
       corrections: corrections.length,
       unanchored: record.review?.unanchored.length ?? 0,
+      cleared: isCleared(record),
     }),
   );
   if (json) return printJson(rows);
@@ -50,7 +54,9 @@ export async function listCorrections(id: string | undefined, command: Command):
   print(
     tableText(
       Object.keys(rows[0]),
-      rows.map((row) => Object.values({ ...row, id: row.id.slice(0, shownDigits) })),
+      rows.map((row) =>
+        Object.values({ ...row, id: row.id.slice(0, shownDigits), cleared: row.cleared ? 'yes' : 'no' }),
+      ),
     ),
   );
 }
@@ -61,6 +67,25 @@ export async function listFacts(document: string, command: Command): Promise<voi
     return printJson(facts.map(({ id, pointer, role, values }) => ({ id, pointer, role, values })));
   for (const { id, values, isClosed } of facts)
     print(`${id.padEnd(13)}${valuesText(values) || '–'}${isClosed ? ' (closed)' : ''}`);
+}
+
+export async function listMaskSuggestions(document: string, command: Command): Promise<void> {
+  const store = await storeOf(command);
+  const suggestions = await findMaskSuggestions(store, document);
+  if (settingsOf(command).json) return printJson(suggestions);
+  if (suggestions.length === 0) return print('No e-mail address or telephone number was found in the public text.');
+  const rows = suggestions.map(({ kind, text, evidence }) => [kind, evidence[0]?.page ?? null, text]);
+  print(tableText(['kind', 'page', 'text'], rows));
+}
+
+/** The review status, and what stands in the way of publication. */
+export function statusText({ review }: MinutesRecord): string {
+  const { status = 'unreviewed', clearance, lostMasks } = review ?? {};
+  if (lostMasks)
+    return `${status}, and withheld from the public: mask the text of correction ${lostMasks.join(', ')} again, then undo that correction`;
+  if (clearance === 'lapsed')
+    return `${status}, and no longer cleared for publication because more text has become public`;
+  return clearance ? `${status}, and cleared for publication` : status;
 }
 
 /** Files are named by id, because the names at import need not be unique. The meetings of a volume share its PDF. */

@@ -1,7 +1,8 @@
 // Runs the library calls that read and save corrections.
 import { correctOnce } from '../../../pipeline/corrections/local.ts';
+import { findMaskSuggestions } from '../../../pipeline/corrections/mask-suggestions.ts';
 import { findCorrections } from '../../../pipeline/corrections/state.ts';
-import { type CorrectionState, correctionRequest } from '../../../schemas/correction.ts';
+import { type CorrectionState, correctionRequest, type MaskSuggestion } from '../../../schemas/correction.ts';
 import { inputs, parseInput } from './inputs.ts';
 import { storeOf } from './read.ts';
 
@@ -13,6 +14,11 @@ const correctInput = inputs.get.extend({
 export async function getCorrections(input: unknown): Promise<CorrectionState> {
   const { archive, id } = parseInput(inputs.get, input);
   return findCorrections(await storeOf(archive), id);
+}
+
+export async function getMaskSuggestions(input: unknown): Promise<MaskSuggestion[]> {
+  const { archive, id } = parseInput(inputs.get, input);
+  return findMaskSuggestions(await storeOf(archive), id);
 }
 
 export async function correct(input: unknown): Promise<CorrectionState> {

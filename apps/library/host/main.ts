@@ -1,7 +1,7 @@
 // Entry point of the library's host process: runs the client's calls, and exits when the client disconnects.
 import { faultOf } from '../../../pipeline/run/result.ts';
 import type { CallContext, Request, Response, Results } from '../protocol.ts';
-import { correct, getCorrections } from './corrections.ts';
+import { correct, getCorrections, getMaskSuggestions } from './corrections.ts';
 import { closeWorkers, extractFile } from './extract.ts';
 import { importPaths } from './import.ts';
 import { publish } from './publish.ts';
@@ -13,6 +13,7 @@ const methods: { [Method in keyof Results]: (input: unknown, context: CallContex
   import: importPaths,
   get: getRecord,
   corrections: getCorrections,
+  maskSuggestions: getMaskSuggestions,
   correct,
   search: searchCatalogue,
   query: queryCatalogue,

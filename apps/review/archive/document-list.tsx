@@ -18,7 +18,7 @@ import { EmptyState } from '../ui/states.tsx';
 import { TermBadge, useTerm } from '../ui/term.tsx';
 import { messages } from './messages.ts';
 
-export const filterNames = ['q', 'body', 'year', 'grade', 'review', 'order'] as const;
+export const filterNames = ['q', 'body', 'year', 'grade', 'review', 'cleared', 'order'] as const;
 const grades = ['excellent', 'good', 'fair', 'poor'] as const;
 
 interface ListProps {
@@ -100,6 +100,17 @@ function Toolbar({ overview, filters: { values, set } }: ListProps): ReactNode {
           ))}
         </select>
       )}
+      {canRead && (
+        <select
+          aria-label={t.publication}
+          value={values.cleared}
+          onChange={(event) => set({ cleared: event.target.value })}
+        >
+          <option value="">{t.allClearances}</option>
+          <option value="false">{t.notCleared}</option>
+          <option value="true">{t.cleared}</option>
+        </select>
+      )}
       {values.body && <FilterChip label={body?.name ?? t.noBody} onRemove={() => set({ body: '' })} />}
       {values.year && (
         <FilterChip label={values.year === 'none' ? t.noDate : values.year} onRemove={() => set({ year: '' })} />
@@ -133,6 +144,8 @@ function DocumentRow({ row }: { readonly row: ListedDocument }): ReactNode {
         <div className="row">
           <TermBadge kind="grade" value={row.grade} />
           {row.review && row.review !== 'unreviewed' && <Badge tone="info">{t.reviews[row.review]}</Badge>}
+          {row.cleared && row.review !== 'reviewed' && <Badge tone="success">{t.cleared}</Badge>}
+          {!row.cleared && row.review === 'reviewed' && <Badge tone="warning">{t.notCleared}</Badge>}
           {row.status === 'partly-read' && <Badge tone="warning">{t.partlyRead}</Badge>}
           {row.restricted && <Badge tone="warning">{t.restricted}</Badge>}
           {row.supersededBy && <Badge>{t.superseded}</Badge>}

@@ -29,7 +29,7 @@ export interface Cursor {
   mark(facts: readonly Fact[]): void;
   selectText(selection: Selection, options?: { scroll: boolean }): void;
   /** Selects the result of an edit, unless the user has selected something else in the meantime. */
-  follow(fact: Fact | undefined): void;
+  follow(fact: Pick<Fact, 'key'> | undefined): void;
   scrollTo(target: ScrollTarget): void;
 }
 

@@ -15,6 +15,7 @@ import { messages } from './messages/page.ts';
 import { PageBar } from './pages/page-bar.tsx';
 import { Pages } from './pages/pages.tsx';
 import { Panel } from './panel/panel.tsx';
+import { PublicPreview } from './public-preview.tsx';
 import { isNotReady, useDocument } from './queries.ts';
 import { Toolbar } from './toolbar.tsx';
 import { useWorkspaceState, WorkspaceContext } from './workspace.ts';
@@ -49,6 +50,7 @@ function LoadedDocument({ state }: { readonly state: CorrectionState }): ReactNo
             </div>
           )}
           <Panel />
+          {workspace.isPreviewOpen && <PublicPreview onClose={() => workspace.setPreviewOpen(false)} />}
           {workspace.isHelpOpen && <Shortcuts onClose={() => workspace.setHelpOpen(false)} />}
         </div>
       </CommandContext>

@@ -9,7 +9,7 @@ export interface LinkTarget {
 }
 
 export function linkTo(id: string, { fact, span: selected }: LinkTarget): string {
-  const span = selected ?? fact?.suggestion?.selection;
+  const span = selected ?? fact?.suggestion?.selection ?? (fact?.kind === 'mask' ? fact.evidence[0] : undefined);
   if (span) return `/documents/${id}?start=${span.start}&end=${span.end}`;
   return fact ? `/documents/${id}?fact=${fact.pointer}` : `/documents/${id}`;
 }

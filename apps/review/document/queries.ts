@@ -1,6 +1,12 @@
 // The API requests of the document page.
-import { type UseQueryResult, useQuery } from '@tanstack/react-query';
-import type { CorrectionState, Suggestion, SuggestionList } from '../../../schemas/correction.ts';
+import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
+import type {
+  CorrectionState,
+  MaskSuggestion,
+  MaskSuggestionList,
+  Suggestion,
+  SuggestionList,
+} from '../../../schemas/correction.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { FileMeetings, PageIndex, PageWords } from '../../../schemas/text-layer.ts';
 import { ApiError, api } from '../frame/api.ts';
@@ -59,6 +65,20 @@ export function useMeetings(record: MinutesRecord): UseQueryResult<FileMeetings>
 export function useSuggestions({ record, status }: CorrectionState): readonly Suggestion[] | undefined {
   const { data } = useTextQuery<SuggestionList>(record, 'suggestions', useCan('review') && status !== 'reviewed');
   return data?.textSha256 === record.extraction.textSha256 ? data.suggestions : undefined;
+}
+
+/** They change with what is masked or closed. */
+export function useMaskSuggestions({ id, record }: CorrectionState): readonly MaskSuggestion[] | undefined {
+  const { extraction, review, closures } = record;
+  const { data } = useQuery({
+    queryKey: ['masks', id, extraction.textSha256, review?.masks?.length, review?.dismissedSuggestions, closures],
+    queryFn: ({ signal }) => api<MaskSuggestionList>(`/v1/documents/${id}/mask-suggestions`, { signal }),
+    placeholderData: keepPreviousData,
+    staleTime: Infinity,
+    gcTime: 0,
+    enabled: useCan('review'),
+  });
+  return data?.textSha256 === extraction.textSha256 ? data.suggestions : undefined;
 }
 
 /** For responses that corrections of facts do not change. */

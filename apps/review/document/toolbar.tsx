@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
+import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
@@ -12,6 +13,7 @@ import { AskModel } from './ask-model.tsx';
 import { CommandButton } from './commands/command-button.tsx';
 import { factMessages } from './messages/facts.ts';
 import { messages } from './messages/page.ts';
+import { publishingMessages } from './messages/publishing.ts';
 import { useWorkspace } from './workspace.ts';
 
 export function Toolbar(): ReactNode {
@@ -19,7 +21,8 @@ export function Toolbar(): ReactNode {
   const { closed } = useMessages(factMessages);
   const format = useFormat();
   const { record, state, meetings } = useWorkspace();
-  const { meeting, file, supplied, closures } = record;
+  const { meeting, file, supplied, closures, review } = record;
+  const publishing = useMessages(publishingMessages);
   const canReview = useCan('review');
   const title = joined(meeting.body ?? meeting.title ?? file.name, meeting.date && format.date(meeting.date));
   useTitle(title);
@@ -35,6 +38,10 @@ export function Toolbar(): ReactNode {
       )}
       {(supplied?.restricted || closures?.some(({ scope }) => scope === 'document')) && (
         <Badge tone="danger">{closed}</Badge>
+      )}
+      {review?.lostMasks && <Badge tone="danger">{publishing.withheld}</Badge>}
+      {review?.clearance && (
+        <Badge tone={review.clearance === 'cleared' ? 'success' : 'warning'}>{publishing[review.clearance]}</Badge>
       )}
       {meetings.length > 1 && (
         <span>
@@ -62,6 +69,7 @@ function ReviewActions(): ReactNode {
       </small>
       {state.status !== 'reviewed' && <AskModel key={state.id} />}
       <CommandButton name="undo" />
+      {!isCleared(state.record) && <CommandButton name="clear" />}
       {state.status === 'reviewed' ? (
         <Link className="button" href={`/teach?document=${state.id}`}>
           {t.learn}

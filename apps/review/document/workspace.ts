@@ -9,8 +9,9 @@ import { type Cursor, useCursor } from './cursor.ts';
 import { type Editor, useEditor } from './editing/editor.ts';
 import { type Fact, factsOf, needsCheck } from './facts/facts.ts';
 import { withGaps } from './facts/gaps.ts';
+import { withMasks } from './facts/masks.ts';
 import { type PageView, usePageView } from './pages/page-view.ts';
-import { useMeetings, useSuggestions } from './queries.ts';
+import { useMaskSuggestions, useMeetings, useSuggestions } from './queries.ts';
 
 export type Tab = 'facts' | 'check' | 'history' | 'details';
 
@@ -35,6 +36,8 @@ export interface Workspace {
   setEditing(key: string | null): void;
   readonly isHelpOpen: boolean;
   setHelpOpen(isOpen: boolean): void;
+  readonly isPreviewOpen: boolean;
+  setPreviewOpen(isOpen: boolean): void;
   readonly copiedLink: string | null;
   setCopiedLink(link: string): void;
 }
@@ -51,16 +54,19 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
   const { record } = state;
   const canReview = useCan('review');
   const suggestions = useSuggestions(state);
+  const contacts = useMaskSuggestions(state);
   const facts = useMemo(() => {
     const found = factsOf(state.record);
-    return canReview
+    const listed = canReview
       ? withGaps(found, state, suggestions ?? [])
       : found.filter(({ group, text }) => group !== 'meeting' || text !== '');
-  }, [state, suggestions, canReview]);
+    return withMasks(listed, state, contacts ?? []);
+  }, [state, suggestions, contacts, canReview]);
   const cursor = useCursor(record, facts);
   const [tab, setTab] = useState<Tab>('facts');
   const [editing, setEditing] = useState<string | null>(null);
   const [isHelpOpen, setHelpOpen] = useState(false);
+  const [isPreviewOpen, setPreviewOpen] = useState(false);
   const [copiedLink, setCopiedLink] = useState<string | null>(null);
   if (editing !== null && editing !== cursor.fact?.key) setEditing(null);
   return {
@@ -83,6 +89,8 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
     setEditing,
     isHelpOpen,
     setHelpOpen,
+    isPreviewOpen,
+    setPreviewOpen,
     copiedLink,
     setCopiedLink,
   };

@@ -1,16 +1,25 @@
-// Routes to read and save the corrections of a document, to suggest some, and to export it as gold.
+// Routes to read and save the corrections of a document, to suggest some, to preview its public view, and to export it as gold.
+import * as z from 'zod';
 import { goldOf } from '../../../pipeline/corrections/gold.ts';
+import { readMaskSuggestions } from '../../../pipeline/corrections/mask-suggestions.ts';
 import { saveCorrection } from '../../../pipeline/corrections/save.ts';
 import { type CorrectedMeeting, readCorrections } from '../../../pipeline/corrections/state.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { readPublicView } from '../../../pipeline/public/view.ts';
 import { documentState } from '../../../pipeline/records/repository.ts';
-import { correctionRequest, correctionState, suggestionList } from '../../../schemas/correction.ts';
+import { correctionRequest, correctionState, maskSuggestionList, suggestionList } from '../../../schemas/correction.ts';
 import { goldRecord } from '../../../schemas/gold.ts';
+import { minutesRecord } from '../../../schemas/record.ts';
 import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { documentPath } from '../messages.ts';
 import { Refusal } from '../refusals.ts';
+
+const publicPreview = z.object({
+  record: minutesRecord.nullable().describe('null if the whole document is withheld'),
+  withheld: z.array(z.object({ type: z.string(), id: z.string(), page: z.int().nullable(), reason: z.string() })),
+});
 
 export function addCorrections(app: App, context: ServerContext): void {
   const response = { 200: correctionState, ...otherwise };
@@ -64,6 +73,34 @@ export function addCorrections(app: App, context: ServerContext): void {
     async ({ params }) => {
       await requireRecord(context, params.id);
       return context.rebuilder.suggest(params.id);
+    },
+  );
+  app.get(
+    '/v1/documents/:id/mask-suggestions',
+    {
+      config: { scope: 'review' },
+      schema: {
+        summary: 'E-mail addresses and telephone numbers that the public can read in a document',
+        params: documentPath,
+        response: { 200: maskSuggestionList, ...otherwise },
+      },
+    },
+    async ({ params }) => readMaskSuggestions(context.store, (await meetingOf(context, params.id)).state),
+  );
+  app.get(
+    '/v1/documents/:id/public-view',
+    {
+      config: { scope: 'read' },
+      schema: {
+        summary: 'What the public sees of a document, and what is withheld',
+        params: documentPath,
+        response: { 200: publicPreview, ...otherwise },
+      },
+    },
+    async ({ params }) => {
+      const { state, document } = await meetingOf(context, params.id);
+      const { record, withheld } = await readPublicView(context.store, state.record, document.record?.version ?? '');
+      return { record, withheld: [...withheld] };
     },
   );
   app.get(

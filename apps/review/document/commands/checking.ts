@@ -14,7 +14,10 @@ export function checkCommands(workspace: Workspace): Commands {
   const current = cursor.fact ?? selected.at(-1);
   if (!current || cursor.span) return {};
   const settle = (edits: readonly Edit[]) => (): void => {
-    if (edits.length > 0) editor.save(edits);
+    // Each mask is a correction of its own, so that it can be removed alone.
+    const masks = edits.filter(({ op }) => op === 'mask' || op === 'dismiss-mask');
+    if (edits.length > masks.length) editor.save(edits.filter((edit) => !masks.includes(edit)));
+    for (const edit of masks) editor.save(edit);
     cursor.mark([]);
     const from = listed.indexOf(current) + Number(selected.includes(current));
     cursor.selectFirst(listed.slice(from).filter((fact) => needsCheck(fact) && !selected.includes(fact)));
@@ -22,8 +25,10 @@ export function checkCommands(workspace: Workspace): Commands {
     workspace.listRef.current?.focus();
   };
   const dismissals = selected.flatMap(dismissalOf);
-  const isAlike = ({ kind, issue, suggestion }: Fact): boolean =>
-    kind === current.kind && issue?.code === current.issue?.code && !suggestion === !current.suggestion;
+  const isAlike = ({ kind, issue, suggestion, contact }: Fact): boolean =>
+    kind === current.kind &&
+    issue?.code === current.issue?.code &&
+    !(suggestion ?? contact) === !(current.suggestion ?? current.contact);
   return {
     accept: settle(selected.flatMap(acceptanceOf)),
     dismiss: dismissals.length === selected.length && settle(dismissals),
@@ -37,6 +42,7 @@ export function checkCommands(workspace: Workspace): Commands {
 /** Accepting a question such as "Missed vote?" adds the fact. Accepting another issue dismisses it. */
 function acceptanceOf(fact: Fact): Edit[] {
   const { issue, suggestion, values, confidence, pointer } = fact;
+  if (fact.contact) return [{ op: 'mask', selection: fact.contact.selection, everywhere: true }];
   if (suggestion) return [editOf(fact, {})];
   if (!issue) return values && confidence !== 1 ? [{ op: 'accept', fact: pointer }] : [];
   const role = issue.code === 'VOTE_UNEXPLAINED' ? 'vote' : issue.code === 'DECISION_UNEXPLAINED' && 'decision';
@@ -44,7 +50,8 @@ function acceptanceOf(fact: Fact): Edit[] {
   return role && selection ? [{ op: 'add', role, selection }] : dismissalOf(fact);
 }
 
-export function dismissalOf({ issue, suggestion, pointer }: Fact): Edit[] {
+export function dismissalOf({ issue, suggestion, contact, pointer }: Fact): Edit[] {
+  if (contact) return [{ op: 'dismiss-mask', selection: contact.selection }];
   if (suggestion) return [{ op: 'dismiss-suggestion', role: suggestion.role, selection: suggestion.selection }];
   return issue && !issue.dismissed && isDismissible(issue) ? [{ op: 'dismiss', issue: pointer }] : [];
 }

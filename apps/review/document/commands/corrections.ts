@@ -10,6 +10,7 @@ import { checkCommands, dismissalOf } from './checking.ts';
 import { finishDocument } from './finishing.ts';
 import type { Commands } from './keys.ts';
 import { adjacentMeeting } from './navigation.ts';
+import { publishingCommands } from './publishing.ts';
 
 const roles: readonly FactRole[] = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields];
 
@@ -19,7 +20,8 @@ export function correctionCommands(workspace: Workspace): Commands {
     ...textCommands(workspace),
     ...factCommands(workspace),
     ...checkCommands(workspace),
-    finish: () => finishDocument(workspace),
+    ...publishingCommands(workspace),
+    finish: () => finishDocument(workspace, 'review'),
     undo: (state.undoable !== null || editor.isSaving) && (() => editor.save({ op: 'undo' })),
     review: state.status !== 'reviewed' && (() => editor.save({ op: 'review' })),
     joinPrevious:
@@ -83,7 +85,7 @@ function factCommands(workspace: Workspace): Commands {
   const stored = selected.filter(({ values, suggestion }) => values && !suggestion);
   const isAll = (test: (fact: Fact) => unknown): boolean => stored.length === selected.length && stored.every(test);
   const save = (op: 'delete' | 'merge' | 'close' | 'open') => (): void => {
-    const others = op === 'delete' ? selected.flatMap(dismissalOf) : [];
+    const others = op === 'delete' ? selected.filter(({ contact }) => !contact).flatMap(dismissalOf) : [];
     cursor.mark([]);
     editor.save([...stored.map(({ pointer }): Edit => ({ op, fact: pointer })), ...others], ({ record }) => {
       const remaining = new Set(factsOf(record).map(({ key }) => key));

@@ -46,6 +46,14 @@ export const keyGroups = {
     undo: ['U', 'Ctrl+Z'],
     review: ['R'],
   },
+  publish: {
+    mask: ['Z'],
+    maskEverywhere: ['Shift+Z'],
+    unmask: ['X', 'Delete'],
+    preview: ['W'],
+    clear: ['G'],
+    clearNext: ['Shift+G'],
+  },
   boundaries: { newMeeting: ['Shift+B'], moveStart: ['Shift+S'], moveEnd: ['Shift+E'], joinPrevious: ['Shift+M'] },
 } as const;
 

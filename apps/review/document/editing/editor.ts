@@ -50,8 +50,8 @@ export function useEditor(state: CorrectionState): Editor {
   const { mutate, isPending, isSuccess } = useMutation({
     scope: { id },
     async mutationFn({ edits, failed, seen }: Queued) {
-      // A review must not confirm a document that lacks an edit which the user believes to be saved.
-      if (edits[0]?.op === 'review' && failures[failed]) throw failures[failed];
+      // A review or clearance must not confirm a document that lacks an edit which the user believes to be saved.
+      if ((edits[0]?.op === 'review' || edits[0]?.op === 'clear') && failures[failed]) throw failures[failed];
       // An edit made during a save builds on that save, but never on someone else's changes.
       const own = successors.get(seen.revision) ?? seen;
       const rebased = edits.map((edit) => rebase(edit, seen.record, own.record)).filter((edit) => edit !== 'obsolete');

@@ -7,6 +7,7 @@ import { Badge } from '../../ui/badge.tsx';
 import { TermBadge } from '../../ui/term.tsx';
 import { factMessages } from '../messages/facts.ts';
 import { issueTitles } from '../messages/issues.ts';
+import { publishingMessages } from '../messages/publishing.ts';
 import { type Fact, isUncertain, needsCheck, sourceOf } from './facts.ts';
 import { decisionLists, useValueNames } from './value-names.ts';
 
@@ -31,6 +32,7 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
         {quote}
       </span>
     );
+  if (kind === 'mask') return <MaskRow fact={fact} />;
   const source = sourceOf(fact);
   const isClosed = kind === 'heading' ? reason !== undefined : fact.isClosed;
   return (
@@ -72,6 +74,22 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
     </>
   );
 });
+
+function MaskRow({ fact: { text, mask, contact } }: Pick<FactRowProps, 'fact'>): ReactNode {
+  const t = useMessages(publishingMessages);
+  const { kinds, suggested } = useMessages(factMessages);
+  const extent = mask?.everywhere ? t.everywhere(mask.places) : t.once;
+  return (
+    <>
+      <span className="fact-label">{kinds.mask}</span>
+      <span className="fact-text">
+        {text} <small className="muted">{contact ? t[contact.kind] : extent}</small>
+      </span>
+      {contact && <Badge tone="info">{suggested}</Badge>}
+      {mask?.isLost && <Badge tone="danger">{t.lost}</Badge>}
+    </>
+  );
+}
 
 function FactText({ fact: { kind, text, title, values = {} }, quote }: Omit<FactRowProps, 'reason'>): ReactNode {
   const t = useMessages(factMessages);

@@ -2,7 +2,7 @@
 import { valuesOf } from '../../../../extractors/assemble/typed-values.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
-import type { FactRole, FactValues, Suggestion } from '../../../../schemas/correction.ts';
+import type { FactRole, FactValues, MaskSuggestion, Suggestion } from '../../../../schemas/correction.ts';
 import type { Evidence } from '../../../../schemas/evidence.ts';
 import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
 
@@ -16,8 +16,9 @@ export type FactKind =
   | 'history'
   | 'referral'
   | 'action'
+  | 'mask'
   | 'issue';
-export type Group = 'issues' | 'meeting' | 'attendance' | 'items' | 'attachments' | 'notes';
+export type Group = 'issues' | 'meeting' | 'attendance' | 'items' | 'attachments' | 'masks' | 'notes';
 
 interface Entry {
   readonly kind: FactKind;
@@ -34,6 +35,10 @@ interface Entry {
   readonly issue?: Issue;
   /** Not in the record yet. */
   readonly suggestion?: Suggestion;
+  /** `number` is that of its correction. */
+  readonly mask?: { number: number; places: number; everywhere: boolean; isLost: boolean };
+  /** A suggested mask. */
+  readonly contact?: MaskSuggestion;
   /** An empty meeting field that nearly all minutes state. */
   readonly isMissing?: boolean;
   /** The office or title of an attendee, as printed. */
@@ -198,15 +203,16 @@ export function isUncertain({ confidence = 1 }: Entry): boolean {
 
 export function needsCheck(fact: Entry): boolean {
   const { issue, suggestion, isMissing = false, values } = fact;
+  if (fact.kind === 'mask') return fact.mask?.isLost ?? true;
   if (!issue) return suggestion !== undefined || isMissing || (isUncertain(fact) && values !== undefined);
   return !issue.dismissed && (issue.severity !== 'info' || isPassage(fact) || missingCodes.includes(issue.code));
 }
 
 export type Source = 'correction' | 'model' | 'profile' | 'metadata' | 'tagger' | 'rules';
 
-/** Null for an issue or an empty field. */
-export function sourceOf({ evidence, typed, text, issue, suggestion }: Entry): Source | null {
-  if (issue) return null;
+/** Null for an issue, a mask or an empty field. */
+export function sourceOf({ kind, evidence, typed, text, issue, suggestion }: Entry): Source | null {
+  if (issue || kind === 'mask') return null;
   if (suggestion) return 'tagger';
   if (typed?.length) return 'correction';
   if (evidence.length === 0) return text === '' ? null : 'metadata';

@@ -23,6 +23,7 @@ export const factMessages = defineMessages({
       history: 'Earlier',
       referral: 'Referral',
       action: 'Action',
+      mask: 'Mask',
       issue: 'Issue',
     },
     groups: {
@@ -31,6 +32,7 @@ export const factMessages = defineMessages({
       attendance: 'Attendance',
       items: 'Items',
       attachments: 'Attachments',
+      masks: 'Masks for the public view',
       notes: 'Notes',
     },
     fields: {
@@ -122,6 +124,7 @@ export const factMessages = defineMessages({
       history: 'Tidligere',
       referral: 'Henvisning',
       action: 'Opgave',
+      mask: 'Maskering',
       issue: 'Problem',
     },
     groups: {
@@ -130,6 +133,7 @@ export const factMessages = defineMessages({
       attendance: 'Deltagere',
       items: 'Punkter',
       attachments: 'Bilag',
+      masks: 'Maskeringer i den offentlige visning',
       notes: 'Bemærkninger',
     },
     fields: {

@@ -36,7 +36,8 @@ export const issueAdvice: Readonly<Partial<Record<IssueCode, string>>> = {
   TEXT_EXCLUDED:
     'Kommentarer i margenen, en spalte på et andet sprog eller et vedlagt referat har ikke givet oplysninger.',
   TEXT_LOST: 'Nogle af sidens ord er ikke kommet med i teksten.',
-  CORRECTION_UNANCHORED: 'En rettelse passer ikke længere til teksten. Fortryd den under Historik, og lav den igen.',
+  CORRECTION_UNANCHORED:
+    'En rettelse passer ikke længere til teksten. Lav den igen, og fortryd den gamle under Historik.',
   REVIEW_OUTDATED: 'Mødet har fået mere tekst siden gennemgangen. Gennemgå det igen.',
   EVIDENCE_MISMATCH: 'Oplysningen står ikke dér på siden, hvor den skulle stamme fra.',
   TEXT_UNASSIGNED: 'En stor del af teksten hører ikke til nogen oplysning.',

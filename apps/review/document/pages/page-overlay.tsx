@@ -97,7 +97,7 @@ export function PageOverlay({
             padding={padding}
             key={fact.key}
             boxes={boxes}
-            className={`mark kind-${fact.kind} ${isUncertain(fact) ? 'uncertain' : ''} ${fact.suggestion ? 'suggested' : ''}`}
+            className={`mark kind-${fact.kind} ${isUncertain(fact) ? 'uncertain' : ''} ${fact.suggestion || fact.contact ? 'suggested' : ''}`}
           />
         ))}
         {cursor.span ? (
@@ -105,7 +105,7 @@ export function PageOverlay({
         ) : (
           <Boxes
             padding={padding}
-            className="highlight"
+            className={cursor.fact?.mask ? 'highlight masked' : 'highlight'}
             boxes={marks.find(({ fact }) => fact === cursor.fact)?.boxes ?? []}
           />
         )}
@@ -126,9 +126,9 @@ function marksOn(page: number, facts: readonly Fact[], lines: WordLines): Mark[]
       });
     return boxes.length > 0 ? [{ fact, boxes: [...new Map(boxes.map((box) => [String(box), box])).values()] }] : [];
   });
-  // A short fact inside a longer one is drawn on top of it.
+  // A short fact inside a longer one is drawn on top of it, and a mask on top of all.
   const areaOf = ({ boxes }: Mark): number => boxes.reduce((sum, [, , width, height]) => sum + width * height, 0);
-  return marks.sort((a, b) => areaOf(b) - areaOf(a));
+  return marks.sort((a, b) => Number(!!a.fact.mask) - Number(!!b.fact.mask) || areaOf(b) - areaOf(a));
 }
 
 interface BoxesProps {

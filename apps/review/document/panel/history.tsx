@@ -48,7 +48,7 @@ function Entry({ number, author, time, state, changes }: CorrectionEntry): React
       {changes.map((change) => (
         <Change key={JSON.stringify(change)} change={change} />
       ))}
-      {state === 'unanchored' && <p className="notice warning">{t.unanchoredHint}</p>}
+      {state === 'unanchored' && changes[0]?.op !== 'mask' && <p className="notice warning">{t.unanchoredHint}</p>}
     </li>
   );
 }

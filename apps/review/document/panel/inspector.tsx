@@ -15,6 +15,7 @@ import { linkTo } from '../links.ts';
 import { factMessages } from '../messages/facts.ts';
 import { issueAdvice } from '../messages/issue-advice.ts';
 import { messages } from '../messages/page.ts';
+import { publishingMessages } from '../messages/publishing.ts';
 import { useWorkspace } from '../workspace.ts';
 
 export function Inspector(): ReactNode {
@@ -43,7 +44,7 @@ function Selected(): ReactNode {
         <p className="truncate" aria-live="polite">
           <q>{view.text.text.slice(span.start, span.end)}</q>
         </p>
-        <CommandRow names={commandsIn('add')} />
+        <CommandRow names={[...commandsIn('add'), 'mask', 'maskEverywhere']} />
         <CommandRow
           quiet
           names={[...commandsIn('fields'), 'split', 'newMeeting', 'moveStart', 'moveEnd', 'copyLink']}
@@ -59,7 +60,7 @@ function Selected(): ReactNode {
         <CommandRow
           names={[
             // On a warning, Y only dismisses.
-            ...(fact.issue && !isPassage(fact) && marked.length === 0 ? [] : ['accept' as const]),
+            ...((fact.mask || (fact.issue && !isPassage(fact))) && marked.length === 0 ? [] : ['accept' as const]),
             'dismiss',
             'decision',
             'vote',
@@ -68,6 +69,8 @@ function Selected(): ReactNode {
             'merge',
             'close',
             'open',
+            'unmask',
+            ...(fact.kind === 'mask' ? ['preview' as const] : []),
             marked.length > 0 ? 'unmark' : 'copyLink',
           ]}
         />
@@ -80,7 +83,7 @@ function Selected(): ReactNode {
         {canReview && <strong>{t.doubts(doubts)} </strong>}
         {canRead ? t.readHint : t.publicHint} {canReview && t.reviewHint}
       </p>
-      <CommandRow names={['nextFact', 'nextCheck', 'selectText']} />
+      <CommandRow names={['nextFact', 'nextCheck', 'selectText', 'preview', 'clearNext']} />
     </>
   );
 }
@@ -88,6 +91,7 @@ function Selected(): ReactNode {
 function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const t = useMessages(factMessages);
   const { onPage } = useMessages(messages);
+  const { suggestionHint } = useMessages(publishingMessages);
   const format = useFormat();
   const { describe } = useValueNames();
   const { kind, evidence, issue, suggestion, confidence = suggestion?.probability, values = {}, typed = [] } = fact;
@@ -112,7 +116,7 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   return (
     <>
       <p className="fact-origin">
-        <strong>{suggestion ? `${t.suggested}: ${t.kinds[kind].toLowerCase()}` : t.kinds[kind]}</strong>
+        <strong>{suggestion || fact.contact ? `${t.suggested}: ${t.kinds[kind].toLowerCase()}` : t.kinds[kind]}</strong>
         <small className="muted truncate" title={evidence[0]?.rule}>
           {origin.filter(Boolean).join(' · ')}
         </small>
@@ -122,7 +126,9 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
         {issue ? (
           <p lang={advice ? language : 'en'}>{advice ?? issue.message}</p>
         ) : (
-          <p>{describe(details) || fact.text || (fact.isMissing && t.missingHint)}</p>
+          <p>
+            {(fact.contact && suggestionHint) || describe(details) || fact.text || (fact.isMissing && t.missingHint)}
+          </p>
         )}
         {kind === 'heading' && fact.item?.closedReason && <q>{fact.item.closedReason}</q>}
         {!canRead &&

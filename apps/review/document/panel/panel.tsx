@@ -10,6 +10,7 @@ import { isConflict } from '../editing/editor.ts';
 import { FactList } from '../facts/fact-list.tsx';
 import { needsCheck } from '../facts/facts.ts';
 import { messages } from '../messages/page.ts';
+import { publishingMessages } from '../messages/publishing.ts';
 import { type Tab, useWorkspace } from '../workspace.ts';
 import { Details } from './details.tsx';
 import { GradeSummary } from './grade.tsx';
@@ -70,13 +71,17 @@ function Tabs(): ReactNode {
 function Notices(): ReactNode {
   const t = useMessages(messages);
   const { editor, state, tab, setTab } = useWorkspace();
-  const unanchored = state.corrections.filter((entry) => entry.state === 'unanchored').length;
+  const { lostHint, lapsedHint } = useMessages(publishingMessages);
+  const { lostMasks = [], clearance } = state.record.review ?? {};
+  const unanchored = state.corrections.filter((entry) => entry.state === 'unanchored').length - lostMasks.length;
   const reasonFor = (error: Error): string => {
     if (isConflict(error)) return t.conflict;
     return error instanceof ApiError && error.status === 0 ? t.unreachable : error.message;
   };
   return (
     <>
+      {lostMasks.length > 0 && <p className="notice danger">{lostHint}</p>}
+      {clearance === 'lapsed' && <p className="notice warning">{lapsedHint}</p>}
       {unanchored > 0 && tab !== 'history' && (
         <div className="notice warning">
           <p>{t.unanchored(unanchored)}</p>

@@ -1,0 +1,36 @@
+// Adds the masks of a document, and the suggested ones, to its list of facts.
+import type { CorrectionState, MaskSuggestion } from '../../../../schemas/correction.ts';
+import { type Fact, startOf } from './facts.ts';
+
+/** They follow the items. A correction is one row, with all the places that it masks. */
+export function withMasks(
+  facts: readonly Fact[],
+  { record, corrections }: CorrectionState,
+  suggestions: readonly MaskSuggestion[],
+): readonly Fact[] {
+  const { masks = [], lostMasks = [], dismissedSuggestions = [] } = record.review ?? {};
+  const row = (key: string) => ({ key, pointer: `/${key}`, kind: 'mask', group: 'masks' }) as const;
+  const saved = corrections.flatMap(({ number, changes }): Fact[] => {
+    const places = masks.filter(({ correction }) => correction === number);
+    const isLost = lostMasks.includes(number);
+    if (places.length === 0 && !isLost) return [];
+    const text = changes.flatMap(({ op, quote }) => (op === 'mask' && quote) || []).join(' · ');
+    const mask = { number, isLost, places: places.length, everywhere: changes.some(({ everywhere }) => everywhere) };
+    return [{ ...row(`mask-${number}`), text, evidence: places.flatMap(({ evidence = [] }) => evidence), mask }];
+  });
+  // The list of suggestions is loaded again after each mask. Until then, leave out what is settled.
+  const settled = [...masks, ...dismissedSuggestions.filter(({ role }) => role === 'mask')];
+  const suggested = suggestions
+    .filter(({ selection }) => !settled.some(({ start, end }) => start <= selection.start && selection.end <= end))
+    .map(
+      (contact): Fact => ({
+        ...row(`suggested-mask-${contact.selection.start}`),
+        text: contact.text,
+        evidence: contact.evidence,
+        contact,
+      }),
+    );
+  const rows = [...saved, ...suggested].sort((a, b) => startOf(a) - startOf(b));
+  const notes = facts.findIndex(({ group }) => group === 'notes');
+  return facts.toSpliced(notes < 0 ? facts.length : notes, 0, ...rows);
+}

@@ -1,0 +1,39 @@
+// Messages about masks, clearance and the public view.
+import { defineMessages } from '../../frame/language.tsx';
+
+export const publishingMessages = defineMessages({
+  en: {
+    cleared: 'Cleared',
+    lapsed: 'Clearance lapsed',
+    lapsedHint:
+      'Text has become public since this document was cleared or reviewed. Check the public view, and clear it again.',
+    withheld: 'Withheld',
+    lost: 'Text not found',
+    lostHint:
+      'The document is withheld from the public, because the text of a mask is no longer found. Mask the text again, then remove the old mask.',
+    once: 'here only',
+    everywhere: (places: number) => `everywhere: ${places} in this meeting`,
+    email: 'e-mail address',
+    phone: 'telephone number',
+    suggestionHint: 'Accept to mask it wherever it occurs.',
+    closedDocument: 'The whole document is closed to the public.',
+    leftOut: (count: number) => `Closed items and attachments that are left out: ${count}`,
+  },
+  da: {
+    cleared: 'Frigivet',
+    lapsed: 'Frigivelse bortfaldet',
+    lapsedHint:
+      'Der er blevet mere tekst offentlig, siden dokumentet blev frigivet eller gennemgået. Se den offentlige visning, og frigiv det igen.',
+    withheld: 'Tilbageholdt',
+    lost: 'Teksten findes ikke',
+    lostHint:
+      'Dokumentet er ikke offentligt, fordi teksten til en maskering ikke længere findes. Maskér teksten igen, og fjern så den gamle maskering.',
+    once: 'kun her',
+    everywhere: (places) => `overalt: ${places} i dette møde`,
+    email: 'e-mailadresse',
+    phone: 'telefonnummer',
+    suggestionHint: 'Godkend for at maskere det overalt.',
+    closedDocument: 'Hele dokumentet er lukket for offentligheden.',
+    leftOut: (count) => `Lukkede punkter og bilag, som er udeladt: ${count}`,
+  },
+});

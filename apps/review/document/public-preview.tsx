@@ -1,0 +1,81 @@
+// Shows a reviewer the text of the document as the public gets it.
+import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import { api } from '../frame/api.ts';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { Dialog } from '../ui/dialog.tsx';
+import { QueryState } from '../ui/states.tsx';
+import { commandLabels } from './messages/commands.ts';
+import { factMessages } from './messages/facts.ts';
+import { publishingMessages } from './messages/publishing.ts';
+import { useWorkspace } from './workspace.ts';
+
+interface Preview {
+  readonly record: MinutesRecord | null;
+  readonly withheld: readonly { readonly reason: string }[];
+}
+
+export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
+  const t = useMessages(publishingMessages);
+  const { preview } = useMessages(commandLabels);
+  const { id, revision } = useWorkspace().state;
+  const query = useQuery({
+    queryKey: ['public', id, revision],
+    queryFn: ({ signal }) => api<Preview>(`/v1/documents/${id}/public-view`, { signal }),
+    gcTime: 0,
+  });
+  return (
+    <Dialog title={preview} wide onClose={onClose}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
+      <div className="public-preview" tabIndex={0}>
+        <QueryState query={query}>
+          {({ record, withheld }) =>
+            record ? (
+              <>
+                {withheld.length > 0 && <p className="notice">{t.leftOut(withheld.length)}</p>}
+                <Minutes record={record} />
+              </>
+            ) : (
+              <p className="notice warning">
+                {withheld[0]?.reason === 'mask-unanchored' ? t.lostHint : t.closedDocument}
+              </p>
+            )
+          }
+        </QueryState>
+      </div>
+    </Dialog>
+  );
+}
+
+function Minutes({ record: { meeting, file, attendance, items, attachments } }: { record: MinutesRecord }): ReactNode {
+  const { groups } = useMessages(factMessages);
+  const format = useFormat();
+  const header = [meeting.organization, meeting.body, meeting.date && format.date(meeting.date), meeting.location];
+  const list = (label: string, entries: readonly { name: string }[]): ReactNode =>
+    entries.length > 0 && (
+      <p>
+        <strong>{label}:</strong> {entries.map(({ name }) => name).join(', ')}
+      </p>
+    );
+  return (
+    <>
+      <p className="muted">{[...header, file.name].filter(Boolean).join(' · ')}</p>
+      {list(groups.attendance, attendance)}
+      {items.map((item) => (
+        <section key={item.id}>
+          <h3>{[item.number, item.title].filter(Boolean).join(' ')}</h3>
+          {item.sections.map(({ heading, text, evidence: [first] }) => (
+            <p key={first?.start}>
+              {heading && <strong>{heading} </strong>}
+              {text}
+            </p>
+          ))}
+          {list(groups.attachments, item.attachments)}
+        </section>
+      ))}
+      {list(groups.attachments, attachments)}
+    </>
+  );
+}

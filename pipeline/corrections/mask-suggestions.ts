@@ -1,0 +1,47 @@
+// Suggests masks for the e-mail addresses and telephone numbers that the public can still read.
+import { overlap, sharedLength } from '../../extractors/annotations/spans.ts';
+import { contactsIn } from '../../extractors/masks/contacts.ts';
+import { closedPassages } from '../../extractors/sources/corrections/clearance.ts';
+import { evidenceOf, sliceOf } from '../../extractors/text/span.ts';
+import type { CorrectionState, MaskSuggestion, MaskSuggestionList } from '../../schemas/correction.ts';
+import { MinutebookError } from '../errors.ts';
+import { maskerFor } from '../public/masking.ts';
+import type { Store } from '../store/store.ts';
+import { findCorrections, withLayout } from './state.ts';
+import type { LaidOutRecord } from './targets.ts';
+
+/** An outdated record has none. */
+export async function readMaskSuggestions(store: Store, state: CorrectionState): Promise<MaskSuggestionList> {
+  const source = await withLayout(store, state);
+  if (source === null) return { textSha256: null, suggestions: [] };
+  return { textSha256: state.record.extraction.textSha256, suggestions: maskSuggestions(source) };
+}
+
+/** By id or unique id prefix. Throws `conflict` for an outdated record. */
+export async function findMaskSuggestions(store: Store, prefix: string): Promise<MaskSuggestion[]> {
+  const source = await withLayout(store, await findCorrections(store, prefix));
+  if (source !== null) return maskSuggestions(source);
+  throw new MinutebookError('conflict', 'The record is from an older version. Run `minutebook reextract --apply`.');
+}
+
+/** One for each address or number, however often it is printed. */
+export function maskSuggestions({ record, layout }: LaidOutRecord): MaskSuggestion[] {
+  const { masks = [], dismissedSuggestions = [] } = record.review ?? {};
+  const hidden = [...masks, ...closedPassages(record, layout)];
+  const dismissed = dismissedSuggestions.filter(({ role }) => role === 'mask');
+  const withoutIdentityNumbers = maskerFor(record, []);
+  const readable = contactsIn(layout.text, record.language).filter((contact) =>
+    /[\p{L}\d]/u.test(withoutIdentityNumbers(sliceOf(layout.text, contact))),
+  );
+  const same = Map.groupBy(readable, (contact) => sliceOf(layout.text, contact).toLowerCase().replaceAll(' ', ''));
+  return [...same.values()].flatMap((contacts) => {
+    const open = contacts.find(({ start, end }) => {
+      // A mask may leave out the "+" or "(" in front.
+      const core = { start: start + layout.text.slice(start, end).search(/[\p{L}\d]/u), end };
+      return !hidden.some((span) => overlap(span, core) === core.end - core.start);
+    });
+    if (!open || sharedLength(contacts, dismissed) > 0) return [];
+    const { kind, ...selection } = open;
+    return { kind, selection, text: sliceOf(layout.text, open), evidence: evidenceOf(layout, open, 'suggestion') };
+  });
+}

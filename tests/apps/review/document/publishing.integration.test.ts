@@ -1,0 +1,89 @@
+// Prepares documents for publication from the keyboard: masks, suggested masks, the public view and clearance.
+import { mkdtempDisposable } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { serveReview } from '../../../../apps/server/review.ts';
+import { defaultConfiguration } from '../../../../pipeline/config/configuration.ts';
+import { axeFindings, launchBrowser, openTab } from '../browser.ts';
+import { correct, highlightedText, openDocument, pagesShown, press, recordOf, selectText, upload } from './driver.ts';
+import { textPdf } from './pdfs.ts';
+
+const cleanup = new AsyncDisposableStack();
+afterAll(() => cleanup.disposeAsync());
+const store = cleanup.use(await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-'))).path;
+const configuration = { ...defaultConfiguration, tagger: false } as const;
+const server = await serveReview({ store, configuration, jobs: 1, port: 0, author: 'Edith' });
+cleanup.defer(() => server.close());
+const browser = cleanup.use(await launchBrowser());
+const { page } = cleanup.use(await openTab(browser, server.url));
+
+const minutes = (year: number) => [
+  '!Larkmere Rowing Club',
+  '!Minutes of the Board Meeting',
+  `Date: 14 May ${year}`,
+  'Present: Alma Quill, Bruno Marlow, Cora Tennant',
+  '',
+  '!1. Repair of the jetty',
+  'Dexter Oakes of Heron Lane fell on the planks, and wrote from d.oakes@example.org.',
+  'The office of the club has phone 020 7946 0958.',
+  '',
+  'The board resolved to pay for the coat of Dexter Oakes.',
+  '',
+  '!2. Summer regatta',
+  'The course starts at Heron Lane.',
+];
+const [id = '', older = ''] = await Array.fromAsync([2022, 2021], async (year) =>
+  upload(server, await textPdf([minutes(year)]), `board-${year}.pdf`),
+);
+const rows = page.locator('.fact.kind-mask');
+
+async function publicText(): Promise<string> {
+  await press(page, 'w');
+  await page.locator('.public-preview h3').first().waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  const text = (await page.locator('.public-preview').textContent()) ?? '';
+  await page.getByRole('dialog').press('Escape');
+  return text;
+}
+
+it('masks a selection once or everywhere, and settles the suggestions', async () => {
+  await openDocument(page, id);
+  await selectText(page, 'Dexter Oakes');
+  await correct(page, 'Shift+Z');
+  await expect.poll(() => highlightedText(page)).toBe('Dexter Oakes Dexter Oakes.');
+  await selectText(page, 'Heron Lane');
+  await correct(page, 'z');
+  await rows.filter({ hasText: 'here only' }).and(page.locator('[aria-selected="true"]')).waitFor();
+  await press(page, 'n');
+  await expect.poll(() => highlightedText(page)).toBe('d.oakes@example.org.');
+  expect(await axeFindings(page)).toEqual([]);
+  await correct(page, 'y');
+  await correct(page, 'x');
+  await expect.poll(() => rows.count()).toBe(3);
+  expect(await page.locator('.mark.kind-mask rect').count()).toBe(4);
+  const text = await publicText();
+  expect(text).not.toMatch(/oakes|Lane fell/i);
+  expect(text).toMatch(/020 7946 0958.*starts at Heron Lane/s);
+});
+
+it('removes a mask from the list', async () => {
+  await rows.filter({ hasText: 'Heron Lane' }).click();
+  await correct(page, 'x');
+  expect(await publicText()).toContain('Heron Lane fell');
+});
+
+it('clears documents one after another, and shows it in the archive', async () => {
+  await correct(page, 'g');
+  await page.locator('.document-toolbar .badge', { hasText: 'Cleared' }).waitFor();
+  expect((await recordOf(server, id)).review).toMatchObject({ status: 'unreviewed', clearance: 'cleared' });
+  await press(page, 'Shift+G');
+  await page.waitForURL(new RegExp(older));
+  await pagesShown(page);
+  await press(page, 'Shift+G');
+  await page.getByLabel('Publication').selectOption('true');
+  await expect
+    .poll(() => page.locator('.archive-table .badge', { hasText: 'Cleared' }).count(), { timeout: 60_000 })
+    .toBe(2);
+  expect(await axeFindings(page)).toEqual([]);
+});
