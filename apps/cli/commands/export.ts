@@ -109,7 +109,7 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   if (olderIndex && !settings.quiet && !settings.json)
     notice('Facets and metadata are left out for an older index. Update its mapping, then add --new-fields.');
   keepHeapSmall();
-  const interruption = listenForInterruption();
+  const interruption = listenForInterruption('Stopping. An earlier export stays as it is.');
   const { signal } = interruption;
   const counting = startCounting(await countDocuments(store, selection), settings, signal);
   try {
