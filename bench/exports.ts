@@ -91,9 +91,10 @@ if (values.one !== undefined) {
   keepHeapSmall();
   console.log(JSON.stringify(await measure(values.one, items)));
 }
-// The generated store has no originals, which a bag needs.
+// The generated store has no originals, which bags and PDFs need.
 else
-  for (const format of values.to ?? exportFormats.filter(({ name }) => name !== 'bagit').map(({ name }) => name)) {
+  for (const format of values.to ??
+    exportFormats.filter(({ name }) => !['bagit', 'pdf'].includes(name)).map(({ name }) => name)) {
     const { seconds, megabytes, items: written } = inOwnProcess(format, items);
     const rate = Math.round(written / seconds).toLocaleString('en');
     console.log(

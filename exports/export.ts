@@ -38,7 +38,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   const cursor = await openChangeFeed(store, order.onStaleFeed).head();
   const folder = await openOutFolder(order.out);
   try {
-    const writer = await format.open(folder, order.settings, store, signal);
+    const writer = await format.open(folder, { ...order.settings, onlyPublic: selection.onlyPublic }, store, signal);
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
     for await (const step of documentsOf(store, selection)) {

@@ -42,6 +42,10 @@ export interface ExportSettings {
   readonly timeZone?: string | undefined;
   /** Leaves out the fields that an OpenSearch index of an earlier release rejects. */
   readonly olderIndex?: boolean;
+  /** Whether the records are public views. `exportStore` sets it. */
+  readonly onlyPublic?: boolean;
+  /** Receives a message for each document that cannot be written as asked. */
+  readonly onProblem?: (message: string) => void;
   /** Labels and values for the `bag-info.txt` of a bag. */
   readonly bagInfo?: readonly (readonly [label: string, value: string])[] | undefined;
 }

@@ -8,6 +8,7 @@ import { ndjson } from './ndjson/ndjson.ts';
 import { oparl } from './oparl/oparl.ts';
 import { opensearch } from './opensearch/opensearch.ts';
 import { parquet } from './parquet/parquet.ts';
+import { pdf } from './pdf/pdf.ts';
 import { popolo } from './popolo/popolo.ts';
 import { typesense } from './typesense/typesense.ts';
 
@@ -21,5 +22,6 @@ export const exportFormats: readonly ExportFormat[] = [
   popolo,
   akomaNtoso,
   oparl,
+  pdf,
   bagit,
 ];

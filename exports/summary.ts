@@ -18,6 +18,9 @@ export interface ExportSummary {
   readonly passed: number;
   /** Number of entries in `withheld.ndjson`, for a public export. */
   readonly withheld?: number;
+  /** PDFs that were copied as they are, or not written. `problems.ndjson` gives the reasons. */
+  readonly unchanged?: number;
+  readonly skipped?: number;
   /** Original files in a bag. */
   readonly files?: number;
   /** Files that failed or are not processed yet. A bag includes them unless it has a filter. */

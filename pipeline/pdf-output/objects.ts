@@ -14,7 +14,7 @@ export interface PdfObjects {
 export interface PdfFile extends PdfObjects {
   /** The reference of the page tree, which is written after its pages. */
   readonly tree: string;
-  finish(pages: readonly string[], catalog: string): void;
+  finish(pages: readonly string[], catalog: string, info?: string): void;
 }
 
 export interface PdfFileOptions {
@@ -51,12 +51,13 @@ export function startPdf(descriptor: number, { onSize, identified }: PdfFileOpti
     tree,
     reserve,
     add,
-    finish(pages, catalog) {
+    finish(pages, catalog, info) {
       add(`/Type /Pages /Count ${pages.length} /Kids [${pages.join(' ')}]`, undefined, tree);
       const root = add(`/Type /Catalog /Pages ${tree} ${catalog}`);
+      const infoEntry = info === undefined ? '' : ` /Info ${add(info)}`;
       const table = offsets.map((offset) => `${String(offset).padStart(10, '0')} 00000 n \n`).join('');
       const id = digest?.copy().digest('hex').slice(0, 32);
-      const entries = `/Size ${offsets.length + 1} /Root ${root}${id ? ` /ID [<${id}> <${id}>]` : ''}`;
+      const entries = `/Size ${offsets.length + 1} /Root ${root}${infoEntry}${id ? ` /ID [<${id}> <${id}>]` : ''}`;
       const trailer = `trailer\n<< ${entries} >>\nstartxref\n${size}\n%%EOF\n`;
       write(`xref\n0 ${offsets.length + 1}\n0000000000 65535 f \n`, table, trailer);
     },

@@ -5,7 +5,7 @@ import { pageFrame } from '../pdf/page/page-frame.ts';
 import { addOutline, type Bookmark, type PageTarget } from './bookmarks.ts';
 import { startFont } from './glyphless-font.ts';
 import { fontName, inverse, invisibleText, type TextLine } from './invisible-text.ts';
-import { addCompressed, numbers, type PdfObjects, startPdf } from './objects.ts';
+import { addCompressed, numbers, type PdfObjects, startPdf, textString } from './objects.ts';
 
 export interface Description {
   readonly title: string;
@@ -58,7 +58,7 @@ export function startPdfA(descriptor: number): PdfA {
         bookmarks.length > 0 ? `/Outlines ${addOutline(pdf, bookmarks, targets)}` : '',
       ];
       const pages = Array.from(targets.values(), ({ reference }) => reference);
-      pdf.finish(pages, catalog.join(' '));
+      pdf.finish(pages, catalog.join(' '), `/Title ${textString(title)} /Producer (minutebook)`);
     },
   };
 }

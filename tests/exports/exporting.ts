@@ -10,8 +10,10 @@ import type { Store } from '../../pipeline/store/store.ts';
 
 export const selection: Selection = { filter: everything, onlyPublic: false, since: null };
 
-/** The formats that can be public. The others are refused with --public, and have tests of their own. */
-export const publicFormats = exportFormats.filter(({ refuses }) => !refuses?.public).map(({ name }) => name);
+/** The public formats that need only records. Bags and PDFs need originals, and have tests of their own. */
+export const publicFormats = exportFormats
+  .filter(({ name, refuses }) => !refuses?.public && name !== 'pdf')
+  .map(({ name }) => name);
 
 export interface Exported {
   readonly folder: string;

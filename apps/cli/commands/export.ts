@@ -10,7 +10,7 @@ import { exportFormats } from '../../../exports/formats.ts';
 import { mayHaveOlderIndex } from '../../../exports/opensearch/older-index.ts';
 import { countDocuments, type Selection } from '../../../exports/selection/documents.ts';
 import { keepHeapSmall } from '../../../exports/small-heap.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { startCounting } from '../counting.ts';
 import { addExamples } from '../examples.ts';
@@ -18,7 +18,7 @@ import { listenForInterruption } from '../interruption.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { warnOfStaleFeed } from '../stale-feed.ts';
-import { counted, notice, print, printJson } from '../terminal.ts';
+import { counted, notice, print, printable, printJson } from '../terminal.ts';
 
 const exportOptions = z.object({
   store: z.string(),
@@ -43,7 +43,7 @@ export function addExport(program: Command): void {
   const names = exportFormats.map(({ name }) => name);
   const command = program
     .command('export')
-    .summary('export records as CSV, Parquet, search feeds, open standards or a deposit package')
+    .summary('export records as CSV, Parquet, search feeds, open standards, PDFs or a deposit package')
     .description(
       `Writes the current records of a store into a folder, in one of these formats:\n\n${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nThe folder is written atomically and replaces an earlier export. --public excludes closed documents, items and attachments, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. Search feeds are public unless --all is given.`,
     )
@@ -113,9 +113,10 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   const { signal } = interruption;
   const counting = startCounting(await countDocuments(store, selection), settings, signal);
   try {
+    const onProblem = (message: string): void => void (settings.json || notice(printable(message)));
     const target = {
       out: options.out,
-      settings: { baseUrl: options.baseUrl, timeZone: options.timeZone, olderIndex, bagInfo },
+      settings: { baseUrl: options.baseUrl, timeZone: options.timeZone, olderIndex, bagInfo, onProblem },
     };
     const order = {
       store,
@@ -127,6 +128,7 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
       onStaleFeed: warnOfStaleFeed,
     };
     const summary = await exportStore(order).finally(counting.end);
+    if (summary.skipped) process.exitCode = errorTable.partial.exitCode;
     if (settings.json) printJson(summary);
     else if (!settings.quiet) print(summaryText(summary, options.out, !format.refuses?.since));
   } catch (error) {
@@ -145,7 +147,7 @@ function selectionFrom(options: ExportOptions, publicByDefault: boolean): Select
 }
 
 function summaryText(summary: ExportSummary, out: string, isIncremental: boolean): string {
-  const { documents, items, removed, passed, withheld, cursor, files, rejectedFiles } = summary;
+  const { documents, items, removed, passed, withheld, cursor, files, rejectedFiles, unchanged, skipped } = summary;
   const { included, omitted } = summary.filesWithoutRecord ?? {};
   return [
     `${counted(documents, 'document')} with ${counted(items, 'item')} written to ${out} (${summary.public ? 'public part' : 'everything'}).`,
@@ -155,6 +157,8 @@ function summaryText(summary: ExportSummary, out: string, isIncremental: boolean
     rejectedFiles
       ? `${counted(rejectedFiles, 'file')} rejected at import, not in the bag; see minutebook failures.`
       : '',
+    unchanged ? `${counted(unchanged, 'PDF')} copied unchanged; problems.ndjson gives the reasons.` : '',
+    skipped ? `${counted(skipped, 'document')} skipped; problems.ndjson gives the reasons.` : '',
     removed > 0 ? `${counted(removed, 'document')} with deletions.` : '',
     passed > 0 ? `${counted(passed, 'document')} excluded by the filter.` : '',
     withheld ? `${counted(withheld, 'closed part')} withheld; withheld.ndjson gives the reasons.` : '',

@@ -1,0 +1,10 @@
+// The PDF export: a searchable or a public PDF for each meeting. See docs/pdf.md.
+import type { ExportFormat } from '../format.ts';
+
+export const pdf: ExportFormat = {
+  name: 'pdf',
+  summary: 'searchable PDFs with bookmarks; with --public, redacted PDF/A files',
+  publicByDefault: false,
+  // Imported on demand, because it loads the whole pipeline.
+  open: async (...parts) => (await import('./pdf-files.ts')).openPdfFiles(...parts),
+};
