@@ -44,9 +44,8 @@ export async function readImage(
   engine: Engine,
   languages: readonly OcrLanguage[],
 ): Promise<PageReading> {
-  const drawn = scaledInPlace(asDrawn, resolutionOf(asDrawn) < rendering.coarse ? rendering.enlarged : 1);
-  const resolution = resolutionOf(drawn);
-  const clean = { ...drawn, image: normaliseBackground(drawn.image, resolution) };
+  const clean = cleaned(asDrawn);
+  const resolution = resolutionOf(clean);
   const reading = { engine, resolution, languages };
   const slopes = slopesOf(clean.image, resolution);
   if (isSideways(slopes)) {
@@ -56,6 +55,12 @@ export async function readImage(
   const first = await readUpright(clean, 0, slopes.across.degrees, reading);
   const upsideDown = mayBeUpsideDown(first.lines) && (await detectRotation(clean.image, reading)) === 180;
   return upsideDown ? readUpright(turnedWithPage(clean, 180), 180, slopes.across.degrees, reading) : first;
+}
+
+/** Enlarged if it is coarse, and on white paper. */
+export function cleaned(asDrawn: PlacedImage): PlacedImage {
+  const drawn = scaledInPlace(asDrawn, resolutionOf(asDrawn) < rendering.coarse ? rendering.enlarged : 1);
+  return { ...drawn, image: normaliseBackground(drawn.image, resolutionOf(drawn)) };
 }
 
 /** `upright` lies on its page as it was rotated; its lines fall by `skew` degrees whichever way up they are. */

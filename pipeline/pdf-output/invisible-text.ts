@@ -3,15 +3,20 @@ import { displayedBox } from '../../extractors/layout/geometry/logical-pages.ts'
 import { quarterTurn } from '../../extractors/layout/geometry/rotation.ts';
 import type { Layout, Line, PlacedWord } from '../../extractors/layout/model.ts';
 import type { Box } from '../../schemas/pages.ts';
-import { compose, type Matrix } from '../pdf/matrix.ts';
+import { compose, identity, type Matrix } from '../pdf/matrix.ts';
 import { type GlyphlessFont, glyph } from './glyphless-font.ts';
 import { numbers } from './objects.ts';
 
 export interface TextLine {
   /** Clockwise degrees on the displayed page. */
   readonly turned: 0 | 90 | 180 | 270;
+  /** Maps the boxes to where the words are printed. */
+  readonly toPrinted: Matrix;
   readonly words: readonly { readonly text: string; readonly box: Box }[];
 }
+
+/** Gives the `toPrinted` matrix for a box of OCR words. */
+export type Skew = (box: Box) => Matrix;
 
 /** The name of the font in a page's resources. */
 export const fontName = 'MinutebookText';
@@ -22,9 +27,15 @@ const minGap = 0.2;
 const directions = { 0: [1, 0], 90: [0, 1], 180: [-1, 0], 270: [0, -1] } as const;
 
 /** Some words of a line, on the PDF page as displayed. */
-export function textLineOf(layout: Layout, { page }: Line, words: readonly PlacedWord[]): TextLine {
+export function textLineOf(
+  layout: Layout,
+  { page, box, source }: Line,
+  words: readonly PlacedWord[],
+  skew: Skew,
+): TextLine {
   return {
     turned: quarterTurn(360 + (words[0]?.word.turned ?? 0) - (layout.origins[page - 1]?.turn ?? 0)),
+    toPrinted: source === 'ocr' ? skew(displayedBox(layout, page, box)) : identity,
     words: words.map(({ word }) => ({ text: word.text, box: displayedBox(layout, page, word.box) })),
   };
 }
@@ -34,7 +45,7 @@ export function invisibleText(lines: readonly TextLine[], font: GlyphlessFont, t
   return `BT 3 Tr /${fontName} 1 Tf\n${lines.flatMap((line) => lineOperators(line, font, toUser)).join('\n')}\nET`;
 }
 
-function lineOperators({ turned, words }: TextLine, font: GlyphlessFont, toUser: Matrix): string[] {
+function lineOperators({ turned, toPrinted, words }: TextLine, font: GlyphlessFont, toUser: Matrix): string[] {
   const [cos, sin] = directions[turned];
   const placed = words.map(({ text, box: [left, top, wide, high] }) => {
     const [x, y] = [left + wide / 2, top + high / 2];
@@ -50,7 +61,7 @@ function lineOperators({ turned, words }: TextLine, font: GlyphlessFont, toUser:
     const advance = Math.max(1, length / 2, Math.min(length, room)) / [...text].length;
     const baseline = middle + (size * (glyph.ascent + glyph.descent)) / 2000;
     const inLine: Matrix = [(1000 * advance) / glyph.width, 0, 0, -size, start, baseline];
-    const matrix = compose(toUser, compose([cos, sin, -sin, cos, 0, 0], inLine));
+    const matrix = compose(compose(toUser, toPrinted), compose([cos, sin, -sin, cos, 0, 0], inLine));
     return [`${numbers(matrix)} Tm ${font.encode(`${text} `)} Tj`];
   });
 }

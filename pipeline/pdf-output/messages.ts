@@ -1,6 +1,6 @@
 // The messages between the sandboxed PDF writer and its parent. Positions are points on the displayed page.
 import * as z from 'zod';
-import type { PageModel } from '../../schemas/pages.ts';
+import type { Box, PageModel } from '../../schemas/pages.ts';
 import type { TextLine } from './invisible-text.ts';
 import type { Description } from './pdfa.ts';
 
@@ -48,7 +48,23 @@ export interface SearchableRequest extends Description {
   readonly isPart: boolean;
 }
 
-export type WriterRequest = RenderRequest | SearchableRequest;
+export interface SkewRequest {
+  readonly kind: 'skew';
+  readonly path: string;
+  readonly page: PageShape;
+  /** The areas that OCR did not see. */
+  readonly erase: readonly Box[];
+}
+
+export type WriterRequest = RenderRequest | SearchableRequest | SkewRequest;
+
+/** From `left` on, the lines fall to the right by `degrees`, and OCR rotated them about `centre`. */
+export const skewedPart = z.strictObject({
+  left: z.number(),
+  centre: z.tuple([z.number(), z.number()]),
+  degrees: z.number(),
+});
+export type SkewedPart = z.infer<typeof skewedPart>;
 
 /** Data only, so that the sandbox cannot add PDF syntax to a public file. */
 export const encodedImage = z.strictObject({

@@ -4,14 +4,15 @@ import * as z from 'zod';
 import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
-import type { LayerFinding } from '../../schemas/pages.ts';
+import type { LayerFinding, PageModel } from '../../schemas/pages.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { MinutebookError } from '../errors.ts';
 import { readMeeting } from '../inputs/meeting-pages.ts';
 import type { Store } from '../store/store.ts';
 import { bookmarksOf, titleOf } from './bookmarks.ts';
-import { textLineOf } from './invisible-text.ts';
+import { type Skew, textLineOf } from './invisible-text.ts';
 import type { LayerPage } from './messages.ts';
+import { skewOf } from './skew.ts';
 import { maxAmendedBytes, type PdfWriter } from './writer.ts';
 
 /** On other pages the file has text where OCR has words, as after `--ocr force`, and a layer would double it. */
@@ -40,28 +41,33 @@ export async function writeSearchablePdf(
     title: titleOf(record),
     language: record.language,
     bookmarks: bookmarksOf(record),
-    pages: layerPages(layOut(pages)),
     pageCount: record.file.pageCount,
     isPart: range !== null && record.file.part !== undefined,
   } as const;
   await writer.withOriginal(record.file.sha256, async (path, output) => {
-    await writer.send({ ...request, path, output }, z.undefined());
+    const layers = await layerPages(layOut(pages), (page) => skewOf(writer, path, page));
+    await writer.send({ ...request, pages: layers, path, output }, z.undefined());
     await copyFile(output, file);
   });
 }
 
-function layerPages(layout: Layout): LayerPage[] {
+function layerPages(layout: Layout, measure: (page: PageModel) => Promise<Skew>): Promise<LayerPage[]> {
   const linesOn = Map.groupBy(layout.lines, ({ page }) => pdfPageOf(layout, page));
-  return layout.pdfPages.map(({ number, width, height, rotation, layerFinding }) => {
-    const lines = (lacksText.has(layerFinding) ? (linesOn.get(number) ?? []) : [])
+  return Array.fromAsync(layout.pdfPages, async (page): Promise<LayerPage> => {
+    const { number, width, height, rotation, layerFinding } = page;
+    const shape = { number, width, height, rotation };
+    if (!lacksText.has(layerFinding)) return { ...shape, lines: [], replacesLayer: false };
+    const skew = await measure(page);
+    const lines = (linesOn.get(number) ?? [])
       .map((line) =>
         textLineOf(
           layout,
           line,
           line.words.filter(({ word }) => word.confidence !== undefined),
+          skew,
         ),
       )
       .filter(({ words }) => words.length > 0);
-    return { number, width, height, rotation, lines, replacesLayer: layerFinding === 'poor-layer' && lines.length > 0 };
+    return { ...shape, lines, replacesLayer: layerFinding === 'poor-layer' && lines.length > 0 };
   });
 }

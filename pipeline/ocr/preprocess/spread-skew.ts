@@ -4,8 +4,14 @@ import { cropped, deskewed, type GreyImage } from './grey-image.ts';
 import { inkOf } from './ink.ts';
 import { slopesOf } from './orientation.ts';
 
+interface Half {
+  readonly left: number;
+  readonly part: GreyImage;
+  readonly degrees: number;
+}
+
 /** Null unless the image is a landscape sheet whose halves differ in skew. `resolution` is in dpi. */
-export function deskewedSpread(image: GreyImage, resolution: number): GreyImage | null {
+export function skewedHalves(image: GreyImage, resolution: number): Half[] | null {
   const { width, height } = image;
   if (width <= height) return null;
   const fold = emptiestColumn(image);
@@ -19,7 +25,14 @@ export function deskewedSpread(image: GreyImage, resolution: number): GreyImage 
     return { left, part, ...slopesOf(part, resolution).across };
   });
   const angles = halves.filter(({ sharpness }) => sharpness > 0).map(({ degrees }) => degrees);
-  if (Math.max(...angles) - Math.min(...angles) < t.difference) return null;
+  return Math.max(...angles) - Math.min(...angles) < t.difference ? null : halves;
+}
+
+/** Null if there are no `skewedHalves`. */
+export function deskewedSpread(image: GreyImage, resolution: number): GreyImage | null {
+  const halves = skewedHalves(image, resolution);
+  if (halves === null) return null;
+  const { width, height } = image;
   const pixels = new Uint8Array(width * height);
   for (const { left, part, degrees } of halves) {
     const straight = deskewed(part, degrees).pixels;

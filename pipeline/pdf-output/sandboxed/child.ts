@@ -9,6 +9,7 @@ console.log = () => {};
 
 async function run(request: WriterRequest): Promise<unknown> {
   if (request.kind === 'render') return (await import('./render.ts')).renderRedacted(request);
+  if (request.kind === 'skew') return (await import('./measure-skew.ts')).measureSkew(request);
   return (await import('./searchable.ts')).writeSearchable(request);
 }
 

@@ -63,7 +63,10 @@ function indexed(canvas: Canvas): { palette: string; data: Buffer } | null {
   const colourAt = (pixel: number): number => rgba.readUInt32BE(4 * pixel) >>> 8;
   const fixed = [...greys, ...cube];
   const fills = fillsOf(colourAt, indices.length, canvas.width).slice(0, 256 - fixed.length);
-  const fillIndex = new Map(fills.map((colour, at) => [colour, fixed.length + at]));
+  // Anti-aliasing can round a fill by one level.
+  const near = (by: number) => fills.map((colour, at) => [colour + by * 0x010101, fixed.length + at] as const);
+  const fillIndex = new Map([...near(-1), ...near(1), ...near(0)]);
+  for (const grey of greys) fillIndex.delete(grey);
   let [previous, index, tones] = [-1, 0, 0];
   for (let pixel = 0; pixel < indices.length; pixel += 1) {
     const colour = colourAt(pixel);

@@ -1,6 +1,6 @@
 // Renders a page of an original, and compresses it only after the redactions are in its pixels.
 import { type Canvas, createCanvas } from '@napi-rs/canvas';
-import { AnnotationMode, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
+import { AnnotationMode } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import { MinutebookError } from '../../errors.ts';
 import { ocrLimits } from '../../limits.ts';
 import { type DrawablePdf, openDrawableFile } from '../../ocr/render/pdf-drawing.ts';
@@ -18,12 +18,12 @@ const sizeTolerance = 1;
 /** The pages of a document come one after another. */
 let last: { readonly path: string; readonly pdf: DrawablePdf } | null = null;
 
-async function documentAt(path: string): Promise<PDFDocumentProxy> {
-  if (last?.path === path) return last.pdf.document;
+export async function drawableAt(path: string): Promise<DrawablePdf> {
+  if (last?.path === path) return last.pdf;
   await last?.pdf.close();
   last = null;
   last = { path, pdf: await openDrawableFile(path, ocrLimits) };
-  return last.pdf.document;
+  return last.pdf;
 }
 
 export async function renderRedacted({ path, page, redactions, label }: RenderRequest): Promise<EncodedImage> {
@@ -43,7 +43,7 @@ function canvasFor({ width, height }: PageShape): Canvas {
 }
 
 async function rendered(path: string, shape: PageShape, annotationMode: number): Promise<Canvas> {
-  const document = await documentAt(path);
+  const { document } = await drawableAt(path);
   const page = await document.getPage(shape.number);
   try {
     const viewport = page.getViewport({ scale: 1, rotation: shape.rotation });

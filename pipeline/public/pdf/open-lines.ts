@@ -23,8 +23,8 @@ export interface OpenLines {
 const neverOpen: ReadonlySet<FurnitureKind> = new Set(['index', 'comment']);
 /** These belong to the text of their own page. */
 const pageNotes: ReadonlySet<FurnitureKind> = new Set(['footnote', 'margin', 'struck', 'table-header', 'watermark']);
-/** A label such as "Members present:". */
-const label = /^(?:[\p{L}/()]{1,30}:? ?){1,3}$/u;
+/** Words of a label such as "Members present:". */
+const maxLabelWords = 3;
 
 const spanOf = ({ words }: Line): Span => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 });
 const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/\P{L}/gu, '');
@@ -86,14 +86,20 @@ function headerLines(open: MinutesRecord, layout: Layout): Line[] {
     ...attendance.flatMap((person) => person.evidence.slice(0, 1)),
     ...[...attendanceChanges, ...attachments].flatMap((fact) => fact.evidence),
   ];
-  const facts = new Set(evidence.flatMap((span) => linesIn(layout, span)));
+  const known = new Set(attendance.flatMap(({ verbatim }) => verbatim.split(' ').map(lettersOf)));
+  // Further lines about a person may be agenda entries, so they must say nothing new.
+  const mentions = attendance
+    .flatMap((person) => person.evidence.flatMap((span) => linesIn(layout, span)))
+    .filter(({ words }) => words.every(({ word }) => known.has(lettersOf(word.text))));
+  const facts = new Set([...evidence.flatMap((span) => linesIn(layout, span)), ...mentions]);
   const titles = new Set(open.items.map(({ title }) => lettersOf(title)).filter(Boolean));
   const body = layout.blocks.flatMap(({ lines }) => lines);
   return body.filter((line, index) => {
-    const [previous, next] = [body[index - 1], body[index + 1]];
-    // A short line after a hidden one may be the end of an agenda entry.
-    const standsAlone = line.text.endsWith(':') || previous === undefined || facts.has(previous);
-    const isLabel = next !== undefined && facts.has(next) && standsAlone && label.test(line.text);
+    const isFact = (offset: number): boolean => facts.has(body[index + offset] ?? line);
+    const isShort = line.words.length <= maxLabelWords && !/\d/u.test(line.text);
+    // Without a colon, a short line after a hidden one may be the end of an agenda entry.
+    const isLabel =
+      isShort && (line.text.endsWith(':') ? isFact(1) || isFact(2) : isFact(1) && (index === 0 || isFact(-1)));
     return (facts.has(line) || isLabel || titles.has(lettersOf(line.text))) && isHarmless(line, open);
   });
 }

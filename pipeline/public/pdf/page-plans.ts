@@ -1,10 +1,10 @@
 // Plans the pages of a public PDF: what is shown, what is painted out, and which words form the text layer.
 import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
 import type { FurnitureKind, Layout, Line, PlacedWord } from '../../../extractors/layout/model.ts';
-import type { Box, LayerFinding, PageModel } from '../../../schemas/pages.ts';
+import type { Box, LayerFinding, PageModel, Word } from '../../../schemas/pages.ts';
 import { ocrLimits } from '../../limits.ts';
 import { type Bounds, intersection } from '../../pdf/matrix.ts';
-import { type TextLine, textLineOf } from '../../pdf-output/invisible-text.ts';
+import { type Skew, type TextLine, textLineOf } from '../../pdf-output/invisible-text.ts';
 import type { PageShape, Quad, Redactions } from '../../pdf-output/messages.ts';
 import type { OpenLines } from './open-lines.ts';
 import { cornersOf, geometryOf } from './page-geometry.ts';
@@ -26,6 +26,8 @@ export interface PublicMeeting {
   readonly hasOcr: boolean;
 }
 
+type Painted = Record<Exclude<keyof Redactions, 'erased'>, Quad[]>;
+
 /** In line heights. Accents and italics reach beyond a word's box, and OCR boxes are tight. */
 const paintMargin = 0.15;
 /** Points around hidden words and Redact annotations. */
@@ -36,7 +38,10 @@ const readable: ReadonlySet<LayerFinding | undefined> = new Set([undefined, 'bla
 const unsearchable: ReadonlySet<FurnitureKind | undefined> = new Set(['struck', 'watermark'] as const);
 
 /** One page at a time. Pages that hold nothing of this meeting are left out. */
-export function* pagePlans(meeting: PublicMeeting): Generator<PagePlan> {
+export async function* pagePlans(
+  meeting: PublicMeeting,
+  measure: (page: PageModel) => Promise<Skew>,
+): AsyncGenerator<PagePlan> {
   const { layout, shared } = meeting;
   const kinds = new Map(layout.furniture.map(({ kind, line }) => [line, kind]));
   const body = layout.blocks.flatMap(({ lines }) => lines);
@@ -56,33 +61,41 @@ export function* pagePlans(meeting: PublicMeeting): Generator<PagePlan> {
       yield { page, lines: [], redactions: { windows: [], bands, erased: [], closed: [], masked: [] } };
       continue;
     }
-    const parts = logical.map((part) => planPart(meeting, part, linesOn.get(part) ?? [], body, kinds));
-    const all = (name: Exclude<keyof Redactions, 'erased'>): Quad[] => parts.flatMap((part) => part[name]);
+    const skew = await measure(model);
+    const parts = logical.map((part) =>
+      planPart(meeting, { number: part, lines: linesOn.get(part) ?? [], skew }, body, kinds),
+    );
+    const all = (name: keyof Painted): Quad[] => parts.flatMap((part) => part[name]);
     const text = parts.flatMap((part) => part.lines);
-    const shown = lines.flatMap((line) =>
-      textLineOf(layout, line, line.words).words.map(({ box }) => grown(box, -hiddenMargin)),
-    );
-    const hidden = (hiddenOn.get(number) ?? []).map(({ word }) => ({ ...word, bounds: grown(word.box, hiddenMargin) }));
-    // Text that is printed over a hidden word must stay.
-    const erased = hidden.filter(
-      ({ hidden: reason, box }) =>
-        reason !== 'invisible' &&
-        reason !== 'off-page' &&
-        !shown.some((other) => intersection(other, grown(box, -hiddenMargin))),
-    );
-    const blackouts = [
-      ...hidden.filter((word) => word.hidden === 'redacted').map(({ bounds }) => bounds),
-      ...(model.redactionMarks ?? []).map((box) => grown(box, hiddenMargin)),
-    ];
+    const { erased, blackouts } = hiddenAreas(model, hiddenOn.get(number)?.map(({ word }) => word) ?? [], text);
     const redactions = {
       windows: meeting.open.hasClosed || isForeign ? all('windows') : null,
       bands: all('bands'),
-      erased: erased.map(({ bounds }) => cornersOf(bounds)),
+      erased,
       closed: all('closed'),
-      masked: [...all('masked'), ...blackouts.map(cornersOf)],
+      masked: [...all('masked'), ...blackouts],
     };
     yield { page, redactions, lines: text };
   }
+}
+
+/** Redacted areas become black. Other hidden words are erased, unless public text is printed over them. */
+function hiddenAreas(
+  { redactionMarks = [] }: PageModel,
+  hidden: readonly Word[],
+  lines: readonly TextLine[],
+): { erased: Quad[]; blackouts: Quad[] } {
+  const shown = lines.flatMap(({ words }) => words.map(({ box }) => grown(box, -hiddenMargin)));
+  const quadOf = (box: Box): Quad => cornersOf(grown(box, hiddenMargin));
+  const drawn = hidden.filter((word) => word.hidden !== 'invisible' && word.hidden !== 'off-page');
+  const redacted = drawn.filter((word) => word.hidden === 'redacted');
+  return {
+    erased: drawn
+      .map(({ box }) => box)
+      .filter((box) => !shown.some((other) => intersection(other, grown(box, -hiddenMargin))))
+      .map(quadOf),
+    blackouts: [...redacted.map(({ box }) => box), ...redactionMarks].map(quadOf),
+  };
 }
 
 const grown = ([x, y, width, height]: Box, by: number): Bounds => [x - by, y - by, x + width + by, y + height + by];
@@ -95,14 +108,13 @@ function isUnread({ failed, layerFinding, images }: PageModel, { hasOcr }: Publi
 
 function planPart(
   meeting: PublicMeeting,
-  number: number,
-  lines: readonly Line[],
+  { number, lines, skew }: { number: number; lines: readonly Line[]; skew: Skew },
   allBody: readonly Line[],
   kinds: ReadonlyMap<Line, FurnitureKind>,
-): Record<Exclude<keyof Redactions, 'erased'>, Quad[]> & { lines: TextLine[] } {
+): Painted & { lines: TextLine[] } {
   const { layout, open, masked } = meeting;
-  const geometry = geometryOf(layout, number, lines);
-  const { around, quadOf } = geometry;
+  const geometry = geometryOf(layout, number, skew);
+  const { quadOf, quadsAround } = geometry;
   const isOpen = (line: Line): boolean => open.lines.has(line);
   const isMasked = ({ start, end }: PlacedWord): boolean => masked.slice(start, end).includes('█');
   const body = lines.filter((line) => !kinds.has(line));
@@ -110,16 +122,20 @@ function planPart(
   const { windows, bands } = windowsOf(layout, { number, body, isOpen, ...surroundings }, geometry);
   // The box of a watermark spans the text behind it.
   const printed = lines.filter((line) => kinds.get(line) !== 'watermark');
-  const furniture = printed.filter((line) => kinds.has(line) && isOpen(line));
+  const isOcr = 2 * body.filter(({ source }) => source === 'ocr').length > body.length;
+  const apart = printed.filter((line) => isOpen(line) && (kinds.has(line) || (line.source === 'ocr') !== isOcr));
   const maskedRuns = lines
     .filter((line) => isOpen(line) || kinds.get(line) === 'watermark')
     .flatMap(({ words }) => runsOf(words, (one, next) => isMasked(one) === isMasked(next)))
     .filter((words) => words.some(isMasked));
   return {
-    windows: [...windows, ...furniture.map(({ words }) => around(words, windowMargin))].map(quadOf),
-    bands: bands.map(quadOf),
-    closed: printed.filter((line) => !isOpen(line)).map(({ words }) => quadOf(around(words, paintMargin))),
-    masked: maskedRuns.map((words) => quadOf(around(words, paintMargin))),
+    windows: [
+      ...windows.map((bounds) => quadOf(bounds, isOcr)),
+      ...apart.flatMap(({ words }) => quadsAround(words, windowMargin)),
+    ],
+    bands: bands.map((bounds) => quadOf(bounds, isOcr)),
+    closed: printed.filter((line) => !isOpen(line)).flatMap(({ words }) => quadsAround(words, paintMargin)),
+    masked: maskedRuns.flatMap((words) => quadsAround(words, paintMargin)),
     lines: lines
       .filter((line) => isOpen(line) && !unsearchable.has(kinds.get(line)))
       .map((line) =>
@@ -127,6 +143,7 @@ function planPart(
           layout,
           line,
           line.words.filter((word) => !isMasked(word)),
+          skew,
         ),
       ),
   };

@@ -11,6 +11,7 @@ import type { Bounds } from '../../pdf/matrix.ts';
 import { bookmarksOf, titleOf } from '../../pdf-output/bookmarks.ts';
 import { addPageImage } from '../../pdf-output/image-object.ts';
 import { encodedImage } from '../../pdf-output/messages.ts';
+import { skewOf } from '../../pdf-output/skew.ts';
 import { openPdfWriter, type PdfWriterOptions } from '../../pdf-output/writer.ts';
 import type { Store } from '../../store/store.ts';
 import { textLayerOf } from '../../text-layer/text-layer.ts';
@@ -21,7 +22,7 @@ import { openLinesOf } from './open-lines.ts';
 import { type PublicMeeting, pagePlans } from './page-plans.ts';
 
 /** Raise it whenever the same record may give another PDF. */
-export const publicPdfVersion = '1';
+export const publicPdfVersion = '2';
 
 export interface PublicPdf {
   readonly bytes: Uint8Array;
@@ -52,7 +53,7 @@ export async function openPublicPdfs(store: Store, options: PdfWriterOptions = {
       const descriptor = openSync(output, 'w');
       try {
         const pdf = startPdfA(descriptor);
-        for (const { page, redactions, lines } of pagePlans(meeting)) {
+        for await (const { page, redactions, lines } of pagePlans(meeting, (model) => skewOf(writer, path, model))) {
           const image = await writer.send({ kind: 'render', path, page, redactions, label }, encodedImage);
           const bounds: Bounds = [0, 0, page.width, page.height];
           pdf.addPage({ number: page.number, bounds, rotation: 0, lines, ...addPageImage(pdf.objects, image, bounds) });
