@@ -14,7 +14,7 @@ export interface Redactions {
   readonly bands: readonly Quad[];
   /** Hidden text: painted in the colour around it. */
   readonly erased: readonly Quad[];
-  /** Grey, over the windows. */
+  /** Grey, where a window would show them. */
   readonly closed: readonly Quad[];
   /** Black. */
   readonly masked: readonly Quad[];

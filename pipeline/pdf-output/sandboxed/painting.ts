@@ -13,33 +13,45 @@ GlobalFonts.registerFromPath(fileURLToPath(labelFont), 'Label');
 /** A new canvas, into which only the windows of `source` are copied. */
 export function redacted(source: Canvas, { width, height }: PageShape, redactions: Redactions, label: string): Canvas {
   const { erased, windows, bands, closed, masked } = redactions;
-  const canvas = createCanvas(source.width, source.height);
-  const context = canvas.getContext('2d');
-  const fill = (quad: Quad, colour: string): void => {
-    trace(context, quad);
-    context.fillStyle = colour;
-    context.fill();
-  };
   const scale = source.width / width;
-  context.fillStyle = colours.paper;
-  context.fillRect(0, 0, canvas.width, canvas.height);
-  context.scale(scale, source.height / height);
-  for (const quad of bands) fill(quad, colours.closed);
+  const inPoints = (canvas: Canvas): SKRSContext2D => {
+    const context = canvas.getContext('2d');
+    context.setTransform(scale, 0, 0, source.height / height, 0, 0);
+    return context;
+  };
+  const page = inPoints(copyOf(source));
+  for (const quad of erased) fill(page, quad, medianColour(page, quad, scale));
+  for (const quad of closed) fill(page, quad, colours.closed);
+  const result = inPoints(createCanvas(source.width, source.height));
+  result.fillStyle = colours.paper;
+  result.fillRect(-1, -1, width + 2, height + 2);
+  for (const quad of bands) fill(result, quad, colours.closed);
+  for (const quad of bands) writeLabel(result, quad, label);
   for (const quad of windows ?? [null]) {
-    context.save();
+    result.save();
     if (quad !== null) {
-      trace(context, quad);
-      context.clip();
+      trace(result, quad);
+      result.clip();
     }
-    context.resetTransform();
-    context.drawImage(source, 0, 0);
-    context.restore();
+    result.resetTransform();
+    result.drawImage(page.canvas, 0, 0);
+    result.restore();
   }
-  for (const quad of erased) fill(quad, medianColour(context, quad, scale));
-  for (const quad of closed) fill(quad, colours.closed);
-  for (const quad of bands) writeLabel(context, quad, label);
-  for (const quad of masked) fill(quad, colours.masked);
-  return canvas;
+  for (const quad of masked) fill(result, quad, colours.masked);
+  return result.canvas;
+}
+
+/** Without any clip or blend mode that rendering may have left behind. */
+function copyOf(source: Canvas): Canvas {
+  const copy = createCanvas(source.width, source.height);
+  copy.getContext('2d').drawImage(source, 0, 0);
+  return copy;
+}
+
+function fill(context: SKRSContext2D, quad: Quad, colour: string): void {
+  trace(context, quad);
+  context.fillStyle = colour;
+  context.fill();
 }
 
 function trace(context: SKRSContext2D, quad: Quad): void {

@@ -59,9 +59,9 @@ export function windowsOf(
   const bands: Bounds[] = [];
   for (const [index, run] of placed.entries()) {
     const [, top, , bottom] = run.bounds;
-    const isBeside = ({ bounds }: typeof run): boolean => {
+    const isBeside = ({ bounds, lines }: typeof run): boolean => {
       const shared = Math.min(bottom, bounds[3]) - Math.max(top, bounds[1]);
-      return shared > (run.lines[0]?.size ?? 0);
+      return shared > Math.min(run.lines[0]?.size ?? 0, lines[0]?.size ?? 0);
     };
     if (isShared || placed.some((other) => other.open !== run.open && isBeside(other))) {
       if (run.open) windows.push(...run.lines.map((line) => boundsOf([line])));
