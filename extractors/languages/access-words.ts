@@ -41,6 +41,8 @@ export interface AccessWords {
   readonly idLabels: readonly string[];
   /** Labels of telephone numbers. */
   readonly phoneLabels: readonly string[];
+  /** ISO 3166 codes of the countries that a telephone number without a country code may be from. */
+  readonly phoneCountries: readonly string[];
   /** Genitive endings of names besides "s". After a slash comes the ending that it replaces: "sen/nen". */
   readonly genitives: readonly string[];
 }

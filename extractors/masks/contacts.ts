@@ -1,6 +1,6 @@
 // Finds e-mail addresses and telephone numbers, which a reviewer may want to mask.
-import { type CountryCode, findPhoneNumbersInText } from 'libphonenumber-js/max';
-import { accessPhrases } from '../access/phrases.ts';
+import { type CountryCode, findPhoneNumbersInText, isSupportedCountry } from 'libphonenumber-js/max';
+import { accessPhrases, lexiconFor } from '../access/phrases.ts';
 import { byStart, disjoint } from '../annotations/spans.ts';
 import { fold } from '../text/folding.ts';
 import { findPhrases } from '../text/phrase.ts';
@@ -9,20 +9,6 @@ import type { Span } from '../text/span.ts';
 export interface Contact extends Span {
   readonly kind: 'email' | 'phone';
 }
-
-/** Where numbers without a country code may be from. */
-const countries: Readonly<Record<string, readonly CountryCode[]>> = {
-  da: ['DK'],
-  de: ['DE', 'AT', 'CH'],
-  en: ['GB', 'US', 'IE', 'AU', 'NZ'],
-  es: ['ES', 'MX'],
-  fi: ['FI'],
-  fr: ['FR', 'BE', 'CH', 'CA'],
-  nl: ['NL', 'BE'],
-  no: ['NO'],
-  pt: ['PT', 'BR'],
-  sv: ['SE', 'FI'],
-};
 
 const email = /(?<![\p{L}\d._%+-])[\p{L}\d._%+-]{1,64} ?@ ?(?:[\p{L}\d-]{1,63}\.){1,5}\p{L}{2,24}/gu;
 /** Seven to fifteen digits that are not part of a longer code. */
@@ -41,6 +27,9 @@ export function contactsIn(text: string, language: string): Contact[] {
       start: index,
       end: index + printed.length,
     }));
+  const countries = lexiconFor(language)
+    .language.access.phoneCountries.map((code) => code.toUpperCase())
+    .filter(isSupportedCountry);
   const labels = findPhrases(accessPhrases('phoneLabels'), fold(text));
   const phones = found(digits, 'phone').filter(({ start, end }) => {
     const printed = text.slice(start, end);
@@ -49,7 +38,7 @@ export function contactsIn(text: string, language: string): Contact[] {
     const gap = label && text.slice(label.end, start);
     // With a word between, "telephone costs 1.250.000" is an amount.
     if (gap !== undefined && afterLabel.test(gap) && !(/\p{L}{3}/u.test(gap) && amount.test(printed))) return true;
-    return !amount.test(printed) && isWrittenAsPhone(printed, countries[language.split('-')[0] ?? ''] ?? []);
+    return !amount.test(printed) && isWrittenAsPhone(printed, countries);
   });
   return disjoint([...found(email, 'email'), ...phones]).sort(byStart);
 }

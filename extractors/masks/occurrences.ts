@@ -109,11 +109,11 @@ function matchesOf(form: readonly string[], letters: Letters): (Span & { edits: 
 /** OCR reads "rn" as "m", and the reverse. */
 const unligated = (word: string): string => word.replaceAll('m', 'rn');
 
-/** Pairs of characters that OCR confuses. */
-const lookAlikes = ['o0', 'oø', 'l1', 'i1', 'il', 's5'];
+/** Groups of characters that OCR confuses. */
+const lookAlikes = ['o0ø', 'i1l', 's5'];
 
 function isAlike(one: string, other: string): boolean {
-  return one === other || lookAlikes.includes(one + other) || lookAlikes.includes(other + one);
+  return one === other || (other !== '' && lookAlikes.some((group) => group.includes(one) && group.includes(other)));
 }
 
 /** Another house number is another address. */

@@ -97,5 +97,6 @@ export const access: AccessWords = {
     'kørekortnummer',
   ],
   phoneLabels: ['tlf', 'telefon*', 'mobil', 'mobilnr', 'mobilnummer', 'mob', 'ring [til|på]'],
+  phoneCountries: ['dk'],
   genitives: [],
 };

@@ -81,5 +81,6 @@ export const access: AccessWords = {
     'reisepassn*',
   ],
   phoneLabels: ['tel', 'telefon*', 'rufnummer', 'mobil', 'handy*'],
+  phoneCountries: ['de', 'at', 'ch'],
   genitives: ['es', 'ens'],
 };

@@ -149,5 +149,6 @@ export const access: AccessWords = {
     "(driver's|driving) (license|licence)",
   ],
   phoneLabels: ['tel', '*phone', 'mobile', 'cell', 'call', 'fax'],
+  phoneCountries: ['gb', 'us', 'ie', 'au', 'nz'],
   genitives: [],
 };

@@ -70,5 +70,6 @@ export const access: AccessWords = {
     'número de [la] seguridad social',
   ],
   phoneLabels: ['tel', 'tfno', 'teléfono*', 'móvil', 'celular'],
+  phoneCountries: ['es', 'mx'],
   genitives: [],
 };

@@ -52,5 +52,6 @@ export const access: AccessWords = {
   rangeWords: [],
   idLabels: ['henkilötunnu*', 'hetu', 'sotu', 'sosiaaliturvatunnu*', 'passin numero'],
   phoneLabels: ['puh', 'puhelin*', 'gsm'],
+  phoneCountries: ['fi'],
   genitives: ['n', 'in', 'sen/nen'],
 };

@@ -74,5 +74,6 @@ export const access: AccessWords = {
     'passeport',
   ],
   phoneLabels: ['tél', 'téléphone', 'portable'],
+  phoneCountries: ['fr', 'be', 'ch', 'ca'],
   genitives: [],
 };

@@ -61,5 +61,6 @@ export const access: AccessWords = {
   rangeWords: ['tot', 't/m'],
   idLabels: ['bsn*', 'burgerservicen*', 'sofinummer', 'sofi-nummer', 'rijksregistern*', 'insz', 'paspoortn*'],
   phoneLabels: ['tel', 'telefoon*', 'mobiel', 'gsm'],
+  phoneCountries: ['nl', 'be'],
   genitives: [],
 };

@@ -63,5 +63,6 @@ export const access: AccessWords = {
   rangeWords: ['til'],
   idLabels: ['fødselsn*', 'fødsels-nr', 'fnr', 'f.nr', 'd-nummer', 'pers.nr', 'passnummer'],
   phoneLabels: ['tlf', 'telefon*', 'mobil', 'mobilnr', 'mobilnummer', 'mob'],
+  phoneCountries: ['no'],
   genitives: [],
 };

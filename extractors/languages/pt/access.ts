@@ -67,5 +67,6 @@ export const access: AccessWords = {
     'passaporte',
   ],
   phoneLabels: ['tel', 'telefone*', 'telemóvel', 'celular'],
+  phoneCountries: ['pt', 'br'],
   genitives: [],
 };

@@ -60,5 +60,6 @@ export const access: AccessWords = {
   rangeWords: ['till'],
   idLabels: ['personnum*', 'personnr', 'pnr', 'p-nr', 'samordningsnum*', 'personbeteckning*'],
   phoneLabels: ['tel', 'tfn', 'telefon*', 'mobil', 'mobilnr', 'mobilnummer'],
+  phoneCountries: ['se', 'fi'],
   genitives: [],
 };
