@@ -16,8 +16,8 @@ import type {
 import type { Supplied } from '../../schemas/supplied.ts';
 import type { ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
 import type { Segmented } from '../segment/model.ts';
+import type { Clearance } from '../sources/corrections/clearance.ts';
 import type { Dismissal } from '../sources/corrections/dismissals.ts';
-import type { Publication } from '../sources/corrections/publication.ts';
 import type { Span } from '../text/span.ts';
 import type { AttendanceFacts } from './attendance/attendance.ts';
 import type { FactContext } from './context.ts';
@@ -67,6 +67,17 @@ export interface SourceNotes {
 export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'> {
   readonly access: readonly AccessChange[];
   readonly dismissals: readonly Dismissal[];
+}
+
+/** The masks and clearances that are in force. */
+export interface Publication {
+  readonly masks: NonNullable<Review['masks']>;
+  readonly quotes: string[];
+  /** Numbers of corrections. */
+  readonly lost: number[];
+  /** Suggested masks that a reviewer has dismissed. */
+  readonly dismissed: Span[];
+  readonly clearances: Clearance[];
 }
 
 /** Closes or opens the items (role `heading`) or attachments in a span. */

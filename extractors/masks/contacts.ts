@@ -29,7 +29,7 @@ export function contactsIn(text: string, language: string): Contact[] {
     }));
   const countries = lexiconFor(language)
     .language.access.phoneCountries.map((code) => code.toUpperCase())
-    .filter(isSupportedCountry);
+    .filter((code) => isSupportedCountry(code));
   const labels = findPhrases(accessPhrases('phoneLabels'), fold(text));
   const phones = found(digits, 'phone').filter(({ start, end }) => {
     const printed = text.slice(start, end);
@@ -49,8 +49,9 @@ function isWrittenAsPhone(printed: string, from: readonly CountryCode[]): boolea
   const groupsOf = (number: string): string[] => number.match(/\d{1,20}/gu) ?? [];
   const groups = groupsOf(printed);
   if (groups.length < 3 && !/^\(?0\d{2,4}\)? \d/u.test(printed)) return false;
-  // Case numbers are grouped by full stops, hyphens and slashes. In North America, so are telephone numbers.
-  if (!printed.includes(' ') && !/^(?:\d{3}[.-]\d{3}[.-]\d{4}|0\d(?:\.\d\d){4})$/u.test(printed)) return false;
+  // Case numbers are grouped by full stops, hyphens and slashes. In North America and France, so are telephone numbers.
+  const isSpaced = printed.includes(' ') && !/[./]| \p{Pd}/u.test(printed);
+  if (!isSpaced && !/^(?:\d{3}[.-]\d{3}[.-]\d{4}|0\d(?:\.\d\d){4})$/u.test(printed)) return false;
   return from.some((country) =>
     findPhoneNumbersInText(printed, country).some(({ number }) => {
       const usual = groupsOf(number.formatNational());

@@ -17,7 +17,7 @@ const below: Record<string, readonly string[]> = {
 };
 
 /** Modules from elsewhere that a room without files, sockets and clock may use: hashing and comparing words reach nothing. */
-const harmless = ['zod', 'node:crypto', 'natural/lib/natural/distance/index.js'];
+const harmless = ['libphonenumber-js/max', 'zod', 'node:crypto', 'natural/lib/natural/distance/index.js'];
 
 /** Names through which code reaches the world or chance. */
 const worldly = new Set([

@@ -4,22 +4,12 @@ import type { MinutesRecord, Review } from '../../../schemas/record.ts';
 import { resolveAnchor } from '../../annotations/anchor.ts';
 import { byStart } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
-import { evidenceOf, type Span } from '../../text/span.ts';
+import type { MinutesFacts, Publication } from '../../facts/facts.ts';
+import { evidenceOf } from '../../text/span.ts';
 import { issueOf } from '../../validation/issues.ts';
 import { type Clearance, clearancesInForce, staysUnpublished } from './clearance.ts';
 import { correctionLog } from './log.ts';
 import { locateMask } from './masks.ts';
-
-export interface Publication {
-  readonly masks: NonNullable<Review['masks']>;
-  readonly quotes: string[];
-  /** Numbers of corrections. */
-  readonly lost: number[];
-  /** Suggested masks that a reviewer has dismissed. */
-  readonly dismissed: Span[];
-  readonly clearances: Clearance[];
-}
 
 export function withPublication(
   { input, segmented }: Draft,
