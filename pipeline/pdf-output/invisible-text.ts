@@ -3,7 +3,7 @@ import { displayedBox } from '../../extractors/layout/geometry/logical-pages.ts'
 import { quarterTurn } from '../../extractors/layout/geometry/rotation.ts';
 import type { Layout, Line, PlacedWord } from '../../extractors/layout/model.ts';
 import type { Box } from '../../schemas/pages.ts';
-import { compose, identity, type Matrix } from '../pdf/matrix.ts';
+import { compose, identity, imageOf, type Matrix } from '../pdf/matrix.ts';
 import { type GlyphlessFont, glyph } from './glyphless-font.ts';
 import { numbers } from './objects.ts';
 
@@ -23,6 +23,14 @@ export const fontName = 'MinutebookText';
 
 /** In font sizes. Readers take a narrower gap for kerning, and join the words. */
 const minGap = 0.2;
+/** The word of this rank in height gives the font size: OCR boxes are tight, and a few may be far too tall. */
+const sizeQuantile = 0.8;
+/**
+ * In font sizes. Poppler splits slanted words, and lines whose baselines differ by half a size. So words are level, and
+ * stay within `maxOffset` of the middle of their line, unless it falls by more than `maxLevelled`.
+ */
+const maxOffset = 0.2;
+const maxLevelled = 1.5;
 /** The cosine and sine of each direction. */
 const directions = { 0: [1, 0], 90: [0, 1], 180: [-1, 0], 270: [0, -1] } as const;
 
@@ -48,20 +56,25 @@ export function invisibleText(lines: readonly TextLine[], font: GlyphlessFont, t
 function lineOperators({ turned, toPrinted, words }: TextLine, font: GlyphlessFont, toUser: Matrix): string[] {
   const [cos, sin] = directions[turned];
   const placed = words.map(({ text, box: [left, top, wide, high] }) => {
-    const [x, y] = [left + wide / 2, top + high / 2];
+    const [x, y] = imageOf(toPrinted, [left + wide / 2, top + high / 2, left + wide / 2, top + high / 2]);
     const [length, height] = sin === 0 ? [wide, high] : [high, wide];
     const printed = text.replace(/\u00AD$/u, '-').replaceAll(/[\p{Cc}\u00AD\uFEFF\uFFFE\uFFFF]/gu, '');
     return { text: printed, start: x * cos + y * sin - length / 2, middle: y * cos - x * sin, length, height };
   });
   // One size for the line, since readers start a new line where the size changes.
-  const size = Math.max(1, placed.map(({ height }) => height).sort((a, b) => a - b)[placed.length >> 1] ?? 0);
+  const heights = placed.map(({ height }) => height).sort((a, b) => a - b);
+  const size = Math.max(1, heights[Math.floor(sizeQuantile * heights.length)] ?? 0);
+  const middles = placed.map(({ middle }) => middle).sort((a, b) => a - b);
+  const [highest = 0, lowest = 0] = [middles[0], middles.at(-1)];
+  const [centre, reach] = [(highest + lowest) / 2, lowest - highest > maxLevelled * size ? Infinity : maxOffset * size];
   return placed.flatMap(({ text, start, middle, length }, index) => {
     if (text === '') return [];
     const room = (placed[index + 1]?.start ?? Infinity) - start - minGap * size;
     const advance = Math.max(1, length / 2, Math.min(length, room)) / [...text].length;
-    const baseline = middle + (size * (glyph.ascent + glyph.descent)) / 2000;
+    const levelled = Math.min(centre + reach, Math.max(centre - reach, middle));
+    const baseline = levelled + (size * (glyph.ascent + glyph.descent)) / 2000;
     const inLine: Matrix = [(1000 * advance) / glyph.width, 0, 0, -size, start, baseline];
-    const matrix = compose(compose(toUser, toPrinted), compose([cos, sin, -sin, cos, 0, 0], inLine));
+    const matrix = compose(toUser, compose([cos, sin, -sin, cos, 0, 0], inLine));
     return [`${numbers(matrix)} Tm ${font.encode(`${text} `)} Tj`];
   });
 }

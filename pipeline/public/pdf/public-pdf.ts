@@ -22,7 +22,7 @@ import { openLinesOf } from './open-lines.ts';
 import { type PublicMeeting, pagePlans } from './page-plans.ts';
 
 /** Raise it whenever the same record may give another PDF. */
-export const publicPdfVersion = '2';
+export const publicPdfVersion = '3';
 
 export interface PublicPdf {
   readonly bytes: Uint8Array;

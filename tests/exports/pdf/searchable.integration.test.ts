@@ -109,14 +109,14 @@ describe('export --to pdf', () => {
   );
 
   it('follows the skew of a scan', () => {
-    const centreOf = (name: string, word: string): [number, number] => {
-      const [left = 0, top = 0, right = 0, bottom = 0] = boundsOfWord(pdfOf(name), word);
-      return [(left + right - 595) / 2, (top + bottom - 842) / 2];
-    };
     const [cos, sin] = [Math.cos(Math.PI / 60), Math.sin(Math.PI / 60)];
     for (const word of ['Hollowbrook', 'Fennimore', 'cheapest']) {
-      const [[x, y], found] = [centreOf('scan.pdf', word), centreOf('skewed.pdf', word)];
-      expect(Math.hypot(found[0] - (cos * x - sin * y), found[1] - (sin * x + cos * y))).toBeLessThan(3);
+      const [x0 = 0, y0 = 0, x1 = 0, y1 = 0] = boundsOfWord(pdfOf('scan.pdf'), word);
+      const [x, y] = [(x0 + x1 - 595) / 2, (y0 + y1 - 842) / 2];
+      const [left = 0, top = 0, right = 0, bottom = 0] = boundsOfWord(pdfOf('skewed.pdf'), word);
+      expect(Math.abs((left + right - 595) / 2 - (cos * x - sin * y))).toBeLessThan(1);
+      // Lines are levelled, so the word only has to cover the middle of its print.
+      expect(Math.abs((top + bottom - 842) / 2 - (sin * x + cos * y))).toBeLessThan((bottom - top) / 2);
     }
   });
 
