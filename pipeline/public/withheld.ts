@@ -1,8 +1,6 @@
 // Decides which parts of a record the public view withholds.
 import type { Reason } from '../../extractors/access/withheld.ts';
 
-export { closedTextTest } from '../../extractors/access/closed-text.ts';
-
 /** Holds no text from the document, so the list can be published. */
 export interface Withheld {
   readonly document: string;

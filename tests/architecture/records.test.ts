@@ -31,6 +31,7 @@ describe('outside pipeline/records', () => {
       'pipeline/inputs/repository.ts',
       'pipeline/inputs/stored-options.ts',
       'pipeline/model/repository.ts',
+      'pipeline/pdf-output/writer.ts',
       'pipeline/profiles/repository.ts',
       'pipeline/removal/plan.ts',
       'pipeline/run/run-log.ts',
