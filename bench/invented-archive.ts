@@ -2,7 +2,7 @@
 import { type Chance, chanceOf } from '../fixtures/chance.ts';
 import { keys, partsOfKey } from '../pipeline/store/keys.ts';
 import type { Store } from '../pipeline/store/store.ts';
-import type { Item } from '../schemas/record.ts';
+import type { Item, MinutesRecord } from '../schemas/record.ts';
 import {
   ballot,
   decision,
@@ -58,7 +58,7 @@ function inventedItem(number: number, chance: Chance, names: readonly string[]):
   });
 }
 
-function inventedMeeting(seed: number) {
+export function inventedMeeting(seed: number): MinutesRecord {
   const chance = chanceOf(seed);
   const body = seed % bodies;
   const names = Array.from({ length: members }, (_, at) => `${words[at + 300]} ${words[body * members + at + 900]}`);

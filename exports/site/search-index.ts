@@ -102,7 +102,7 @@ ${meta.map(([name, value]) => html`<i data-pagefind-meta="${name}:${value}"></i>
   const { organization, body: printed, title } = record.meeting;
   if (record.items.length === 0) return [entry('', title ?? printed ?? organization ?? shortId(id), [...text], [])];
   return record.items.map(({ id, title, caseNumber, sections, decisions, attachments }) => {
-    const printed = sections.map((section) => section.text);
+    const printed = sections.map((section) => section.text).filter((part) => part !== caseNumber);
     const all = printed.join(' ').replaceAll(/\s+/g, ' ');
     const others = [...decisions.map((decision) => decision.text), ...attachments.map(({ name }) => name), caseNumber];
     const texts = [...printed, ...others.filter((other) => !all.includes(other?.replaceAll(/\s+/g, ' ') ?? ''))];

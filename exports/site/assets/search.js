@@ -29,6 +29,22 @@ async function loadIndexes() {
   );
 }
 
+/**
+ * In a shard that lacks a word, Pagefind matches the longest word that it starts with: "C" for "council". Such a hit
+ * has the matches of the word with a meaningless ending, but is no exact match.
+ */
+async function strictSearch(index, query, filters) {
+  let { results } = await index.search(query, { filters });
+  const words = query === null || /^\s*".+"\s*$/.test(query) ? [] : query.replaceAll('"', '').split(/\s+/);
+  for (const word of words.filter((word) => /[\p{L}\d]/u.test(word))) {
+    if (results.length === 0) break;
+    const exact = new Set((await index.search(`"${word}"`, { filters })).results.map(({ id }) => id));
+    const loose = new Map((await index.search(`${word}qxq`, { filters })).results.map((hit) => [hit.id, hit.words]));
+    results = results.filter((hit) => exact.has(hit.id) || !loose.get(hit.id)?.every((at) => hit.words.includes(at)));
+  }
+  return results;
+}
+
 function element(name, properties, ...children) {
   const node = Object.assign(document.createElement(name), properties);
   node.append(...children);
@@ -37,7 +53,7 @@ function element(name, properties, ...children) {
 
 const labelOf = (filter, value) => [...form.elements[filter].options].find((option) => option.value === value)?.text;
 
-function resultOf({ raw_url, meta, excerpt, filters }, language) {
+function resultOf({ raw_url, meta, excerpt, plain_excerpt, filters }, language) {
   const [, meeting, anchor] = /([0-9a-f]{16})(.*)\.html$/.exec(raw_url);
   const lang = language === 'und' ? '' : language;
   const day = new Date(meta.date);
@@ -49,10 +65,16 @@ function resultOf({ raw_url, meta, excerpt, filters }, language) {
   if (badges.length > 0)
     badges.push(element('span', { className: 'source' }, meta.reviewed ? text.reviewed : text.machineRead));
   // Pagefind escapes the angle brackets of the text, and puts matches in mark elements.
-  const words = excerpt.split(/<\/?mark>/).map((part, index) => {
-    const plain = part.replaceAll('&lt;', '<').replaceAll('&gt;', '>');
-    return index % 2 === 1 ? element('mark', {}, plain) : plain;
-  });
+  const titleLength = plain_excerpt.startsWith(meta.title) ? meta.title.split(' ').length : 0;
+  const words = excerpt
+    .split(' ')
+    .slice(titleLength)
+    .join(' ')
+    .split(/<\/?mark>/)
+    .map((part, index) => {
+      const plain = part.replaceAll('&lt;', '<').replaceAll('&gt;', '>');
+      return index % 2 === 1 ? element('mark', {}, plain) : plain;
+    });
   return element(
     'li',
     {},
@@ -84,7 +106,7 @@ async function search() {
   indexes ??= loadIndexes();
   const found = await Promise.all(
     (await indexes).map(async ({ language, index }) =>
-      (await index.search(q, { filters })).results.map((hit) => ({ hit, language })),
+      (await strictSearch(index, q, filters)).map((hit) => ({ hit, language })),
     ),
   );
   if (current !== latest) return;

@@ -41,6 +41,8 @@ export interface Archive {
   contentOf(meeting: Meeting): Content;
 }
 
+const capitalised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
+
 export function readArchive(db: DatabaseSync): Archive {
   const bodies = new Map(
     db
@@ -48,7 +50,10 @@ export function readArchive(db: DatabaseSync): Archive {
       .all()
       .map((row): [unknown, Body] => {
         const id = String(row.id);
-        return [id, { id, key: bodyKey(id), name: String(row.name), organization: textOrNull(row.organization) }];
+        return [
+          id,
+          { id, key: bodyKey(id), name: capitalised(String(row.name)), organization: textOrNull(row.organization) },
+        ];
       }),
   );
   const other = { id: null, key: bodyKey(null), name: null, organization: null };

@@ -1,4 +1,5 @@
 // One item of a meeting: its text as printed, with decisions and votes set off.
+import type { Evidence } from '../../../schemas/evidence.ts';
 import type { Attachment, BallotOption, Decision, Item, Section, Vote } from '../../../schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
 import { type Html, html, joined, type Part } from './html.ts';
@@ -24,25 +25,25 @@ export function itemSection(site: Site, meeting: Meeting, item: Item, { anchor, 
   const heading = (content: Part, attributes: Part): Html =>
     html`<h${level + 1} class="part" ${attributes}>${content}</h${level + 1}>\n`;
   const [decisions, votes] = [new Set(item.decisions), new Set(item.votes)];
-  const box = ({ lines, decisions: own }: Passage): Html => {
+  const box = ({ lines, decisions: own }: Passage, title: Part = null): Html => {
     const ownVotes = item.votes.filter((vote) => own.some((one) => one.votes.includes(vote.id)) && votes.delete(vote));
     const badges = outcomeBadges(
       site,
       own.map(({ outcome }) => outcome),
     );
-    return html`<div class="decision"><p class="label"><strong>${text.decision}</strong> ${badges} ${sourceLabel(site, meeting)}</p>
+    return html`<div class="decision"><div class="label">${title || html`<strong>${text.decision}</strong>`} ${badges} ${sourceLabel(site, meeting)}</div>
 <div class="text" ${lang}>${paragraphs(lines)}</div>${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
   };
   const sections = item.sections
     .filter((section) => !isShownElsewhere(section, item))
-    .map((section) => [
-      section.heading !== null && heading(section.heading, lang),
-      passagesOf(section, decisions).map((passage) =>
-        passage.decisions.length > 0
-          ? box(passage)
-          : html`<div class="text" ${lang}>${paragraphs(passage.lines)}</div>`,
-      ),
-    ]);
+    .map((section) => {
+      const title = section.heading !== null && heading(section.heading, lang);
+      const passages = passagesOf(section, decisions, item.votes);
+      const [first] = passages;
+      if (section.role === 'decision' && passages.length === 1 && first?.decisions.length) return box(first, title);
+      const plain = ({ lines }: Passage): Html => html`<div class="text" ${lang}>${paragraphs(lines)}</div>`;
+      return [title, passages.map((passage) => (passage.decisions.length > 0 ? box(passage) : plain(passage)))];
+    });
   const otherDecisions = [...decisions].map((decision) => box({ lines: [decision.text], decisions: [decision] }));
   const details = joined(
     [
@@ -68,24 +69,32 @@ function isShownElsewhere({ role, heading, text }: Section, { caseNumber, attach
 const compact = (text: string): string => text.replaceAll(/\s/g, '');
 
 /** Splits a section at the lines that hold decisions, and takes those decisions out of `unplaced`. */
-function passagesOf(section: Section, unplaced: Set<Decision>): Passage[] {
+function passagesOf(section: Section, unplaced: Set<Decision>, votes: readonly Vote[]): Passage[] {
   const lines = section.text.split('\n');
   const whole = compact(section.text);
+  const isHere = (place: Evidence): boolean =>
+    section.evidence.some(({ start, end }) => start < place.end && place.start < end);
+  /** From the canonical text to `whole`. */
+  const offsetOf = (offset: number): number =>
+    compact(section.text.slice(0, Math.max(0, offset - (section.evidence[0]?.start ?? 0)))).length;
   let from = 0;
   const spans = [...unplaced].flatMap((decision) => {
     const [wanted, [place]] = [compact(decision.text), decision.evidence];
-    const isHere =
-      place === undefined || section.evidence.some(({ start, end }) => start < place.end && place.start < end);
-    // "Approved." can occur several times, so the search begins where the evidence points.
-    const offset = compact(
-      section.text.slice(0, Math.max(0, (place?.start ?? 0) - (section.evidence[0]?.start ?? 0))),
-    ).length;
-    const start = whole.startsWith(wanted, offset) ? offset : whole.indexOf(wanted, from);
-    if (!isHere || start < 0 || wanted === '') return [];
+    if (wanted === '' || (place !== undefined && !isHere(place))) return [];
+    // "Approved." can occur several times, so the place of the evidence comes first.
+    const offset = place && offsetOf(place.start);
+    const start = offset !== undefined && whole.startsWith(wanted, offset) ? offset : whole.indexOf(wanted, from);
+    if (start < 0) return [];
     unplaced.delete(decision);
     from = start + wanted.length;
     return [{ decision, start, end: from }];
   });
+  // A roll call that follows a decision belongs in its box.
+  for (const [index, span] of spans.entries()) {
+    const places = votes.filter(({ id }) => span.decision.votes.includes(id)).flatMap(({ evidence }) => evidence);
+    const ends = places.filter(isHere).map(({ end }) => offsetOf(end));
+    span.end = Math.max(span.end, ...ends.filter((end) => end <= (spans[index + 1]?.start ?? whole.length)));
+  }
   if (section.role === 'decision' && spans.length === 1)
     return [{ lines, decisions: spans.map(({ decision }) => decision) }];
   const passages: Passage[] = [];

@@ -91,9 +91,8 @@ export function* listPages<Entry>(
 export const langOf = ({ language }: Pick<Meeting, 'language'>): Html =>
   html`lang="${language === 'und' ? '' : language}"`;
 
-export function bodyLabel(site: Site, meeting: Meeting): Part {
-  const name = site.bodyName(meeting.body);
-  return meeting.body.id === null ? name : html`<span ${langOf(meeting)}>${name}</span>`;
+export function bodyLabel({ text }: Site, meeting: Meeting): Part {
+  return meeting.body.name === null ? text.otherMeetings : html`<span ${langOf(meeting)}>${meeting.body.name}</span>`;
 }
 
 /** Says so if a document is not the final minutes. */
@@ -122,8 +121,7 @@ export function paragraphs(lines: readonly string[]): Html[] {
     .filter((line) => line.trim() !== '')
     .map((line) => {
       const [, bullet, rest] = /^([•◦▪●·–-]|\(?(?:\d{1,2}|[a-z])[.)])\s(.+)$/su.exec(line) ?? [];
-      const isList =
-        bullet !== undefined && (!/\d\.$/.test(bullet) || !/^\p{Ll}/u.test(rest ?? '') || line.includes('\t'));
-      return isList ? html`<p class="point"><span>${bullet}</span> <span>${rest}</span></p>\n` : html`<p>${line}</p>\n`;
+      if (bullet === undefined) return html`<p>${line}</p>\n`;
+      return html`<p class="point"><span>${bullet}</span> <span>${rest}</span></p>\n`;
     });
 }

@@ -68,7 +68,7 @@ export function bodyList(site: Site): Html {
     const years = meetings.map(({ year }) => year).filter((year) => year !== undated);
     const period = [...new Set([years.at(-1), years[0]])].join('–');
     const label = meetings.slice(0, 1).map((latest) => bodyLabel(site, latest));
-    return html`<li><a href="${paths.body(body.key)}">${label}</a> <small>${joined([site.text.meetingCount(meetings.length), period])}</small></li>\n`;
+    return html`<li><a href="${paths.body(body.key)}">${label}</a> <small>${joined([site.organizationOf(body), site.text.meetingCount(meetings.length), period])}</small></li>\n`;
   });
   return html`<ul class="rows">${entries}</ul>`;
 }
@@ -92,7 +92,7 @@ ${yearLinks(site, years, (year) => `${year}.html`, hasMatters && html`<li><a hre
 function meetingList(site: Site, root: string, meetings: readonly Meeting[]): Html {
   const entries = meetings.map(
     (meeting) =>
-      html`<li><a href="${root}${paths.meeting(meeting.id)}">${bodyLabel(site, meeting)}</a> <small>${site.date(meeting.date)}${kindLabel(site, meeting)}</small></li>\n`,
+      html`<li><a href="${root}${paths.meeting(meeting.id)}">${bodyLabel(site, meeting)}</a> <small>${joined([site.organizationOf(meeting.body), site.date(meeting.date)])}${kindLabel(site, meeting)}</small></li>\n`,
   );
   return html`<ul class="rows">${entries}</ul>`;
 }

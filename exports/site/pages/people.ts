@@ -82,7 +82,7 @@ function personPages(site: Site, path: string, title: string, appearances: reado
       });
       return html`<li><p><a href="../${paths.meeting(meeting.id)}">${site.date(meeting.date)}</a></p>
 <div><p>${joined([bodyLabel(site, meeting), status && status !== 'unknown' && text.statuses[status]])} ${sourceLabel(site, meeting)}</p>
-${votes.length > 0 && html`<dl class="facts">${votes}</dl>`}</div></li>\n`;
+${votes.length > 0 && html`<dl class="facts ballots">${votes}</dl>`}</div></li>\n`;
     });
     return html`<p class="lead">${text.personLead}</p><ul class="rows dated">${entries}</ul>`;
   });

@@ -35,7 +35,9 @@ export interface Site {
   readonly bodies: ReadonlyMap<Body, readonly Meeting[]>;
   /** The latest first. */
   readonly years: ReadonlyMap<string, readonly Meeting[]>;
-  /** With its organization, if the site has several. */
+  /** Null unless the site has several. */
+  organizationOf(body: Body): string | null;
+  /** With that organization. */
   bodyName(body: Body): string;
   date(date: string | null): string;
   year(year: string): string;
@@ -60,6 +62,8 @@ export function siteOf(archive: Archive, folder: SiteFolder, options: SiteOption
       compare(`${one.organization}\t${one.name}`, `${other.organization}\t${other.name}`),
   );
   const items = db.prepare('SELECT id, number, title, level, case_id FROM items WHERE meeting = ? ORDER BY position');
+  const organizationOf = ({ name, organization }: Body): string | null =>
+    hasSeveral && organization !== name ? organization : null;
   const shared = { title, locale, hasLogo: options.logo !== undefined, hasPeople: options.people === true };
   return {
     ...shared,
@@ -69,10 +73,8 @@ export function siteOf(archive: Archive, folder: SiteFolder, options: SiteOption
     key: keyOf(siteVersion, shared, hasSeveral),
     bodies: new Map(bodies),
     years: Map.groupBy(meetings, ({ year }) => year),
-    bodyName: ({ name, organization }) =>
-      hasSeveral && organization !== null && organization !== name
-        ? `${name}, ${organization}`
-        : (name ?? text.otherMeetings),
+    organizationOf,
+    bodyName: (body) => [body.name ?? text.otherMeetings, organizationOf(body)].filter(Boolean).join(', '),
     date: (date) => (date === null ? text.undated : formatDate(date)),
     year: (year) => (year === undated ? text.undated : year),
     itemsOf(document) {
