@@ -1,6 +1,13 @@
 // Adds the rebuilt PDF of each meeting, unless the site has it already.
+import type { DatabaseSync } from 'node:sqlite';
+import { readAhead } from '../../catalogue/read-ahead.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { openPublicPdfs, publicPdfVersion } from '../../pipeline/public/pdf/public-pdf.ts';
+import {
+  openPublicPdfs,
+  type PublicPdf,
+  type PublicPdfs,
+  publicPdfVersion,
+} from '../../pipeline/public/pdf/public-pdf.ts';
 import { readVersion } from '../../pipeline/records/repository.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { Meeting } from './documents/archive.ts';
@@ -18,31 +25,40 @@ export interface Pdfs {
 
 const pdfKey = ({ id, version, digest }: Meeting): string => keyOf('pdf', publicPdfVersion, id, version, digest);
 
+/** Rebuilding can take hours, so new PDFs also wait in the cache, for the next run if this one ends early. */
 export async function addPdfs(
   folder: SiteFolder,
+  db: DatabaseSync,
   run: Run,
   meetings: readonly Meeting[],
   files: ReadonlyMap<string, StoredFile>,
 ): Promise<Pdfs> {
   const [pages, errors] = [new Map<string, readonly number[]>(), new Map<string, string>()];
+  const waiting = db.prepare('SELECT pages, bytes FROM site_pdfs WHERE key = ?');
+  const save = db.prepare('INSERT INTO site_pdfs VALUES (?, ?, ?)');
+  const add = (meeting: Meeting, pdf: PublicPdf): void => {
+    folder.add(pdfKey(meeting), [[paths.meeting(meeting.id, 'pdf'), pdf.bytes]], pdf.pages);
+    pages.set(meeting.id, pdf.pages);
+  };
   const missing: Meeting[] = [];
   for (const meeting of meetings) {
     const kept = folder.keep(pdfKey(meeting));
-    if (kept === null) missing.push(meeting);
-    else pages.set(meeting.id, kept.pages ?? []);
+    const row = kept ? undefined : waiting.get(pdfKey(meeting));
+    if (kept) pages.set(meeting.id, kept.pages ?? []);
+    else if (row) add(meeting, { bytes: row.bytes as Uint8Array, pages: JSON.parse(String(row.pages)) });
+    else missing.push(meeting);
   }
   const advance = run.startStep('pdf', missing.length);
   const build = async (store: Store, some: readonly Meeting[]): Promise<void> => {
     if (some.length === 0) return;
-    const builder = await openPublicPdfs(store, { signal: run.signal });
+    const builder = await openPublicPdfs(store, { jobs: run.jobs, signal: run.signal });
     try {
-      for (const meeting of some) {
-        const pdf = await buildOne(store, builder, meeting);
+      for await (const [meeting, pdf] of readAhead(some, run.jobs, (one) => buildOne(store, builder, one))) {
         run.signal.throwIfAborted();
         if (pdf instanceof Error) errors.set(meeting.id, pdf.message);
         else {
-          folder.add(pdfKey(meeting), [[paths.meeting(meeting.id, 'pdf'), pdf.bytes]], pdf.pages);
-          pages.set(meeting.id, pdf.pages);
+          save.run(pdfKey(meeting), JSON.stringify(pdf.pages), pdf.bytes);
+          add(meeting, pdf);
         }
         advance();
       }
@@ -65,14 +81,11 @@ export async function addPdfs(
   return { pages, errors };
 }
 
-type Builder = Awaited<ReturnType<typeof openPublicPdfs>>;
+/** For when the site has them. */
+export const dropWaitingPdfs = (db: DatabaseSync): void => db.exec('DELETE FROM site_pdfs');
 
 /** Returns an error of the document. A transient one, such as a full disk, is thrown and ends the run. */
-async function buildOne(
-  store: Store,
-  builder: Builder,
-  { id, version }: Meeting,
-): Promise<Awaited<ReturnType<Builder['build']>> | Error> {
+async function buildOne(store: Store, builder: PublicPdfs, { id, version }: Meeting): Promise<PublicPdf | Error> {
   try {
     const loaded = await readVersion(store, id, version);
     return loaded === null ? new Error('Its record was just deleted.') : await builder.build(loaded.record, version);

@@ -21,7 +21,7 @@ import { addPeoplePages } from './pages/people.ts';
 import { searchPage } from './pages/search.ts';
 import { siteOf } from './pages/site.ts';
 import { paths } from './paths.ts';
-import { addPdfs } from './pdfs.ts';
+import { addPdfs, dropWaitingPdfs } from './pdfs.ts';
 import { reportOn } from './report.ts';
 import { addSearchIndex, findPagefind } from './search-index.ts';
 import { parseBaseUrl, sitemaps } from './sitemap.ts';
@@ -55,7 +55,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
       droppedOptions: [],
     };
 
-  const pdfs = await addPdfs(folder, run, options.pdf === false ? [] : archive.meetings, files);
+  const pdfs = await addPdfs(folder, db, run, options.pdf === false ? [] : archive.meetings, files);
   const site = siteOf(archive, folder, options);
   const people = options.people ? await addPeoplePages(site) : new Map<string, string>();
   const matters = await addMatterPages(site);
@@ -72,7 +72,9 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
 
   const given = Object.entries(options).flatMap(([name, value]) => (isGiven(name, value) ? [name] : []));
   const droppedOptions = folder.previousOptions?.filter((name) => !given.includes(name)) ?? [];
-  return { written: true, ...reportOn(db, pdfs.errors), files: folder.commit(given.sort()), droppedOptions };
+  const changes = folder.commit(given.sort());
+  dropWaitingPdfs(db);
+  return { written: true, ...reportOn(db, pdfs.errors), files: changes, droppedOptions };
 }
 
 const isGiven = (name: string, value: unknown): boolean => (name === 'pdf' ? value === false : Boolean(value));

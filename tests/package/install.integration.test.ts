@@ -112,6 +112,13 @@ describe.each([
     expect(JSON.parse(await minutebook('search', 'hegn', '--json')).hits[0].title.text).toBe('Nyt hegn mod stien');
   });
 
+  it('publishes a site with its style sheet and search index', async () => {
+    await minutebook('import', 'minutes');
+    await minutebook('publish', '--out', 'site', '--unreviewed', '--no-pdf');
+    for (const file of ['assets/site.css', 'search/pagefind.js'])
+      expect(fs.statSync(path.join(folder, 'site', file)).size).toBeGreaterThan(0);
+  });
+
   it('loads every command and runs the demo', async () => {
     expect(await minutebook('--help')).toContain('serve');
     expect(JSON.parse(await minutebook('demo', '--json')).type).toBe('minutes');

@@ -16,7 +16,8 @@ const definitions = `
     name TEXT NOT NULL, reason TEXT, message TEXT, version TEXT, cleared INTEGER, reviewed INTEGER, reextracted INTEGER,
     withheld INTEGER, digest TEXT, size INTEGER) STRICT;
   CREATE INDEX site_documents_file ON site_documents(file);
-  CREATE TABLE site_contents (id TEXT PRIMARY KEY REFERENCES site_documents(id) ON DELETE CASCADE, content BLOB NOT NULL) STRICT`;
+  CREATE TABLE site_contents (id TEXT PRIMARY KEY REFERENCES site_documents(id) ON DELETE CASCADE, content BLOB NOT NULL) STRICT;
+  CREATE TABLE site_pdfs (key TEXT PRIMARY KEY, pages TEXT NOT NULL, bytes BLOB NOT NULL) STRICT`;
 
 const cacheFile = (catalogue: string, site: string): string =>
   `${catalogue.replace(/\.sqlite$/, '')}.site-${site}.sqlite`;
@@ -34,7 +35,7 @@ export function openCache(store: Store, siteRoot: string): DatabaseSync {
   const db = openForWriting(file);
   db.exec(`PRAGMA cache_size = -${cacheKibibytes}; PRAGMA secure_delete = ON`);
   if (isCurrent) return db;
-  db.exec('BEGIN');
+  db.exec('PRAGMA auto_vacuum = FULL; BEGIN');
   defineTables(db, true);
   addIndices(db);
   db.exec(definitions);
