@@ -12,7 +12,7 @@ const parallel = [
 
 /** Integration tests that run dist/ or start servers, but depend on no lease or timeout. */
 const endToEnd = [
-  'tests/{upgrade,apps/review,exports/push}/**/*.integration.test.ts',
+  'tests/{upgrade,apps/review,exports/push,exports/site}/**/*.integration.test.ts',
   'tests/**/{archives,assist,llama,native,profiles,s3,s3-access}.integration.test.ts',
 ];
 

@@ -15,7 +15,7 @@ import { itemAnchors, paths, shortId } from './paths.ts';
 import { keyOf, siteVersion } from './version.ts';
 
 /** Characters of a shard. Pagefind needs about 90 bytes of memory for each, and every shard costs a reader requests. */
-const shardSize = { min: 500_000, max: 2_500_000 };
+const shardSize = { min: 500_000, max: 1_500_000 };
 /** Between these sizes, a shard has at most this share of the text, so that a rerun indexes little. */
 const maxShare = 1 / 12;
 /** Entries are bundled beyond this many files in a shard, because web hosts limit the number of files. */
