@@ -30,17 +30,18 @@ async function loadIndexes() {
 }
 
 /**
- * In a shard that lacks a word, Pagefind matches the longest word that it starts with: "C" for "council". Such a hit
- * has the matches of the word with a meaningless ending, but is no exact match.
+ * In a shard that lacks a word, Pagefind ignores it, or matches the longest word that it starts with: "C" for "council".
+ * So each word is also searched alone. A match of that kind is not exact, and stays when the word gets a nonsense ending.
  */
 async function strictSearch(index, query, filters) {
-  let { results } = await index.search(query, { filters });
+  const find = async (term) => (await index.search(term, { filters })).results;
+  const matches = async (term) => new Map((await find(term)).map(({ id, words }) => [id, words.join()]));
+  let results = await find(query);
   const words = query === null || /^\s*".+"\s*$/.test(query) ? [] : query.replaceAll('"', '').split(/\s+/);
   for (const word of words.filter((word) => /[\p{L}\d]/u.test(word))) {
     if (results.length === 0) break;
-    const exact = new Set((await index.search(`"${word}"`, { filters })).results.map(({ id }) => id));
-    const loose = new Map((await index.search(`${word}qxq`, { filters })).results.map((hit) => [hit.id, hit.words]));
-    results = results.filter((hit) => exact.has(hit.id) || !loose.get(hit.id)?.every((at) => hit.words.includes(at)));
+    const [alone, exact, shorter] = [await matches(word), await matches(`"${word}"`), await matches(`${word}qxq`)];
+    results = results.filter(({ id }) => exact.has(id) || (alone.has(id) && alone.get(id) !== shorter.get(id)));
   }
   return results;
 }

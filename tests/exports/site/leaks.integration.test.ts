@@ -30,7 +30,7 @@ it('no file, index, PDF text or page image has a closed or masked word', async (
   const out = emptyFolder();
   const options = { unreviewed: true, people: true, baseUrl: 'https://example.org/' };
   await archive.publish(out, { ...options, pdf: false });
-  expect(everyText(out)).toMatch(/Strandvejen/);
+  expect(everyText(out).includes('Strandvejen')).toBe(true);
   for (const [index, { id, name }] of rows.entries()) {
     const quotes = String(name).startsWith('da-')
       ? ['Strandvejen', 'Anna Holm']
@@ -40,15 +40,15 @@ it('no file, index, PDF text or page image has a closed or masked word', async (
     const masks = quotes.map(
       (quote) => ({ op: 'mask', selection: { quote, occurrence: 1 }, everywhere: true }) as const,
     );
-    await archive.correct(String(id), [...masks, { op: 'clear' }]);
     // These are versions of another case's meeting, and only one version is published.
     const redate = ['metadata', '--store', store.place, '--id', String(id), '--set', `date=2022-01-${10 + index}`];
     if (/doors|sagsnr|part2/.test(String(name))) expect((await minutebook(redate)).code).toBe(0);
+    for (const edit of masks) await archive.correct(String(id), [edit]);
   }
-  const report = await archive.publish(out, { ...options, unreviewed: false });
+  const report = await archive.publish(out, options);
   expect(report).toMatchObject({ published: 8, withoutPdf: [], leftOut: [{ reason: 'closed-document', count: 1 }] });
   expect(everyText(out).match(secrets)?.[0]).toBeUndefined();
-  expect(everyText(out)).toMatch(/Separatkloakering/);
+  expect(everyText(out).includes('Separatkloakering')).toBe(true);
   const pdfs = filesOf(out, '**/*.pdf').map((file) => path.join(out, file));
   expect(pdfs).toHaveLength(8);
   for (const reader of [pdftotext, ocrText, rawText]) {
@@ -59,10 +59,12 @@ it('no file, index, PDF text or page image has a closed or masked word', async (
   expect((await archive.publish(out, options)).files).toMatchObject({ written: 0, deleted: 0 });
 
   const removed = String(rows.find(({ name }) => name === 'closed-en-a.pdf')?.id);
+  await archive.correct(removed, [{ op: 'clear' }]);
+  expect(await archive.publish(out, { pdf: false })).toMatchObject({ published: 1, unreviewed: 0 });
   expect((await minutebook(['remove', removed, '--store', store.place, '--yes'])).code).toBe(0);
   expect(filesOf(store.place, '*.site-*')).toEqual([]);
-  await archive.publish(out, options);
-  expect(everyText(out)).not.toMatch(new RegExp(`Otterfield|${removed.slice(0, 16)}`, 'i'));
+  await archive.publish(out, { ...options, pdf: false });
+  expect(everyText(out).match(new RegExp(`Otterfield|${removed.slice(0, 16)}`, 'i'))?.[0]).toBeUndefined();
 });
 
 function copyOfFrozen(release: string): string {
