@@ -27,9 +27,9 @@ import { loadOriginal } from './original.ts';
 
 /** Points. The page sizes that PDF/A-2 allows. */
 const pageSide = { min: 3, max: 14_400 } as const;
-/** The PDF/A identification in XMP, as an element or an attribute. */
+/** The PDF/A identification in XMP, as an element or an attribute, and its namespace. */
 const pdfaClaim =
-  /<pdfaid:(\w{1,20})\b[^>]{0,200}>[^<]{0,200}<\/pdfaid:\1>|\spdfaid:\w{1,20}\s{0,9}=\s{0,9}["'][^"']{0,20}["']/gu;
+  /<pdfaid:(\w{1,20})\b[^>]{0,200}>[^<]{0,200}<\/pdfaid:\1>|\s(?:pdfaid:\w{1,20}|xmlns:pdfaid)\s{0,9}=\s{0,9}["'][^"']{0,50}["']/gu;
 
 export async function writeSearchable(request: SearchableRequest): Promise<void> {
   const document = await loadOriginal(request);

@@ -77,7 +77,7 @@ beforeAll(async () => {
         '<< /Type /Outlines /First 6 0 R /Last 6 0 R /Count 1 >>',
         '<< /Title (Cover) /Parent 5 0 R /Dest [8 0 R /Fit] >>',
         content(
-          '<rdf:Description pdfaid:part="1"><pdfaid:conformance>B</pdfaid:conformance><dc:rights>Ours</dc:rights>',
+          '<x xmlns:pdfaid="urn:x" pdfaid:part="1"><pdfaid:conformance>B</pdfaid:conformance><dc:rights>Ours</dc:rights>',
         ),
       ],
     }),
