@@ -40,7 +40,7 @@ export function itemSection(site: Site, meeting: Meeting, item: Item, { anchor, 
       const title = section.heading !== null && heading(section.heading, lang);
       const passages = passagesOf(section, decisions, item.votes);
       const [first] = passages;
-      if (section.role === 'decision' && passages.length === 1 && first?.decisions.length) return box(first, title);
+      if (section.role === 'decision' && passages.length === 1 && first && title) return box(first, title);
       const plain = ({ lines }: Passage): Html => html`<div class="text" ${lang}>${paragraphs(lines)}</div>`;
       return [title, passages.map((passage) => (passage.decisions.length > 0 ? box(passage) : plain(passage)))];
     });

@@ -24,7 +24,7 @@ export interface PageHead {
 }
 
 /** The way from a page to the root of the site. */
-export const rootOf = (path: string): string => '../'.repeat(path.split('/').length - 1);
+const rootOf = (path: string): string => '../'.repeat(path.split('/').length - 1);
 
 export function page(site: Site, { path, title, heading, parents = [], head }: PageHead, content: Part): SiteFile {
   const { text } = site;
