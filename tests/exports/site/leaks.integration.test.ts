@@ -61,7 +61,7 @@ it('no file, index, PDF text or page image has a closed or masked word', async (
   expect((await minutebook(['remove', removed, '--store', store.place, '--yes'])).code).toBe(0);
   expect(filesOf(store.place, '*.site-*')).toEqual([]);
   await archive.publish(out, { ...options, pdf: false });
-  expect(everyText(out).match(new RegExp(`Otterfield|${removed.slice(0, 16)}`, 'i'))?.[0]).toBeUndefined();
+  expect(everyText(out).match(new RegExp(`benches|${removed.slice(0, 16)}`, 'i'))?.[0]).toBeUndefined();
 });
 
 function copyOfFrozen(release: string): string {
