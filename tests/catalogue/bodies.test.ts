@@ -92,6 +92,19 @@ describe('body resolution', () => {
     expect([...new Set(ids)]).toEqual(['klithede-kommune/byraad']);
   });
 
+  it.each([
+    ['Ekstraordinær generalforsamling', 'Ordinær generalforsamling', 'generalforsamling'],
+    ['Assemblée Générale Extraordinaire', 'Assemblée Générale', 'Assemblée Générale'],
+    ['Special Board Meeting', 'Regular Board Meeting', 'Board Meeting'],
+    ['Annual General Meeting', 'ANNUAL GENERAL MEETING', 'Annual General Meeting'],
+    ['Special Education Board Meeting', 'Special Education Board', 'Special Education Board Meeting'],
+  ])('names a body of "%s" and "%s" by what its meetings share', async (usual, other, name) => {
+    const records = [usual, usual, other].map((body, at) =>
+      inventedRecord({ name: `${at}`, date: `2024-01-1${at}`, organization: 'Elm', body }),
+    );
+    expect(rowsOf(await catalogueOf(...records), 'SELECT name FROM bodies')).toEqual([{ name }]);
+  });
+
   it('prefers supplied names, and never merges two of them', async () => {
     const supplied = (organization: string) =>
       named(`${organization}/Board`, { ...board, more: { supplied: { organization } } });

@@ -58,6 +58,14 @@ const bodyWords = memoised((name) => {
   return [core, rest].find((kept) => kept.length > 0) ?? words;
 });
 
+/** Without a kind of meeting that some of the `printed` names lack: "Annual General Meeting" → "General Meeting". */
+export function withoutVaryingKind(name: string, printed: readonly string[]): string {
+  const isKind = (word: string): boolean => qualifiers.has(word) && !bodyWords(name).includes(word);
+  const varies = (word: string): boolean => isKind(word) && printed.some((other) => !nameWords(other).includes(word));
+  const kept = name.split(' ').filter((part) => !nameWords(part).some(varies));
+  return kept.join(' ') || name;
+}
+
 /** In "Special Education Board Meeting", the qualifier may belong to the next word. */
 const isTopic = ([next = '', ...rest]: readonly string[]): boolean =>
   !neutral.has(next) && !bodyEnding.test(next) && rest.some((word) => bodyEnding.test(word));

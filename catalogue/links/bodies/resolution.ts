@@ -4,6 +4,7 @@ import { slug } from '../names.ts';
 import type { Signature } from '../signature.ts';
 import { groupBodies } from './bodies.ts';
 import type { Reasons } from './clusters.ts';
+import { withoutVaryingKind } from './name-similarity.ts';
 import { groupOrganizations, hasOrganization } from './organizations.ts';
 
 export interface Body {
@@ -37,7 +38,7 @@ export function resolveBodies(meetings: readonly Signature[]): Resolution {
       id: name === null ? unnamedId(members) : `${scope}/${shortestSlug(members)}`,
       scope,
       organization: name ?? bestName(group, 'organization'),
-      name: bestName(members, 'body') ?? '',
+      name: nameOfBody(members),
       meetings: members,
     }));
   });
@@ -56,6 +57,13 @@ function bestName(meetings: readonly Signature[], field: 'organization' | 'body'
   const supplied = meetings.filter((meeting) => meeting.supplied[field]);
   const votes = supplied.length > 0 ? supplied : [...meetings, ...meetings.filter(({ isScan }) => !isScan)];
   return byFrequency(votes.flatMap((meeting) => meeting[field] ?? []))[0] ?? null;
+}
+
+/** The name stands for all meetings, so it must not call an ordinary one extraordinary. */
+function nameOfBody(meetings: readonly Signature[]): string {
+  const name = bestName(meetings, 'body') ?? '';
+  if (meetings.some(({ supplied }) => supplied.body)) return name;
+  return withoutVaryingKind(name, [...new Set(meetings.flatMap(({ body }) => body ?? []))]);
 }
 
 function shortestSlug(meetings: readonly Signature[]): string {
