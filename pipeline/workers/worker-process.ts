@@ -54,7 +54,7 @@ const maxErrorLength = 500;
 /** V8 aborts when it runs out of memory; Windows and some shells report that as exit code 134. */
 const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
-export const compilerFlags: readonly string[] = [
+const compilerFlags: readonly string[] = [
   // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
   '--no-regexp-tier-up',
   // It would also optimise much of the tagger's WebAssembly, which costs memory. Only a few functions gain.
