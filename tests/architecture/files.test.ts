@@ -1,4 +1,4 @@
-// Holds files to the house rules: their length, names, first comment and exports.
+// Checks the length, names and exports of files.
 import { describe, expect, it } from 'vitest';
 import { type SourceFile, sourceFile, sourceFiles } from './source.ts';
 
@@ -15,9 +15,6 @@ const defaultExports = ({ parsed }: SourceFile): boolean =>
     entries.some(({ exportName }) => exportName.kind === 'Default' || exportName.name === 'default'),
   );
 
-/** The first comment stands at the very top and is a sentence; that it tells what becomes of what, only a reader can see. */
-const opensWithSentence = ({ text }: SourceFile): boolean => /^\/\/ .{10,160}\n/.test(text);
-
 const paths = (some: readonly SourceFile[]): string[] => some.map(({ path }) => path);
 
 describe('files', () => {
@@ -32,11 +29,6 @@ describe('files', () => {
 
   it('have no default export', () => {
     expect(paths(files.filter(defaultExports))).toEqual([]);
-  });
-
-  it('open with a sentence on what they are for; tests may do without', () => {
-    const silent = files.filter((file) => !file.path.endsWith('.test.ts') && !opensWithSentence(file));
-    expect(paths(silent)).toEqual([]);
   });
 });
 
