@@ -12,6 +12,7 @@ COPY index.ts ./
 COPY scripts ./scripts
 COPY schemas ./schemas
 COPY models ./models
+COPY languages ./languages
 COPY extractors ./extractors
 COPY pipeline ./pipeline
 COPY catalogue ./catalogue

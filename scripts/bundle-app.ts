@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { build } from 'vite';
 import { packageRoot, reviewAppFolder } from '../pipeline/config/installation.ts';
+import { compiledModule, inlinedSource } from './inline-languages.ts';
 
 export async function bundleApp(): Promise<void> {
   await build({
@@ -12,6 +13,7 @@ export async function bundleApp(): Promise<void> {
     // Tests set NODE_ENV, and must still get the build that users get.
     define: { 'process.env.NODE_ENV': '"production"' },
     oxc: { jsx: { development: false } },
+    plugins: [{ name: 'languages', load: { filter: { id: compiledModule }, handler: inlinedSource } }],
     build: {
       outDir: reviewAppFolder,
       emptyOutDir: true,

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
 import packageFile from '../package.json' with { type: 'json' };
 import { packageRoot, programs, siteAssetsFolder } from '../pipeline/config/installation.ts';
+import { compiledModule, inlinedSource } from './inline-languages.ts';
 
 const dist = path.join(packageRoot, 'dist');
 
@@ -35,6 +36,13 @@ const shared: BuildOptions = {
   // Inlined CommonJS modules call require() for Node's own modules, and an ES module has none.
   banner: { js: "import { createRequire as _require } from 'node:module'; const require = _require(import.meta.url);" },
   logLevel: 'warning',
+  plugins: [
+    {
+      name: 'languages',
+      setup: ({ onLoad }) =>
+        onLoad({ filter: compiledModule }, async (file) => ({ contents: await inlinedSource(file.path) })),
+    },
+  ],
 };
 
 export async function bundle(): Promise<void> {

@@ -1,17 +1,7 @@
 // Reduces text to its content words, for keywords and similar items.
-import { stopwords as da } from '@orama/stopwords/danish';
-import { stopwords as nl } from '@orama/stopwords/dutch';
-import { stopwords as en } from '@orama/stopwords/english';
-import { stopwords as fi } from '@orama/stopwords/finnish';
-import { stopwords as fr } from '@orama/stopwords/french';
-import { stopwords as de } from '@orama/stopwords/german';
-import { stopwords as no } from '@orama/stopwords/norwegian';
-import { stopwords as pt } from '@orama/stopwords/portuguese';
-import { stopwords as es } from '@orama/stopwords/spanish';
-import { stopwords as sv } from '@orama/stopwords/swedish';
 import { memoised } from '../memoised.ts';
 import { foldWord } from '../search/folding.ts';
-import { stemOf } from '../search/stems.ts';
+import { stemmedLanguages, stemOf, stopWordsOf } from '../search/stems.ts';
 import { wordList } from '../word-lists.ts';
 
 export interface Term {
@@ -19,8 +9,6 @@ export interface Term {
   readonly word: string;
   readonly stem: string;
 }
-
-export const stopWords: Readonly<Record<string, readonly string[]>> = { da, de, en, es, fi, fr, nl, no, pt, sv };
 
 /** A title word counts as this many words of the text. */
 const titleWeight = 3;
@@ -32,7 +20,7 @@ const contentWord = /^[\p{L}\p{M}]{3,40}$/u;
 const termReader = memoised((language) => {
   const fold = (word: string): string => foldWord(word, language);
   const common = wordList('common', language).map(fold);
-  const words = new Set([...(stopWords[language] ?? []), ...calendarWords(language)].map(fold));
+  const words = new Set([...stopWordsOf(language), ...calendarWords(language)].map(fold));
   const stems = new Set(common.flatMap((word) => [word, stemOf(word, language)]));
   return memoised((printed): Term | null => {
     if (!contentWord.test(printed)) return null;
@@ -44,7 +32,7 @@ const termReader = memoised((language) => {
 
 /** Names of the months and weekdays. The first days of a year's months fall on all seven. */
 function calendarWords(language: string): string[] {
-  if (!Object.hasOwn(stopWords, language)) return [];
+  if (!stemmedLanguages.includes(language)) return [];
   const format = new Intl.DateTimeFormat(language, { dateStyle: 'full', timeZone: 'UTC' });
   const dates = Array.from({ length: 12 }, (_, month) => format.format(Date.UTC(2024, month)));
   return dates.join(' ').match(token) ?? [];

@@ -1,8 +1,8 @@
 // Decides whether two titles name the same matter.
-import { stopWords } from '../facets/terms.ts';
+
 import { memoised } from '../memoised.ts';
 import { foldWord, wordsOf } from '../search/folding.ts';
-import { stemOf } from '../search/stems.ts';
+import { stemOf, stopWordsOf } from '../search/stems.ts';
 import { wordList } from '../word-lists.ts';
 import { rules } from './rules.ts';
 
@@ -12,7 +12,7 @@ export interface Titled {
 }
 
 const subjectsIn = memoised((language) => {
-  const listed = [...(stopWords[language] ?? []), ...wordList('resumed', language)];
+  const listed = [...stopWordsOf(language), ...wordList('resumed', language)];
   const ignored = new Set(listed.map((word) => foldWord(word, language)));
   const stem = memoised((word) => stemOf(word, language));
   // A single letter may be all that tells two titles apart: "Hall A", "Hall B".

@@ -1,5 +1,7 @@
 // Finds the derivations of a word, and the compounds that contain it in languages with closed compounds.
+
 import type { DatabaseSync } from 'node:sqlite';
+import { settingsByCode } from '../../languages/compiled/settings.ts';
 import { memoised } from '../memoised.ts';
 import { wordList } from '../word-lists.ts';
 import { foldWord } from './folding.ts';
@@ -7,14 +9,11 @@ import { searchLimits } from './limits.ts';
 import { stemOf } from './stems.ts';
 
 /** Linking elements: `spildevand|s|kloakering`. */
-const linkingElements: Readonly<Record<string, readonly string[]>> = {
-  da: ['', 's', 'e', 'n'],
-  no: ['', 's', 'e', 'n'],
-  sv: ['', 's', 'e', 'o', 'u'],
-  de: ['', 's', 'es', 'n', 'en', 'e', 'er'],
-  nl: ['', 's', 'e', 'en', 'n'],
-  fi: ['', 'n'],
-};
+const linkingElements: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+  settingsByCode.flatMap(({ code, search }) =>
+    search.linkingElements ? [[code, ['', ...search.linkingElements]]] : [],
+  ),
+);
 
 const suffixesOf = memoised((language) =>
   wordList('derivations', language).map((suffix) => foldWord(suffix, language)),

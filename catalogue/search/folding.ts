@@ -1,12 +1,10 @@
 // Tokenises text and folds case and diacritics by language.
+
+import type { LanguageSettings } from '../../extractors/languages/settings.ts';
+import { settingsByRank } from '../../languages/compiled/settings.ts';
 import { memoised } from '../memoised.ts';
 
-interface Letters {
-  /** Language-specific replacements; other diacritics are removed. */
-  readonly marked: Readonly<Record<string, string>>;
-  /** Digraphs that also have a one-letter spelling: `oe` is `ø`, and both are indexed as `o`. */
-  readonly pairs: Readonly<Record<string, string>>;
-}
+type Folding = NonNullable<LanguageSettings['search']['folding']>;
 
 /** Letters that have no Unicode decomposition. */
 const everywhere: Readonly<Record<string, string>> = {
@@ -21,15 +19,11 @@ const everywhere: Readonly<Record<string, string>> = {
   ı: 'i',
 };
 
-/** Finnish and Dutch are not here: their `aa` and `oe` are sounds of their own. */
-const byLanguage: Readonly<Record<string, Letters>> = {
-  da: { marked: { ä: 'ae' }, pairs: { aa: 'a', oe: 'o' } },
-  no: { marked: { ä: 'ae' }, pairs: { aa: 'a', oe: 'o' } },
-  sv: { marked: {}, pairs: { aa: 'a', ae: 'a', oe: 'o' } },
-  de: { marked: {}, pairs: { ae: 'a', oe: 'o', ue: 'u' } },
-};
+const byLanguage: Readonly<Record<string, Folding>> = Object.fromEntries(
+  settingsByRank.flatMap(({ code, search }) => (search.folding ? [[code, search.folding]] : [])),
+);
 
-const plain: Letters = { marked: {}, pairs: {} };
+const plain: Folding = { letters: {}, digraphs: {} };
 
 /** Conventional ASCII transliterations, as used in addresses and older systems. */
 const spelledOut: Readonly<Record<string, string>> = { å: 'aa', ø: 'oe', ö: 'oe', ä: 'ae', ü: 'ue' };
@@ -42,11 +36,11 @@ export const foldingLanguages = [...Object.keys(byLanguage), 'und'] as const;
 
 /** Folds a word for the index: `Sønderbæk`, `Soenderbaek` → sonderbaek in Danish. */
 export function foldWord(word: string, language: string): string {
-  const { marked, pairs } = byLanguage[language] ?? plain;
+  const { letters, digraphs } = byLanguage[language] ?? plain;
   const lower = word.slice(0, longestWord).normalize('NFC').toLowerCase();
-  const replaced = Array.from(lower, (letter) => marked[letter] ?? everywhere[letter] ?? letter).join('');
+  const replaced = Array.from(lower, (letter) => letters[letter] ?? everywhere[letter] ?? letter).join('');
   const bare = replaced.normalize('NFD').replaceAll(/\p{M}/gu, '');
-  return bare.replaceAll(/aa|ae|oe|ue/g, (pair) => pairs[pair] ?? pair);
+  return bare.replaceAll(/aa|ae|oe|ue/g, (pair) => digraphs[pair] ?? pair);
 }
 
 /**
@@ -69,7 +63,9 @@ export interface Token {
 }
 
 /** Languages that group thousands with a space. Elsewhere `12 345` is usually two numbers. */
-const spaceGrouping: ReadonlySet<string> = new Set(['fi', 'fr', 'no', 'sv']);
+const spaceGrouping: ReadonlySet<string> = new Set(
+  settingsByRank.filter(({ search }) => search.groupsDigitsWithSpaces).map(({ code }) => code),
+);
 
 /** A number with grouped thousands (`250.000`, but not the end of `05.04.123`), or a word. */
 const tokenPattern = (separators: string): RegExp =>

@@ -1,33 +1,28 @@
-// Stems folded words with the Snowball stemmer of their language.
-import { stemmer as danish } from '@orama/stemmers/danish';
-import { stemmer as dutch } from '@orama/stemmers/dutch';
-import { stemmer as english } from '@orama/stemmers/english';
-import { stemmer as finnish } from '@orama/stemmers/finnish';
-import { stemmer as french } from '@orama/stemmers/french';
-import { stemmer as german } from '@orama/stemmers/german';
-import { stemmer as norwegian } from '@orama/stemmers/norwegian';
-import { stemmer as portuguese } from '@orama/stemmers/portuguese';
-import { stemmer as spanish } from '@orama/stemmers/spanish';
-import { stemmer as swedish } from '@orama/stemmers/swedish';
+// Loads the Snowball stemmer and the stop words of a language on first use.
 
-const stemmers: Readonly<Record<string, (word: string) => string>> = {
-  da: danish,
-  de: german,
-  en: english,
-  es: spanish,
-  fi: finnish,
-  fr: french,
-  nl: dutch,
-  no: norwegian,
-  pt: portuguese,
-  sv: swedish,
-};
+import { createRequire } from 'node:module';
+import { settingsByCode } from '../../languages/compiled/settings.ts';
+import { memoised } from '../memoised.ts';
+
+const load = createRequire(import.meta.url);
+
+/** What `@orama/stemmers` and `@orama/stopwords` call each language. */
+const names: ReadonlyMap<string, string> = new Map(
+  settingsByCode.flatMap(({ code, search }) => (search.stemmer === undefined ? [] : [[code, search.stemmer]])),
+);
+
+const stemmerOf = memoised((language): ((word: string) => string) =>
+  names.has(language) ? load(`@orama/stemmers/${names.get(language)}`).stemmer : (word) => word,
+);
+
+export function stopWordsOf(language: string): readonly string[] {
+  return names.has(language) ? load(`@orama/stopwords/${names.get(language)}`).stopwords : [];
+}
 
 /** Languages with a stemmer. Others are searched unstemmed. */
-export const stemmedLanguages: readonly string[] = Object.keys(stemmers);
+export const stemmedLanguages: readonly string[] = [...names.keys()];
 
 /** The stem of a folded word; the word itself where the language has none, and for numbers. */
 export function stemOf(word: string, language: string): string {
-  const stem = stemmers[language];
-  return stem === undefined || /\p{N}/u.test(word) ? word : stem(word);
+  return /\p{N}/u.test(word) ? word : stemmerOf(language)(word);
 }

@@ -1,4 +1,5 @@
 // A record into what it is as a work, an expression and a manifestation (FRBR).
+import { settingsByCode } from '../../languages/compiled/settings.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { element, type Markup } from '../xml/markup.ts';
 import { isDay } from './moments.ts';
@@ -9,25 +10,12 @@ const unknownCountry = 'zz';
 /** Stands for a day that is not known, where the schema wants one; its name says so. */
 const unknownDay = '0001-01-01';
 
-/** FRBR URIs use ISO 639-2. */
-const languageCodes: Readonly<Record<string, string>> = {
-  da: 'dan',
-  de: 'deu',
-  en: 'eng',
-  es: 'spa',
-  fi: 'fin',
-  fr: 'fra',
-  nl: 'nld',
-  no: 'nor',
-  pt: 'por',
-  sv: 'swe',
-};
-
 export function identification(record: MinutesRecord, references: References): Markup {
   const { date, organization, body } = record.meeting;
   const author = references.to('Organization', 'body', body ?? organization ?? record.file.name);
   const work = `/akn/${unknownCountry}/debate/minutes/${day(date)}/${record.id}`;
-  const language = languageCodes[record.language] ?? 'und';
+  // FRBR URIs use ISO 639-2.
+  const language = settingsByCode.find(({ code }) => code === record.language)?.iso6392 ?? 'und';
   const expression = `${work}/${language}@`;
   return element(
     'identification',

@@ -1,4 +1,5 @@
 // Writes items as Meilisearch documents, with index settings.
+import { settingsByCode } from '../../languages/compiled/settings.ts';
 import type { ExportFormat } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
@@ -46,7 +47,7 @@ export const settings = {
 
 /** Restricts language detection to the supported languages. Before 1.10, Meilisearch rejects settings that include this. */
 export const localizedAttributes = [
-  { attributePatterns: ['*'], locales: ['dan', 'nob', 'swe', 'fin', 'deu', 'nld', 'fra', 'spa', 'por', 'eng'] },
+  { attributePatterns: ['*'], locales: settingsByCode.flatMap(({ search }) => search.meilisearchLocale ?? []) },
 ];
 
 export const meilisearch: ExportFormat = {

@@ -1,18 +1,10 @@
 // The fields of a search document into an index template: which are words, which are values, in which language.
+import { settingsByCode } from '../../languages/compiled/settings.ts';
 
 /** The analysers of languages that Elasticsearch and OpenSearch bring along, by the code of the language. */
-export const languageAnalyzers: Readonly<Record<string, string>> = {
-  da: 'danish',
-  de: 'german',
-  en: 'english',
-  es: 'spanish',
-  fi: 'finnish',
-  fr: 'french',
-  nl: 'dutch',
-  no: 'norwegian',
-  pt: 'portuguese',
-  sv: 'swedish',
-};
+export const languageAnalyzers: Readonly<Record<string, string>> = Object.fromEntries(
+  settingsByCode.flatMap(({ code, search }) => (search.openSearchAnalyzer ? [[code, search.openSearchAnalyzer]] : [])),
+);
 
 /** Names of the index and its template. */
 export const indexName = 'minutebook-items';

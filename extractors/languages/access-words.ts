@@ -1,48 +1,52 @@
-// The shape of a language's phrases for closed business and identity numbers.
+// The schema of access.yaml: closed business and personal data.
+import * as z from 'zod';
 
-export interface AccessWords {
+import { phrases } from './list-schemas.ts';
+
+export const accessWords = z.strictObject({
   /** Markers that are also everyday words ("closed"), and so count only where a marker is expected. */
-  readonly ambiguous: readonly string[];
+  ambiguous: phrases,
   /** Markers of a single item: "confidential item". */
-  readonly itemMarkers: readonly string[];
+  itemMarkers: phrases,
   /** Other markers, in addition to `items.closed`. */
-  readonly markers: readonly string[];
+  markers: phrases,
   /** Headings of a closed part, and titles of closed minutes. */
-  readonly closedParts: readonly string[];
+  closedParts: phrases,
   /** Headings that close a part only if nothing else is on the line: "Part II". */
-  readonly numberedParts?: readonly string[];
+  numberedParts: phrases.exactOptional(),
   /** Headings of an open part. */
-  readonly openParts: readonly string[];
+  openParts: phrases,
   /** Phrases that indicate closed business wherever they appear: "behind closed doors". */
-  readonly mentions: readonly string[];
+  mentions: phrases,
   /** Statements that the body withdraws to talk in private. They close later items only if they end their own. */
-  readonly recesses: readonly string[];
+  recesses: phrases,
   /** Words that tell, in such a statement, that the body came back. */
-  readonly returns: readonly string[];
+  returns: phrases,
   /** Statements that the whole document is closed. */
-  readonly wholeDocument: readonly string[];
+  wholeDocument: phrases,
   /** Statements that the public leaves. */
-  readonly closing: readonly string[];
+  closing: phrases,
   /** Statements that the public is back. Keep them narrow: a false match publishes closed business. */
-  readonly reopening: readonly string[];
+  reopening: phrases,
   /** Negations, conditions and future forms, which invalidate a reopening. */
-  readonly hypothetical: readonly string[];
+  hypothetical: phrases,
   /** Phrases that extend a closure to later items. */
-  readonly following: readonly string[];
+  following: phrases,
   /** Phrases that limit a closure to the current item. */
-  readonly thisItem: readonly string[];
+  thisItem: phrases,
   /** Phrases that contain one of the above but close nothing: "no closed session". */
-  readonly exceptions: readonly string[];
+  exceptions: phrases,
   /** Words before the numbers of items. */
-  readonly itemWords: readonly string[];
+  itemWords: phrases,
   /** Words between the ends of a range of numbers. */
-  readonly rangeWords: readonly string[];
+  rangeWords: phrases,
   /** Labels of personal identity numbers. */
-  readonly idLabels: readonly string[];
+  idLabels: phrases,
   /** Labels of telephone numbers. */
-  readonly phoneLabels: readonly string[];
+  phoneLabels: phrases,
   /** ISO 3166 codes of the countries that a telephone number without a country code may be from. */
-  readonly phoneCountries: readonly string[];
+  phoneCountries: phrases,
   /** Genitive endings of names besides "s". After a slash comes the ending that it replaces: "sen/nen". */
-  readonly genitives: readonly string[];
-}
+  genitives: phrases,
+});
+export type AccessWords = Readonly<z.infer<typeof accessWords>>;

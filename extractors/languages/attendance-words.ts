@@ -1,8 +1,11 @@
-// The shape of a language's words for people: lists of attendance, offices, substitutes, coming and going, forms of names.
-import type { AttendanceRole } from '../../schemas/record.ts';
+// The schema of attendance.yaml: attendance lists, offices, substitutes, arrivals and departures.
+import * as z from 'zod';
+import { attendanceRole } from '../../schemas/meeting.ts';
+import { pairRows, phrases, phrasesWithSlot, rows } from './list-schemas.ts';
 
 /** What a label or a mark says of the people it stands with; `same` = a group inside a list, which keeps the list's status. */
-export type ListStatus = 'present' | 'absent' | 'excused' | 'remote' | 'same';
+const listStatus = z.enum(['present', 'absent', 'excused', 'remote', 'same']);
+export type ListStatus = z.infer<typeof listStatus>;
 
 /**
  * Whom a list names.
@@ -11,162 +14,79 @@ export type ListStatus = 'present' | 'absent' | 'excused' | 'remote' | 'same';
  * - `roster`: the members of the body; present unless another list names them as absent.
  * - `closing`: who was there at the end; against the opening list it shows who came late or left early.
  */
-export type ListOf = 'members' | 'people' | 'roster' | 'staff' | 'guests' | 'substitutes' | 'closing';
+const listOf = z.enum(['members', 'people', 'roster', 'staff', 'guests', 'substitutes', 'closing']);
+export type ListOf = z.infer<typeof listOf>;
 
 /** An office decides the role; `presiding` offices (mayor) are the chair only where nobody else is. */
-export type Office = AttendanceRole | 'presiding';
+const office = z.enum([...attendanceRole.options, 'presiding']);
+export type Office = z.infer<typeof office>;
 
 /** `missed`: took no part in an item, whatever the reason; `recusal`: stepped back, said without leaving. */
-export type ChangeWord = 'arrival' | 'departure' | 'recusal' | 'missed';
+const changeWord = z.enum(['arrival', 'departure', 'recusal', 'missed']);
+export type ChangeWord = z.infer<typeof changeWord>;
 
 /** What a remark behind a name says: a status, a coming or going, or that the person stands in for another. */
-export type RemarkMeaning = ChangeWord | 'present' | 'absent' | 'excused' | 'remote' | 'partial' | 'substitute';
+const remarkMeaning = z.enum([
+  ...changeWord.options,
+  'present',
+  'absent',
+  'excused',
+  'remote',
+  'partial',
+  'substitute',
+]);
+export type RemarkMeaning = z.infer<typeof remarkMeaning>;
 
-type Rows<Meaning> = readonly (readonly [Meaning, readonly string[]])[];
-
-export interface AttendanceWords {
+export const attendanceWords = z.strictObject({
   /** Labels of lists, first match wins: put "not present" before "present". */
-  readonly labels: readonly (readonly [ListStatus, ListOf, readonly string[]])[];
+  labels: pairRows(listStatus, listOf),
   /** Labels of lists of people who are not said to be there: distribution lists, people called. */
-  readonly notAttendance: readonly string[];
+  notAttendance: phrases,
   /** Titles of items that hold attendance, wherever they stand. */
-  readonly items: readonly string[];
+  items: phrases,
   /** Sentences about attendance; {names} stands first, last or inside. */
-  readonly sentences: readonly (readonly [Exclude<ListStatus, 'same'>, ListOf, readonly string[]])[];
+  sentences: pairRows(listStatus.exclude(['same']), listOf),
   /** "All were present except {names}": the status is that of the names. */
-  readonly exceptions: readonly string[];
+  exceptions: phrases,
   /** Offices and titles with the role they give, as whole titles. */
-  readonly offices: Rows<Office>;
+  offices: rows(office),
   /** Words that give a role wherever they stand in a title: "manager" makes a member of staff. */
-  readonly titleWords: Rows<Extract<AttendanceRole, 'staff' | 'guest' | 'member'>>;
+  titleWords: rows(attendanceRole.extract(['staff', 'guest', 'member'])),
   /** Words that show that a text is a title, a group or an institution, but give no role. */
-  readonly notNames: readonly string[];
+  notNames: phrases,
   /** Sentences that give one person an office of the meeting; {name} stands first or last, {office} for any office of the row. */
-  readonly elections: readonly string[];
+  elections: phrasesWithSlot('office'),
   /** Words of a heading under which the meeting's officers are elected ("valg af"); an office follows. */
-  readonly electing: readonly string[];
+  electing: phrases,
   /** "was elected" alone, under such a heading; {name} stands first where none is given. */
-  readonly elected: readonly string[];
+  elected: phrases,
   /** Offices that are held in one meeting only: a person labelled with one was there. */
-  readonly meetingOffices: Rows<AttendanceRole>;
+  meetingOffices: rows(attendanceRole),
   /** Who led the meeting or wrote the minutes, said in a sentence. */
-  readonly tasks: Rows<AttendanceRole>;
+  tasks: rows(attendanceRole),
   /** Remarks in brackets or behind a dash after a name. */
-  readonly remarks: Rows<RemarkMeaning>;
+  remarks: rows(remarkMeaning),
   /** Cells and signs of an attendance grid. */
-  readonly marks: Rows<'present' | 'partial' | 'absent' | 'excused' | 'remote'>;
+  marks: rows(z.enum(['present', 'partial', 'absent', 'excused', 'remote'])),
   /** One person in place of another: {substitute} and {absent} stand first, last or inside. */
-  readonly substitutions: readonly string[];
+  substitutions: phrasesWithSlot('substitute'),
   /** Words before the organisation a person stands for: "representing", "fra". */
-  readonly representing: readonly string[];
+  representing: phrases,
   /** Words that begin a clause about the person just named: "who", "der". */
-  readonly relatives: readonly string[];
+  relatives: phrases,
   /** Someone came, left or took no part; {name} stands first or last. */
-  readonly changes: Rows<ChangeWord>;
+  changes: rows(changeWord),
   /** Someone took part in the item under which this is printed, or in the items that it names. */
-  readonly participated: readonly string[];
+  participated: phrases,
   /** The same in the present tense, which is only an announcement in text written before the meeting. */
-  readonly participates: readonly string[];
+  participates: phrases,
   /** Where in the handling of an item that was. */
-  readonly timing: Rows<'before' | 'during' | 'after'>;
+  timing: rows(z.enum(['before', 'during', 'after'])),
   /** A quorum was there, or was not; {number} of # where numbers are told. */
-  readonly quorum: Rows<'met' | 'not-met'>;
+  quorum: rows(z.enum(['met', 'not-met'])),
   /** Forms of address, dropped from names. */
-  readonly honorifics: readonly string[];
+  honorifics: phrases,
   /** Honours and degrees behind a name, dropped. */
-  readonly postNominals: readonly string[];
-}
-
-/** Small words inside names of any country, lower case; they neither begin nor end a name of one word. */
-export const nameParticles: ReadonlySet<string> = new Set([
-  ...[
-    'van',
-    'von',
-    'der',
-    'den',
-    'de',
-    'del',
-    'della',
-    'di',
-    'da',
-    'dos',
-    'das',
-    'do',
-    'du',
-    'des',
-    'la',
-    'le',
-    'el',
-    'al',
-    'af',
-  ],
-  ...[
-    'av',
-    'zu',
-    'zum',
-    'zur',
-    'ten',
-    'ter',
-    'te',
-    "'t",
-    'bin',
-    'ibn',
-    'ben',
-    'y',
-    'e',
-    'op',
-    'vom',
-    'y',
-    'st',
-    'st.',
-    'san',
-  ],
-]);
-
-/** Endings of names that belong to the name. */
-export const nameSuffixes: ReadonlySet<string> = new Set([
-  'jr',
-  'jr.',
-  'sr',
-  'sr.',
-  'jun',
-  'jun.',
-  'sen',
-  'sen.',
-  'ii',
-  'iii',
-  'iv',
-  'jnr',
-  'jnr.',
-  'snr',
-  'snr.',
-  'junior',
-  'senior',
-  'júnior',
-  'd.y.',
-  'd.ä.',
-  'd.e.',
-  'd.æ.',
-]);
-
-/** Letters that have no accent to lose, as names are spelt without them. */
-export const plainLetters: ReadonlyMap<string, string> = new Map([
-  ['ø', 'o'],
-  ['æ', 'ae'],
-  ['ß', 'ss'],
-  ['đ', 'd'],
-  ['ł', 'l'],
-]);
-
-/** Given names that are also function words in a supported language. */
-export const ambiguousGivenNames: ReadonlySet<string> = new Set([
-  'Will',
-  'May',
-  'Can',
-  'Dan',
-  'Ben',
-  'Per',
-  'Hans',
-  'Else',
-  'Una',
-]);
+  postNominals: phrases,
+});
+export type AttendanceWords = Readonly<z.infer<typeof attendanceWords>>;

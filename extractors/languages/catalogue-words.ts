@@ -1,28 +1,32 @@
-// The shape of a language's words for the catalogue. Each field lists lowercase words, separated by white space.
+// The schema of catalogue.yaml: keywords, search and the comparison of names. All entries are lowercase words.
+import * as z from 'zod';
 
-export interface CatalogueWords {
+import { words } from './list-schemas.ts';
+
+export const catalogueWords = z.strictObject({
   /** Words that any minutes use, whatever the subject. They and their inflections are never keywords. */
-  readonly common: string;
+  common: words,
   /** Words or endings for "meeting" that can be dropped from a body's name: "Board Meeting", "bestyrelsesmøde". */
-  readonly meetings: string;
+  meetings: words,
   /** Words or endings for a meeting that is itself the body: "generalforsamling". */
-  readonly assemblies: string;
+  assemblies: words,
   /** Kinds of meeting of one body: "ordinary", "special". */
-  readonly qualifiers: string;
+  qualifiers: words,
   /** Articles, prepositions and legal forms, which do not distinguish names. */
-  readonly fillers: string;
+  fillers: words,
   /** Words that the short name of a body omits: "Board [of Directors]". */
-  readonly neutral: string;
+  neutral: words,
   /** Nouns or endings that name a body. Added to a name, they make another body: "Council [Finance Committee]". */
-  readonly bodies: string;
+  bodies: words,
   /** Nouns that do not identify an organization on their own. */
-  readonly organizations: string;
+  organizations: words,
   /** Derivational suffixes that the stemmer leaves: "kloak|ering". */
-  readonly derivations: string;
+  derivations: words,
   /** Nouns that often form part of a compound, although they are short: "Rad|weg". */
-  readonly compoundParts: string;
+  compoundParts: words,
   /** Words that a title gains when its matter is taken up again: "Car park (continued)". */
-  readonly resumed: string;
+  resumed: words,
   /** Names, letters and abbreviations of one party, joined by `=`. A hyphen stands for a space. */
-  readonly parties: string;
-}
+  parties: words,
+});
+export type CatalogueWords = Readonly<z.infer<typeof catalogueWords>>;

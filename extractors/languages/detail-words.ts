@@ -1,83 +1,67 @@
-// The shape of a language's words for the details of a decision. They locate no decision, and the tagger does not see them.
-import type { AmountKind } from '../../schemas/record.ts';
+// The schema of details.yaml: the details of a decision. They locate no decision, and the tagger does not see them.
+import * as z from 'zod';
+import { amountKind } from '../../schemas/decision.ts';
+import { phrases } from './list-schemas.ts';
 
-type Phrases = readonly string[];
-
-export interface DetailWords {
+export const detailWords = z.strictObject({
   /** Words with which a decision refers to the recommendation: "as recommended". */
-  readonly recommendations: Phrases;
+  recommendations: phrases,
   /** The same for a motion or proposal: "the motion". */
-  readonly motions: Phrases;
+  motions: phrases,
   /** Words that show that the motion is printed after the decision. */
-  readonly following: Phrases;
+  following: phrases,
   /** Words of a sentence that puts a motion: "moved that". */
-  readonly moving: Phrases;
+  moving: phrases,
   /** Words after which a sentence says what is moved or decided: "to", "that". */
-  readonly substance: Phrases;
+  substance: phrases,
   /** Words before the numbers of a recommendation's points. */
-  readonly points: Phrases;
+  points: phrases,
   /** Labels of the parts of a proposal that are not put to the meeting: its reasons, its authors. */
-  readonly reasons: Phrases;
+  reasons: phrases,
 
   /** Words that give the nearest amount its kind. */
-  readonly amounts: Readonly<Record<AmountKind, Phrases>>;
+  amounts: z.record(amountKind, phrases).readonly(),
   /** Words for bills that the body pays. Among them, a fee is expenditure. */
-  readonly payments: Phrases;
+  payments: phrases,
   /** Words with which a decision refers to a sum printed before it: "the quotation". */
-  readonly offers: Phrases;
+  offers: phrases,
   /** Words after which the amounts of a sentence only divide or finance an earlier one. */
-  readonly breakdown: Phrases;
+  breakdown: phrases,
   /** Words directly after an amount that make it a rate: "per member". */
-  readonly rates: Phrases;
+  rates: phrases,
   /** Words directly before an amount that make it a former or a compared one: "from", "instead of". */
-  readonly former: Phrases;
+  former: phrases,
   /** Signs and words of several currencies, such as "$". */
-  readonly sharedSigns: Phrases;
+  sharedSigns: phrases,
   /** Places and institutions that show which currency a shared sign means, by ISO 4217 code. */
-  readonly regions: Readonly<Record<string, Phrases>>;
+  regions: z.record(z.string(), phrases).readonly(),
 
   /** Words of dissent that follow the names. */
-  readonly opposing: Phrases;
+  opposing: phrases,
   /** Words of dissent that precede the names. */
-  readonly opposedBy: Phrases;
+  opposedBy: phrases,
   /** Words that mark a name as that of a political group. */
-  readonly groups: Phrases;
+  groups: phrases,
   /** Well-known parties. */
-  readonly parties: Phrases;
+  parties: phrases,
   /** The ending that a party's name takes before a word of `groups`. */
-  readonly genitive: string | null;
+  genitive: z.string().nullable(),
 
   /** Words that say that somebody was elected or appointed. */
-  readonly electing: Phrases;
+  electing: phrases,
   /** Words that present a candidate. */
-  readonly nominating: Phrases;
+  nominating: phrases,
   /** Words of a clause whose people were not elected now. */
-  readonly notElected: Phrases;
+  notElected: phrases,
   /** Offices, and bodies to which people are elected. */
-  readonly offices: Phrases;
+  offices: phrases,
   /** Words that pair several names with as many offices. */
-  readonly respectively: Phrases;
+  respectively: phrases,
   /** Prepositions, after which unknown capitals name a place or an institution. */
-  readonly prepositions: Phrases;
+  prepositions: phrases,
   /** Words before the name of somebody who is not the candidate: "seconded by", "to replace". */
-  readonly othersAfter: Phrases;
+  othersAfter: phrases,
   /** The same after the name: "seconded". */
-  readonly othersBefore: Phrases;
-}
-
-/** Words of company names in any language, in lowercase and without full stops. */
-export const companyWords: ReadonlySet<string> = new Set(
-  'a/s aps i/s p/s ab hb as asa oy oyj ry gmbh ag kg ev ltd limited llc llp inc plc corp co company sarl sas sa bv nv sl lda ltda'.split(
-    ' ',
-  ),
-);
-
-/** Particles that stay inside a name although they are also common words. */
-export const commonParticles: ReadonlySet<string> = new Set(['van', 'von', 'de', 'der', 'da', 'dos', "d'"]);
-
-/** Postal addresses that show the currency of a "$". */
-export const dollarAddresses: Readonly<Record<string, RegExp>> = {
-  USD: /\p{L}{3},? (?:A[KLRZ]|C[AOT]|D[CE]|FL|GA|HI|I[ADLN]|K[SY]|LA|M[ADEINOST]|N[CDEHJMVY]|O[HKR]|PA|RI|S[CD]|T[NX]|UT|V[AT]|W[AIVY])\.?,? {1,2}\d{5}(?!\d)/gu,
-  CAD: /\b[ABCEGHJ-NPRSTVXY]\d[A-Z] ?\d[A-Z]\d\b/gu,
-  AUD: /\b(?:NSW|VIC|QLD|TAS|ACT|WA|SA|NT) [2-7]\d{3}(?!\d)/gu,
-};
+  othersBefore: phrases,
+});
+export type DetailWords = Readonly<z.infer<typeof detailWords>>;

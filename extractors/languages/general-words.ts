@@ -1,30 +1,36 @@
-// The shape of a language's general words: those that no single fact owns.
+// The schema of general.yaml: words that belong to no single kind of fact.
+import * as z from 'zod';
 
-export interface GeneralWords {
+import { numbers, words } from './list-schemas.ts';
+
+export const generalWords = z.strictObject({
   /** The commonest small words, lower case: they tell the language of a text. */
-  readonly functionWords: readonly string[];
+  functionWords: z.array(z.string().min(1)).readonly(),
   /** Abbreviations without their last full stop, lower case: no sentence ends behind them. */
-  readonly abbreviations: readonly string[];
+  abbreviations: words,
   /** Order of an all-number date; null where both are usual. */
-  readonly dateOrder: 'dmy' | 'mdy' | null;
+  dateOrder: z.enum(['dmy', 'mdy']).nullable(),
   /** Month words beyond what Intl gives, folded → 1..12. */
-  readonly extraMonths: Readonly<Record<string, number>>;
+  extraMonths: numbers,
   /** Numbers in words, folded, up to what votes need. */
-  readonly numberWords: Readonly<Record<string, number>>;
+  numberWords: numbers,
   /** Words behind the hour of a time in words ("horas"), folded; empty where times are not spelled out. */
-  readonly hours: readonly string[];
+  hours: words,
   /** Words for parts of an hour → minutes ("media" → 30), folded. */
-  readonly hourParts: Readonly<Record<string, number>>;
+  hourParts: numbers,
   /** Words for "and", folded. */
-  readonly and: readonly string[];
+  and: words,
   /** Words that open a clause of a motion ("1. That the plan be adopted"), folded. */
-  readonly that: readonly string[];
+  that: words,
   /** Values that say "none": "ingen", "-", folded. */
-  readonly none: readonly string[];
+  none: words,
   /** Words for a page in page furniture ("side 3 af 9"). */
-  readonly page: readonly string[];
+  page: words,
   /** Words that mark a table as continued on another page, lower case. */
-  readonly continued: readonly string[];
+  continued: words,
   /** Labels that word processors print before a tracked change in the margin ("Deleted:"), lower case. */
-  readonly trackedChanges: readonly string[];
-}
+  trackedChanges: words,
+  /** Words of minutes that no other list has. They only extend the vocabulary that corrects OCR errors. */
+  otherWords: words,
+});
+export type GeneralWords = Readonly<z.infer<typeof generalWords>>;

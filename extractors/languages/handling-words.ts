@@ -1,26 +1,32 @@
-// The shape of a language's words for a case's way: earlier handling, where it goes next, tasks handed out.
+// The schema of handling.yaml: earlier handling, referrals and tasks.
+import * as z from 'zod';
+
+import { phrases, rows } from './list-schemas.ts';
 
 /** What a label of an earlier handling announces. */
-export type HistoryLabel = 'body' | 'date' | 'number';
+const historyLabel = z.enum(['body', 'date', 'number']);
+export type HistoryLabel = z.infer<typeof historyLabel>;
 
 /** What a column or label of a list of tasks holds. */
-export type ActionLabel = 'text' | 'responsible' | 'deadline';
+const actionLabel = z.enum(['text', 'responsible', 'deadline']);
+export type ActionLabel = z.infer<typeof actionLabel>;
 
-export interface HandlingWords {
+export const handlingWords = z.strictObject({
   /** Labels of an earlier handling, each on a line of its own with its value behind a colon. */
-  readonly history: readonly (readonly [HistoryLabel, readonly string[]])[];
+  history: rows(historyLabel),
   /** Words before the names of the bodies that will handle the case next. */
-  readonly referred: readonly string[];
+  referred: phrases,
   /** Words between the name of such a body and its date: "den", "on". */
-  readonly dateLinks: readonly string[];
+  dateLinks: phrases,
   /** Labels and column heads of tasks. */
-  readonly actions: readonly (readonly [ActionLabel, readonly string[]])[];
+  actions: rows(actionLabel),
   /** A task is handed to whom is named before: "was asked to", "bedes". */
-  readonly tasked: readonly string[];
+  tasked: phrases,
   /** A task is taken over by whom is named before, in notes: "undersøger", "to contact". */
-  readonly taken: readonly string[];
+  taken: phrases,
   /** Words before such a phrase that name nobody: "sagen", "it". */
-  readonly nobody: readonly string[];
+  nobody: phrases,
   /** Words before the day by which a task is due. */
-  readonly deadlines: readonly string[];
-}
+  deadlines: phrases,
+});
+export type HandlingWords = Readonly<z.infer<typeof handlingWords>>;

@@ -1,34 +1,36 @@
-// The shape of a language's words for items: headings, contents, openness.
-import type { DocumentKind, ItemClassification } from '../../schemas/record.ts';
+// The schema of items.yaml: item headings and contents lists.
+import * as z from 'zod';
+import { itemClassification } from '../../schemas/item.ts';
+import { documentKind } from '../../schemas/record.ts';
+import { phrases, rows } from './list-schemas.ts';
 
-export interface ItemWords {
+export const itemWords = z.strictObject({
   /** Words before an item's number ("punkt", "pkt.", "sag nr."), as phrases. */
-  readonly words: readonly string[];
+  words: phrases,
   /** Words that number items in order, first to last: each as the alternatives in which it is printed. */
-  readonly ordinals: readonly (readonly string[])[];
+  ordinals: z.array(phrases).readonly(),
   /** Heads of a contents list. */
-  readonly contents: readonly string[];
+  contents: phrases,
   /** Heads of an agenda printed before the minutes proper. */
-  readonly agenda: readonly string[];
+  agenda: phrases,
   /** Ritual titles and title beginnings, with what kind of item they are. */
-  readonly ritual: readonly (readonly [ItemClassification, readonly string[]])[];
+  ritual: rows(itemClassification),
   /** Headings that are never items: signatures, appeals guidance, distribution. */
-  readonly never: readonly string[];
+  never: phrases,
   /** Beginnings of what stands behind the last item: signatures, certificates. */
-  readonly closings: readonly string[];
+  closings: phrases,
   /** Titles that tell the kind of document. */
-  readonly kinds: readonly (readonly [DocumentKind, readonly string[]])[];
+  kinds: rows(documentKind),
   /** Words of a meeting that was held: past tense, presence, decisions. */
-  readonly held: readonly string[];
+  held: phrases,
   /** Marks of closed and open items, at the start or end of a title or on a line of their own. */
-  readonly closed: readonly string[];
-  readonly open: readonly string[];
+  closed: phrases,
+  open: phrases,
   /** Marks of items added at the meeting. */
-  readonly offAgenda: readonly string[];
+  offAgenda: phrases,
   /** Labels before a case, journal or file number. */
-  readonly caseLabels: readonly string[];
+  caseLabels: phrases,
   /** Labels before other numbers (documents, journal plan). */
-  readonly referenceLabels: readonly string[];
-  /** Other labels of meta lines under a heading (initials, competence): not text, not sections. */
-  readonly metaLabels: readonly string[];
-}
+  referenceLabels: phrases,
+});
+export type ItemWords = Readonly<z.infer<typeof itemWords>>;

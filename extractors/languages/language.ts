@@ -1,34 +1,40 @@
-// What minutebook knows of one language: words and phrases as data, one file a field of knowledge.
+// The word lists of one language that extraction reads.
+import type * as z from 'zod';
+import { accessWords } from './access-words.ts';
+import { attachmentWords } from './attachment-words.ts';
+import { attendanceWords } from './attendance-words.ts';
+import { decisionWords } from './decision-words.ts';
+import { detailWords } from './detail-words.ts';
+import { generalWords } from './general-words.ts';
+import { handlingWords } from './handling-words.ts';
+import { historicalWords } from './historical-words.ts';
+import { itemWords } from './item-words.ts';
+import { meetingWords } from './meeting-words.ts';
+import { resultWords } from './result-words.ts';
+import { sectionWords } from './section-words.ts';
+import { voteWords } from './vote-words.ts';
 
-import type { AccessWords } from './access-words.ts';
-import type { AttachmentWords } from './attachment-words.ts';
-import type { AttendanceWords } from './attendance-words.ts';
-import type { DecisionWords } from './decision-words.ts';
-import type { DetailWords } from './detail-words.ts';
-import type { GeneralWords } from './general-words.ts';
-import type { HandlingWords } from './handling-words.ts';
-import type { HistoricalWords } from './historical-words.ts';
-import type { ItemWords } from './item-words.ts';
-import type { MeetingWords } from './meeting-words.ts';
-import type { ResultWords } from './result-words.ts';
-import type { SectionWords } from './section-words.ts';
-import type { VoteWords } from './vote-words.ts';
+/** By the name of their file in `languages/CODE`. */
+export const wordListSchemas = {
+  general: generalWords,
+  meeting: meetingWords,
+  attendance: attendanceWords,
+  items: itemWords,
+  sections: sectionWords,
+  decisions: decisionWords,
+  details: detailWords,
+  votes: voteWords,
+  results: resultWords,
+  attachments: attachmentWords,
+  handling: handlingWords,
+  historical: historicalWords,
+  access: accessWords,
+};
 
-export interface Language {
+type WordLists = { readonly [Name in keyof typeof wordListSchemas]: z.infer<(typeof wordListSchemas)[Name]> };
+
+export interface Language extends WordLists {
   /** BCP 47. */
   readonly code: string;
   readonly name: string;
-  readonly general: GeneralWords;
-  readonly meeting: MeetingWords;
-  readonly attendance: AttendanceWords;
-  readonly items: ItemWords;
-  readonly sections: SectionWords;
-  readonly decisions: DecisionWords;
-  readonly details: DetailWords;
-  readonly votes: VoteWords;
-  readonly results: ResultWords;
-  readonly attachments: AttachmentWords;
-  readonly handling: HandlingWords;
-  readonly historical: HistoricalWords;
-  readonly access: AccessWords;
 }

@@ -1,29 +1,24 @@
-// Every language minutebook knows.
-import { danish } from './da/danish.ts';
-import { german } from './de/german.ts';
-import { english } from './en/english.ts';
-import { spanish } from './es/spanish.ts';
-import { finnish } from './fi/finnish.ts';
-import { french } from './fr/french.ts';
+// The lexicons of all languages. A file of word lists is parsed when it is first read.
+import { settingsByRank } from '../../languages/compiled/settings.ts';
+import { wordListJson } from '../../languages/compiled/word-lists.ts';
+import type { Language } from './language.ts';
 import { type Lexicon, lexiconOf } from './lexicon.ts';
-import { dutch } from './nl/dutch.ts';
-import { norwegian } from './no/norwegian.ts';
-import { portuguese } from './pt/portuguese.ts';
-import { swedish } from './sv/swedish.ts';
 
-/** Stands in where the language cannot be told: structure is read all the same. */
-export const fallbackLexicon: Lexicon = lexiconOf(english);
+function languageOf(code: string, name: string): Language {
+  const language = { code, name };
+  for (const [file, json] of Object.entries(wordListJson[code] ?? {})) {
+    let lists: unknown;
+    Object.defineProperty(language, file, { enumerable: true, get: () => (lists ??= JSON.parse(json)) });
+  }
+  // The compiler has checked the files against the schema.
+  return language as Language;
+}
 
 /** In the order in which ties of detection are broken. */
-export const lexicons: readonly Lexicon[] = [
-  lexiconOf(danish),
-  fallbackLexicon,
-  lexiconOf(norwegian),
-  lexiconOf(swedish),
-  lexiconOf(german),
-  lexiconOf(finnish),
-  lexiconOf(french),
-  lexiconOf(dutch),
-  lexiconOf(spanish),
-  lexiconOf(portuguese),
-];
+export const lexicons: readonly Lexicon[] = settingsByRank.map(({ code, name }) => lexiconOf(languageOf(code, name)));
+
+const english = lexicons.find(({ language }) => language.code === 'en');
+if (english === undefined) throw new Error('The folder languages/en is missing.');
+
+/** For a text whose language is not detected. */
+export const fallbackLexicon: Lexicon = english;

@@ -18,6 +18,7 @@ export function lexiconOf(language: Language): Lexicon {
   const numbers = numberWordsOf(general.numberWords, general.and);
   const isSpelling = Object.values(general.numberWords).includes(1000);
   let calendar: Calendar | null = null;
+  let currencies: ReadonlySet<string> | null = null;
   return {
     language,
     /** Made when first asked: most documents are in one language, and `Intl` takes its time. */
@@ -27,9 +28,12 @@ export function lexiconOf(language: Language): Lexicon {
     },
     numbers,
     abbreviations: new Set(general.abbreviations),
-    currencies: new Set(
-      language.decisions.currencies.flatMap(([, words]) => words.map((word) => word.replace(/\.$/u, ''))),
-    ),
+    get currencies() {
+      currencies ??= new Set(
+        language.decisions.currencies.flatMap(([, words]) => words.map((word) => word.replace(/\.$/u, ''))),
+      );
+      return currencies;
+    },
   };
 }
 

@@ -1,37 +1,48 @@
-// Defines a language's vocabulary for what became of a motion, whatever its wording, and which items it covers.
+// The schema of results.yaml: the result of a motion, and the items that it covers.
+import * as z from 'zod';
+
+import { phrases, rows } from './list-schemas.ts';
 
 /** `lost`: voted down. `short`: missed a required majority. `casting-*`: the chair broke a tie. */
-export type Ruling = 'lost' | 'short' | 'unseconded' | 'withdrawn' | 'casting-against' | 'casting-for';
+const ruling = z.enum(['lost', 'short', 'unseconded', 'withdrawn', 'casting-against', 'casting-for']);
+export type Ruling = z.infer<typeof ruling>;
 
-export interface ResultWords {
+/** `2/3` */
+const fraction = z
+  .string()
+  .regex(/^[1-9]\/[1-9]$/u, 'must be a fraction such as 2/3')
+  .transform((text) => Number(text[0]) / Number(text[2]));
+
+export const resultWords = z.strictObject({
   /** Statements that settle the motion before them. The first matching row wins. */
-  readonly rulings: readonly (readonly [Ruling, readonly string[]])[];
+  rulings: rows(ruling),
   /** Required majorities, by share of the votes cast. */
-  readonly thresholds: readonly (readonly [number, readonly string[]])[];
+  thresholds: rows(fraction),
   /** Result words that state no result, in languages where the forms coincide: "be approved", "falls within". */
-  readonly wordings?: readonly string[];
+  wordings: phrases.exactOptional(),
   /** Amendments and counter-proposals, whose defeat does not reject the main motion. */
-  readonly amendments: readonly string[];
+  amendments: phrases,
   /** Words that make a sentence hypothetical: "if". */
-  readonly conditions: readonly string[];
+  conditions: phrases,
   /** Words that negate an approval next to them: "could not agree". */
-  readonly negations: readonly string[];
+  negations: phrases,
   /** Words that report a disagreement, so that the sentence is not a resolution. */
-  readonly disagreement: readonly string[];
+  disagreement: phrases,
   /** A recommendation addressed to another body, which outranks the outcome words after it. */
-  readonly addressed: readonly string[];
+  addressed: phrases,
   /** Past tense forms, which report an adoption instead of wording a motion. */
-  readonly past: readonly string[];
+  past: phrases,
   /** Verb forms of an operative resolution, which orders something instead of reporting it: "shall", "købes". */
-  readonly operative: readonly string[];
+  operative: phrases,
   /** The same at the start of the text: "to buy …", "att …". */
-  readonly operativeOpenings: readonly string[];
+  operativeOpenings: phrases,
   /** Words before item numbers in running text, singular and plural. */
-  readonly itemWords: readonly string[];
+  itemWords: phrases,
   /** Words between the ends of a range. */
-  readonly through: readonly string[];
+  through: phrases,
   /** Words before the items that a vote does not cover. */
-  readonly except: readonly string[];
+  except: phrases,
   /** Words for taking an item out of a consent block. */
-  readonly pulled: readonly string[];
-}
+  pulled: phrases,
+});
+export type ResultWords = Readonly<z.infer<typeof resultWords>>;

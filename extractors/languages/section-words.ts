@@ -1,7 +1,10 @@
-// The shape of a language's section labels inside an item.
-import type { SectionRole } from '../../schemas/record.ts';
+// The schema of sections.yaml: the labels of sections within an item.
+import * as z from 'zod';
+import { sectionRole } from '../../schemas/item.ts';
+import { rows } from './list-schemas.ts';
 
-export interface SectionWords {
+export const sectionWords = z.strictObject({
   /** Labels with their role; a label may be followed by a body and date ("Beslutning i U den D"). */
-  readonly labels: readonly (readonly [SectionRole, readonly string[]])[];
-}
+  labels: rows(sectionRole),
+});
+export type SectionWords = Readonly<z.infer<typeof sectionWords>>;

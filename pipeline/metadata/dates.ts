@@ -1,5 +1,7 @@
 // Parses the dates and periods of a finding aid, without guessing the order of day and month or the century.
+
 import { calendarOf, isoDate } from '../../extractors/text/dates.ts';
+import { settingsByRank } from '../../languages/compiled/settings.ts';
 
 export type DateOrder = 'dmy' | 'mdy';
 type Parsed = { readonly date: string } | { readonly problem: string };
@@ -14,8 +16,8 @@ const timeOfDay = /(?:t|,? )(?:kl\.? )?\d\d?(?::\d\d|\.\d\d(?!\.\d{4}))[\d:.]{0,
 let months: ReadonlyMap<string, number> | undefined;
 
 function monthOf(word: string): number | undefined {
-  const languages = ['fi', 'pt', 'es', 'fr', 'nl', 'de', 'sv', 'no', 'da', 'en'];
-  months ??= new Map(languages.flatMap((code) => [...calendarOf(code, null, {}).months]));
+  // Where a word is a month in two languages, the lower rank wins.
+  months ??= new Map(settingsByRank.toReversed().flatMap(({ code }) => [...calendarOf(code, null, {}).months]));
   return months.get(word);
 }
 

@@ -3,13 +3,16 @@
 //   frk: Rormosen    dan: Nørmosen    →    Rørmosen
 //
 // The Fraktur model is German and has no æ, ø or å. Given both models at once, Tesseract often keeps the worse word.
+import { settingsByCode } from '../../languages/compiled/settings.ts';
 import type { OcrPage, OcrWord } from './ocr-page.ts';
 import { fraktur as t } from './thresholds.ts';
 
 /** Letters that the Fraktur model cannot produce. */
 const foreign = /[æøåéèáàó]/iu;
 /** Languages that were printed in Fraktur. */
-export const frakturLanguages: ReadonlySet<string> = new Set(['dan', 'deu', 'fin', 'nor', 'swe']);
+export const frakturLanguages: ReadonlySet<string> = new Set(
+  settingsByCode.flatMap(({ ocr }) => (ocr.fraktur ? [ocr.model] : [])),
+);
 
 /** Whether a page reads badly enough to try the Fraktur model. */
 export function mayBeFraktur(page: OcrPage): boolean {

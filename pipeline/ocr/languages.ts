@@ -1,27 +1,15 @@
 // The OCR languages, and the document languages they serve.
+
 import * as z from 'zod';
+import { settingsByCode } from '../../languages/compiled/settings.ts';
 
 /** As Tesseract names them (ISO 639-2, and `frk` for Fraktur); each is an npm package `@tesseract.js-data/<name>`. */
-export const ocrLanguage = z.enum(['dan', 'deu', 'eng', 'fin', 'fra', 'frk', 'nld', 'nor', 'por', 'spa', 'swe']);
+export const ocrLanguage = z.enum([...new Set(['frk', ...settingsByCode.map(({ ocr }) => ocr.model)])].sort());
 export type OcrLanguage = z.infer<typeof ocrLanguage>;
-
-/** By the two letters of BCP 47. */
-const byTag: ReadonlyMap<string, OcrLanguage> = new Map([
-  ['da', 'dan'],
-  ['de', 'deu'],
-  ['en', 'eng'],
-  ['es', 'spa'],
-  ['fi', 'fin'],
-  ['fr', 'fra'],
-  ['nl', 'nld'],
-  ['no', 'nor'],
-  ['pt', 'por'],
-  ['sv', 'swe'],
-]);
 
 /** The language data for a document's language, null if there is none. */
 export function ocrLanguageOf(tag: string): OcrLanguage | null {
-  return byTag.get(tag) ?? null;
+  return settingsByCode.find(({ code }) => code === tag)?.ocr.model ?? null;
 }
 
 /**

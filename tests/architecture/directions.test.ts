@@ -111,6 +111,8 @@ describe('the plan of the house', () => {
       .filter(({ path }) => path !== 'schemas/publish.ts')
       .flatMap((file) => importsOf(file).map(({ target }) => ({ path: file.path, target })))
       .filter(({ target }) => !(fromRoot(target) in below) && !harmless.includes(target))
+      // These modules are constants in every bundle.
+      .filter(({ target }) => !target.startsWith('languages/compiled/'))
       .map(({ path, target }) => `${path} imports ${target}`);
     expect(reaching).toEqual([]);
   });

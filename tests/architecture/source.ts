@@ -27,6 +27,7 @@ export interface SourceFile {
 
 const rooms = [
   'schemas',
+  'languages',
   'extractors',
   'pipeline',
   'catalogue',

@@ -1,32 +1,28 @@
 // Holds all knowledge of words to the language files: no word of theirs stands in the code of the extractors.
-import fs from 'node:fs';
-import path from 'node:path';
 import { RegExpParser, visitRegExpAST } from '@eslint-community/regexpp';
 import { Visitor } from 'oxc-parser';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
+import { languageCodes, loadLanguages } from '../../languages/compiler/folders.ts';
 import { publishedSchemas } from '../../schemas/publish.ts';
-import { root, type SourceFile, sourceFile, sourceFiles } from './source.ts';
+import { type SourceFile, sourceFile, sourceFiles } from './source.ts';
 
-const languages = path.join(root, 'extractors', 'languages');
 /** The same in every language: endings of file names (`jp` and `mp` are what patterns leave of `jpe?g` and `mp[34]`) and sizes. */
 const fileWords = ['pdf', 'htm', 'doc', 'xls', 'ppt', 'jp', 'mp', 'pages', 'key', 'numbers', 'kb', 'mb'];
 /** Letters that are written in two ways, and the code of BCP 47 for a language that could not be told. */
 const letterPairs = ['aa', 'ae', 'oe', 'ue', 'ss'];
 const unknownLanguage = 'und';
-const isData = /^extractors\/languages\/[a-z]{2,3}\//;
 const plain = (text: string): string => text.normalize('NFC').toLowerCase();
 const wordsIn = (text: string): string[] => plain(text).match(/\p{L}{2,}/gu) ?? [];
 
 /** Every text in the data of all languages, or one, as whole entries: `godkend*`, `taget til efterretning`. */
 async function entries(language = ''): Promise<Set<string>> {
-  const folder = path.join(languages, language);
-  const files = fs
-    .readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .map((file) => path.join(folder, file))
-    .filter((file) => file.endsWith('.ts') && isData.test(path.relative(root, file).split(path.sep).join('/')));
-  const modules = await Promise.all(files.map((file) => import(file)));
-  return new Set(modules.flatMap(textsIn).map(plain));
+  const chosen = (await loadLanguages()).filter(({ code }) => language === '' || code === language);
+  const lists = chosen.flatMap(({ catalogue, wordLists }) => [
+    catalogue,
+    Object.values(wordLists).map((json) => JSON.parse(json)),
+  ]);
+  return new Set(textsIn(lists).map(plain));
 }
 
 function textsIn(value: unknown): string[] {
@@ -128,7 +124,7 @@ function wordsOfLanguages(file: SourceFile, { entries, words, neutral }: Knowled
   return [...texts, ...inPatterns].map((word) => `${file.path}: ${word}`);
 }
 
-const extractors = sourceFiles().filter(({ room, path }) => room === 'extractors' && !isData.test(path));
+const extractors = sourceFiles().filter(({ room }) => room === 'extractors');
 const code = extractors.filter(({ path }) => !path.startsWith('extractors/languages/'));
 
 async function knowledge(): Promise<Knowledge> {
@@ -136,7 +132,13 @@ async function knowledge(): Promise<Knowledge> {
   const contract = new Set(contractWords().map(plain));
   const english = [...(await entries('en'))].filter((entry) => !entry.includes(' '));
   const wordless = new Set([...fileWords, ...letterPairs]);
-  const neutral = new Set([unknownLanguage, ...contract, ...english, ...extractors.flatMap(identifiersOf).map(plain)]);
+  const neutral = new Set([
+    unknownLanguage,
+    ...languageCodes(),
+    ...contract,
+    ...english,
+    ...extractors.flatMap(identifiersOf).map(plain),
+  ]);
   const words = new Set([...known].flatMap(wordsIn).filter((word) => !contract.has(word) && !wordless.has(word)));
   return { entries: known, words, neutral };
 }

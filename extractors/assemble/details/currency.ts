@@ -1,5 +1,5 @@
 // Decides which currency a shared sign such as "$" means, from the places that the document names.
-import { dollarAddresses } from '../../languages/detail-words.ts';
+import { dollarAddresses } from '../../languages/international.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { cuesIn, detailWords } from './words.ts';
 

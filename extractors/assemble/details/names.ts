@@ -2,8 +2,7 @@
 
 import { hull, sharedLength } from '../../annotations/spans.ts';
 import { isTitle } from '../../facts/votes/names.ts';
-import { ambiguousGivenNames, nameParticles } from '../../languages/attendance-words.ts';
-import { commonParticles, companyWords } from '../../languages/detail-words.ts';
+import { ambiguousGivenNames, commonParticles, companyWords, nameParticles } from '../../languages/international.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { vocabularyOf } from '../../languages/vocabulary.ts';
 import type { Segmented } from '../../segment/model.ts';

@@ -3,7 +3,7 @@
 //   seconded by Vice President Holm.        Board Member Ek moved to …
 //               ^^^^^^^^^^^^^^~~~~                       ~~
 
-import { nameParticles, nameSuffixes } from '../../languages/attendance-words.ts';
+import { nameParticles, nameSuffixes } from '../../languages/international.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
 import { isNameTail, isSuffix, nameTailEnd } from '../../text/names/name-suffixes.ts';

@@ -1,6 +1,6 @@
 // Tolerates entries that do not parse in a list of names.
 
-import { nameParticles } from '../../languages/attendance-words.ts';
+import { nameParticles } from '../../languages/international.ts';
 import { sliceOf } from '../span.ts';
 import type { ListPart } from './names.ts';
 

@@ -1,6 +1,6 @@
 // Rejoins names that contain a list separator.
 
-import { nameParticles } from '../../languages/attendance-words.ts';
+import { nameParticles } from '../../languages/international.ts';
 import { type Span, sliceOf, trimmed } from '../span.ts';
 import { core } from './name-pieces.ts';
 import type { Reading } from './name-readings.ts';

@@ -1,6 +1,6 @@
 // One piece of a list of people → what it is: a name with its decoration, a title, a party, a remark, or nothing of the kind.
 
-import { nameParticles } from '../../languages/attendance-words.ts';
+import { nameParticles } from '../../languages/international.ts';
 import { foundIn, longestAt, openingOf, type PhraseBook } from '../phrase.ts';
 import { partCount } from '../signs.ts';
 import type { Span } from '../span.ts';

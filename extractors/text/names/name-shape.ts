@@ -1,5 +1,5 @@
 // Words of a line → how many of them, from the first on, look like a person's name.
-import { ambiguousGivenNames, nameParticles, nameSuffixes } from '../../languages/attendance-words.ts';
+import { ambiguousGivenNames, nameParticles, nameSuffixes } from '../../languages/international.ts';
 import { hasWord, inkRuns } from '../signs.ts';
 import type { Span } from '../span.ts';
 import type { NameWords } from './name-words.ts';

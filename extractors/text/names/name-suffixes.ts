@@ -1,7 +1,7 @@
 // Detects suffixes and initials that belong to the name before a comma.
 //
 //   Ek, Jr., Holm, P., Lund          three people
-import { nameParticles, nameSuffixes } from '../../languages/attendance-words.ts';
+import { nameParticles, nameSuffixes } from '../../languages/international.ts';
 
 export function isSuffix(word: string): boolean {
   return nameSuffixes.has(word.toLowerCase());

@@ -1,5 +1,5 @@
 // A language's words around names → books and sets that tell titles, honours and groups from names.
-import { nameParticles } from '../../languages/attendance-words.ts';
+import { nameParticles } from '../../languages/international.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { mayHoldAny } from '../key-index.ts';
 import type { Phrase } from '../one-phrase.ts';

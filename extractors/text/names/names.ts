@@ -2,7 +2,7 @@
 //
 //   Mr B C Holm, OBE (Chairman); HANSEN, Peter (A); Lori Dam – representing Acme, alternate for Bo Ek
 
-import { nameSuffixes } from '../../languages/attendance-words.ts';
+import { nameSuffixes } from '../../languages/international.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../folding.ts';
 import { type Span, spanKey } from '../span.ts';

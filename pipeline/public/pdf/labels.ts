@@ -1,14 +1,5 @@
-// The label on the parts of a public PDF that are painted out. It gives no reason, because not all of them are closed.
-const labels: Readonly<Record<string, string>> = {
-  da: 'Udeladt',
-  de: 'Ausgelassen',
-  es: 'Omitido',
-  fi: 'Jätetty pois',
-  fr: 'Passage omis',
-  nl: 'Weggelaten',
-  no: 'Utelatt',
-  pt: 'Omitido',
-  sv: 'Utelämnat',
-};
+// The label on the parts of a public PDF that are painted out.
+import { settingsByCode } from '../../../languages/compiled/settings.ts';
 
-export const omissionLabel = (language: string): string => labels[language] ?? 'Omitted';
+export const omissionLabel = (language: string): string =>
+  settingsByCode.find(({ code }) => code === language)?.omissionLabel ?? 'Omitted';

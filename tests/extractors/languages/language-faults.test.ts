@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { danish } from '../../../extractors/languages/da/danish.ts';
+import { lexiconFor } from '../../../extractors/access/phrases.ts';
 import { lexicons } from '../../../extractors/languages/languages.ts';
 import { faultsOf } from './language-faults.ts';
 import { outcomeOf } from './printed-minutes.ts';
@@ -10,6 +10,7 @@ describe('the check of a language', () => {
   );
 
   it('tells what is missing, said twice, ambiguous or can never match', () => {
+    const danish = lexiconFor('da').language;
     const decisions = {
       ...danish.decisions,
       outcomes: [

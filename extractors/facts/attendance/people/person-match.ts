@@ -1,7 +1,7 @@
 // Scores whether two names refer to one person, by full name, partial name, surname, first name or initials.
 //
 //   Anna Q. Dahl · Anna Dahl · A Q Dahl · Dahl · Anna · AQD
-import { nameParticles, nameSuffixes, plainLetters } from '../../../languages/attendance-words.ts';
+import { nameParticles, nameSuffixes, plainLetters } from '../../../languages/international.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 
 /** Similarity ranks; only the order matters. */

@@ -2,7 +2,7 @@
 //
 //   Bestyrelsen foreslog Anna Holm (AH)      → Anna Holm
 
-import { nameParticles } from '../../../languages/attendance-words.ts';
+import { nameParticles } from '../../../languages/international.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import { withoutUnparsed } from '../../../text/names/name-gaps.ts';
 import { type ListPart, listParts, type NameSpan } from '../../../text/names/names.ts';

@@ -1,7 +1,7 @@
 // Finds runs of capitalised words that may be personal names.
 
 import { spansIn } from '../../../annotations/spans.ts';
-import { nameParticles } from '../../../languages/attendance-words.ts';
+import { nameParticles } from '../../../languages/international.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
 import { describedUnits } from './unit-features.ts';

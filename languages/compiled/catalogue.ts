@@ -1,0 +1,7 @@
+// The word lists for the catalogue, by language code.
+import type { CatalogueWords } from '../../extractors/languages/catalogue-words.ts';
+import { loadLanguages } from '../compiler/folders.ts';
+
+export const catalogueLists: Readonly<Record<string, CatalogueWords>> = Object.fromEntries(
+  (await loadLanguages()).map(({ code, catalogue }) => [code, catalogue]),
+);

@@ -1,0 +1,51 @@
+# Danish: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+ambiguous: ['hemmelig[t]', tavshedspligt, lukket, lukkede, closed]
+itemMarkers: [(lukket|fortroligt) *punkt, (lukket|fortrolig) *sag]
+markers: ['ikke offentlig[t]', 'ikke-offentlig[t]', 'strengt fortrolig[t]', 'hemmelig[t]', tavshedspligt]
+closedParts: [
+  (lukket|lukkede|fortrolig|fortroligt|fortrolige) (del|*møde|*dagsorden|*referat|*protokol|*punkter|*sager|afdeling),
+  '(den|det|mødets) lukkede (del|møde|dagsorden) [af mødet]', sager (på|til) lukket (møde|dagsorden|behandling),
+  (ikke-offentlig|ikke offentlig) del]
+openParts: [(åben|åbent|åbne|offentlig|offentligt) (del|møde|dagsorden|referat|*punkter|*sager)]
+mentions: ['(kun til intern[t] brug|ikke til (udsendelse|videreformidling))',
+  (punktet|sagen|beslutningen) (offentliggøres|publiceres) ikke, (udeladt|udelades) (af|i|fra) (det|den) offentlige,
+  dørene … (lukket|lukkede), mødet (var|er|holdtes) lukket, (punktet|punkt) … (blev|var|er) lukket,
+  offentligheden … udelukket, lukkede (døre|dore),
+  (lukket|lukkede) (*møde|dagsorden|del|behandling|punkt|sag|*referat|*protokol),
+  (punktet|sagen|beslutningen|drøftelsen|behandlingen|punkterne|sagerne|punkter|sager) (er|var) (lukket|lukkede|fortrolig*|ikke offentlig*),
+  '(punkt|pkt.) # … (lukket|lukkede|fortrolig*)', '(behandl*|drøfte*) [som|i] (lukket|lukkede|fortrolig*)',
+  'undtaget [fra] (offentlighed*|aktindsigt)', ikke til offentliggørelse, må ikke offentliggøres,
+  (omfattet af|underlagt) tavshedspligt, uden (offentlighedens adgang|tilhørere),
+  (møde|mødet|punktet) … lukket for offentligheden,
+  (drøft*|behandl*|rådfør*|konferer*|orienter*) … (i enrum|i fortrolighed|under fortrolighed|fortroligt),
+  '(undt|undtaget)[.] [fra] (off|offentl*|aktinds*)', ikke (off|offentl).,
+  '(offl|ofl|offentlighedslov*|offentlighedsl)[.] (§|§§) (23|24|27|30|31|32|33|35)',
+  '(fvl|forvaltningslov*)[.] (§|§§) 27', (tavshedsbelagte|fortrolige) oplysninger … (udeladt|fjernet|gengives ikke)]
+recesses: [
+  trak sig tilbage … (drøft*|rådfør*|konferer*|voter*|behandl*) … (i enrum|fortroligt|i fortrolighed|advokat*),
+  (pause|afbrudt|suspenderet) … (i enrum|fortrolig* (drøftelse*|samtale*|rådslagning))]
+returns: [kom tilbage, vendte tilbage, genopt*, fortsatte]
+wholeDocument: [(referatet|dette referat|protokollen|dette dokument) er (fortrolig*|lukket|ikke offentlig*),
+  hele mødet … lukkede døre]
+closing: ['(lukkedes|lukkede|lukkes|lukke) [herefter] mødet for (offentlig*|tilhører*|presse*)',
+  'mødet (lukkedes|lukkes) [herefter] for (offentlig*|tilhører*|presse*)',
+  (tilhørerne|tilhørere|pressen) … (forlade|sendt ud), forlod (tilhørerne|pressen), blev dørene lukket,
+  (åbne|offentlige) del … (sluttede|slut|afsluttet), (fortsatte|fortsattes|fortsætter) uden (tilhørere|offentlighed*),
+  'mødet blev [herefter|derefter] lukket', 'dørene [blev] [herefter|derefter] (lukket|lukkedes|lukkes)',
+  '(lukkede|lukke|lukkedes|lukning af) [herefter] dørene', dørlukning,
+  (fortsatte|fortsattes|fortsætter|overgik|gik) … (lukkede døre|lukket møde|lukkede del|lukket dagsorden|lukkede dagsorden),
+  mødet … lukket for (offentligheden|tilhørere|pressen), (tilhørerne|offentligheden|pressen) forlod]
+reopening: ['dørene [blev] [herefter|igen|atter] (åbnet|åbnedes|genåbnet)', (åbnede|genåbnede|åbnedes) dørene,
+  mødet (fortsatte|fortsattes|blev genoptaget) … åbne døre, 'mødet [blev] (åbnet|genåbnet) (igen|for offentligheden)']
+hypothetical: [ikke, hvis, når, vil, skal, inden, før]
+following: [(følgende|efterfølgende|resterende|øvrige|næste|disse|nedenstående) … (*punkt*|sag*), resten af, herefter,
+  derefter]
+thisItem: [dette punkt, denne sag, 'punktet[s]', 'sagen[s]']
+exceptions: [fortrolig* med, ingen (lukkede|fortrolige) (punkter|sager), 'ikke [behandlet] for lukkede døre',
+  ingen (sager|punkter) (til|på|for) (lukket|lukkede) (møde|dagsorden|døre)]
+itemWords: [punkt*, pkt., pkt, sag, sagerne, dagsordenspunkt*]
+rangeWords: [til]
+idLabels: [cpr*, c.p.r, personnummer*, personnumre*, personnr, person-nr, pasnummer, pasnr, kørekortnummer]
+phoneLabels: [tlf, telefon*, mobil, mobilnr, mobilnummer, mob, 'ring [til|på]']
+phoneCountries: [dk]
+genitives: []

@@ -1,0 +1,26 @@
+# Danish: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [møde, referat, dagsorden, punkt, sag, sagsnr, bilag, beslutning, beslutte, besluttet, godkende, godkendt,
+  godkendelse, vedtage, vedtaget, enstemmigt, indstilling, indstille, indstiller, anbefale, forslag, foreslå, foreslog,
+  stemme, afstemning, imod, efterretning, orientering, orientere, orienteret, drøfte, drøftelse, behandle, behandling,
+  bemærkning, spørgsmål, spurgte, svar, svarede, oplyse, oplyste, fremlægge, fremlagde, fremlagt, fremlæggelse,
+  gennemgik, gennemgang, konstaterede, eventuelt, formand, bestyrelse, udvalg, forvaltning, medlem, generalforsamling,
+  forening, kommune, tage, taget, tog, gøre, give, gav, komme, kom, få, får, fået, ønske, ønsker, mulig, mulighed, samt,
+  ved, kan, bør, må, ingen, intet, ikke, ny, nye, nyt, flere, mere, andre, andet, første, sidste, næste, følgende,
+  vedrørende, vedr, herunder, herefter, derfor, således, desuden, endvidere, samme, hver, både, mellem, inden, uden,
+  siden, igen, stor, store, god, godt, del, år, dag, tid, gang, forbindelse, forhold, henhold, kroner, mio, pct, evt,
+  to, tre, fire, fem, indkomne, valgt, genvalgt]
+meetings: [møde, mødet]
+assemblies: [forsamling]
+qualifiers: [ordinær, ordinære, ordinært, ekstraordinær, ekstraordinære, ekstraordinært, årlig, årlige, konstituerende,
+  stiftende]
+fillers: [den, det, i, for, af, og, aps, amba]
+neutral: []
+bodies: [udvalg, råd, nævn, gruppe, bestyrelse]
+organizations: [forening, grundejerforening, ejerforening, andelsboligforening, kommune, selskab]
+derivations: [ering, ere, ning, ing, else]
+compoundParts: [vej, sti, bro, hal, hus, bad, torv, park, plan, have, skole, plads, byg]
+resumed: [genoptaget, genoptagelse, genbehandling, fornyet, fortsat, udsat, behandling, endelig]
+parties: [socialdemokratiet=socialdemokraterne=a=s, radikale-venstre=det-radikale-venstre=radikale=de-radikale=b=rv,
+  konservative=det-konservative-folkeparti=konservative-folkeparti=de-konservative=c=kf, nye-borgerlige=d=nb,
+  socialistisk-folkeparti=f=sf, liberal-alliance=i=la, moderaterne=m, dansk-folkeparti=o=df, venstre=v,
+  danmarksdemokraterne=æ=dd, enhedslisten=enhedslisten-de-rød-grønne=ø=el, alternativet=å=alt]

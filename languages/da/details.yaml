@@ -1,0 +1,50 @@
+# Danish: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: ['*indstilling*', som (indstillet|anbefalet), det indstillede, '[*]anbefaling*', at-punkt*]
+motions: ['*forslag*', som foreslået]
+following: [følgende, nedenstående]
+moving: [foreslog, foreslår, foreslås, (stillede|stiller|fremsatte|fremsætter) … *forslag*, 'forslag [#] (om|:)',
+  indstiller, indstillede, indstilles]
+substance: [at, om]
+points: [at, ad, '*punkt', '*punkter', '*punkterne', pkt., pkt, indstilling, indstillingerne, nr.]
+reasons: [motivering, motivation, begrundelse, stillet af]
+amounts:
+  expenditure: ['*bevilling*', bevilge*, bevillige*, afsætte*, afsat, afsatte, frigive*, '*tilskud*', støtte*, yde*,
+    '*udgift*', '*køb', købe*, indkøb*, anskaffe*, donere*, donation*, bruge*, anvende*, ramme på, mandat på, tilbud*,
+    pris på, maksimalpris*, koste*, honorar*, rådighedsbeløb*, øges med, tildele*, gave*]
+  income: ['*indtægt*', salg*, sælge*, provenu*, tilskud fra, lån, optage*, modtaget fra]
+  fee: ['*kontingent*', '*kontigent*', '*takst*', '*gebyr*', '*afgift*', '*leje', lejen, '*medlemskab*', '*bidrag',
+    '*bidraget', egenbetaling*, brugerbetaling*, depositum, indskud*, opkræve*]
+  other: ['*resultat*', overskud*, underskud*, egenkapital*, saldo*, balance*, andelskrone*, '*beholdning*', formue*,
+    overfør*, mindreforbrug*, merforbrug*, besparelse*, reducere*, negativ *bevilling*, garanti*, regnskab*, vedrører]
+payments: [regning, regningen, regninger*, faktura*, udbetal*]
+offers: [tilbuddet, tilbudet, ansøgningen, beløbet]
+breakdown: [fordelt, fordeles, heraf, hvoraf, finansiere*, budgetlægges, dækkes (af|ved), tages fra]
+rates: [
+  (pr.|pr|per|/) (medlem|person|husstand|matrikel|parcel|lejemål|lejlighed|time|ton|m2|kvm|stk|barn|elev|deltager|andel|grund)]
+former: [fra, i stedet for, over, under, mod]
+sharedSigns: ['$', dollar, dollars]
+regions: {}
+opposing: [(ønskede|ønsker) … (tilført|ført til) (beslutningsprotokollen|protokol*|referat*),
+  (kunne|kan) ikke (tiltræde|godkende|støtte|anbefale|tilslutte|gå ind for|stemme for), (tog|tager) forbehold,
+  '(stemte|stemmer) [*] (imod|mod|nej)', (var|er) imod, (ønskede|ønsker) … (mindretalsudtalelse|dissens),
+  afgav (dissens|mindretalsudtalelse), begærede sagen]
+opposedBy: ['(imod|mod) [forslaget|indstillingen] (stemte|stemmer) [#] [:]',
+  '(stemte|stemmer|stemme) (imod|mod) (\(|:)', 'imod [:] [#] (:|\()', forbehold fra, 'mindretal* (\(|bestående af)']
+groups: ['*gruppe', '*gruppen', '*grupper', '*grupperne', liste, '*parti', '*partiet']
+parties: [socialdemokrat*, venstre, '*konservative*', enhedslisten*, alternativet, radikale*, liberal alliance,
+  moderaterne, danmarksdemokraterne, nye borgerlige, kristendemokraterne, '*folkeparti*', '*listen', sf, df]
+genitive: s
+electing: ['[gen|ny|ind]valgt', '[gen|ny|ind]valgte', '[gen|ny|ind]valgtes', '[gen|ind]vælges', '[gen]udpege*', udnævn*,
+  konstituere*, genvalg, nyvalg, (fortsætter|forsætter|indtræder|indtrådte) (som|i), uden modkandidat*]
+nominating: [foreslog, foreslår, foreslået, foreslås, '*opstille*', (stiller|stillede) op, meldte sig, kandidat*,
+  indstille*, (modtog|modtager) genvalg]
+notElected: ['ikke [*] [gen|ny](valg|valgt)', (genopstiller|genopstillede|stiller|stillede|ønsker|ønskede) ikke,
+  på valg, (udtræder|udtrådte|fratræder|fratrådte|afgår|afgående|takke*), (trak|trækker) sig, 'valgt [i] (19##|20##)']
+offices: [
+  '[#.|første|anden|intern|kritisk] (*formand|formandsposten|*formænd|*forperson|*forkvinde|dirigent*|ordstyrer|mødeleder|referent*|*sekretær|kasserer|kassér|*revisor|*revisorer|*suppleant|*suppleanter|stedfortræder*|stemmetæller*|*medlem|*medlemmer|*repræsentant|*repræsentanter|*borgmester|administrator|kirkeværge|kontaktperson|delegere*|*ansvarlig)',
+  bestyrelse, bestyrelsen, '*udvalg', '*udvalget']
+respectively: [henholdsvis, hhv.]
+prepositions: [af, for, i, på, hos, til]
+othersAfter: [(foreslået|indstillet|opstillet) af, i stedet for, efter, afløser, sammen med, fra, forslag fra]
+othersBefore: [(foreslog|foreslår|indstillede|indstiller|udpegede|valgte|takkede|konstaterede|oplyste|bød),
+  'fik # stemme*']

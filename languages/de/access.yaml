@@ -1,0 +1,43 @@
+# German: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+ambiguous: [nö, intern, geheim]
+itemMarkers: [(nichtöffentlicher|nicht öffentlicher|vertraulicher) (tagesordnungspunkt|top|punkt)]
+markers: [streng vertraulich, verschlusssache, nur für den dienstgebrauch]
+closedParts: [
+  '(nichtöffentliche*|nicht öffentliche*|nicht-öffentliche*|nichtoeffentliche*|vertrauliche*|geschlossene*|interne*) (*teil|*sitzung|tagesordnung|tagesordnungspunkte|niederschrift|*protokoll) [der sitzung]']
+openParts: ['öffentliche* (teil|sitzungsteil|sitzung) [der sitzung]']
+mentions: [nur (für den|zum) internen gebrauch, (*punkt|beschluss|top) wird nicht veröffentlicht, ohne öffentlichkeit,
+  (nichtöffentlich*|nicht-öffentlich*|nichtoeffentlich*), nicht öffentliche* (*sitzung|*teil|beratung),
+  '(nicht öffentlich|vertraulich) [zu] (behandel*|beraten|verhandel*)',
+  (ist|sind|war|erfolgte|erfolgt) (vertraulich|nicht öffentlich), unter (ausschluss|ausschluß) der öffentlichkeit,
+  (verschlossenen|geschlossenen) türen, (geschlossener|geheimer|vertraulicher) sitzung, nicht zur veröffentlichung,
+  (berät|beriet|berieten|bespricht|besprach|erörtert*) … vertraulich, vertraulich (besprochen|erörtert),
+  (nichtöff|nichtöffentl|nicht öff|nicht öffentl|n. öff|n.öff|n.ö|n. ö).,
+  (unterliegt|unterliegen) der (geheimhaltung|verschwiegenheit*|amtsverschwiegenheit),
+  dem (steuergeheimnis|sozialgeheimnis|amtsgeheimnis),
+  (§ 35 abs. 1 (satz|s.) 2 gemo|§ 48 abs. 2 go|art. 52 abs. 2 go|§ 64 nkomvg)]
+recesses: [(zieht|zog|ziehen|zogen) sich … (vertrauliche*|interne*|geheime*) (beratung*|besprechung*|aussprache),
+  (zieht|zog|ziehen|zogen) sich … (vertraulich|intern|*anwalt|*anwältin) … (beraten|besprechen|zurück),
+  (unterbrochen|unterbricht|unterbrechung) … (vertrauliche* (beratung*|besprechung*)|vertraulich … (beraten|besprechen))]
+returns: [kehrt*, zurückgekehrt, fortgesetzt, wieder aufgenommen]
+wholeDocument: [(dieses protokoll|diese niederschrift) ist (vertraulich|nicht öffentlich|nichtöffentlich)]
+closing: [(presse|zuschauer|publikum) … (verlassen|verlässt|verließen|verließ),
+  (zuhörer|öffentlichkeit) … (verlassen|verlässt|verließen), öffentlichkeit … (ausgeschlossen|auszuschließen),
+  (schließt|schloss) die öffentlichkeit … aus, (ausschluss|ausschluß) der öffentlichkeit,
+  nichtöffentlichkeit … (her|hergestellt), herstellung der nichtöffentlichkeit,
+  (ende|schluss) (des|der) öffentlichen (teils|sitzung),
+  (schließt|schloss|beendet|beendete) … (öffentlichen teil|öffentliche sitzung),
+  (eröffnet|eröffnete|beginn) … (nichtöffentliche*|nicht öffentliche*) (teil*|sitzung)]
+reopening: [öffentlichkeit … (wiederhergestellt|wieder hergestellt|wieder her|wieder zugelassen),
+  wiederherstellung der öffentlichkeit, ende (des|der) nichtöffentlichen (teils|sitzung)]
+hypothetical: [nicht, wenn, falls, soll, bevor, sobald]
+following: [(folgende*|nachfolgende*|weiteren|übrigen|restliche*|nächste*) … (*punkt*|top|tops|sitzung), rest der,
+  fortgesetzt]
+thisItem: [(diesen|diesem|dieser|dieses) (*punkt*|top)]
+exceptions: ['bekanntgabe … (nichtöffentlich*|nicht öffentlich*) [sitzung]', 'keine nichtöffentliche* [sitzung]']
+itemWords: [top, tops, tagesordnungspunkt*, punkt*]
+rangeWords: [bis]
+idLabels: [steuer-id*, steuerid*, identifikationsn*, idnr, id-nr, sozialversicherungsn*, rentenversicherungsn*,
+  versichertenn*, sv-nummer, sv-nr, svnr, ahv-nr, ahv-nummer, personalausweis*, ausweisn*, reisepassn*]
+phoneLabels: [tel, telefon*, rufnummer, mobil, handy*]
+phoneCountries: [de, at, ch]
+genitives: [es, ens]

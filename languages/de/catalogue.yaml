@@ -1,0 +1,21 @@
+# German: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [sitzung, protokoll, niederschrift, tagesordnung, top, punkt, anlage, vorlage, beschluss, beschließt,
+  beschlossen, genehmigung, genehmigt, angenommen, einstimmig, antrag, beantragt, vorschlag, stimme, abstimmung,
+  abstimmungsergebnis, enthaltung, gegenstimme, nein, kenntnis, bericht, berichtet, informiert, erläutert, frage,
+  antwort, sonstiges, verschiedenes, vorsitzende, vorstand, ausschuss, verwaltung, mitglied, mitgliederversammlung,
+  versammlung, verein, gemeinde, herr, herrn, frau, wurde, wurden, worden, gibt, geben, stellt, gestellt, erfolgt,
+  liegt, möglich, sowie, bzw, neu, weitere, mehr, erste, letzte, nächste, folgende, bereits, daher, dafür, dagegen,
+  groß, gut, teil, jahr, tag, zeit, uhr, euro, zwei, drei, vier, fünf, gewählt, anwesend, dass, beim]
+meetings: [sitzung, treffen]
+assemblies: [versammlung]
+qualifiers: [ordentliche, ordentlichen, außerordentliche, außerordentlichen, öffentliche, öffentlichen, konstituierende,
+  jährliche]
+fillers: [der, die, das, des, für, und, ev, gmbh]
+neutral: []
+bodies: [ausschuss, rat, kommission, gruppe, vorstand]
+organizations: [verein, gemeinde, stadt]
+derivations: [isierung, isation, ierung, ieren, ung]
+compoundParts: [weg, bad, hof, bau, haus, dach, zaun, park, plan, halle, platz, schule, straße, brücke]
+resumed: [wiedervorlage, erneut, erneute, fortsetzung, vertagt, beratung]
+parties: [grüne=die-grünen=grünen=bündnis-90-die-grünen=b90-grüne, linke=die-linke, fdp=freie-demokraten,
+  freie-wähler=fw]

@@ -1,0 +1,48 @@
+# German: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: [beschlussvorschl*, '*empfehlung*', '*vorlage', verwaltungsvorschlag*, vorschlag der verwaltung,
+  wie (vorgeschlagen|empfohlen)]
+motions: ['*antrag', '*antrags', '*antrages', '*anträge*', '*vorschlag', antragsgemäß, wie beantragt]
+following: [folgende*, nachstehende*]
+moving: [beantragt, beantragen, beantragte, (stellt|stellte|stellen) (den|einen|folgenden) antrag, den antrag gestellt,
+  (schlägt|schlug|schlagen) … vor, wird vorgeschlagen, 'antrag [#] :', 'vorschlag [*] [*] :']
+substance: [dass, daß, auf, zur, zum, für, über]
+points: ['*punkt', '*punkte', '*punkten', ziffer, ziffern, ziff., nr.]
+reasons: [begründung, sachverhalt]
+amounts:
+  expenditure: ['*zuschuss*', '*zuschüsse*', bewillig*, '*ausgabe*', '*kosten*', '*kauf', kaufen, gekauft, anschaff*,
+    anzuschaffen, angeschafft, beschaff*, '*auftrag*', vergeben, '*angebot*', spenden, gespendet, budget*, '*kredit*',
+    bereitgestellt, bereitstell*, zur verfügung, '*entschädigung*', förder*, unterstütz*, bis zu, ausgeben, ausgegeben,
+    freigegeben, erstatt*, '€ für', euro für]
+  income: ['*einnahme*', '*ertrag*', '*erträge*', '*erlös*', verkauf*, verkauft, spende* von, darlehen*]
+  fee: ['*beitrag*', '*beiträge*', '*gebühr*', '*miete*', '*entgelt*', '*mitgliedschaft*', '*tarif*', eintritt*,
+    '*umlage*', '*steuer', pfand]
+  other: ['*überschuss*', '*fehlbetrag*', '*gewinn*', '*verlust*', '*bestand*', kontostand*, saldo*, bilanz*,
+    '*vermögen*', '*ergebnis*', rücklage*, bürgschaft*, satzung*, haushaltsplan*]
+payments: [rechnung, rechnungen, zahlung, zahlungen, auslagen]
+offers: [(das|dem) angebot, den betrag, (der|den) zuschuss]
+breakdown: [davon, hiervon, aufgeteilt, finanziert, deckung, gedeckt]
+rates: [(pro|je|/) (mitglied|person|haushalt|stunde|stück|kind|teilnehmer|kopf)]
+former: [statt, anstatt, bisher, über, unter]
+sharedSigns: ['$', dollar]
+regions: {}
+opposing: [(gibt|gab|geben|gaben) … (ablehnung|widerspruch|bedenken) zu protokoll,
+  (stimmt|stimmte|stimmen|stimmten) (dagegen|mit nein|gegen), (hat|haben) dagegen gestimmt,
+  (konnte|kann|können|konnten) … nicht zustimmen, (widerspricht|widersprach), (gibt|gab) ein sondervotum]
+opposedBy: [gegen die stimme* (von|der|des),
+  '(gegenstimme|gegenstimmen|nein-stimme|nein-stimmen|neinstimme*|nein|dagegen) [:] [#] (\(|:)',
+  gegenstimme* (von|der|des), 'dagegen (stimmt|stimmte|stimmen|stimmten) [:]']
+groups: ['*fraktion', '*fraktionen', gruppe, '*partei', '*liste']
+parties: [cdu, csu, spd, fdp, afd, grüne*, linke*, bündnis*, freie wähler, övp, spö, fpö, neos, svp, glp]
+genitive: null
+electing: ['[wieder|neu]gewählt', wählt, wählte, wählten, wählen, bestimmt, bestellt, ernannt, berufen, benannt,
+  bestätigt, entsandt, '(nimmt|nahm|nehmen|nahmen) [die] wahl an', übernimmt, übernahm]
+nominating: [vorgeschlagen, (schlägt|schlug) … vor, kandid*, (stellt|stellte|stellen|stellten) sich, zur wahl]
+notElected: ['nicht [mehr|wieder] [*] (gewählt|zur wahl|zur verfügung|an)', (tritt|trat) … zurück, zurückgetreten,
+  (scheidet|schied) … aus, dank*, lehnt*, entlast*]
+offices: [
+  '[#.|erste*|zweite*|dritte*|stellvertretende*|stellv.|stv.] (*vorsitzende*|vorsitz|*präsident*|*leiter*|*leitung|*schriftführer*|protokollführ*|protokollant*|*wart|*wartin|kassier*|schatzmeister*|*prüfer|*prüferin|*prüferinnen|*revisor*|revisionsstelle|beisitzer*|stellvertreter*|*mitglied|*mitglieder|aktuar*|stimmenzähler*|*bürgermeister*|*vorsteher*|*sprecher*|delegierte*|*beauftragte*|*referent*|*vertreter*)',
+  vorstand, vorstands, vorstandes, beirat]
+respectively: [bzw., beziehungsweise]
+prepositions: [für, bei, in, im, aus, zum, zur, des]
+othersAfter: [(antrag|vorschlag) von, vorgeschlagen von, anstelle von, nachfolger* von, für den ausgeschiedenen]
+othersBefore: [(schlägt|schlug|beantragt|dankt|dankte|eröffnet|eröffnete|fragt)]

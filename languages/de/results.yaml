@@ -1,0 +1,37 @@
+# German: results of motions. The keys are described in extractors/languages/result-words.ts.
+parts:
+  motion: (*antrag|*vorschlag|vorlage)
+  thus: '[damit|somit|daher|deshalb|demnach]'
+rulings:
+  - unseconded: [<motion> (fand|findet|erhielt) keine unterstützung,
+      <motion> (wurde|wird) (nicht|von niemandem) unterstützt, mangels unterstützung]
+  - short: ['*mehrheit … (nicht erreicht|verfehlt|nicht zustande)', verfehlt* … *mehrheit,
+      (erreicht*|erhielt|erhält|fand|findet) <thus> (nicht die|keine) … *mehrheit, erreicht* … *mehrheit nicht]
+  - casting-against: [(stichentscheid|ausschlag) … (dagegen|gegen den|abgelehnt)]
+  - lost: [mehrheit (stimmt|stimmte) (dagegen|gegen den antrag),
+      (fand|findet|erhielt|erhält) (der|die) <motion> <thus> keine (mehrheit|zustimmung),
+      '<motion> (ist|war|wurde|wird|gilt) <thus> [als] (abgelehnt|gescheitert|gefallen|nicht angenommen)',
+      '(ist|war|gilt) (der|die) <motion> <thus> [als] (abgelehnt|gescheitert)', <motion> scheitert*,
+      (damit|somit|stimmengleichheit) abgelehnt]
+  - withdrawn: ['(zieht|zog) … (seinen|ihren|den) <motion> [daraufhin] zurück',
+      '<motion> (wurde|wird) [daraufhin] zurückgezogen']
+  - casting-for: [stichentscheid* … (angenommen|genehmigt), (stichentscheid|ausschlag) … (dafür|für den)]
+thresholds:
+  - 2/3: [(erforderlichen|nötigen) (zwei drittel|2/3), '(zweidrittel|zwei-drittel|2/3) [-] mehrheit',
+      zweidrittelmehrheit]
+  - 3/4: [(erforderlichen|nötigen) (drei viertel|3/4), '(dreiviertel|drei-viertel|3/4) [-] mehrheit',
+      dreiviertelmehrheit]
+amendments: [änderungsantrag*, gegenantrag*, ergänzungsantrag*, geschäftsordnungsantrag*]
+conditions: [wenn, falls, sofern]
+negations: [nicht, nie]
+operative: [wird, werden, soll, sollen, erhält, erhalten, (ist|sind) … zu *en,
+  (*rat|*ausschuss|vorstand|*versammlung|gemeinde|stadt|*vertretung|verwaltung) *t, wir *en]
+operativeOpenings: [dass, ja, ok]
+itemWords: [top, tops, punkt, punkte*, tagesordnungspunkt*, traktand*]
+through: [bis]
+except: [außer, ausser, mit ausnahme, ausgenommen]
+pulled: [gesondert, getrennt, abgesetzt, herausgenommen]
+disagreement: [uneinig*, keine einigung]
+addressed: [(dem|der) (*rat|*ausschuss|*vertretung|*versammlung|kreistag) wird empfohlen,
+  '*ausschuss empfiehlt (dem|der)']
+past: [wurde, wurden]

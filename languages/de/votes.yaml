@@ -1,0 +1,120 @@
+# German: motions and votes. The keys are described in extractors/languages/vote-words.ts.
+parts:
+  adopted: (angenommen|beschlossen|genehmigt|zugestimmt|zu|gewählt|wiedergewählt|verabschiedet|bestätigt|entlastet|erteilt|bewilligt|empfohlen|festgelegt|gebilligt|zugesichert|gutgeheissen|gutgeheißen|erheblich erklärt)
+  rejected: (abgelehnt|nicht angenommen|verworfen|nicht erheblich erklärt|ab|nicht zugestimmt)
+motions: []
+moving: []
+dropped: []
+noMotions: []
+moverBefore: [beantragt, beantragte, stellt den antrag, stellte den antrag, stellt folgenden antrag,
+  stellte folgenden antrag, schlägt vor, schlug vor, stellt einen antrag]
+moverAfter: [antrag von, antrag des, antrag der, auf antrag von, antrag gestellt von, beantragt von, motion von,
+  postulat von, interpellation von, vorschlag von, auf vorschlag von, änderungsantrag von, änderungsantrag der,
+  eingereicht von]
+seconderBefore: [unterstützt den antrag, unterstützte den antrag]
+seconderAfter: [unterstützt von, unterstützt durch, mitunterzeichnet von]
+proposals: [
+  (der|dieser|diesem|den|diesen) (antrag|gegenantrag|änderungsantrag|zusatzantrag|ordnungsantrag|rückweisungsantrag|abänderungsantrag)]
+agents: [von, durch]
+pairAfter: []
+firstPerson: []
+results: []
+carried: [überstimmt, niedergestimmt]
+verdicts: []
+beside:
+  - fail: ['<rejected> [mit|bei] … (stimmen|gegenstimme*|enthaltung*|mehrheit)',
+      (mehrheitlich|einstimmig|grossmehrheitlich) <rejected>, 'mit # … stimmen <rejected>',
+      mit stimmenmehrheit abgelehnt, (findet|fand|erhält|erhielt) keine mehrheit, bei stimmengleichheit abgelehnt,
+      'mit # : # … (abgelehnt|ab)', lehnt … (mehrheitlich|einstimmig) ab, lehnt … (mit|bei) … stimmen … ab]
+  - tied: [stimmengleichheit, stimmengleich, patt, gleiche stimmenzahl]
+  - pass: [einstimmig*, einhellig, per akklamation, durch akklamation, mit akklamation, mehrheitlich, grossmehrheitlich,
+      großmehrheitlich,
+      mit (großer|grosser|überwiegender|klarer|knapper|einfacher|deutlicher|offensichtlicher) mehrheit,
+      mit stimmenmehrheit, <adopted> (mit|bei|durch) … (stimmen|gegenstimme*|enthaltung*|mehrheit),
+      (mit|bei) … (stimmen|gegenstimme*|enthaltung*|mehrheit) <adopted>,
+      (per|durch|mit|in) (handzeichen|handaufheben|abstimmung|geheimer wahl|offener abstimmung|*abstimmung) … <adopted>,
+      'mit #:# [stimmen] … <adopted>', ohne gegenstimme*, keine gegenstimme*, nahmen … die wahl an,
+      ungeändert beschlossen ; ja, beschlossen; ja, 'bei # enthaltung*',
+      bei (einer|einem|zwei|drei|vier|fünf|sechs|sieben|acht|neun|zehn) (enthaltung*|gegenstimme*)]
+held: [abgestimmt, abstimmung, stimmte (dafür|dagegen|für|gegen), stimmten (dafür|dagegen|für|gegen),
+  stimmt (dagegen|gegen), ja-stimmen, nein-stimmen, ja-stimme, nein-stimme, gegenstimme*, enthaltung*, enthält sich,
+  enthielt sich, enthalten sich, enthielten sich, 'mit # stimmen', 'mit #:# stimmen', dafür, per handzeichen,
+  durch handzeichen, geheime wahl, in geheimer wahl, '# stimmen']
+tallyLeads: [abstimmung, abstimmungsergebnis, abstimmungsergebnisse, die abstimmung ergab, die abstimmung ergibt,
+  die abstimmung (erfolgte|erfolgt), es erfolgte eine abstimmung, ergebnis der wahl, wahlergebnis, stimmabgabe,
+  abgegebene stimmen, auszählung, die auszählung ergab, stimmverhältnis, abstimmungsverhältnis, beschlossen; ja,
+  ja-stimmen, stimmen, 'ja: #', 'dafür: #']
+majorities:
+  - casting-vote: [stichentscheid*, stimme des vorsitzenden, stimme der vorsitzenden, stimme des präsidenten]
+  - qualified: [qualifizierte mehrheit, qualifizierter mehrheit, zweidrittelmehrheit, '2/3-mehrheit', '2/3 mehrheit',
+      dreiviertelmehrheit, '3/4-mehrheit', zwei-drittel-mehrheit]
+  - unanimous: [einstimmig*, einhellig, akklamation, (ohne|keine) gegenstimme*]
+  - majority: [mehrheitlich, grossmehrheitlich, großmehrheitlich, mit stimmenmehrheit,
+      (großer|grosser|einfacher|überwiegender|klarer|knapper|absoluter|relativer|deutlicher) mehrheit, mehrheit]
+methods:
+  - secret-ballot: [geheime (wahl|abstimmung), geheimer (wahl|abstimmung), geheim abgestimmt, geheim gewählt]
+  - written: [schriftliche (wahl|abstimmung), schriftlicher (wahl|abstimmung), stimmzettel*, umlaufverfahren,
+      umlaufbeschluss, briefwahl, urnenabstimmung]
+  - show-of-hands: [handzeichen, handaufheben, handheben, offene abstimmung, offener abstimmung, offene wahl, handmehr,
+      per hand]
+  - electronic: [elektronische (abstimmung|wahl), elektronischer (abstimmung|wahl), per mentimeter, online-abstimmung,
+      abstimmungstool, elektronisch abgestimmt, abstimmungsanlage]
+  - roll-call: [namentliche abstimmung, namentlicher abstimmung, namensaufruf, abstimmung unter namensaufruf]
+  - voice: [akklamation, zuruf]
+  - consent: [stillschweigend]
+counts: ['{no} nein[-stimm*]', '{yes} \(von #\) ja-stimmen', '{yes} x (ja|zustimmung|dafür)',
+  '{no} x (nein|ablehnung|dagegen)', '{abstain} x enthaltung*',
+  '(angenommen|beschlossen|abgelehnt|abstimmung*) [mit|:] [\(]{tally}', 'mit {tally} stimmen',
+  'stimmen {yes} [mitglieder|personen|anwesende] dafür[,|und] {no} dagegen [[,|und] {abstain} (enthalten|enthielten) sich]',
+  '{yes} stimme[n] (dafür|pro|für (den|die|das) *) [,|;|und|bei] {no} (gegenstimme[n]|stimme[n] (dagegen|contra|kontra)) [[,|;|und|bei] {abstain} (enthaltung*|stimmenthaltung*)]',
+  '{yes} stimme[n] dafür', '{no} stimme[n] dagegen', '{yes} pro- (und|gegen|zu) {no} (contra|kontra)-stimme[n]',
+  '{yes} ja-stimme[n] [,|und|;|bei|gegen] {no} nein-stimme[n] [[,|und|;|bei] {abstain} enthaltung*]',
+  '{yes} ja- (gegen|zu|und|bei) {no} nein-stimme[n] [[,|und|;|bei] {abstain} enthaltung*]',
+  '{yes} ja [,|/|;|und|gegen|zu|bei] {no} nein [[,|/|;|und|bei] {abstain} enthaltung*]',
+  '{yes} (dafür|ja|zustimmung*) [,|/|;] {no} (dagegen|nein|ablehnung*|gegenstimme*) [[,|/|;|und] {abstain} enthaltung*]',
+  '{yes} [stimmen] dafür [,|und|;] {no} [stimmen] dagegen [[,|und|;|bei] {abstain} enthaltung*]',
+  '{yes} stimmen (für|dafür) [,|und] {no} [stimmen] (gegen|dagegen)', 'mit {won} (zu|gegen|:) {lost} stimmen',
+  'mit {yes}:{no} [stimmen]', 'mit {yes} : {no} [stimmen]',
+  '(abstimmungsergebnis|abstimmung|abgestimmt|stimmenverhältnis|stimmergebnis|ergebnis) [:] {yes} (:|zu|gegen) {no}',
+  '{yes} : {no} (stimmen|angenommen|beschlossen|genehmigt|abgelehnt)', 'mit {won} (gegen|zu) {lost} [stimmen]',
+  '{won} stimmen gegen {lost}', '{yes} ja-stimme[n]', '{no} nein-stimme[n]', '{no} gegenstimme[n]',
+  '{abstain} enthaltung[en]', '{abstain} stimmenthaltung[en]', '{abstain} [stimmen] enthaltung',
+  'bei {abstain} enthaltung*', 'mit {yes} stimmen', 'ja[-stimmen][:] {yes}', 'nein[-stimmen][:] {no}', 'dafür[:] {yes}',
+  'dagegen[:] {no}', 'enthaltung[en][:] {abstain}', '{yes} dafür', '{no} dagegen']
+noCounts: ['bis zu {yes} stimmen', 'hat {yes} stimmen', '{yes} stimmberechtig*', '{yes} stimmen pro',
+  '{yes} stimmen je', '• {yes} stimmen:', 'von {yes} stimmen']
+shares: ['(erhält|erhielt|erhalten|erhielten|bekommt|bekam|entfallen|entfielen) … # stimme*',
+  '# stimme* (entfallen|entfielen|erhält|erhielt) *', 'gewählt … mit # stimme*', 'mit # stimme* … gewählt']
+headings: [abstimmung*, abstimmungsergebnis*, stimmergebnis, stimmenverhältnis, abstimmungsverhältnis,
+  schlussabstimmung, wahlergebnis]
+voterLeads:
+  - no: [
+      (dagegen|gegen den antrag|gegen den beschluss|gegen den vorschlag|gegen die vorlage) (stimmen|stimmten|stimmt|stimmte|gestimmt haben|votieren|votierten),
+      mit nein (stimmen|stimmten|stimmte|haben gestimmt|gestimmt haben), (gegenstimmen|gegenstimme) von,
+      gegen die (stimme|stimmen) (von|des|der)]
+  - yes: [
+      (dafür|für den antrag|für den beschluss|für den vorschlag|für die vorlage) (stimmen|stimmten|stimmt|stimmte|gestimmt haben|votieren|votierten),
+      mit ja (stimmen|stimmten|stimmte|haben gestimmt|gestimmt haben)]
+  - abstain: [der stimme (enthalten sich|enthielten sich|enthält sich|enthielt sich),
+      '(enthalten|enthielten|enthielt) sich [der stimme]', (enthaltungen|enthaltung) von,
+      (stimmenthaltung|enthaltung) (des|der)]
+groupLeads: [die fraktionen, die fraktion, fraktion, fraktionen]
+options:
+  - yes: [ja, ja-stimmen, ja-stimme, dafür, für, dafür stimmten, dafür stimmen, zustimmung, zustimmungen,
+      für den antrag, mit ja stimmten, pro]
+  - no: [nein, nein-stimmen, nein-stimme, dagegen, gegen, dagegen stimmten, dagegen stimmen, gegenstimmen, gegenstimme,
+      ablehnung, ablehnungen, mit nein stimmten, contra, gegen den antrag]
+  - abstain: [enthaltung, enthaltungen, enth., enthalt., stimmenthaltung, stimmenthaltungen, enthalten,
+      enthalten haben sich, der stimme enthalten]
+  - blank: [leer, leere stimmen, leer eingelegt]
+  - absent: [abwesend, nicht anwesend]
+  - recused: [befangen, befangenheit, im ausstand]
+  - not-voting: [nicht abgestimmt, nicht teilgenommen, keine teilnahme, ungültig]
+spoken:
+  - abstain: [enthält sich, enthielt sich, enthalten sich, enthielten sich, enthält sich der stimme]
+  - no: [stimmt dagegen, stimmte dagegen, stimmten dagegen, stimmen dagegen, stimmt mit nein, stimmte mit nein]
+  - yes: [stimmte dafür, stimmten dafür, stimmt dafür, stimmte mit ja]
+titles: [herr, frau, herrn, dr, dr., bürgermeister, bürgermeisterin, gemeinderat, gemeinderätin, stadtrat, stadträtin,
+  ratsherr, ratsfrau, kantonsrat, kantonsrätin, fraktion, die, der, und, sowie, mitglied, gr, str, abgeordneter,
+  abgeordnete, die fraktion, fraktionen, stimme, stimmen]
+consent: [en bloc, im block, blockabstimmung, sammelabstimmung, gemeinsam (abgestimmt|beschlossen|angenommen)]

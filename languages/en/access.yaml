@@ -1,0 +1,83 @@
+# English: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+ambiguous: [in private, nonpublic, closed, exempt, restricted, private]
+itemMarkers: [(confidential|exempt|closed|restricted|private) (item|matter|minute)]
+markers: [strictly confidential, (private|privileged) (and|&) confidential, non-public, nonpublic, not public,
+  in confidence, in private]
+closedParts: [(items|business|matters) not for publication,
+  '(closed|executive|private|confidential|exempt|non-public|nonpublic|in camera|in-camera) (session|portion|part|section) [minutes|items|agenda]',
+  (closed|private|confidential|exempt|restricted|reserved|non-public|in camera|in-camera|public excluded) (items|business|matters|minutes|agenda|reports|meeting),
+  'part (ii|2|two|b) [-|:] (exempt|confidential|private|closed)', items … in private]
+numberedParts: ['part (ii|2|two|b) [items|business|minutes]']
+openParts: ['(open|public) (session|portion|part|business|items) [resumed]', unrestricted items,
+  'part (i|1|one|a) [-|:] (public|open) [items|business]']
+mentions: [(internal use only|not for (circulation|distribution)), withheld from (publication|the public),
+  (minute|item) … (not be|not to be|is not) published, (taken|considered|discussed) in part b, '\(part (ii|2|two)\)',
+  exempt (under|by virtue of) (paragraph*|schedule|section 100*), exempt information, not open to the (public|press),
+  (meeting|session) (was|is) (private|not public),
+  (closed|executive|private|confidential|exempt|non-public|nonpublic) session,
+  (closed|private|confidential) (meeting|part of the meeting), closed doors, closed-door, in camera, in-camera,
+  not for (publication|public release|public disclosure), (exempt|confidential) (item|items|business|minute|minutes),
+  (contains|contained|disclosure of) (exempt|confidential) information,
+  (considered|discussed|held|taken|heard|dealt with|met) … in (private|confidence),
+  (item|items|matter|discussion|minute|report|decision) … (is|are|was|were|as|remain|remains) (confidential|not public),
+  (item|items) … (is|are|was|were) exempt, (taken|considered|discussed) (in|under) part (ii|2|two),
+  absence of the (press|public), (item|session|discussion) … closed to the public,
+  (confer|confers|conferred|conferring|deliberated|deliberate|consulted|caucused) … (privately|in private|confidentially),
+  '(board|council|committee|commission|trustees|directors|members|councillors) [then] (met|meet|discussed|considered|heard) … (privately|confidentially)',
+  privately (conferred|deliberated|consulted),
+  (private|confidential|privileged) (conference|consultation|briefing|discussion) with … (attorney*|counsel|solicitor*|lawyer*),
+  conference with (legal counsel|labor negotiator*|real property negotiator*),
+  (attorney|solicitor|lawyer)(-| |/)client (privilege*|session|meeting|conference),
+  (legally privileged|legal professional privilege),
+  (out of|outside|without) the (presence|hearing|view) of the (public|press),
+  '(without|with no) [members of] [the] (public|press) [and press|and public] (present|in attendance)',
+  'exempt from (publication|[public] disclosure)', (54956.7|54956.75|54956.8|54956.9|54956.95|54957|54957.6|54957.8),
+  'ilcs 120/2[ ]\(c\)',
+  '(rcw 42.30.110|ors 192.660|rsa 91-a:3|mcl 15.268|551.071|551.072|551.074|2.2-3711|143-318.11|38-431.03|13d.05|610.021)',
+  '(121.22[ ]\(g\)|19.85[ ]\(1\)|24-6-402[ ]\(4\)|239[ ]\(2\)|100a[ ]\(4\))', paragraph* … of schedule 12a]
+recesses: [
+  (recess*|adjourn*|retire*|withdrew|withdraw*|left|went) … (confer*|consult*|deliberat*|discuss*|meet|consider*|speak|talk) … (privately|in private|confidentially|in confidence),
+  (recess*|adjourn*|retire*|withdrew|withdraw*) … (private|confidential|closed|privileged) (conference|consultation|discussion|deliberation*|caucus|briefing),
+  '(recess*|adjourn*|retire*|withdrew|withdraw*) … (confer|consult|meet) with [its|the|their] … (attorney*|counsel|solicitor*|lawyer*)']
+returns: [returned, returning, reconvened, reconvening, resumed, resuming, came back]
+wholeDocument: ['(these minutes are|this document is) [strictly] (confidential|not for publication|private)']
+closing: ['the public [then] withdrew', (close|closed) the meeting (pursuant to|under section|to discuss|to consider),
+  meeting (be|was) closed (pursuant to|under section|to discuss|to consider),
+  (went|go|move|moved) into (a closed meeting|private.), (went|go|move|moved|moving) (into|to) part b,
+  (went|go|move|moved|moving) into (private|confidential|exempt) (business|items), (chamber|gallery|room) was cleared,
+  (continued|proceeded) (without|in the absence of) the (press|public),
+  (public|press) … (asked|required|requested|instructed) to (leave|withdraw), met in (closed|executive) session at,
+  '(public|press) … (be|were|was|are|is|being) [now|then|temporarily] excluded', (public|press) excluded,
+  '(exclude|excluded|excluding|exclusion of) [the] [members of] [the] (press|public)',
+  (press and public|public and press) … (left|leave|withdraw|withdrew),
+  (enter*|went|go|going|move*|adjourn*|recess*|convene*|reconvene*|retire*|continue*|proceed*|resolve*) … (closed|executive|private|confidential|non-public|nonpublic) session,
+  '(went|go|move|moved|continued) [into] (in camera|in-camera|in private|behind closed doors)',
+  (went|go|move|moved) (into|to) part (ii|2|two), meeting … closed to the (public|press),
+  (close|closed) the meeting to the (public|press), (closed|executive) session (began|commenced|convened)]
+reopening: ['(following|after) [the] (closed|executive) session[,] … reconvened',
+  '(returned|return|reconvened|reconvene|resumed|back) [the meeting] (to|in|into) (open|public|regular) (session|meeting)',
+  '(open|public|regular) session [was] (resumed|reconvened)',
+  '(resumed|reconvened) [the] (open|public|regular) session', meeting (resumed|reconvened) in public,
+  '(public|press) [were|was|be] [then] (readmitted|re-admitted|invited back)',
+  '(readmission|re-admission) of [the] (press|public)',
+  '(came out of|come out of|exited|rose from) [the] (closed|executive|private) session',
+  '(closed|executive|private) session [was] (ended|adjourned|concluded)',
+  'meeting [was] (reopened|re-opened) to the (public|press)',
+  '(board|council|committee|commission|members|trustees) [then] returned to the (dais|chamber|chambers|public meeting)']
+hypothetical: [not, if, when, will, would, shall, until, before, failed, lost, defeated]
+following: [(following|remaining|next|subsequent) … (item|items|business|matter|matters), (rest|remainder) of]
+thisItem: ['this [agenda] (item|matter)']
+exceptions: ['(member|# members) of the public [then] withdrew', '(hearing|nominations|voting) [-|:] closed',
+  no (closed|executive|private) session, no (confidential|exempt) (item|items|business), no need (for|to) … session,
+  '(closed|executive) session [was] not (held|needed|required)', '(closed|executive) session (:|-) none',
+  '(approve|approved|approval of) … (closed|executive) session [meeting] minutes',
+  (approve|approved|approval of) … minutes of … (closed|executive) session, '54957.(1|2|5|7|9|95)']
+itemWords: [item, items]
+rangeWords: [to, through]
+idLabels: ['soc[.] sec', n.i, 'nat[.] ins', s.s, itin, ssn*, s.s.n, ss (no|number),
+  social (security|insurance) (number*|no), social security, national insurance (number*|no), ni (number|no), nino,
+  nhs (number|no), pps (number|no), ppsn, (passport|identity|identification|id) (number*|no),
+  (national|personal|taxpayer) id, tax file number, (driver's|driving) (license|licence)]
+phoneLabels: [tel, '*phone', mobile, cell, call, fax]
+phoneCountries: [gb, us, ie, au, nz]
+genitives: []

@@ -1,0 +1,22 @@
+# English: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [meeting, minutes, agenda, item, attachment, attached, motion, move, moved, second, seconded, carried, passed,
+  unanimous, unanimously, approve, approval, adopt, accept, resolve, resolution, agree, decide, decision, recommend,
+  propose, vote, aye, nay, 'yes', abstain, absent, present, presentation, report, update, discuss, note, state, said,
+  say, ask, question, answer, comment, explain, advise, inform, request, review, consider, receive, provide, include,
+  continue, follow, regard, chair, chairman, president, secretary, board, council, councillor, cllr, commissioner,
+  committee, trustee, director, member, staff, mrs, business, matter, action, make, made, take, taken, give, given, get,
+  got, go, going, come, came, need, want, like, use, put, see, look, thank, call, order, held, also, however, therefore,
+  whereas, hereby, per, via, upon, within, without, none, new, old, next, last, first, previous, current, additional,
+  possible, several, many, much, well, good, one, two, three, four, five, year, month, week, day, time, date, number,
+  part, way, still, yet, now, just, back, another, since, around, done, sent, favor, favour]
+meetings: [meeting, session]
+assemblies: [assembly]
+qualifiers: [regular, special, ordinary, extraordinary, annual, monthly, emergency]
+fillers: [the, of, for, 'on', and, inc, ltd, llc, plc, limited]
+neutral: [directors, trustees, supervisors, general, city, town, township, village, parish, full, members, membership]
+bodies: [committee, commission, board, council, group, panel, authority, agency]
+organizations: [association, homeowners, society, club, city, town, township, parish, council]
+derivations: [age]
+compoundParts: []
+resumed: [continued, resumed, deferred, postponed, tabled, revisited, reconsideration]
+parties: [labour=lab, conservative=con, liberal-democrat=lib-dem=ld, republican=r, democrat=democratic=d]

@@ -1,0 +1,89 @@
+# English: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: [recommendation*, as (recommended|proposed|outlined|set out|detailed), recommended (action*|motion)]
+motions: [motion, motions, proposal, proposition, resolution, the amendment]
+following: [following, below]
+moving: [moved, moves, motioned, '(made|makes|make|offered|put forward) [a|the] motion', motion (to|that|by|from|for),
+  'motion [was] [duly] (made|offered)', 'motion:', proposed, proposes, 'proposal (to|that|:)', be it resolved]
+substance: [to, that, approving, authorizing, authorising, accepting, adopting, appointing, awarding]
+points: ['recommendation[s]', 'point[s]', 'paragraph[s]', 'part[s]', 'clause[s]']
+reasons: [reason*, background, rationale]
+amounts:
+  expenditure: [pay, pays, paying, paid, spend*, spent, purchas*, buy, buying, bought, donat*, grant, grants, granted,
+    allocat*, appropriat(e|ed|ion|ions|ing), contribut(e|ed|ing), contribution (of|to|towards), award*,
+    fund (the|this|a|an|up), funding (of|for), expenditure*, expense*, cost, costs, costing, quot(e|es|ation|ations),
+    bid, tender, estimate, contract*, agreement with, 'not [to] exceed*', up to, reimburs*, sponsor*, give, giving,
+    gift, hire, order, budget (of|for), earmark*, set aside, honorari*, stipend*, bonus*, scholarship*, premium,
+    change order, repair*, replac*, install*]
+  income: [income, revenue*, receipts, receiv(e|ed|ing), precept, levy, sale, sell, sold, proceeds,
+    accept* … (donation*|grant*|gift*), '(grant*|donation*|funding|contribution*|gift*) from {name}',
+    '(apply|application) for [a|the] [*] (grant*|funding)', grant application, refund from, borrow*, loan from]
+  fee: [fee, fees, dues, subs, subscription*, membership*, rent, rents, charge, charges, tariff*, fare, fares,
+    admission, ticket*, assessment*, fine, fines, penalt*]
+  other: [balance*, surplus, deficit, overspend, underspend, in (the bank|hand), bank reconciliation,
+    net (assets|worth), profit, loss, transfer*, (annual|operating|proposed|draft|final|total) budget,
+    '(adopt*|approv*|accept*) the [#] budget', threshold, limit, insured, valued at, write off, forgive, savings,
+    invest, no action]
+payments: [payment*, cheque*, checks, 'check (for|#|no)', invoice*, bills, bill (for|from), warrants, vouchers, claims,
+  disbursement*, payroll, accounts (payable|for payment), (to|be) (pay|paid), renew*]
+offers: [
+  (the|this|their|that) (quote|quotation|tender|bid|estimate|invoice|purchase|expenditure|expense|donation|grant)]
+breakdown: [of which, (funded|financed|met|paid|taken) from, made up of, consisting of, comprising, broken down,
+  '(bringing|for) (a|the) [new|revised] total [contract|agreement] (amount|value|of|to)']
+rates: [
+  (per|a|an|each|/) (hour|hr|member|person|head|household|unit|lot|student|adult|child|mile|night|day|ton|load|share|ticket),
+  each]
+former: [from, instead of, rather than, over, under, above, below, more than, less than, 'vat [of]', including, incl.,
+  inc.]
+sharedSigns: ['$', dollars]
+regions:
+  USD: [united states, u.s.a, pledge of allegiance, flag salute, brown act, irs, '501\(c\)*',
+    board of (selectmen|supervisors), alabama, alaska, arizona, arkansas, california, colorado, connecticut, delaware,
+    florida, hawaii, idaho, illinois, indiana, iowa, kansas, kentucky, louisiana, maine, maryland, massachusetts,
+    michigan, minnesota, mississippi, missouri, montana, nebraska, nevada, new (hampshire|jersey|mexico|york),
+    (north|south) (carolina|dakota), ohio, oklahoma, oregon, pennsylvania, rhode island, tennessee, texas, utah,
+    vermont, virginia, washington, wisconsin, wyoming, los angeles, san francisco, chicago, boston, seattle]
+  CAD: [canada, canadian, ontario, quebec, british columbia, alberta, manitoba, saskatchewan, nova scotia,
+    new brunswick, newfoundland, prince edward island, yukon, nunavut, toronto, ottawa, montreal, winnipeg, calgary,
+    edmonton, vancouver, hst, strata property act]
+  AUD: [australia, australian, new south wales, nsw, queensland, tasmania, sydney, melbourne, brisbane, adelaide,
+    canberra, abn, traditional (owners|custodians)]
+  NZD: [new zealand, aotearoa, auckland, christchurch, dunedin, karakia]
+  SGD: [singapore]
+  HKD: [hong kong]
+opposing: ['[who] (voted|voting|votes|vote) (against|no|nay|in opposition|in the negative)',
+  '[was|were] (opposed|opposing|against the (motion|proposal|resolution))', dissent(ed|ing|s), (objected|objecting),
+  in opposition, (could|did) not support,
+  (recorded|registered) (his|her|their) (dissent|opposition|objection|vote against),
+  '(asked|requested|wished) … (dissent|opposition|objection|vote[s] against) [to] be (recorded|noted|minuted)',
+  'cast (a|the) [only|lone|sole] (no|nay|dissenting) vote']
+opposedBy: [
+  '(nay|nays|noes|nos|no|against|opposed|opposing|dissenting|dissent|no votes|those opposed|voting (no|nay|against)) [:|-] [#] (:|-|\()',
+  (nays|noes), '# (against|opposed|no|nay|nays) (\(|-)', (opposed|voted against) by, 'dissenting vote[s] (by|from|of)']
+groups: [group, groups, party, caucus]
+parties: [labour, conservative*, liberal democrat*, lib dem*, greens, snp, plaid cymru, reform uk, sinn féin,
+  fianna fáil, fine gael]
+genitive: null
+electing: ['[re|re-]elect(ed|s)', '[re|re-]elect', '[re|re-]election of', '[re|re-]appoint(ed|s)', '[re|re-]appoint',
+  '[re|re-]appointment of', co-opt*, coopt*, voted (in|on|onto),
+  '(chosen|selected|named|confirmed|returned|acclaimed) [as|to]', unopposed, by acclamation,
+  (continue|remain|serve|act|stay on) as, nominated, nominate]
+nominating: [nominat*, propos*, volunteer*, (stood|stand|standing|stands) (for|as|again), candidate*,
+  (agreed|willing|offered) to]
+notElected: ['not [be|been|being] [re|re-](elected|appointed|stand*|seek*|present|considered)', declin*,
+  withdr(ew|awn|aws), resign(ed|s|ing), step* down, st(ood|anding) down, thank*, congratulat*, unsuccessful,
+  (took|takes|assumed|vacated) the chair, signed, sworn, outgoing, retiring]
+offices: [
+  '[first|second|1st|2nd|acting|interim|honorary|hon.|assistant|deputy|vice|co|board|general|membership|recording|social|events|parish|internal|executive|meeting|returning|past] [-] [vice] [-] (chair|chairman|chairwoman|chairperson|president|secretary|treasurer|mayor|clerk|auditor*|director*|trustee*|officer|councillor*|supervisor|captain*|representative*|rep|delegate*|alternate*|convenor|convener|commissioner*|teller*|scrutineer*|moderator|coordinator|webmaster|editor|liaison|examiner|governor*|warden|librarian) [pro tem*|elect]',
+  vp, '[ordinary|general|executive] (committee|board|council) member*', 'member*[-]at[-]large',
+  board of (directors|trustees), committee, board, council]
+respectively: [respectively]
+prepositions: [of, for, at, in, 'on', with]
+othersAfter: [
+  (moved|proposed|seconded|second|nominated|supported|support|made|offered|motion|motioned|vacated|held|nomination|introduced|recommended|appointed|led) (by|from),
+  '(moved|mover|proposed|proposer|prop|prop.|seconded|seconder|second|sec.|2nd|motion) [:|-]',
+  (replace|replacing|replaces|succeed|succeeding|succeeds), in place of,
+  (resignation|retirement|absence|death|motion|nomination|proposal) of, from, representing,
+  '(ayes|yeas|noes|nays|abstain*|absent|against|opposed) [:]']
+othersBefore: [
+  '[then|also] (moved|moves|motioned|proposed|proposes|seconded|seconds|nominated|nominates|supported|appointed|appoints|recommended|asked|called|declared|announced|reported|said|stated|noted|explained|opened|abstained|abstaining|opposed|voted (against|no))',
+  (made|makes) (a|the) (motion|nomination)]

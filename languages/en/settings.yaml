@@ -1,0 +1,13 @@
+# English. The keys are described in extractors/languages/settings.ts.
+name: English
+rank: 2
+iso6392: eng
+omissionLabel: Omitted
+ocr:
+  model: eng
+  fraktur: false
+search:
+  stemmer: english
+  openSearchAnalyzer: english
+  meilisearchLocale: eng
+  groupsDigitsWithSpaces: false

@@ -1,0 +1,17 @@
+# Spanish: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [sesión, reunión, acta, orden, día, punto, anexo, acuerdo, acuerda, aprobar, aprueba, aprobación, unanimidad,
+  propuesta, propone, voto, votación, favor, abstención, presenta, presente, informa, comenta, manifiesta, pregunta,
+  ruegos, asunto, varios, presidente, secretario, alcalde, consejo, consejero, junta, miembro, asamblea, asociación,
+  señor, señora, don, doña, ser, hacer, puede, debe, dar, nuevo, primero, segundo, último, siguiente, anterior, mismo,
+  cada, así, parte, año, hora, euros, dos, tres, cuatro, cinco, respecto]
+meetings: [reunión, sesión]
+assemblies: [asamblea, junta, pleno]
+qualifiers: [ordinaria, ordinario, extraordinaria, extraordinario, anual, constitutiva]
+fillers: [el, la, los, las, de, del, sl]
+neutral: [general, municipal]
+bodies: [comisión, comité, consejo, grupo]
+organizations: [asociación, ayuntamiento, comunidad]
+derivations: [ado]
+compoundParts: []
+resumed: [continuación, aplazado, aplazada, reanudación]
+parties: [partido-popular=popular=pp, partido-socialista-obrero-español=socialista=psoe, izquierda-unida=iu]

@@ -1,0 +1,50 @@
+# Spanish: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: [dictamen, recomendación, recomendaciones, propuesta de (acuerdo|resolución|alcaldía|la alcaldía),
+  (conforme a|de acuerdo con|según) (la propuesta|lo propuesto)]
+motions: [propuesta, moción, proposición, enmienda]
+following: [siguiente*]
+moving: [propone, proponen, propuso, mociona, 'propuesta [#] :',
+  '(presenta|presentó|hizo|hace) (la|una) [siguiente] (moción|propuesta)']
+substance: [que, para, sobre, de (*ar|*er|*ir)]
+points: [punto, puntos, apartado, apartados]
+reasons: [exposición de motivos, justificación]
+amounts:
+  expenditure: [gasto*, subvenci*, conced*, conces*, otorg*, adjudic*, compra*, adqui*, pagar, abonar, destin*, asign*,
+    donar, ayuda*, coste*, costo*, contrat*, crédito*, aportaci*, erogaci*]
+  income: [ingreso*, venta*, vender, enajen*, préstamo*, recaud*, solicitar (una|la) (subvención|ayuda)]
+  fee: [cuota*, tasa*, tarifa*, precio* público*, canon, alquiler*, impuesto*, matrícula*, multa*, fianza*]
+  other: [saldo*, superávit, déficit, resultado*, remanente*, balance*, patrimonio, capital, transferencia*,
+    presupuesto general, supera*]
+payments: [factura*, pago, pagos]
+offers: [(la|dicha) (oferta|factura), el gasto]
+breakdown: [de los cuales, de los que, desglos*, distribuid*, financiad*, con cargo a]
+rates: [(por|/) (persona|socio|miembro|hora|vivienda|alumno|habitante)]
+former: [en lugar de, en vez de, más de, menos de]
+sharedSigns: ['$', pesos]
+regions:
+  MXN: [méxico, mexican*, jalisco, aguascalientes, puebla, nuevo león, oaxaca, veracruz]
+  ARS: [argentin*, buenos aires]
+  CLP: [chile, chilen*]
+  COP: [colombia*, bogotá, medellín]
+  UYU: [uruguay*, montevideo]
+opposing: [(vota|votan|votó|votaron|votando) en contra, (se opone|se oponen|se opuso|se opusieron),
+  '(formula|formulan|emite|emitió|formuló) [un] voto particular',
+  (manifiesta|manifestó) su (desacuerdo|oposición|disconformidad), (salva|salvó) su voto]
+opposedBy: ['voto* en contra [:] [#] (de|del|\(|:)', 'en contra [:] [#] (\(|:)',
+  '(vota|votan|votó|votaron) en contra [:]', voto particular (de|del)]
+groups: [grupo, grupos, partido, bancada, bloque]
+parties: [psoe, pp, vox, iu, podemos, ciudadanos, sumar, pnv, erc, bng, popular, socialista, izquierda unida]
+genitive: null
+electing: ['[re]elegid*', '[re]elect(o|a|os|as)', '[re]elegir', elige, eligió, eligen,
+  nombr(a|ar|ó|ado|ada|ados|adas|amiento), design(a|ar|ó|an|ado|ada|ados|adas|ación), ratific*, proclamad*]
+nominating: [propon*, propuso, propuest*, candidat*, se presenta*, postul*]
+notElected: ['no [fue|es|resulta|resultó] [re](elegid*|elect*)', renunci*, dimi(te|sión|tió), saliente*, cesa*,
+  agradec*]
+offices: [
+  '[primer|primera|segundo|segunda] (*president(e|a)|*secretari(o|a)|tesorer*|vocal*|alcalde*|teniente de alcalde|representante*|delegad*|consejer*|director*|escrutador*|interventor*|suplente*|titular*|coordinador*|miembro*) [titular*|suplente*|general]',
+  junta directiva]
+respectively: [respectivamente]
+prepositions: [de, del, para, en]
+othersAfter: [(propuesto|propuesta|secundado|secundada) por, (propuesta|sustitución|lugar|reemplazo) (de|del),
+  sustituye a]
+othersBefore: [(propone|propuso|secunda|agradece), '(obtiene|obtuvo) # voto*']

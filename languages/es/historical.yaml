@@ -1,0 +1,7 @@
+# Spanish: old spellings and date forms. The keys are described in extractors/languages/historical-words.ts.
+until: 0
+markers: []
+spellings: {}
+words: {}
+days: [primero]
+dateFillers: [año, de, del, a, á, los, días, día, mes]

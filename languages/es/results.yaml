@@ -1,0 +1,28 @@
+# Spanish: results of motions. The keys are described in extractors/languages/result-words.ts.
+parts:
+  motion: (propuesta|moción|enmienda|proposición)
+  thus: '[por tanto|así|pues]'
+rulings:
+  - unseconded: [no (fue|es) secundada, 'nadie [la] (secunda|secundó)', <motion> no (recibió|obtuvo) apoyo]
+  - short: ['no [se] [ha|haberse] (alcanz*|obtuvo|obtien*|obten*|logr*|reun*) … (mayoría|dos tercios)']
+  - casting-against: [voto de calidad … en contra]
+  - lost: ['no (prospera|prosperó)[,] (con|por) * votos', mayoría (vota|votó) en contra,
+      <motion> (queda|quedó|fue|es|resulta) <thus> (rechazada|desestimada),
+      <motion> (decae|decayó|no prospera|no prosperó|no sale adelante|no salió adelante)]
+  - withdrawn: [<motion> (fue|es|queda) retirada]
+  - casting-for: [voto de calidad … a favor]
+thresholds:
+  - 2/3: [(requiere|requieren) (dos tercios|2/3), mayoría de (dos tercios|2/3)]
+  - 3/4: [(requiere|requieren) (tres cuartos|3/4), mayoría de (tres cuartos|3/4)]
+amendments: [enmienda*, contrapropuesta]
+conditions: [en caso de, salvo que]
+negations: ['no', nunca]
+operative: ['*rá', '*rán', debe, se (*a|*an|*e|*en), (*ar|*er|*ir) (el|la|los|las|a|al|un|una|que)]
+operativeOpenings: [que, '*ar', '*er', '*ir', primero, único]
+itemWords: [punto, puntos]
+through: [al, a]
+except: [excepto, salvo, (a|con) excepción]
+pulled: [por separado, retirad*]
+disagreement: [división, desacuerdo]
+addressed: [comisión (propone|recomienda) al pleno]
+past: [fue, quedó, aprobó]

@@ -1,0 +1,13 @@
+# Spanish. The keys are described in extractors/languages/settings.ts.
+name: Spanish
+rank: 9
+iso6392: spa
+omissionLabel: Omitido
+ocr:
+  model: spa
+  fraktur: false
+search:
+  stemmer: spanish
+  openSearchAnalyzer: spanish
+  meilisearchLocale: spa
+  groupsDigitsWithSpaces: false

@@ -1,0 +1,31 @@
+# Finnish: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+ambiguous: [suljettu]
+itemMarkers: [(salainen|salassa pidettävä|luottamuksellinen) (asia|pykälä)]
+markers: [ei julkaista]
+closedParts: [
+  (suljettu|salainen|luottamuksellinen|ei-julkinen|ei julkinen|salassa pidettävä) (osa|osuus|kokous|istunto|pöytäkirja),
+  (salaiset|salassa pidettävät|ei-julkiset|luottamukselliset) asiat]
+openParts: [(julkinen|avoin) (osa|osuus|kokous|istunto), julkiset asiat]
+mentions: [vain sisäiseen käyttöön, kokous (oli|on) suljettu, ilman yleisöä, suljetuin ovin, suljettujen ovien,
+  (suljetussa|suljetun) (kokouks*|istunno*), salassa pidettäv*, salassapidettäv*, pidetään salassa,
+  '(julkl|julkisuusla*) [§] 24', (asia|pykälä|päätös) (on salainen|on luottamuksellinen|ei ole julkinen),
+  (neuvot*|keskustel*|käsitel*|käsitteli*) … luottamuksellisesti, '(sal|salassa)[.] pid', ei julk.,
+  '(julkl|julkisuusl*|julk.l|julk. l)[.] [621/1999|\(621/1999\)] [§] 24', julkisuudesta … 24 §, salassapitoperuste*]
+recesses: [vetäytyi* … (luottamuksellis*|yksityisesti|keskenään|asianajaja*),
+  (keskeytettiin|keskeytti|tauko|tauon) … luottamuksellis* (neuvottel*|keskustel*)]
+returns: [palasi*, jatkui, jatkettiin]
+wholeDocument: [pöytäkirja on (salainen|luottamuksellinen|salassa pidettävä)]
+closing: [yleisöä pyydettiin poistumaan, (jatkui|jatkettiin) ilman yleisöä,
+  (jatkui|jatkettiin|jatkaa) … (suljettuna|suljetuin ovin), ovet suljettiin, kokous suljettiin yleisöltä,
+  yleisö poistui]
+reopening: [(jatkui|jatkettiin) … (julkisena|avoimin ovin), ovet avattiin, kokous avattiin … yleisölle]
+hypothetical: [ei, jos, ennen]
+following: [(seuraav*|loput) … (asia*|asio*|pykäl*), loppuosa*, loppukokou*]
+thisItem: [(tämä|tämän) (asia*|pykälä*)]
+exceptions: [salainen (*äänestys|*vaali), ei salassa pidettäviä]
+itemWords: [pykälä*, asia, asiat, kohta, kohdat]
+rangeWords: []
+idLabels: [henkilötunnu*, hetu, sotu, sosiaaliturvatunnu*, passin numero]
+phoneLabels: [puh, puhelin*, gsm]
+phoneCountries: [fi]
+genitives: ['n', in, sen/nen]

@@ -1,0 +1,19 @@
+# Finnish: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [kokous, kokouksen, pöytäkirja, esityslista, asia, asiat, liite, päätös, päätettiin, päättää, päättäminen,
+  päätösehdotus, päätösesitys, hyväksyä, hyväksyttiin, hyväksytään, hyväksyminen, yksimielisesti, ehdotus, ehdotuksen,
+  esitys, esityksen, esittää, esitteli, äänestys, todettiin, todetaan, toteaminen, merkittiin, merkitään, tiedoksi,
+  puheenjohtaja, hallitus, hallituksen, lautakunta, jäsen, yhdistys, yhtiökokous, kunta, tehdä, antaa, voidaan, tulee,
+  uusi, muut, seuraava, mukaisesti, myös, sekä, osa, vuosi, vuoden, päivä, aika, klo, euroa, kaksi, kolme, neljä, viisi,
+  valittiin, valitaan]
+meetings: [kokous]
+assemblies: []
+qualifiers: [varsinainen, ylimääräinen, sääntömääräinen]
+fillers: [ja, oy, oyj, ry]
+neutral: []
+bodies: [kunta, jaosto, ryhmä, hallitus]
+organizations: [yhdistys, kunta, kaupunki]
+derivations: [ointi, öinti, minen]
+compoundParts: [tie, katu, talo, silta, halli, koulu, kaava, puisto]
+resumed: [jatkokäsittely, uudelleenkäsittely, uudelleen, jatkoa]
+parties: [kokoomus=kok, keskusta=kesk, perussuomalaiset=ps, vihreät=vihr, vasemmistoliitto=vas,
+  kristillisdemokraatit=kd, sosialidemokraatit=sdp=sd]

@@ -1,0 +1,40 @@
+# Finnish: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: ['*ehdotuksen mukai*', '*ehdotuksen mukaan', '*esityksen mukai*', '*esityksen mukaan', päätösehdotu*,
+  päätösesity*, pohjaehdotu*, pohjaesity*]
+motions: [ehdotus, ehdotuksen, esitys, esityksen]
+following: [seuraava*]
+moving: [ehdotti, ehdottaa, esitti, esittää, esitetään, ehdotetaan]
+substance: [että]
+points: [kohta, kohdat, kohdan, kohtien]
+reasons: [perustelu*]
+amounts:
+  expenditure: [myön(tää|si|nettiin|netään), '*avustu*', '*määräraha*', '*hankin*', hankki*, hankitaan, osta*, oste*,
+    '*kustannu*', '*palkkio*', lahjoit*, varata*, varat(tiin|aan), makse(taan|ttiin), maksaa, tarjou*, enintään]
+  income: ['*tulo', '*tulot', '*tuloja', '*tuotto*', myy*, laina*]
+  fee: ['*maksu', '*maksun', '*maksuksi', '*maksut', '*maksua', '*vuokra*', '*taksa*']
+  other: ['*voitto*', '*tappio*', '*ylijäämä*', '*alijäämä*', tase*, '*pääoma*', tulos, takau*]
+payments: [lasku, laskut, laskun, laskujen]
+offers: [tarjous, tarjouksen, hakemus, hakemuksen]
+breakdown: [josta, joista, rahoitetaan, katetaan]
+rates: ['/ (jäsen|henkilö|tunti|kokous|hlö)', jäseneltä, henkilöltä, kokoukselta, tunnilta]
+former: [yli, alle]
+sharedSigns: ['$', dollaria]
+regions: {}
+opposing: [(jätti|jättivät|ilmoitti|ilmoittivat|esitti|esittivät) … eriävän, (äänesti|äänestivät) vastaan, vastusti,
+  vastustivat]
+opposedBy: ['eriävän mielipiteen* (jätti|jättivät|ilmoitti|ilmoittivat) [:]', 'vastaan (äänesti|äänestivät) [:]',
+  'ei-ään* [#] (:|\()']
+groups: ['*ryhmä', '*ryhmän', '*puolue']
+parties: [kokoomu*, keskusta*, sdp, perussuomalais*, vihre*, vasemmistoliit*, rkp, kristillisdemokraat*]
+genitive: null
+electing: [valittiin, valitaan, valitsi, valitsee, valita, valituksi, valituiksi, nimettiin, nimesi, nimetä,
+  nimitettiin, kutsuttiin, kutsui, jatkaa]
+nominating: [ehdotettiin, ehdotti, esitettiin, esitti, ehdok*]
+notElected: [ei valittu, erosi, eron, erovuoro*, kieltäyty*, kiit*]
+offices: [
+  '[#.] (*puheenjohtaja*|*sihteeri*|*tarkastaj*|ääntenlaskij*|*jäsen|*jäseneksi|*jäseniksi|*jäsenet|rahastonhoitaj*|*edustaj*|toimitusjohtaj*)',
+  hallitukseen]
+respectively: [vastaavasti]
+prepositions: [kuten]
+othersAfter: [ehdottajana, kannattajana]
+othersBefore: [(ehdotti|esitti|kannatti|kannattamana|avasi|kutsui|tilalle), 'sai # ääntä']

@@ -1,0 +1,26 @@
+# Finnish: results of motions. The keys are described in extractors/languages/result-words.ts.
+parts:
+  motion: (*ehdotus|*esitys)
+  thus: '[siten|näin ollen|siis]'
+rulings:
+  - unseconded: [(ehdotusta|esitystä) ei kannatettu, ei saanut kannatusta, kannattamattomana, kannatuksen puutt*]
+  - short: [ei (saanut|saavuttanut|saavutettu) … *enemmistöä, '*enemmistöä ei (saavutettu|saatu)']
+  - casting-against: [puheenjohtajan ääni ratkaisi … (vastaan|hylkäämisen)]
+  - lost: ['enemmistö äänesti [*] vastaan', <motion> <thus> (kaatui|hävisi|hylättiin|tuli hylätyksi)]
+  - withdrawn: [<motion> vedettiin (pois|takaisin)]
+  - casting-for: [puheenjohtajan ääni ratkaisi … (puolesta|hyväksi)]
+thresholds:
+  - 2/3: [(vaadittiin|vaaditaan) (kaksi kolmasosaa|2/3), '(kahden kolmasosan|2/3) [-] (enemmistö*)']
+  - 3/4: [(vaadittiin|vaaditaan) (kolme neljäsosaa|3/4), '(kolmen neljäsosan|3/4) [-] (enemmistö*)']
+amendments: [muutosehdotu*, vastaehdotu*, muutosesity*, vastaesity*]
+conditions: [jos, mikäli]
+negations: [ei, eivät]
+operative: ['*taan', '*tään', '*daan', '*dään', tulee, (*hallitus|*lautakunta|*valtuusto) (*aa|*ää|*ee)]
+operativeOpenings: [että, ok]
+itemWords: [kohta, kohdat, kohtaa, asiat, pykälät, '§§', '§']
+through: ['-']
+except: [paitsi, lukuun ottamatta]
+pulled: [erikseen, poistettiin]
+disagreement: [erimieli*]
+addressed: [(*hallitus|*lautakunta) (esittää|ehdottaa) (*valtuustolle|*hallitukselle)]
+past: ['*ttiin', hyväksyi]

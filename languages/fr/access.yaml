@@ -1,0 +1,34 @@
+# French: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+ambiguous: [privé]
+itemMarkers: [point confidentiel, (affaire|délibération) confidentielle]
+markers: [strictement confidentiel, diffusion restreinte, non publique]
+closedParts: [(séance|partie|session|réunion) (à huis clos|non publique|confidentielle|privée|secrète), huis clos,
+  huis-clos, points (confidentiels|à huis clos), (procès-verbal|compte rendu|compte-rendu) confidentiel]
+openParts: [(séance|partie|session) publique]
+mentions: [usage interne uniquement, (point|délibération) (n'est|ne sera) pas publié*, (absence|exclusion) du public,
+  portes (closes|fermées), fermée au public, huis clos, huis-clos, comité secret, 'hors [de] la présence du public',
+  séance (non publique|privée|secrète), (est|sont|reste|titre) confidentiel*, ne pas (publier|diffuser),
+  (délib*|discut*|examin*|trait*|entretien*|entretenu*|concert*|consult*) … (en privé|confidentiellement|(de manière|de façon) confidentielle|sans public),
+  non (communicable*|publiable*), couvert* par le secret, '(l.|l)[ ]311-6']
+recesses: [(se retire*|se sont retiré*|s'est retiré*) … (en privé|confidentiel*|avocat*|en aparté),
+  (suspend*|suspension) … (en privé|confidentiellement|entretien confidentiel|en aparté)]
+returns: [revient, revenu*, reprend*, repris*, retour]
+wholeDocument: [(ce|le présent) (procès-verbal|compte rendu|document) est confidentiel]
+closing: [public (se retire|est invité à (sortir|se retirer)), (poursui*|continue*) … (présence|absence) du public,
+  (prononce*|prononcé|décide*|décidé|passe*|passage|poursui*|continue*|ordonne*) … (huis clos|huis-clos),
+  (huis clos|huis-clos) est (prononcé|décidé|voté|ordonné|adopté), public … (quitte*|quitté) la salle,
+  fin de la séance publique]
+reopening: [(huis clos|huis-clos) est levé, (levée|fin) du (huis clos|huis-clos),
+  (reprise de la|retour en|reprend en) séance publique, séance publique (reprend|est reprise|est rouverte),
+  séance (redevient|est de nouveau|est à nouveau) publique, public est réadmis]
+hypothetical: [pas, sera, avant, lorsque]
+following: [(point|points|questions|affaires) (suivant*|restant*), (reste|suite) de]
+thisItem: [ce point, cette (question|affaire|délibération)]
+exceptions: [(pas de|aucun) huis clos]
+itemWords: [point, points]
+rangeWords: [à]
+idLabels: [(numéro|n°|no) de sécurité sociale, 'sécurité sociale :', sécurité sociale n°, nir, niss, n° ss,
+  numéro insee, registre national, numéro (national|avs|fiscal), assurance sociale, carte d'identité, passeport]
+phoneLabels: [tél, téléphone, portable]
+phoneCountries: [fr, be, ch, ca]
+genitives: []

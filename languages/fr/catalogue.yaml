@@ -1,0 +1,19 @@
+# French: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [séance, réunion, procès, verbal, ordre, jour, point, annexe, délibération, délibéré, décide, décision,
+  approuve, approbation, adopté, unanimité, proposition, propose, vote, voix, contre, abstention, présente,
+  présentation, informe, rappelle, indique, demande, question, réponse, divers, diverses, président, maire, conseil,
+  municipal, membre, assemblée, générale, association, commune, monsieur, madame, mme, être, avoir, faire, fait, faut,
+  peut, doit, mettre, mise, prendre, donne, autorise, plus, moins, tout, tous, toute, autre, nouveau, nouvelle, premier,
+  dernier, prochain, suivant, concernant, ainsi, aussi, donc, après, avant, entre, depuis, comme, dont, afin, très,
+  bien, année, heure, euros, deux, trois, quatre, cinq, élu, suite, lors]
+meetings: [réunion, séance]
+assemblies: [assemblée]
+qualifiers: [ordinaire, extraordinaire, annuelle, constitutive]
+fillers: [le, la, les, de, du, des, et, sarl, asbl]
+neutral: [générale, municipal]
+bodies: [commission, comité, conseil, groupe, bureau]
+organizations: [association, commune, ville]
+derivations: [age]
+compoundParts: []
+resumed: [suite, reprise, reporté, reportée, réexamen]
+parties: [parti-socialiste=ps, les-républicains=lr, rassemblement-national=rn, parti-communiste-français=pcf]

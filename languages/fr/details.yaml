@@ -1,0 +1,48 @@
+# French: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: [recommandation*, avis de la commission, comme (proposé|recommandé),
+  projet de (délibération|résolution)]
+motions: [proposition*, motion, résolution, l'amendement]
+following: [suivant*, ci-dessous]
+moving: [propose, proposent, a proposé, il est proposé, 'proposition [#] :', soumet]
+substance: [que, qu', pour, visant, de (*er|*ir), d'*er]
+points: [point, points, article, articles]
+reasons: [motifs, exposé des motifs]
+amounts:
+  expenditure: ['*subvention*', attribu*, accord(e|er|é|ée), allou*, octro*, vers(e|er|ement), achat*, achet*,
+    acqu(érir|isition), dépense*, devis, coût*, marché, travaux, don de, financer, abonder, participation*, payer,
+    rembours*, indemnité*, crédit*, budget de, offre, enveloppe, prise en charge, aide]
+  income: [recette*, vente*, vendre, cession*, céder, emprunt*,
+    sollicit* (une|la|des) (subvention*|aide*) (auprès|de l'état|du département|de la région), demande* de subvention*,
+    dotation*]
+  fee: [cotisation*, tarif*, redevance*, loyer*, taxe*, adhésion*, droit* d'(entrée|inscription), location*, caution]
+  other: [excédent*, déficit*, résultat*, solde*, bénéfice*, perte*, capital, réserve*, report*, trésorerie, bilan,
+    compte administratif, budget primitif, virement*, section (de|d')*]
+payments: [facture*, paiement*, comptes à payer]
+offers: [(le|ce) devis, (cette|l') (offre|dépense|subvention)]
+breakdown: [dont, réparti*, financé*, soit, sur les]
+rates: [(par|/) (personne|membre|adhérent|élève|enfant|heure|habitant|repas|jour|m2)]
+former: [au lieu de, plus de, moins de]
+sharedSigns: ['$', dollars, francs]
+regions:
+  CAD: [québec, québécois*, canada, montréal, ontario, nouveau-brunswick, tps, tvq, cégep, mrc]
+  CHF: [suisse, canton de (vaud|genève|fribourg|neuchâtel|berne), genève, lausanne, valais, préavis municipal]
+opposing: [(vote|votent|a voté|ont voté|votant|ayant voté) contre, (s'oppose|s'opposent|s'est opposé*|se sont opposé*),
+  (inscrit|inscrivent|enregistre|exprime|note) (sa|leur|son) (dissidence|désaccord), (est|sont) dissident*]
+opposedBy: ['contre [:] [#] (\(|:)', '# [voix|vote|votes] contre [:|-|de]', '(vote|votent|a voté|ont voté) contre [:]',
+  (dissidence|opposition) de]
+groups: [groupe, groupes, liste, parti]
+parties: [ps, lr, rn, pcf, eelv, lfi, udi, modem]
+genitive: null
+electing: ['[ré]élu', '[ré]élue', '[ré]élus', '[ré]élues', '[ré]élit', '[ré]élire', nomm(e|é|ée|és|ées|er),
+  désign(e|é|ée|és|ées|er), reconduit*, renouvel(é|ée|és|er), coopté*, proclamé*]
+nominating: [propos*, candidat*, se présent*]
+notElected: ['(pas|non) [été] [ré]élu*', ne se représente*, démission*, sortant*, remerci*, refus*, se retire*,
+  'élu* en (19##|20##)']
+offices: [
+  "[#er|#e|#ème|premier|première|deuxième|vice|co] [-] (président*|secrétaire*|trésori*|administrat(eur|eurs|rice|rices)|maire|adjoint*|délégué*|représentant*|scrutat*|vérificat*|réviseur*|commissaire*|gérant*|suppléant*|titulaire*|responsable*|membre*) [adjoint*|général*|titulaire*|suppléant*|de séance|d'assemblée]",
+  bureau, conseil d'administration, comité]
+respectively: [respectivement]
+prepositions: [de, du, des, pour, à, au, en, chez, société]
+othersAfter: [(proposé|proposée|appuyé|appuyée|secondé|secondée) par,
+  (proposition|remplacement|place|démission) (de|d'), remplace, remplacer]
+othersBefore: [(propose|appuie|seconde|remercie|demande|ouvre), '(obtient|a obtenu) # voix']

@@ -1,0 +1,7 @@
+# French: old spellings and date forms. The keys are described in extractors/languages/historical-words.ts.
+until: 1850
+markers: [étoient, étoit]
+spellings: {oi: ai}
+words: {}
+days: [premier]
+dateFillers: [l'an, le, jour, du, mois, de]

@@ -1,0 +1,29 @@
+# French: results of motions. The keys are described in extractors/languages/result-words.ts.
+parts:
+  motion: (proposition|motion|résolution|délibération|amendement)
+  thus: '[donc|ainsi|par conséquent]'
+rulings:
+  - unseconded: [(faute|pas) d'appuyeur, <motion> (n'est pas|n'a pas été|non) (appuyé*|secondé*)]
+  - short: [pas (obtenu|atteint|recueilli|réuni) … majorité, (n'obtient|n'atteint|recueille) pas … majorité,
+      'majorité … pas [été] (atteinte|obtenue|réunie)', 'faute de [la] majorité']
+  - casting-against: [prépondérant* … contre (la|le|.)]
+  - lost: [majorité (vote|a voté) contre, <motion> (est|a été) <thus> (rejeté*|repoussé*|battu*),
+      "<motion> (n'est|n'a) <thus> pas [été] (adopté*|retenu*)"]
+  - withdrawn: [<motion> (est|a été) retiré*]
+  - casting-for: [prépondérant* … (en faveur|pour (la|le|.))]
+thresholds:
+  - 2/3: [(requiert les|exige les) (deux tiers|2/3), majorité des (deux tiers|2/3)]
+  - 3/4: [(requiert les|exige les) (trois quarts|3/4), majorité des (trois quarts|3/4)]
+amendments: [amendement*, contre-proposition]
+conditions: [si, à moins]
+negations: [pas, jamais]
+operative: [sera, seront, '*era', '*eront', doit, devra, (est|sont) (*é|*ée|*és|*ées),
+  (conseil|municipal|bureau|comité|assemblée) *e]
+operativeOpenings: [que, de, d'*, '*er', '*e (le|la|les|de|à|que|un|une)', oui, ok, 'article #']
+itemWords: ['(point|points|délibérations) [n°]']
+through: [à]
+except: [sauf, à l'exception, hormis, excepté]
+pulled: [séparé*, retiré*]
+disagreement: [partagés, aucun accord]
+addressed: [(commission|comité) recommande (au conseil|à l'assemblée)]
+past: [été]

@@ -1,0 +1,13 @@
+# French. The keys are described in extractors/languages/settings.ts.
+name: French
+rank: 7
+iso6392: fra
+omissionLabel: Passage omis
+ocr:
+  model: fra
+  fraktur: false
+search:
+  stemmer: french
+  openSearchAnalyzer: french
+  meilisearchLocale: fra
+  groupsDigitsWithSpaces: true

@@ -1,0 +1,35 @@
+# Dutch: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+ambiguous: [besloten, geheim]
+itemMarkers: [(besloten|vertrouwelijk|geheim) (agendapunt|punt)]
+markers: [strikt vertrouwelijk, geheimhouding]
+closedParts: [
+  (besloten|geheime|geheim|vertrouwelijk|vertrouwelijke|niet-openbaar|niet-openbare|niet openbaar|niet openbare) (deel|gedeelte|zitting|*vergadering|notulen|verslag|besluitenlijst|agendapunten)]
+openParts: [(openbaar|openbare) (deel|gedeelte|zitting|vergadering)]
+mentions: [(alleen|uitsluitend) voor intern gebruik, (*punt|besluit) wordt niet (gepubliceerd|openbaar gemaakt),
+  (vergadering|zitting|behandeling) (was|is) besloten., zonder publiek, gesloten deuren, in beslotenheid,
+  (besloten|geheime|niet-openbare|niet openbare) (zitting|*vergadering|deel|gedeelte), onder geheimhouding,
+  geheimhouding … (opgelegd|op te leggen), vertrouwelijk (behandeld|besproken), (is|zijn) (vertrouwelijk|niet openbaar),
+  niet voor publicatie, (overleg*|overlegde*|beraadslaag*|bespreekt|besprak) … vertrouwelijk,
+  (vertrouwelijk|besloten) (overleg|beraad), 'buiten aanwezigheid van [het] publiek', niet openb.,
+  '(art|artikel)[.] (5.1|5.2) … (woo|wet open overheid)', '(art|artikel)[.] 10 … wob',
+  '(art|artikel)[.] (25|55|86|87) … (gemeentewet|gemw)', geheim (op grond van|o.g.v|ogv|ex art*)]
+recesses: [(trekt|trok|trekken|trokken) zich … terug … (vertrouwelijk*|besloten|advocaat),
+  (schorst|schorste|geschorst|schorsing) … (vertrouwelijk*|besloten) … (overleg*|beraad*)]
+returns: [keert terug, keerde terug, hervat*, heropen*]
+wholeDocument: [(deze notulen zijn|dit verslag is) (vertrouwelijk|geheim|niet openbaar)]
+closing: [(publiek|toehoorders|pers) … (verlaten|verlieten), publieke tribune (wordt|werd) ontruimd,
+  'deuren [worden|werden|zijn] gesloten', (sluit|sloot|sluiten van|sluiting van) de deuren, deuren te sluiten,
+  (sluit|sloot) (de|het) openbare (vergadering|zitting|deel|gedeelte), publiek (verlaat|verliet)]
+reopening: ['deuren (worden|werden|zijn) [weer|opnieuw] (geopend|heropend)',
+  (heropent|hervat) de openbare (vergadering|zitting), openbare (vergadering|zitting) (wordt|werd) (hervat|heropend),
+  vergadering (is|wordt) (weer|opnieuw) openbaar, openbaarheid (wordt|is) hersteld]
+hypothetical: [niet, indien, zal, voordat]
+following: [(volgende|overige|resterende) … *punt*, rest van, voortgezet, verder]
+thisItem: [dit (punt|agendapunt)]
+exceptions: [geen besloten (zitting|vergadering|deel|gedeelte)]
+itemWords: [punt, punten, agendapunt*]
+rangeWords: [tot, t/m]
+idLabels: [bsn*, burgerservicen*, sofinummer, sofi-nummer, rijksregistern*, insz, paspoortn*]
+phoneLabels: [tel, telefoon*, mobiel, gsm]
+phoneCountries: [nl, be]
+genitives: []

@@ -1,0 +1,18 @@
+# Dutch: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [vergadering, notulen, verslag, agenda, agendapunt, punt, bijlage, besluit, besluiten, besloten, goedgekeurd,
+  vastgesteld, vaststellen, vaststelling, aangenomen, unaniem, voorstel, stem, stemmen, stemming, kennis, mededeling,
+  vraag, vraagt, vragen, antwoord, rondvraag, voorzitter, bestuur, raad, commissie, lid, leden, vereniging, gemeente,
+  heer, mevrouw, geeft, geven, gaat, gaan, komt, komen, maken, nemen, stellen, moeten, mogelijk, nieuw, nieuwe, eerste,
+  laatste, volgende, conform, wel, goed, groot, deel, jaar, dag, tijd, uur, euro, twee, drie, vier, vijf, gekozen, wij,
+  alle, graag, akkoord, besproken]
+meetings: [vergadering]
+assemblies: []
+qualifiers: [gewone, buitengewone, extra, jaarlijkse, openbare]
+fillers: [de, het, van, voor, en, bv, nv, vzw]
+neutral: [algemene]
+bodies: [commissie, raad, groep, bestuur]
+organizations: [vereniging, stichting, gemeente]
+derivations: [ering, eren, ing]
+compoundParts: [weg, pad, hal, bad, brug, huis, bouw, park, plan, plein, school, straat]
+resumed: [vervolg, aangehouden, uitgesteld, hernieuwde, behandeling]
+parties: [groenlinks=groen-links=gl, christenunie=cu, pvda=partij-van-de-arbeid, pvdd=partij-voor-de-dieren]

@@ -1,0 +1,46 @@
+# Dutch: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: ['conform [het] (voorstel|advies|besloten)', conform, 'overeenkomstig [het] (voorstel|advies)',
+  (raads|college|bestuurs)voorstel*, advies, aanbeveling*, ontwerpbesluit, beslispunt*]
+motions: [voorstel, voorstellen, motie, amendement]
+following: [volgende, onderstaand*]
+moving: [(stelt|stelde|stellen) … voor, voorgesteld wordt, wordt voorgesteld, 'voorstel [#] (:|om)',
+  (dient|diende) … motie]
+substance: [dat, om, tot, te]
+points: ['*punt', '*punten', onderdeel, onderdelen]
+reasons: [toelichting, motivering]
+amounts:
+  expenditure: ['*krediet*', '*subsidie*', beschikbaar, toeken*, toe te kennen, '*uitgave*', '*kosten*', aanschaf*,
+    '*aankoop*', kopen, offerte*, '*investering*', doneren, donatie*, budget van, betalen, vergoed*, gunnen, uittrekken,
+    vrijmaken]
+  income: ['*inkomst*', '*opbrengst*', verkoop*, verkopen, lening*, subsidie van de, baten]
+  fee: ['*contributie*', '*tarief*', '*tarieven', leges, '*huur', '*belasting*', lidmaatschap*, lidgeld*, '*heffing*',
+    entree*]
+  other: ['*resultaat*', '*saldo*', overschot*, tekort*, winst*, verlies*, '*vermogen*', balans*, bezuiniging*,
+    garantie*, storten]
+payments: [factuur, facturen, declaratie*, betalingen]
+offers: [de (offerte|aanvraag), het bedrag]
+breakdown: [waarvan, verdeeld, te dekken, gedekt, ten laste van]
+rates: [(per|/) (lid|persoon|huishouden|uur|stuk|overnachting|inwoner|deelnemer)]
+former: [in plaats van, meer dan, minder dan, boven, onder]
+sharedSigns: ['$', dollar]
+regions: {}
+opposing: [(stemt|stemmen|stemde|stemden) tegen, (heeft|hebben) (tegengestemd|tegen gestemd),
+  (wordt|worden|wenst|wensen|wil|willen) geacht … tegen*, (kan|kunnen) niet instemmen, (is|zijn|was|waren) tegen]
+opposedBy: ['tegen [het voorstel|de motie|het amendement] (stemde|stemden|stemt|stemmen) [:]', 'tegen [:] [#] (:|\()',
+  'tegenstem* (van|:)', 'stem* van … tegen :']
+groups: ['*fractie', '*fracties', '*partij', lijst]
+parties: [vvd, cda, pvda, d66, groenlinks, sp, pvv, sgp, christenunie, cu, bbb, pvdd, n-va, cd&v, vooruit, groen,
+  open vld, vlaams belang]
+genitive: null
+electing: ['[her|ver]kozen', '[her]gekozen', herverkozen, '[her]benoem(d|t|en)', aangewezen, aan te wijzen, aangesteld,
+  aangeduid, kiest, geïnstalleerd, plaatsnemen]
+nominating: [voorgedragen, voorgesteld, kandida*, (stelt|stellen) zich, (meldt|melden) zich]
+notElected: ['niet [*] (herkiesbaar|gekozen|herkozen|benoemd)', aftredend*, (treedt|treden|trad) af, ontslag, '*dank*']
+offices: [
+  '[#e|eerste|tweede|vice|plaatsvervangend|algemeen] [-] (*voorzitter|secretaris|penningmeester|*lid|*leden|notulist*|wethouder*|griffier|*vertegenwoordiger*|commissaris*|stemopnemer*)',
+  bestuur, '*commissie']
+respectively: [respectievelijk]
+prepositions: [van, voor, in, bij, uit]
+othersAfter: [(voorgedragen|voorgesteld) door, in plaats van, (opvolger|voordracht|voorstel|vertrek) van, vanuit,
+  vervangt]
+othersBefore: [(stelt voor|draagt|dankt|bedankt|opent), '(krijgt|kreeg) # stem*']

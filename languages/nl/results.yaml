@@ -1,0 +1,30 @@
+# Dutch: results of motions. The keys are described in extractors/languages/result-words.ts.
+parts:
+  motion: (voorstel|motie|amendement)
+  thus: '[daarmee|hiermee|dus|derhalve|daardoor]'
+rulings:
+  - unseconded: [<motion> (kreeg|krijgt|vindt|vond) (geen|onvoldoende) steun,
+      <motion> (wordt|werd) niet (gesteund|ondersteund)]
+  - short: [(haalt|haalde|behaalt|behaalde|kreeg|krijgt) <thus> (niet|geen) … *meerderheid,
+      '*meerderheid … niet (gehaald|behaald|bereikt)', (haalt|haalde|behaalde) … *meerderheid niet]
+  - casting-against: [(doorslaggevende|beslissende) stem … tegen]
+  - lost: [meerderheid (stemt|stemde) tegen, <motion> (is|werd|wordt) <thus> (verworpen|niet aangenomen),
+      (is|werd|wordt) (het|de) <motion> verworpen, <motion> (haalt|haalde) het <thus> niet]
+  - withdrawn: [<motion> (is|werd|wordt) ingetrokken]
+  - casting-for: [(doorslaggevende|beslissende) stem voor]
+thresholds:
+  - 2/3: [(vereiste|benodigde) (twee derde|2/3), '(tweederde|twee derde|2/3) [-] (meerderheid)']
+  - 3/4: [(vereiste|benodigde) (drie vierde|3/4), '(drievierde|drie vierde|3/4) [-] (meerderheid)']
+amendments: [amendement*, tegenvoorstel*]
+conditions: [indien, tenzij]
+negations: [niet, nooit]
+operative: [wordt, worden, zal, zullen, moet, te (*en|gaan), (*raad|bestuur|college|vergadering) *t,
+  (we|wij) (*en|gaan)]
+operativeOpenings: ['*t (de|het|een)', dat, om, ja, ok, 'artikel #']
+itemWords: [punt, punten, agendapunt*]
+through: [tot en met, t/m, tot]
+except: [behalve, met uitzondering van, uitgezonderd]
+pulled: [afzonderlijk, bespreekstuk, afgevoerd]
+disagreement: [verdeeld, geen overeenstemming]
+addressed: [commissie adviseert (de|het) (*raad|college)]
+past: [werd, werden]

@@ -1,0 +1,43 @@
+# Norwegian: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+ambiguous: [lukket, lukka, gradert]
+itemMarkers: [(lukket|lukka|fortrolig) sak, b-sak]
+markers: [konfidensielt, taushetsbelagt, skjermet sak]
+closedParts: [(lukket|lukka|lukkede) (del|møte|saker|*protokoll|møtebok), b-saker, b-protokoll,
+  saker unntatt offentlighet]
+openParts: [(åpen|åpent|åpne|open|ope|opne|offentlig|offentlige) (del|møte|saker)]
+mentions: ['(kun|bare) (til|for) intern[t] bruk', (saken|saka|vedtaket) (publiseres|offentliggjøres) ikke,
+  (møtet|dørene) var (lukket|lukka|stengt), (lukkede|lukka|stengte|stengde) dører, (lukket|lukka) (møte|del),
+  '(unntatt|untatt|unnateke|unnateken|unntas|unnatatt) [fra|frå] (offentl*|innsyn)', u.off,
+  (offl|offl.|ofl.|offentleglova|offentlighetsloven) § 13,
+  (saken|saka) (er|var) (taushetsbelagt|konfidensiell|fortrolig), underlagt (taushetsplikt|teieplikt),
+  '(unnt|unt|unntatt|unntas|unnateke)[.] [fra|frå] (off|offentl*)', (u.off|u. off|u/off|uoff|u.offl|u.ofl),
+  ikk(e|je) off.,
+  '(offl|ofl|offlv|offentl|off.l|offvl|offentleglov*|offentlighetslov*|offentlighetsl)[.] [§|§§|paragraf] (5|12|13|14|15|18|23|24|25|26)[a]',
+  '(fvl|fvtl|forvl|forv.l|fv.l|forvaltningslov*)[.] [§|§§|paragraf] 13[a]',
+  (§|paragraf) 13 … (offentleglov*|offentlighetslov*|forvaltningslov*),
+  '(kommunelov*|koml|kl)[.] § 11-5 (andre|annet|tredje|2.|3.)',
+  (drøft*|behandl*|handsam*|diskuter*|konferer*|rådfør*) … (i enerom|konfidensielt|uten (publikum|tilhørere)|utan (publikum|tilhøyrarar)),
+  (taushetsbelagte|teiepliktige) opplysning*]
+recesses: [
+  trakk seg tilbake … (drøft*|rådslå*|rådfør*|konferer*|behandl*|diskuter*) … (i enerom|fortrolig|konfidensielt|internt|advokat*),
+  (pause|avbrutt|avbrote) … (i enerom|fortrolig* (drøft*|samtale*|rådslag*))]
+returns: [kom tilbake, vendte tilbake, gjenoppt*, fortsatte]
+wholeDocument: [(protokollen|møteboka|referatet) er (unntatt|konfidensiel*|fortrolig)]
+closing: [(publikum|tilhørerne|tilhøyrarane|pressen) … (forlot|forlate|forlét) (*salen|møte*|*rommet),
+  (ble|vart|blei) dørene (lukket|lukka|stengt), (åpne|offentlige) del* … avsluttet,
+  (fortsatte|fortsetter) (uten (publikum|tilhørere)|(for|bak) lukkede dører),
+  '(møtet|dørene) (ble|vart|blei|blir) [deretter|så|vedtatt] (lukket|lukka|stengt|stengde)',
+  (ble|vart|blei) møtet (lukket|lukka), møtet lukkes, (lukke|lukket|lukka|lukking av) møtet]
+reopening: [
+  '(møtet|dørene) (ble|vart|blei) [deretter|så|igjen] (gjenåpnet|åpnet|opna) (igjen|att|for publikum|for offentligheten)',
+  møtet (ble|vart|blei) (gjenåpnet|gjenopna), dørene (ble|vart|blei) (åpnet|opna), møtet fortsatte for åpne dører]
+hypothetical: [ikke, ikkje, dersom, skal]
+following: [(følgende|følgjande|neste|resterende|øvrige) … sak*, resten av, deretter]
+thisItem: [denne (saken|saka|sak), 'saken[s]', saka]
+exceptions: [ingen saker unntatt offentlighet]
+itemWords: [sak, sakene, saker, ps]
+rangeWords: [til]
+idLabels: [fødselsn*, fødsels-nr, fnr, f.nr, d-nummer, pers.nr, passnummer]
+phoneLabels: [tlf, telefon*, mobil, mobilnr, mobilnummer, mob]
+phoneCountries: ['no']
+genitives: []

@@ -1,0 +1,20 @@
+# Norwegian: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [møte, referat, protokoll, saksliste, dagsorden, sak, vedlegg, vedtak, vedta, vedtatt, godkjenne, godkjent,
+  godkjenning, enstemmig, innstilling, forslag, foreslå, foreslo, stemme, votering, avstemning, orientering, behandle,
+  behandling, merknad, spørsmål, svar, eventuelt, leder, styre, utvalg, medlem, generalforsamling, forening, kommune,
+  rådmann, ta, tas, tatt, gjøre, gi, gis, komme, få, får, ønske, mulig, samt, bør, må, ny, nye, nytt, flere, mer, andre,
+  første, siste, neste, følgende, vedrørende, derfor, stor, god, del, år, dag, tid, gang, forbindelse, forhold, henhold,
+  kroner, to, tre, fire, fem, valgt, fremmet, under]
+meetings: [møte, møtet]
+assemblies: [forsamling]
+qualifiers: [ordinær, ordinært, ekstraordinær, ekstraordinært, årlig, konstituerende]
+fillers: [den, det, i, for, av, og, as, asa]
+neutral: []
+bodies: [utvalg, utval, råd, nemnd, gruppe, komite, styre]
+organizations: [forening, sameie, borettslag, kommune]
+derivations: [ering, ere, ning, ing, else]
+compoundParts: [vei, veg, sti, bro, bru, hall, hus, bad, torg, park, plan, skole, plass, bygg]
+resumed: [gjenopptatt, gjenopptakelse, fornyet, fortsatt, utsatt, behandling, sluttbehandling, endelig]
+parties: [arbeiderpartiet=arbeidarpartiet=a=ap, høyre=høgre=h, fremskrittspartiet=framstegspartiet=frp,
+  senterpartiet=sp, sosialistisk-venstreparti=sv, venstre=v, kristelig-folkeparti=kristeleg-folkeparti=krf,
+  miljøpartiet-de-grønne=mdg, rødt=raudt=r]

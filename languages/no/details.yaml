@@ -1,0 +1,48 @@
+# Norwegian: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: ['*innstilling*', '*tilråding*', som (innstilt|tilrådd|anbefalt), forslag til vedtak,
+  (rådmannens|kommunedirektørens) forslag]
+motions: ['*forslag*', '*framlegg*', som foreslått]
+following: [følgende, følgjande, nedenfor]
+moving: [foreslo, foreslår, foreslås, (fremmet|fremmer|fremja|fremsatte|satte fram|la fram) … (*forslag*|*framlegg*),
+  'forslag [#] (om|:)', innstiller]
+substance: [at, om, å]
+points: ['*punkt', '*punktene', '*punkta', pkt., pkt]
+reasons: [motivering, begrunnelse, grunngjeving, forslagsstiller]
+amounts:
+  expenditure: ['*bevilgning*', bevilge*, '*løyv*', avsette*, avsatt, sette* av, '*tilskudd*', '*tilskot*', '*støtte*',
+    innvilge*, tildele*, '*utgift*', '*kjøp', kjøpe*, anskaffe*, donere*, bruke*, '*ramme på', tilbud*, koste*,
+    '*kostnad*', honorar*, dekke, spons*, inntil, gave*]
+  income: ['*inntekt*', salg*, selge*, tilskudd fra, lån, låneopptak*]
+  fee: ['*kontingent*', '*gebyr*', '*avgift*', '*sats', '*satsen', '*leie', '*leien', egenandel*, '*billett*',
+    depositum, medlemskap*]
+  other: ['*resultat*', overskudd*, underskudd*, egenkapital*, saldo*, balanse*, overfør*, mindreforbruk*, merforbruk*,
+    reduser*, garanti*, regnskap*]
+payments: [regning, regningen, regninger, faktura*, utbetal*, refunder*, utlegg*]
+offers: [tilbudet, søknaden, beløpet, søknadssummen]
+breakdown: [fordelt, fordeles, herav, hvorav, finansier*, dekkes (av|ved|fra|over), tas fra]
+rates: [(pr.|pr|per|/) (medlem|person|husstand|time|tonn|stk|barn|elev|deltaker|semester)]
+former: [fra, frå, i stedet for, over, under, mot]
+sharedSigns: ['$', dollar]
+regions: {}
+opposing: [(ba om|ønsket) … (protokolltilførsel|protokollført|protokollert),
+  (kunne|kan) (ikke|ikkje) (tiltre|godkjenne|støtte|anbefale|slutte|gå inn for), (tok|tar) (forbehold|dissens),
+  (stemte|stemmer|røysta|røyster) (mot|imot|i mot), dissenterte, (var|er) imot]
+opposedBy: ['(mot|imot) (stemte|stemmer|røysta) [#] [:]', 'mot # (stemme|stemmer|røyst|røyster) (\(|:|avgitt av|fra)',
+  dissens (fra|frå), 'mindretall* (\(|bestående av)']
+groups: ['*gruppe', '*gruppen', '*gruppa', '*parti', '*partiet', '*lista', '*listen']
+parties: [arbeiderpartiet, ap, høyre, høgre, frp, senterpartiet, sp, sv, krf, venstre, rødt, raudt, mdg, miljøpartiet*,
+  '*folkeparti']
+genitive: s
+electing: ['[gjen|ny|inn|att]valgt', '[gjen|ny|inn]valgte', '[gjen]velges', velger, '[att]vald', valde, valt, oppnevn*,
+  oppnemn*, utpek*, utnevn*, gjenvalg, konstituer*, ved akklamasjon, fortsetter som]
+nominating: [foreslo, foreslår, foreslått, foreslås, stiller, stilte, (meldte|melder) seg, kandidat*, innstil*,
+  nominer*]
+notElected: ['(ikke|ikkje) [*] [gjen](valg|valgt|vald)', (stiller|stilte|ønsker) (ikke|ikkje), på valg,
+  (trakk|trekker) seg, går av, avtroppende, takke*]
+offices: [
+  '[#.|første|andre|organisatorisk|politisk] (*leder|*leiar|*formann|*ordfører|*ordførar|ordstyrer*|dirigent*|referent*|*sekretær|kasserer|*revisor|*revisorer|vara|vara(medlem|representant)*|*medlem|*medlemmer|*representant|*representanter|tellekorps*|protokollunder*|parafer*|protokollvitne*|*ansvarlig|*ansvarlige|*sjef|delegat*)',
+  styret, '*utvalg', '*utvalget', '*komite', '*komiteen', '*komité', '*komitéen']
+respectively: [henholdsvis, hhv.]
+prepositions: [av, for, i, på, hos, til]
+othersAfter: [(foreslått|innstilt|nominert) av, i stedet for, etter, erstatter, sammen med, fra, frå]
+othersBefore: [(foreslo|foreslår|nominerer|nominerte|takket|orienterte), 'fikk # stemme*']

@@ -1,0 +1,38 @@
+# Portuguese: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+ambiguous: [reservado, reservada]
+itemMarkers: [(ponto|assunto) (reservado|confidencial|sigiloso)]
+markers: [sigiloso, sigilosa, não público]
+closedParts: [
+  (sessão|reunião|parte|ata|acta) (secreta|reservada|não pública|privada|confidencial|fechada|à porta fechada),
+  (assuntos|pontos) (reservados|confidenciais|sigilosos)]
+openParts: [(sessão|reunião|parte) pública]
+mentions: [apenas para uso interno, (ponto|deliberação) não (é|será) publicad*,
+  (sessão|reunião|discussão) … (fechada|vedada) ao público, porta fechada, portas fechadas,
+  (sessão|reunião) (secreta|reservada|não pública|privada|fechada),
+  (caráter|carácter) (reservado|confidencial|sigiloso), sem a presença (de|do) público, sob sigilo,
+  (é|são) (confidencia*|sigilos*),
+  (deliber*|debat*|trat*|consult*|discut*|reuni*|conferenci*) … (em privado|reservadamente|confidencialmente|de forma (reservada|confidencial|sigilosa)),
+  (isent*|excluíd*) de (publicidade|publicação|divulgação), segredo de justiça,
+  (abrangid*|cobert*|protegid*) (por|pelo) (sigilo|segredo), classificad* como (reservad*|confidencia*|sigilos*)]
+recesses: [(retirou-se|retiraram-se|se retirou) … (em privado|reservadamente|confidencia*|advogad*),
+  (suspensa|suspendeu|interrompida|intervalo) … (em privado|reservadamente|confidencialmente)]
+returns: [regress*, retom*, retorn*, voltou, voltaram]
+wholeDocument: [(esta|a presente) (ata|acta) é (confidencial|reservada|sigilosa)]
+closing: [público (retirou-se|foi convidado a (sair|abandonar)),
+  (continuou|continua|prosseguiu|prossegue) sem … público,
+  (continuou|continua|prosseguiu|prossegue|prosseguir|passou) … (porta fechada|portas fechadas|sessão secreta|sessão reservada),
+  'público (abandonou|deixou|saiu da) [a] sala']
+reopening: [(retomada|reaberta|retomou-se) a (sessão|reunião) pública, (sessão|reunião) pública foi (retomada|reaberta),
+  (sessão|reunião) (voltou a ser pública|foi reaberta ao público), público foi readmitido]
+hypothetical: [não, será, quando]
+following: [(seguinte*|restantes|demais) (ponto*|assunto*), (ponto*|assunto*) (seguinte*|restantes),
+  (resto|restante) da]
+thisItem: [(este|deste|neste) (ponto|assunto)]
+exceptions: [não houve sessão (secreta|reservada)]
+itemWords: [ponto, pontos]
+rangeWords: [a, ao]
+idLabels: [cpf, c.p.f, nif, rg, contribuinte, cartão (de|do) cidadão, bilhete de identidade,
+  identificação (fiscal|civil), passaporte]
+phoneLabels: [tel, telefone*, telemóvel, celular]
+phoneCountries: [pt, br]
+genitives: []

@@ -1,0 +1,17 @@
+# Portuguese: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [sessão, reunião, ata, ordem, dia, pauta, ponto, item, anexo, deliberação, deliberou, decidiu, aprovar,
+  aprovado, aprovação, unanimidade, proposta, voto, votação, favor, contra, abstenção, apresentou, presente, informou,
+  pergunta, assunto, presidente, secretário, conselho, conselheiro, membro, assembleia, associação, senhor, senhora,
+  ser, sendo, ter, fazer, feito, pode, deve, dar, novo, primeiro, segundo, último, seguinte, anterior, cada, assim,
+  ainda, sobre, após, todos, outros, parte, ano, hora, euros, reais, dois, três, quatro, cinco]
+meetings: [reunião, sessão]
+assemblies: [assembleia]
+qualifiers: [ordinária, extraordinária, anual]
+fillers: [os, de, do, da, dos, das, lda, ltda]
+neutral: [geral, municipal]
+bodies: [comissão, comitê, conselho, grupo]
+organizations: [associação, município, condomínio]
+derivations: [agem]
+compoundParts: []
+resumed: [continuação, adiado, adiada, retomada, reapreciação]
+parties: [partido-socialista=ps, partido-social-democrata=psd, bloco-de-esquerda=be, partido-dos-trabalhadores=pt]

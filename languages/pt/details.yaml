@@ -1,0 +1,42 @@
+# Portuguese: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: [parecer, recomendação, recomendações,
+  '(nos termos|de acordo com|conforme) [d]a (proposta|informação)', conforme proposto, proposta de deliberação]
+motions: [proposta, moção, requerimento, emenda]
+following: [seguinte*, abaixo]
+moving: [propõe, propôs, propuseram, propõe-se, proponho, foi proposto, 'proposta [#] :',
+  '(apresentou|apresenta) (a|uma) [seguinte] (proposta|moção)', sugeriu]
+substance: [que, para, sobre, de (*ar|*er|*ir)]
+points: [ponto, pontos, alínea, alíneas, item, itens]
+reasons: [justificação, justificativa, fundamentação]
+amounts:
+  expenditure: [despesa*, subsídio*, apoio*, atribu*, conced*, adjudic*, compra*, aquisi*, adquirir, pagar, gast*,
+    destin*, doar, custo*, contrat*, verba*, comparticipa*, aporte*, reembols*, teto, orçamento de]
+  income: [receita*, venda*, vender, aliena*, empréstimo*, arrecad*]
+  fee: [quota*, cota*, taxa*, tarifa*, mensalidade*, anuidade*, renda, aluguel, joia, ingresso*, multa*, caução]
+  other: [saldo*, superávit, défice, déficit, resultado*, lucro*, prejuízo*, balanço*, património, capital, caixa]
+payments: [fatura*, factura*, pagamento*]
+offers: [o orçamento apresentado, a (despesa|fatura)]
+breakdown: [dos quais, das quais, distribuíd*, repartid*, financiad*]
+rates: [(por|/) (pessoa|sócio|associado|membro|hora|aluno|habitante)]
+former: [em vez de, ao invés de, mais de, menos de]
+sharedSigns: ['$', dólares]
+regions: {}
+opposing: [(vota|votam|votou|votaram|votando) contra, (opôs-se|opuseram-se|se opôs), (votou|votaram) vencid*,
+  (manifestou-se|manifestaram-se) contra]
+opposedBy: ['voto* contra [:] [#] (do|da|dos|das|de|\(|:)', voto* contrário* (do|da|dos|das|de),
+  'contra [:] [#] (\(|:)', '(votou|votaram) contra [:]', 'voto* [de] vencido* (do|da|de)']
+groups: [grupo, grupos, partido, bancada, coligação]
+parties: [ps, psd, cds*, cdu, pcp, be, chega, il, pan, pt, psdb, mdb, psol]
+genitive: null
+electing: ['[re]eleit(o|a|os|as)', '[re]eleg(er|eu|e|eram)', nome(ar|ou|ia|ado|ada|ados|adas),
+  design(ar|ou|ado|ada|ados|adas), indicad*, escolhid*, empossad*, reconduzid*, posse]
+nominating: [propôs, propost*, candidat*, indicou, se ofereceu]
+notElected: ['não [foi|foram] [re]eleit*', renunci*, demit*, cessante*, agradec*]
+offices: [
+  '[#º|primeiro|primeira|segundo|segunda|vice|diretor|diretora] [-] (president(e|a)|secretári(o|a|os)|tesoureir*|vogal|vogais|diretor*|director*|representante*|conselheir*|delegad*|coordenador*|suplente*|titular*|membro*|relator*) [geral|financeir*|administrativ*|suplente*|titular*]',
+  conselho fiscal, direção, diretoria]
+respectively: [respetivamente, respectivamente]
+prepositions: [de, do, da, para, em, 'no', na]
+othersAfter: [(proposto|proposta|indicado|indicada) (por|pelo|pela), '(substituição|lugar) (a|ao|à|de|do|da) [*]',
+  proposta (de|do|da)]
+othersBefore: [(propôs|propõe|indicou|nomeou|agradeceu), '(obteve|recebeu) # voto*']

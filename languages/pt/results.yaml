@@ -1,0 +1,29 @@
+# Portuguese: results of motions. The keys are described in extractors/languages/result-words.ts.
+parts:
+  motion: (proposta|moção|emenda)
+  thus: '[assim|portanto]'
+rulings:
+  - unseconded: [<motion> não foi (secundada|apoiada), ninguém (secundou|apoiou),
+      <motion> não (teve|obteve|recebeu) apoio]
+  - short: ['não [foi|se|tendo] (obt*|alcanç*|ating*|reun*) … (maioria|dois terços)',
+      maioria … não foi (atingida|alcançada|obtida)]
+  - casting-against: [voto de (qualidade|minerva|desempate) … contra]
+  - lost: [maioria (vota|votou) contra, <motion> (foi|é|ficou) <thus> (rejeitada|reprovada|chumbada),
+      <motion> (caiu|não passou)]
+  - withdrawn: [<motion> foi retirada]
+  - casting-for: [voto de (qualidade|minerva|desempate) … a favor]
+thresholds:
+  - 2/3: [(exige|necessários) (dois terços|2/3), maioria de (dois terços|2/3)]
+  - 3/4: [(exige|necessários) (três quartos|3/4), maioria de (três quartos|3/4)]
+amendments: [emenda*, contraproposta, proposta de alteração]
+conditions: [caso, a menos que]
+negations: [não, nunca]
+operative: ['*rá', '*rão', deve, fica, (*ar|*er|*ir) (o|a|os|as|ao|um|uma|que)]
+operativeOpenings: [que, '*ar', '*er', '*ir']
+itemWords: [ponto, pontos, item, itens]
+through: [ao, a, até]
+except: [exceto, excepto, salvo, (com|à) exceção]
+pulled: [em separado, retirad*, destaque]
+disagreement: [dividid*, desacordo]
+addressed: [(propor|recomenda) à assembleia]
+past: [foi, foram, aprovou]

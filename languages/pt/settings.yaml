@@ -1,0 +1,13 @@
+# Portuguese. The keys are described in extractors/languages/settings.ts.
+name: Portuguese
+rank: 10
+iso6392: por
+omissionLabel: Omitido
+ocr:
+  model: por
+  fraktur: false
+search:
+  stemmer: portuguese
+  openSearchAnalyzer: portuguese
+  meilisearchLocale: por
+  groupsDigitsWithSpaces: false

@@ -1,0 +1,37 @@
+# Swedish: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+ambiguous: ['hemlig[t]', stängt, slutet]
+itemMarkers: [sekretessärende, (sekretessbelagt|slutet|stängt) ärende]
+markers: [konfidentiell, 'hemlig[t]', ej offentligt]
+closedParts: [
+  (sluten|slutet|slutna|stängd|stängt|stängda|sekretessbelagd|sekretessbelagt|sekretessbelagda) (del|sammanträde|möte|ärenden|protokoll),
+  sekretessärenden, sekretessprotokoll, (ej|icke) offentlig del]
+openParts: [(öppen|öppet|öppna|offentlig|offentligt|offentliga) (del|sammanträde|möte|ärenden)]
+mentions: [endast för internt bruk, (paragrafen|ärendet|beslutet) (publiceras|offentliggörs) (inte|ej),
+  dörrarna … stängda, (mötet|sammanträdet) (var|är) (slutet|stängt), (stängda|lyckta|slutna) dörrar,
+  (slutet|stängt) (sammanträde|möte), sekretessbel*, (omfattas av|under|med) sekretess, sekretess (enligt|gäller|råder),
+  (ärendet|paragrafen|beslutet) är (hemlig*|konfidentiel*|inte offentlig*),
+  (överlade|överlägg*|diskuter*|behandl*|samråd*) … (i enrum|konfidentiellt|utan åhörare|utan allmänhet*),
+  '# kap[.] # [a|b] (§|§§) [i] (osl|offentlighets- och sekretesslag*)',
+  '(osl|offentlighets- och sekretesslagen) (# kap|#:#)', '(sekr|sekretess)[.] (enl|jml)',
+  sekretess(markerad|markerat|skyddad|skyddat), undanta* från (offentlighet*|publicering)]
+recesses: [
+  drog sig tillbaka … (överlägg*|överlade|samråd*|diskuter*|rådgör*) … (enskilt|i enrum|konfidentiellt|advokat*|jurist*),
+  (ajourner*|paus) … (enskild* överläggning*|i enrum|överlägga enskilt)]
+returns: [återvände, kom tillbaka, återuppt*, fortsatte]
+wholeDocument: [protokollet (är sekretessbelagt|är konfidentiellt|omfattas av sekretess)]
+closing: ['(allmänheten|åhörarna) (ombads|ombeds|uppmanades) [att] lämna', stängdes dörrarna,
+  (öppna|offentliga) del* … (avslutades|avslutas), (fortsatte|fortsätter) utan (åhörare|allmänhet*),
+  dörrarna (stängdes|stängs), (stänga|stängde) dörrarna, (sammanträdet|mötet) (stängdes|stängs) för allmänheten,
+  (fortsatte|fortsätter) … (stängda|lyckta) dörrar, (allmänheten|åhörarna) (lämnade|fick lämna)]
+reopening: [dörrarna öppnades, (sammanträdet|mötet) öppnades (åter|igen|för allmänheten),
+  (fortsatte|återupptogs) … öppna dörrar]
+hypothetical: [inte, ej, ska, innan]
+following: [(följande|återstående|resterande|nästa|övriga) … (ärende*|punkt*|paragraf*), resten av, därefter]
+thisItem: [detta ärende, denna (punkt|paragraf), 'ärendet[s]']
+exceptions: [inga (sekretessärenden|sekretessbelagda ärenden)]
+itemWords: [ärende, ärendena, punkt*]
+rangeWords: [till]
+idLabels: [personnum*, personnr, pnr, p-nr, samordningsnum*, personbeteckning*]
+phoneLabels: [tel, tfn, telefon*, mobil, mobilnr, mobilnummer]
+phoneCountries: [se, fi]
+genitives: []

@@ -1,0 +1,19 @@
+# Swedish: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+common: [möte, sammanträde, protokoll, dagordning, punkt, ärende, bilaga, beslut, besluta, beslutade, godkänna,
+  godkänner, godkändes, godkännande, enhälligt, förslag, föreslå, föreslår, yrkar, yrkande, bifall, rösta, omröstning,
+  information, informerade, fråga, svar, övrigt, övriga, ordförande, styrelse, nämnd, ledamot, medlem, stämma, förening,
+  kommun, ta, tar, göra, ge, komma, kommer, få, får, finns, ska, skall, samt, bör, måste, ny, nya, nytt, flera, mer,
+  andra, första, senaste, nästa, följande, gällande, angående, enligt, även, också, därför, stor, god, del, år, dag,
+  tid, gång, kronor, dnr, två, tre, fyra, fem, valdes]
+meetings: [möte, mötet, sammanträde]
+assemblies: [stämma]
+qualifiers: [ordinarie, extra, konstituerande, årlig]
+fillers: [den, i, för, av, och, ab]
+neutral: []
+bodies: [utskott, nämnd, råd, grupp, styrelse]
+organizations: [förening, bostadsrättsförening, samfällighetsförening, kommun]
+derivations: [ering, era, ning, ande]
+compoundParts: [väg, stig, bro, hall, hus, bad, torg, park, plan, skola, plats, gata]
+resumed: [återupptaget, återremitterat, återremiss, bordlagt, bordlagd, fortsatt, förnyad, behandling]
+parties: [socialdemokraterna=s, moderaterna=m, centerpartiet=c, liberalerna=l, vänsterpartiet=v, miljöpartiet=mp,
+  kristdemokraterna=kd, sverigedemokraterna=sd, svenska-folkpartiet=sfp]

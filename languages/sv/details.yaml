@@ -1,0 +1,48 @@
+# Swedish: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+recommendations: ['enligt [*] [*] [*] (förslag*|beslutsförslag*)', 'i enlighet med [*] [*] [*] förslag*',
+  (*styrelsens|*utskottets|*förvaltningens|*nämndens|*beredningens|*direktörens|*chefens) förslag*, '*beslutsförslag*',
+  förslag* till beslut, att-sats*]
+motions: ['*förslag*', motion, motionen, proposition, propositionen, '*yrkande*']
+following: [följande, nedan*]
+moving: [föreslår, föreslog, föreslås, yrkar, yrkade, yrkas, 'förslag [#] (om|:|att)', äskar]
+substance: [att, om]
+points: ['*punkt', '*punkterna', '*punkten', att-sats, att-satserna, p.]
+reasons: [beredning, motivering*, bakgrund]
+amounts:
+  expenditure: [bevilja*, anslå*, '*anslag*', avsätt*, avsatt*, bidrag, bidraget, '*bidrag (på|om|med)', '*utgift*',
+    '*köp', köpa*, köper, inköp*, donera*, skänka, '*kostnad*', kosta*, offert*, äska*, äskning*, '*arvode*', arvoden*,
+    ersätt*, betala*, lägga, budget (på|om), spons*, stöd*, upp till, tilldela*, bekosta*]
+  income: ['*intäkt*', '*inkomst', '*inkomster', försäljning*, sälja*, bidrag från, lån, låna]
+  fee: ['*avgift*', '*taxa*', '*hyra', '*hyran', '*hyror*', medlemskap*, uttaxer*, utdebiter*, '*biljett*', deposition*]
+  other: ['*resultat*', överskott*, underskott*, vinst*, förlust*, balans*, ny räkning, års räkning, disponera*,
+    eget kapital, saldo*, överför*, borgen*, '*basbelopp*', prisnivå, budgetpost*]
+payments: [faktura*, fakturor*, räkningar*, utbetal*, utlägg*]
+offers: [offerten, anbudet, ansökan, äskandet, äskningen, beloppet]
+breakdown: [fördelat, fördelas, varav, finansiera*, tas (ur|från)]
+rates: [(per|/) (medlem|person|hushåll|fastighet|lägenhet|timme|andel|styck|st|termin|möte|sammanträde)]
+former: [från, i stället för, istället för, över, under]
+sharedSigns: ['$', dollar]
+regions: {}
+opposing: [(reserverar|reserverade) sig,
+  '(anmäler|anmälde|lämnar|lämnade) [en] [skriftlig|muntlig|blank] (reservation|avvikande mening)',
+  (röstade|röstar) (mot|emot|nej), (var|är) emot, (motsätter|motsatte) sig]
+opposedBy: [(reserverar|reserverade) sig, 'reservation* [mot beslutet] [anmäls|anmäldes|lämnas|lämnades] (från|av|:)',
+  '(nej|emot) (röstar|röstade) [:]', 'nej-röster [#] :']
+groups: ['*gruppen', '*grupp', ledamöter, ledamöterna, '*parti', '*partiet']
+parties: [socialdemokraterna, moderaterna, sverigedemokraterna, centerpartiet, vänsterpartiet, kristdemokraterna,
+  liberalerna, miljöpartiet, folkpartiet]
+genitive: s
+electing: ['[om|ny|in|fyllnads](vald|valda|valde|valdes|valts|väljs|väljes|väljer|välja)', utse, utser, utses, utsågs,
+  utsåg, utsedd*, omval, nyval, utnämn*, (fortsätter|kvarstår) som]
+nominating: [föreslår, föreslog, föreslås, föreslogs, förslag*, nominer*, kandid*, ställer upp]
+notElected: ['(inte|ej) [*] [om](val|vald|valda)', avgår, avgick, avgående, avböj*, avsäg*, entledig*, tacka*, kvarstår,
+  sitter kvar, '(vald|valda) [till] (19##|20##)']
+offices: [
+  '[#:e|förste|andre|vice|ordinarie] [vice] (*ordförande|*ordföranden|*sekreterare|*protokollförare|protokollförande|*justerare*|*justerings(man|män|person|personer)|*rösträknare|kassör|*revisor|*revisorer|*suppleant|*suppleanter|*ledamot|*ledamöter|ersättare|*representant|*representanter|ombud|sammankallande|*ansvarig|*ansvariga|*mästare|firmatecknare|*chef)',
+  justera, valberedning*, styrelse, styrelsen]
+respectively: [respektive]
+prepositions: [av, för, i, på, hos, till]
+othersAfter: [(föreslagen|nominerad|nominerade|föreslås) av, i stället för, istället för, efter, ersätter, från, vid,
+  jämte, tillsammans med, entlediga]
+othersBefore: [(föreslår|föreslog|nominerar|nominerade|yrkar|yrkade|valde|utsåg|tackade|öppnade|förklarade),
+  'fick # röst*']

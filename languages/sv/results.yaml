@@ -1,0 +1,32 @@
+# Swedish: results of motions. The keys are described in extractors/languages/result-words.ts.
+parts:
+  motion: (*förslaget|yrkandet|motionen)
+  thus: '[därmed|därför|således|alltså|därefter]'
+rulings:
+  - unseconded: [<motion> (fick|vann) (inget|inte) (stöd|understöd|gehör), ingen understödde, brist på understöd]
+  - short: ['(samlade|vann|kunde) <thus> (inte|ingen) [samla|få] majoritet',
+      (fick|uppnådde|nådde|erhöll) <thus> (inte|ej) … majoritet*, majoritet* … (uppnåddes|nåddes) (inte|ej),
+      majoritet* (inte|ej) uppnåddes]
+  - casting-against: [utslagsröst* (mot|emot|för avslag), föll … utslagsröst]
+  - lost: [majoritet* (röstade|röstar) (emot|mot|nej till) att, (vann|vinner|fick|får) (inte|ej|inget) bifall,
+      <motion> (om|att) … (föll|vann inte|fick inte stöd), <motion> <thus> (föll|faller|röstades ned|röstades ner),
+      (föll|faller) <motion>, <motion> (har|hade) <thus> fallit]
+  - withdrawn: [(drog|drar) tillbaka sitt (*förslag|*yrkande), (återtog|återtar) sitt (*förslag|*yrkande),
+      <motion> (drogs <thus> tillbaka|återtogs)]
+  - casting-for: [utslagsröst* … (bifölls|antogs|godkändes), utslagsröst* för]
+thresholds:
+  - 2/3: [(erforderliga|kräver|krävs) (två tredjedelar|2/3), '(två tredjedel*|2/3) [-] (majoritet)']
+  - 3/4: [(erforderliga|kräver|krävs) (tre fjärdedelar|3/4), '(tre fjärdedel*|3/4) [-] (majoritet)']
+amendments: [ändringsförslag*, ändringsyrkande*, tilläggsyrkande*, motförslag*]
+conditions: [ifall, såvida]
+negations: [inte, ej, aldrig]
+operative: [ska, skall, får, ges, '*as', '*s (till|med|enligt|från|in|ut|av|på)',
+  (vi|*nämnden|*styrelsen|*fullmäktige|*utskottet|mötet) (*ar|*er)]
+operativeOpenings: [att, ja, ok, '* [*] (*ar|*er)']
+itemWords: [punkt, punkterna, ärende, ärendena, '§§', '§']
+through: [till och med, till]
+except: [utom, förutom, med undantag (av|för)]
+pulled: [separat, lyftes ut, utgick]
+disagreement: [oenig*, delade meningar]
+addressed: ['(*styrelsen|*nämnden|*utskottet) föreslår [att] (*fullmäktige|*styrelsen)']
+past: ['*des', antogs, bifölls, beslutade]
