@@ -1,4 +1,4 @@
-// The test projects, selected by file name; see docs/testing.md.
+// The test projects, selected by file name; see docs/architecture.md#tests.
 import { defineConfig } from 'vitest/config';
 
 const slow = 'tests/**/*.slow.test.ts';

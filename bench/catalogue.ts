@@ -1,6 +1,6 @@
 // A number of items to a table of how fast a catalogue is built, updated and searched.
 //
-//   node bench/catalogue.ts [ITEMS]     (without ITEMS: 200,000)
+//   npx node bench/catalogue.ts [ITEMS]     (without ITEMS: 200,000)
 import { mkdtemp, rm, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,8 +1,8 @@
 // Accuracy, CPU time and memory of both OCR engines on synthetic scans, against the bare `tesseract` program (Linux).
 //
-//   node bench/ocr.ts [--seeds 2]                     30 pages per seed
-//   node bench/ocr.ts --pages 300 [--engine native]   memory during one long scan
-//   node bench/ocr.ts --text minutes.pdf --scan scan.pdf --language dan
+//   npx node bench/ocr.ts [--seeds 2]                     30 pages per seed
+//   npx node bench/ocr.ts --pages 300 [--engine native]   memory during one long scan
+//   npx node bench/ocr.ts --text minutes.pdf --scan scan.pdf --language dan
 //                                                     error rates on a scan whose pages also exist as text
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';

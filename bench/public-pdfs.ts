@@ -1,4 +1,4 @@
-// Measures the size and time of rebuilt pages for the documents of a store: node bench/public-pdfs.ts STORE
+// Measures the size and time of rebuilt pages for the documents of a store: npx node bench/public-pdfs.ts STORE
 import { openPublicPdfs } from '../pipeline/public/pdf/public-pdf.ts';
 import { readPublicView } from '../pipeline/public/view.ts';
 import { currentRecords, readRecord } from '../pipeline/records/repository.ts';

@@ -1,6 +1,6 @@
 // Two stores into the word whether they hold the same objects, byte by byte; run logs, which alone know times, aside.
 //
-//   node bench/same-objects.ts s3://minutes ./store
+//   npx node bench/same-objects.ts s3://minutes ./store
 import { createHash } from 'node:crypto';
 import { openStore } from '../pipeline/store/address.ts';
 import type { Store } from '../pipeline/store/store.ts';

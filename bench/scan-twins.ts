@@ -1,7 +1,7 @@
 // Minutes drawn at random, as text and as a bad scan of the same pages → what both records have of the gold, by group.
 //
-//   node bench/scan-twins.ts --count 40 --folder twins/     PDFs and gold records stay in the folder
-//   node bench/scan-twins.ts --count 40 --misses            every disagreement of the scans with gold, too
+//   npx node bench/scan-twins.ts --count 40 --folder twins/     PDFs and gold records stay in the folder
+//   npx node bench/scan-twins.ts --count 40 --misses            every disagreement of the scans with gold, too
 import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// Generates docs/questions.md by running the example queries: `npm run build && node docs/questions.ts --write`.
+// Generates docs/questions.md by running the example queries: `npm run build && npx node docs/questions.ts --write`.
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
@@ -146,7 +146,7 @@ in [catalogue.md](catalogue.md). \`body_name\` covers all spellings of a body. I
 \`body_id\` instead.
 
 The results are for the [minutes of a synthetic town](../fixtures/town): five meetings and a draft. A test imports them as PDFs and
-compares each result with the answer in their text. \`node docs/questions.ts --write\` generates this page.`;
+compares each result with the answer in their text. \`npx node docs/questions.ts --write\` generates this page.`;
 
 /** Renders the page from the catalogue of the town. */
 export function questionsPage(catalogue: string): string {

@@ -1,6 +1,6 @@
 // Reports which pages of a folder need OCR, and the agreement with the model-labelled list.
 //
-//     node evaluation/page-judgements-run.ts ../shared/corpus
+//     npx node evaluation/page-judgements-run.ts ../shared/corpus
 import process from 'node:process';
 import {
   type Agreement,

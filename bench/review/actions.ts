@@ -1,5 +1,5 @@
 // Counts the actions that correct labelled minutes, without and with the one-key commands. It prints only totals.
-//   node bench/review/actions.ts FOLDER [PAGE_CACHE]
+//   npx node bench/review/actions.ts FOLDER [PAGE_CACHE]
 import path from 'node:path';
 import { factsOf } from '../../apps/review/document/facts/facts.ts';
 import { withGaps } from '../../apps/review/document/facts/gaps.ts';

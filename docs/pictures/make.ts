@@ -1,4 +1,4 @@
-// Takes the README's screenshot of the review app, with synthetic minutes: node docs/pictures/make.ts (needs chromium)
+// Takes the README's screenshot of the review app, with synthetic minutes: npx node docs/pictures/make.ts (needs chromium)
 import { mkdtempDisposable, readFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// Takes the README's screenshot of a published site, with synthetic minutes: node docs/pictures/site.ts (needs chromium and dist/)
+// Takes the README's screenshot of a published site, with synthetic minutes: npx node docs/pictures/site.ts (needs chromium and dist/)
 import { mkdtempDisposable, readdir } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// The PDF export: a searchable or a public PDF for each meeting. See docs/pdf.md.
+// The PDF export: a searchable or a public PDF for each meeting. See docs/exports.md#searchable-pdfs.
 import type { ExportFormat } from '../format.ts';
 
 export const pdf: ExportFormat = {

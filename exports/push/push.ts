@@ -1,4 +1,4 @@
-// Brings a search index up to date with a store. See docs/push.md.
+// Brings a search index up to date with a store. See docs/exports.md#search-engines.
 import type { Store } from '../../pipeline/store/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { batchesOf } from './batches.ts';

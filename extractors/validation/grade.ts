@@ -1,4 +1,4 @@
-// Estimates the quality of a record and derives its grade. See docs/confidence.md.
+// Estimates the quality of a record and derives its grade. See docs/record.md.
 import type { IssueCode } from '../../schemas/codes.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';
 import { type Missed, qualityFeatures } from '../confidence/quality.ts';

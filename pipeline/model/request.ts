@@ -28,7 +28,7 @@ const { $schema: _dialect, ...schema } = z.toJSONSchema(modelAnswer);
 /** The output limit ends a model that repeats itself. */
 const defaultParameters = { temperature: 0, max_completion_tokens: 12_000 };
 
-/** See docs/assist.md for how these were measured. */
+/** See docs/accuracy.md#language-models for how these were measured. */
 const bytesPerToken = { instructions: 4, document: 3.4 } as const;
 const outputPerDocumentToken = 0.33;
 

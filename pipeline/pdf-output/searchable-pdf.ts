@@ -1,4 +1,4 @@
-// Writes the searchable PDF of a stored meeting: its original with the words of OCR and bookmarks. See docs/pdf.md.
+// Writes the searchable PDF of a stored meeting: its original with the words of OCR and bookmarks. See docs/exports.md#searchable-pdfs.
 import { copyFile } from 'node:fs/promises';
 import * as z from 'zod';
 import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';

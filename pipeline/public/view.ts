@@ -1,4 +1,4 @@
-// The public view of a record, shared by exports, search and the HTTP API. See docs/public.md.
+// The public view of a record, shared by exports, search and the HTTP API. See docs/publishing.md#the-public-view.
 // After a change, raise `publicRules` in catalogue/version.ts so that public catalogues are rebuilt.
 import { closedTextTest, isClosedDocument } from '../../extractors/access/closed-text.ts';
 import { closuresOf } from '../../extractors/access/closures.ts';

@@ -11,7 +11,7 @@ const sectionOf = (name: string): string => reference.split(/^## /m).find((part)
 const commands = program.commands.map((command) => command.name());
 
 describe('the help', () => {
-  it('stands in docs/commands.md as it is printed (node apps/cli/reference.ts --write)', () => {
+  it('stands in docs/commands.md as it is printed (npx node apps/cli/reference.ts --write)', () => {
     expect(fs.readFileSync(path.join(import.meta.dirname, '..', '..', 'docs', 'commands.md'), 'utf8')).toBe(reference);
   });
 

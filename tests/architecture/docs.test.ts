@@ -1,15 +1,15 @@
-// Links in the manual resolve, and its table of limits matches the code.
+// Links in and to the manual resolve, its commands exist, and its table of limits matches the code.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 import { limitDefaults, resolveLimits } from '../../pipeline/config/limit-overrides.ts';
 
-const pages = fs.globSync(['README.md', 'docs/*.md', '{fixtures,models}/*/README.md', 'training/README.md'], {
-  cwd: packageRoot,
-});
+const glob = (...patterns: string[]) => fs.globSync(patterns, { cwd: packageRoot });
+const pages = glob('README.md', 'docs/*.md', '{fixtures,models}/*/README.md', '{languages,training}/README.md');
+const read = (file: string) => fs.readFileSync(path.resolve(packageRoot, file), 'utf8');
 
-const prose = (file: string) => fs.readFileSync(path.resolve(packageRoot, file), 'utf8').replace(/^```.*?^```/gms, '');
+const prose = (file: string) => read(file).replace(/^```.*?^```/gms, '');
 
 /** As GitHub derives them from headings. */
 const anchorsOf = (file: string) =>
@@ -41,6 +41,30 @@ it.each(pages)('%s has no broken link', (page) => {
 it('detects a missing file and a missing anchor', () => {
   const links = ['docs/missing.md', 'docs/configuration.md#missing', '#missing', '#limits'];
   expect(links.filter((link) => resolves('README.md', link))).toEqual(['#limits']);
+});
+
+it('has every page that source code, schemas, scripts and help refer to', () => {
+  const sources = glob(
+    '{apps,bench,catalogue,docs,evaluation,exports,extractors,fixtures,pipeline,scripts,tests,training}/**/*.{ts,tsx}',
+    'languages/*/*.yaml',
+    '{.ci,schemas,scripts}/*',
+    '{*.ts,Dockerfile,compose.yaml,package.json}',
+  ).filter((file) => path.resolve(packageRoot, file) !== import.meta.filename);
+  const references = [...sources, ...pages].flatMap((file) =>
+    Array.from(read(file).matchAll(/\bdocs\/[\w-]+\.md(?:#[\w-]+)?/g), ([link]) => ({ file, link })),
+  );
+  expect(references).toContainEqual({ file: 'index.ts', link: 'docs/library.md' });
+  expect(references.filter(({ link }) => !resolves('README.md', link))).toEqual([]);
+});
+
+it.each(pages)('%s gives only scripts that exist and run on Node.js 20', (page) => {
+  const { scripts } = JSON.parse(read('package.json'));
+  const named = Array.from(read(page).matchAll(/npm run ([\w:-]+)/g), ([, name = '']) => name);
+  expect(named.filter((name) => !(name in scripts))).toEqual([]);
+  // Node.js 20 cannot run TypeScript; `npx node` starts the included Node.js 24.
+  const commands = [...read(page).matchAll(/(npx )?node (?:--\S+ )*([\w/.-]+\.ts)/g)];
+  const broken = commands.filter(([, npx, file = '']) => !npx || !fs.existsSync(path.join(packageRoot, file)));
+  expect(broken.map(([command]) => command)).toEqual([]);
 });
 
 it('links every page from the README', () => {

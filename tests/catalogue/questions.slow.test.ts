@@ -95,7 +95,7 @@ describe('the example queries', () => {
     expect(rowsOf(catalogue, sql).map(Object.values)).toEqual(answer);
   });
 
-  it('are documented with their results (node docs/questions.ts --write)', async () => {
+  it('are documented with their results (npx node docs/questions.ts --write)', async () => {
     const page = await readFile(path.join(import.meta.dirname, '..', '..', 'docs', 'questions.md'), 'utf8');
     expect(page).toBe(questionsPage(catalogue));
   });

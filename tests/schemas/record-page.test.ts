@@ -9,7 +9,7 @@ import { minutesRecord } from '../../schemas/record.ts';
 
 const page = fs.readFileSync(path.join(import.meta.dirname, '..', '..', 'docs', 'record.md'), 'utf8');
 const fenced = (language: string): string =>
-  page.match(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``))?.[1] ?? '';
+  page.match(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\\n\`\`\``))?.[1] ?? '';
 const text = fenced('text');
 const example = minutesRecord.parse(JSON.parse(fenced('json')));
 
@@ -33,6 +33,14 @@ describe('the page on the record', () => {
     ['the organisation', example.meeting.organization, example.meeting.evidence.organization?.[0]],
   ])('shows evidence that re-reads to %s', (_what, printed, evidence) => {
     expect(text.slice(evidence?.start, evidence?.end)).toBe(printed);
+  });
+
+  it('shows only rule names that real records have', () => {
+    const rulesIn = (json: string) => Array.from(json.matchAll(/"rule": "([^"]+)"/g), ([, rule]) => rule);
+    const golden = fs.globSync(path.join(import.meta.dirname, '../../fixtures/golden/*/expected.json'));
+    const real = new Set(golden.flatMap((file) => rulesIn(fs.readFileSync(file, 'utf8'))));
+    expect(rulesIn(page)).toContain('tagger-decision');
+    expect(rulesIn(page).filter((rule) => !real.has(rule))).toEqual([]);
   });
 
   it('speaks of every field', () => {

@@ -1,4 +1,4 @@
-// The default OCR engine: tesseract.js in a worker thread, offline. docs/ocr.md explains which core it loads.
+// The default OCR engine: tesseract.js in a worker thread, offline. docs/architecture.md explains which core it loads.
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// Builds the public PDF of a meeting from images of its pages and the text of its public view. See docs/pdf.md.
+// Builds the public PDF of a meeting from images of its pages and the text of its public view. See docs/publishing.md#public-pdfs.
 import { hash } from 'node:crypto';
 import { closeSync, openSync } from 'node:fs';
 import { copyFile, readFile } from 'node:fs/promises';

@@ -1,6 +1,6 @@
 // Writes the frozen store of the current package version, replacing any earlier one. See fixtures/stores/README.md.
 //
-//   node tests/upgrade/programs/freeze-store.ts
+//   npx node tests/upgrade/programs/freeze-store.ts
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
