@@ -5,7 +5,7 @@
 //   5. Salg af grund
 import type { Item } from '../../schemas/record.ts';
 import { fold } from '../text/folding.ts';
-import { wholeIn } from '../text/phrase.ts';
+import { wholeIn } from '../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';

@@ -5,7 +5,7 @@
 //   PART II - EXEMPT ITEMS         ← closes the following items. Item 2 stays open, unless more text follows here.
 import { perLexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
-import { hasPhrase, phraseBook, wholeIn } from '../text/phrase.ts';
+import { hasPhrase, listMatcher, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
@@ -21,8 +21,8 @@ const metaSentences = 6;
 const resultLength = 32;
 
 const phrases = perLexicon(({ language }) => ({
-  none: phraseBook([[true, language.general.none]]),
-  results: phraseBook([...language.votes.verdicts, ...language.votes.beside]),
+  none: listMatcher(language.general.none),
+  results: phraseMatcher([...language.votes.verdicts, ...language.votes.beside]),
 }));
 
 interface Sentence {

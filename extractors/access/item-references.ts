@@ -3,7 +3,7 @@
 //   Punkt 3, 5 og 7-9 blev behandlet for lukkede døre.
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { fold } from '../text/folding.ts';
-import { findPhrases, wholeIn } from '../text/phrase.ts';
+import { findPhrases, wholeIn } from '../text/phrases/matcher.ts';
 import { accessPhrases } from './phrases.ts';
 
 /** A number and the comma, dash or short word before it. */

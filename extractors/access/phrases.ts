@@ -3,14 +3,14 @@
 import type { AccessWords } from '../languages/access-words.ts';
 import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
-import { type PhraseBook, phraseBook } from '../text/phrase.ts';
+import { type PhraseMatcher, phraseMatcher } from '../text/phrases/matcher.ts';
 
 export type PhraseKind = keyof AccessWords | 'openMarkers';
 
-const matchers = new Map<string, PhraseBook<PhraseKind>>();
+const matchers = new Map<string, PhraseMatcher<PhraseKind>>();
 
-function cached(key: string, rows: () => [PhraseKind, string[]][]): PhraseBook<PhraseKind> {
-  const matcher = matchers.get(key) ?? phraseBook(rows());
+function cached(key: string, rows: () => [PhraseKind, string[]][]): PhraseMatcher<PhraseKind> {
+  const matcher = matchers.get(key) ?? phraseMatcher(rows());
   matchers.set(key, matcher);
   return matcher;
 }
@@ -20,7 +20,7 @@ function rowOf(kind: keyof AccessWords): [PhraseKind, string[]] {
 }
 
 /** One list, merged over all languages. */
-export function accessPhrases(kind: keyof AccessWords): PhraseBook<PhraseKind> {
+export function accessPhrases(kind: keyof AccessWords): PhraseMatcher<PhraseKind> {
   return cached(kind, () => [rowOf(kind)]);
 }
 
@@ -41,7 +41,7 @@ const triggers: readonly (keyof AccessWords)[] = [
 ];
 
 /** Every phrase that can open or close something in a document of the given language. */
-export function triggerPhrases(code: string): PhraseBook<PhraseKind> {
+export function triggerPhrases(code: string): PhraseMatcher<PhraseKind> {
   return cached(code, () => {
     const languages = (code === 'und' ? lexicons : [lexiconFor(code)]).map(({ language }) => language);
     const markers = [...languages, fallbackLexicon.language].flatMap(({ items, access }) =>

@@ -6,7 +6,7 @@
 //   The press and public were excluded.            closing
 //   The board returned to open session.            reopening
 import { fold } from '../text/folding.ts';
-import { findPhrases, hasPhrase, type PhraseMatch } from '../text/phrase.ts';
+import { findPhrases, hasPhrase, type PhraseMatch } from '../text/phrases/matcher.ts';
 import type { Span } from '../text/span.ts';
 import { accessPhrases, closedLabels, type PhraseKind, triggerPhrases } from './phrases.ts';
 

@@ -3,7 +3,7 @@
 //   items 3 through 5 and 7        punkt 2-4        items A, B and D
 
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
-import { phrasePattern } from '../text/phrase-pattern.ts';
+import { phrasePattern } from '../text/phrases/syntax.ts';
 
 interface Numbered {
   readonly number: string | null;

@@ -38,8 +38,8 @@ export function lexiconOf(language: Language): Lexicon {
 }
 
 /**
- * Keeps what a compile function makes of a lexicon: `const books = perLexicon((lexicon) => phraseBook(…))`,
- * then `books(lexicon)`. Compiled on first use, kept as long as the lexicon lives.
+ * Keeps what a compile function makes of a lexicon: `const matcher = perLexicon((lexicon) => phraseMatcher(…))`,
+ * then `matcher(lexicon)`. Compiled on first use, kept as long as the lexicon lives.
  */
 export function perLexicon<T>(compile: (lexicon: Lexicon) => T): (lexicon: Lexicon) => T {
   const kept = new WeakMap<Lexicon, { value: T }>();

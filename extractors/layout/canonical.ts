@@ -1,5 +1,5 @@
 // Blocks and furniture → one canonical text, in which every word knows its place.
-import { isWordAt } from '../text/signs.ts';
+import { isWordAt } from '../text/characters.ts';
 import type { Block, Furniture, Line } from './model.ts';
 
 export interface CanonicalText {

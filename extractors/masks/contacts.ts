@@ -3,7 +3,7 @@ import { type CountryCode, findPhoneNumbersInText, isSupportedCountry } from 'li
 import { accessPhrases, lexiconFor } from '../access/phrases.ts';
 import { byStart, disjoint } from '../annotations/spans.ts';
 import { fold } from '../text/folding.ts';
-import { findPhrases } from '../text/phrase.ts';
+import { findPhrases } from '../text/phrases/matcher.ts';
 import type { Span } from '../text/span.ts';
 
 export interface Contact extends Span {

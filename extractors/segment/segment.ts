@@ -5,9 +5,9 @@ import type { Lexicon } from '../languages/lexicon.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { type Block, firstLine, type Layout } from '../layout/model.ts';
 import { laterMeetings } from '../split/boundaries.ts';
+import { spacePartCount } from '../text/characters.ts';
 import { fold } from '../text/folding.ts';
 import { withModernSpelling } from '../text/old-spelling.ts';
-import { blankParts } from '../text/signs.ts';
 import { announcedCandidates } from './document/agenda-entries.ts';
 import { withoutEnclosedMinutes } from './document/agenda-packet.ts';
 import { appendedFrom } from './document/appendices.ts';
@@ -182,7 +182,7 @@ function titleLines(layout: Layout, candidates: readonly Candidate[]): Set<Candi
 /** Index of the first block of more words than a title line has. */
 function firstTextAt(layout: Layout): number {
   const at = layout.blocks.findIndex(
-    (block) => blankParts(layout.text.slice(block.start, block.end)) > t.titleLineWords,
+    (block) => spacePartCount(layout.text.slice(block.start, block.end)) > t.titleLineWords,
   );
   return at < 0 ? Infinity : at;
 }

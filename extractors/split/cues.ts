@@ -1,38 +1,37 @@
 // What a row says about the start or the end of a meeting.
 import { labelOf } from '../facts/attendance/chunks/labels.ts';
-import { meetingBooks } from '../facts/meeting/meeting-lexicon.ts';
+import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
 import { slashedDates } from '../facts/meeting/printed-dates.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { numberMark } from '../segment/numbering/marks.ts';
+import { spacePartCount } from '../text/characters.ts';
 import { findDates, type PrintedDate } from '../text/dates.ts';
 import { fold } from '../text/folding.ts';
 import { overlaps, withOldDates } from '../text/old-dates.ts';
-import { findPhrases, hasPhrase, phraseBook, startsWithPhrase } from '../text/phrase.ts';
-import { blankParts } from '../text/signs.ts';
+import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '../text/phrases/matcher.ts';
 import { foldedText, type TextRow } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 const matchers = perLexicon(({ language: { items, meeting, attachments, attendance } }) => {
-  const matcher = (phrases: readonly string[]) => phraseBook([[true, phrases]]);
   const named = <Key>(rows: readonly (readonly [Key, readonly string[]])[], ...keys: Key[]): string[] =>
     rows.flatMap(([key, phrases]) => (keys.includes(key) ? phrases : []));
   const minutes = named(items.kinds, 'minutes', 'decision-list');
   return {
-    minutes: matcher(minutes),
-    titles: matcher([...minutes, ...meeting.meetings, ...named(meeting.names, 'body', 'organ', 'both')]),
-    presence: matcher(
+    minutes: listMatcher(minutes),
+    titles: listMatcher([...minutes, ...meeting.meetings, ...named(meeting.names, 'body', 'organ', 'both')]),
+    presence: listMatcher(
       attendance.sentences
         .flatMap(([status, , phrases]) => (status === 'present' ? phrases : []))
         .map((phrase) => phrase.replace(/^\{\w{1,9}\} | \{\w{1,9}\}$/gu, ''))
         .filter((phrase) => phrase.includes(' ') && !phrase.includes('{')),
     ),
-    index: matcher(items.contents),
-    adjourned: matcher(meeting.closed),
-    opened: matcher(meeting.opened),
-    agenda: matcher(named(items.kinds, 'agenda')),
-    signatures: matcher(items.closings),
-    appendix: matcher(attachments.nouns),
-    closedSession: matcher(items.closed),
+    index: listMatcher(items.contents),
+    adjourned: listMatcher(meeting.closed),
+    opened: listMatcher(meeting.opened),
+    agenda: listMatcher(named(items.kinds, 'agenda')),
+    signatures: listMatcher(items.closings),
+    appendix: listMatcher(attachments.nouns),
+    closedSession: listMatcher(items.closed),
   };
 });
 
@@ -46,29 +45,29 @@ export function isEmphasised({ lines, printed }: TextRow): boolean {
 
 export function isProse(row: TextRow): boolean {
   if (!/\p{Ll}{3}\.$/u.test(row.printed.slice(-4)) || isEmphasised(row)) return false;
-  return blankParts(row.printed) >= t.proseWords || /^\p{Ll}/u.test(row.printed);
+  return spacePartCount(row.printed) >= t.proseWords || /^\p{Ll}/u.test(row.printed);
 }
 
 /** `Minutes of the Harbour Board`, `Annual General Meeting`, or the start of "At a meeting of the Board held on …". */
 export function isTitle(row: TextRow, below: TextRow | undefined, lexicon: Lexicon): boolean {
   const { folded, printed, lines } = row;
   if (/^(?:\p{Ll}{2,30}[ ,.]|[•●▪])/u.test(printed)) return false;
-  const books = meetingBooks(lexicon);
+  const meeting = meetingMatchers(lexicon);
   // "On 4 May 1923 was held an ordinary" names its meeting in the next row.
-  const isWrapped = row.mayHaveYear && !printed.endsWith('.') && hasPhrase(books.held, folded);
+  const isWrapped = row.mayHaveYear && !printed.endsWith('.') && hasPhrase(meeting.held, folded);
   if (!mentions('titles', isWrapped ? `${folded} ${below?.folded ?? ''}` : folded, lexicon)) return false;
-  if (itemNumber(row, lexicon) !== null || hasPhrase(books.next, folded) || isClosing(row, lexicon)) return false;
+  if (itemNumber(row, lexicon) !== null || hasPhrase(meeting.next, folded) || isClosing(row, lexicon)) return false;
   if (isEmphasised(row) || startsWithPhrase(matchers(lexicon).minutes, folded)) return true;
-  if (!isProse(row) && blankParts(printed) <= t.titleWords * lines.length) return true;
-  return hasPhrase(books.held, `${folded} ${below?.folded ?? ''}`) || isDatedTitle(row, lexicon);
+  if (!isProse(row) && spacePartCount(printed) <= t.titleWords * lines.length) return true;
+  return hasPhrase(meeting.held, `${folded} ${below?.folded ?? ''}`) || isDatedTitle(row, lexicon);
 }
 
 /** A typed heading may end in a full stop: `Bestyrelsesmøde den 4. maj 1948 hos formanden.` */
 function isDatedTitle({ folded, printed }: TextRow, lexicon: Lexicon): boolean {
-  const name = blankParts(printed) <= t.titleWords && startsWithPhrase(matchers(lexicon).titles, folded);
+  const name = spacePartCount(printed) <= t.titleWords && startsWithPhrase(matchers(lexicon).titles, folded);
   if (!name) return false;
   const [date] = printedDates(folded, lexicon);
-  return date !== undefined && blankParts(folded.slice(name.end, date.start).trim()) <= 1;
+  return date !== undefined && spacePartCount(folded.slice(name.end, date.start).trim()) <= 1;
 }
 
 /** The word by which a title names its minutes, meeting or body. */
@@ -84,7 +83,7 @@ export function itemNumber({ folded, printed }: TextRow, lexicon: Lexicon): numb
   if (mark.word === '') {
     const rest = /^\w{1,4}(?:[.)]-?| §| -)? (\p{L}.{2,60})/u.exec(folded)?.[1];
     if (!rest || findDates(folded, lexicon.calendar)[0]?.start === 0) return null;
-    if (startsWithPhrase(meetingBooks(lexicon).titleWords, rest)?.meaning === 'meeting' && mark.value[0] !== 1)
+    if (startsWithPhrase(meetingMatchers(lexicon).titleWords, rest)?.meaning === 'meeting' && mark.value[0] !== 1)
       return null;
   }
   return mark.value[0] ?? null;
@@ -103,7 +102,8 @@ export function isAttendance({ folded, lines }: TextRow, lexicon: Lexicon): bool
 /** The sentence that closes a meeting, or a signature. */
 export function isClosing({ folded }: TextRow, lexicon: Lexicon): boolean {
   return (
-    hasPhrase(meetingBooks(lexicon).closed, folded) || startsWithPhrase(matchers(lexicon).signatures, folded) !== null
+    hasPhrase(meetingMatchers(lexicon).closed, folded) ||
+    startsWithPhrase(matchers(lexicon).signatures, folded) !== null
   );
 }
 
@@ -132,14 +132,14 @@ function printedDates(folded: string, lexicon: Lexicon): PrintedDate[] {
 export function datesIn(rows: readonly TextRow[], lexicon: Lexicon): string[] {
   const text = foldedText(rows);
   const isNext = (start: number): boolean =>
-    hasPhrase(meetingBooks(lexicon).next, text.slice(Math.max(0, start - 40), start));
+    hasPhrase(meetingMatchers(lexicon).next, text.slice(Math.max(0, start - 40), start));
   return printedDates(text, lexicon).flatMap(({ iso, start }) => (iso === null || isNext(start) ? [] : [iso]));
 }
 
 /** The digits of the first time of day. */
 export function timeIn(rows: readonly TextRow[], lexicon: Lexicon): string | null {
   const text = foldedText(rows);
-  const [worded] = findPhrases(meetingBooks(lexicon).clocks, text);
+  const [worded] = findPhrases(meetingMatchers(lexicon).clocks, text);
   const time =
     /(?<![\d.:])\d{1,2}[:.]\d\d(?![.-]?\d{4}|\.?\d)/u.exec(text)?.[0] ?? text.slice(worded?.start, worded?.end ?? 0);
   return time.replaceAll(/\D/gu, '') || null;
@@ -147,7 +147,7 @@ export function timeIn(rows: readonly TextRow[], lexicon: Lexicon): string | nul
 
 /** How many kinds of labelled field the rows have, such as date, time and place. */
 export function fieldCount(rows: readonly TextRow[], lexicon: Lexicon): number {
-  const kinds = rows.map(({ folded }) => startsWithPhrase(meetingBooks(lexicon).labels, folded)?.meaning);
+  const kinds = rows.map(({ folded }) => startsWithPhrase(meetingMatchers(lexicon).labels, folded)?.meaning);
   return ['date', 'time', 'start', 'place', 'time-and-place'].filter((kind) => kinds.some((own) => own === kind))
     .length;
 }

@@ -4,8 +4,8 @@
 //
 //   Sognerådsmøde den 11. februar 1952.    ← title
 //   1. Andragendet blev bevilget.
-import { meetingBooks } from '../facts/meeting/meeting-lexicon.ts';
-import { hasPhrase } from '../text/phrase.ts';
+import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
+import { hasPhrase } from '../text/phrases/matcher.ts';
 import { datesIn, isClosing, isProse, isTitle, itemNumber, mentions, titleNoun } from './cues.ts';
 import { type Header, keyOf } from './headers.ts';
 import { foldedText, gapAbove, type RowText, type TextRow } from './rows.ts';
@@ -26,13 +26,13 @@ export function isNextEntry(text: RowText, header: Header, earlier: readonly Hea
   const isSigned = isSignedOff(text, before);
   const isAttended = listsAttendees(text, top);
   const isAnnounced =
-    hasPhrase(meetingBooks(lexicon).next, foldedText(before.slice(isSigned ? -1 : -t.edgeRows))) ||
+    hasPhrase(meetingMatchers(lexicon).next, foldedText(before.slice(isSigned ? -1 : -t.edgeRows))) ||
     mentions('agenda', `${title} ${foldedText(top)}`, lexicon);
   if (isAnnounced && !isAttended) return false;
   const restarts = top.some((row) => itemNumber(row, lexicon) === 1);
   const cues = [isSigned, isAttended, restarts].filter(Boolean).length;
   if (earlier.some((other) => wordingOf(text, other) === wordingOf(text, header))) return cues > 0;
-  return cues > 1 && (isAttended || hasPhrase(meetingBooks(lexicon).held, title));
+  return cues > 1 && (isAttended || hasPhrase(meetingMatchers(lexicon).held, title));
 }
 
 /** An opening sentence may run over two rows. */
@@ -40,7 +40,7 @@ function titleDate({ rows, lexicon }: RowText, at: number): string | undefined {
   const row = rows[at];
   if (!row || !isTitle(row, rows[at + 1], lexicon)) return undefined;
   const sentence = rows.slice(at, at + 2);
-  return datesIn(hasPhrase(meetingBooks(lexicon).held, row.folded) ? sentence : [row], lexicon)[0];
+  return datesIn(hasPhrase(meetingMatchers(lexicon).held, row.folded) ? sentence : [row], lexicon)[0];
 }
 
 /** The first rows below a title, up to the next dated one. In a calendar of meetings there are none. */

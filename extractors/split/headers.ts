@@ -5,8 +5,8 @@
 //   4 May 1987, Village Hall
 //   Present: …                       ← last row
 //   1. Apologies
-import { meetingBooks } from '../facts/meeting/meeting-lexicon.ts';
-import { hasPhrase } from '../text/phrase.ts';
+import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
+import { hasPhrase } from '../text/phrases/matcher.ts';
 import {
   datesIn,
   isAppendixLabel,
@@ -138,7 +138,7 @@ function isMidPageTitle({ rows, lexicon }: RowText, at: number): boolean {
   if (isEmphasised(row) || mentions('minutes', row.folded, lexicon)) return true;
   return (
     gapAbove(rows, at) > t.gapEm &&
-    (hasPhrase(meetingBooks(lexicon).held, foldedText(opening)) || datesIn([row], lexicon).length > 0)
+    (hasPhrase(meetingMatchers(lexicon).held, foldedText(opening)) || datesIn([row], lexicon).length > 0)
   );
 }
 

@@ -1,6 +1,6 @@
 // The printed rows of a file from top to bottom. They include running headers, because in a volume the title of every
 // meeting looks like one.
-import { meetingBooks } from '../facts/meeting/meeting-lexicon.ts';
+import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
 import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import type { Layout, Line } from '../layout/model.ts';
@@ -77,7 +77,7 @@ export function foldedText(rows: readonly TextRow[]): string {
 
 /** Without numbers, months and weekdays, which differ between the meetings of one template. */
 export function wordsOf(rows: readonly TextRow[], lexicon: Lexicon): string[] {
-  const { weekdays } = meetingBooks(lexicon);
+  const { weekdays } = meetingMatchers(lexicon);
   const words = foldedText(rows).match(/\p{L}{3,40}/gu) ?? [];
   return words.filter((word) => !lexicon.calendar.months.has(word) && !weekdays.has(word));
 }

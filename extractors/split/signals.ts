@@ -1,6 +1,6 @@
 // The evidence that a header starts a meeting.
-import { meetingBooks } from '../facts/meeting/meeting-lexicon.ts';
-import { hasPhrase } from '../text/phrase.ts';
+import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
+import { hasPhrase } from '../text/phrases/matcher.ts';
 import { fieldCount, isAttendance, isClosing, isProse, itemNumber, mentions, printedPageNumber } from './cues.ts';
 import { type Header, isItemHeading, keyOf } from './headers.ts';
 import { foldedText, type RowText, type TextRow, wordsOf } from './rows.ts';
@@ -33,7 +33,7 @@ export function scoreOf(signals: Signals): number {
 export function signalsOf(text: RowText, header: Header, earlier: readonly Header[], isNewDate: boolean): Signals {
   const { rows, lexicon } = text;
   const { from, title, limit, opensPage } = header;
-  const books = meetingBooks(lexicon);
+  const matchers = meetingMatchers(lexicon);
   const repeatsTemplate = hasKnownTemplate(text, header, earlier);
   const hasFields = fieldCount(header.rows, lexicon) > 1;
   const mayBeCover = opensPage && isNewDate && (repeatsTemplate || hasFields || limit - from <= t.headerRows);
@@ -48,7 +48,7 @@ export function signalsOf(text: RowText, header: Header, earlier: readonly Heade
     saysMinutes: header.rows.some((row) => !isProse(row) && mentions('minutes', row.folded, lexicon)),
     repeatsTemplate,
     hasAttendance: listsAttendees(text, opensPage ? opening : near),
-    hasOpening: hasPhrase(books.held, foldedText(header.rows)) || hasPhrase(books.opened, foldedText(near)),
+    hasOpening: hasPhrase(matchers.held, foldedText(header.rows)) || hasPhrase(matchers.opened, foldedText(near)),
     hasFields,
     restartsItems: [firstItem, near.find((row) => isItemHeading(text, row))].some(
       (row) => row && itemNumber(row, lexicon) === 1,

@@ -1,9 +1,9 @@
 // A span of text → its sentences: a full stop ends one unless it belongs to an abbreviation, number, initial or date.
 
+import { hasWord, isLowercaseAt, isSpaceAt } from './characters.ts';
 import type { Calendar } from './dates.ts';
 import { fold } from './folding.ts';
 import { isSuffix } from './names/name-suffixes.ts';
-import { hasWord, isBlankAt, isSmallAt } from './signs.ts';
 import { type Span, spanKey } from './span.ts';
 
 /** What a language adds to the splitting. */
@@ -59,8 +59,8 @@ function split(text: string, span: Span, words: SentenceWords): Span[] {
 }
 
 function tightened(text: string, start: number, end: number): Span {
-  while (start < end && isBlankAt(text, start)) start++;
-  while (end > start && isBlankAt(text, end - 1)) end--;
+  while (start < end && isSpaceAt(text, start)) start++;
+  while (end > start && isSpaceAt(text, end - 1)) end--;
   return { start, end };
 }
 
@@ -76,8 +76,8 @@ function closingEnd(text: string, from: number, end: number): number {
 function endsSentence(text: string, at: number, end: number, words: SentenceWords): boolean {
   const next = nextWord(text, at + 1, Math.min(end, at + 6));
   if (next === null) return false;
-  if (text.charAt(at) !== '.') return next < 0 || !isSmallAt(text, next);
-  if (next >= 0 && isSmallAt(text, next)) return false;
+  if (text.charAt(at) !== '.') return next < 0 || !isLowercaseAt(text, next);
+  if (next >= 0 && isLowercaseAt(text, next)) return false;
   const before = wordBefore(text, at);
   if (text[next - 1] === '(' && isSuffix(before)) return false;
   if (/^\p{Lu}$|^(?:\p{L}{1,3}\.){1,4}\p{L}{1,2}$/u.test(before)) return false;
@@ -112,11 +112,11 @@ function nextWord(text: string, from: number, end: number): number | null {
   let at = from;
   while (at < end && at - from < mostSigns && closing.includes(text.charAt(at))) at++;
   if (at >= end) return -1;
-  if (!isBlankAt(text, at)) return null;
+  if (!isSpaceAt(text, at)) return null;
   const blank = at;
-  while (at < end && at - blank < mostSigns && isBlankAt(text, at)) at++;
+  while (at < end && at - blank < mostSigns && isSpaceAt(text, at)) at++;
   if (at < end && opening.includes(text.charAt(at))) at++;
-  return at < end && !isBlankAt(text, at) ? at : -1;
+  return at < end && !isSpaceAt(text, at) ? at : -1;
 }
 
 /** Of one kind behind a full stop. */
@@ -129,7 +129,7 @@ function wordBefore(text: string, at: number): string {
   while (
     start > 0 &&
     at - start <= longestWord &&
-    !isBlankAt(text, start - 1) &&
+    !isSpaceAt(text, start - 1) &&
     !'(„"“'.includes(text.charAt(start - 1))
   )
     start--;

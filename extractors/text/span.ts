@@ -2,7 +2,7 @@
 import type { Evidence } from '../../schemas/evidence.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { enclosing, type Layout, type Line } from '../layout/model.ts';
-import { closedUp, isBlankAt } from './signs.ts';
+import { collapseSpaces, isSpaceAt } from './characters.ts';
 
 /** UTF-16 offsets into the canonical text, end exclusive. */
 export interface Span {
@@ -21,14 +21,14 @@ export function spanKey({ start, end }: Span): number {
 /** Given a span, returns it without white space at its ends. */
 export function trimmed(text: string, span: Span): Span {
   let { start, end } = span;
-  while (start < end && isBlankAt(text, start)) start++;
-  while (end > start && isBlankAt(text, end - 1)) end--;
+  while (start < end && isSpaceAt(text, start)) start++;
+  while (end > start && isSpaceAt(text, end - 1)) end--;
   return { start, end };
 }
 
 /** What a span says, on one line: line feeds, tabs and runs of blanks become one blank. */
 export function sliceOf(text: string, span: Span): string {
-  return closedUp(text.slice(span.start, span.end));
+  return collapseSpaces(text.slice(span.start, span.end));
 }
 
 /** Where a span is printed: one entry a line, each with the box of its words there. */

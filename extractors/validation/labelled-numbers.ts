@@ -3,7 +3,7 @@
 //   cpr-nr. 06.01.90-0006        National Insurance number is QQ 12 34 56 C        0201900002 (CPR)
 import { accessPhrases } from '../access/phrases.ts';
 import { fold } from '../text/folding.ts';
-import { findPhrases } from '../text/phrase.ts';
+import { findPhrases } from '../text/phrases/matcher.ts';
 import type { Span } from '../text/span.ts';
 
 /** Digits with separators or letters between them, and optional capitals around them. */

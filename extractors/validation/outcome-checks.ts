@@ -7,7 +7,7 @@ import { rulingIn } from '../facts/decisions/statements/rulings.ts';
 import { lacksSubject } from '../facts/decisions/statements/subjectless.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
-import { firstPhrase } from '../text/phrase.ts';
+import { firstPhrase } from '../text/phrases/matcher.ts';
 import { issueOf } from './issues.ts';
 
 export function outcomeIssues(items: readonly Item[], lexicon: Lexicon): Issue[] {

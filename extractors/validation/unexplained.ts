@@ -7,10 +7,10 @@ import { hasDecisionLabel } from '../confidence/features.ts';
 import { decisionMatchers, matchesExcept, overlaps } from '../facts/decisions/phrase-matchers.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
-import { hasPhrase, phraseBook } from '../text/phrase.ts';
+import { hasPhrase, phraseMatcher } from '../text/phrases/matcher.ts';
+import { wordKeys } from '../text/phrases/word-keys.ts';
 import { sentencesIn } from '../text/sentences.ts';
 import { evidenceOf, type Span } from '../text/span.ts';
-import { wordKeys } from '../text/word-keys.ts';
 import { issueOf } from './issues.ts';
 import { validationThresholds as t } from './thresholds.ts';
 
@@ -32,7 +32,7 @@ const quotingRoles: ReadonlySet<SectionRole> = new Set([
 ]);
 
 const votingPhrases = perLexicon(({ language: { votes } }) =>
-  phraseBook([
+  phraseMatcher([
     [
       true,
       [...votes.held, ...votes.tallyLeads, ...[...votes.results, ...votes.majorities].flatMap(([, list]) => list)],

@@ -6,7 +6,7 @@ import { withClosures } from '../access/closures.ts';
 import { withInheritedClosures } from '../access/inherited.ts';
 import { type CalibrationTable, committedTable } from '../confidence.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
-import type { Build, Minutes, Original } from '../making.ts';
+import type { Build, Minutes, Original } from '../record-build.ts';
 import { withDismissals } from '../sources/corrections/dismissals.ts';
 import { withPublicationStatus } from '../sources/corrections/publication.ts';
 import { withReview } from '../sources/corrections/review.ts';

@@ -3,7 +3,7 @@
 import type { Draft } from '../../extractors/assemble/draft.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
 import type { MinutesFacts } from '../../extractors/facts/facts.ts';
-import type { Minutes, Original } from '../../extractors/making.ts';
+import type { Minutes, Original } from '../../extractors/record-build.ts';
 import type { Found } from '../../extractors/sources/sources.ts';
 import type { DocumentInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';

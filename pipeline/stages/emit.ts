@@ -1,5 +1,5 @@
 // The last stage: stores the record and the canonical text of each meeting, and then the manifest.
-import type { Minutes } from '../../extractors/making.ts';
+import type { Minutes } from '../../extractors/record-build.ts';
 import { type Manifest, writeManifest } from '../records/manifest.ts';
 import { versionWith, withInputs } from '../records/versions.ts';
 import { writeRecord } from '../records/write.ts';

@@ -2,7 +2,7 @@
 
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
-import type { Minutes } from '../../extractors/making.ts';
+import type { Minutes } from '../../extractors/record-build.ts';
 import { findBoundaries } from '../../extractors/split/boundaries.ts';
 import { sliceDocument } from '../../extractors/split/slice.ts';
 import type { MeetingRange } from '../../schemas/input.ts';

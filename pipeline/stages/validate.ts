@@ -1,6 +1,6 @@
 // Stage: makes the record and adds its issues, coverage, confidence and grade.
 
-import type { Minutes } from '../../extractors/making.ts';
+import type { Minutes } from '../../extractors/record-build.ts';
 import { validate as validateFacts } from '../../extractors/validation/validate.ts';
 import type { Assembled } from './assemble.ts';
 import { type PureStage, pure } from './stage.ts';

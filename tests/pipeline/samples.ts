@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import type { Minutes } from '../../extractors/making.ts';
+import type { Minutes } from '../../extractors/record-build.ts';
 import { describeBuild } from '../../pipeline/config/build.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { failedPage } from '../../pipeline/ocr/ocr-page.ts';

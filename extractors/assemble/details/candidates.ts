@@ -27,7 +27,7 @@ export function candidatesAt(sentence: Span, place: Place): Candidate[] {
   const { folded, lexicon } = place.segmented;
   const { electing, nominating, othersAfter } = detailWords(lexicon);
   const label = labelOf(sentence, place);
-  const cues = [electing, nominating, othersAfter].flatMap((book) => cuesIn(book, folded, sentence));
+  const cues = [electing, nominating, othersAfter].flatMap((matcher) => cuesIn(matcher, folded, sentence));
   const skipped = [...officeCues(sentence, place), ...(label ? [label] : []), ...bracketsIn(sentence, folded), ...cues];
   const all = personal(namesIn(sentence, skipped, place), sentence, place);
   const names = withoutOthers(all, sentence, place);
@@ -39,7 +39,7 @@ export function candidatesAt(sentence: Span, place: Place): Candidate[] {
 function personal(names: readonly Name[], sentence: Span, place: Place): Name[] {
   const { layout, folded, lexicon } = place.segmented;
   const { electing, nominating } = detailWords(lexicon);
-  const cues = [electing, nominating].flatMap((book) => cuesIn(book, folded, sentence));
+  const cues = [electing, nominating].flatMap((matcher) => cuesIn(matcher, folded, sentence));
   const offices = officeCues(sentence, place);
   const isFull = (name: Name): boolean => name.isPerson || /[ .]/u.test(name.text);
   const isObject = (name: Name): boolean =>

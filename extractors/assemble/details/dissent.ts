@@ -112,8 +112,8 @@ function listsIn(sentence: Span, cues: readonly Span[], place: Place): Name[][] 
 function withoutMover(list: readonly Name[], sentence: Span, { segmented: { folded, lexicon } }: Place): Name[] {
   const { othersAfter, opposedBy } = detailWords(lexicon);
   const lead = { start: sentence.start, end: list[0]?.from ?? sentence.start };
-  const [isOther, isOpposed] = [othersAfter, opposedBy].map((book) =>
-    cuesIn(book, folded, lead).some(({ end }) => lead.end - end <= 2),
+  const [isOther, isOpposed] = [othersAfter, opposedBy].map((matcher) =>
+    cuesIn(matcher, folded, lead).some(({ end }) => lead.end - end <= 2),
   );
   return list.slice(isOther && !isOpposed ? 1 : 0);
 }

@@ -1,7 +1,7 @@
 // Tells the names of parties from those of people.
 import type { Attendance, Vote } from '../../../schemas/record.ts';
 import { fold } from '../../text/folding.ts';
-import { wholeIn } from '../../text/phrase.ts';
+import { wholeIn } from '../../text/phrases/matcher.ts';
 import type { Scope } from '../draft.ts';
 import { detailWords, hasCue } from './words.ts';
 

@@ -2,8 +2,8 @@
 import { sharedLength } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
 import { decisionMatchers } from '../../facts/decisions/phrase-matchers.ts';
-import { voteBooks } from '../../facts/votes/books.ts';
-import type { PhraseBook } from '../../text/phrase.ts';
+import { voteMatchers } from '../../facts/votes/phrase-matchers.ts';
+import type { PhraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { type Place, sentencesOf, wordsIn } from './place.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
@@ -78,7 +78,7 @@ export function putsMotion(sentence: Span, place: Place): boolean {
 /** Counts the words in lowercase from `from` on, apart from function words and those for moving and seconding. */
 function contentWords(span: Span, { segmented: { layout, folded, lexicon } }: Place, from = span.start): number {
   const { othersAfter, othersBefore } = detailWords(lexicon);
-  const cues = [othersAfter, othersBefore].flatMap((book) => cuesIn(book, folded, span));
+  const cues = [othersAfter, othersBefore].flatMap((matcher) => cuesIn(matcher, folded, span));
   return [...layout.text.slice(from, span.end).matchAll(/(?<!\p{L})\p{Ll}{3,40}/gu)].filter(
     ({ 0: word, index }) =>
       !lexicon.language.general.functionWords.includes(word) &&
@@ -98,9 +98,9 @@ export function statesSubstance(span: Span, place: Place): boolean {
 function isBare(sentence: Span, place: Place): boolean {
   const { folded, lexicon } = place.segmented;
   const { functionWords, that } = lexicon.language.general;
-  const [{ bare, outcomes }, { majorities, verdicts, beside }] = [decisionMatchers(lexicon), voteBooks(lexicon)];
+  const [{ bare, outcomes }, { majorities, verdicts, beside }] = [decisionMatchers(lexicon), voteMatchers(lexicon)];
   const known = [bare, outcomes, detailWords(lexicon).points, majorities, verdicts, beside]
-    .flatMap((book: PhraseBook<unknown>) => cuesIn(book, folded, sentence))
+    .flatMap((matcher: PhraseMatcher<unknown>) => cuesIn(matcher, folded, sentence))
     .filter((cue) => wordsIn(place, cue) < minSubstanceWords);
   const [clause = '', rest = ''] = folded.slice(sentence.start, sentence.end).split(/,(?! ?\d)/u);
   const isKnown = ({ 0: word, index }: RegExpExecArray): boolean =>

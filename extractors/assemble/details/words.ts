@@ -2,39 +2,37 @@
 import { amountKind } from '../../../schemas/record.ts';
 import { byStart, disjoint } from '../../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, type PhraseBook, phraseBook } from '../../text/phrase.ts';
+import { findPhrases, listMatcher, type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 
-const plain = (phrases: readonly string[]): PhraseBook<null> => phraseBook([[null, phrases]]);
-
 export const detailWords = perLexicon(({ language: { decisions, details, results } }: Lexicon) => ({
-  recommendations: plain(details.recommendations),
-  motions: plain(details.motions),
-  following: plain(details.following),
-  moving: plain(details.moving),
-  substance: plain(details.substance),
-  points: plain(details.points),
-  reasons: plain(details.reasons),
-  everybody: plain(decisions.everybody),
-  amendments: plain(results.amendments),
-  amounts: phraseBook(amountKind.options.map((kind) => [kind, details.amounts[kind]] as const)),
-  payments: plain(details.payments),
-  offers: plain(details.offers),
-  breakdown: plain(details.breakdown),
-  rates: plain(details.rates),
-  former: plain(details.former),
-  regions: phraseBook(Object.entries(details.regions)),
-  opposing: plain(details.opposing),
-  opposedBy: plain(details.opposedBy),
-  groups: plain(details.groups),
-  parties: plain(details.parties),
-  electing: plain(details.electing),
-  nominating: plain(details.nominating),
-  notElected: plain(details.notElected),
-  offices: plain(details.offices),
-  respectively: plain(details.respectively),
-  othersAfter: plain(details.othersAfter),
-  othersBefore: plain(details.othersBefore),
+  recommendations: listMatcher(details.recommendations),
+  motions: listMatcher(details.motions),
+  following: listMatcher(details.following),
+  moving: listMatcher(details.moving),
+  substance: listMatcher(details.substance),
+  points: listMatcher(details.points),
+  reasons: listMatcher(details.reasons),
+  everybody: listMatcher(decisions.everybody),
+  amendments: listMatcher(results.amendments),
+  amounts: phraseMatcher(amountKind.options.map((kind) => [kind, details.amounts[kind]] as const)),
+  payments: listMatcher(details.payments),
+  offers: listMatcher(details.offers),
+  breakdown: listMatcher(details.breakdown),
+  rates: listMatcher(details.rates),
+  former: listMatcher(details.former),
+  regions: phraseMatcher(Object.entries(details.regions)),
+  opposing: listMatcher(details.opposing),
+  opposedBy: listMatcher(details.opposedBy),
+  groups: listMatcher(details.groups),
+  parties: listMatcher(details.parties),
+  electing: listMatcher(details.electing),
+  nominating: listMatcher(details.nominating),
+  notElected: listMatcher(details.notElected),
+  offices: listMatcher(details.offices),
+  respectively: listMatcher(details.respectively),
+  othersAfter: listMatcher(details.othersAfter),
+  othersBefore: listMatcher(details.othersBefore),
 }));
 
 export interface Cue<Meaning = null> extends Span {
@@ -42,8 +40,8 @@ export interface Cue<Meaning = null> extends Span {
 }
 
 /** In printed order, with offsets into `folded`. Of matches that overlap, the longest is kept. */
-export function cuesIn<Meaning>(book: PhraseBook<Meaning>, folded: string, span: Span): Cue<Meaning>[] {
-  const matches = findPhrases(book, folded.slice(span.start, span.end))
+export function cuesIn<Meaning>(matcher: PhraseMatcher<Meaning>, folded: string, span: Span): Cue<Meaning>[] {
+  const matches = findPhrases(matcher, folded.slice(span.start, span.end))
     .map(({ meaning, start, end }) => ({
       meaning,
       ...trimmed(folded, { start: span.start + start, end: span.start + end }),
@@ -52,6 +50,6 @@ export function cuesIn<Meaning>(book: PhraseBook<Meaning>, folded: string, span:
   return disjoint(matches).sort(byStart);
 }
 
-export function hasCue(book: PhraseBook<unknown>, folded: string, span: Span): boolean {
-  return cuesIn(book, folded, span).length > 0;
+export function hasCue(matcher: PhraseMatcher<unknown>, folded: string, span: Span): boolean {
+  return cuesIn(matcher, folded, span).length > 0;
 }

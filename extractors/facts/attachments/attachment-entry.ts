@@ -4,9 +4,9 @@
 //   Bilag 2: Samlede høringssvar        Appendix A – Terms of Reference
 //   3. Budget 2024.pdf  PDF 217 KB
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, hasPhrase, wholeIn } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
-import { attachmentBooks } from './attachment-lexicon.ts';
+import { attachmentMatchers } from './attachment-lexicon.ts';
 
 export interface AttachmentEntry {
   readonly number: string | null;
@@ -129,7 +129,7 @@ function accessWord({ folded, layout, lexicon }: Segmented, from: number, end: n
   const joint = layout.text.slice(start, start + 12).search(/(?<=^\p{L}{3,9}\p{Ll})\p{Lu}\p{Ll}/u);
   const isJoined = joint > 0 && /\d\s?$/u.test(layout.text.slice(Math.max(0, start - 2), start));
   const text = folded.slice(start, Math.min(end, start + (isJoined ? joint : 24)));
-  const match = findPhrases(attachmentBooks(lexicon).access, text)
+  const match = findPhrases(attachmentMatchers(lexicon).access, text)
     .filter((found) => found.start === 0)
     .sort((a, b) => b.end - a.end)[0];
   if (!match) return null;
@@ -151,7 +151,7 @@ interface Tail {
 /** Takes case number, marks, sizes and pages off the end of a name; other brackets belong to it. */
 function strippedTail(segmented: Segmented, span: Span): Tail {
   const { layout, folded, lexicon } = segmented;
-  const books = attachmentBooks(lexicon);
+  const matchers = attachmentMatchers(lexicon);
   const whole = trimmed(layout.text, span);
   const registered = patterns.documentAndCase.exec(layout.text.slice(whole.start, whole.end));
   if (registered?.[1] && registered.index > 0) {
@@ -168,10 +168,10 @@ function strippedTail(segmented: Segmented, span: Span): Tail {
     const brackets = patterns.lastBrackets.exec(text);
     const inner = (brackets?.[1] ?? '').trim();
     const innerFolded = folded.slice(name.end - (brackets?.[0].length ?? 0), name.end);
-    const pages = brackets ? findPhrases(books.pages, innerFolded)[0]?.slots.number : undefined;
-    const access = brackets ? findPhrases(books.access, innerFolded)[0] : undefined;
+    const pages = brackets ? findPhrases(matchers.pages, innerFolded)[0]?.slots.number : undefined;
+    const access = brackets ? findPhrases(matchers.access, innerFolded)[0] : undefined;
     if (size && size.index > 0) tail = { ...tail };
-    else if (!brackets || brackets.index === 0 || hasPhrase(books.references, innerFolded)) break;
+    else if (!brackets || brackets.index === 0 || hasPhrase(matchers.references, innerFolded)) break;
     else if (patterns.caseNumber.test(inner) && !patterns.day.test(inner))
       tail = { ...tail, caseNumber: tail.caseNumber ?? inner };
     else if (patterns.bracketedNumber.test(inner)) {
@@ -190,7 +190,7 @@ function strippedTail(segmented: Segmented, span: Span): Tail {
 function accessBehind({ folded, layout, lexicon }: Segmented, name: Span): Found<boolean> | null {
   const note = /\s[–-]\s([^–]{4,40})$/u.exec(layout.text.slice(name.start, name.end));
   if (!note?.[1] || note.index === 0) return null;
-  const word = wholeIn(attachmentBooks(lexicon).access, folded.slice(name.end - note[1].length, name.end));
+  const word = wholeIn(attachmentMatchers(lexicon).access, folded.slice(name.end - note[1].length, name.end));
   return word ? { value: word.meaning, start: name.start + note.index, end: name.end } : null;
 }
 
@@ -202,7 +202,7 @@ function isAccessNote(brackets: string, length: number): boolean {
 /** `… dok.nr. 3366958`: a labelled document number behind the name. */
 function withReference({ folded, layout, lexicon }: Segmented, tail: Tail): Tail {
   const text = folded.slice(tail.name.start, tail.name.end);
-  const [label] = findPhrases(attachmentBooks(lexicon).references, text).sort((a, b) => b.end - a.end);
+  const [label] = findPhrases(attachmentMatchers(lexicon).references, text).sort((a, b) => b.end - a.end);
   if (!label || label.start === 0) return tail;
   const number = /^\s?:?\s?([\p{L}\d][\p{L}\d/.-]{2,24})\)?\s{0,2}$/u.exec(
     layout.text.slice(tail.name.start + label.end, tail.name.end),
@@ -234,14 +234,14 @@ function isName({ folded, layout, lexicon }: Segmented, name: Span): boolean {
   const text = layout.text.slice(name.start, name.end);
   const plain = folded.slice(name.start, name.end).replace(/[.\s]{1,4}$/u, '');
   if (!/[\p{L}\d]{2}/u.test(text)) return false;
-  const none = findPhrases(attachmentBooks(lexicon).notListed, plain)[0];
+  const none = findPhrases(attachmentMatchers(lexicon).notListed, plain)[0];
   if (none && none.start <= 1 && none.end >= plain.length - 2) return false;
   return !lexicon.language.general.none.includes(plain);
 }
 
 /** `Bilag 1: …`, `Exhibit A`: the number behind the word; the name keeps both as printed. */
 function nounNumber({ folded, layout, lexicon }: Segmented, name: Span): string | null {
-  const noun = findPhrases(attachmentBooks(lexicon).nouns, folded.slice(name.start, name.start + 24)).find(
+  const noun = findPhrases(attachmentMatchers(lexicon).nouns, folded.slice(name.start, name.start + 24)).find(
     (match) => match.start === 0,
   );
   if (!noun) return null;

@@ -8,10 +8,10 @@
 //   Mr. Holm presented the plan. ← text again
 import type { Block, Layout, Line } from '../../layout/model.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../segment/model.ts';
-import { startsWithPhrase } from '../../text/phrase.ts';
+import { startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span } from '../../text/span.ts';
 import { attachmentEntry, fileNameOf, isSizedFile } from './attachment-entry.ts';
-import { attachmentBooks } from './attachment-lexicon.ts';
+import { attachmentMatchers } from './attachment-lexicon.ts';
 import { partsOf } from './inline-entries.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
 
@@ -61,10 +61,10 @@ const isInCapitals = ({ text }: Line): boolean => /\p{Lu}{3}/u.test(text) && !/\
 /** A list printed for the whole document: below a label of its own in its tail or head. */
 export function listsWithin(segmented: Segmented, part: Span): AttachmentList[] {
   const { layout, folded, lexicon } = segmented;
-  const books = attachmentBooks(lexicon);
+  const matchers = attachmentMatchers(lexicon);
   const block = layout.blocks.find((candidate) => {
     if (candidate.start < part.start || candidate.end > part.end) return false;
-    const label = startsWithPhrase(books.labels, folded.slice(candidate.start, candidate.end));
+    const label = startsWithPhrase(matchers.labels, folded.slice(candidate.start, candidate.end));
     return (
       label !== null &&
       /^\s?(?::|$)/u.test(
@@ -73,7 +73,7 @@ export function listsWithin(segmented: Segmented, part: Span): AttachmentList[] 
     );
   });
   if (!block) return [];
-  const label = startsWithPhrase(books.labels, folded.slice(block.start, block.end));
+  const label = startsWithPhrase(matchers.labels, folded.slice(block.start, block.end));
   const end = block.start + (label?.end ?? 0);
   const colon = /^\s?:/u.exec(layout.text.slice(end, end + 2))?.[0].length ?? 0;
   return [listOf(segmented, { start: block.start, end }, { start: end + colon, end: part.end })];
@@ -111,7 +111,7 @@ function listOf(segmented: Segmented, label: Span, region: Span): AttachmentList
 /** Where no label opens the list, each entry begins with the word for an attachment, or is a file. */
 function isRestOfEnclosure({ folded, layout, lexicon }: Segmented, label: Span, row: Span): boolean {
   if (label.start < label.end || isSizedFile(layout.text.slice(row.start, row.end))) return false;
-  return startsWithPhrase(attachmentBooks(lexicon).nouns, folded.slice(row.start, row.end)) === null;
+  return startsWithPhrase(attachmentMatchers(lexicon).nouns, folded.slice(row.start, row.end)) === null;
 }
 
 /** Blocks, or whole rows of a table. */

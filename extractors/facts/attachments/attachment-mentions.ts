@@ -5,11 +5,11 @@
 //   Financial Reports. See attached.                          → Financial Reports
 //   See attached report.                                      → attached report
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
-import { findPhrases, hasPhrase, type PhraseMatch, startsWithPhrase, wholeIn } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase, type PhraseMatch, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
+import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, trimmed } from '../../text/span.ts';
-import { wordKeysWithin } from '../../text/word-keys.ts';
-import { type AttachmentBooks, attachmentBooks } from './attachment-lexicon.ts';
+import { type AttachmentMatchers, attachmentMatchers } from './attachment-lexicon.ts';
 import { isOfOtherPaper } from './numbered-papers.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
 
@@ -22,16 +22,16 @@ export interface Mention {
 /** Given an item without a list, returns the papers its own text calls attached, in printed order. */
 export function mentionsIn(segmented: Segmented, item: Pick<ItemSegment, 'title' | 'body'>): Mention[] {
   const { layout, folded, lexicon } = segmented;
-  const books = attachmentBooks(lexicon);
+  const matchers = attachmentMatchers(lexicon);
   const region = regionOf(item);
   const all = wordKeysWithin(folded, region.start, region.end);
-  if (![books.attached, books.bracketed].some((book) => hasPhrase(book, all.folded, all))) return [];
+  if (![matchers.attached, matchers.bracketed].some((matcher) => hasPhrase(matcher, all.folded, all))) return [];
   const own = sentencesIn(layout.text, region, lexicon);
   return own.flatMap((sentence, i) => {
     const text = folded.slice(sentence.start, sentence.end);
-    const plain = findPhrases(books.attached, text).filter((found) => isPlain(books, text, found));
-    const match = longest([...plain, ...bracketed(books, text)]);
-    if (!match || isNegated(books, text, match.start)) return [];
+    const plain = findPhrases(matchers.attached, text).filter((found) => isPlain(matchers, text, found));
+    const match = longest([...plain, ...bracketed(matchers, text)]);
+    if (!match || isNegated(matchers, text, match.start)) return [];
     return mentionOf(segmented, sentence, own[i - 1], match);
   });
 }
@@ -47,29 +47,29 @@ function longest<T>(matches: readonly PhraseMatch<T>[]): PhraseMatch<T> | undefi
 }
 
 /** `(vedlagt)`, `[copy attached]`: with its brackets. */
-function bracketed(books: AttachmentBooks, text: string): Match[] {
-  return findPhrases(books.bracketed, text).flatMap((match) => {
+function bracketed(matchers: AttachmentMatchers, text: string): Match[] {
+  return findPhrases(matchers.bracketed, text).flatMap((match) => {
     const inside =
       /[([]\s?$/u.test(text.slice(Math.max(0, match.start - 2), match.start)) &&
       /^\s?[.,]?[)\]]/u.test(text.slice(match.end, match.end + 3));
     if (inside) return [{ ...match, start: match.start - 1, end: match.end + 1 }];
-    return closesNote(books, text, match) ? [match] : [];
+    return closesNote(matchers, text, match) ? [match] : [];
   });
 }
 
 /** `Findings of Fact attached.`: a few words without a verb, closed by the word for attached. */
-function closesNote(books: AttachmentBooks, text: string, match: Match): boolean {
+function closesNote(matchers: AttachmentMatchers, text: string, match: Match): boolean {
   const before = text.slice(0, match.start);
-  if (startsWithPhrase(books.nouns, text.slice(match.start, match.end))) return false;
+  if (startsWithPhrase(matchers.nouns, text.slice(match.start, match.end))) return false;
   if (match.start < 3 || !/^\s?\.?\s?$/u.test(text.slice(match.end)) || before.length > t.noteChars) return false;
-  return ![books.verbs, books.nouns, books.negations].some((book) => hasPhrase(book, before));
+  return ![matchers.verbs, matchers.nouns, matchers.negations].some((matcher) => hasPhrase(matcher, before));
 }
 
 /** `bilag 2` alone is one only in brackets, on a line of its own or behind the last comma; behind "se" or "jf." anywhere. */
-function isPlain(books: AttachmentBooks, text: string, match: Match): boolean {
+function isPlain(matchers: AttachmentMatchers, text: string, match: Match): boolean {
   if (match.meaning !== 'mention') return true;
   if (isOfOtherPaper(text, match.end)) return false;
-  const bare = findPhrases(books.nouns, text.slice(match.start, match.end)).some((noun) => noun.start === 0);
+  const bare = findPhrases(matchers.nouns, text.slice(match.start, match.end)).some((noun) => noun.start === 0);
   const before = text.slice(Math.max(0, match.start - 2), match.start);
   const behind = text.slice(match.end);
   const isLine = /^(?:|,\s)$/u.test(before) && /^[\s.,;]{0,3}$/u.test(behind);
@@ -79,8 +79,8 @@ function isPlain(books: AttachmentBooks, text: string, match: Match): boolean {
   );
 }
 
-function isNegated(books: AttachmentBooks, text: string, at: number): boolean {
-  return hasPhrase(books.negations, text.slice(Math.max(0, at - t.negationChars), at));
+function isNegated(matchers: AttachmentMatchers, text: string, at: number): boolean {
+  return hasPhrase(matchers.negations, text.slice(Math.max(0, at - t.negationChars), at));
 }
 
 type Match = PhraseMatch<'behind' | 'before' | 'pointer' | 'mention'>;
@@ -109,7 +109,7 @@ function mentionOf(segmented: Segmented, sentence: Span, before: Span | undefine
 /** `… is attached to these minutes as Appendix A`: the minutes call it by its number. */
 function numberedAs({ folded, layout, lexicon }: Segmented, span: Span, end: number): Span | null {
   const nouns = findPhrases(
-    attachmentBooks(lexicon).nouns,
+    attachmentMatchers(lexicon).nouns,
     folded.slice(span.start, Math.min(span.end, end + t.asChars)),
   );
   const noun = nouns.find((found) =>
@@ -125,15 +125,15 @@ function numberedAs({ folded, layout, lexicon }: Segmented, span: Span, end: num
 
 /** `(bilag 2)` → `bilag 2`: from the noun on. */
 function withoutLead({ folded, lexicon }: Segmented, span: Span): Span {
-  const noun = findPhrases(attachmentBooks(lexicon).nouns, folded.slice(span.start, span.end)).at(-1);
+  const noun = findPhrases(attachmentMatchers(lexicon).nouns, folded.slice(span.start, span.end)).at(-1);
   return noun ? { start: span.start + noun.start, end: span.end } : span;
 }
 
 /** What stands behind "attached is", up to the end of its clause. */
 function nameBehind({ folded, lexicon }: Segmented, span: Span): Span {
-  const books = attachmentBooks(lexicon);
+  const matchers = attachmentMatchers(lexicon);
   const text = folded.slice(span.start, span.end);
-  const stops = [...findPhrases(books.stops, text), ...findPhrases(books.verbs, text)]
+  const stops = [...findPhrases(matchers.stops, text), ...findPhrases(matchers.verbs, text)]
     .map((match) => match.start)
     .filter((at) => at > 1);
   const sign = /[.;:,()]/u.exec(text)?.index ?? text.length;
@@ -142,13 +142,13 @@ function nameBehind({ folded, lexicon }: Segmented, span: Span): Span {
 
 /** The subject of what is said to be attached: the last clause, up to its verb, without its maker. */
 function nameBefore(segmented: Segmented, span: Span, isSubject: boolean): Span {
-  const books = attachmentBooks(segmented.lexicon);
+  const matchers = attachmentMatchers(segmented.lexicon);
   const clause = lastClause(segmented, span);
   const text = segmented.folded.slice(clause.start, clause.end);
-  const active = findPhrases(books.actives, text).at(-1)?.end;
-  const from = clause.start + (active ?? (isSubject ? undefined : attributedFrom(books, text)) ?? 0);
+  const active = findPhrases(matchers.actives, text).at(-1)?.end;
+  const from = clause.start + (active ?? (isSubject ? undefined : attributedFrom(matchers, text)) ?? 0);
   const rest = segmented.folded.slice(from, clause.end);
-  const verb = findPhrases(books.verbs, rest)
+  const verb = findPhrases(matchers.verbs, rest)
     .map((match) => match.start)
     .filter((at) => at > 0);
   const end = Math.min(rest.length, ...verb);
@@ -157,17 +157,17 @@ function nameBefore(segmented: Segmented, span: Span, isSubject: boolean): Span 
 
 /** `… is attached`: said of the subject of the sentence; `…, attached hereto`, `(attached)`: of what stands right before. */
 function isPredicate({ folded, lexicon }: Segmented, { start, end }: Span): boolean {
-  const { verbs, bracketed: participles } = attachmentBooks(lexicon);
+  const { verbs, bracketed: participles } = attachmentMatchers(lexicon);
   const verb = startsWithPhrase(verbs, folded.slice(start, end));
   return verb !== null && wholeIn(participles, folded.slice(start, start + verb.end)) === null;
 }
 
 /** `Joan brought the draft of the budget (attached)`: from the last article on that opens what is attached. */
-function attributedFrom(books: AttachmentBooks, text: string): number | undefined {
-  const joined = new Set(findPhrases(books.joining, text).map(({ end }) => end + 1));
-  const free = findPhrases(books.articles, text).filter(({ start }) => !joined.has(start));
+function attributedFrom(matchers: AttachmentMatchers, text: string): number | undefined {
+  const joined = new Set(findPhrases(matchers.joining, text).map(({ end }) => end + 1));
+  const free = findPhrases(matchers.articles, text).filter(({ start }) => !joined.has(start));
   const from = free.reduce((last, { start }) => Math.max(last, start), -1);
-  return from < 0 || hasPhrase(books.verbs, text.slice(from)) ? undefined : from;
+  return from < 0 || hasPhrase(matchers.verbs, text.slice(from)) ? undefined : from;
 }
 
 /** Behind the last semicolon, colon or dash that stands outside brackets. */
@@ -193,7 +193,7 @@ function withoutOpening(segmented: Segmented, span: Span): Span {
     /^(?:\(?(?:\d{1,3}|\p{Ll}|[ivx]{2,4})[.)/]\s{1,3}|[•●▪*–-]\s{0,3}){0,6}/u.exec(layout.text.slice(start, end))?.[0]
       .length ?? 0;
   for (let round = 0; round < t.leadRounds; round++) {
-    const lead = findPhrases(attachmentBooks(lexicon).lead, folded.slice(start, end));
+    const lead = findPhrases(attachmentMatchers(lexicon).lead, folded.slice(start, end));
     start += Math.max(0, ...lead.filter((match) => match.start <= 1).map((match) => match.end));
   }
   while (end > start && /[\s.,;:(–—-]/u.test(layout.text[end - 1] ?? '')) end--;
@@ -202,7 +202,7 @@ function withoutOpening(segmented: Segmented, span: Span): Span {
 
 /** `Formandsberetningen af Anna Holm` → without "af Anna Holm": a person made it. */
 function withoutMaker({ layout, folded, lexicon }: Segmented, span: Span): Span {
-  const makers = findPhrases(attachmentBooks(lexicon).makers, folded.slice(span.start, span.end));
+  const makers = findPhrases(attachmentMatchers(lexicon).makers, folded.slice(span.start, span.end));
   const maker = makers.find(
     (match) => match.start > 0 && /^\s{0,2}\p{Lu}/u.test(layout.text.slice(span.start + match.end, span.end)),
   );
@@ -215,12 +215,12 @@ function named({ layout, folded, lexicon }: Segmented, name: Span, vague: boolea
   if (words.length === 0 || words.length > t.nameWords || !/\p{L}{3}/u.test(layout.text.slice(name.start, name.end)))
     return [];
   const only = words.length === 1 ? words[0] : undefined;
-  const books = attachmentBooks(lexicon);
-  if (only !== undefined && books.pronouns.has(only)) return [];
+  const matchers = attachmentMatchers(lexicon);
+  if (only !== undefined && matchers.pronouns.has(only)) return [];
   const text = folded.slice(name.start, name.end);
   const printed = layout.text.slice(name.start, name.end);
-  if (hasPhrase(books.nouns, text) && !/\d|\s\p{Lu}{1,3}$/u.test(printed)) return [];
-  if (books.pronouns.has(words[0] ?? '') && !startsWithPhrase(books.articles, text)) return [];
+  if (hasPhrase(matchers.nouns, text) && !/\d|\s\p{Lu}{1,3}$/u.test(printed)) return [];
+  if (matchers.pronouns.has(words[0] ?? '') && !startsWithPhrase(matchers.articles, text)) return [];
   const last = words.at(-1) ?? '';
   const isSmall = last.length <= t.smallWord && lexicon.language.general.functionWords.some((word) => word === last);
   if (words.length > 1 && isSmall && !/\p{Ll}\s\p{Lu}$/u.test(printed)) return [];

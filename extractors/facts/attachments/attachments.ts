@@ -1,11 +1,11 @@
 // The segmented document → its attachments: by item, and those printed for the document as a whole.
 import type { Attachment } from '../../../schemas/record.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
-import { startsWithPhrase } from '../../text/phrase.ts';
+import { startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { evidenceOf, linesIn, type Span, sliceOf } from '../../text/span.ts';
 import { appendicesOf, attachmentFor } from './appended-pages.ts';
 import { type AttachmentEntry, attachmentEntry, fileNameOf } from './attachment-entry.ts';
-import { attachmentBooks } from './attachment-lexicon.ts';
+import { attachmentMatchers } from './attachment-lexicon.ts';
 import { type AttachmentList, listsOfItem, listsWithin } from './attachment-lists.ts';
 import { type Mention, mentionsIn } from './attachment-mentions.ts';
 import { enclosureNumber, enclosuresOfTail } from './enclosure-lines.ts';
@@ -103,7 +103,7 @@ interface Listed {
 /** `Bilag 2.1: Kort`, with no label above: the word and its number are the label of the name. */
 function unnumbered({ layout, folded, lexicon }: Segmented, listed: Listed): Listed {
   const { name } = listed.entry;
-  const noun = startsWithPhrase(attachmentBooks(lexicon).nouns, folded.slice(name.start, name.end));
+  const noun = startsWithPhrase(attachmentMatchers(lexicon).nouns, folded.slice(name.start, name.end));
   const number = noun ? enclosureNumber(layout.text.slice(name.start + noun.end, name.end)) : null;
   if (!noun || !number) return listed;
   const start = name.start + noun.end + number.length;

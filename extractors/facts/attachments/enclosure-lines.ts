@@ -5,10 +5,10 @@
 //   Appendix 2: Map
 import type { Block } from '../../layout/model.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../segment/model.ts';
-import { startsWithPhrase } from '../../text/phrase.ts';
+import { startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 import { isSizedFile } from './attachment-entry.ts';
-import { attachmentBooks } from './attachment-lexicon.ts';
+import { attachmentMatchers } from './attachment-lexicon.ts';
 import type { AttachmentList } from './attachment-lists.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
 
@@ -31,7 +31,7 @@ export function withEnclosureLines(segmented: Segmented): Segmented {
 function enclosureRow(segmented: Segmented, { start, end, cell, lines }: Block, next?: Block): EnclosureLine[] | null {
   const isRow = cell && next?.cell?.table === cell.table && next.cell.row === cell.row && lines.length === 1;
   if (!isRow || !isEnclosureLine(segmented, { start, end: next.end })) return null;
-  const noun = startsWithPhrase(attachmentBooks(segmented.lexicon).nouns, segmented.folded.slice(start, end));
+  const noun = startsWithPhrase(attachmentMatchers(segmented.lexicon).nouns, segmented.folded.slice(start, end));
   const number = segmented.layout.text.slice(start + (noun?.end ?? 0), end);
   return /^\s?[\p{L}\d.]{1,6}:?$/u.test(number) ? [{ start, end: next.end, file: false }] : null;
 }
@@ -70,7 +70,7 @@ function enclosureLines(segmented: Segmented, block: Block): EnclosureLine[] {
 /** "Appendix 1: Map", "Bilag 2.1: Kort", "LIITE 14 Kartta": the word for an attachment, its number, a sign or blank, and a name. */
 function isEnclosureLine({ folded, layout: { text }, lexicon }: Segmented, span: Span): boolean {
   if (!/^\p{Lu}/u.test(text.slice(span.start))) return false;
-  const noun = startsWithPhrase(attachmentBooks(lexicon).nouns, folded.slice(span.start, span.end));
+  const noun = startsWithPhrase(attachmentMatchers(lexicon).nouns, folded.slice(span.start, span.end));
   if (!noun || noun.start > 1) return false;
   const number = enclosureNumber(text.slice(span.start + noun.end, span.end));
   if (!number) return false;

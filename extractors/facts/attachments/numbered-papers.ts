@@ -5,8 +5,8 @@
 //   2  Accounts and report for 2016                        ← belongs to item 6
 import type { Attachment } from '../../../schemas/record.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
-import { findPhrases } from '../../text/phrase.ts';
-import { attachmentBooks } from './attachment-lexicon.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
+import { attachmentMatchers } from './attachment-lexicon.ts';
 
 export interface GivenAttachments {
   readonly items: ReadonlyMap<string, Attachment[]>;
@@ -74,7 +74,7 @@ function numbered(attachments: readonly Attachment[], prefix: string): Attachmen
 /** The item's text holds the word for an attachment with this number behind it. */
 function names({ folded, lexicon }: Segmented, { body }: ItemSegment, number: string): boolean {
   const text = folded.slice(body.start, body.end);
-  return findPhrases(attachmentBooks(lexicon).nouns, text).some((noun) => {
+  return findPhrases(attachmentMatchers(lexicon).nouns, text).some((noun) => {
     const behind = /^\s?([\p{L}\d.]{1,6})/u.exec(text.slice(noun.end, noun.end + 8));
     const isNumber = behind?.[1]?.replace(/\.$/u, '') === number.toLowerCase();
     return isNumber && !isOfOtherPaper(text, noun.end + (behind?.[0].length ?? 0));

@@ -1,37 +1,39 @@
 // Compiles the decision vocabulary of a language into phrase matchers.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, type PhraseBook, type PhraseMatch, phraseBook } from '../../text/phrase.ts';
+import {
+  findPhrases,
+  listMatcher,
+  type PhraseMatch,
+  type PhraseMatcher,
+  phraseMatcher,
+} from '../../text/phrases/matcher.ts';
+import type { WordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
-import type { WordKeys } from '../../text/word-keys.ts';
-
-function plain(phrases: readonly string[]): PhraseBook<true> {
-  return phraseBook([[true, phrases]]);
-}
 
 export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon) => ({
-  outcomes: phraseBook(decisions.outcomes),
-  formal: plain(decisions.formal),
-  soft: plain(decisions.soft),
-  bare: plain(decisions.bare),
-  openings: plain(decisions.openings),
-  fragments: plain(decisions.fragments),
-  standing: plain(decisions.standing),
-  closings: plain(decisions.closings),
-  elected: plain(decisions.elected),
-  resolutions: plain(decisions.resolutions),
-  clauses: plain(decisions.clauses),
-  void: plain(decisions.void),
-  reported: plain(decisions.reported),
-  proposing: plain(decisions.proposing),
-  proposed: plain(decisions.proposed),
-  treating: plain(decisions.treating),
-  otherTimes: plain(decisions.otherTimes),
-  announcing: plain(decisions.announcing),
-  everybody: plain(decisions.everybody),
-  leaning: plain(decisions.leaning),
-  dissent: plain(decisions.dissent),
-  assemblies: plain(decisions.assemblies),
-  recommending: phraseBook(decisions.outcomes.filter(([outcome]) => outcome === 'recommended')),
+  outcomes: phraseMatcher(decisions.outcomes),
+  formal: listMatcher(decisions.formal),
+  soft: listMatcher(decisions.soft),
+  bare: listMatcher(decisions.bare),
+  openings: listMatcher(decisions.openings),
+  fragments: listMatcher(decisions.fragments),
+  standing: listMatcher(decisions.standing),
+  closings: listMatcher(decisions.closings),
+  elected: listMatcher(decisions.elected),
+  resolutions: listMatcher(decisions.resolutions),
+  clauses: listMatcher(decisions.clauses),
+  void: listMatcher(decisions.void),
+  reported: listMatcher(decisions.reported),
+  proposing: listMatcher(decisions.proposing),
+  proposed: listMatcher(decisions.proposed),
+  treating: listMatcher(decisions.treating),
+  otherTimes: listMatcher(decisions.otherTimes),
+  announcing: listMatcher(decisions.announcing),
+  everybody: listMatcher(decisions.everybody),
+  leaning: listMatcher(decisions.leaning),
+  dissent: listMatcher(decisions.dissent),
+  assemblies: listMatcher(decisions.assemblies),
+  recommending: phraseMatcher(decisions.outcomes.filter(([outcome]) => outcome === 'recommended')),
 }));
 
 export function overlaps(a: Span, b: Span): boolean {
@@ -40,8 +42,8 @@ export function overlaps(a: Span, b: Span): boolean {
 
 /** The matches that no excluding phrase overlaps. */
 export function matchesExcept<T>(
-  matcher: PhraseBook<T>,
-  exclusions: PhraseBook<true>,
+  matcher: PhraseMatcher<T>,
+  exclusions: PhraseMatcher<true>,
   folded: string,
   keys: WordKeys,
 ): PhraseMatch<T>[] {

@@ -7,13 +7,13 @@ import type { ActionLabel } from '../../languages/handling-words.ts';
 import type { Block } from '../../layout/model.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../segment/model.ts';
 import { nextDayAfter } from '../../text/dates.ts';
-import { findPhrases } from '../../text/phrase.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
+import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { evidenceOf, type Span, sliceOf, trimmed } from '../../text/span.ts';
-import { wordKeysWithin } from '../../text/word-keys.ts';
-import { meetingBooks } from '../meeting/meeting-lexicon.ts';
+import { meetingMatchers } from '../meeting/meeting-lexicon.ts';
 import { headDatesIn } from '../meeting/printed-dates.ts';
-import { handlingBooks } from './handling-lexicon.ts';
+import { handlingMatchers } from './handling-lexicon.ts';
 import { handlingThresholds as t } from './thresholds.ts';
 
 /** Given an item and the meeting's ISO day, returns the tasks in printed order. */
@@ -96,7 +96,7 @@ function columnOf(block: Block): string {
 /** A cell that holds nothing but the head of a column. */
 function headLabel({ folded, lexicon }: Segmented, block: Block): ActionLabel | null {
   const text = folded.slice(block.start, block.end).replace(/[\s:]{1,3}$/u, '');
-  const match = findPhrases(handlingBooks(lexicon).actions, text).find(
+  const match = findPhrases(handlingMatchers(lexicon).actions, text).find(
     (found) => found.start === 0 && found.end === text.length,
   );
   return match?.meaning ?? null;
@@ -104,13 +104,13 @@ function headLabel({ folded, lexicon }: Segmented, block: Block): ActionLabel | 
 
 function inSentences(span: Span, segmented: Segmented, meetingDate: string | null): Action[] {
   const { folded, layout, lexicon } = segmented;
-  const books = handlingBooks(lexicon);
+  const matchers = handlingMatchers(lexicon);
   const keys = wordKeysWithin(folded, span.start, span.end);
   const text = keys.folded;
-  const labels = (text.includes(':') ? findPhrases(books.actions, text, keys) : []).filter((match) =>
+  const labels = (text.includes(':') ? findPhrases(matchers.actions, text, keys) : []).filter((match) =>
     /^\s?:/u.test(text.slice(match.end, match.end + 2)),
   );
-  const marks = [...findPhrases(books.tasked, text, keys), ...labels].map((match) => span.start + match.start);
+  const marks = [...findPhrases(matchers.tasked, text, keys), ...labels].map((match) => span.start + match.start);
   if (marks.length === 0) return [];
   return sentencesIn(layout.text, span, lexicon).flatMap((sentence) => {
     const marked = marks.some((mark) => mark >= sentence.start && mark < sentence.end);
@@ -128,7 +128,7 @@ const listMark = /^(?:\(?(?:\d{1,3}|\p{Ll}|[ivx]{2,4})[.)]\s{1,3}|[•●▪*–
 /** `The Clerk was asked to …`: who stands before the phrase, if it is short and names someone. */
 function tasked(segmented: Segmented, sentence: Span, meetingDate: string | null): Action[] {
   const { folded, layout, lexicon } = segmented;
-  const [match] = findPhrases(handlingBooks(lexicon).tasked, folded.slice(sentence.start, sentence.end));
+  const [match] = findPhrases(handlingMatchers(lexicon).tasked, folded.slice(sentence.start, sentence.end));
   if (!match) return [];
   const lead = listMark.exec(layout.text.slice(sentence.start, sentence.end))?.[0].length ?? 0;
   const who = trimmed(layout.text, { start: sentence.start + lead, end: sentence.start + match.start });
@@ -143,9 +143,9 @@ function isSomeone({ folded, layout, lexicon }: Segmented, who: Span, most: numb
     .split(/\s+/u)
     .filter((word) => word !== '');
   const plain = folded.slice(who.start, who.end).match(/\p{L}[\p{L}'’.-]{0,40}/gu) ?? [];
-  if (words.length === 0 || words.length > most || plain.some((word) => handlingBooks(lexicon).nobody.has(word)))
+  if (words.length === 0 || words.length > most || plain.some((word) => handlingMatchers(lexicon).nobody.has(word)))
     return false;
-  const { links, joins, articles } = meetingBooks(lexicon);
+  const { links, joins, articles } = meetingMatchers(lexicon);
   const small = plain.filter((word, i) => /^\p{Ll}/u.test(words[i] ?? '') && !links.has(word) && !joins.has(word));
   return (
     /^\p{Lu}/u.test(words[0] ?? '') &&
@@ -156,7 +156,7 @@ function isSomeone({ folded, layout, lexicon }: Segmented, who: Span, most: numb
 /** The value behind `Ansvarlig:` or `Action:`, up to the next label or the end. */
 function labelledPart({ folded, layout, lexicon }: Segmented, span: Span, label: ActionLabel): Span | null {
   const text = folded.slice(span.start, span.end);
-  const labels = findPhrases(handlingBooks(lexicon).actions, text).filter(
+  const labels = findPhrases(handlingMatchers(lexicon).actions, text).filter(
     (match) =>
       /^\s?:/u.test(text.slice(match.end, match.end + 2)) && /^$|[\s(,.;|-]$/u.test(text.slice(0, match.start)),
   );
@@ -192,7 +192,9 @@ function deadlineIn(segmented: Segmented, span: Span, column: boolean, meetingDa
   const { folded, lexicon } = segmented;
   for (const date of headDatesIn(segmented, span, false)) {
     const before = folded.slice(Math.max(span.start, date.span.start - t.dateGap), date.span.start).trimEnd();
-    const due = findPhrases(handlingBooks(lexicon).deadlines, before).some((match) => before.length - match.end <= 12);
+    const due = findPhrases(handlingMatchers(lexicon).deadlines, before).some(
+      (match) => before.length - match.end <= 12,
+    );
     if (!column && !due) continue;
     return date.iso ?? (meetingDate === null ? null : nextDayAfter(meetingDate, date.month, date.day));
   }

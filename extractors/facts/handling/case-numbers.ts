@@ -4,9 +4,9 @@
 //   Sagsnr.: 11/15813   Dok.nr. 4711   ← labelled
 //   Design Review PLN13-0060           ← in the title
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
-import { findPhrases } from '../../text/phrase.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf } from '../../text/span.ts';
-import { handlingBooks } from './handling-lexicon.ts';
+import { handlingMatchers } from './handling-lexicon.ts';
 import { handlingThresholds as t } from './thresholds.ts';
 
 export interface ItemNumbers {
@@ -101,7 +101,7 @@ interface Labelled {
 /** Numbers behind a label; on a meta line the label must open the line or have its colon. */
 function labelledNumbers({ folded, layout, lexicon }: Segmented, span: Span, meta: boolean): Labelled[] {
   const text = folded.slice(span.start, span.end);
-  const labels = findPhrases(handlingBooks(lexicon).numberLabels, text);
+  const labels = findPhrases(handlingMatchers(lexicon).numberLabels, text);
   const longest = labels.filter(
     (label) =>
       !labels.some(

@@ -1,50 +1,50 @@
-// A language's words for a case's way and an item's meta lines → compiled books, once a process.
+// A language's words for a case's way and an item's meta lines → compiled matchers, once a process.
 import type { ItemClassification } from '../../../schemas/record.ts';
 import type { ActionLabel, HandlingWords, HistoryLabel } from '../../languages/handling-words.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
-import { type PhraseBook, phraseBook } from '../../text/phrase.ts';
+import { type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 
-export interface HandlingBooks {
-  readonly history: PhraseBook<HistoryLabel>;
-  readonly referred: PhraseBook<'referred'>;
-  readonly dateLinks: PhraseBook<'link'>;
-  readonly actions: PhraseBook<ActionLabel>;
-  readonly tasked: PhraseBook<'tasked' | 'taken'>;
-  readonly deadlines: PhraseBook<'deadline'>;
+export interface HandlingMatchers {
+  readonly history: PhraseMatcher<HistoryLabel>;
+  readonly referred: PhraseMatcher<'referred'>;
+  readonly dateLinks: PhraseMatcher<'link'>;
+  readonly actions: PhraseMatcher<ActionLabel>;
+  readonly tasked: PhraseMatcher<'tasked' | 'taken'>;
+  readonly deadlines: PhraseMatcher<'deadline'>;
   readonly nobody: ReadonlySet<string>;
-  readonly itemWords: PhraseBook<'item'>;
-  readonly ritual: PhraseBook<ItemClassification>;
+  readonly itemWords: PhraseMatcher<'item'>;
+  readonly ritual: PhraseMatcher<ItemClassification>;
   /** Marks of open (true) and closed (false) items. */
-  readonly access: PhraseBook<boolean>;
-  readonly offAgenda: PhraseBook<'off'>;
-  readonly numberLabels: PhraseBook<'case' | 'reference'>;
+  readonly access: PhraseMatcher<boolean>;
+  readonly offAgenda: PhraseMatcher<'off'>;
+  readonly numberLabels: PhraseMatcher<'case' | 'reference'>;
 }
 
-/** The compiled books of a lexicon. */
-export const handlingBooks = perLexicon(({ language }): HandlingBooks => {
+/** The compiled matchers of a lexicon. */
+export const handlingMatchers = perLexicon(({ language }): HandlingMatchers => {
   const words: HandlingWords = language.handling;
   const { items } = language;
-  const book = <T>(meaning: T, phrases: readonly string[]) => phraseBook<T>([[meaning, phrases]]);
+  const matcher = <T>(meaning: T, phrases: readonly string[]) => phraseMatcher<T>([[meaning, phrases]]);
   return {
-    history: phraseBook(words.history),
-    referred: book('referred', words.referred),
-    dateLinks: book('link', words.dateLinks),
-    actions: phraseBook(words.actions),
-    tasked: phraseBook<'tasked' | 'taken'>([
+    history: phraseMatcher(words.history),
+    referred: matcher('referred', words.referred),
+    dateLinks: matcher('link', words.dateLinks),
+    actions: phraseMatcher(words.actions),
+    tasked: phraseMatcher<'tasked' | 'taken'>([
       ['tasked', words.tasked],
       ['taken', words.taken],
     ]),
-    deadlines: book('deadline', words.deadlines),
+    deadlines: matcher('deadline', words.deadlines),
     nobody: new Set(words.nobody.map(fold)),
-    itemWords: book('item', items.words),
-    ritual: phraseBook(items.ritual),
-    access: phraseBook<boolean>([
+    itemWords: matcher('item', items.words),
+    ritual: phraseMatcher(items.ritual),
+    access: phraseMatcher<boolean>([
       [false, items.closed],
       [true, items.open],
     ]),
-    offAgenda: book('off', items.offAgenda),
-    numberLabels: phraseBook<'case' | 'reference'>([
+    offAgenda: matcher('off', items.offAgenda),
+    numberLabels: phraseMatcher<'case' | 'reference'>([
       ['case', items.caseLabels],
       ['reference', items.referenceLabels],
     ]),

@@ -9,13 +9,13 @@
 import type { HistoryEntry } from '../../../schemas/record.ts';
 import type { HistoryLabel } from '../../languages/handling-words.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../segment/model.ts';
-import { findPhrases, startsWithPhrase } from '../../text/phrase.ts';
+import { findPhrases, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { linesIn, pageEvidenceOf, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { zoneLinesOf } from '../meeting/head-zone.ts';
 import { namesInChunk } from '../meeting/name-readings.ts';
 import { nameChunksOf } from '../meeting/name-tokens.ts';
 import { headDatesIn } from '../meeting/printed-dates.ts';
-import { handlingBooks } from './handling-lexicon.ts';
+import { handlingMatchers } from './handling-lexicon.ts';
 import { handlingThresholds as t } from './thresholds.ts';
 
 /** Given an item and the meeting's ISO day, returns its earlier handling in printed order. */
@@ -104,7 +104,7 @@ function runFrom(fields: readonly (Field | null)[], from: number): Field[] {
 function fieldIn({ folded, layout, lexicon }: Segmented, line: Span): Field | null {
   const printed = layout.text.slice(line.start, line.end);
   if (printed.length > t.labelLineChars || !printed.includes(':')) return null;
-  const match = startsWithPhrase(handlingBooks(lexicon).history, folded.slice(line.start, line.end));
+  const match = startsWithPhrase(handlingMatchers(lexicon).history, folded.slice(line.start, line.end));
   if (!match) return null;
   const colon = /^\s?:\s?/u.exec(layout.text.slice(line.start + match.end, line.end));
   if (!colon) return null;
@@ -129,7 +129,7 @@ function lineHeads(item: ItemSegment, segmented: Segmented): HistoryHead[] {
 
 /** A number behind a word for items, at the end of a line or before a colon. */
 function itemNumber({ folded, layout, lexicon }: Segmented, span: Span): Span | null {
-  const word = findPhrases(handlingBooks(lexicon).itemWords, folded.slice(span.start, span.end))[0];
+  const word = findPhrases(handlingMatchers(lexicon).itemWords, folded.slice(span.start, span.end))[0];
   if (!word || word.start > 4) return null;
   const from = span.start + word.end;
   const number = /^\s{0,2}(?:\p{L}{1,3}\.?\s)?(\d{1,4}(?:[/.-]\d{1,4}){0,2})\s?[:.]?(?=\s|$)/u.exec(

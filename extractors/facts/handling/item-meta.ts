@@ -4,10 +4,10 @@
 import type { Item } from '../../../schemas/record.ts';
 import { signalOf } from '../../access/signals.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
-import { findPhrases, hasPhrase } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { itemNumbersOf, metaLines } from './case-numbers.ts';
-import { handlingBooks } from './handling-lexicon.ts';
+import { handlingMatchers } from './handling-lexicon.ts';
 
 export type ItemMeta = Pick<
   Item,
@@ -40,7 +40,7 @@ function accessOf(item: ItemSegment, segmented: Segmented): Access | null {
 /** A title begins or ends with a mark, set off by a sign; another line is nothing but the mark and a reason. */
 function markIn({ folded, layout, lexicon }: Segmented, span: Span, title: boolean): Access[] {
   const text = folded.slice(span.start, span.end);
-  const marks = findPhrases(handlingBooks(lexicon).access, text).sort((a, b) => b.end - b.start - (a.end - a.start));
+  const marks = findPhrases(handlingMatchers(lexicon).access, text).sort((a, b) => b.end - b.start - (a.end - a.start));
   const mark = marks.find((found) =>
     title ? isSetOff(text, found) : found.start <= 1 && isAlone(text.slice(found.end)),
   );
@@ -68,12 +68,12 @@ function isAlone(after: string): boolean {
 /** The title, or the line above it, says that the item was added at the meeting. */
 function isOffAgenda(item: ItemSegment, segmented: Segmented): boolean {
   const { folded, lexicon } = segmented;
-  return hasPhrase(handlingBooks(lexicon).offAgenda, folded.slice(item.heading.start, item.heading.end));
+  return hasPhrase(handlingMatchers(lexicon).offAgenda, folded.slice(item.heading.start, item.heading.end));
 }
 
 /** What kind of item its title shows it to be: the first ritual phrase that opens it, else one inside it. */
 export function classificationOf(item: ItemSegment, { folded, lexicon }: Segmented): Item['classification'] {
-  const { ritual } = handlingBooks(lexicon);
+  const { ritual } = handlingMatchers(lexicon);
   const title = sliceOf(folded, item.title);
   const found = findPhrases(ritual, title);
   return (found.find((match) => match.start === 0) ?? found[0])?.meaning ?? null;

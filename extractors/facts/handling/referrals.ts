@@ -5,12 +5,12 @@
 import type { Referral } from '../../../schemas/record.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { nextDayAfter } from '../../text/dates.ts';
-import { findPhrases } from '../../text/phrase.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
+import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
-import { wordKeysWithin } from '../../text/word-keys.ts';
 import { type HeadDate, headDatesIn } from '../meeting/printed-dates.ts';
-import { handlingBooks } from './handling-lexicon.ts';
+import { handlingMatchers } from './handling-lexicon.ts';
 import { bodiesIn } from './history.ts';
 import { handlingThresholds as t } from './thresholds.ts';
 
@@ -34,7 +34,7 @@ export function referralsOf(item: ItemSegment, segmented: Segmented, meetingDate
 function inText(segmented: Segmented, text: Span, meetingDate: string | null): Referral[] {
   const { folded, layout, lexicon } = segmented;
   const keys = wordKeysWithin(folded, text.start, text.end);
-  const marks = findPhrases(handlingBooks(lexicon).referred, keys.folded, keys);
+  const marks = findPhrases(handlingMatchers(lexicon).referred, keys.folded, keys);
   if (marks.length === 0) return [];
   const sentences = sentencesIn(layout.text, text, lexicon);
   const marked = sentences.filter(({ start, end }) =>
@@ -51,7 +51,7 @@ function lastOfEach(referrals: readonly Referral[]): Referral[] {
 
 function inSentence(segmented: Segmented, sentence: Span, meetingDate: string | null): Referral[] {
   const { folded, layout, lexicon } = segmented;
-  const [match] = findPhrases(handlingBooks(lexicon).referred, folded.slice(sentence.start, sentence.end));
+  const [match] = findPhrases(handlingMatchers(lexicon).referred, folded.slice(sentence.start, sentence.end));
   if (!match) return [];
   const rest = { start: sentence.start + match.end, end: sentence.end };
   const dates = headDatesIn(segmented, rest, false);
@@ -78,7 +78,7 @@ function isDateOf({ folded, lexicon }: Segmented, body: Span, date: HeadDate): b
   if (date.span.start < body.end || date.span.start - body.end > t.dateGap) return false;
   const between = folded.slice(body.end, date.span.start).trim();
   if (between === '' || between === ',') return true;
-  return findPhrases(handlingBooks(lexicon).dateLinks, between).some((link) => link.end >= between.length - 1);
+  return findPhrases(handlingMatchers(lexicon).dateLinks, between).some((link) => link.end >= between.length - 1);
 }
 
 function dayOf(date: HeadDate, meetingDate: string | null): string | null {

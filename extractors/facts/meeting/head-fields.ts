@@ -5,10 +5,10 @@
 import type { HeadLabel } from '../../languages/meeting-words.ts';
 import type { Block, Layout } from '../../layout/model.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases } from '../../text/phrase.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 import type { HeadZone } from './head-zone.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 export interface HeadField {
@@ -43,7 +43,7 @@ function labelsIn(segmented: Segmented, block: Block): FoundLabel[] {
   const text = folded.slice(block.start, block.end);
   const starts = new Set(block.lines.map((line) => (line.words[0]?.start ?? 0) - block.start));
   const found: FoundLabel[] = [];
-  for (const match of findPhrases(meetingBooks(segmented.lexicon).labels, text)) {
+  for (const match of findPhrases(meetingMatchers(segmented.lexicon).labels, text)) {
     const after = /^[.]?\s{0,2}(:?)/u.exec(text.slice(match.end, match.end + 4));
     const colon = after?.[1] === ':';
     const atStart = starts.has(match.start);
@@ -65,7 +65,7 @@ function labelsIn(segmented: Segmented, block: Block): FoundLabel[] {
 /** A label without a colon counts where a value of its kind follows at once: "Mødedato 3. maj", "Start kl. 17:00". */
 function opensValue({ lexicon }: Segmented, label: HeadLabel, after: string): boolean {
   if (label === 'date' || label === 'next' || label === 'previous' || label === 'other-date')
-    return dateLike(after, meetingBooks(lexicon).weekdays);
+    return dateLike(after, meetingMatchers(lexicon).weekdays);
   return (
     (label === 'start' || label === 'end' || label === 'time') &&
     /^\s{0,3}(?:\p{L}{1,4}\.?\s?)?\d{1,2}[:.]\d{2}/u.test(after)

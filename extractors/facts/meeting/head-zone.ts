@@ -7,9 +7,9 @@
 //   Til stede: …                     ← ends the title block
 import type { Block, Line } from '../../layout/model.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { hasPhrase, startsWithPhrase } from '../../text/phrase.ts';
+import { hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span } from '../../text/span.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 export interface ZoneLine {
@@ -37,7 +37,7 @@ export function headZoneOf(segmented: Segmented): HeadZone {
 function headLines(segmented: Segmented): ZoneLine[] {
   const { layout } = segmented;
   const announced = new Set(segmented.announced);
-  const books = meetingBooks(segmented.lexicon);
+  const matchers = meetingMatchers(segmented.lexicon);
   const found: ZoneLine[] = [];
   let title = true;
   let titled = false;
@@ -55,9 +55,9 @@ function headLines(segmented: Segmented): ZoneLine[] {
       const span = spanOfLine(line);
       if (!span) continue;
       const folded = segmented.folded.slice(span.start, span.end);
-      if (found.length > 0 && startsWithPhrase(books.headEnds, folded)) title = false;
+      if (found.length > 0 && startsWithPhrase(matchers.headEnds, folded)) title = false;
       if (found.length >= t.titleLines) title = false;
-      titled ||= hasPhrase(books.titleWords, folded);
+      titled ||= hasPhrase(matchers.titleWords, folded);
       found.push({ span, line, block: number, running: false, title: title && !prose });
     }
   }

@@ -5,12 +5,12 @@
 //   MINUTES, Tuesday, 8 December 2014    ← is the meeting's
 import type { Segmented } from '../../segment/model.ts';
 import { isoDate, weekdayOf } from '../../text/dates.ts';
-import { findPhrases, hasPhrase, type PhraseBook } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { type Claim, type Verdict, verdictsOf } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { HeadZone, ZoneLine } from './head-zone.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import { latestMeetingLine } from './meeting-lines.ts';
 import type { Passage } from './passages.ts';
 import { type HeadDate, headDatesIn } from './printed-dates.ts';
@@ -68,9 +68,9 @@ function fieldClaims(segmented: Segmented, fields: readonly HeadField[]): Claim<
 
 /** Dates of the title block and the running lines, stronger the nearer they stand to the title. */
 function lineClaims(segmented: Segmented, lines: readonly ZoneLine[], fields: readonly HeadField[]): Claim<string>[] {
-  const books = meetingBooks(segmented.lexicon);
-  const titled = linesWith(segmented, lines, books.titleWords);
-  const named = linesWith(segmented, lines, books.names);
+  const matchers = meetingMatchers(segmented.lexicon);
+  const titled = linesWith(segmented, lines, matchers.titleWords);
+  const named = linesWith(segmented, lines, matchers.names);
   return groupsOf(lines).flatMap(({ span, from, to }) => {
     const lead = lines[from];
     if (!lead) return [];
@@ -115,11 +115,11 @@ function range(from: number, to: number): number[] {
   return Array.from({ length: to - from + 1 }, (_, i) => from + i);
 }
 
-/** Numbers of the short lines of the title block that hold a phrase of the book. */
-function linesWith<T>({ folded }: Segmented, lines: readonly ZoneLine[], book: PhraseBook<T>): Set<number> {
+/** Numbers of the short lines of the title block that hold a phrase of the matcher. */
+function linesWith<T>({ folded }: Segmented, lines: readonly ZoneLine[], matcher: PhraseMatcher<T>): Set<number> {
   const found = lines.flatMap(({ span, title }, i) => {
     const text = folded.slice(span.start, span.end);
-    return title && text.length <= t.titleLineChars && hasPhrase(book, text) ? [i] : [];
+    return title && text.length <= t.titleLineChars && hasPhrase(matcher, text) ? [i] : [];
   });
   return new Set(found);
 }
@@ -127,20 +127,26 @@ function linesWith<T>({ folded }: Segmented, lines: readonly ZoneLine[], book: P
 /** A word such as "next", "approved", in prose also "minutes of", stands before the date with no label in between. */
 function claimedElsewhere(segmented: Segmented, span: Span, date: HeadDate, prose: boolean): boolean {
   const { folded, lexicon } = segmented;
-  const books = meetingBooks(lexicon);
+  const matchers = meetingMatchers(lexicon);
   const original = headDatesIn(segmented, span, false).findLast((other) => other.span.end <= date.span.start);
   // In `originally scheduled for March 5, March 12`, the words before the first date say nothing about the second.
   const isMoved =
-    original && isSuperseded(segmented, original) && !hasPhrase(books.next, folded.slice(span.start, date.span.start));
+    original &&
+    isSuperseded(segmented, original) &&
+    !hasPhrase(matchers.next, folded.slice(span.start, date.span.start));
   const from = Math.max(isMoved ? original.span.end : span.start, date.span.start - t.dateContext);
   const before = folded.slice(from, date.span.start);
   const cut = Math.max(before.lastIndexOf('. '), before.lastIndexOf(';'), lastLabel(before, lexicon));
   const near = cut >= 0 ? before.slice(cut) : before;
-  return hasPhrase(books.otherDates, near) || hasPhrase(books.next, near) || (prose && hasPhrase(books.previous, near));
+  return (
+    hasPhrase(matchers.otherDates, near) ||
+    hasPhrase(matchers.next, near) ||
+    (prose && hasPhrase(matchers.previous, near))
+  );
 }
 
 function lastLabel(before: string, lexicon: Segmented['lexicon']): number {
-  const labels = findPhrases(meetingBooks(lexicon).labels, before).filter((match) =>
+  const labels = findPhrases(meetingMatchers(lexicon).labels, before).filter((match) =>
     /^\s?:/u.test(before.slice(match.end)),
   );
   return labels.reduce((last, match) => Math.max(last, match.start), -1);
@@ -181,9 +187,9 @@ function meetingLineClaims(segmented: Segmented): Claim<string>[] {
 
 /** Sentences that say when the meeting was held or called to order. */
 function sentenceClaims(segmented: Segmented, passages: readonly Passage[]): Claim<string>[] {
-  const books = meetingBooks(segmented.lexicon);
+  const matchers = meetingMatchers(segmented.lexicon);
   return passages.flatMap(({ span, keys, place, lead }) => {
-    const has = (name: 'held' | 'opened' | 'next') => hasPhrase(books[name], keys.folded, keys);
+    const has = (name: 'held' | 'opened' | 'next') => hasPhrase(matchers[name], keys.folded, keys);
     if (!((lead || place === 'closing') && has('held')) && !has('opened')) return [];
     if (has('next')) return [];
     return heldDatesIn(segmented, span, false)

@@ -3,12 +3,12 @@ import type { ApprovalStatus, Meeting } from '../../../schemas/record.ts';
 import { watermarkStatus } from '../../languages/watermark-status.ts';
 import type { Line } from '../../layout/model.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, hasPhrase, type PhraseBook } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf } from '../../text/span.ts';
 import type { Claim } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { type HeadZone, headZoneOf, type ZoneLine } from './head-zone.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import type { Passage } from './passages.ts';
 import { headDatesIn } from './printed-dates.ts';
 import { meetingThresholds as t } from './thresholds.ts';
@@ -24,7 +24,7 @@ function titleLines({ folded }: Segmented, zone: HeadZone): ZoneLine[] {
 /** The title as printed: the line that calls the paper minutes, else the one that names a meeting, with its block. */
 export function titleOf(segmented: Segmented, zone: HeadZone): Claim<string> | null {
   const { folded, layout, lexicon } = segmented;
-  const { titleWords, names } = meetingBooks(lexicon);
+  const { titleWords, names } = meetingMatchers(lexicon);
   const lines = titleLines(segmented, zone).toSorted(
     (a, b) => a.line.page - b.line.page || a.line.baseline - b.line.baseline,
   );
@@ -60,7 +60,10 @@ export function numberOf(segmented: Segmented, zone: HeadZone, fields: readonly 
       t.strength.label,
     );
   for (const { span } of titleLines(segmented, zone)) {
-    for (const { slots } of findPhrases(meetingBooks(segmented.lexicon).numbers, folded.slice(span.start, span.end))) {
+    for (const { slots } of findPhrases(
+      meetingMatchers(segmented.lexicon).numbers,
+      folded.slice(span.start, span.end),
+    )) {
       const start = span.start + (slots.number?.start ?? 0);
       const whole = /^\d{1,4}(?:\s?[/-]\s?\d{2,4})?(?!\d|[.:]\d|\s?-\s?\d|\s?\(\d)/u.exec(
         layout.text.slice(start, start + 14),
@@ -82,7 +85,7 @@ function loneNumber(segmented: Segmented, { head, running }: HeadZone): Claim<st
     if (!runs) return true;
     const beside = running.filter((other) => other.line.page === line.page && isBeside(other.line, line));
     return beside.some((other) =>
-      hasPhrase(meetingBooks(lexicon).titleWords, folded.slice(other.span.start, other.span.end)),
+      hasPhrase(meetingMatchers(lexicon).titleWords, folded.slice(other.span.start, other.span.end)),
     );
   });
   return number
@@ -112,12 +115,12 @@ export function classificationOf(
   zone: HeadZone,
   passages: readonly Passage[],
 ): Claim<Kind> | null {
-  const books = meetingBooks(segmented.lexicon);
+  const matchers = meetingMatchers(segmented.lexicon);
   const telling = passages.filter(
-    ({ lead, span }) => lead && hasPhrase(books.held, segmented.folded.slice(span.start, span.end)),
+    ({ lead, span }) => lead && hasPhrase(matchers.held, segmented.folded.slice(span.start, span.end)),
   );
   const spans = [...titleLines(segmented, zone), ...telling].map(({ span }) => span);
-  const found = firstMeaning(segmented, spans, books.classification);
+  const found = firstMeaning(segmented, spans, matchers.classification);
   return found
     ? { value: found.meaning, spans: [found.span], strength: t.strength.nearTitle, rule: 'meeting-kind' }
     : null;
@@ -130,7 +133,7 @@ export function approvalStatusOf(segmented: Segmented): ApprovalStatus {
   const found = firstMeaning(
     segmented,
     titleLines(segmented, headZoneOf(segmented)).map(({ span }) => span),
-    meetingBooks(segmented.lexicon).status,
+    meetingMatchers(segmented.lexicon).status,
   );
   return found?.meaning ?? 'unknown';
 }
@@ -143,14 +146,14 @@ function stampedStatus({ layout, items }: Segmented): ApprovalStatus | undefined
     .flatMap(({ line }) => watermarkStatus(line.text) ?? [])[0];
 }
 
-/** The first phrase in the book's order in the first span that has any. */
+/** The first phrase in the matcher's order in the first span that has any. */
 function firstMeaning<T>(
   { folded }: Segmented,
   spans: readonly Span[],
-  book: PhraseBook<T>,
+  matcher: PhraseMatcher<T>,
 ): { meaning: T; span: Span } | null {
   for (const span of spans) {
-    const match = findPhrases(book, folded.slice(span.start, span.end))[0];
+    const match = findPhrases(matcher, folded.slice(span.start, span.end))[0];
     if (match)
       return { meaning: match.meaning, span: { start: span.start + match.start, end: span.start + match.end } };
   }

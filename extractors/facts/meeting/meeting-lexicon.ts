@@ -1,32 +1,32 @@
-// A language's words for the head of minutes → compiled books, once a process.
+// A language's words for the head of minutes → compiled matchers, once a process.
 
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { HeadLabel, MeetingWords, NameRole } from '../../languages/meeting-words.ts';
 import { fold } from '../../text/folding.ts';
-import { type PhraseBook, phraseBook } from '../../text/phrase.ts';
+import { type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 
 /** What the words of a phrase do in the title block. */
 export type TitleWord = 'title' | 'meeting';
 
-export interface MeetingBooks {
-  readonly titleWords: PhraseBook<TitleWord>;
-  readonly status: PhraseBook<MeetingWords['status'][number][0]>;
-  readonly classification: PhraseBook<MeetingWords['classification'][number][0]>;
-  readonly labels: PhraseBook<HeadLabel>;
-  readonly headEnds: PhraseBook<'end'>;
-  readonly otherDates: PhraseBook<'other'>;
-  readonly next: PhraseBook<'next'>;
-  readonly previous: PhraseBook<'previous'>;
-  readonly clocks: PhraseBook<'clock'>;
-  readonly opened: PhraseBook<'opened'>;
-  readonly closed: PhraseBook<'closed'>;
-  readonly pauses: PhraseBook<'pause'>;
-  readonly held: PhraseBook<'held'>;
-  readonly places: PhraseBook<'place'>;
-  readonly media: PhraseBook<'medium'>;
-  readonly numbers: PhraseBook<'number'>;
-  readonly names: PhraseBook<NameRole>;
-  readonly attributes: PhraseBook<'attribute'>;
+export interface MeetingMatchers {
+  readonly titleWords: PhraseMatcher<TitleWord>;
+  readonly status: PhraseMatcher<MeetingWords['status'][number][0]>;
+  readonly classification: PhraseMatcher<MeetingWords['classification'][number][0]>;
+  readonly labels: PhraseMatcher<HeadLabel>;
+  readonly headEnds: PhraseMatcher<'end'>;
+  readonly otherDates: PhraseMatcher<'other'>;
+  readonly next: PhraseMatcher<'next'>;
+  readonly previous: PhraseMatcher<'previous'>;
+  readonly clocks: PhraseMatcher<'clock'>;
+  readonly opened: PhraseMatcher<'opened'>;
+  readonly closed: PhraseMatcher<'closed'>;
+  readonly pauses: PhraseMatcher<'pause'>;
+  readonly held: PhraseMatcher<'held'>;
+  readonly places: PhraseMatcher<'place'>;
+  readonly media: PhraseMatcher<'medium'>;
+  readonly numbers: PhraseMatcher<'number'>;
+  readonly names: PhraseMatcher<NameRole>;
+  readonly attributes: PhraseMatcher<'attribute'>;
   readonly topics: ReadonlySet<string>;
   readonly complements: ReadonlySet<string>;
   readonly owners: ReadonlySet<string>;
@@ -35,39 +35,39 @@ export interface MeetingBooks {
   readonly forms: ReadonlySet<string>;
   readonly placeLinks: ReadonlySet<string>;
   readonly mediumLinks: ReadonlySet<string>;
-  readonly placeEnds: PhraseBook<'end'>;
+  readonly placeEnds: PhraseMatcher<'end'>;
   readonly articles: ReadonlySet<string>;
   /** Folded weekday names → 0 (Sunday) … 6. */
   readonly weekdays: ReadonlyMap<string, number>;
 }
 
-/** The compiled books of a lexicon. */
-export const meetingBooks = perLexicon((lexicon): MeetingBooks => {
+/** The compiled matchers of a lexicon. */
+export const meetingMatchers = perLexicon((lexicon): MeetingMatchers => {
   const words: MeetingWords = lexicon.language.meeting;
-  const book = <T>(meaning: T, phrases: readonly string[]) => phraseBook<T>([[meaning, phrases]]);
+  const matcher = <T>(meaning: T, phrases: readonly string[]) => phraseMatcher<T>([[meaning, phrases]]);
   return {
-    titleWords: phraseBook<TitleWord>([
+    titleWords: phraseMatcher<TitleWord>([
       ['title', words.titles],
       ['title', words.status.flatMap(([, phrases]) => phrases)],
       ['meeting', words.meetings],
     ]),
-    status: phraseBook(words.status),
-    classification: phraseBook(words.classification),
-    labels: phraseBook(words.labels),
-    headEnds: book('end', [...words.headEnds, ...lexicon.language.items.contents]),
-    otherDates: book('other', words.otherDates),
-    next: book('next', words.next),
-    previous: book('previous', words.previous),
-    clocks: book('clock', words.clocks),
-    opened: book('opened', words.opened),
-    closed: book('closed', words.closed),
-    pauses: book('pause', words.pauses),
-    held: book('held', words.held),
-    places: book('place', [...words.places, ...words.media]),
-    media: book('medium', words.media),
-    numbers: book('number', words.numbers),
-    names: phraseBook(words.names),
-    attributes: book('attribute', words.attributes),
+    status: phraseMatcher(words.status),
+    classification: phraseMatcher(words.classification),
+    labels: phraseMatcher(words.labels),
+    headEnds: matcher('end', [...words.headEnds, ...lexicon.language.items.contents]),
+    otherDates: matcher('other', words.otherDates),
+    next: matcher('next', words.next),
+    previous: matcher('previous', words.previous),
+    clocks: matcher('clock', words.clocks),
+    opened: matcher('opened', words.opened),
+    closed: matcher('closed', words.closed),
+    pauses: matcher('pause', words.pauses),
+    held: matcher('held', words.held),
+    places: matcher('place', [...words.places, ...words.media]),
+    media: matcher('medium', words.media),
+    numbers: matcher('number', words.numbers),
+    names: phraseMatcher(words.names),
+    attributes: matcher('attribute', words.attributes),
     topics: foldedSet(words.topics),
     complements: foldedSet(words.complements),
     owners: foldedSet(words.owners),
@@ -76,7 +76,7 @@ export const meetingBooks = perLexicon((lexicon): MeetingBooks => {
     forms: foldedSet(words.forms),
     placeLinks: foldedSet(words.placeLinks),
     mediumLinks: foldedSet(words.mediumLinks),
-    placeEnds: book('end', words.placeEnds),
+    placeEnds: matcher('end', words.placeEnds),
     articles: foldedSet(words.articles),
     weekdays: weekdaysOf(lexicon.language.code),
   };

@@ -7,7 +7,7 @@ import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { findDates } from '../../text/dates.ts';
 import { fold } from '../../text/folding.ts';
-import { hasPhrase, phraseBook } from '../../text/phrase.ts';
+import { hasPhrase, phraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 
 /** A line that names a meeting: its body and its day. */
@@ -18,7 +18,7 @@ export interface MeetingLine {
 }
 
 const bodyNames = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseBook(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
+  phraseMatcher(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
 );
 
 /** "Kunnanhallitus, § 105, 11.04.2016": does a line only name a meeting and the item there? */

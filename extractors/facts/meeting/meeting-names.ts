@@ -1,11 +1,11 @@
 // The head's lines, fields, sentences and decision labels → the names of the body that met and of its organisation, as printed.
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, hasPhrase } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Claim, together, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { type HeadZone, type ZoneLine, zoneLinesOf } from './head-zone.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import { latestMeetingLine } from './meeting-lines.ts';
 import { type NameReading, namesInChunk } from './name-readings.ts';
 import { nameChunksOf } from './name-tokens.ts';
@@ -69,12 +69,12 @@ function readingsOf(segmented: Segmented, lines: readonly ZoneLine[], source: So
 
 /** Sentences that tell of the meeting being held or opened name who met; behind "called to order" stand persons. */
 function meetingSentences(segmented: Segmented, passages: readonly Passage[]): Sourced[] {
-  const { held, opened, previous, next } = meetingBooks(segmented.lexicon);
+  const { held, opened, previous, next } = meetingMatchers(segmented.lexicon);
   const parts = passages.flatMap(({ lead, place, span, keys }) => {
     if (place !== 'opening') return [];
     const [opening] = findPhrases(opened, keys.folded, keys);
     if (!opening && !(lead && hasPhrase(held, keys.folded, keys))) return [];
-    if ([previous, next].some((book) => hasPhrase(book, keys.folded, keys))) return [];
+    if ([previous, next].some((matcher) => hasPhrase(matcher, keys.folded, keys))) return [];
     const long = Math.min(span.end, span.start + t.valueChars);
     return [{ start: span.start, end: opening ? Math.min(long, span.start + opening.end) : long }];
   });
@@ -147,11 +147,13 @@ function claimsOf(segmented: Segmented, readings: readonly Sourced[], what: Name
 /** `Niederschrift über die 19. Sitzung des Ausschusses …`: between the words for minutes or meeting and the name stand links only. */
 function isIntroduced({ folded, lexicon }: Segmented, name: Span | undefined): boolean {
   if (!name) return false;
-  const books = meetingBooks(lexicon);
+  const matchers = meetingMatchers(lexicon);
   const before = folded.slice(Math.max(0, name.start - t.introductionChars), name.start);
-  const end = findPhrases(books.titleWords, before).reduce((last, match) => Math.max(last, match.end), -1);
+  const end = findPhrases(matchers.titleWords, before).reduce((last, match) => Math.max(last, match.end), -1);
   const between = end < 0 ? [] : (withoutBrackets(before.slice(end)).match(/[\p{L}\p{N}]{1,20}/gu) ?? []);
-  return end >= 0 && between.length > 0 && between.every((word) => books.links.has(word) || books.articles.has(word));
+  return (
+    end >= 0 && between.length > 0 && between.every((word) => matchers.links.has(word) || matchers.articles.has(word))
+  );
 }
 
 function withoutBrackets(text: string): string {

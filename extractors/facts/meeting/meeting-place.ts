@@ -4,13 +4,13 @@
 //   … held in the Village Hall, Oakfield, on Tuesday, 5 March 2024       ← sentence
 //   Afholdt torsdag den 3. maj kl. 18.00 i fælleshuset                   ← behind date and time
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, hasPhrase } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { bestOf, type Claim, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { HeadZone } from './head-zone.ts';
 import { linkedPlaces } from './linked-places.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import type { Passage } from './passages.ts';
 import { besidesMoments, momentsIn, placeClaim, tidy, withoutMoments } from './place-spans.ts';
 import { meetingThresholds as t } from './thresholds.ts';
@@ -46,14 +46,16 @@ function fieldPlaces(segmented: Segmented, fields: readonly HeadField[]): Claim<
 
 /** The words behind a link ("in", "i", "via") in a sentence that tells of the meeting being held or opened. */
 function sentencePlaces(segmented: Segmented, passages: readonly Passage[]): Claim<string>[] {
-  const books = meetingBooks(segmented.lexicon);
+  const matchers = meetingMatchers(segmented.lexicon);
   return passages.flatMap((passage) => {
     if (passage.place !== 'opening') return [];
     const { keys } = passage;
     if (keys.folded.length > 600) return [];
-    const verbs = passage.lead ? [books.held, books.opened] : [books.opened];
-    const [told] = verbs.flatMap((book) => findPhrases(book, keys.folded, keys)).sort((a, b) => a.start - b.start);
-    if (!told || hasPhrase(books.next, keys.folded, keys)) return [];
+    const verbs = passage.lead ? [matchers.held, matchers.opened] : [matchers.opened];
+    const [told] = verbs
+      .flatMap((matcher) => findPhrases(matcher, keys.folded, keys))
+      .sort((a, b) => a.start - b.start);
+    if (!told || hasPhrase(matchers.next, keys.folded, keys)) return [];
     const start = opensWithLink(segmented, passage.span) ? passage.span.start : passage.span.start + told.start;
     return linkedPlaces(segmented, { start, end: passage.span.end }, t.strength.sentence, 'place-sentence');
   });
@@ -62,7 +64,7 @@ function sentencePlaces(segmented: Segmented, passages: readonly Passage[]): Cla
 /** "En la Casa Consistorial, siendo las 19.00 horas …": the place stands before the words of meeting. */
 function opensWithLink({ folded, lexicon }: Segmented, { start, end }: Span): boolean {
   const first = /^\p{L}{1,8}(?=\s)/u.exec(folded.slice(start, Math.min(end, start + 10)))?.[0];
-  return first !== undefined && meetingBooks(lexicon).placeLinks.has(first);
+  return first !== undefined && meetingMatchers(lexicon).placeLinks.has(first);
 }
 
 /** `9. februar 2010 på Skolen`: what follows date and time on a line of the title block. */
@@ -81,7 +83,7 @@ function datedLinePlaces(segmented: Segmented, zone: HeadZone): Claim<string>[] 
     );
     if (linked.length > 0) return linked;
     const text = segmented.folded.slice(behind.start, behind.end);
-    return hasPhrase(meetingBooks(segmented.lexicon).places, text)
+    return hasPhrase(meetingMatchers(segmented.lexicon).places, text)
       ? placeClaim(segmented, behind, t.strength.headLine, 'place-behind-date')
       : [];
   });

@@ -5,15 +5,15 @@
 //   Mødet hævet kl. 19.53                          ← the last such sentence is the end
 import type { HeadLabel } from '../../languages/meeting-words.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, hasPhrase } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { spelledTimes } from '../../text/spelled-times.ts';
 import { findTimes, parseTime } from '../../text/times.ts';
-import { voteBooks } from '../votes/books.ts';
+import { voteMatchers } from '../votes/phrase-matchers.ts';
 import { type Claim, together, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { HeadZone } from './head-zone.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import type { Passage } from './passages.ts';
 import { headDatesIn } from './printed-dates.ts';
 import { meetingThresholds as t } from './thresholds.ts';
@@ -123,13 +123,13 @@ export function clockTimesIn(segmented: Segmented, span: Span): ClockTime[] {
 function isDayAndMonth({ folded, lexicon }: Segmented, { start, end }: Span): boolean {
   const [, day, month] = /^(\d{1,2})\.(\d{1,2})$/u.exec(folded.slice(start, end)) ?? [];
   const word = /(\p{L}{2,14})\.?,?\s(?:\p{L}{1,3}\.?\s)?$/u.exec(folded.slice(Math.max(0, start - 22), start))?.[1];
-  const weekday = word !== undefined && meetingBooks(lexicon).weekdays.has(word);
+  const weekday = word !== undefined && meetingMatchers(lexicon).weekdays.has(word);
   return weekday && Number(day) >= 1 && Number(day) <= 31 && Number(month) >= 1 && Number(month) <= 12;
 }
 
 /** `kl. 19`: a bare hour behind the word for a clock. */
 function labelledTimes({ lexicon }: Segmented, folded: string): { start: number; end: number; value: string }[] {
-  return findPhrases(meetingBooks(lexicon).clocks, folded).flatMap(({ slots }) => {
+  return findPhrases(meetingMatchers(lexicon).clocks, folded).flatMap(({ slots }) => {
     const slot = slots.time;
     const value = slot ? parseTime(folded.slice(slot.start, slot.end)) : null;
     return slot && value !== null ? [{ ...slot, value }] : [];
@@ -174,10 +174,10 @@ function titleTimes(segmented: Segmented, zone: HeadZone): Claim<string>[] {
     const [first, second] = clockTimesIn(segmented, line.span);
     if (!first || dated < 0 || i - dated > 2) return [];
     const text = segmented.folded.slice(line.span.start, line.span.end);
-    const books = meetingBooks(segmented.lexicon);
-    const [closing] = findPhrases(books.closed, text);
+    const matchers = meetingMatchers(segmented.lexicon);
+    const [closing] = findPhrases(matchers.closed, text);
     const isEnd = closing !== undefined && closing.start < first.span.end - line.span.start;
-    if (hasPhrase(books.next, text) || isEnd) return [];
+    if (hasPhrase(matchers.next, text) || isEnd) return [];
     const range =
       second && isRange(segmented, first, second) ? [claimOf(second, t.strength.nearTitle, 'time-end')] : [];
     return [claimOf(first, t.strength.nearTitle, 'time-title'), ...range];
@@ -187,13 +187,13 @@ function titleTimes(segmented: Segmented, zone: HeadZone): Claim<string>[] {
 /** Printed calls to order; where two of them differ, neither is surer than the announced time. */
 function openings(segmented: Segmented, passages: readonly Passage[]): Claim<string>[] {
   const { lexicon } = segmented;
-  const books = meetingBooks(lexicon);
+  const matchers = meetingMatchers(lexicon);
   const found = passages.flatMap((passage) => {
     if (passage.place !== 'opening') return [];
     const { keys } = passage;
-    const [phrase] = findPhrases(books.opened, keys.folded, keys);
-    if (!phrase || [books.pauses, books.next].some((book) => hasPhrase(book, keys.folded, keys))) return [];
-    if (findPhrases(books.closed, keys.folded, keys).some(({ start }) => start < phrase.start)) return [];
+    const [phrase] = findPhrases(matchers.opened, keys.folded, keys);
+    if (!phrase || [matchers.pauses, matchers.next].some((matcher) => hasPhrase(matcher, keys.folded, keys))) return [];
+    if (findPhrases(matchers.closed, keys.folded, keys).some(({ start }) => start < phrase.start)) return [];
     const time = timeNear(segmented, passage, passage.span.start + phrase.start, 'first');
     const announces = headDatesIn(segmented, passage.span, false).length > 0;
     return time ? [{ ...claimOf(time, t.strength.label + 0.05, 'time-opened'), announces }] : [];
@@ -214,17 +214,17 @@ function minutesBetween(first: string | undefined, second: string): number {
 
 /** Closing sentences; the last one printed wins, one among the first items only where there is no other. */
 function closings(segmented: Segmented, passages: readonly Passage[]): Claim<string>[] {
-  const books = meetingBooks(segmented.lexicon);
+  const matchers = meetingMatchers(segmented.lexicon);
   const found = passages.flatMap((passage) => {
     const { keys } = passage;
     const text = keys.folded;
-    const phrase = findPhrases(books.closed, text, keys).at(-1);
-    if (!phrase || hasPhrase(books.pauses, text, keys)) return [];
+    const phrase = findPhrases(matchers.closed, text, keys).at(-1);
+    if (!phrase || hasPhrase(matchers.pauses, text, keys)) return [];
     const time =
       timeNear(segmented, passage, passage.span.start + phrase.end, 'last') ?? timeOfVote(segmented, passage);
     // `adjourned at 9:10 p.m. The next meeting is …`: only words before the time claim it for another meeting.
     const before = time ? text.slice(phrase.end, Math.max(phrase.end, time.span.start - passage.span.start)) : '';
-    const isOther = hasPhrase(books.next, before || text.slice(phrase.end));
+    const isOther = hasPhrase(matchers.next, before || text.slice(phrase.end));
     return time && !isOther ? [{ time, place: passage.place }] : [];
   });
   const last = found.findLast(({ place }) => place === 'closing') ?? found.at(-1);
@@ -252,7 +252,7 @@ function timeNear(
 function timeOfVote(segmented: Segmented, { after }: Passage): ClockTime | null {
   const [time] = after ? clockTimesIn(segmented, after) : [];
   const result = after && time && segmented.folded.slice(after.start, time.span.start);
-  return result && hasPhrase(voteBooks(segmented.lexicon).results, result) ? time : null;
+  return result && hasPhrase(voteMatchers(segmented.lexicon).results, result) ? time : null;
 }
 
 function claimOf(time: ClockTime, strength: number, rule: string): Claim<string> {

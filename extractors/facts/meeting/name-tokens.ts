@@ -4,10 +4,10 @@
 
 import type { NameRole } from '../../languages/meeting-words.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases } from '../../text/phrase.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { ZoneLine } from './head-zone.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import { clockTimesIn } from './meeting-times.ts';
 import { headDatesIn } from './printed-dates.ts';
 
@@ -84,13 +84,13 @@ function chunksOfGroup(segmented: Segmented, lines: readonly ZoneLine[]): NameCh
 }
 
 function tokensOf({ layout, lexicon }: Segmented, line: ZoneLine): NameToken[] {
-  const books = meetingBooks(lexicon);
+  const matchers = meetingMatchers(lexicon);
   const text = layout.text.slice(line.span.start, line.span.end);
   return Array.from(text.matchAll(tokenPattern), (match) => {
     const word = match[0].replace(/(?<=[\p{L}\p{N}]{4}|\p{N})\.$/u, '');
     const folded = word.toLowerCase();
     const start = line.span.start + match.index;
-    const kind = kindOf(books, folded);
+    const kind = kindOf(matchers, folded);
     return {
       start,
       end: start + word.length,
@@ -104,10 +104,10 @@ function tokensOf({ layout, lexicon }: Segmented, line: ZoneLine): NameToken[] {
   });
 }
 
-function kindOf(books: ReturnType<typeof meetingBooks>, folded: string): TokenKind {
+function kindOf(matchers: ReturnType<typeof meetingMatchers>, folded: string): TokenKind {
   if (folded === ',') return 'comma';
-  if (books.joins.has(folded)) return 'join';
-  if (books.links.has(folded)) return 'link';
+  if (matchers.joins.has(folded)) return 'join';
+  if (matchers.links.has(folded)) return 'link';
   return /[\p{L}\p{N}]/u.test(folded) ? 'word' : 'stop';
 }
 
@@ -126,10 +126,10 @@ interface NounSpan extends Span {
 
 /** Nouns of names, the longest where two overlap. */
 function nounsIn({ folded, lexicon }: Segmented, span: Span): NounSpan[] {
-  const books = meetingBooks(lexicon);
+  const matchers = meetingMatchers(lexicon);
   const text = folded.slice(span.start, span.end);
-  const found = findPhrases(books.names, text).map((match) => {
-    const behind = findPhrases(books.attributes, text.slice(match.end, match.end + 20))[0];
+  const found = findPhrases(matchers.names, text).map((match) => {
+    const behind = findPhrases(matchers.attributes, text.slice(match.end, match.end + 20))[0];
     return {
       role: match.meaning,
       compound: /^\*/u.test(match.phrase) && match.end - match.start > match.phrase.length + 2,
@@ -150,15 +150,15 @@ function longestOf<T extends Span>(spans: readonly T[]): T[] {
 
 /** Title and meeting words, dates, weekdays and times are part of no name. */
 function barriers(segmented: Segmented, span: Span, nouns: readonly Span[]): Span[] {
-  const books = meetingBooks(segmented.lexicon);
+  const matchers = meetingMatchers(segmented.lexicon);
   const text = segmented.folded.slice(span.start, span.end);
   const words = longestOf(
-    findPhrases(books.titleWords, text).map((match) => ({
+    findPhrases(matchers.titleWords, text).map((match) => ({
       start: span.start + match.start,
       end: span.start + match.end,
     })),
   );
-  const days = Array.from(text.matchAll(/\p{L}{2,14}/gu)).filter((match) => books.weekdays.has(match[0]));
+  const days = Array.from(text.matchAll(/\p{L}{2,14}/gu)).filter((match) => matchers.weekdays.has(match[0]));
   const moments = [...headDatesIn(segmented, span, true), ...clockTimesIn(segmented, span)].map(
     (moment) => moment.span,
   );

@@ -4,12 +4,12 @@
 //   Referatet fra mødet den 3. marts blev godkendt
 import type { Segmented } from '../../segment/model.ts';
 import { isoDate, nextDayAfter } from '../../text/dates.ts';
-import { findPhrases } from '../../text/phrase.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
+import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { type Span, spanKey } from '../../text/span.ts';
-import { type WordKeys, wordKeysWithin } from '../../text/word-keys.ts';
 import type { Claim } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
-import { type MeetingBooks, meetingBooks } from './meeting-lexicon.ts';
+import { type MeetingMatchers, meetingMatchers } from './meeting-lexicon.ts';
 import { type HeadDate, headDatesIn } from './printed-dates.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
@@ -48,11 +48,11 @@ function fieldDays(segmented: Segmented, fields: readonly HeadField[], label: 'n
 function namedDays(
   segmented: Segmented,
   places: readonly Place[],
-  which: keyof Pick<MeetingBooks, 'next' | 'previous'>,
+  which: keyof Pick<MeetingMatchers, 'next' | 'previous'>,
 ): HeadDate[] {
-  const book = meetingBooks(segmented.lexicon)[which];
+  const matcher = meetingMatchers(segmented.lexicon)[which];
   return places.flatMap(({ keys, ...place }) =>
-    findPhrases(book, keys.folded, keys).flatMap((match) => {
+    findPhrases(matcher, keys.folded, keys).flatMap((match) => {
       const start = place.start + match.end;
       const rest = segmented.folded.slice(start, Math.min(place.end, start + t.dateContext * 2));
       const stop =

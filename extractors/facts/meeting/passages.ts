@@ -1,13 +1,13 @@
 // The segmented document → the sentences that may say when and where the meeting was held, opened and closed.
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
+import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import type { Span } from '../../text/span.ts';
-import { type WordKeys, wordKeysWithin } from '../../text/word-keys.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 export interface Passage {
   readonly span: Span;
-  /** Its folded text with the keys of its words: a dozen books are asked about it. */
+  /** Its folded text with the keys of its words: a dozen matchers are asked about it. */
   readonly keys: WordKeys;
   readonly place: 'opening' | 'closing';
   /** In the head, or the very first sentence of the first item: speaks of the meeting itself. */

@@ -1,9 +1,9 @@
 // Text that holds a place → the place alone: without dates, times, links and punctuation at its ends.
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases } from '../../text/phrase.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 import type { Claim } from './claims.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import { type ClockTime, clockTimesIn } from './meeting-times.ts';
 import { type HeadDate, headDatesIn } from './printed-dates.ts';
 import { meetingThresholds as t } from './thresholds.ts';
@@ -44,12 +44,12 @@ function plainTimes(segmented: Segmented, span: Span, timed: boolean): Span[] {
 /** A room may be called 3.14: only times with a colon, letters or the word for a clock part a place. */
 function isPlainTime({ folded, lexicon }: Segmented, within: Span, { span }: ClockTime): boolean {
   if (/[:\p{L}]/u.test(folded.slice(span.start, span.end))) return true;
-  const clocks = findPhrases(meetingBooks(lexicon).clocks, folded.slice(within.start, within.end));
+  const clocks = findPhrases(meetingMatchers(lexicon).clocks, folded.slice(within.start, within.end));
   return clocks.some((clock) => within.start + clock.start <= span.start && within.start + clock.end >= span.end);
 }
 
 function leadIn({ folded, lexicon }: Segmented, span: Span, moment: Span): Span {
-  const { weekdays, links } = meetingBooks(lexicon);
+  const { weekdays, links } = meetingMatchers(lexicon);
   let start = moment.start;
   for (let i = 0; i < 5; i++) {
     const word = /([\p{L}.]{1,14})[,:]?\s{0,2}[-–]?\s{0,2}$/u.exec(
@@ -96,7 +96,7 @@ export function tidy({ layout }: Segmented, span: Span): Span {
 
 /** `Zoom and`: a word that links or joins is no end of a place. */
 export function withoutLastLink(segmented: Segmented, span: Span): Span {
-  const { links, joins } = meetingBooks(segmented.lexicon);
+  const { links, joins } = meetingMatchers(segmented.lexicon);
   const last = /\s(\p{L}{1,8})$/u.exec(segmented.folded.slice(span.start, span.end));
   const loose = last?.[1] !== undefined && (links.has(last[1]) || joins.has(last[1]));
   return loose ? tidy(segmented, { start: span.start, end: span.end - last[0].length }) : span;

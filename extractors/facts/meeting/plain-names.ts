@@ -2,7 +2,7 @@
 //
 //   Sitzung des Gemeinderates        Der Gemeinderat beschließt …            → Gemeinderat
 import type { Segmented } from '../../segment/model.ts';
-import { isWordAt } from '../../text/signs.ts';
+import { isWordAt } from '../../text/characters.ts';
 import type { Span } from '../../text/span.ts';
 import { sliceOf } from '../../text/span.ts';
 import type { Verdict } from './claims.ts';

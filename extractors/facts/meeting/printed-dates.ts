@@ -7,7 +7,7 @@ import { findDates, fullYear, isoDate, type PrintedDate } from '../../text/dates
 import { overlaps, withOldDates } from '../../text/old-dates.ts';
 import { type Span, spanKey } from '../../text/span.ts';
 import { resolvedYear } from './century.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 
 export interface HeadDate {
   readonly span: Span;
@@ -110,7 +110,7 @@ function yearBehindRange(folded: string, date: PrintedDate): { year: number; par
 
 function weekdayBefore(folded: string, start: number, lexicon: Lexicon): number | null {
   const words = folded.slice(Math.max(0, start - 24), start).match(/\p{L}{2,14}/gu) ?? [];
-  const { weekdays } = meetingBooks(lexicon);
+  const { weekdays } = meetingMatchers(lexicon);
   for (const word of words.slice(-3).reverse()) {
     // `tisdagen`, `tiistaina`
     const day = weekdays.get(word) ?? (word.length > 6 ? weekdays.get(word.slice(0, -2)) : undefined);

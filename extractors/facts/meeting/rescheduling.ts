@@ -4,14 +4,14 @@
 //   March 5, 2019, postponed to March 12, 2019
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, phraseBook } from '../../text/phrase.ts';
-import { meetingBooks } from './meeting-lexicon.ts';
+import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
+import { meetingMatchers } from './meeting-lexicon.ts';
 import { type HeadDate, headDatesIn } from './printed-dates.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 const matchers = perLexicon(({ language: { meeting } }) => ({
-  from: phraseBook([[true, meeting.rescheduledFrom]]),
-  to: phraseBook([[true, meeting.rescheduledTo]]),
+  from: listMatcher(meeting.rescheduledFrom),
+  to: listMatcher(meeting.rescheduledTo),
 }));
 
 /** Whether the words around a date say that the meeting was moved away from it. */
@@ -39,7 +39,7 @@ export function replacementOf(segmented: Segmented, { span, month, day }: HeadDa
 
 /** Only punctuation, articles, prepositions and a weekday, which may be inflected. */
 function isFiller({ lexicon }: Segmented, text: string): boolean {
-  const weekdays = [...meetingBooks(lexicon).weekdays.keys()];
+  const weekdays = [...meetingMatchers(lexicon).weekdays.keys()];
   const words = text.match(/\p{L}[\p{L}-]{0,30}/gu) ?? [];
   const others = words.filter((word) => !weekdays.some((day) => day.length > 3 && word.startsWith(day.slice(0, -2))));
   return !/\d/u.test(text) && others.length <= 3 && others.every((word) => word.length <= 3);

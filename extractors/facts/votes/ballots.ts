@@ -7,15 +7,15 @@ import type { BallotOption } from '../../languages/vote-words.ts';
 import { fold } from '../../text/folding.ts';
 import { mayBeName } from '../../text/names/name-gaps.ts';
 import { isNameTail } from '../../text/names/name-suffixes.ts';
-import { longestAt, phraseBook, wholeIn } from '../../text/phrase.ts';
+import { listMatcher, longestAt, wholeIn } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { trimmed } from '../../text/span.ts';
-import { voteBooks } from './books.ts';
 import { countedAs, noCounts, type VoteCounts } from './counts.ts';
 import { type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
 import { bareName, behindAddress, isTitle, looksLikeName } from './names.ts';
 import { type PartyList, partyListAt } from './party-lists.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 
 export interface NamedVote {
   /** The voter's name, or the letter of a whole party. */
@@ -193,7 +193,7 @@ function ofParties(text: string, { parties, number, end }: PartyList): Entries {
 /** "CARRIED", "Motion carried (3 to 2)", "Stemmelighed": the line below a list. */
 function tellsResult(printed: string, lexicon: Lexicon): boolean {
   const bare = fold(printed).replace(/^\s{1,3}|(?:\s?\([^()]{1,40}\))?[\s.!]{0,3}$/gu, '');
-  const { verdicts, results, beside } = voteBooks(lexicon);
+  const { verdicts, results, beside } = voteMatchers(lexicon);
   return (wholeIn(verdicts, bare) ?? wholeIn(results, bare) ?? wholeIn(beside, bare)) !== null;
 }
 
@@ -213,7 +213,7 @@ function groupOf(text: string, part: Span, lexicon: Lexicon): Group | null {
   return end > lead ? { party: null, end: part.start + end } : null;
 }
 
-const groupLeads = perLexicon(({ language }: Lexicon) => phraseBook([[null, language.votes.groupLeads]]));
+const groupLeads = perLexicon(({ language }: Lexicon) => listMatcher(language.votes.groupLeads));
 
 /** The part behind its group's name, and among parties without their articles. */
 function withoutGroup(text: string, part: Part, group: Group | null, lexicon: Lexicon): Part {

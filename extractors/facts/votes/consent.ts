@@ -5,10 +5,10 @@
 import type { Item, Vote } from '../../../schemas/record.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase } from '../../text/phrase.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import { resultMatchers } from '../decisions/statements/rulings.ts';
 import { referencedItems } from '../item-references.ts';
-import { voteBooks } from './books.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 
 /** Sets `appliesTo` to the items that a vote names, or else to the sub-items, without those pulled or voted on separately. */
 export function withConsentVotes(items: readonly Item[], lexicon: Lexicon): Item[] {
@@ -19,7 +19,7 @@ export function withConsentVotes(items: readonly Item[], lexicon: Lexicon): Item
 }
 
 function coveredBy(vote: Vote, item: Item, items: readonly Item[], lexicon: Lexicon): string[] {
-  const { consent } = voteBooks(lexicon);
+  const { consent } = voteMatchers(lexicon);
   const { except, pulled } = resultMatchers(lexicon);
   const wording = fold(item.decisions.find(({ votes }) => votes.includes(vote.id))?.text ?? '');
   const isBlock = vote.appliesTo.length > 0 || hasPhrase(consent, wording);

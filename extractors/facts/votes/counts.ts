@@ -4,14 +4,14 @@
 import type { Vote } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
-import { nearWords } from '../../text/near-words.ts';
 import { spelledNumbers } from '../../text/number-words.ts';
-import { findPhrases, type PhraseMatch } from '../../text/phrase.ts';
+import { keywordSearch } from '../../text/phrases/keyword-search.ts';
+import { findPhrases, type PhraseMatch } from '../../text/phrases/matcher.ts';
+import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
-import { type WordKeys, wordKeys } from '../../text/word-keys.ts';
-import { voteBooks } from './books.ts';
 import { lonePairIn } from './lone-pairs.ts';
 import { optionsOf } from './options.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 
 export type VoteCounts = Vote['counts'];
 
@@ -78,10 +78,10 @@ interface CountEntry extends Span {
 }
 
 function spokenCounts(folded: string, lexicon: Lexicon, keys: WordKeys): CountEntry[] {
-  const books = voteBooks(lexicon);
-  const matches = findPhrases(books.counts, folded, keys);
+  const matchers = voteMatchers(lexicon);
+  const matches = findPhrases(matchers.counts, folded, keys);
   if (!matches.length) return [];
-  const barred = findPhrases(books.noCounts, folded, keys).filter((bar) => holdsNumbers(bar, folded, lexicon));
+  const barred = findPhrases(matchers.noCounts, folded, keys).filter((bar) => holdsNumbers(bar, folded, lexicon));
   const kept = matches.filter((match) => !barred.some((bar) => bar.start < match.end && match.start < bar.end));
   const entries = kept.flatMap((match) => valuesOf(match, folded, lexicon));
   return withoutOverlaps(entries);
@@ -179,8 +179,8 @@ const optionNumbers = perLexicon((lexicon: Lexicon) => {
   const before = String.raw`(?<![\d.,:/-])(\d{1,4})\s{1,2}(${source})(?=[\s.,;)-]|$)`;
   return {
     meaning,
-    search: nearWords(pattern, phrases, { reach: 0, signs: null }),
-    searchBefore: nearWords(before, phrases, { reach: 6, signs: '0123456789' }),
+    search: keywordSearch(pattern, phrases, { reach: 0, characters: null }),
+    searchBefore: keywordSearch(before, phrases, { reach: 6, characters: '0123456789' }),
   };
 });
 

@@ -1,9 +1,9 @@
 // Text of a vote → the heads of lists of voters: "Ayes:", "For (52)", "Imod stemte:".
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
-import { nearWords } from '../../text/near-words.ts';
+import { keywordSearch } from '../../text/phrases/keyword-search.ts';
+import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
-import { wordKeysWithin } from '../../text/word-keys.ts';
 import { leadsOf, optionsOf } from './options.ts';
 
 export interface ListHead extends Span {
@@ -13,7 +13,7 @@ export interface ListHead extends Span {
 }
 
 /** What may stand before a head, `before` and `ahead` below: a sign, blanks, a bullet, blanks, a number, blanks. */
-const beginning = { reach: 19, signs: '.:;,()\n\t' } as const;
+const beginning = { reach: 19, characters: '.:;,()\n\t' } as const;
 
 /** "84%", "62,5 %": a share of the votes, not their number. */
 const share = String.raw`\d{1,3}(?:[.,]\d{1,2})?\s?%`;
@@ -27,13 +27,13 @@ const heads = perLexicon((lexicon: Lexicon) => {
   const after = String.raw`\s{0,2}(?:${share}\s?:?(?=\s)|\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\((\d{1,4})\)\s{0,2}[:–-]?|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|[–-](?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
   return {
     meaning,
-    pattern: nearWords(`${before}${ahead}(?<option>${source})${after}`, phrases, beginning),
+    pattern: keywordSearch(`${before}${ahead}(?<option>${source})${after}`, phrases, beginning),
     lead: leads.meaning,
-    running: nearWords(String.raw`(?<=[\p{L}.)]\s)(${source})\s?(${share}\s?:?|:|[–-])(?=\s)`, phrases, {
+    running: keywordSearch(String.raw`(?<=[\p{L}.)]\s)(${source})\s?(${share}\s?:?|:|[–-])(?=\s)`, phrases, {
       reach: 0,
-      signs: null,
+      characters: null,
     }),
-    leads: nearWords(
+    leads: keywordSearch(
       String.raw`${before}(${leads.source})(?:\s(?<counted>\d{1,3})(?=\s?:))?(?:\s?:)?(?=\s)`,
       leads.phrases,
       beginning,

@@ -2,10 +2,10 @@
 //
 //   The minutes were taken as read. Ann Ek/Bo Holm. Carried        (Ek – Holm) CARRIED
 import type { Lexicon } from '../../languages/lexicon.ts';
-import { longestAt } from '../../text/phrase.ts';
+import { longestAt } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import { voteBooks } from './books.ts';
 import { bareName } from './names.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 
 export interface MoverPair extends Span {
   readonly mover: Span | null;
@@ -32,7 +32,8 @@ export function moverPairAt(text: string, folded: string, sentence: Span, lexico
   const end = sentence.start + printed.length;
   const result = end + (/^[^\p{L}]{1,9}/u.exec(text.slice(end, end + gap))?.[0].length ?? 0);
   if (
-    longestAt(voteBooks(lexicon).verdicts, folded, result, Math.min(folded.length, result + longestVerdict)) <= result
+    longestAt(voteMatchers(lexicon).verdicts, folded, result, Math.min(folded.length, result + longestVerdict)) <=
+    result
   )
     return null;
   const from = sentence.start + printed.indexOf(first);

@@ -3,13 +3,13 @@
 //   Motion by Ek, second by Holm to …      Ek moved … Holm seconded …      M/S Ek/Holm      Moved by Cr Ek
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, openingOf, type PhraseBook, type PhraseMatch } from '../../text/phrase.ts';
+import { findPhrases, openingOf, type PhraseMatch, type PhraseMatcher } from '../../text/phrases/matcher.ts';
+import type { WordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
-import type { WordKeys } from '../../text/word-keys.ts';
-import { voteBooks } from './books.ts';
 import { closingPair, moverPairAt } from './mover-pairs.ts';
 import { namedMotion } from './named-motions.ts';
 import { bareName, nameAfter, nameBefore } from './names.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 
 export interface Movers {
   readonly mover: Span | null;
@@ -22,7 +22,7 @@ export const nobody: Movers = { mover: null, seconder: null, spans: [] };
 
 /** Given a sentence, returns its mover and seconder; a name that stands nowhere near the words is null. */
 export function moversIn(text: string, folded: string, sentence: Span, lexicon: Lexicon, keys: WordKeys): Movers {
-  const books = voteBooks(lexicon);
+  const matchers = voteMatchers(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
   const pair = pairIn(text, inside, sentence, lexicon, keys);
   if (pair) return pair;
@@ -31,9 +31,9 @@ export function moversIn(text: string, folded: string, sentence: Span, lexicon: 
   const beside = moverPairAt(text, folded, sentence, lexicon) ?? closingPair(text, sentence, lexicon);
   if (beside) return { mover: beside.mover, seconder: beside.seconder, spans: [beside] };
   const mover =
-    personAt(text, keys, sentence, lexicon, books.moverAfter, books.moverBefore) ??
+    personAt(text, keys, sentence, lexicon, matchers.moverAfter, matchers.moverBefore) ??
     agentBeforeSecond(text, inside, sentence, lexicon);
-  const seconder = personAt(text, keys, sentence, lexicon, books.seconderAfter, books.seconderBefore);
+  const seconder = personAt(text, keys, sentence, lexicon, matchers.seconderAfter, matchers.seconderBefore);
   const same = mover && seconder && mover.name.start === seconder.name.start;
   const first = same ? aheadOfSecond(text, sentence, seconder, lexicon) : mover;
   const spans = [first, seconder].flatMap((person) => person?.span ?? []);
@@ -65,11 +65,11 @@ function personAt(
   keys: WordKeys,
   sentence: Span,
   lexicon: Lexicon,
-  after: PhraseBook<true>,
-  before: PhraseBook<true>,
+  after: PhraseMatcher<true>,
+  before: PhraseMatcher<true>,
 ): Person | null {
   const inside = keys.folded;
-  const { seconderAfter } = voteBooks(lexicon);
+  const { seconderAfter } = voteMatchers(lexicon);
   const seconding = findPhrases(seconderAfter, inside, keys).map(({ start }) => sentence.start + start);
   const behind = longestFirst(findPhrases(after, inside, keys)).map((match) => {
     const name = nameUntil(text, sentence.start + match.end, seconding, lexicon);
@@ -101,9 +101,9 @@ function nameUntil(text: string, at: number, seconding: readonly number[], lexic
 function beforeLabel(text: string, name: Span | null, lexicon: Lexicon): Span | null {
   if (!name || text[name.end] !== ':') return name;
   const printed = text.slice(name.start, name.end);
-  const { results, verdicts, tallyLeads } = voteBooks(lexicon);
+  const { results, verdicts, tallyLeads } = voteMatchers(lexicon);
   const folded = fold(`${printed}:`);
-  const label = [results, verdicts, tallyLeads].flatMap((book) => findPhrases<unknown>(book, folded)).at(0);
+  const label = [results, verdicts, tallyLeads].flatMap((matcher) => findPhrases<unknown>(matcher, folded)).at(0);
   const length = label?.start ?? printed.lastIndexOf(' ');
   return length > 0 ? bareName(text, { start: name.start, end: name.start + length }, lexicon) : name;
 }
@@ -122,7 +122,7 @@ function calledBehind(
   const name = nameAfter(text, at, lexicon);
   const rest = name ? inside.slice(name.end - sentence.start) : '';
   const ends = /^\s?(?:[,;:.)]|$)/u.test(rest) || text[name?.end ?? 0] === '\n';
-  return ends || openingOf(voteBooks(lexicon).seconderBefore, rest.trimStart()) !== null ? name : null;
+  return ends || openingOf(voteMatchers(lexicon).seconderBefore, rest.trimStart()) !== null ? name : null;
 }
 
 const clauseEnd = perLexicon(
@@ -132,8 +132,8 @@ const clauseEnd = perLexicon(
 
 /** "A motion was made to … by Trustee Ek, seconded by …", "… – B. EK SECONDED: …": the name behind "by" or a dash, right before the seconder. */
 function agentBeforeSecond(text: string, inside: string, sentence: Span, lexicon: Lexicon): Person | null {
-  const books = voteBooks(lexicon);
-  for (const match of findPhrases(books.seconderAfter, inside)) {
+  const matchers = voteMatchers(lexicon);
+  for (const match of findPhrases(matchers.seconderAfter, inside)) {
     const end = sentence.start + match.start;
     const name = nameBefore(text, end, lexicon, sentence.start);
     const before = inside.slice(0, name ? name.start - sentence.start : 0);
@@ -170,7 +170,7 @@ function subjectOf(text: string, sentence: Span, match: PhraseMatch<true>, lexic
 
 /** "M/S Ek/Holm", "Adopted Motion (Ek – Holm)", "Motion/Second, (Ek, Holm)": both names behind one word. */
 function pairIn(text: string, inside: string, sentence: Span, lexicon: Lexicon, keys: WordKeys): Movers | null {
-  for (const match of findPhrases(voteBooks(lexicon).pairAfter, inside, keys)) {
+  for (const match of findPhrases(voteMatchers(lexicon).pairAfter, inside, keys)) {
     const at = sentence.start + match.end;
     const pair = namesBehind.exec(text.slice(at, at + 120));
     const { first, second } = pair?.groups ?? {};

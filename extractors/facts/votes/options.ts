@@ -2,8 +2,8 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import { fold } from '../../text/folding.ts';
-import { phraseBook, wholeIn } from '../../text/phrase.ts';
-import { phrasePattern } from '../../text/phrase-pattern.ts';
+import { phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { phrasePattern } from '../../text/phrases/syntax.ts';
 
 type Rows = readonly (readonly [BallotOption, readonly string[]])[];
 
@@ -18,11 +18,11 @@ export interface OptionWords {
 
 function wordsOf(rows: Rows): OptionWords {
   const phrases = rows.flatMap(([, list]) => list.map(fold)).toSorted((a, b) => b.length - a.length);
-  const book = phraseBook(rows);
+  const matcher = phraseMatcher(rows);
   return {
     phrases,
     source: phrases.map(phrasePattern).join('|') || '(?!)',
-    meaning: (folded) => wholeIn(book, folded)?.meaning ?? null,
+    meaning: (folded) => wholeIn(matcher, folded)?.meaning ?? null,
   };
 }
 

@@ -3,12 +3,12 @@
 //   Bo Ek foreslog, at skuret males grønt. Ida Lund var enig. Forslaget blev vedtaget med 5 stemmer mod 2.
 //   ~~~~~                                                     ^^^^^^^^^
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
-import { hasPhrase } from '../../text/phrase.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import type { Span } from '../../text/span.ts';
-import { wordKeysWithin } from '../../text/word-keys.ts';
-import { voteBooks } from './books.ts';
 import { moversIn } from './movers.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 import type { VoteFacts } from './vote-facts.ts';
 
 /** Most sentences between a proposal and the vote on it. */
@@ -23,7 +23,7 @@ export function withProposer(vote: VoteFacts, { title, body }: ItemSegment, segm
 function moverInTitle(vote: VoteFacts, title: Span, { layout, folded, lexicon }: Segmented): VoteFacts {
   if (vote.mover || vote.seconder) return vote;
   const keys = wordKeysWithin(folded, title.start, title.end);
-  if (!hasPhrase(voteBooks(lexicon).pairAfter, keys.folded, keys)) return vote;
+  if (!hasPhrase(voteMatchers(lexicon).pairAfter, keys.folded, keys)) return vote;
   const { mover, seconder, spans } = moversIn(layout.text, folded, title, lexicon, keys);
   return mover && seconder ? { ...vote, mover, seconder, moverSpans: [...vote.moverSpans, ...spans] } : vote;
 }
@@ -31,7 +31,7 @@ function moverInTitle(vote: VoteFacts, title: Span, { layout, folded, lexicon }:
 function proposerBefore(vote: VoteFacts, body: Span, { layout, folded, lexicon }: Segmented): VoteFacts {
   const [told] = vote.spans;
   if (vote.mover || vote.seconder || !told || told.start <= body.start) return vote;
-  const { proposals, moverBefore, moverAfter } = voteBooks(lexicon);
+  const { proposals, moverBefore, moverAfter } = voteMatchers(lexicon);
   if (!hasPhrase(proposals, folded.slice(told.start, told.end))) return vote;
   const sentences = sentencesIn(layout.text, body, lexicon).filter(({ start }) => start < told.start);
   for (const sentence of sentences.slice(-reach).toReversed()) {

@@ -5,14 +5,14 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import { fold } from '../../text/folding.ts';
-import { nearWords } from '../../text/near-words.ts';
-import { hasPhrase } from '../../text/phrase.ts';
+import { keywordSearch } from '../../text/phrases/keyword-search.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { type NamedVote, votersIn } from './ballots.ts';
-import { voteBooks } from './books.ts';
 import { countedAs, numberOf, type VoteCounts } from './counts.ts';
 import { behindAddress, behindTitle, nameAfter } from './names.ts';
 import { leadsOf, optionsOf } from './options.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 
 /** Most names read behind one lead, and most characters of a list in brackets. */
 const longest = { names: 30, brackets: 400 } as const;
@@ -25,9 +25,9 @@ const searches = perLexicon((lexicon: Lexicon) => {
   const and = lexicon.language.general.and.filter((word) => /\p{L}/u.test(word)).join('|');
   return {
     meaning,
-    bracketed: nearWords(String.raw`(${source})${number}\s{0,2}(${list})`, phrases, { reach: 0, signs: null }),
+    bracketed: keywordSearch(String.raw`(${source})${number}\s{0,2}(${list})`, phrases, { reach: 0, characters: null }),
     lead: leads.meaning,
-    leads: nearWords(String.raw`(${leads.source})(?=\s)`, leads.phrases, { reach: 0, signs: null }),
+    leads: keywordSearch(String.raw`(${leads.source})(?=\s)`, leads.phrases, { reach: 0, characters: null }),
     and: new RegExp(String.raw`^\s{1,2}(?:${and}|&)\s{1,2}`, 'u'),
   };
 });
@@ -87,7 +87,7 @@ function besideNumbers(
     const voters = votersIn(text, { start: end - (match[3]?.length ?? 0), end }, lexicon) ?? [];
     const [option] = options;
     if (!option || options.length > 1 || voters.length !== number?.value) return [];
-    if (hasPhrase(voteBooks(lexicon).spoken, match[3] ?? '')) return [];
+    if (hasPhrase(voteMatchers(lexicon).spoken, match[3] ?? '')) return [];
     return voters.map((voter) => ({ ...voter, option }));
   });
 }

@@ -5,22 +5,22 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
 import { nameTailEnd } from '../../text/names/name-suffixes.ts';
-import { nearWords } from '../../text/near-words.ts';
-import { findPhrases, hasPhrase } from '../../text/phrase.ts';
+import { keywordSearch } from '../../text/phrases/keyword-search.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { type Span, trimmed } from '../../text/span.ts';
-import { type WordKeys, wordKeysWithin } from '../../text/word-keys.ts';
 import type { NamedVote, Tally } from './ballots.ts';
-import { voteBooks } from './books.ts';
 import { noCounts } from './counts.ts';
 import { isShortForm } from './list-entries.ts';
 import { bareName, behindTitle, looksLikeName, nameBefore } from './names.ts';
 import { optionsOf } from './options.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 
 /** An option behind a name: "– yes", ": Aye", ", no;", "(Yes)". */
 const answers = perLexicon((lexicon: Lexicon) => {
   const { source, phrases, meaning } = optionsOf(lexicon);
   const pattern = String.raw`(?:[-:]|,(?=\s{0,2}\S{2,12}(?:[;,.]|\s*$))|\((?=[^()]{2,20}\)))\s{0,2}(${source})(?=[\s;,.)]|$)`;
-  return { meaning, search: nearWords(pattern, phrases, { reach: 3, signs: '-:,(' }) };
+  return { meaning, search: keywordSearch(pattern, phrases, { reach: 3, characters: '-:,(' }) };
 });
 
 /** Most characters between two answers of one roll call. */
@@ -69,7 +69,7 @@ const besideName = 3;
 
 /** "Moved by Ek – yes, seconded by Holm. Roll call: Ek – yes, Holm – yes": the roll call begins behind the words that open it. */
 function leadsRollCall(between: string, lexicon: Lexicon): boolean {
-  return between.length > answerGap && hasPhrase(voteBooks(lexicon).tallyLeads, between);
+  return between.length > answerGap && hasPhrase(voteMatchers(lexicon).tallyLeads, between);
 }
 
 /** Longest text between two answers that holds no more than a title: "; Board Member". */
@@ -99,7 +99,7 @@ export function spokenVotes(
   keys: WordKeys,
 ): NamedVote[] {
   const inside = folded.slice(sentence.start, sentence.end);
-  const matches = findPhrases(voteBooks(lexicon).spoken, inside, keys);
+  const matches = findPhrases(voteMatchers(lexicon).spoken, inside, keys);
   return matches.flatMap((match) => {
     const end = sentence.start + match.start;
     return namesEndingAt(text, { start: sentence.start, end }, lexicon).map((name) =>
@@ -159,11 +159,11 @@ function namesEndingAt(text: string, span: Span, lexicon: Lexicon): Span[] {
 /** The name that ends a longer text ("carried 4-2 with Mr. Hou"). Before other names it must not be a mover: "by Ek". */
 function nameInFront(text: string, span: Span, lexicon: Lexicon, already: number): Span | null {
   const folded = fold(text.slice(span.start, span.end));
-  const { moverAfter, seconderAfter } = voteBooks(lexicon);
+  const { moverAfter, seconderAfter } = voteMatchers(lexicon);
   const mayVote =
     /^\p{Ll}{2,5} \p{Lu}/u.test(text.slice(span.start, span.end)) ||
     /\d/u.test(folded) ||
-    hasPhrase(voteBooks(lexicon).verdicts, folded);
+    hasPhrase(voteMatchers(lexicon).verdicts, folded);
   if (already > 0 && (!mayVote || hasPhrase(moverAfter, folded) || hasPhrase(seconderAfter, folded))) return null;
   return nameBefore(text, span.end, lexicon, span.start);
 }

@@ -5,12 +5,14 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, phraseBook } from '../../text/phrase.ts';
+import { findPhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import type { VoteCounts } from './counts.ts';
 import type { VoteFacts } from './vote-facts.ts';
 
-const optionWords = perLexicon(({ language: { votes } }: Lexicon) => phraseBook([...votes.options, ...votes.spoken]));
+const optionWords = perLexicon(({ language: { votes } }: Lexicon) =>
+  phraseMatcher([...votes.options, ...votes.spoken]),
+);
 
 /** Characters after a tally that may explain it. */
 const reach = 200;

@@ -1,13 +1,13 @@
 // The sentences of one vote → what they tell of it: result, majority, method, movers, numbers, ballots.
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { VoteMajority, VoteMethod, VoteResult } from '../../languages/vote-words.ts';
-import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrase.ts';
+import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
+import type { WordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
-import type { WordKeys } from '../../text/word-keys.ts';
 import type { NamedVote, Tally } from './ballots.ts';
-import { voteBooks } from './books.ts';
 import { countsIn, noCounts, type VoteCounts } from './counts.ts';
 import { type Movers, moversIn, nobody } from './movers.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 import { proseVoters } from './prose-voters.ts';
 import { spokenVotes } from './roll-calls.ts';
 
@@ -49,7 +49,7 @@ export interface Reading {
   readonly verdicts: 'anywhere' | 'closing' | 'none';
   /** Lists and roll calls found in it. */
   readonly tallies: readonly Tally[];
-  /** Keys of the sentence's words: see text/anchors.ts. */
+  /** Keys of the sentence's words: see text/phrases/word-keys.ts. */
   readonly keys: WordKeys;
 }
 
@@ -61,25 +61,25 @@ export function voteFactsIn(
   lexicon: Lexicon,
   reading: Reading,
 ): VoteFacts {
-  const books = voteBooks(lexicon);
+  const matchers = voteMatchers(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
   const { keys } = reading;
   const told = resultIn(inside, reading, lexicon);
   const numbers = countsIn(inside, sentence.start, lexicon, keys);
-  const majority = firstPhrase(books.majorities, inside, keys);
+  const majority = firstPhrase(matchers.majorities, inside, keys);
   const listed = reading.tallies.flatMap((tally) => tally.ballots);
   const counts = reading.tallies.reduce((sum, tally) => filledIn(sum, tally.counts), numbers?.counts ?? noCounts);
-  const method = firstPhrase(books.methods, inside, keys);
+  const method = firstPhrase(matchers.methods, inside, keys);
   const held =
     told !== null ||
     (method !== null && method.meaning !== 'consent') ||
-    hasPhrase(books.held, inside, keys) ||
-    hasPhrase(books.shares, inside, keys) ||
+    hasPhrase(matchers.held, inside, keys) ||
+    hasPhrase(matchers.shares, inside, keys) ||
     majority !== null ||
     numbers !== null ||
     listed.length > 0 ||
     hasNumbers(counts);
-  const printed = [told, majority, method, ...findPhrases(books.verdicts, inside, keys)];
+  const printed = [told, majority, method, ...findPhrases(matchers.verdicts, inside, keys)];
   const within = printed.flatMap((match) => (match && !match.phrase.includes('…') ? [placed(match, sentence)] : []));
   const movers = reading.movers ? moversIn(text, folded, sentence, lexicon, keys) : nobody;
   return {
@@ -128,7 +128,7 @@ function isTally({ start, end }: Span, { tallies }: Reading): boolean {
 
 /** "… that the plan be approved" is the wording of a motion, not its result. */
 function resultIn(inside: string, reading: Reading, lexicon: Lexicon): PhraseMatch<VoteResult> | null {
-  const { results, beside, wordings } = voteBooks(lexicon);
+  const { results, beside, wordings } = voteMatchers(lexicon);
   const isResult = (match: Span | null): boolean =>
     match !== null &&
     !findPhrases(wordings, inside, reading.keys).some(
@@ -140,7 +140,7 @@ function resultIn(inside: string, reading: Reading, lexicon: Lexicon): PhraseMat
 
 function verdictIn(inside: string, { verdicts, keys }: Reading, lexicon: Lexicon): PhraseMatch<VoteResult> | null {
   if (verdicts === 'none') return null;
-  const found = findPhrases(voteBooks(lexicon).verdicts, inside, keys);
+  const found = findPhrases(voteMatchers(lexicon).verdicts, inside, keys);
   const closing = inside.replace(/[\s.!)]{1,4}$/u, '').length;
   return (verdicts === 'anywhere' ? found[0] : found.find((match) => match.end === closing)) ?? null;
 }

@@ -2,13 +2,13 @@
 
 import type { Ballot, Vote } from '../../../schemas/record.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { hasPhrase } from '../../text/phrase.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
 import type { FactContext } from '../context.ts';
 import type { NamedVote } from './ballots.ts';
-import { voteBooks } from './books.ts';
 import { countedAs, noCounts, numberOf, type VoteCounts } from './counts.ts';
 import { behindTitle } from './names.ts';
+import { voteMatchers } from './phrase-matchers.ts';
 import { withThirdFigure } from './third-figure.ts';
 import type { VoteFacts } from './vote-facts.ts';
 
@@ -68,7 +68,7 @@ function fellBehind({ yes, no }: VoteCounts, { stated }: VoteFrame): boolean {
 function turnedDown({ folded, lexicon }: Segmented, facts: VoteFacts, { stated }: VoteFrame): boolean {
   if (stated !== 'fail' || facts.majority === null || facts.result !== 'pass' || facts.counts.yes !== facts.counts.no)
     return false;
-  return facts.spans.some(({ start, end }) => hasPhrase(voteBooks(lexicon).proposals, folded.slice(start, end)));
+  return facts.spans.some(({ start, end }) => hasPhrase(voteMatchers(lexicon).proposals, folded.slice(start, end)));
 }
 
 /** "Rejected with 38 votes against 12": the 38 voted against the matter. */

@@ -8,11 +8,11 @@
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
-import { hasPhrase, phraseBook } from '../../text/phrase.ts';
+import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
-const agendaHeads = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.agenda]]));
+const agendaHeads = perLexicon(({ language }: Lexicon) => listMatcher(language.items.agenda));
 
 /** Returns the candidates that are agenda entries, identified by being repeated later. */
 export function announcedCandidates(

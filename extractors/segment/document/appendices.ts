@@ -6,7 +6,7 @@
 //   BUDGET FOR 2005
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { hasPhrase, phraseBook, startsWithPhrase } from '../../text/phrase.ts';
+import { hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import type { SourceText } from '../model.ts';
@@ -25,8 +25,8 @@ interface Headings {
   readonly decisive: readonly number[];
 }
 
-const nouns = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.attachments.nouns]]));
-const endings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
+const nouns = perLexicon(({ language }: Lexicon) => listMatcher(language.attachments.nouns));
+const endings = perLexicon(({ language }: Lexicon) => listMatcher(language.meeting.closed));
 
 /** The block index of the first appendix; Infinity if there is none. */
 export function appendedFrom(layout: Layout, folded: string, lexicon: Lexicon, headings: Headings): number {

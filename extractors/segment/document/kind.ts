@@ -2,14 +2,14 @@
 import type { DocumentKind } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
-import { findPhrases, phraseBook } from '../../text/phrase.ts';
+import { findPhrases, listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { ItemSegment } from '../model.ts';
 import { enclosesMinutes } from './agenda-packet.ts';
 
 const kindMatchers = perLexicon(({ language }: Lexicon) => ({
-  titles: phraseBook(language.items.kinds),
-  held: phraseBook([[true, language.items.held]]),
+  titles: phraseMatcher(language.items.kinds),
+  held: listMatcher(language.items.held),
 }));
 
 /** Characters of the header searched for a title. */

@@ -1,7 +1,7 @@
 // Detects the language of a text by counting function words.
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
-import { letterRuns } from '../../text/signs.ts';
+import { letterRuns } from '../../text/characters.ts';
 
 export interface LanguageGuess {
   readonly lexicon: Lexicon;

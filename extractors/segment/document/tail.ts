@@ -1,13 +1,13 @@
 // Finds where the meeting ends in the text: signatures, certificates and appendices.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { hasPhrase, phraseBook, startsWithPhrase } from '../../text/phrase.ts';
+import { hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { isAppendixTitle } from './appendices.ts';
 
-const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.closings]]));
+const closings = perLexicon(({ language }: Lexicon) => listMatcher(language.items.closings));
 
 /** Given the block indices of the last heading and the first appendix, returns the offset at which the tail begins. */
 export function tailStart(
@@ -44,7 +44,7 @@ export function tailStart(
 }
 
 /** "The meeting closed at 9 pm.": an attachment list after it belongs to the whole document. */
-const endings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
+const endings = perLexicon(({ language }: Lexicon) => listMatcher(language.meeting.closed));
 
 /** `______________` or `…………` for a signature. */
 function isSignatureLine(layout: Layout, block: Block): boolean {

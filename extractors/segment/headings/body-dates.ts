@@ -6,18 +6,18 @@
 //   Adopted.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
+import { hasWord } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
-import { findPhrases, phraseBook } from '../../text/phrase.ts';
-import { hasWord } from '../../text/signs.ts';
+import { findPhrases, listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 const bodyMatcher = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseBook(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
+  phraseMatcher(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
 );
 
 /** Words allowed between the body and the date, and after the date: "i mødet den", "kl." */
 const besideDay = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseBook([[true, [...meeting.links, ...meeting.articles, ...meeting.meetings]]]),
+  listMatcher([...meeting.links, ...meeting.articles, ...meeting.meetings]),
 );
 
 /** Returns the body-and-date blocks, or none if no such line recurs. */

@@ -2,8 +2,8 @@
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout, type Line, lastLine, type PrintColumn } from '../../layout/model.ts';
-import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
-import { casedLetters } from '../../text/signs.ts';
+import { casedLetters } from '../../text/characters.ts';
+import { phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
 import { misreadRoman, withMarkRepaired } from '../numbering/ocr-alternatives.ts';
@@ -16,7 +16,7 @@ import { bodyStyles } from './body-style.ts';
 import type { BodyStyle, Candidate, HeadingStyle } from './heading.ts';
 import { headingScore, isNumberedProse, isStyled } from './heading-score.ts';
 
-const standardTitleMatcher = perLexicon(({ language }: Lexicon) => phraseBook(language.items.ritual));
+const standardTitleMatcher = perLexicon(({ language }: Lexicon) => phraseMatcher(language.items.ritual));
 
 /** Given the laid-out document, returns its heading candidates in reading order. */
 export function candidatesOf(layout: Layout, folded: string, lexicon: Lexicon): Candidate[] {

@@ -2,10 +2,10 @@
 //
 //   Mødested: Byrådssalen      Referent: A. Holm      Present      Agenda
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { phraseBook, wholeIn } from '../../text/phrase.ts';
+import { phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 
 const labels = perLexicon(({ language: { meeting, attendance, items } }: Lexicon) =>
-  phraseBook([
+  phraseMatcher([
     ['field', meeting.labels.flatMap(([, phrases]) => phrases)],
     ['people', attendance.labels.flatMap(([, , phrases]) => phrases)],
     ['people', attendance.offices.flatMap(([, phrases]) => phrases)],

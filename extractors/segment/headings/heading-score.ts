@@ -1,15 +1,15 @@
 // Scores how likely a candidate is to be an item heading.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
-import { blankParts, partCount } from '../../text/signs.ts';
+import { partCount, spacePartCount } from '../../text/characters.ts';
+import { listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { isAloneInRow } from '../tables/lone-cells.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
 import { resultMatcher } from '../titles/results.ts';
 import { isDoublyStyled } from '../titles/titles.ts';
 import { type BodyStyle, type HeadingStyle, isWorded, type UnscoredHeading } from './heading.ts';
 
-const nonItemMatcher = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.items.never]]));
+const nonItemMatcher = perLexicon(({ language }: Lexicon) => listMatcher(language.items.never));
 
 export interface HeadingContext {
   readonly layout: Layout;
@@ -130,7 +130,7 @@ export function isNever(title: string, lexicon: Lexicon): boolean {
 
 /** A numbered paragraph rather than a heading: many words, most of them after the title or in one long sentence. */
 function isProse({ standardTitle }: UnscoredHeading, { layout, block }: HeadingContext): boolean {
-  return !standardTitle && blankParts(layout.text.slice(block.start, block.end)) > t.proseWords;
+  return !standardTitle && spacePartCount(layout.text.slice(block.start, block.end)) > t.proseWords;
 }
 
 /** An unstyled numbered block whose title is a sentence, as in the paragraphs of a report. */

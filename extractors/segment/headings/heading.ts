@@ -1,5 +1,5 @@
 // Defines heading candidates: number marker, title, font style and score.
-import { inkCount, letterCount } from '../../text/signs.ts';
+import { letterCount, nonSpaceCount } from '../../text/characters.ts';
 import type { Span } from '../../text/span.ts';
 import type { SourceText } from '../model.ts';
 import type { NumberMark } from '../numbering/marks.ts';
@@ -78,5 +78,5 @@ const letterShare = 0.45;
 /** A title has a word and more letters than digits: "EMN-2023-009832" is a case number; one in brackets is not weighed. */
 export function isWorded(title: string): boolean {
   const words = title.replace(/\s\([\p{L}\d/._ -]{0,12}\d[\p{L}\d/._ -]{0,20}\)$/u, '');
-  return /(?<![\p{N}-])\p{L}{3}/u.test(words) && letterCount(words) > letterShare * inkCount(words);
+  return /(?<![\p{N}-])\p{L}{3}/u.test(words) && letterCount(words) > letterShare * nonSpaceCount(words);
 }

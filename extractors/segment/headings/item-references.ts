@@ -4,14 +4,14 @@
 //   Agenda item 3: The harbour                             ← repeats the heading above
 //   Part 2 – closed session                                ← a divider
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, phraseBook } from '../../text/phrase.ts';
+import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
 import { recurs } from '../document/agenda-entries.ts';
 import type { SourceText } from '../model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import type { Candidate } from './heading.ts';
 
 const matchers = perLexicon(({ language: { items } }: Lexicon) => ({
-  access: phraseBook([[true, [...items.open, ...items.closed].filter((phrase) => phrase.includes(' '))]]),
+  access: listMatcher([...items.open, ...items.closed].filter((phrase) => phrase.includes(' '))),
 }));
 
 /** Keyword headings that repeat an earlier one: below a decision label (`labels` are block indices), or as the very next heading. */

@@ -6,15 +6,15 @@
 //   Point 2 carried unanimously.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
-import { longestAt, type PhraseBook, phraseBook, wholeIn } from '../../text/phrase.ts';
+import { longestAt, type PhraseMatcher, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import type { Candidate } from './heading.ts';
 
 const matchers = perLexicon(({ language: { votes } }: Lexicon) => ({
-  results: phraseBook(votes.results),
-  leads: phraseBook([['lead', votes.tallyLeads]]),
-  verdicts: phraseBook(votes.verdicts),
-  options: phraseBook(votes.options),
-  beside: phraseBook(votes.beside),
+  results: phraseMatcher(votes.results),
+  leads: phraseMatcher([['lead', votes.tallyLeads]]),
+  verdicts: phraseMatcher(votes.verdicts),
+  options: phraseMatcher(votes.options),
+  beside: phraseMatcher(votes.beside),
 }));
 
 /** Maximum length of such a line, in characters. */
@@ -53,14 +53,14 @@ export function votesAsHeadings(folded: string, lexicon: Lexicon, candidates: re
 }
 
 /** `Ayes: Ek, Holm, Lund (3); Nays: (0)`: an option, a colon and any number of voters. */
-function listsVoters(bare: string, options: PhraseBook<BallotOption>): boolean {
+function listsVoters(bare: string, options: PhraseMatcher<BallotOption>): boolean {
   const label = /^\p{L}[\p{L} ]{1,20}(?=:\s)/u.exec(bare)?.[0];
   const option = label === undefined ? null : wholeIn(options, label);
   return option?.meaning === 'yes' || option?.meaning === 'no';
 }
 
 /** A result alone, or followed by voters or counts. */
-function statesResult(bare: string, results: PhraseBook<unknown>): boolean {
+function statesResult(bare: string, results: PhraseMatcher<unknown>): boolean {
   if (wholeIn(results, bare) !== null) return true;
   const end = longestAt(results, bare, 0, bare.length);
   return end > 0 && /^\s?[,;(–-]|^\s\d{1,4}(?:\D|$)/u.test(bare.slice(end));

@@ -7,7 +7,7 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { romanValue } from '../../layout/furniture.ts';
 import { fold } from '../../text/folding.ts';
-import { phrasePattern, wordLetters } from '../../text/phrase-pattern.ts';
+import { phrasePattern, wordLetters } from '../../text/phrases/syntax.ts';
 
 export type Numeral = 'arabic' | 'letter' | 'roman' | 'compound' | 'ordinal';
 

@@ -1,14 +1,14 @@
 // Finds the blocks that report a decision, motion or vote: what an outline has to account for.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Block } from '../../layout/model.ts';
-import { hasPhrase, phraseBook, startsWithPhrase } from '../../text/phrase.ts';
-import { wordKeysWithin } from '../../text/word-keys.ts';
+import { hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import type { SourceText } from '../model.ts';
 import { sectionLabel } from '../sections/labels.ts';
 
 const matchers = perLexicon(({ language: { votes, decisions } }: Lexicon) => ({
-  votes: phraseBook<unknown>([...votes.results, ...votes.beside, [null, votes.motions]]),
-  resolutions: phraseBook([[null, decisions.resolutions]]),
+  votes: phraseMatcher<unknown>([...votes.results, ...votes.beside, [null, votes.motions]]),
+  resolutions: listMatcher(decisions.resolutions),
 }));
 
 /** The block has a decision label, opens a resolution, puts a motion or reports a vote. */

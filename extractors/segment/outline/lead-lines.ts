@@ -6,7 +6,7 @@
 //   8. The site of the ambulances
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
-import { findPhrases, phraseBook } from '../../text/phrase.ts';
+import { findPhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Heading } from '../headings/heading.ts';
 import { namesSession } from '../headings/item-references.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
@@ -47,5 +47,5 @@ export function bodyNameAt(text: string, lexicon: Lexicon): boolean {
 }
 
 const bodies = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseBook(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
+  phraseMatcher(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
 );

@@ -5,11 +5,11 @@
 //   Sagsfremstilling
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout, lastLine } from '../../layout/model.ts';
+import { partCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
-import { hasPhrase, phraseBook } from '../../text/phrase.ts';
-import { phrasePattern } from '../../text/phrase-pattern.ts';
+import { hasPhrase, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { phrasePattern } from '../../text/phrases/syntax.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { partCount } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
 import { headsPeople } from '../headings/header-labels.ts';
 import type { ItemSegment, SourceText } from '../model.ts';
@@ -109,7 +109,7 @@ function paragraphsOf(source: SourceText, tail: number): Paragraph[] {
   return paragraphs;
 }
 
-const results = perLexicon(({ language }: Lexicon) => phraseBook(language.votes.results));
+const results = perLexicon(({ language }: Lexicon) => phraseMatcher(language.votes.results));
 
 function continues({ folded, lexicon }: SourceText, above: Block, block: Block): boolean {
   const [last, line] = [lastLine(above), firstLine(block)];

@@ -3,8 +3,8 @@
 //   Old business: None
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine } from '../../layout/model.ts';
-import { phraseBook, startsWithPhrase, wholeIn } from '../../text/phrase.ts';
-import { partCount } from '../../text/signs.ts';
+import { partCount } from '../../text/characters.ts';
+import { phraseMatcher, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { headsPeople } from '../headings/header-labels.ts';
 import { type Candidate, isWorded } from '../headings/heading.ts';
@@ -13,7 +13,7 @@ import type { SourceText } from '../model.ts';
 import { labelRole } from '../sections/labels.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
 
-const standardTitles = perLexicon(({ language }: Lexicon) => phraseBook(language.items.ritual));
+const standardTitles = perLexicon(({ language }: Lexicon) => phraseMatcher(language.items.ritual));
 
 function indentOf(block: Block): number {
   return firstLine(block).box[0];

@@ -6,9 +6,8 @@
 import type { SectionRole } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { openingIndexOf, placesAt } from '../../text/opening-words.ts';
-import { hasPhrase, phraseBook } from '../../text/phrase.ts';
-import { phrasePattern } from '../../text/phrase-pattern.ts';
+import { hasPhrase, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { phrasePattern } from '../../text/phrases/syntax.ts';
 import type { Span } from '../../text/span.ts';
 
 export interface SectionLabel {
@@ -19,10 +18,10 @@ export interface SectionLabel {
 }
 
 /** The phrases of all labels with their roles, each role's in the order of the language file. */
-const labelsOf = perLexicon(({ language }: Lexicon) => {
-  const labels = language.sections.labels.flatMap(([role, phrases]) => phrases.map((phrase) => ({ role, phrase })));
-  return { labels, openings: openingIndexOf(labels.map(({ phrase }) => phrase)), patterns: new Map<string, RegExp>() };
-});
+const labelsOf = perLexicon(({ language }: Lexicon) => ({
+  labels: phraseMatcher(language.sections.labels),
+  patterns: new Map<string, RegExp>(),
+}));
 
 /** A label's phrase; `…` at its end stands for a body, a date, an item number. */
 function wholeLabel(phrase: string): string {
@@ -149,11 +148,11 @@ function reportsVote(role: SectionRole | null, text: string, lexicon: Lexicon): 
   return (role === 'recommendation' || role === 'proposal') && hasPhrase(votedOn(lexicon), text);
 }
 
-const votedOn = perLexicon(({ language }: Lexicon) => phraseBook(language.votes.beside));
+const votedOn = perLexicon(({ language }: Lexicon) => phraseMatcher(language.votes.beside));
 
 /** The role of a folded label, null for any other text. */
 export function labelRole(text: string, lexicon: Lexicon): SectionRole | null {
-  const bare = closedUp(
+  const bare = collapseSpaces(
     text
       .replace(/^\(?\d{1,2}[.)]\s{1,3}/u, '')
       .replace(/[\s:.]{1,6}$/u, '')
@@ -163,7 +162,7 @@ export function labelRole(text: string, lexicon: Lexicon): SectionRole | null {
 }
 
 /** `D E C I S I O N`, typed with a space after every letter, is one word. */
-function closedUp(label: string): string {
+function collapseSpaces(label: string): string {
   return /^\p{L}(?:\s\p{L}){3,20}$/u.test(label) ? label.replace(/\s/gu, '') : label;
 }
 
@@ -172,12 +171,8 @@ const initials = /^\p{L}{2,4}\s?[-–]\s?(\p{L}.{2,80})$/u;
 
 function roleOf(bare: string, lexicon: Lexicon): SectionRole | null {
   if (bare.length < 3) return null;
-  const { labels, openings, patterns } = labelsOf(lexicon);
-  for (const place of placesAt(openings, bare, 0)) {
-    const label = labels[place];
-    if (label && patternOf(label.phrase, patterns).test(bare)) return label.role;
-  }
-  return null;
+  const { labels, patterns } = labelsOf(lexicon);
+  return labels.candidatesAt(bare, 0).find(({ phrase }) => patternOf(phrase, patterns).test(bare))?.meaning ?? null;
 }
 
 /** Compiled lazily, because a document uses few of the labels. */

@@ -6,7 +6,7 @@ import type { SectionRole } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import { fold } from '../../text/folding.ts';
-import { hasPhrase, phraseBook, wholeIn } from '../../text/phrase.ts';
+import { hasPhrase, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { labelRole, sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
@@ -114,7 +114,7 @@ function statesOutcome(line: string, lexicon: Lexicon): boolean {
   return hasPhrase(outcomes(lexicon), fold(line));
 }
 
-const outcomes = perLexicon(({ language }: Lexicon) => phraseBook(language.decisions.outcomes));
+const outcomes = perLexicon(({ language }: Lexicon) => phraseMatcher(language.decisions.outcomes));
 
 const initials = /^\p{Lu}{1,4}(?:[\s/,&]{1,3}\p{Lu}{1,4}){0,5}$/u;
 /** `Clerk`, `All members`: at most two words beside initials, and no sentence. */
@@ -130,7 +130,7 @@ function isTaskHead(folded: string, lexicon: Lexicon, row: readonly Block[]): bo
   return meanings.includes('text') && meanings.includes('responsible') && known >= row.length - 1;
 }
 
-const taskHeads = perLexicon(({ language }: Lexicon) => phraseBook(language.handling.actions));
+const taskHeads = perLexicon(({ language }: Lexicon) => phraseMatcher(language.handling.actions));
 
 /** Roles whose column is followed by the outcome column. */
 const beforeDeciding: ReadonlySet<SectionRole | null> = new Set(['background', 'discussion']);

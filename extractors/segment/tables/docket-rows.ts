@@ -7,8 +7,8 @@
 //   Godkjenning av møtebok                            ← title
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
+import { partCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
-import { partCount } from '../../text/signs.ts';
 import type { Span } from '../../text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';

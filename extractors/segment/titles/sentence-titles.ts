@@ -1,7 +1,7 @@
 // Detects whether the title of a numbered line is a sentence or the start of one.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
-import { blankParts } from '../../text/signs.ts';
+import { spacePartCount } from '../../text/characters.ts';
 import type { Span } from '../../text/span.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
@@ -24,7 +24,7 @@ export function isSentenceTitle(
   { start, end }: Span,
   next: number,
 ): boolean {
-  const words = blankParts(text.slice(start, end));
+  const words = spacePartCount(text.slice(start, end));
   if (words < t.stoppedTitle) return false;
   if (text[end] === ':') return true;
   const tail = text.slice(Math.max(start, end - tailLength), end);

@@ -4,7 +4,7 @@
 //   The new clinic
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { phraseBook, startsWithPhrase } from '../../text/phrase.ts';
+import { listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { isWorded } from '../headings/heading.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
@@ -78,7 +78,7 @@ function isSpeck(block: Block | undefined): boolean {
 /** `632.6` in the margin between `§ 46` and its title. */
 const filingPlanNumber = /^\s?\d{2,4}[./]\d{1,3}(?:[./:-]\d{1,4}){0,3}\s{0,2}$/u;
 
-const caseLabels = perLexicon(({ language: { items } }: Lexicon) => phraseBook([[null, items.caseLabels]]));
+const caseLabels = perLexicon(({ language: { items } }: Lexicon) => listMatcher(items.caseLabels));
 
 /** `Dnr BMN 2024-000118`, `ORD 22-061`, `ID#19-0456`: nothing but the number, with or without a label. */
 function isFileNumber({ text }: Layout, folded: string, lexicon: Lexicon, { start, end }: Span): boolean {

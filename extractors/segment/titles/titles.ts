@@ -5,11 +5,11 @@
 //   Dam Committee – Bo Lund submitted …     → Dam Committee     (lead set apart by bold or underline)
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout, type Line } from '../../layout/model.ts';
+import { partCount, spacePartCount } from '../../text/characters.ts';
 import { fold } from '../../text/folding.ts';
-import { mayBegin, openingIndexOf } from '../../text/opening-words.ts';
-import { phrasePattern } from '../../text/phrase-pattern.ts';
+import { listMatcher } from '../../text/phrases/matcher.ts';
+import { phrasePattern } from '../../text/phrases/syntax.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { blankParts, partCount } from '../../text/signs.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
@@ -38,7 +38,7 @@ export function titleSpan(
   const plain = numbered || isStyledThroughout(layout, block, 'bold') ? null : plainLead(layout.text, whole);
   if (plain !== null) return { span: closed(layout.text, whole.start, whole.start + plain), runIn: true };
   const text = folded.slice(whole.start, whole.end);
-  const words = blankParts(text);
+  const words = spacePartCount(text);
   if (block.lines.length === 1 && words <= 14 && !/[.:] \S/u.test(text))
     return { span: closed(layout.text, whole.start, whole.end), runIn: false };
   if (!numbered)
@@ -127,12 +127,12 @@ function isMostlyPlain(layout: Layout, style: Style): boolean {
 const accessPrefix = perLexicon(({ language }: Lexicon) => {
   const phrases = [...language.items.open, ...language.items.closed];
   const pattern = new RegExp(`^(?:${phrases.map(phrasePattern).join('|')})$`, 'u');
-  return { openings: openingIndexOf(phrases), pattern };
+  return { openings: listMatcher(phrases), pattern };
 });
 
 export function isAccessPrefix(folded: string, lexicon: Lexicon): boolean {
   const { openings, pattern } = accessPrefix(lexicon);
-  return mayBegin(openings, folded) && pattern.test(folded);
+  return openings.candidatesAt(folded, 0).length > 0 && pattern.test(folded);
 }
 
 /** A title that ends at a colon or with its first sentence, when it is short and more text follows. */

@@ -1,6 +1,7 @@
 // Readings of pieces, one after the other → people with their titles, parties and remarks put together.
+
+import { spacePartCount } from '../characters.ts';
 import { fold } from '../folding.ts';
-import { blankParts } from '../signs.ts';
 import { type Span, sliceOf } from '../span.ts';
 import { core, type Piece } from './name-pieces.ts';
 import type { Reading, Rest } from './name-readings.ts';
@@ -80,7 +81,7 @@ function goesOnOffice({ text, words, open, waiting }: Assembly, reading: Reading
   const office = open ? open.titles.at(-1) : waiting.at(-1);
   const isFree =
     reading.kind === 'other' || (reading.kind === 'name' && reading.prefixes.length === 0 && !reading.rest);
-  if (!office || !isFree || blankParts(sliceOf(text, reading.piece)) > 2) return false;
+  if (!office || !isFree || spacePartCount(sliceOf(text, reading.piece)) > 2) return false;
   if (reading.kind === 'name' && sliceOf(text, reading.name).includes(' ')) return false;
   const small = /\s(\p{Ll}{1,3})\s\p{Lu}[^\s]{0,30}(?:\s\S{1,30}){0,2}$/u.exec(sliceOf(text, office))?.[1];
   return small !== undefined && words.functionWords.has(small);
@@ -250,7 +251,7 @@ function organizationIn({ text, words }: Assembly, span: Span): string | null {
 /** "Supervising Civil Engineer, Public Works": what follows a title in its segment belongs to it. */
 function goesOnTitle(list: Assembly, { kind, piece }: Reading): boolean {
   if (kind === 'none' || list.last === 'name' || piece.before === 'strong' || piece.before === 'colon') return false;
-  return blankParts(sliceOf(list.text, piece)) <= 5;
+  return spacePartCount(sliceOf(list.text, piece)) <= 5;
 }
 
 function setApart(list: Assembly, { kind, piece }: Reading): void {

@@ -3,8 +3,8 @@
 //   Mr B W Holm (Chairman), Mrs E Ek (Chief Executive) and Mr C Dam
 //   └─────────────────────┘ └──────────────────────────┘     └──────────┘
 
-import { longestAt } from '../phrase.ts';
-import { isBlankAt, isWordAt } from '../signs.ts';
+import { isSpaceAt, isWordAt } from '../characters.ts';
+import { longestAt } from '../phrases/matcher.ts';
 import type { Span } from '../span.ts';
 import { isSuffix, nameTailEnd } from './name-suffixes.ts';
 import type { NameWords } from './name-words.ts';
@@ -42,7 +42,7 @@ export function piecesIn(text: string, folded: string, span: Span, words: NameWo
   };
   let at = span.start;
   while (at < span.end) {
-    if (at > 0 && isWordAt(text, at) && !isBlankAt(text, at - 1)) {
+    if (at > 0 && isWordAt(text, at) && !isSpaceAt(text, at - 1)) {
       at++;
       continue;
     }
@@ -83,7 +83,7 @@ const listMarker = /(?:\(?(?:[a-z]|[ivx]{2,4})\)|(\(?(?:\d{1,2}|[A-Z])\)))\s{1,3
 /** The end of "(a) " or "ii) ". "(3)" and "(A)" count only at the start of a piece: after a name they are a total or a party. */
 function markerEnd(text: string, at: number, pieceStart: number): number {
   listMarker.lastIndex = at;
-  const match = at === 0 || isBlankAt(text, at - 1) ? listMarker.exec(text) : null;
+  const match = at === 0 || isSpaceAt(text, at - 1) ? listMarker.exec(text) : null;
   return match && (!match[1] || text.slice(pieceStart, at).trim() === '') ? at + match[0].length : at;
 }
 
@@ -106,7 +106,7 @@ function cutAt(text: string, folded: string, at: number, span: Span, words: Name
   if (sign === ':') return /[\d\p{Ll}]/u.test(text[at + 1] ?? '') ? null : { next: at + 1, separator: 'colon' };
   if (sign === '.') return endsSentence(text, at, span.end, words) ? { next: at + 1, separator: 'strong' } : null;
   if (sign === '-' && isJoinedOffice(text, folded, at, span, words)) return { next: at + 1, separator: 'dash' };
-  if (at > 0 && !isBlankAt(text, at - 1)) return null;
+  if (at > 0 && !isSpaceAt(text, at - 1)) return null;
   if (dashes.includes(sign) && /[\s–—-]/u.test(text[at + 1] ?? ' '))
     return { next: at + 1, separator: sign === '/' ? 'strong' : 'dash' };
   return andAt(folded, at, span, words);
@@ -122,7 +122,7 @@ function isJoinedOffice(text: string, folded: string, at: number, span: Span, wo
 }
 
 function andAt(folded: string, at: number, span: Span, words: NameWords): Cut | null {
-  if (!words.andSigns.includes(folded.charAt(at))) return null;
+  if (!words.andInitials.includes(folded.charAt(at))) return null;
   const word = shortWordAt(folded, at, span.end);
   if (word === '' || !words.and.has(word)) return null;
   const suspended = /-\s{1,3}$/u.test(folded.slice(Math.max(span.start, at - 4), at));
@@ -135,7 +135,7 @@ const longestAnd = 8;
 /** The word that begins at an offset and ends before a blank or the end; nothing where it is too long for "and". */
 function shortWordAt(folded: string, from: number, end: number): string {
   let at = from;
-  while (at < end && at - from <= longestAnd && !isBlankAt(folded, at)) {
+  while (at < end && at - from <= longestAnd && !isSpaceAt(folded, at)) {
     if (',;:()'.includes(folded.charAt(at))) return '';
     at++;
   }
@@ -162,7 +162,7 @@ function isStray(text: string, start: number, end: number): boolean {
 }
 
 function isEdge(text: string, at: number, signs: string): boolean {
-  return isBlankAt(text, at) || signs.includes(text.charAt(at));
+  return isSpaceAt(text, at) || signs.includes(text.charAt(at));
 }
 
 function tight(text: string, from: number, to: number): Span {

@@ -1,13 +1,13 @@
 // One piece of a list of people → what it is: a name with its decoration, a title, a party, a remark, or nothing of the kind.
 
 import { nameParticles } from '../../languages/international.ts';
-import { foundIn, longestAt, openingOf, type PhraseBook } from '../phrase.ts';
-import { partCount } from '../signs.ts';
+import { partCount } from '../characters.ts';
+import { firstPhrase, longestAt, openingOf, type PhraseMatcher } from '../phrases/matcher.ts';
+import { noKeys, type WordKeys, wordKeys } from '../phrases/word-keys.ts';
 import type { Span } from '../span.ts';
-import { noKeys, type WordKeys, wordKeys } from '../word-keys.ts';
 import { behindHouseNumber, type Piece } from './name-pieces.ts';
 import { isInitial, isInitials, isRemainder, isTooBare, nameLength, wordsIn } from './name-shape.ts';
-import { type ListWords, lastStop, type NameWords, wordsHeld } from './name-words.ts';
+import { applicableWords, type ListWords, lastStop, type NameWords } from './name-words.ts';
 import { representingEnd } from './representing.ts';
 
 type BareKind =
@@ -46,7 +46,7 @@ interface Source {
   /** The piece up to its first bracket. */
   readonly core: Span;
   readonly words: NameWords;
-  /** Keys of the piece's words: only phrases with one of them are tried; `noKeys` where none of any book can stand in it. */
+  /** Keys of the piece's words: only phrases with one of them are tried; `noKeys` where none of any matcher can stand in it. */
   readonly keys: WordKeys;
 }
 
@@ -60,7 +60,7 @@ export function readingOf(text: string, folded: string, whole: Piece, all: ListW
   if (all.honours.has(bare)) return { kind: 'honour', piece };
   if (/^(?:\p{L}{1,2})?\d/u.test(bare) && isAddress(bare)) return { kind: 'address', piece };
   const printed = wordKeys(folded.slice(piece.start, piece.end));
-  const held = wordsHeld(all, printed);
+  const held = applicableWords(all, printed);
   const [words, keys] = held ? [held, printed] : [all, noKeys];
   const source = { text, folded, piece, core, words, keys };
   const numbered = /^\d/u.test(bare);
@@ -101,9 +101,9 @@ function isClause(source: Source): boolean {
   return phraseEnd(source, words.relatives, core.start, core.end) > core.start;
 }
 
-/** Where the longest phrase of a book that begins at `at` ends, up to `end`; `at` where none does. */
-function phraseEnd({ folded, keys }: Source, book: PhraseBook<null>, at: number, end: number): number {
-  return keys === noKeys ? at : longestAt(book, folded, at, end, keys);
+/** Where the longest phrase of a matcher that begins at `at` ends, up to `end`; `at` where none does. */
+function phraseEnd({ folded, keys }: Source, matcher: PhraseMatcher<true>, at: number, end: number): number {
+  return keys === noKeys ? at : longestAt(matcher, folded, at, end, keys);
 }
 
 /** "do Senhor Vereador Holm": behind the particle stands someone's form of address, no organisation. */
@@ -205,7 +205,8 @@ function isTitle({ text, folded, words, keys }: Source, span: Span): boolean {
   if (keys === noKeys) return false;
   const printed = text.slice(span.start, span.end).trim();
   const plain = folded.slice(span.start, span.end).trim();
-  if (partCount(printed) > mostTitleWords || /\d/u.test(printed) || !foundIn(words.titles, plain, keys)) return false;
+  if (partCount(printed) > mostTitleWords || /\d/u.test(printed) || !firstPhrase(words.titles, plain, keys))
+    return false;
   const all = printed.split(/\s+/u);
   const small = all.filter((word) => /^\p{Ll}(?!['’]\p{Lu})/u.test(word)).length;
   const opens = openingOf(words.titles, plain, keys) !== null || /^\p{Ll}{2,30}-\s/u.test(printed);
@@ -223,7 +224,7 @@ function named(source: Source, prefixes: { spans: Span[]; end: number }, run: Sp
   const other = (): Reading => ({ kind: isTitle(source, core) ? 'title' : 'other', piece });
   if (!first || isRemainder(text, nameTokens)) return other();
   const before = folded.slice(0, titleEnd - core.start);
-  if (stop !== null && !foundIn(words.titles, before, keys)) return { kind: 'other', piece };
+  if (stop !== null && !firstPhrase(words.titles, before, keys)) return { kind: 'other', piece };
   const name = withoutHonours({ start: first.start, end: run.end }, source.folded, nameTokens, words);
   const rest = restOf(source, { start: run.end, end: piece.end });
   if (rest?.kind === 'title') name.end = beforeAcronym(text, nameTokens, name.end);
@@ -279,7 +280,7 @@ function restOf(source: Source, span: Span): Rest | null {
   if (bracketed) start = behindBracket(text, start, span.end);
   if (start >= span.end) return null;
   const rest = { start, end: span.end };
-  const begins = (book: PhraseBook<null>) => phraseEnd(source, book, start, span.end) > start;
+  const begins = (matcher: PhraseMatcher<true>) => phraseEnd(source, matcher, start, span.end) > start;
   if (begins(words.relatives) || begins(words.remarks)) return { kind: 'remark', span: rest };
   if (bracketed) return null;
   const representing = representingEnd(text, folded, rest, words, keys);

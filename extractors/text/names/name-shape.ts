@@ -1,6 +1,6 @@
 // Words of a line → how many of them, from the first on, look like a person's name.
 import { ambiguousGivenNames, nameParticles, nameSuffixes } from '../../languages/international.ts';
-import { hasWord, inkRuns } from '../signs.ts';
+import { hasWord, nonSpaceRuns } from '../characters.ts';
 import type { Span } from '../span.ts';
 import type { NameWords } from './name-words.ts';
 
@@ -19,7 +19,7 @@ const abbreviatedParticle = /^(?:\p{Ll}\.){1,2}$/u;
 
 /** The words of a span with their places; signs that stand alone are no words. */
 export function wordsIn(text: string, span: Span): Span[] {
-  return inkRuns(text, span.start, span.end, longestWord).filter((word) => hasWord(text, word.start, word.end));
+  return nonSpaceRuns(text, span.start, span.end, longestWord).filter((word) => hasWord(text, word.start, word.end));
 }
 
 /** Given words in order, how many of the first form a name: capitalised words, initials, particles between, suffixes behind. */

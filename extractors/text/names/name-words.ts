@@ -1,44 +1,41 @@
-// A language's words around names → books and sets that tell titles, honours and groups from names.
+// Compiles the word lists that distinguish titles, honours and groups from names.
 import { nameParticles } from '../../languages/international.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
-import { mayHoldAny } from '../key-index.ts';
-import type { Phrase } from '../one-phrase.ts';
-import { findPhrases, type PhraseBook, phraseBook } from '../phrase.ts';
-import { holdsAnywhere, type PhraseFilter, phraseFilter } from '../phrase-filter.ts';
-import type { WordKeys } from '../word-keys.ts';
+import { findPhrases, hasUnkeyedPhrase, listMatcher, type PhraseMatcher } from '../phrases/matcher.ts';
+import { PhraseIndex } from '../phrases/phrase-index.ts';
+import type { WordKeys } from '../phrases/word-keys.ts';
 
-export interface NameWords extends NameBooks {
+export interface NameWords extends NameMatchers {
   readonly postNominals: ReadonlySet<string>;
   readonly and: ReadonlySet<string>;
-  /** The first signs of the words for "and". */
-  readonly andSigns: string;
+  /** The first characters of the words for "and". */
+  readonly andInitials: string;
   readonly none: ReadonlySet<string>;
   readonly functionWords: ReadonlySet<string>;
   readonly abbreviations: ReadonlySet<string>;
 }
 
-interface NameBooks {
+interface NameMatchers {
   /** Forms of address and offices. */
-  readonly prefixes: PhraseBook<null>;
+  readonly prefixes: PhraseMatcher<true>;
   /** Words and short phrases that make a text a title. */
-  readonly titles: PhraseBook<null>;
-  /** A title or a word that stands in no name. */
-  readonly stops: PhraseBook<null>;
-  readonly representing: PhraseBook<null>;
-  readonly relatives: PhraseBook<null>;
-  readonly remarks: PhraseBook<null>;
+  readonly titles: PhraseMatcher<true>;
+  /** A title or a word that is never part of a name. */
+  readonly stops: PhraseMatcher<true>;
+  readonly representing: PhraseMatcher<true>;
+  readonly relatives: PhraseMatcher<true>;
+  readonly remarks: PhraseMatcher<true>;
 }
 
-/** The words of a list, with those for most of its pieces: without what a word's key does not tell ("*advokat*"). */
 export interface ListWords extends NameWords {
+  /** Without the phrases that require no key ("*advokat*"), which suffices for most texts. */
   readonly keyed: NameWords;
   /** Post-nominals with and without their last full stop. */
   readonly honours: ReadonlySet<string>;
-  /** Of all these phrases. */
-  readonly filter: PhraseFilter;
+  /** All these phrases, each once. */
+  readonly any: PhraseMatcher<true>;
 }
 
-/** Put together once a lexicon. */
 export const nameWordsOf = perLexicon((lexicon): ListWords => {
   const { attendance: words, general } = lexicon.language;
   const offices = words.offices.flatMap(([, list]) => list);
@@ -51,48 +48,44 @@ export const nameWordsOf = perLexicon((lexicon): ListWords => {
     relatives: words.relatives,
     remarks: words.remarks.flatMap(([, list]) => list),
   };
+  const matchers = mapLists(lists, listMatcher);
   const whole = {
-    ...booksOf(lists, () => true),
+    ...matchers,
     postNominals: new Set(words.postNominals),
     and: new Set(general.and),
-    andSigns: general.and.map((word) => word.charAt(0)).join(''),
+    andInitials: general.and.map((word) => word.charAt(0)).join(''),
     none: new Set(general.none),
     functionWords: new Set(general.functionWords),
     abbreviations: lexicon.abbreviations,
   };
-  const filter = phraseFilter(phrasesOf(whole));
+  const all = Object.values(matchers).flatMap(({ phrases }) => phrases);
+  const keyed = mapLists(
+    matchers,
+    ({ phrases }) => new PhraseIndex(phrases.filter(({ requiredKeys }) => requiredKeys.length > 0)),
+  );
   return {
     ...whole,
-    keyed: { ...whole, ...booksOf(lists, (phrase) => !filter.anywhere.has(phrase)) },
+    keyed: { ...whole, ...keyed },
     honours: new Set(words.postNominals.flatMap((word) => [word, word.replace(/\.$/u, '')])),
-    filter,
+    any: new PhraseIndex([...new Map(all.map((phrase) => [phrase.phrase, phrase])).values()]),
   };
 });
 
-function booksOf(
-  lists: Readonly<Record<keyof NameBooks, readonly string[]>>,
-  isIn: (phrase: string) => boolean,
-): NameBooks {
-  const book = (list: readonly string[]) => phraseBook([[null, list.filter(isIn)]]);
+function mapLists<T>(lists: Readonly<Record<keyof NameMatchers, T>>, compile: (list: T) => PhraseMatcher<true>) {
   return {
-    prefixes: book(lists.prefixes),
-    titles: book(lists.titles),
-    stops: book(lists.stops),
-    representing: book(lists.representing),
-    relatives: book(lists.relatives),
-    remarks: book(lists.remarks),
+    prefixes: compile(lists.prefixes),
+    titles: compile(lists.titles),
+    stops: compile(lists.stops),
+    representing: compile(lists.representing),
+    relatives: compile(lists.relatives),
+    remarks: compile(lists.remarks),
   };
 }
 
-function phrasesOf(books: NameBooks): Phrase<null>[] {
-  const { prefixes, titles, stops, representing, relatives, remarks } = books;
-  return [prefixes, titles, stops, representing, relatives, remarks].flatMap(({ phrases }) => phrases);
-}
-
-/** The words that a folded text with these keys may hold; null where it holds none, as most names do. */
-export function wordsHeld(words: ListWords, keys: WordKeys): NameWords | null {
-  if (holdsAnywhere(words.filter, keys)) return words;
-  return mayHoldAny(words.filter.index, keys) ? words.keyed : null;
+/** The word lists to try on a text; null if none can match, as in most names. */
+export function applicableWords(words: ListWords, keys: WordKeys): NameWords | null {
+  if (hasUnkeyedPhrase(words.any, keys)) return words;
+  return words.any.hasKeyedCandidate(keys) ? words.keyed : null;
 }
 
 /** The end of the last word that cannot be part of a name. "von" and "von der" can, between a given name and a surname. */

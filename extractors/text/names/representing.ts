@@ -1,8 +1,8 @@
 // A name's surroundings → where the organisation begins that someone speaks for.
 
-import { longestAt } from '../phrase.ts';
+import { longestAt } from '../phrases/matcher.ts';
+import type { WordKeys } from '../phrases/word-keys.ts';
 import type { Span } from '../span.ts';
-import type { WordKeys } from '../word-keys.ts';
 import type { NameWords } from './name-words.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Minutes } from '../../../extractors/making.ts';
+import type { Minutes } from '../../../extractors/record-build.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
 import { extractPages, extractPagesWithoutTagger } from '../../../pipeline/run/extract-pages.ts';
 import type { ReadDocument } from '../../../schemas/pages.ts';

@@ -1,11 +1,11 @@
 // A language's data → what is wrong with it that its type cannot say: phrases that never match, say two things, or nothing.
 
 import type { Language } from '../../../extractors/languages/language.ts';
-import { needsOf } from '../../../extractors/text/anchors.ts';
 import { fold, withoutAccents } from '../../../extractors/text/folding.ts';
-import { Phrase } from '../../../extractors/text/one-phrase.ts';
-import { phrasePattern } from '../../../extractors/text/phrase-pattern.ts';
-import { hasKey, keyNumber, wordKeys } from '../../../extractors/text/word-keys.ts';
+import { Phrase } from '../../../extractors/text/phrases/phrase.ts';
+import { requiredKeysOf } from '../../../extractors/text/phrases/phrase-keys.ts';
+import { phrasePattern } from '../../../extractors/text/phrases/syntax.ts';
+import { hasKey, keyNumber, wordKeys } from '../../../extractors/text/phrases/word-keys.ts';
 import { outcome } from '../../../schemas/decision.ts';
 
 /** Outcomes that every language must be able to tell; `unknown` is said of those it cannot. */
@@ -128,7 +128,7 @@ function hidden(language: Language): string[] {
     .filter(({ phrase }) => /^[\p{L}\p{N} ]+$/u.test(phrase))
     .flatMap(({ place, phrase }) => {
       const keys = wordKeys(phrase);
-      const met = needsOf(phrase).every((anchors) => anchors.some((key) => hasKey(keys, keyNumber(key))));
+      const met = requiredKeysOf(phrase).every((anchors) => anchors.some((key) => hasKey(keys, keyNumber(key))));
       return met && new Phrase(null, phrase).isIn(phrase) ? [] : [`${place}: "${phrase}" is not found in itself`];
     });
 }

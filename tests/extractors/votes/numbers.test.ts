@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { countsIn } from '../../../extractors/facts/votes/counts.ts';
 import { fold } from '../../../extractors/text/folding.ts';
-import { wordKeys } from '../../../extractors/text/word-keys.ts';
+import { wordKeys } from '../../../extractors/text/phrases/word-keys.ts';
 import { decided, lexiconOf, underLabel } from '../decided.ts';
 
 describe('the numbers of a vote', () => {

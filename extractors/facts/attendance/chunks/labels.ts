@@ -3,8 +3,15 @@
 //   Board Members Present:   Til stede:   Referent:   Mødested:
 import type { ListOf, ListStatus, Office } from '../../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { hasPhrase, type PhraseBook, phraseBook, possible, wholeIn } from '../../../text/phrase.ts';
-import { partCount } from '../../../text/signs.ts';
+import { partCount } from '../../../text/characters.ts';
+import {
+  candidatePhrases,
+  hasPhrase,
+  listMatcher,
+  type PhraseMatcher,
+  phraseMatcher,
+  wholeIn,
+} from '../../../text/phrases/matcher.ts';
 import { officeOf } from '../offices/roles.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 
@@ -14,19 +21,19 @@ export type Label =
   | { readonly kind: 'stop' };
 
 interface LabelMatchers {
-  readonly lists: PhraseBook<{ readonly status: ListStatus; readonly of: ListOf }>;
-  readonly stops: PhraseBook<null>;
+  readonly lists: PhraseMatcher<{ readonly status: ListStatus; readonly of: ListOf }>;
+  readonly stops: PhraseMatcher<true>;
   /** "Valg af medlemmer og suppleanter:" names candidates, not attendees. */
-  readonly elections: PhraseBook<null>;
+  readonly elections: PhraseMatcher<true>;
 }
 
 const matchersOf = perLexicon((lexicon): LabelMatchers => {
   const { attendance, meeting } = lexicon.language;
   const others = meeting.labels.filter(([kind]) => kind !== 'other').flatMap(([, phrases]) => phrases);
   return {
-    lists: phraseBook(attendance.labels.map(([status, of, phrases]) => [{ status, of }, phrases] as const)),
-    stops: phraseBook([[null, [...attendance.notAttendance, ...others]]]),
-    elections: phraseBook([[null, attendance.electing]]),
+    lists: phraseMatcher(attendance.labels.map(([status, of, phrases]) => [{ status, of }, phrases] as const)),
+    stops: listMatcher([...attendance.notAttendance, ...others]),
+    elections: listMatcher(attendance.electing),
   };
 });
 
@@ -50,7 +57,7 @@ export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label 
 /** A label with other words around it; groups and rosters are too common as words. */
 function looseMatch(lists: LabelMatchers['lists'], bare: string): { status: ListStatus; of: ListOf } | null {
   const padded = `${bare} `;
-  const specific = possible(lists, padded).filter(
+  const specific = candidatePhrases(lists, padded).filter(
     ({ meaning }) => meaning.status !== 'same' && meaning.of !== 'roster',
   );
   return specific.find((phrase) => phrase.isIn(padded))?.meaning ?? null;

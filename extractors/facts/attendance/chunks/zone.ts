@@ -3,7 +3,7 @@
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Block } from '../../../layout/model.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
-import { openingOf, phraseBook } from '../../../text/phrase.ts';
+import { listMatcher, openingOf } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import { officesElected } from '../offices/meeting-offices.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
@@ -19,7 +19,7 @@ export interface ZoneBlock extends Span {
   readonly expected: boolean;
 }
 
-const titlesOf = perLexicon(({ language }) => phraseBook([[null, language.attendance.items]]));
+const titlesOf = perLexicon(({ language }) => listMatcher(language.attendance.items));
 
 /** Whether an item's title is about attendance. */
 function isAttendanceItem(segmented: Segmented, item: ItemSegment): boolean {

@@ -6,8 +6,8 @@
 //   FDP                    LUI: Carla Lund        ← present, like HF
 //   Bo Ek
 import type { Segmented } from '../../../segment/model.ts';
+import { partCount } from '../../../text/characters.ts';
 import { type ListPart, listParts } from '../../../text/names/names.ts';
-import { partCount } from '../../../text/signs.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { type Label, labelOf } from '../chunks/labels.ts';

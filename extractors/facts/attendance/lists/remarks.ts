@@ -4,7 +4,7 @@ import type { RemarkMeaning } from '../../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import { fold } from '../../../text/folding.ts';
 import { type NameSpan, namesIn } from '../../../text/names/names.ts';
-import { phraseBook, possible } from '../../../text/phrase.ts';
+import { candidatePhrases, phraseMatcher } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 
 export interface Remark {
@@ -14,15 +14,15 @@ export interface Remark {
   readonly named: NameSpan | null;
 }
 
-const matcherOf = perLexicon(({ language }) => phraseBook(language.attendance.remarks));
+const matcherOf = perLexicon(({ language }) => phraseMatcher(language.attendance.remarks));
 
 /** Returns every meaning found in the text after a name. */
 export function remarksIn(text: string, span: Span, lexicon: Lexicon): Remark[] {
   const folded = `${fold(text.slice(span.start, span.end))} `;
   const byMeaning = new Map<RemarkMeaning, Remark>();
-  const found = possible(matcherOf(lexicon), folded).flatMap((phrase) =>
+  const found = candidatePhrases(matcherOf(lexicon), folded).flatMap((phrase) =>
     phrase
-      .places(folded)
+      .matches(folded)
       .slice(0, 1)
       .map((match) => ({ meaning: phrase.meaning, match })),
   );

@@ -2,11 +2,11 @@
 import type { AttendanceRole } from '../../../../schemas/record.ts';
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
-import { openingOf, phraseBook, possible } from '../../../text/phrase.ts';
+import { candidatePhrases, listMatcher, openingOf, phraseMatcher } from '../../../text/phrases/matcher.ts';
 
 const matchersOf = perLexicon(({ language }) => ({
-  electing: phraseBook([[null, language.attendance.electing]]),
-  offices: phraseBook(language.attendance.meetingOffices),
+  electing: listMatcher(language.attendance.electing),
+  offices: phraseMatcher(language.attendance.meetingOffices),
 }));
 
 /** Given an item, returns the offices its title fills, in printed order; none where it is about something else. */
@@ -14,8 +14,8 @@ export function officesElected({ folded, lexicon }: Segmented, item: ItemSegment
   const { electing, offices } = matchersOf(lexicon);
   const title = folded.slice(item.title.start, item.title.end).trim();
   if (!openingOf(electing, title)) return [];
-  return possible(offices, title)
-    .flatMap((phrase) => phrase.places(title).map(({ start }) => ({ role: phrase.meaning, at: start })))
+  return candidatePhrases(offices, title)
+    .flatMap((phrase) => phrase.matches(title).map(({ start }) => ({ role: phrase.meaning, at: start })))
     .sort((a, b) => a.at - b.at)
     .map(({ role }) => role);
 }

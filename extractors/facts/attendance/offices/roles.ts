@@ -6,9 +6,8 @@ import type { AttendanceRole } from '../../../../schemas/record.ts';
 import type { ListOf, Office } from '../../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import { fold } from '../../../text/folding.ts';
-import { foundIn, phraseBook, wholeIn } from '../../../text/phrase.ts';
-import { mayPass, phraseFilter } from '../../../text/phrase-filter.ts';
-import { wordKeys } from '../../../text/word-keys.ts';
+import { firstPhrase, hasUnkeyedPhrase, listMatcher, phraseMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
+import { wordKeys } from '../../../text/phrases/word-keys.ts';
 
 /** A role and whether it is printed or only follows from the list. */
 export interface RoleInfo {
@@ -24,14 +23,14 @@ export const rolePrecedence: readonly AttendanceRole[] = [
   ...(['member', 'staff', 'guest', 'unknown'] as const),
 ];
 
-const officesOf = perLexicon(({ language }) => phraseBook(language.attendance.offices));
-const filterOf = perLexicon((lexicon) => phraseFilter(officesOf(lexicon).phrases));
-const addressOf = perLexicon(({ language }) => phraseBook([[null, language.attendance.honorifics]]));
-const wordsOf = perLexicon(({ language }) => phraseBook(language.attendance.titleWords));
+const officesOf = perLexicon(({ language }) => phraseMatcher(language.attendance.offices));
+const addressOf = perLexicon(({ language }) => listMatcher(language.attendance.honorifics));
+const wordsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.titleWords));
 
 /** Fast pre-check: false if the folded text cannot name an office. */
 function mayNameOffice(folded: string, lexicon: Lexicon): boolean {
-  return mayPass(filterOf(lexicon), wordKeys(folded));
+  const [offices, keys] = [officesOf(lexicon), wordKeys(folded)];
+  return offices.hasKeyedCandidate(keys) || hasUnkeyedPhrase(offices, keys);
 }
 
 /** "Mr", "Dr.": an honorific, not an office. */
@@ -107,7 +106,7 @@ const rolesInWords = ['staff', 'guest', 'member'] as const;
 /** Staff and guests among people are detected from a word of their title: "manager", "observer". */
 function wordRole(titles: readonly string[], of: ListOf, lexicon: Lexicon): AttendanceRole | null {
   if (of !== 'people' && of !== 'guests') return null;
-  const found = titles.flatMap((title) => foundIn(wordsOf(lexicon), title) ?? []);
+  const found = titles.flatMap((title) => firstPhrase(wordsOf(lexicon), title) ?? []);
   const roles = found.map(({ meaning }) => meaning);
   const role = rolesInWords.find((candidate) => roles.includes(candidate)) ?? null;
   return of === 'guests' ? (role === 'staff' ? role : null) : role;

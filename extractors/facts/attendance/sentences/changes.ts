@@ -7,8 +7,8 @@ import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
 import type { NameSpan } from '../../../text/names/names.ts';
-import { phraseBook, possible } from '../../../text/phrase.ts';
-import { phrasePattern } from '../../../text/phrase-pattern.ts';
+import { candidatePhrases, phraseMatcher } from '../../../text/phrases/matcher.ts';
+import { phrasePattern } from '../../../text/phrases/syntax.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { evidenceOf, linesIn, type Span, sliceOf } from '../../../text/span.ts';
 import { findTimes } from '../../../text/times.ts';
@@ -31,7 +31,7 @@ export interface Movement {
 }
 
 const matcherOf = perLexicon(({ language }) => cueMatcher(language.attendance.changes, '{name}'));
-const timingsOf = perLexicon(({ language }) => phraseBook(language.attendance.timing));
+const timingsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.timing));
 const itemsOf = perLexicon(
   ({ language }) =>
     new RegExp(`(?:${language.items.words.map(itemWord).join('|')})\\s{0,2}(\\d{1,3}(?:\\.\\d{1,2})?)`, 'u'),
@@ -48,7 +48,7 @@ function itemWord(word: string): string {
  */
 export function movementsOf(segmented: Segmented, passages: readonly ZoneBlock[]): Movement[] {
   const opening = new Set(passages.map(({ block }) => block));
-  const later = candidateBlocks(segmented, matcherOf(segmented.lexicon).index).filter((block) => !opening.has(block));
+  const later = candidateBlocks(segmented, matcherOf(segmented.lexicon)).filter((block) => !opening.has(block));
   return [...passages, ...later].flatMap((stretch) =>
     sentencesIn(segmented.layout.text, stretch, segmented.lexicon).flatMap((sentence) =>
       movementsIn(sentence, segmented),
@@ -148,8 +148,8 @@ export function itemsNamed(folded: string, { items, lexicon }: Segmented): ItemS
 }
 
 function timingIn(folded: string, lexicon: Lexicon): AttendanceChange['timing'] {
-  const found = possible(timingsOf(lexicon), folded).flatMap((phrase) =>
-    phrase.places(folded).map(({ start }) => ({ timing: phrase.meaning, at: start })),
+  const found = candidatePhrases(timingsOf(lexicon), folded).flatMap((phrase) =>
+    phrase.matches(folded).map(({ start }) => ({ timing: phrase.meaning, at: start })),
   );
   return found.toSorted((a, b) => a.at - b.at)[0]?.timing ?? null;
 }

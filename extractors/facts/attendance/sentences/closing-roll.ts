@@ -4,8 +4,7 @@
 //   Holm, Ek, Lund (3); Absent: Bay (1)
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { needsOf } from '../../../text/anchors.ts';
-import { keyIndex } from '../../../text/key-index.ts';
+import { listMatcher } from '../../../text/phrases/matcher.ts';
 import { candidateBlocks } from '../chunks/candidate-blocks.ts';
 import { chunksOf } from '../chunks/chunks.ts';
 import { labelOf } from '../chunks/labels.ts';
@@ -13,14 +12,14 @@ import { listedPeople } from '../lists/lists.ts';
 import type { Statements } from '../mentions.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 
-const anchorsOf = perLexicon(({ language }) =>
-  keyIndex(language.attendance.labels.flatMap(([, of, phrases]) => (of === 'closing' ? phrases.map(needsOf) : []))),
+const closingLabels = perLexicon(({ language }) =>
+  listMatcher(language.attendance.labels.flatMap(([, of, phrases]) => (of === 'closing' ? phrases : []))),
 );
 
 /** Reads the last roll call that is labelled as a closing one. */
 export function closingRollOf(segmented: Segmented, firstList: number): Statements {
   const { layout, folded, lexicon } = segmented;
-  const heading = candidateBlocks(segmented, anchorsOf(lexicon)).findLast((block) => {
+  const heading = candidateBlocks(segmented, closingLabels(lexicon)).findLast((block) => {
     const label = labelOf(folded.slice(block.start, Math.min(block.end, block.start + 60)), lexicon, false);
     return label?.kind === 'list' && label.of === 'closing';
   });

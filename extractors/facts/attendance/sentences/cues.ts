@@ -2,11 +2,11 @@
 //
 //   {names} were present          with {names} present          apologies from {names}
 
-import { type Needs, rarestFirst } from '../../../text/anchors.ts';
-import { type KeyIndex, keyIndex, placesFor } from '../../../text/key-index.ts';
-import { Phrase } from '../../../text/one-phrase.ts';
+import { Phrase } from '../../../text/phrases/phrase.ts';
+import { PhraseIndex } from '../../../text/phrases/phrase-index.ts';
+import { type RequiredKeys, rarestFirst } from '../../../text/phrases/phrase-keys.ts';
+import { type WordKeys, wordKeysWithin } from '../../../text/phrases/word-keys.ts';
 import type { Span } from '../../../text/span.ts';
-import { type WordKeys, wordKeysWithin } from '../../../text/word-keys.ts';
 
 export interface Cue<Meaning> {
   readonly meaning: Meaning;
@@ -14,12 +14,10 @@ export interface Cue<Meaning> {
   readonly left: Phrase<null> | null;
   /** Words after the people. */
   readonly right: Phrase<null> | null;
+  readonly requiredKeys: RequiredKeys;
 }
 
-export interface CueMatcher<Meaning> {
-  readonly cues: readonly Cue<Meaning>[];
-  readonly index: KeyIndex;
-}
+export type CueMatcher<Meaning> = PhraseIndex<Cue<Meaning>>;
 
 /** Compiles phrases that each contain `slot` ("{names}") once. */
 export function cueMatcher<Meaning>(
@@ -28,16 +26,14 @@ export function cueMatcher<Meaning>(
 ): CueMatcher<Meaning> {
   const cues = rows.flatMap(([meaning, phrases]) =>
     phrases.map((phrase): Cue<Meaning> => {
-      const [left = '', right = ''] = phrase.split(slot).map((part) => part.trim());
-      return { meaning, left: left ? new Phrase(null, left) : null, right: right ? new Phrase(null, right) : null };
+      const [left = null, right = null] = phrase
+        .split(slot)
+        .map((part) => (part.trim() ? new Phrase(null, part.trim()) : null));
+      const requiredKeys = rarestFirst([...(left?.requiredKeys ?? []), ...(right?.requiredKeys ?? [])]);
+      return { meaning, left, right, requiredKeys };
     }),
   );
-  return { cues, index: keyIndex(cues.map(needsOfCue)) };
-}
-
-/** Words on both sides must be there. */
-function needsOfCue({ left, right }: Cue<unknown>): Needs {
-  return rarestFirst([...(left?.needs ?? []), ...(right?.needs ?? [])]);
+  return new PhraseIndex(cues);
 }
 
 /** A cue match, with the spans of its words and its names. */
@@ -56,10 +52,9 @@ export function findCues<Meaning>(matcher: CueMatcher<Meaning>, folded: string, 
   const keys = wordKeysWithin(folded, span.start, span.end);
   const inside = keys.folded;
   const at = (start: number, end: number): Span => ({ start: span.start + start, end: span.start + end });
-  const cues = placesFor(matcher.index, keys).flatMap((place) => matcher.cues[place] ?? []);
-  return cues.flatMap(({ meaning, left, right }): CueMatch<Meaning>[] => {
-    const lefts = placesOf(left, keys);
-    const rights = left && lefts.length === 0 ? [] : placesOf(right, keys);
+  return matcher.candidates(keys).flatMap(({ meaning, left, right }): CueMatch<Meaning>[] => {
+    const lefts = matchesOf(left, keys);
+    const rights = left && lefts.length === 0 ? [] : matchesOf(right, keys);
     if (left && right) {
       return rights.flatMap((after) => {
         const before = lefts.findLast((match) => match.end <= after.start);
@@ -94,8 +89,8 @@ export function findCues<Meaning>(matcher: CueMatcher<Meaning>, folded: string, 
 }
 
 /** Match positions, excluding empty matches of entirely optional phrases. */
-function placesOf(words: Phrase<null> | null, keys: WordKeys): Span[] {
+function matchesOf(words: Phrase<null> | null, keys: WordKeys): Span[] {
   const { folded } = keys;
-  const places = words?.places(folded, keys) ?? [];
-  return places.filter(({ start, end }) => folded.slice(start, end).trim() !== '');
+  const matches = words?.matches(folded, keys) ?? [];
+  return matches.filter(({ start, end }) => folded.slice(start, end).trim() !== '');
 }

@@ -5,11 +5,9 @@
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Block } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { needsOf } from '../../../text/anchors.ts';
-import { keyIndex } from '../../../text/key-index.ts';
-import { phraseBook, possible } from '../../../text/phrase.ts';
+import { candidatePhrases, listMatcher } from '../../../text/phrases/matcher.ts';
+import { type WordKeys, wordKeysWithin } from '../../../text/phrases/word-keys.ts';
 import type { Span } from '../../../text/span.ts';
-import { type WordKeys, wordKeysWithin } from '../../../text/word-keys.ts';
 import { candidateBlocks } from '../chunks/candidate-blocks.ts';
 import { chunksOf } from '../chunks/chunks.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
@@ -24,7 +22,7 @@ const votingOf = perLexicon(({ language }) => {
   const heads = language.votes.options
     .filter(([option]) => option === 'yes' || option === 'no')
     .flatMap(([, phrases]) => phrases);
-  return phraseBook([[null, heads]]);
+  return listMatcher(heads);
 });
 
 /** Keywords of which every absence statement contains one. */
@@ -33,7 +31,7 @@ const absenceWordsOf = perLexicon(({ language }) => {
   const phrases = [...labels, ...sentences].flatMap(([status, , list]) =>
     status === 'absent' || status === 'excused' ? list : [],
   );
-  return keyIndex(phrases.map((phrase) => needsOf(phrase.replace('{names}', ' '))));
+  return listMatcher(phrases.map((phrase) => phrase.replace('{names}', ' ')));
 });
 
 /** Given a segmented document, returns absences stated under its items, outside the paragraphs already read. */
@@ -65,7 +63,7 @@ function itemZones(segmented: Segmented, known: ReadonlySet<Block>): ZoneBlock[]
 /** True where "ayes" or "noes" heads a list or number. */
 function holdsVotes(keys: WordKeys, lexicon: Lexicon): boolean {
   const body = keys.folded;
-  const heads = possible(votingOf(lexicon), body, keys).flatMap((head) => head.places(body, keys));
+  const heads = candidatePhrases(votingOf(lexicon), body, keys).flatMap((head) => head.matches(body, keys));
   return heads.some((match) => /^\s?[:(]/u.test(body.slice(match.end)));
 }
 

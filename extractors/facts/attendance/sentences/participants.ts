@@ -5,7 +5,7 @@
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../../segment/model.ts';
 import type { NameSpan } from '../../../text/names/names.ts';
-import { hasPhrase, phraseBook } from '../../../text/phrase.ts';
+import { hasPhrase, listMatcher } from '../../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { referencedItems } from '../../item-references.ts';
@@ -47,7 +47,7 @@ const reporting: ReadonlySet<SectionSegment['role']> = new Set(['decision', 'dis
 /** Given the mentions of the other rules, adds participants and links them to their items. */
 export function participationOf(segmented: Segmented, known: readonly Mention[], firstList: number): Participation {
   const { layout, folded, lexicon, items } = segmented;
-  const found = candidateBlocks(segmented, matcherOf(lexicon).index)
+  const found = candidateBlocks(segmented, matcherOf(lexicon))
     .flatMap((block) => sentencesIn(layout.text, block, lexicon))
     .flatMap((sentence) => statedIn(sentence, segmented));
   const others = known.filter(
@@ -87,7 +87,7 @@ export function participationOf(segmented: Segmented, known: readonly Mention[],
 }
 
 const exclusionsOf = perLexicon(({ language: { results } }: Lexicon) =>
-  phraseBook([[null, [...results.negations, ...results.except]]]),
+  listMatcher([...results.negations, ...results.except]),
 );
 
 /** "(not item 4)" names an item that was missed. */

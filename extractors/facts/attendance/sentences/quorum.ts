@@ -2,19 +2,18 @@
 import type { Meeting } from '../../../../schemas/record.ts';
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { foundIn, phraseBook } from '../../../text/phrase.ts';
+import { firstPhrase, phraseMatcher } from '../../../text/phrases/matcher.ts';
 import { attendanceZone } from '../chunks/zone.ts';
 
-const matcherOf = perLexicon(({ language }) => phraseBook(language.attendance.quorum));
+const matcherOf = perLexicon(({ language }) => phraseMatcher(language.attendance.quorum));
 
 /** Given a segmented document, returns what it says of a quorum at the start of the meeting; null where it says nothing. */
 export function quorumOf(segmented: Segmented): Meeting['quorum'] {
   const { folded, lexicon } = segmented;
   for (const block of attendanceZone(segmented)) {
     const text = folded.slice(block.start, block.end);
-    const found = foundIn(matcherOf(lexicon), text);
-    const at = found?.places(text)[0]?.start;
-    if (found) return { required: null, present: presentCount(text.slice(at)), met: found.meaning === 'met' };
+    const found = firstPhrase(matcherOf(lexicon), text);
+    if (found) return { required: null, present: presentCount(text.slice(found.start)), met: found.meaning === 'met' };
   }
   return null;
 }

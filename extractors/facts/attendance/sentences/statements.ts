@@ -5,9 +5,9 @@ import type { AttendanceStatus } from '../../../../schemas/record.ts';
 import type { ListOf, ListStatus } from '../../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
+import { spacePartCount } from '../../../text/characters.ts';
 import type { NameSpan } from '../../../text/names/names.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
-import { blankParts } from '../../../text/signs.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { remarksIn, statusWith } from '../lists/remarks.ts';
@@ -61,7 +61,8 @@ function isBackground({ item, start }: ZoneBlock): boolean {
 function isPlain(sentence: Span, stated: readonly Mention[], text: string): boolean {
   const first = stated[0]?.person.span.start ?? sentence.end;
   return (
-    first - sentence.start <= 2 || blankParts(sliceOf(text, { start: sentence.start, end: first })) <= t.plainLeadWords
+    first - sentence.start <= 2 ||
+    spacePartCount(sliceOf(text, { start: sentence.start, end: first })) <= t.plainLeadWords
   );
 }
 

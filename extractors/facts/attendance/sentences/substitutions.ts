@@ -4,12 +4,12 @@
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { fold } from '../../../text/folding.ts';
-import { keyIndex, placesFor } from '../../../text/key-index.ts';
 import { listParts, type NameSpan } from '../../../text/names/names.ts';
-import { Phrase } from '../../../text/one-phrase.ts';
+import { Phrase } from '../../../text/phrases/phrase.ts';
+import { PhraseIndex } from '../../../text/phrases/phrase-index.ts';
+import { wordKeysWithin } from '../../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, trimmed } from '../../../text/span.ts';
-import { wordKeysWithin } from '../../../text/word-keys.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import type { Mention, Statements } from '../mentions.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
@@ -25,7 +25,7 @@ interface Pattern {
 
 const patternsOf = perLexicon(({ language }) => {
   const patterns = language.attendance.substitutions.map(patternOf);
-  return { patterns, index: keyIndex(patterns.map(({ between }) => between.needs)) };
+  return new PhraseIndex(patterns.map((pattern) => ({ ...pattern, requiredKeys: pattern.between.requiredKeys })));
 });
 
 function patternOf(phrase: string): Pattern {
@@ -61,9 +61,8 @@ function pairsIn(sentence: Span, block: Span, segmented: Segmented): Pair[] {
   const { layout, folded, lexicon } = segmented;
   const keys = wordKeysWithin(folded, sentence.start, sentence.end);
   const found = new Map<number, Pair>();
-  const { patterns, index } = patternsOf(lexicon);
-  for (const pattern of placesFor(index, keys).flatMap((place) => patterns[place] ?? [])) {
-    for (const match of pattern.between.places(keys.folded, keys)) {
+  for (const pattern of patternsOf(lexicon).candidates(keys)) {
+    for (const match of pattern.between.matches(keys.folded, keys)) {
       const start = sentence.start + match.start;
       const at = { start, end: start + match.end - match.start };
       if (/^\p{L}-\s?\p{L}/u.test(folded.slice(start - 1, start + 3))) continue; // a hyphenated name, not a dash
@@ -113,7 +112,7 @@ function isCalled({ name, titles }: NameSpan): boolean {
 function leadsTo(words: Phrase<null>, { span, nameSpan }: NameSpan, from: number, text: string): boolean {
   return [span.start, nameSpan.start].some((start) => {
     const printed = fold(text.slice(Math.max(from, start - t.nameReach), start)).trimEnd();
-    return words.places(printed).some(({ end }) => end === printed.length);
+    return words.matches(printed).some(({ end }) => end === printed.length);
   });
 }
 

@@ -4,8 +4,8 @@
 //   2.) Councillor    Bo Ek              Member    : Bo Ek
 //   3.)    "          Ida Lund           Member    : Ida Lund
 import type { Segmented } from '../../../segment/model.ts';
+import { partCount } from '../../../text/characters.ts';
 import { type ListPart, listParts } from '../../../text/names/names.ts';
-import { partCount } from '../../../text/signs.ts';
 import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { isSameRow } from '../lists/list-geometry.ts';

@@ -3,11 +3,11 @@
 //   Recommendation: Grant £100.  /  Decision: £150 granted.        Vote: The amendment was carried.  /  Decision: …
 
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
-import { firstPhrase } from '../../../text/phrase.ts';
+import { wordCount } from '../../../text/characters.ts';
+import { firstPhrase } from '../../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
-import { wordCount } from '../../../text/signs.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
-import { voteBooks } from '../../votes/books.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import type { DecisionCandidate } from '../matters/candidate.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { resultMatchers } from '../statements/rulings.ts';
@@ -45,7 +45,7 @@ function changesAmount(recommended: readonly Span[], decided: readonly Span[], s
 }
 
 function carriesAmendment(spans: readonly Span[], { layout, folded, lexicon }: Segmented): boolean {
-  const { results, beside } = voteBooks(lexicon);
+  const { results, beside } = voteMatchers(lexicon);
   return spans
     .flatMap((span) => sentencesIn(layout.text, span, lexicon))
     .some(({ start, end }) => {

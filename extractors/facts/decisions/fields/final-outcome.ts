@@ -2,12 +2,12 @@
 
 import type { Outcome, Vote } from '../../../../schemas/record.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { firstPhrase, hasPhrase } from '../../../text/phrase.ts';
+import { wordCount } from '../../../text/characters.ts';
+import { firstPhrase, hasPhrase } from '../../../text/phrases/matcher.ts';
+import { wordKeys } from '../../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
-import { wordCount } from '../../../text/signs.ts';
 import type { Span } from '../../../text/span.ts';
-import { wordKeys } from '../../../text/word-keys.ts';
-import { voteBooks } from '../../votes/books.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import type { DecisionCandidate } from '../matters/candidate.ts';
 import type { Matter } from '../matters/matters.ts';
 import { decisionMatchers, matchesExcept } from '../phrase-matchers.ts';
@@ -71,7 +71,7 @@ function isDecidedAfterVote({ vote: { spans }, texts }: Matter, stated: FoundOut
 /** Whether the text only moves, proposes or seconds something, with no sentence that decides it. */
 export function isOnlyMoved({ matter, labelled }: DecisionCandidate, segmented: Segmented): boolean {
   const { folded, lexicon } = segmented;
-  const { motions, moving, seconderAfter, seconderBefore, wordings } = voteBooks(lexicon);
+  const { motions, moving, seconderAfter, seconderBefore, wordings } = voteMatchers(lexicon);
   const { formal, proposing } = decisionMatchers(lexicon);
   const texts = matter.texts.map(({ start, end }) => folded.slice(start, end));
   const decides = (span: Span, i: number): boolean => {

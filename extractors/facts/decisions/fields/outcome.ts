@@ -6,10 +6,10 @@
 import type { Outcome } from '../../../languages/decision-words.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases, firstPhrase, hasPhrase, openingOf, type PhraseMatch } from '../../../text/phrase.ts';
+import { findPhrases, firstPhrase, hasPhrase, openingOf, type PhraseMatch } from '../../../text/phrases/matcher.ts';
+import { wordKeys } from '../../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
-import { wordKeys } from '../../../text/word-keys.ts';
 import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
 import { resultMatchers } from '../statements/rulings.ts';
 import { decisionThresholds as t } from '../thresholds.ts';

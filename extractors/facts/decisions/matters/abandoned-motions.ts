@@ -3,10 +3,10 @@
 //   Ek moved to approve the plan. The motion died for lack of a second.
 
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases, hasPhrase } from '../../../text/phrase.ts';
+import { findPhrases, hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
-import { voteBooks } from '../../votes/books.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { noVote } from '../../votes/vote-facts.ts';
 import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
 import { resultMatchers, rulingIn } from '../statements/rulings.ts';
@@ -23,7 +23,7 @@ export function abandonedMotions(
   const { folded, lexicon } = segmented;
   const rulings = findPhrases(resultMatchers(lexicon).rulings, folded.slice(span.start, span.end));
   if (!rulings.some(({ meaning }) => meaning === 'unseconded' || meaning === 'withdrawn')) return [];
-  const proposing = [voteBooks(lexicon).motions, decisionMatchers(lexicon).proposing];
+  const proposing = [voteMatchers(lexicon).motions, decisionMatchers(lexicon).proposing];
   const out: Matter[] = [];
   let motion: Span | null = null;
   for (const [at, { kind, unit }] of statementsIn(span, segmented, context).entries()) {

@@ -2,7 +2,7 @@
 
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase, phraseBook } from '../../../text/phrase.ts';
+import { hasPhrase, listMatcher } from '../../../text/phrases/matcher.ts';
 import { joinedFacts } from '../../votes/vote-facts.ts';
 import { outcomeIn } from '../fields/outcome.ts';
 import type { LabelledMatter } from './verdict-labels.ts';
@@ -27,7 +27,7 @@ function continues(above: LabelledMatter, below: LabelledMatter, text: string): 
 }
 
 const procedure = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseBook([[true, [...meeting.opened, ...meeting.closed]]]),
+  listMatcher([...meeting.opened, ...meeting.closed]),
 );
 
 function isProcedure({ matter: { texts } }: LabelledMatter, segmented: Segmented): boolean {

@@ -4,10 +4,10 @@
 //   Bo Ek                          Bo Ek er dirigent og referent          Kassier: Bo Ek (30 Ja, 2 Nein)
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
+import { wordCount } from '../../../text/characters.ts';
 import { fold } from '../../../text/folding.ts';
 import { listParts } from '../../../text/names/names.ts';
-import { findPhrases, hasPhrase, openingOf, phraseBook, startsWithPhrase } from '../../../text/phrase.ts';
-import { wordCount } from '../../../text/signs.ts';
+import { findPhrases, hasPhrase, listMatcher, openingOf, startsWithPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import { noVote } from '../../votes/vote-facts.ts';
 import type { FoundOutcome } from '../fields/outcome.ts';
@@ -17,9 +17,9 @@ import { decisionThresholds as t } from '../thresholds.ts';
 import type { Matter } from './matters.ts';
 
 const matchersOf = perLexicon(({ language: { attendance } }: Lexicon) => ({
-  electing: phraseBook([[null, attendance.electing]]),
-  offices: phraseBook([[null, attendance.meetingOffices.flatMap(([, offices]) => offices)]]),
-  allOffices: phraseBook([[null, attendance.offices.flatMap(([, offices]) => offices)]]),
+  electing: listMatcher(attendance.electing),
+  offices: listMatcher(attendance.meetingOffices.flatMap(([, offices]) => offices)),
+  allOffices: listMatcher(attendance.offices.flatMap(([, offices]) => offices)),
 }));
 
 /** True where the item, or its parent, is headed as an election. */

@@ -1,7 +1,7 @@
 // Collects the decision candidates of an item from labelled and unlabelled text.
 
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
-import { hasPhrase } from '../../../text/phrase.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
 import { voteBeside } from '../../votes/vote-columns.ts';

@@ -5,13 +5,13 @@ import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import {
   firstPhrase,
   hasPhrase,
-  type PhraseBook,
-  phraseBook,
+  listMatcher,
+  type PhraseMatcher,
   startsWithPhrase,
   wholeIn,
-} from '../../../text/phrase.ts';
+} from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
-import { voteBooks } from '../../votes/books.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { roundsOf } from '../../votes/rounds.ts';
 import { noVote, type VoteFacts } from '../../votes/vote-facts.ts';
 import { numberIn } from '../fields/numbers.ts';
@@ -86,7 +86,7 @@ function beforeClosing(statements: readonly Statement[], lexicon: Lexicon): read
   return end < 0 ? statements : statements.slice(0, end);
 }
 
-const closings = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.meeting.closed]]));
+const closings = perLexicon(({ language }: Lexicon) => listMatcher(language.meeting.closed));
 
 /**
  * Drops text after the vote counts, unless it is itself a decision:
@@ -111,10 +111,14 @@ function beforeVoting(statements: readonly Statement[], lexicon: Lexicon): reado
   return at < 0 ? statements : statements.slice(0, at);
 }
 
-const headings = (lexicon: Lexicon) => voteBooks(lexicon).headings;
+const headings = (lexicon: Lexicon) => voteMatchers(lexicon).headings;
 
 /** Whether a line is exactly one phrase, ignoring trailing punctuation. */
-function isWhole(matcher: (lexicon: Lexicon) => PhraseBook<unknown>, { folded }: Statement['unit'], lexicon: Lexicon) {
+function isWhole(
+  matcher: (lexicon: Lexicon) => PhraseMatcher<unknown>,
+  { folded }: Statement['unit'],
+  lexicon: Lexicon,
+) {
   return wholeIn(matcher(lexicon), folded.replace(/[\s.,:;]{1,3}$/u, '')) !== null;
 }
 
@@ -146,7 +150,7 @@ function isPointer({ unit }: Statement, lexicon: Lexicon): boolean {
   return unit.first && isWhole(pointers, unit, lexicon);
 }
 
-const pointers = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.attachments.mentions]]));
+const pointers = perLexicon(({ language }: Lexicon) => listMatcher(language.attachments.mentions));
 
 /** "7 voix pour, 2 voix contre": a line with only vote counts. */
 function isNumbersLine({ unit, vote }: Statement): boolean {

@@ -5,7 +5,7 @@
 
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases, hasPhrase, phraseBook } from '../../../text/phrase.ts';
+import { findPhrases, hasPhrase, listMatcher } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import type { VoteFacts } from '../../votes/vote-facts.ts';
 import { joinedFacts } from '../../votes/vote-facts.ts';
@@ -61,7 +61,7 @@ function wordsOf(texts: readonly Span[], { folded }: Segmented): ReadonlySet<str
   return new Set(texts.flatMap(({ start, end }) => folded.slice(start, end).match(/\p{L}{4,}/gu) ?? []));
 }
 
-const resolutionWords = perLexicon(({ language }: Lexicon) => phraseBook([[true, language.decisions.numberLabels]]));
+const resolutionWords = perLexicon(({ language }: Lexicon) => listMatcher(language.decisions.numberLabels));
 
 /** "BE IT RESOLVED that …" / "Ek moved to approve the resolution. The motion failed.": the motion is the vote on it. */
 export function movedResolutionsJoined(

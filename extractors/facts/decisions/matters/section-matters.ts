@@ -1,9 +1,9 @@
 // Extracts the matters of one section, with or without a decision label.
 
 import type { SectionSegment, Segmented } from '../../../segment/model.ts';
+import { wordKeys } from '../../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
-import { wordKeys } from '../../../text/word-keys.ts';
 import type { FactContext } from '../../context.ts';
 import { closingPair } from '../../votes/mover-pairs.ts';
 import { joinedFacts, noVote, type VoteFacts, voteFactsIn } from '../../votes/vote-facts.ts';

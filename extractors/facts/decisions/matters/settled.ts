@@ -5,12 +5,12 @@
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Ruling } from '../../../languages/result-words.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
-import { firstPhrase, hasPhrase } from '../../../text/phrase.ts';
+import { firstPhrase, hasPhrase } from '../../../text/phrases/matcher.ts';
+import { wordKeys } from '../../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
-import { wordKeys } from '../../../text/word-keys.ts';
-import { voteBooks } from '../../votes/books.ts';
 import { countsIn } from '../../votes/counts.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { joinedFacts, type VoteFacts } from '../../votes/vote-facts.ts';
 import { outcomeIn } from '../fields/outcome.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
@@ -126,11 +126,11 @@ function hasRival([first = '', ...later]: readonly string[], lexicon: Lexicon): 
   const { amendments } = resultMatchers(lexicon);
   const rivals = [
     decisionMatchers(lexicon).proposing,
-    voteBooks(lexicon).moving,
+    voteMatchers(lexicon).moving,
     ...(hasPhrase(amendments, first) ? [] : [amendments]),
   ];
   const restarts = (sentence: string): boolean =>
-    hasPhrase(voteBooks(lexicon).motions, sentence) &&
+    hasPhrase(voteMatchers(lexicon).motions, sentence) &&
     hasPhrase(decisionMatchers(lexicon).outcomes, sentence) &&
     !rulingIn(sentence, lexicon);
   return later.some((sentence) => rivals.some((matcher) => hasPhrase(matcher, sentence)) || restarts(sentence));
@@ -138,7 +138,7 @@ function hasRival([first = '', ...later]: readonly string[], lexicon: Lexicon): 
 
 /** Whether a sentence reports an adoption. Before the ruling it must also report a vote or be in the past tense, or it may be the wording. */
 function isCarried(sentence: string, isAfter: boolean, lexicon: Lexicon): boolean {
-  const { results, beside, motions, moving } = voteBooks(lexicon);
+  const { results, beside, motions, moving } = voteMatchers(lexicon);
   const { bare, formal, outcomes, proposing } = decisionMatchers(lexicon);
   if (rulingIn(sentence, lexicon) || hasPhrase(motions, sentence) || hasPhrase(moving, sentence)) return false;
   if (firstPhrase(results, sentence)?.meaning === 'pass') return true;

@@ -4,9 +4,9 @@
 //   Vote: The proposal was adopted with 9 votes for and 2 against.
 //         ~~~~~~~~~~~~ no further decision
 import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase } from '../../../text/phrase.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
+import { wordKeysWithin } from '../../../text/phrases/word-keys.ts';
 import type { Span } from '../../../text/span.ts';
-import { wordKeysWithin } from '../../../text/word-keys.ts';
 import { joinedFacts } from '../../votes/vote-facts.ts';
 import { outcomeIn } from '../fields/outcome.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';

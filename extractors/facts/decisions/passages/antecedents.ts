@@ -4,7 +4,7 @@
 //   Ek og Holm stiller op.      Ek foreslog, at der købes to bænke.      «Der må sættes hegn.»
 //   Begge blev valgt.           Holm var imod. Forslaget blev vedtaget.   Vedtaget med stort flertal.
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '../../../text/phrase.ts';
+import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import type { Passage, Statement } from '../statements/statements.ts';

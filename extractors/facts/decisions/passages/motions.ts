@@ -5,11 +5,11 @@
 //    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases, hasPhrase } from '../../../text/phrase.ts';
+import { findPhrases, hasPhrase } from '../../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../../text/span.ts';
-import { voteBooks } from '../../votes/books.ts';
 import { isTitle } from '../../votes/names.ts';
 import { optionsOf } from '../../votes/options.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
 import type { Passage, Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
@@ -176,7 +176,7 @@ function untilVote(segmented: Segmented, statements: readonly Statement[], at: n
 /** Words of a motion's line beyond those that say who moved and seconded, and how the vote went: none in "It was moved and seconded". */
 export function ownWords(segmented: Segmented, statement: Statement): number {
   const { folded, keys } = statement.unit;
-  const isWorded = hasPhrase(voteBooks(segmented.lexicon).wordings, folded, keys);
+  const isWorded = hasPhrase(voteMatchers(segmented.lexicon).wordings, folded, keys);
   return contentWords(segmented, statement).length + Number(isWorded);
 }
 
@@ -196,7 +196,7 @@ function contentWords({ layout: { text }, folded, lexicon }: Segmented, { unit, 
       !isTitle(word, lexicon)
     );
   });
-  const { moverBefore, seconderBefore } = voteBooks(lexicon);
+  const { moverBefore, seconderBefore } = voteMatchers(lexicon);
   const verbs = [moverBefore, seconderBefore].flatMap((matcher) => findPhrases(matcher, unit.folded, unit.keys));
   const isVerb = (word: Span) => verbs.some((verb) => overlaps(placedIn(verb, unit), word));
   return own.every(isVerb) ? [] : own;

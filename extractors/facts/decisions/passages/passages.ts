@@ -3,12 +3,12 @@
 //   It was moved by Ek that: "The board adopts …"       Til bestyrelsen blev valgt:  • Ek  • Holm
 //                             ^^^^^^^^^^^^^^^^^^^       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^    ^^    ^^^^
 import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase } from '../../../text/phrase.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
-import { voteBooks } from '../../votes/books.ts';
 import { moverPairAt } from '../../votes/mover-pairs.ts';
 import { moversIn } from '../../votes/movers.ts';
 import { namedMotion } from '../../votes/named-motions.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { joinedFacts, noVote, type VoteFacts } from '../../votes/vote-facts.ts';
 import type { Matter, MatterText, Proposal } from '../matters/matters.ts';
 import { decisionMatchers, matchesExcept } from '../phrase-matchers.ts';
@@ -42,7 +42,7 @@ export function passages(segmented: Segmented, statements: readonly Statement[])
       (unit.first && matchesExcept(bare, exclusions, unit.folded, unit.keys).some(({ start }) => start === 0)),
     worded: (statement) => ownWords(segmented, statement) > t.moverWords,
     subjectless: ({ unit }) => lacksSubject(unit.folded, segmented.lexicon),
-    carries: ({ unit }) => hasPhrase(voteBooks(segmented.lexicon).carried, unit.folded, unit.keys),
+    carries: ({ unit }) => hasPhrase(voteMatchers(segmented.lexicon).carried, unit.folded, unit.keys),
     leadsOn: (at) => leadsOn(segmented, statements, at),
     proposal: (at) => proposalBefore(segmented, statements[at - 1]),
     repeats: (texts, list) => repeats(segmented.folded, texts, list),

@@ -3,13 +3,17 @@
 //   RESOLVED that Cabinet:
 //     1. Agree to …;
 //     2. Note that …
-import { type PhraseBook, wholeIn } from '../../../text/phrase.ts';
+import { type PhraseMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Passage, Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
 /** A resolution runs on over clauses that end with a colon or semicolon, and over its numbered list. */
-export function resolutionText(statements: readonly Statement[], at: number, leads: PhraseBook<true>): Passage | null {
+export function resolutionText(
+  statements: readonly Statement[],
+  at: number,
+  leads: PhraseMatcher<true>,
+): Passage | null {
   const unit = statements[at]?.unit;
   if (!unit) return null;
   const takes: number[] = [];
@@ -23,7 +27,7 @@ export function resolutionText(statements: readonly Statement[], at: number, lea
 }
 
 /** "De raad besluit unaniem:": a line that says who decides, but not what. */
-function isLabel(unit: Statement['unit'], leads: PhraseBook<true>): boolean {
+function isLabel(unit: Statement['unit'], leads: PhraseMatcher<true>): boolean {
   const lead = /^(.{4,80}?)\s?:$/u.exec(unit.folded)?.[1];
   return lead !== undefined && (wholeIn(leads, lead) !== null || wholeIn(leads, `${lead} :`) !== null);
 }

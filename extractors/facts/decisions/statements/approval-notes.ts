@@ -2,10 +2,10 @@
 //
 //   Approved November 4, 2019        Godkendt: Ann Ek, dirigent        These minutes were approved on July 12, 2016.
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
+import { wordCount } from '../../../text/characters.ts';
 import { findDates } from '../../../text/dates.ts';
 import { fold } from '../../../text/folding.ts';
-import { findPhrases, hasPhrase, phraseBook, wholeIn } from '../../../text/phrase.ts';
-import { wordCount } from '../../../text/signs.ts';
+import { findPhrases, hasPhrase, listMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
 import { looksLikeName } from '../../votes/names.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
@@ -13,7 +13,7 @@ import type { Source } from './statements.ts';
 import type { Unit } from './units.ts';
 
 /** Words for minutes and similar documents. */
-export const minutesMatcher = perLexicon(({ language }: Lexicon) => phraseBook([[null, language.decisions.papers]]));
+export const minutesMatcher = perLexicon(({ language }: Lexicon) => listMatcher(language.decisions.papers));
 
 /** "Approved: 8/15/2016", "approved at the meeting held on ______" are signed below the minutes; they decide nothing in them. */
 export function isStamp(unit: Unit, source: Source): boolean {

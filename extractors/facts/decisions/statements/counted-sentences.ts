@@ -3,10 +3,10 @@
 //   The request to discharge the board is met (15 yes, 0 no, 7 abstentions).
 
 import type { Lexicon } from '../../../languages/lexicon.ts';
-import { hasPhrase } from '../../../text/phrase.ts';
-import { wordCount } from '../../../text/signs.ts';
-import { voteBooks } from '../../votes/books.ts';
+import { wordCount } from '../../../text/characters.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import { countsIn } from '../../votes/counts.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Statement } from './statements.ts';
@@ -26,7 +26,7 @@ function namesMatter({ kind, unit, vote: { counts, ballots } }: Statement, lexic
   if ((kind !== 'tally' && kind !== 'other') || counts.yes === null || (counts.no ?? counts.abstain) === null)
     return false;
   const { otherTimes, reported } = decisionMatchers(lexicon);
-  const { tallyLeads, held } = voteBooks(lexicon);
+  const { tallyLeads, held } = voteMatchers(lexicon);
   const lead = unit.folded.slice(0, countsIn(unit.folded, 0, lexicon, unit.keys)?.spans[0]?.start ?? 0);
   if (ballots.length > 0 || [otherTimes, reported, tallyLeads, held].some((matcher) => hasPhrase(matcher, lead)))
     return false;

@@ -2,18 +2,18 @@
 
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Ruling } from '../../../languages/result-words.ts';
+import { wordCount } from '../../../text/characters.ts';
 import { findDates } from '../../../text/dates.ts';
-import { placesOnce } from '../../../text/key-index.ts';
-import { findPhrases, firstPhrase, hasPhrase, type PhraseBook, shelve, wholeIn } from '../../../text/phrase.ts';
-import { wordCount } from '../../../text/signs.ts';
+import { findPhrases, firstPhrase, hasPhrase, type PhraseMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
+import { PhraseIndex } from '../../../text/phrases/phrase-index.ts';
+import { wordKeys } from '../../../text/phrases/word-keys.ts';
 import type { Span } from '../../../text/span.ts';
-import { wordKeys } from '../../../text/word-keys.ts';
 import type { Tally } from '../../votes/ballots.ts';
-import { voteBooks } from '../../votes/books.ts';
 import { countsIn } from '../../votes/counts.ts';
 import { moverPairAt } from '../../votes/mover-pairs.ts';
 import { moversIn } from '../../votes/movers.ts';
 import { namedMotion } from '../../votes/named-motions.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { isQuotedMotion } from '../passages/motions.ts';
 import { decisionMatchers, matchesExcept, overlaps } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
@@ -28,7 +28,7 @@ import type { Unit } from './units.ts';
 export function kindOf(source: Source, unit: Unit, tallies: readonly Tally[]): StatementKind {
   if (tallies.some((tally) => tally.span.start <= unit.start + t.tallyOpening)) return 'tally';
   if (isCountingLine(unit, source) || isVoteHeading(unit, source)) return 'tally';
-  const applicable = placesOnce(phraseIndex(source.lexicon), unit.keys).length > 0 ? tests : structuralTests;
+  const applicable = phraseIndex(source.lexicon).hasCandidate(unit.keys) ? tests : structuralTests;
   const kind = applicable.find(([, passes]) => passes(unit, source))?.[0];
   return kind ?? (tallies.length > 0 ? 'tally' : 'other');
 }
@@ -49,8 +49,9 @@ const structuralTests: readonly (readonly [StatementKind, Test])[] = [
 const phraseIndex = perLexicon((lexicon: Lexicon) => {
   const { resolutions, standing, closings, elected, formal, bare, openings, fragments, soft } =
     decisionMatchers(lexicon);
-  const { dropped, motions, moving, seconderAfter, seconderBefore, results, verdicts, tallyLeads } = voteBooks(lexicon);
-  const decisive: readonly PhraseBook<unknown>[] = [
+  const { dropped, motions, moving, seconderAfter, seconderBefore, results, verdicts, tallyLeads } =
+    voteMatchers(lexicon);
+  const decisive: readonly PhraseMatcher<unknown>[] = [
     resolutions,
     standing,
     closings,
@@ -61,14 +62,14 @@ const phraseIndex = perLexicon((lexicon: Lexicon) => {
     soft,
   ];
   const further = [fragments, dropped, motions, moving, seconderAfter, seconderBefore, results, verdicts, tallyLeads];
-  return shelve([...decisive, ...further, resultMatchers(lexicon).rulings]);
+  return new PhraseIndex([...decisive, ...further, resultMatchers(lexicon).rulings].flatMap(({ phrases }) => phrases));
 });
 
 const tests: readonly (readonly [StatementKind, Test])[] = [
   ['resolution', beginsWithResolution],
   ['motion', isQuotedMotion],
   ['motion', (unit, { text, lexicon }) => namedMotion(text, unit, lexicon) !== null],
-  ['dropped', (unit, { lexicon }) => has(voteBooks(lexicon).dropped, unit)],
+  ['dropped', (unit, { lexicon }) => has(voteMatchers(lexicon).dropped, unit)],
   ['tally', (unit, source) => opensTally(unit, source) && !isMotion(unit, source)],
   ['motion', isMotion],
   ['dropped', (unit, source) => isSeconding(unit, source) && rulingOf(unit, source) === 'unseconded'],
@@ -98,10 +99,10 @@ function rulingOf({ folded, keys }: Unit, { lexicon }: Source): Ruling | undefin
 }
 
 function isVoteHeading({ folded, words }: Unit, { lexicon }: Source): boolean {
-  return words === 1 && wholeIn(voteBooks(lexicon).headings, folded.replace(/\s?:$/u, '')) !== null;
+  return words === 1 && wholeIn(voteMatchers(lexicon).headings, folded.replace(/\s?:$/u, '')) !== null;
 }
 
-function has(matcher: PhraseBook<unknown>, unit: Unit): boolean {
+function has(matcher: PhraseMatcher<unknown>, unit: Unit): boolean {
   return hasPhrase(matcher, unit.folded, unit.keys);
 }
 
@@ -112,7 +113,7 @@ function beginsWithResolution(unit: Unit, { lexicon }: Source): boolean {
 
 /** A motion, or words of moving with the mover's name. */
 function isMotion(unit: Unit, { text, folded, lexicon }: Source): boolean {
-  const { motions, moving, noMotions, firstPerson } = voteBooks(lexicon);
+  const { motions, moving, noMotions, firstPerson } = voteMatchers(lexicon);
   if (matchesExcept(motions, noMotions, unit.folded, unit.keys).length > 0) return true;
   if (isSeconding(unit, { lexicon }) && namesBoth(unit, text, folded, lexicon)) return true;
   if (matchesExcept(moving, noMotions, unit.folded, unit.keys).length === 0) return false;
@@ -127,7 +128,7 @@ function namesBoth(unit: Unit, text: string, folded: string, lexicon: Lexicon): 
 }
 
 function isSeconding(unit: Unit, { lexicon }: Pick<Source, 'lexicon'>): boolean {
-  const { seconderAfter, seconderBefore } = voteBooks(lexicon);
+  const { seconderAfter, seconderBefore } = voteMatchers(lexicon);
   return has(seconderAfter, unit) || has(seconderBefore, unit);
 }
 
@@ -142,28 +143,30 @@ export function isQuestion(unit: Unit): boolean {
 }
 
 function isResult(unit: Unit, { lexicon }: Source): boolean {
-  return unit.words <= t.resultWords && has(voteBooks(lexicon).results, unit);
+  return unit.words <= t.resultWords && has(voteMatchers(lexicon).results, unit);
 }
 
 /** "Carried.", "Passed 3-0." */
 function isVerdict(unit: Unit, { lexicon }: Source): boolean {
   if (unit.words > t.fragmentWords) return false;
-  const verdict = firstPhrase(voteBooks(lexicon).verdicts, unit.folded, unit.keys);
+  const verdict = firstPhrase(voteMatchers(lexicon).verdicts, unit.folded, unit.keys);
   return verdict !== null && verdict.start <= 1;
 }
 
 /** "Vote.", "Roll call vote as follows", "the voting was as follows:". */
 function isTallyLead(unit: Unit, { lexicon }: Source): boolean {
-  if (unit.words > t.resultWords || has(voteBooks(lexicon).shares, unit)) return false;
-  if (wholeIn(voteBooks(lexicon).headings, unit.folded.slice(0, endOf(unit))) !== null) return true;
-  const found = findPhrases(voteBooks(lexicon).tallyLeads, unit.folded, unit.keys);
+  if (unit.words > t.resultWords || has(voteMatchers(lexicon).shares, unit)) return false;
+  if (wholeIn(voteMatchers(lexicon).headings, unit.folded.slice(0, endOf(unit))) !== null) return true;
+  const found = findPhrases(voteMatchers(lexicon).tallyLeads, unit.folded, unit.keys);
   return found.some((match) => match.start < t.tallyLead || match.end >= endOf(unit));
 }
 
 /** "Upon roll call, members voted as follows:": its last words open the list of votes. */
 function opensTally(unit: Unit, { lexicon }: Source): boolean {
   if (!unit.folded.endsWith(':') || unit.words > t.resultWords) return false;
-  return findPhrases(voteBooks(lexicon).tallyLeads, unit.folded, unit.keys).some((match) => match.end >= endOf(unit));
+  return findPhrases(voteMatchers(lexicon).tallyLeads, unit.folded, unit.keys).some(
+    (match) => match.end >= endOf(unit),
+  );
 }
 
 /** "8 medlemmer undlod at stemme.": a short line with numbers of votes. */
@@ -188,7 +191,7 @@ function isAside(folded: string, counted: readonly Span[]): boolean {
  */
 function isCountingLine(unit: Unit, { lexicon }: Source): boolean {
   if (unit.words > t.resultWords || !/\d/u.test(unit.folded)) return false;
-  const { results, verdicts, headings } = voteBooks(lexicon);
+  const { results, verdicts, headings } = voteMatchers(lexicon);
   const found = countsIn(unit.folded, 0, lexicon, unit.keys);
   if (!found || found.counts.yes === null || found.counts.no === null) return false;
   if (has(results, unit) || has(verdicts, unit)) return false;
@@ -208,7 +211,7 @@ function without(spans: readonly Span[], folded: string): string {
 
 /** "The plan was, with 12 votes for, 3 against and 2 abstentions, adopted.": the words around the numbers decide. */
 function decidesAround(unit: Unit, source: Source): boolean {
-  if (!/\d/u.test(unit.folded) && !has(voteBooks(source.lexicon).held, unit)) return false;
+  if (!/\d/u.test(unit.folded) && !has(voteMatchers(source.lexicon).held, unit)) return false;
   const counted = countsIn(unit.folded, 0, source.lexicon, unit.keys)?.spans ?? [];
   if (counted.length === 0) return false;
   const folded = without(counted, unit.folded).replaceAll(/\s{0,3}(?:[,;]\s{1,3}){1,4}/gu, ' ');
@@ -240,7 +243,7 @@ function isMereVerdict(unit: Unit, { lexicon }: Source): boolean {
   if (!unit.first || !unit.last || unit.words > t.majorityWords) return false;
   const { bare, elected, void: exclusions } = decisionMatchers(lexicon);
   const begins = matchesExcept(bare, exclusions, unit.folded, unit.keys).some(({ start }) => start === 0);
-  return begins && !has(elected, unit) && has(voteBooks(lexicon).majorities, unit);
+  return begins && !has(elected, unit) && has(voteMatchers(lexicon).majorities, unit);
 }
 
 /** The deciding word begins a short line of its own, or ends a fragment: "Referatet godkendt." */
@@ -250,7 +253,7 @@ function isBare(unit: Unit, source: Source): boolean {
   if (line && matchesExcept(bare, exclusions, unit.folded, unit.keys).some((match) => match.start === 0)) return true;
   // "Members: Agreed", "Advice of the panel: Approved"
   const label =
-    line && unit.first && !/\d/u.test(unit.folded) && !has(voteBooks(source.lexicon).headings, unit)
+    line && unit.first && !/\d/u.test(unit.folded) && !has(voteMatchers(source.lexicon).headings, unit)
       ? /^[\p{L} -]{2,30}: /u.exec(unit.folded)?.[0].length
       : undefined;
   if (label && matchesExcept(bare, exclusions, unit.folded, unit.keys).some(({ start }) => start === label))
@@ -266,7 +269,7 @@ function endOf({ folded }: Unit): number {
 }
 
 /** A deciding phrase that no condition covers, in a sentence that is neither speech nor about another time. */
-function decides(matcher: PhraseBook<true>, unit: Unit, source: Source): boolean {
+function decides(matcher: PhraseMatcher<true>, unit: Unit, source: Source): boolean {
   const [first] = matchesExcept(matcher, decisionMatchers(source.lexicon).void, unit.folded, unit.keys);
   return first !== undefined && isAboutThisMeeting(unit, first, source);
 }

@@ -1,10 +1,10 @@
 // Parses a text unit into a statement: its kind and its vote facts.
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { keyIndex, mayHoldAny } from '../../../text/key-index.ts';
-import { findPhrases, hasPhrase, type PhraseBook } from '../../../text/phrase.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
+import { PhraseIndex } from '../../../text/phrases/phrase-index.ts';
 import type { Tally } from '../../votes/ballots.ts';
-import { voteBooks } from '../../votes/books.ts';
 import { countsIn } from '../../votes/counts.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { noVote, type Reading, type VoteFacts, voteFactsIn } from '../../votes/vote-facts.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { isQuestion, kindOf } from './kinds.ts';
@@ -17,7 +17,7 @@ export function statementOf(source: Source, unit: Unit, tallies: readonly Tally[
   const kind = kindOf(source, unit, tallies);
   const decides = kind !== 'soft' && kind !== 'other';
   const counted = decides || reportsVotes(unit, lexicon);
-  const soft = !counted && kind === 'soft' && !hasPhrase(voteBooks(lexicon).majorities, unit.folded, unit.keys);
+  const soft = !counted && kind === 'soft' && !hasPhrase(voteMatchers(lexicon).majorities, unit.folded, unit.keys);
   const discussion = !counted && kind === 'other';
   const silent = discussion || soft || isQuestion(unit);
   const movers = !discussion && kind !== 'tally';
@@ -28,16 +28,16 @@ export function statementOf(source: Source, unit: Unit, tallies: readonly Tally[
 
 /** Keyword index of the vote phrases, because most sentences contain none. */
 const voteWords = perLexicon((lexicon: Lexicon) => {
-  const { majorities, spoken, shares, counts } = voteBooks(lexicon);
-  const matchers: readonly PhraseBook<unknown>[] = [majorities, spoken, shares, counts];
-  return keyIndex(matchers.flatMap(({ phrases }) => phrases.map(({ needs }) => needs)));
+  const { majorities, spoken, shares, counts } = voteMatchers(lexicon);
+  const matchers: readonly PhraseMatcher<unknown>[] = [majorities, spoken, shares, counts];
+  return new PhraseIndex(matchers.flatMap(({ phrases }) => phrases));
 });
 
 /** "(B) stemte imod.", "Ek fik 9 stemmer og Holm 7.", "Der stemte 8 for og 14 imod.": a sentence of its own beside a decision. */
 function reportsVotes(unit: Unit, lexicon: Lexicon): boolean {
   const { folded, keys } = unit;
-  if (!mayHoldAny(voteWords(lexicon), keys) && !/\d/u.test(folded)) return false;
-  const { spoken, shares } = voteBooks(lexicon);
+  if (!voteWords(lexicon).hasCandidate(keys) && !/\d/u.test(folded)) return false;
+  const { spoken, shares } = voteMatchers(lexicon);
   if (isMajorityLine(unit, lexicon)) return true;
   if (hasPhrase(spoken, folded, keys) || hasPhrase(shares, folded, keys)) return true;
   const counts = countsIn(folded, 0, lexicon, keys)?.counts;
@@ -48,7 +48,7 @@ function reportsVotes(unit: Unit, lexicon: Lexicon): boolean {
 export function isMajorityLine({ first, last, folded, keys }: Unit, lexicon: Lexicon): boolean {
   if (!first || !last) return false;
   const end = folded.replace(/[\s.,:;]{1,3}$/u, '').length;
-  const found = findPhrases(voteBooks(lexicon).majorities, folded, keys);
+  const found = findPhrases(voteMatchers(lexicon).majorities, folded, keys);
   return found.some((match) => match.start <= t.majorityLead && match.end >= end);
 }
 
@@ -63,7 +63,7 @@ function verdicts(kind: StatementKind): Reading['verdicts'] {
  */
 function withSpeaker(vote: VoteFacts, unit: Unit, kind: StatementKind, lexicon: Lexicon): VoteFacts {
   if (kind !== 'motion') return vote;
-  const [first] = findPhrases(voteBooks(lexicon).firstPerson, unit.folded, unit.keys);
+  const [first] = findPhrases(voteMatchers(lexicon).firstPerson, unit.folded, unit.keys);
   if (!first) return vote;
   const named = vote.mover && vote.mover.start > unit.start + first.end + t.ofMover ? null : vote.mover;
   return { ...vote, mover: named ?? unit.speaker };

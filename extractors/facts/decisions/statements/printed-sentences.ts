@@ -7,9 +7,9 @@
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Layout } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases } from '../../../text/phrase.ts';
+import { hasCapitals, wordCount } from '../../../text/characters.ts';
+import { findPhrases } from '../../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
-import { hasCapitals, wordCount } from '../../../text/signs.ts';
 import { linesIn, type Span, trimmed } from '../../../text/span.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';

@@ -4,24 +4,31 @@
 
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { Ruling } from '../../../languages/result-words.ts';
-import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch, phraseBook } from '../../../text/phrase.ts';
-import { type WordKeys, wordKeys } from '../../../text/word-keys.ts';
-import { voteBooks } from '../../votes/books.ts';
+import {
+  findPhrases,
+  firstPhrase,
+  hasPhrase,
+  listMatcher,
+  type PhraseMatch,
+  phraseMatcher,
+} from '../../../text/phrases/matcher.ts';
+import { type WordKeys, wordKeys } from '../../../text/phrases/word-keys.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 
 export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) => ({
-  rulings: phraseBook(results.rulings),
-  thresholds: phraseBook(results.thresholds),
-  amendments: phraseBook([[true, results.amendments]]),
-  conditions: phraseBook([[true, results.conditions]]),
-  negations: phraseBook([[true, results.negations]]),
-  disagreement: phraseBook([[true, results.disagreement]]),
-  addressed: phraseBook([[true, results.addressed]]),
-  past: phraseBook([[true, results.past]]),
-  operative: phraseBook([[true, results.operative]]),
-  operativeOpenings: phraseBook([[true, results.operativeOpenings]]),
-  except: phraseBook([[true, results.except]]),
-  pulled: phraseBook([[true, results.pulled]]),
+  rulings: phraseMatcher(results.rulings),
+  thresholds: phraseMatcher(results.thresholds),
+  amendments: listMatcher(results.amendments),
+  conditions: listMatcher(results.conditions),
+  negations: listMatcher(results.negations),
+  disagreement: listMatcher(results.disagreement),
+  addressed: listMatcher(results.addressed),
+  past: listMatcher(results.past),
+  operative: listMatcher(results.operative),
+  operativeOpenings: listMatcher(results.operativeOpenings),
+  except: listMatcher(results.except),
+  pulled: listMatcher(results.pulled),
 }));
 
 /** The ruling of a folded sentence, unless it is hypothetical or about another time. */
@@ -33,7 +40,7 @@ export function rulingIn(
   const { rulings, conditions } = resultMatchers(lexicon);
   const match = firstPhrase(rulings, folded, keys);
   if (!match || hasPhrase(decisionMatchers(lexicon).otherTimes, folded, keys)) return null;
-  const isOpinion = findPhrases(voteBooks(lexicon).wordings, folded, keys).some(
+  const isOpinion = findPhrases(voteMatchers(lexicon).wordings, folded, keys).some(
     ({ start, end }) => start < match.end && match.end < end,
   );
   return isOpinion || findPhrases(conditions, folded, keys).some(({ start }) => start < match.start) ? null : match;

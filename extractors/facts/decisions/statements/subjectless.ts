@@ -2,9 +2,9 @@
 //
 //   Begge genvalgt.      Vedtaget med stort flertal.      ADOPTÉ à l'unanimité.      ~Budgettet blev godkendt.~
 import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { findPhrases, startsWithPhrase } from '../../../text/phrase.ts';
-import { wordKeys } from '../../../text/word-keys.ts';
-import { voteBooks } from '../../votes/books.ts';
+import { findPhrases, startsWithPhrase } from '../../../text/phrases/matcher.ts';
+import { wordKeys } from '../../../text/phrases/word-keys.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 
 const functionWords = perLexicon(({ language: { general, votes, decisions } }: Lexicon) => {
@@ -22,7 +22,7 @@ const functionWords = perLexicon(({ language: { general, votes, decisions } }: L
 export function lacksSubject(folded: string, lexicon: Lexicon): boolean {
   const keys = wordKeys(folded);
   const { bare, fragments, elected } = decisionMatchers(lexicon);
-  const { verdicts, majorities, methods, counts } = voteBooks(lexicon);
+  const { verdicts, majorities, methods, counts } = voteMatchers(lexicon);
   const applicable = [bare, fragments, elected, verdicts, majorities, methods, counts];
   const stated = applicable
     .flatMap((matcher) => findPhrases<unknown>(matcher, folded, keys))

@@ -4,11 +4,11 @@
 //     ^ unit                                 ^ unit, said by Ek     one unit
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
+import { isLowercaseAt, wordCount } from '../../../text/characters.ts';
 import { fold } from '../../../text/folding.ts';
-import { hasPhrase, startsWithPhrase } from '../../../text/phrase.ts';
-import { isSmallAt, wordCount } from '../../../text/signs.ts';
+import { hasPhrase, startsWithPhrase } from '../../../text/phrases/matcher.ts';
+import { type WordKeys, wordKeysWithin } from '../../../text/phrases/word-keys.ts';
 import { linesIn, type Span } from '../../../text/span.ts';
-import { type WordKeys, wordKeysWithin } from '../../../text/word-keys.ts';
 import { bareName } from '../../votes/names.ts';
 import { optionsOf } from '../../votes/options.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
@@ -18,7 +18,7 @@ import { printedSentences } from './printed-sentences.ts';
 export interface Unit extends Span {
   /** Folded words of the unit. */
   readonly folded: string;
-  /** Keys of its words: see text/anchors.ts. */
+  /** Keys of its words: see text/phrases/word-keys.ts. */
   readonly keys: WordKeys;
   readonly words: number;
   /** Whether it starts or ends a block. */
@@ -73,7 +73,7 @@ function unitAt(
     folded,
     keys,
     last,
-    lowercase: isSmallAt(segmented.layout.text, span.start),
+    lowercase: isLowercaseAt(segmented.layout.text, span.start),
     labelled: /^\p{L}[\p{L} -]{1,24}:\s/u.test(folded) && opensLine(segmented, span.start),
     words: wordCount(folded),
   };

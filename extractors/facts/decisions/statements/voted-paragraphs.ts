@@ -3,9 +3,9 @@
 //   The club is granted 20 % of the costs. It must report on them.
 //                                                                   8 : 3
 import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase } from '../../../text/phrase.ts';
-import { wordCount } from '../../../text/signs.ts';
-import { wordKeysWithin } from '../../../text/word-keys.ts';
+import { wordCount } from '../../../text/characters.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
+import { wordKeysWithin } from '../../../text/phrases/word-keys.ts';
 import { lonePairIn } from '../../votes/lone-pairs.ts';
 import { joinedFacts } from '../../votes/vote-facts.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';

@@ -7,7 +7,7 @@ import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
 import type { SectionSegment, Segmented } from '../../../segment/model.ts';
 import { labelRole } from '../../../segment/sections/labels.ts';
 import { fold } from '../../../text/folding.ts';
-import { findPhrases, hasPhrase, phraseBook, startsWithPhrase } from '../../../text/phrase.ts';
+import { findPhrases, hasPhrase, phraseMatcher, startsWithPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
@@ -21,7 +21,7 @@ import { decisionThresholds as t } from '../thresholds.ts';
 export type OwnRecommendation = 'addressed' | 'own';
 
 const bodyNames = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseBook(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
+  phraseMatcher(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
 );
 
 /** Given a section headed as a recommendation, returns whose it is. */

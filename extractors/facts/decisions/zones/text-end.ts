@@ -10,10 +10,10 @@ import type { Layout, Line } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { labelRole } from '../../../segment/sections/labels.ts';
 import { findDates } from '../../../text/dates.ts';
-import { hasPhrase, phraseBook, wholeIn } from '../../../text/phrase.ts';
+import { hasPhrase, listMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
 import { linesIn, type Span, trimmed } from '../../../text/span.ts';
 import { isMeetingLine } from '../../meeting/meeting-lines.ts';
-import { voteBooks } from '../../votes/books.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { decisionMatchers } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 
@@ -96,9 +96,7 @@ function isSigning({ start, end }: Span, { layout, folded, lexicon }: Segmented)
 /** Characters of the longest line of place and date. */
 const longestSigning = 60;
 
-const sessions = perLexicon(({ language: { items } }: Lexicon) =>
-  phraseBook([[true, [...items.open, ...items.closed]]]),
-);
+const sessions = perLexicon(({ language: { items } }: Lexicon) => listMatcher([...items.open, ...items.closed]));
 
 /** "Closed session" alone on a line heads the items below. */
 function isSessionHeading({ start, end }: Span, { folded, lexicon }: Segmented): boolean {
@@ -123,7 +121,7 @@ export function withoutRepeatedHeadings(body: Span, { layout, folded, lexicon, i
 function isTrailingHeading(line: Span, body: Span, { layout, folded, lexicon }: Segmented): boolean {
   if (!/[.!]\n\p{Lu}[^.:\d]{10,60}$/u.test(layout.text.slice(line.start - 2, line.end))) return false;
   const lines = linesIn(layout, body);
-  const { results, verdicts, beside } = voteBooks(lexicon);
+  const { results, verdicts, beside } = voteMatchers(lexicon);
   const matchers = [results, verdicts, beside, decisionMatchers(lexicon).bare];
   const decides = matchers.some((matcher) => hasPhrase<unknown>(matcher, folded.slice(line.start, line.end)));
   return !decides && lines.at(-1)?.bold === true && lines.at(-2)?.bold === false;

@@ -3,11 +3,11 @@
 import type { ItemSegment, SectionSegment, Segmented } from '../../../segment/model.ts';
 import { findDates } from '../../../text/dates.ts';
 import { fold } from '../../../text/folding.ts';
-import { hasPhrase, wholeIn } from '../../../text/phrase.ts';
+import { hasPhrase, wholeIn } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
 import { meetingAbove } from '../../meeting/meeting-lines.ts';
-import { voteBooks } from '../../votes/books.ts';
+import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { belowRecommendation } from './below-recommendations.ts';
@@ -134,7 +134,7 @@ function recommendedHere(
 /** "Votering:", "Abstimmungsergebnis:". */
 function isVoting({ role, heading }: SectionSegment, { folded, lexicon }: Segmented): boolean {
   if (heading === null || role === 'decision') return false;
-  return hasPhrase(voteBooks(lexicon).headings, folded.slice(heading.start, heading.end));
+  return hasPhrase(voteMatchers(lexicon).headings, folded.slice(heading.start, heading.end));
 }
 
 function withHeading(section: SectionSegment): Span {
@@ -163,7 +163,7 @@ function votesOnMotion(
   const { heading } = section;
   const above = sections[sections.indexOf(section) - 1];
   if (!heading || !above) return false;
-  const { headings, motions } = voteBooks(lexicon);
+  const { headings, motions } = voteMatchers(lexicon);
   const label = folded.slice(heading.start, heading.end).replace(/[\s:.]{1,4}$/u, '');
   return wholeIn(headings, label) !== null && hasPhrase(motions, folded.slice(above.body.start, above.body.end));
 }
@@ -192,7 +192,7 @@ function sentenceTitle(item: Omit<ItemSegment, 'sections'>, { folded, lexicon }:
   if (title.split(' ').length < t.titleWords) return [];
   const isSentence = item.number === null || title.endsWith('.') || alone;
   const deciding = isSentence && hasPhrase(decisionMatchers(lexicon).formal, title);
-  return deciding || hasPhrase(voteBooks(lexicon).motions, title) ? [item.title] : [];
+  return deciding || hasPhrase(voteMatchers(lexicon).motions, title) ? [item.title] : [];
 }
 
 /** Blocks of earlier meetings and other bodies are dropped where another block names this meeting's day or body. */

@@ -2,10 +2,10 @@
 import type { AttachmentAnnotation } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import { disjoint, factSpan, overlapIndex, spanSimilarity } from '../../../annotations/spans.ts';
-import { attachmentBooks } from '../../../facts/attachments/attachment-lexicon.ts';
+import { attachmentMatchers } from '../../../facts/attachments/attachment-lexicon.ts';
 import type { MinutesFacts } from '../../../facts/facts.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases } from '../../../text/phrase.ts';
+import { findPhrases } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { contextOf, itemAt, occurrences } from '../features/context.ts';
 import { describedUnits, stemsIn } from '../features/unit-features.ts';
@@ -86,7 +86,7 @@ function withCandidates(known: Place[], added: readonly Place[]): Place[] {
 
 /** `Appendix B`, `bilag 2`. */
 function numberedMentions({ folded, lexicon }: Segmented): Span[] {
-  return findPhrases(attachmentBooks(lexicon).nouns, folded).flatMap(({ start, end }) => {
+  return findPhrases(attachmentMatchers(lexicon).nouns, folded).flatMap(({ start, end }) => {
     const number = /^ (?:\d{1,3}|[a-z])(?![\p{L}\d])/u.exec(folded.slice(end, end + 6));
     return number ? [{ start, end: end + number[0].length }] : [];
   });

@@ -3,11 +3,11 @@ import { outcome } from '../../../../schemas/decision.ts';
 import type { DecisionAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
 import { factSpan, overlapIndex, spanSimilarity } from '../../../annotations/spans.ts';
 import { maxLinkDistance, voteDistance } from '../../../assemble/placement.ts';
-import { attachmentBooks } from '../../../facts/attachments/attachment-lexicon.ts';
+import { attachmentMatchers } from '../../../facts/attachments/attachment-lexicon.ts';
 import { outcomeIn } from '../../../facts/decisions/fields/outcome.ts';
 import type { MinutesFacts } from '../../../facts/facts.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase } from '../../../text/phrase.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import { itemAt, titleWords } from '../features/context.ts';
 import { itemRows } from '../features/item-features.ts';
@@ -63,7 +63,7 @@ function decisionSequence(facts: MinutesFacts): Sequence {
 }
 
 export function isNegated({ folded, lexicon }: Segmented, { start, end }: Span): boolean {
-  return hasPhrase(attachmentBooks(lexicon).negations, folded.slice(start, end));
+  return hasPhrase(attachmentMatchers(lexicon).negations, folded.slice(start, end));
 }
 
 function outcomeRow(facts: MinutesFacts, span: Span): Row {

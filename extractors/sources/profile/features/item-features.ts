@@ -2,11 +2,11 @@
 import { overlap } from '../../../annotations/spans.ts';
 import { decisionMatchers } from '../../../facts/decisions/phrase-matchers.ts';
 import type { MinutesFacts } from '../../../facts/facts.ts';
-import { voteBooks } from '../../../facts/votes/books.ts';
+import { voteMatchers } from '../../../facts/votes/phrase-matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { firstPhrase, hasPhrase } from '../../../text/phrase.ts';
+import { firstPhrase, hasPhrase } from '../../../text/phrases/matcher.ts';
+import { wordKeysWithin } from '../../../text/phrases/word-keys.ts';
 import type { Span } from '../../../text/span.ts';
-import { wordKeysWithin } from '../../../text/word-keys.ts';
 import { features, type Row } from '../models/linear.ts';
 import { profileThresholds as t } from '../thresholds.ts';
 import { itemAt, titleWords, zoneOf } from './context.ts';
@@ -55,7 +55,7 @@ function describe({ segmented, items }: MinutesFacts): Row[] {
 function knownWords({ folded, lexicon }: Segmented, { start, end }: Span): string[] {
   const keys = wordKeysWithin(folded, start, end);
   const { outcomes } = decisionMatchers(lexicon);
-  const { results, majorities, held, motions } = voteBooks(lexicon);
+  const { results, majorities, held, motions } = voteMatchers(lexicon);
   const outcome = firstPhrase(outcomes, keys.folded, keys);
   const known = Object.entries({ results, majorities, held, motions })
     .filter(([, phrases]) => hasPhrase<unknown>(phrases, keys.folded, keys))

@@ -4,9 +4,9 @@ import type { DecisionAnnotation, HeadingAnnotation, VoteAnnotation } from '../.
 import { hull, indexAfter, overlapIndex, sharedLength, spansIn } from '../../../annotations/spans.ts';
 import { maxLinkDistance } from '../../../assemble/placement.ts';
 import { decisionMatchers } from '../../../facts/decisions/phrase-matchers.ts';
-import { voteBooks } from '../../../facts/votes/books.ts';
+import { voteMatchers } from '../../../facts/votes/phrase-matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase } from '../../../text/phrase.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Candidate } from './candidates.ts';
@@ -100,7 +100,7 @@ function isResultOf(motion: Candidate, next: Candidate, segmented: Segmented): b
     isUndecided &&
     next.start - motion.end <= maxResultGap &&
     next.end - next.start <= maxResultLength &&
-    [decisionMatchers(lexicon).proposing, voteBooks(lexicon).moving].some((words) =>
+    [decisionMatchers(lexicon).proposing, voteMatchers(lexicon).moving].some((words) =>
       hasPhrase<unknown>(words, folded.slice(Math.max(0, motion.start - moverReach), motion.end)),
     ) &&
     !isDropped(likelyOutcome(motion, [motion], segmented)) &&

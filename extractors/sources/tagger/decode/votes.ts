@@ -10,7 +10,7 @@ import { indexAfter, overlap, spansIn } from '../../../annotations/spans.ts';
 import { countAt } from '../../../assemble/vote-text.ts';
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { phraseBook, wholeIn } from '../../../text/phrase.ts';
+import { listMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
 import { bestValue, type Candidate } from './candidates.ts';
@@ -70,7 +70,7 @@ function isCounted(option: (typeof countedOptions)[number], count: number | null
   );
 }
 
-const labels = perLexicon(({ language: { votes } }) => phraseBook([[true, [...votes.headings, ...votes.tallyLeads]]]));
+const labels = perLexicon(({ language: { votes } }) => listMatcher([...votes.headings, ...votes.tallyLeads]));
 
 /** "Afstemning:" announces a vote, and is not one more. */
 function isOnlyLabel({ start, end, agreement }: Candidate, { folded, lexicon }: Segmented): boolean {

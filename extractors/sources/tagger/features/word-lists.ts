@@ -2,7 +2,7 @@
 import type { Language } from '../../../languages/language.ts';
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { findPhrases, phraseBook } from '../../../text/phrase.ts';
+import { findPhrases, phraseMatcher } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 
 type Row = readonly [string, readonly string[]];
@@ -52,7 +52,7 @@ function rowsOf(language: Language): Row[] {
 
 /** Phrases with slots are left out, as they are slow to match. */
 const matcher = perLexicon(({ language }) =>
-  phraseBook(rowsOf(language).map(([name, phrases]) => [name, phrases.filter((phrase) => !phrase.includes('{'))])),
+  phraseMatcher(rowsOf(language).map(([name, phrases]) => [name, phrases.filter((phrase) => !phrase.includes('{'))])),
 );
 
 export interface Marked extends Span {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { Language } from '../../../extractors/languages/language.ts';
-import { lexicons } from '../../../extractors/languages/languages.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { Phrase } from '../../../extractors/text/one-phrase.ts';
-import { findPhrases, phraseBook } from '../../../extractors/text/phrase.ts';
-import { phrasePattern } from '../../../extractors/text/phrase-pattern.ts';
-import { plainPhrase } from '../../../extractors/text/plain-phrase.ts';
+import type { Language } from '../../../../extractors/languages/language.ts';
+import { lexicons } from '../../../../extractors/languages/languages.ts';
+import { fold } from '../../../../extractors/text/folding.ts';
+import { literalSearch } from '../../../../extractors/text/phrases/literal-search.ts';
+import { findPhrases, listMatcher } from '../../../../extractors/text/phrases/matcher.ts';
+import { Phrase } from '../../../../extractors/text/phrases/phrase.ts';
+import { phrasePattern } from '../../../../extractors/text/phrases/syntax.ts';
 
 const found = (phrase: string, text: string): string[] =>
-  findPhrases(phraseBook([[true, [phrase]]]), fold(text)).map(({ start, end }) => text.slice(start, end));
+  findPhrases(listMatcher([phrase]), fold(text)).map(({ start, end }) => text.slice(start, end));
 
 describe('phrases', () => {
   it.each([
@@ -27,7 +27,7 @@ describe('phrases', () => {
     ['godkendt*', 'ikkegodkendt (godkendt) godkendtes', ['godkendt', 'godkendtes']],
   ])('%s in "%s"', (phrase, text, expected) => expect(found(phrase, text)).toEqual(expected));
 
-  it('of plain words are found where their pattern is', () => {
+  it('of literal words match like their regular expression', () => {
     const text = fold(
       'Bestyrelsen blev på møde godkendt, jf. ovenfor; general-forsamlingens beslutning nr. 4 er taget (A).',
     );
@@ -44,10 +44,15 @@ describe('phrases', () => {
     ]) {
       const pattern = new RegExp(phrasePattern(phrase), 'gu');
       const byPattern = Array.from(text.matchAll(pattern), ({ index, 0: printed }) => [index, index + printed.length]);
-      const byWords = new Phrase(true, phrase).places(text).map(({ start, end }) => [start, end]);
+      const byWords = new Phrase(true, phrase).matches(text).map(({ start, end }) => [start, end]);
       expect([phrase, byWords]).toEqual([phrase, byPattern]);
-      expect(plainPhrase(phrase)).not.toBeNull();
+      expect(literalSearch(phrase)).not.toBeNull();
     }
+  });
+
+  it('of accented letters only are searched to the end of the text', () => {
+    expect(new Phrase(true, 'ééàà').isIn('no such word')).toBe(false);
+    expect(found('ééàà', 'un EEAA')).toEqual(['EEAA']);
   });
 
   it('of every language can be compiled', () => {
@@ -57,7 +62,7 @@ describe('phrases', () => {
   });
 });
 
-/** Every string of a language's words that is written in the mini language: those with one of its signs. */
+/** The decision and vote phrases of a language. */
 function phrasesOf(language: Language): string[] {
   const strings = (value: unknown): string[] => {
     if (typeof value === 'string') return [value];

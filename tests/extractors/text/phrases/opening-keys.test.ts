@@ -1,29 +1,28 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lexicons } from '../../../extractors/languages/languages.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { nearWords } from '../../../extractors/text/near-words.ts';
-import { Phrase } from '../../../extractors/text/one-phrase.ts';
-import { openingKeys } from '../../../extractors/text/opening-words.ts';
-import { phrasePattern } from '../../../extractors/text/phrase-pattern.ts';
-import { keyNumber } from '../../../extractors/text/word-keys.ts';
+import { lexicons } from '../../../../extractors/languages/languages.ts';
+import { fold } from '../../../../extractors/text/folding.ts';
+import { keywordSearch } from '../../../../extractors/text/phrases/keyword-search.ts';
+import { Phrase } from '../../../../extractors/text/phrases/phrase.ts';
+import { openingKeysOf } from '../../../../extractors/text/phrases/phrase-keys.ts';
+import { phrasePattern } from '../../../../extractors/text/phrases/syntax.ts';
 
 const pieces = ['board', 'rådet', 'byrådet', 'adopté', 'adopte', 'approved', 'in', 'into', 'nej', 'nejd', 'e', 'cafés'];
 
-/** Sentences of the phrases' words and signs, run together and apart. */
+/** Sentences of the phrases' words and punctuation, run together and apart. */
 const sentences = fc
   .array(fc.constantFrom(...pieces, ' ', ' ', ' ', '  ', ', ', '. ', '-', "'", ':', '\n', '(', ')', '5', 'caf'), {
     maxLength: 30,
   })
   .map((parts) => fold(parts.join('')));
 
-const placesOf = (phrase: string, text: string) =>
+const spansOf = (phrase: string, text: string) =>
   Array.from(text.matchAll(new RegExp(phrasePattern(phrase), 'gu')), ({ index, 0: found }) => ({
     start: index,
     end: index + found.length,
   }));
 
-describe('the words that a phrase may begin with', () => {
+describe('opening keys', () => {
   it.each([
     ['(board|*rådet) [also] approved', ['boar', '-ådet']],
     ['approv* in', ['appr']],
@@ -37,7 +36,7 @@ describe('the words that a phrase may begin with', () => {
     ['{names} voted', null],
     ['yes|no', null],
     ['(caf)(e|é)', null],
-  ])('%s', (phrase, keys) => expect(openingKeys(phrase)).toEqual(keys && new Set(keys.map(keyNumber))));
+  ])('%s', (phrase, keys) => expect(openingKeysOf(phrase)).toEqual(keys));
 
   it.each([
     '(board|*rådet) [also] approved',
@@ -49,11 +48,11 @@ describe('the words that a phrase may begin with', () => {
     'caf(e|é)*',
     '[in] (board|byrådet) approved',
     'approved #',
-  ])('are where a pattern finds "%s"', (phrase) =>
+  ])('lose no match of "%s"', (phrase) =>
     fc.assert(
       fc.property(sentences, (text) => {
-        const found = new Phrase(null, phrase).places(text);
-        expect(found.map(({ start, end }) => ({ start, end }))).toEqual(placesOf(phrase, text));
+        const found = new Phrase(null, phrase).matches(text);
+        expect(found.map(({ start, end }) => ({ start, end }))).toEqual(spansOf(phrase, text));
         const whole = text.trimEnd();
         expect(new Phrase(null, phrase).isWhole(whole)).toBe(
           new RegExp(`^(?:${phrasePattern(phrase)})\\s?$`, 'u').test(`${whole} `),
@@ -63,26 +62,28 @@ describe('the words that a phrase may begin with', () => {
     ),
   );
 
-  it('are told for every word of a voting option', () => {
+  it('are known for every word of a voting option', () => {
     for (const { language } of lexicons) {
       const options = language.votes.options.flatMap(([, phrases]) => phrases.map(fold));
-      expect(options.filter((phrase) => openingKeys(phrase) === null)).toEqual([]);
+      expect(options.filter((phrase) => openingKeysOf(phrase) === null)).toEqual([]);
     }
   });
 });
 
-describe('a search near words', () => {
+describe('a keyword search', () => {
   const phrases = ['in', 'nej', 'board', '*rådet'];
   const words = `(${phrases.map(phrasePattern).join('|')})`;
 
   it.each([
-    ['behind a sign', String.raw`((?:^|[.,\n])\s{0,3})${words}\s?:?`, { reach: 4, signs: '.,\n' }],
-    ['at the word', `${words}[ :-]{0,2}`, { reach: 0, signs: null }],
+    ['after punctuation', String.raw`((?:^|[.,\n])\s{0,3})${words}\s?:?`, { reach: 4, characters: '.,\n' }],
+    ['at the word', `${words}[ :-]{0,2}`, { reach: 0, characters: null }],
   ])('finds the matches of the whole pattern: %s', (_, source, lead) =>
     fc.assert(
       fc.property(sentences, (text) => {
-        const places = (matches: Iterable<RegExpExecArray>) => Array.from(matches, ({ index, 0: all }) => [index, all]);
-        expect(places(nearWords(source, phrases, lead)(text))).toEqual(places(text.matchAll(new RegExp(source, 'gu'))));
+        const found = (matches: Iterable<RegExpExecArray>) => Array.from(matches, ({ index, 0: all }) => [index, all]);
+        expect(found(keywordSearch(source, phrases, lead)(text))).toEqual(
+          found(text.matchAll(new RegExp(source, 'gu'))),
+        );
       }),
       { numRuns: 400 },
     ),

@@ -1,8 +1,8 @@
-// What goes into the making of a record besides its pages, and what comes out.
+// The inputs of a record besides its pages, and the result of building it.
 import type { MeetingRange } from '../schemas/input.ts';
 import type { AppliedProfile, MinutesRecord } from '../schemas/record.ts';
 
-/** The original as a store knows it; `name` is only a label. */
+/** The stored original; `name` is only a label. */
 export interface Original {
   readonly sha256: string;
   readonly name: string;
@@ -12,7 +12,7 @@ export interface Original {
   readonly size: number;
 }
 
-/** What made the record, so that a reader can tell two makings apart. */
+/** The version and settings that produced a record. */
 export interface Build {
   readonly pipelineVersion: string;
   readonly configHash: string;

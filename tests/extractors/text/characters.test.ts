@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  blankParts,
   casedLetters,
-  closedUp,
+  collapseSpaces,
   hasCapitals,
   hasWord,
-  inkCount,
-  inkRuns,
   letterCount,
   letterRuns,
+  nonSpaceCount,
+  nonSpaceRuns,
   partCount,
+  spacePartCount,
   wordCount,
-} from '../../../extractors/text/signs.ts';
+} from '../../../extractors/text/characters.ts';
 
 /** Texts of Latin, other alphabets, blanks of all kinds, signs and letters beyond the first plane. */
 const texts = fc
@@ -32,15 +32,15 @@ describe('signs of a text are what the patterns say', () => {
 
   it('white space', () =>
     holds((text) => {
-      expect(inkCount(text)).toBe(text.replaceAll(/\s/gu, '').length);
-      expect(closedUp(text)).toBe(text.replaceAll(/\s+/gu, ' ').trim());
+      expect(nonSpaceCount(text)).toBe(text.replaceAll(/\s/gu, '').length);
+      expect(collapseSpaces(text)).toBe(text.replaceAll(/\s+/gu, ' ').trim());
     }));
 
   it('parts and runs between white space', () =>
     holds((text) => {
       expect(partCount(text)).toBe(text.split(/\s+/u).length);
-      expect(blankParts(text)).toBe(text.split(' ').length);
-      expect(inkRuns(text, 0, text.length, 3).map(({ start, end }) => text.slice(start, end))).toEqual(
+      expect(spacePartCount(text)).toBe(text.split(' ').length);
+      expect(nonSpaceRuns(text, 0, text.length, 3).map(({ start, end }) => text.slice(start, end))).toEqual(
         text.match(/\S{1,3}/gu) ?? [],
       );
     }));
@@ -55,7 +55,7 @@ describe('signs of a text are what the patterns say', () => {
 
   it('a stretch is asked for itself alone', () => {
     expect(wordCount('one two three', 4, 9)).toBe(2);
-    expect(inkCount('one two three', 3, 8)).toBe(3);
+    expect(nonSpaceCount('one two three', 3, 8)).toBe(3);
     expect(hasWord('one … three', 3, 6)).toBe(false);
   });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { lexicons } from '../../../extractors/languages/languages.ts';
-import { needsOf } from '../../../extractors/text/anchors.ts';
-import { keyIndex, placesFor } from '../../../extractors/text/key-index.ts';
-import { hasKey, keyNumber, wordKeys } from '../../../extractors/text/word-keys.ts';
+import { lexicons } from '../../../../extractors/languages/languages.ts';
+import { phraseMatcher } from '../../../../extractors/text/phrases/matcher.ts';
+import { requiredKeysOf } from '../../../../extractors/text/phrases/phrase-keys.ts';
+import { hasKey, keyNumber, wordKeys } from '../../../../extractors/text/phrases/word-keys.ts';
 
-describe('what a text needs to hold a phrase, the rarest first', () => {
+describe('required keys, the rarest first', () => {
   it.each([
     ['vedtaget', [['vedt']]],
     ['(board|council) [also] approved', [['appr'], ['boar', 'coun']]],
@@ -19,9 +19,9 @@ describe('what a text needs to hold a phrase, the rarest first', () => {
     ['adopté', [['adop']]],
     ['élu à la', [['elu'], ['la'], ['a']]],
     ['onthouding\\(en\\)', []],
-  ])('%s', (phrase, needs) => expect(needsOf(phrase)).toEqual(needs));
+  ])('%s', (phrase, keys) => expect(requiredKeysOf(phrase)).toEqual(keys));
 
-  it('is found among the beginnings and ends of the words, without accents', () => {
+  it('are prefixes and suffixes of words, without accents', () => {
     const keys = ['the', 'boar', '-oard', 'elu', 'also', '-also'].map(keyNumber);
     const { starts, list } = wordKeys('the board élu also');
     expect(starts).toEqual([0, 4, 10, 14]);
@@ -29,7 +29,7 @@ describe('what a text needs to hold a phrase, the rarest first', () => {
     expect(keys.every((key) => hasKey(wordKeys('the board élu also'), key))).toBe(true);
   });
 
-  it('tells a beginning from an end and from a shorter word', () => {
+  it('differ for a prefix, a suffix and a shorter word', () => {
     const numbers = ['also', '-also', 'als', 'a', '0', 'ø', 'o', 'é'].map(keyNumber);
     expect(new Set(numbers).size).toBe(numbers.length);
     expect(keyNumber('élu')).toBe(keyNumber('elu'));
@@ -40,15 +40,17 @@ describe('what a text needs to hold a phrase, the rarest first', () => {
     ['økonomiudvalget drøftede', [1, 2]],
     ['approved by the councils', [0, 2]],
     ['nothing of the kind', [2]],
-  ])('rules out what "%s" has no words for', (text, places) => {
-    const index = keyIndex(['(board|council) [also] approved', '*udvalget', '*udvalg*'].map(needsOf));
-    expect(placesFor(index, wordKeys(text))).toEqual(places);
+  ])('rule out the phrases whose words are not in "%s"', (text, positions) => {
+    const index = phraseMatcher(
+      ['(board|council) [also] approved', '*udvalget', '*udvalg*'].map((phrase, i) => [i, [phrase]]),
+    );
+    expect(index.candidates(wordKeys(text)).map(({ meaning }) => meaning)).toEqual(positions);
   });
 
-  it('is known for nearly every phrase that decides', () => {
+  it('exist for nearly every decision phrase', () => {
     for (const { language } of lexicons) {
       const phrases = [...language.decisions.formal, ...language.decisions.soft];
-      const without = phrases.filter((phrase) => needsOf(phrase).length === 0);
+      const without = phrases.filter((phrase) => requiredKeysOf(phrase).length === 0);
       expect(without.length / phrases.length).toBeLessThan(0.1);
     }
   });

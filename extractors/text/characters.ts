@@ -42,11 +42,11 @@ function kindsAt(text: string, at: number): number {
 }
 
 /** Is there white space at an offset? False outside the text, as are the others. */
-export function isBlankAt(text: string, at: number): boolean {
+export function isSpaceAt(text: string, at: number): boolean {
   return isAt(text, at, blank);
 }
 
-export function isSmallAt(text: string, at: number): boolean {
+export function isLowercaseAt(text: string, at: number): boolean {
   return isAt(text, at, lower);
 }
 
@@ -95,19 +95,24 @@ export function partCount(text: string): number {
 }
 
 /** The same for single blanks: the parts of `split(' ')`. */
-export function blankParts(text: string): number {
+export function spacePartCount(text: string): number {
   let parts = 1;
   for (let at = text.indexOf(' '); at >= 0; at = text.indexOf(' ', at + 1)) parts++;
   return parts;
 }
 
 /** Runs of signs that are no white space, as spans; one longer than `longest` is cut into several. */
-export function inkRuns(text: string, start: number, end: number, longest: number): { start: number; end: number }[] {
+export function nonSpaceRuns(
+  text: string,
+  start: number,
+  end: number,
+  longest: number,
+): { start: number; end: number }[] {
   if (hasPairs(text, start, end)) return inkRunsOfPairs(text, start, end, longest);
   const runs: { start: number; end: number }[] = [];
   let from = -1;
   for (let at = start; at <= end; at++) {
-    const isInk = at < end && !isBlankAt(text, at);
+    const isInk = at < end && !isSpaceAt(text, at);
     if (from >= 0 && (!isInk || at - from === longest)) {
       runs.push({ start: from, end: at });
       from = -1;
@@ -148,9 +153,9 @@ export function letterCount(text: string): number {
 }
 
 /** How many signs of a stretch of text are no white space. */
-export function inkCount(text: string, start = 0, end = text.length): number {
+export function nonSpaceCount(text: string, start = 0, end = text.length): number {
   let count = 0;
-  for (let at = start; at < end; at++) if (!isBlankAt(text, at)) count++;
+  for (let at = start; at < end; at++) if (!isSpaceAt(text, at)) count++;
   return count;
 }
 
@@ -171,11 +176,11 @@ export function letterRuns(text: string, longest: number, most: number): string[
 }
 
 /** Runs of white space become one blank, those at the ends nothing. */
-export function closedUp(text: string): string {
+export function collapseSpaces(text: string): string {
   const last = text.length - 1;
   for (let at = 0; at <= last; at++) {
     const code = text.charCodeAt(at);
-    if (code !== 0x20 ? isBlankAt(text, at) : at === 0 || at === last || text.charCodeAt(at + 1) === 0x20)
+    if (code !== 0x20 ? isSpaceAt(text, at) : at === 0 || at === last || text.charCodeAt(at + 1) === 0x20)
       return text.replaceAll(/\s+/gu, ' ').trim();
   }
   return text;

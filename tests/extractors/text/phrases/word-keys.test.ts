@@ -1,25 +1,29 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { needsOf } from '../../../extractors/text/anchors.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { hashOf } from '../../../extractors/text/key-filter.ts';
-import { keyIndex, mayHoldAny, placesFor } from '../../../extractors/text/key-index.ts';
-import { mayBegin, openingIndexOf } from '../../../extractors/text/opening-words.ts';
-import { findPhrases, phraseBook, startsWithPhrase } from '../../../extractors/text/phrase.ts';
-import { phrasePattern } from '../../../extractors/text/phrase-pattern.ts';
-import { hasKey, keyNumber, wordKeys, wordKeysWithin } from '../../../extractors/text/word-keys.ts';
+import { fold } from '../../../../extractors/text/folding.ts';
+import {
+  findPhrases,
+  listMatcher,
+  phraseMatcher,
+  startsWithPhrase,
+} from '../../../../extractors/text/phrases/matcher.ts';
+import { requiredKeysOf } from '../../../../extractors/text/phrases/phrase-keys.ts';
+import { phrasePattern } from '../../../../extractors/text/phrases/syntax.ts';
+import { hashOf, hasKey, keyNumber, wordKeys, wordKeysWithin } from '../../../../extractors/text/phrases/word-keys.ts';
 
 const pieces = ['board', 'udvalg', 'udvalget', 'byrådet', 'råd', 'adopté', 'approved', 'in', 'the', 'e', 'report', '4'];
-const signs = [' ', ' ', '  ', ', ', '. ', '-', '• ', '* ', ':', '\n', '(', ')'];
+const separators = [' ', ' ', '  ', ', ', '. ', '-', '• ', '* ', ':', '\n', '(', ')'];
 
-const texts = fc.array(fc.constantFrom(...pieces, ...signs), { maxLength: 90 }).map((parts) => fold(parts.join('')));
+const texts = fc
+  .array(fc.constantFrom(...pieces, ...separators), { maxLength: 90 })
+  .map((parts) => fold(parts.join('')));
 
 const parts = fc
   .tuple(texts, fc.nat(300), fc.nat(300))
   .map(([text, a, b]) => ({ text, start: Math.min(a, b, text.length), end: Math.min(Math.max(a, b), text.length) }));
 
-describe('the keys of a part of a text', () => {
-  it('are those of the part by itself', () =>
+describe('the keys of a slice', () => {
+  it('equal those of the slice alone', () =>
     fc.assert(
       fc.property(parts, ({ text, start, end }) => {
         const within = wordKeysWithin(text, start, end);
@@ -31,7 +35,7 @@ describe('the keys of a part of a text', () => {
       { numRuns: 400 },
     ));
 
-  it('are told from those of the rest, however many they are', () =>
+  it('exclude those of the rest of the text', () =>
     fc.assert(
       fc.property(parts, ({ text, start, end }) => {
         const within = wordKeysWithin(text, start, end);
@@ -45,11 +49,11 @@ describe('the keys of a part of a text', () => {
       { numRuns: 200 },
     ));
 
-  it('may hold some phrase where an index finds the places of one', () => {
-    const index = keyIndex(['(board|*udvalg[et]) approved', 'the report', 'byrådet'].map(needsOf));
+  it('have a candidate exactly if the index lists one', () => {
+    const index = listMatcher(['(board|*udvalg[et]) approved', 'the report', 'byrådet']);
     fc.assert(
       fc.property(texts, (text) => {
-        expect(mayHoldAny(index, wordKeys(text))).toBe(placesFor(index, wordKeys(text)).length > 0);
+        expect(index.hasCandidate(wordKeys(text))).toBe(index.candidates(wordKeys(text)).length > 0);
       }),
     );
   });
@@ -60,35 +64,35 @@ describe('a word that may have an ending', () => {
     ['*udvalg[et]', [['-valg', '-lget']]],
     ['råd[et]', [['råd', 'råde']]],
     ['*råd[et]', []],
-  ])('%s', (phrase, needs) => expect(needsOf(phrase)).toEqual(needs));
+  ])('%s', (phrase, keys) => expect(requiredKeysOf(phrase)).toEqual(keys));
 });
 
-describe('what a text begins with', () => {
+describe('the phrase at the start of a text', () => {
   const phrases = ['board', '*udvalg[et] approved', 'the report', '[the] board', '* report', '4', 'in … e', 'råd[et]'];
 
-  it('is the longest phrase that stands there', () => {
-    const book = phraseBook(phrases.map((phrase, i) => [i, [phrase]] as const));
+  it('is the longest match', () => {
+    const matcher = phraseMatcher(phrases.map((phrase, i) => [i, [phrase]] as const));
     fc.assert(
       fc.property(texts, (text) => {
         const lead = /^[\s•●▪*\-–]{0,6}/u.exec(text)?.[0].length ?? 0;
-        const there = findPhrases(book, text.slice(0, 200)).filter(({ start }) => start <= lead);
+        const there = findPhrases(matcher, text.slice(0, 200)).filter(({ start }) => start <= lead);
         const longest = there.find(({ end }) => end === Math.max(...there.map((other) => other.end)));
-        expect(startsWithPhrase(book, text)).toEqual(longest ?? null);
+        expect(startsWithPhrase(matcher, text)).toEqual(longest ?? null);
       }),
       { numRuns: 500 },
     );
   });
 
-  it('is no phrase where the first word begins none', () => {
-    const index = openingIndexOf(phrases);
+  it('is ruled out by the first word', () => {
+    const index = listMatcher(phrases);
     const whole = new RegExp(`^(?:${phrases.map(phrasePattern).join('|')})`, 'u');
     fc.assert(
       fc.property(texts, (text) => {
         const bare = text.trim();
-        if (whole.test(bare)) expect(mayBegin(index, bare)).toBe(true);
+        if (whole.test(bare)) expect(index.candidatesAt(bare, 0)).not.toEqual([]);
       }),
       { numRuns: 500 },
     );
-    expect(mayBegin(index, 'adopté')).toBe(false);
+    expect(index.candidatesAt('adopté', 0)).toEqual([]);
   });
 });

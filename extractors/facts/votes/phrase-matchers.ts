@@ -1,0 +1,32 @@
+// Compiles the vote vocabulary of a language into phrase matchers.
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+
+export const voteMatchers = perLexicon(({ language: { votes, results } }: Lexicon) => ({
+  motions: listMatcher(votes.motions),
+  moving: listMatcher(votes.moving),
+  dropped: listMatcher(votes.dropped),
+  noMotions: listMatcher(votes.noMotions),
+  moverBefore: listMatcher(votes.moverBefore),
+  moverAfter: listMatcher(votes.moverAfter),
+  seconderBefore: listMatcher(votes.seconderBefore),
+  seconderAfter: listMatcher(votes.seconderAfter),
+  pairAfter: listMatcher(votes.pairAfter),
+  proposals: listMatcher(votes.proposals),
+  firstPerson: listMatcher(votes.firstPerson),
+  results: phraseMatcher(votes.results),
+  verdicts: phraseMatcher(votes.verdicts),
+  wordings: listMatcher(results.wordings ?? []),
+  carried: listMatcher(votes.carried),
+  beside: phraseMatcher(votes.beside),
+  held: listMatcher(votes.held),
+  tallyLeads: listMatcher(votes.tallyLeads),
+  majorities: phraseMatcher(votes.majorities),
+  methods: phraseMatcher(votes.methods),
+  counts: listMatcher(votes.counts),
+  noCounts: listMatcher(votes.noCounts),
+  shares: listMatcher(votes.shares),
+  spoken: phraseMatcher(votes.spoken),
+  consent: listMatcher(votes.consent),
+  headings: listMatcher(votes.headings),
+}));

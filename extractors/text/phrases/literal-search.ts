@@ -1,0 +1,120 @@
+// Matches phrases of literal words without a regular expression. Most phrases are such, and compiling them would slow the start.
+//
+//   blev *godkendt        den budget*        not "(a|b)", "[x]", "…", "#", "{slot}"
+import { isSpaceAt } from '../characters.ts';
+import { accentless, fold, isLetterAt, withoutAccents } from '../folding.ts';
+import type { Span } from '../span.ts';
+import { maxWildcardLength, minAccentlessLength, needsAccent } from './syntax.ts';
+
+interface Word {
+  readonly letters: string;
+  readonly anyPrefix: boolean;
+  readonly anySuffix: boolean;
+  /** The letters without the accents that may be missing; null if there are none. */
+  readonly unaccented: string | null;
+}
+
+/** Characters of white space between two words, as in syntax.ts. */
+const maxSpaces = 3;
+
+/** Null if the phrase needs a regular expression. */
+export function literalSearch(phrase: string): LiteralSearch | null {
+  const words = phrase.split(' ');
+  if (!words.every((word) => /^\*?[^\s*()[\]|…#{}\\]{1,60}\*?$/u.test(word))) return null;
+  // Beside punctuation, a star is more than a prefix or suffix.
+  if (/\*[^\p{L}\p{N}\s]|[^\p{L}\p{N}\s]\*|\* [^\p{L}\p{N}*]|[^\p{L}\p{N}*] \*/u.test(phrase)) return null;
+  const [first, ...rest] = words.map(parseWord);
+  return first ? new LiteralSearch(phrase, first, rest) : null;
+}
+
+export class LiteralSearch {
+  readonly #first: Word;
+  readonly #rest: readonly Word[];
+  /** No letter may precede or follow a match. */
+  readonly #boundedStart: boolean;
+  readonly #boundedEnd: boolean;
+  /** The part of the first word that is searched for, and its offset in that word. */
+  readonly #needle: string;
+  readonly #offset: number;
+
+  constructor(phrase: string, first: Word, rest: readonly Word[]) {
+    this.#first = first;
+    this.#rest = rest;
+    this.#boundedStart = /^[\p{L}\p{N}*]/u.test(phrase);
+    this.#boundedEnd = /[\p{L}\p{N}*]$/u.test(phrase);
+    const runs = first.unaccented === null ? [first.letters] : first.letters.split(/[^\0-\x7F]/u);
+    this.#needle = runs.reduce((longest, run) => (run.length > longest.length ? run : longest), '');
+    this.#offset = first.letters.indexOf(this.#needle);
+  }
+
+  /** The first match at or after `from`. */
+  next(folded: string, from: number): Span | null {
+    const needle = this.#needle;
+    for (let at = folded.indexOf(needle, from); at >= 0; at = folded.indexOf(needle, at + 1)) {
+      const start = this.#first.anyPrefix ? wordStart(folded, at) : at - this.#offset;
+      const end = start < from ? -1 : this.endAt(folded, start);
+      if (end >= 0) return { start, end };
+      // An empty needle is found at the end of the text for ever.
+      if (at >= folded.length) break;
+    }
+    return null;
+  }
+
+  /** The end of the match that starts at an offset, or -1. */
+  endAt(folded: string, at: number): number {
+    if (this.#boundedStart && isLetterAt(folded, at - 1)) return -1;
+    let end = matchWord(this.#first, folded, at);
+    for (const word of this.#rest) {
+      if (end < 0) return -1;
+      let start = end;
+      while (isSpaceAt(folded, start) && start - end < maxSpaces) start++;
+      end = start === end ? -1 : matchWord(word, folded, start);
+    }
+    return end >= 0 && this.#boundedEnd && isLetterAt(folded, end) ? -1 : end;
+  }
+}
+
+function parseWord(word: string): Word {
+  const letters = fold(word.replaceAll('*', ''));
+  const unaccented =
+    letters.length >= minAccentlessLength && withoutAccents(letters) !== letters
+      ? Array.from(letters, (letter, i) => (needsAccent(letter, i, letters) ? letter : accentless(letter))).join('')
+      : null;
+  return { letters, anyPrefix: word.startsWith('*'), anySuffix: word.endsWith('*'), unaccented };
+}
+
+/** The end of the word that starts at an offset, or -1 if it does not match. */
+function matchWord(word: Word, folded: string, at: number): number {
+  const start = word.anyPrefix ? afterPrefix(word, folded, at) : at;
+  if (start < 0 || !hasLettersAt(word, folded, start)) return -1;
+  const end = start + word.letters.length;
+  return word.anySuffix ? wordEnd(folded, end, maxWildcardLength) : end;
+}
+
+/** The prefix is greedy, as in a regular expression. */
+function afterPrefix(word: Word, folded: string, at: number): number {
+  for (let start = wordEnd(folded, at, maxWildcardLength); start >= at; start--) {
+    if (hasLettersAt(word, folded, start) && (word.anySuffix || !isLetterAt(folded, start + word.letters.length)))
+      return start;
+  }
+  return -1;
+}
+
+function hasLettersAt({ letters, unaccented }: Word, folded: string, at: number): boolean {
+  if (unaccented === null) return folded.startsWith(letters, at);
+  for (let i = 0; i < letters.length; i++)
+    if (folded[at + i] !== letters[i] && folded[at + i] !== unaccented[i]) return false;
+  return true;
+}
+
+function wordStart(folded: string, at: number): number {
+  let start = at;
+  while (isLetterAt(folded, start - 1) && at - start < maxWildcardLength) start--;
+  return start;
+}
+
+function wordEnd(folded: string, at: number, maxLength: number): number {
+  let end = at;
+  while (isLetterAt(folded, end) && end - at < maxLength) end++;
+  return end;
+}

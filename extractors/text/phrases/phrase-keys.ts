@@ -1,0 +1,114 @@
+// Derives from a phrase the word keys that any match must have, so that most phrases are ruled out without a search.
+//
+//   phrase                             required keys             opening keys
+//   (board|council) [also] approved    [appr] and [boar, coun]   boar, coun
+//   [the] *udvalget                    [-lget]                   unknown
+import { withoutAccents } from '../folding.ts';
+import { keyLength, suffixMark } from './word-keys.ts';
+
+/** A text that contains the phrase has one key of every set. The most selective set is first. */
+export type RequiredKeys = readonly (readonly string[])[];
+
+export function requiredKeysOf(phrase: string): RequiredKeys {
+  const branches = splitTopLevel(phrase, /\|/u);
+  const sets =
+    branches.length > 1
+      ? [keysOfAlternatives(branches)]
+      : splitTopLevel(phrase, /\s/u).map((element) => {
+          const keys = keysOfElement(element);
+          return keys && [...new Set(keys)];
+        });
+  return rarestFirst(sets.filter((keys) => keys !== null));
+}
+
+/** Short words are common, so sets of long keys come first. */
+export function rarestFirst(sets: RequiredKeys): RequiredKeys {
+  const shortest = (keys: readonly string[]): number => Math.min(...keys.map((key) => key.length));
+  return sets.toSorted((a, b) => shortest(b) - shortest(a) || a.length - b.length);
+}
+
+function keysOfAlternatives(phrases: readonly string[]): string[] | null {
+  return union(phrases.map((phrase) => requiredKeysOf(phrase)[0] ?? null));
+}
+
+function keysOfElement(element: string): string[] | null {
+  if (element.includes('\\')) return null;
+  if (isGroup(element)) return keysOfAlternatives(splitTopLevel(element.slice(1, -1), /\|/u));
+  const forms = inflections(element);
+  const keys = forms && union(forms.map(keysOfWord));
+  if (keys) return keys;
+  const word = element.replace(/\[[^[\]]{0,80}\]$/u, '*');
+  return /[(){}[\]#…]/u.test(word) ? null : keysOfWord(word);
+}
+
+/** `postpone*` has a prefix key and `*udvalget` a suffix key, if they are long enough. Of `m/s`, the longest key is taken. */
+function keysOfWord(word: string): string[] | null {
+  const keys = (word.match(/\*?[0-9a-zß-öø-ſ]+\*?/gu) ?? []).flatMap((piece) => {
+    const letters = piece.replaceAll('*', '');
+    if (letters === piece) return prefixKey(letters);
+    if (letters.length < keyLength || (piece.startsWith('*') && piece.endsWith('*'))) return [];
+    return piece.startsWith('*') ? suffixKey(letters) : prefixKey(letters);
+  });
+  return keys.length === 0 ? null : keys.sort((a, b) => a.length - b.length).slice(-1);
+}
+
+/** The first word of any match has one of these keys; null if that word is unknown. */
+export function openingKeysOf(phrase: string): string[] | null {
+  if (hasAlternatives(phrase)) return null;
+  const [first = ''] = splitTopLevel(phrase, /\s/u);
+  const forms = isGroup(first) ? splitTopLevel(first.slice(1, -1), /\|/u) : inflections(first);
+  if (forms) return union(forms.map(openingKeysOf));
+  const [, star = '', letters = '', rest = ''] = /^(\*?)([0-9a-zß-öø-ſ]{1,60})(.{0,200})$/u.exec(first) ?? [];
+  // The first word of "m/s" and of "m[:]" is "m".
+  const isComplete = rest === '' || /^(?:['’./:,-]|\[[.:,-][^|]{0,20}\]$)/u.test(rest);
+  if (star === '') return letters !== '' && (isComplete || letters.length >= keyLength) ? [prefixKey(letters)] : null;
+  return isComplete && letters.length >= keyLength ? [suffixKey(letters)] : null;
+}
+
+/** True for `a|b`, but not for `(a|b)`. */
+export function hasAlternatives(phrase: string): boolean {
+  return splitTopLevel(phrase, /\|/u).length > 1;
+}
+
+function prefixKey(word: string): string {
+  return withoutAccents(word.slice(0, keyLength));
+}
+
+function suffixKey(word: string): string {
+  return suffixMark + withoutAccents(word.slice(-keyLength));
+}
+
+/** Null if any set is unknown. */
+function union(sets: readonly (readonly string[] | null)[]): string[] | null {
+  return sets.every((keys) => keys !== null) ? sets.flat() : null;
+}
+
+/** `*udvalg[et]` → `*udvalg`, `*udvalget`; null for anything but a word with an optional ending. */
+function inflections(element: string): string[] | null {
+  const [, word, ending] = /^(\*?[0-9a-zß-öø-ſ]{1,60})\[([0-9a-zß-öø-ſ]{1,20})\]$/u.exec(element) ?? [];
+  return word === undefined || ending === undefined ? null : [word, word + ending];
+}
+
+/** Splits at separators outside brackets. */
+function splitTopLevel(phrase: string, separator: RegExp): string[] {
+  if (!/[([]/u.test(phrase)) return phrase.split(separator);
+  const parts = [''];
+  let depth = 0;
+  for (const character of phrase) {
+    if (character === '(' || character === '[') depth++;
+    if (character === ')' || character === ']') depth--;
+    if (depth === 0 && separator.test(character)) parts.push('');
+    else parts[parts.length - 1] += character;
+  }
+  return parts;
+}
+
+/** True for `(a|b)`, but not for `(a)(b)`. */
+function isGroup(element: string): boolean {
+  if (!element.startsWith('(')) return false;
+  let depth = 0;
+  return [...element].every((character, i, all) => {
+    depth += character === '(' ? 1 : character === ')' ? -1 : 0;
+    return depth > 0 || (i > 0 && i === all.length - 1);
+  });
+}

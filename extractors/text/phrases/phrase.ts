@@ -1,0 +1,164 @@
+// Finds one phrase in folded text.
+import { isLetterAt, padding } from '../folding.ts';
+import type { Span } from '../span.ts';
+import { type LiteralSearch, literalSearch } from './literal-search.ts';
+import { hasAlternatives, openingKeysOf, type RequiredKeys, requiredKeysOf } from './phrase-keys.ts';
+import { compilePhrase, phrasePattern } from './syntax.ts';
+import { KeySet, keyNumber, type WordKeys, wordKeys } from './word-keys.ts';
+
+export interface PhraseMatch<T> extends Span {
+  readonly meaning: T;
+  readonly phrase: string;
+  readonly slots: Readonly<Record<string, Span>>;
+}
+
+interface Pattern {
+  /** Sticky if `startsAtWord`, else global. */
+  readonly regexp: RegExp;
+  readonly bounded: boolean;
+  readonly startsAtWord: boolean;
+  readonly opening: KeySet | null;
+}
+
+const noMatches: readonly never[] = [];
+const noSlots = {};
+
+/** Everything is compiled on first use, as a document needs few of a language's phrases. `keys` are those of `folded`. */
+export class Phrase<T> {
+  readonly meaning: T;
+  readonly phrase: string;
+  #requiredKeys: RequiredKeys | undefined;
+  #literal: LiteralSearch | null | undefined;
+  #pattern: Pattern | undefined;
+  #sticky: RegExp | undefined;
+  #whole: RegExp | undefined;
+
+  constructor(meaning: T, phrase: string) {
+    this.meaning = meaning;
+    this.phrase = phrase;
+  }
+
+  get requiredKeys(): RequiredKeys {
+    this.#requiredKeys ??= requiredKeysOf(this.phrase);
+    return this.#requiredKeys;
+  }
+
+  get openingKeys(): readonly string[] | null {
+    return openingKeysOf(this.phrase);
+  }
+
+  /** All matches, in order and without overlaps. A phrase with only optional parts has empty matches. */
+  matches(folded: string, keys?: WordKeys): readonly PhraseMatch<T>[] {
+    let match = this.#next(folded, 0, keys);
+    if (!match) return noMatches;
+    const matches: PhraseMatch<T>[] = [];
+    while (match) {
+      matches.push(folded[match.end] === padding ? { ...match, end: afterPadding(folded, match.end) } : match);
+      match = this.#next(folded, Math.max(match.end, match.start + 1), keys);
+    }
+    return matches;
+  }
+
+  isIn(folded: string, keys?: WordKeys): boolean {
+    return this.#next(folded, 0, keys) !== null;
+  }
+
+  /** The end of the match that starts at an offset, or -1. */
+  endAt(folded: string, at: number): number {
+    const literal = this.#literalSearch();
+    if (literal) return afterPadding(folded, literal.endAt(folded, at));
+    this.#sticky ??= new RegExp(this.#withoutSlots(), 'uy');
+    this.#sticky.lastIndex = at;
+    return this.#sticky.test(folded) ? afterPadding(folded, this.#sticky.lastIndex) : -1;
+  }
+
+  isWhole(padded: string, keys?: WordKeys): boolean {
+    const folded = padded.endsWith(padding) ? padded.trimEnd() : padded;
+    const literal = this.#literalSearch();
+    if (literal) return literal.endAt(folded, 0) >= folded.trimEnd().length;
+    const { opening } = this.#compiled();
+    if (opening) {
+      if (!isLetterAt(folded, 0)) return false;
+      const words = wordKeys(folded, keys);
+      if (!opening.hasWord(words, words.from)) return false;
+    }
+    this.#whole ??= new RegExp(String.raw`^(?:${this.#withoutSlots()})\s?$`, 'u');
+    return this.#whole.test(`${folded} `);
+  }
+
+  #next(folded: string, from: number, keys?: WordKeys): PhraseMatch<T> | null {
+    const { meaning, phrase } = this;
+    const literal = this.#literalSearch();
+    if (literal) {
+      const span = literal.next(folded, from);
+      return span && { meaning, phrase, start: span.start, end: span.end, slots: noSlots };
+    }
+    const pattern = this.#compiled();
+    const match = pattern.startsAtWord
+      ? nextAtWord(pattern, wordKeys(folded, keys), from)
+      : nextAnywhere(pattern, folded, from);
+    return match && { meaning, phrase, start: match.index, end: match.index + match[0].length, slots: slotsOf(match) };
+  }
+
+  #literalSearch(): LiteralSearch | null {
+    if (this.#literal === undefined) this.#literal = literalSearch(this.phrase);
+    return this.#literal;
+  }
+
+  #compiled(): Pattern {
+    if (this.#pattern) return this.#pattern;
+    const { source, bounded } = compilePhrase(this.phrase);
+    const keys = bounded ? this.openingKeys : null;
+    const startsAtWord = keys !== null || (bounded && startsWithWildcard(this.phrase, source));
+    const opening = keys && new KeySet(keys.map(keyNumber));
+    this.#pattern = { regexp: new RegExp(source, startsAtWord ? 'uy' : 'gu'), bounded, startsAtWord, opening };
+    return this.#pattern;
+  }
+
+  #withoutSlots(): string {
+    return phrasePattern(this.phrase).replaceAll(/\?<[a-z]+\d?>/gu, '?:');
+  }
+}
+
+/** `{yes} ja`, `# ja`, `*råd[et]`: the first word is unknown, but a match starts where a word does. */
+function startsWithWildcard(phrase: string, source: string): boolean {
+  return (/^\*[0-9a-zß-öø-ſ]/u.test(phrase) || /^(?:\(\?<[a-z]+\d?>)?\\d/u.test(source)) && !hasAlternatives(phrase);
+}
+
+function nextAtWord({ regexp, opening }: Pattern, keys: WordKeys, from: number): RegExpExecArray | null {
+  for (let word = keys.from; word < keys.to; word++) {
+    const at = (keys.starts[word] ?? 0) - keys.offset;
+    if (at < from || (opening && !opening.hasWord(keys, word))) continue;
+    regexp.lastIndex = at;
+    const match = regexp.exec(keys.folded);
+    if (match) return match;
+  }
+  return null;
+}
+
+/** Checking the word boundary afterwards is many times faster than a lookbehind. */
+function nextAnywhere({ regexp, bounded }: Pattern, folded: string, from: number): RegExpExecArray | null {
+  regexp.lastIndex = from;
+  for (let match = regexp.exec(folded); match; match = regexp.exec(folded)) {
+    if (!bounded || !isLetterAt(folded, match.index - 1)) return match;
+    regexp.lastIndex = match.index + 1;
+  }
+  return null;
+}
+
+function slotsOf(match: RegExpExecArray): Readonly<Record<string, Span>> {
+  if (!match.groups) return noSlots;
+  const slots: Record<string, Span> = {};
+  let start = match.index;
+  for (const [name, value] of Object.entries(match.groups)) {
+    if (value === undefined) continue;
+    start = match.input.indexOf(value, start);
+    slots[name] = { start, end: start + value.length };
+  }
+  return slots;
+}
+
+/** A match covers the whole printed word, even if its modern spelling is shorter. */
+function afterPadding(folded: string, end: number): number {
+  return end >= 0 && folded[end] === padding ? afterPadding(folded, end + 1) : end;
+}

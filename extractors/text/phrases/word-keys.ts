@@ -1,0 +1,192 @@
+// Encodes the first and last four letters of each word of folded text as integer keys.
+//
+//   the board élu   →   the  boar  -oard  elu
+//
+// Different words may share a key, so keys can rule a phrase out but never confirm it.
+import { accentless, isLetterAt } from '../folding.ts';
+
+/** Letters in a key. A shorter word is its own prefix key and has no suffix key. */
+export const keyLength = 4;
+
+/** Precedes a suffix key in its written form. */
+export const suffixMark = '-';
+
+const letterBits = 6;
+const suffixBit = 1 << (letterBits * keyLength);
+
+/** One more than the highest character code that `isLetterAt` accepts. */
+const alphabetEnd = 0x180;
+
+/** The letters a to z and the digits have their own codes; all other letters share the rest. */
+const [firstLetter, firstDigit, firstOther, codeCount] = [1, 27, 37, 1 << letterBits];
+
+/** The code of each letter, ignoring accents. Other characters have 0. */
+const codes = Uint8Array.from({ length: alphabetEnd }, (_, code) => {
+  const letter = String.fromCharCode(code);
+  if (!isLetterAt(letter, 0)) return 0;
+  const bare = accentless(letter);
+  if (/[a-z]/u.test(bare)) return bare.charCodeAt(0) - 0x61 + firstLetter;
+  return /\d/u.test(bare) ? Number(bare) + firstDigit : firstOther + (code % (codeCount - firstOther));
+});
+
+function codeAt(folded: string, at: number): number {
+  const code = at < folded.length ? folded.charCodeAt(at) : 0;
+  return code < alphabetEnd ? (codes[code] ?? 0) : 0;
+}
+
+/** Encodes a written key, such as "boar" or "-oard". */
+export function keyNumber(written: string): number {
+  const isSuffix = written.startsWith(suffixMark);
+  const [prefix, suffix] = keysAt(written, Number(isSuffix));
+  return isSuffix ? suffix : prefix;
+}
+
+/** The prefix and suffix key of the word that starts at an offset; 0 if it has none. */
+export function keysAt(folded: string, start: number): readonly [number, number] {
+  const list: number[] = [];
+  appendKeys(folded, start, list);
+  return [list[0] ?? 0, list[1] ?? 0];
+}
+
+/** Returns the end of the word. */
+function appendKeys(folded: string, start: number, list: number[]): number {
+  let prefix = 0;
+  let suffix = 0;
+  let at = start;
+  for (let code = codeAt(folded, at); code > 0; code = codeAt(folded, ++at)) {
+    if (at - start < keyLength) prefix |= code << (letterBits * (at - start));
+    suffix = ((suffix << letterBits) | code) & (suffixBit - 1);
+  }
+  list.push(prefix, at - start >= keyLength ? suffix | suffixBit : 0);
+  return at;
+}
+
+/** The keys of a text, or a view of those of a slice of it. */
+export interface WordKeys {
+  /** The text or slice. */
+  readonly folded: string;
+  /** Where the slice starts in the whole text. */
+  readonly offset: number;
+  /** Where each word of the whole text starts. */
+  readonly starts: readonly number[];
+  /** The prefix and suffix key of each of those words. */
+  readonly list: readonly number[];
+  /** The words of the slice; `to` is exclusive. */
+  readonly from: number;
+  readonly to: number;
+}
+
+function encode(folded: string): WordKeys {
+  const starts: number[] = [];
+  const list: number[] = [];
+  for (let at = 0; at < folded.length; at++) {
+    if (codeAt(folded, at) === 0) continue;
+    starts.push(at);
+    at = appendKeys(folded, at, list);
+  }
+  return { folded, offset: 0, starts, list, from: 0, to: starts.length };
+}
+
+export const noKeys: WordKeys = encode('');
+
+/** Callers try many matchers on one sentence. */
+const cache: (WordKeys | undefined)[] = Array.from({ length: 256 });
+
+/** Returns `known` if those are the keys of this text. */
+export function wordKeys(folded: string, known?: WordKeys): WordKeys {
+  if (known?.folded === folded) return known;
+  const { length } = folded;
+  // Hashing every character would take as long as encoding.
+  const sample = folded.charCodeAt(0) + 3 * folded.charCodeAt(length >> 1) + 7 * folded.charCodeAt(length - 1);
+  const slot = (31 * length + sample) % cache.length || 0;
+  const cached = cache[slot];
+  const keys = cached?.folded === folded ? cached : encode(folded);
+  cache[slot] = keys;
+  return keys;
+}
+
+/** The text that was sliced last. */
+let document: WordKeys | null = null;
+
+/** The keys of a slice. The whole text is encoded only once. */
+export function wordKeysWithin(folded: string, start: number, end: number): WordKeys {
+  const slice = folded.slice(start, end);
+  if (isInsideWord(folded, start) || isInsideWord(folded, end)) return wordKeys(slice);
+  if (document?.folded !== folded) document = encode(folded);
+  const { starts, list } = document;
+  return { folded: slice, offset: start, starts, list, from: nextWord(starts, start), to: nextWord(starts, end) };
+}
+
+function isInsideWord(folded: string, at: number): boolean {
+  return isLetterAt(folded, at - 1) && isLetterAt(folded, at);
+}
+
+/** The first word that starts at or after an offset. */
+function nextWord(starts: readonly number[], offset: number): number {
+  let low = 0;
+  let high = starts.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((starts[middle] ?? 0) < offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Fibonacci hashing. */
+export function hashOf(key: number): number {
+  return Math.imul(key, 0x9e3779b1) >>> 8;
+}
+
+/** The hash buckets of the text that `hasKey` saw last are those that hold the current generation. */
+const buckets = new Int32Array(2 ** 13);
+let bucketed: WordKeys | null = null;
+let generation = 0;
+
+/** From this many words on, hash collisions are frequent enough to be checked. */
+const manyWords = 200;
+
+/** True if a word of the text has the key. In a short text, a false positive is possible. */
+export function hasKey(keys: WordKeys, key: number): boolean {
+  const { list, from, to } = keys;
+  if (keys !== bucketed) {
+    bucketed = keys;
+    generation = (generation + 1) | 0;
+    for (let at = 2 * from; at < 2 * to; at++) buckets[hashOf(list[at] ?? 0) & (buckets.length - 1)] = generation;
+  }
+  if (buckets[hashOf(key) & (buckets.length - 1)] !== generation) return false;
+  if (to - from < manyWords) return true;
+  for (let at = 2 * from; at < 2 * to; at++) if (list[at] === key) return true;
+  return false;
+}
+
+/** With this many bits, the filter rejects about 19 of 20 absent keys. */
+const filterBitsPerKey = 16;
+
+/** A set of keys behind a Bloom filter, as nearly every look-up fails. */
+export class KeySet {
+  readonly #keys: ReadonlySet<number>;
+  readonly #filter: Int32Array;
+
+  constructor(keys: Iterable<number>) {
+    this.#keys = new Set(keys);
+    const filter = new Int32Array(2 ** Math.ceil(Math.log2((this.#keys.size * filterBitsPerKey) / 32 + 1)));
+    for (const key of this.#keys) {
+      const hash = hashOf(key);
+      const at = (hash >>> 5) & (filter.length - 1);
+      filter[at] = (filter[at] ?? 0) | (1 << (hash & 31));
+    }
+    this.#filter = filter;
+  }
+
+  has(key: number): boolean {
+    const filter = this.#filter;
+    const hash = hashOf(key);
+    return (((filter[(hash >>> 5) & (filter.length - 1)] ?? 0) >>> (hash & 31)) & 1) === 1 && this.#keys.has(key);
+  }
+
+  /** True if it has the prefix or suffix key of the word with this index. */
+  hasWord({ list }: WordKeys, word: number): boolean {
+    return this.has(list[2 * word] ?? 0) || this.has(list[2 * word + 1] ?? 0);
+  }
+}
