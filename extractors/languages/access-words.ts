@@ -20,7 +20,7 @@ export const accessWords = z.strictObject({
   mentions: phrases,
   /** Statements that the body withdraws to talk in private. They close later items only if they end their own. */
   recesses: phrases,
-  /** Words that tell, in such a statement, that the body came back. */
+  /** Words in such a statement that show that the body came back. */
   returns: phrases,
   /** Statements that the whole document is closed. */
   wholeDocument: phrases,

@@ -6,38 +6,39 @@ import { phrases } from './list-schemas.ts';
 export const attachmentWords = z.strictObject({
   /** Words for one attachment, before its number or letter: "bilag", "appendix", "exhibit". */
   nouns: phrases,
-  /** Words beside a listed attachment that say whether the public may read it. */
+  /** Words next to a listed attachment that say that the public may read it. */
   open: phrases,
+  /** The same for one that the public may not read. */
   closed: phrases,
-  /** Lines of a list that are no attachment: "se alle bilag". */
+  /** Lines of a list that are not attachments: "se alle bilag". */
   notListed: phrases,
-  /** What a sentence says of a paper that is attached; the paper is named before: "vedlægges", "is attached". */
+  /** Phrases after the name of an attached document: "vedlægges", "is attached". */
   attached: phrases,
-  /** The same, printed in brackets behind the name: "vedlagt", "copy attached". */
+  /** The same in brackets: "vedlagt", "copy attached". */
   bracketed: phrases,
-  /** The paper is named behind: "attached is", "vedlagt er". */
+  /** Phrases before the name: "attached is", "vedlagt er". */
   attachedBefore: phrases,
-  /** A pointer whose last word opens the attachment's name where nothing names it before: "see attached" report. */
+  /** References whose last word begins the attachment's name, unless it is named earlier: "see attached" report. */
   pointers: phrases,
-  /** Mentions by number that stand for an attachment where none is listed, in brackets or behind a word: "bilag #", "se bilag #". */
+  /** References by number that count as an attachment where none is listed: "bilag #", "se bilag #". */
   mentions: phrases,
-  /** Turns one of these into its opposite or into the future: "ikke", "vil blive". */
+  /** Negations and future forms, which cancel these phrases: "ikke", "vil blive". */
   negations: phrases,
-  /** Verbs and pronouns at which the name of the paper ends: "blev", "which". */
+  /** Verbs and pronouns that end the name of the document: "blev", "which". */
   verbs: phrases,
-  /** Verbs behind which the name of the paper begins: "fremlagde", "presented". */
+  /** Verbs after which the name of the document begins: "fremlagde", "presented". */
   actives: phrases,
-  /** Words at which a name behind a pointer ends: "see attached report for details". */
+  /** Words that end a name after a pointer: "for" in "see attached report for details". */
   stops: phrases,
-  /** Words behind the name that tell whose it is, not what it is: "af", "by", "v/". */
+  /** Words after the name that introduce the author: "af", "by", "v/". */
   makers: phrases,
-  /** Words before a name that are no part of it: "drøftelse af", "copy of". */
+  /** Words before a name that are not part of it: "drøftelse af", "copy of". */
   lead: phrases,
-  /** Articles and possessives with which the name of a paper begins inside a sentence: "the", "his". */
+  /** Articles and possessives that begin the name of a document within a sentence: "the", "his". */
   articles: phrases,
-  /** Words before an article that join it to what stands before: "of" in "the report of the board". */
+  /** Words that join an article to the preceding words: "of" in "the report of the board". */
   joining: phrases,
-  /** Pronouns that name no paper: "den", "it", "which". */
+  /** Pronouns, which do not name a document: "den", "it", "which". */
   pronouns: phrases,
   /** Number of pages of an attachment, with the slot {number}. */
   pages: phrases,

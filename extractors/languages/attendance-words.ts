@@ -3,16 +3,16 @@ import * as z from 'zod';
 import { attendanceRole } from '../../schemas/meeting.ts';
 import { pairRows, phrases, phrasesWithSlot, rows } from './list-schemas.ts';
 
-/** What a label or a mark says of the people it stands with; `same` = a group inside a list, which keeps the list's status. */
+/** The status that a label gives. `same` is for a group within a list, which keeps the list's status. */
 const listStatus = z.enum(['present', 'absent', 'excused', 'remote', 'same']);
 export type ListStatus = z.infer<typeof listStatus>;
 
 /**
  * Whom a list names.
  *
- * - `members`: said to be members. `people`: said to be there, the printed titles tell members and staff apart.
+ * - `members`: said to be members. `people`: said to be present; their titles separate members from staff.
  * - `roster`: the members of the body; present unless another list names them as absent.
- * - `closing`: who was there at the end; against the opening list it shows who came late or left early.
+ * - `closing`: who was there at the end; compared with the first list, it shows who came late or left early.
  */
 const listOf = z.enum(['members', 'people', 'roster', 'staff', 'guests', 'substitutes', 'closing']);
 export type ListOf = z.infer<typeof listOf>;
@@ -21,11 +21,11 @@ export type ListOf = z.infer<typeof listOf>;
 const office = z.enum([...attendanceRole.options, 'presiding']);
 export type Office = z.infer<typeof office>;
 
-/** `missed`: took no part in an item, whatever the reason; `recusal`: stepped back, said without leaving. */
+/** `missed`: took no part in an item, whatever the reason; `recusal`: declared a conflict of interest, with no mention of leaving. */
 const changeWord = z.enum(['arrival', 'departure', 'recusal', 'missed']);
 export type ChangeWord = z.infer<typeof changeWord>;
 
-/** What a remark behind a name says: a status, a coming or going, or that the person stands in for another. */
+/** What a remark after a name states: a status, an arrival or departure, or that the person is a substitute. */
 const remarkMeaning = z.enum([
   ...changeWord.options,
   'present',
@@ -38,55 +38,54 @@ const remarkMeaning = z.enum([
 export type RemarkMeaning = z.infer<typeof remarkMeaning>;
 
 export const attendanceWords = z.strictObject({
-  /** Labels of lists, first match wins: put "not present" before "present". */
+  /** Labels of attendance lists. The first match wins, so put "not present" before "present". */
   labels: pairRows(listStatus, listOf),
-  /** Labels of lists of people who are not said to be there: distribution lists, people called. */
+  /** Labels of lists that do not record attendance: distribution lists, invitations. */
   notAttendance: phrases,
-  /** Titles of items that hold attendance, wherever they stand. */
+  /** Titles of items that record attendance, anywhere in the minutes. */
   items: phrases,
-  /** Sentences about attendance; {names} stands first, last or inside. */
+  /** Sentences about attendance, with {names} at any position. */
   sentences: pairRows(listStatus.exclude(['same']), listOf),
   /** "All were present except {names}": the status is that of the names. */
   exceptions: phrases,
   /** Offices and titles with the role they give, as whole titles. */
   offices: rows(office),
-  /** Words that give a role wherever they stand in a title: "manager" makes a member of staff. */
+  /** Words that give a role anywhere in a title: "manager" means staff. */
   titleWords: rows(attendanceRole.extract(['staff', 'guest', 'member'])),
   /** Words that show that a text is a title, a group or an institution, but give no role. */
   notNames: phrases,
-  /** Sentences that give one person an office of the meeting; {name} stands first or last, {office} for any office of the row. */
+  /** Sentences that give one person an office of the meeting. {name} comes first or last; {office} is any office. */
   elections: phrasesWithSlot('office'),
   /** Words of a heading under which the meeting's officers are elected ("valg af"); an office follows. */
   electing: phrases,
-  /** "was elected" alone, under such a heading; {name} stands first where none is given. */
+  /** "Was elected" without an office, under such a heading. Without {name}, the name comes first. */
   elected: phrases,
-  /** Offices that are held in one meeting only: a person labelled with one was there. */
+  /** Offices that are held for one meeting only, so that their holder was present. */
   meetingOffices: rows(attendanceRole),
-  /** Who led the meeting or wrote the minutes, said in a sentence. */
+  /** Sentences that say who chaired the meeting or wrote the minutes. */
   tasks: rows(attendanceRole),
-  /** Remarks in brackets or behind a dash after a name. */
+  /** Remarks after a name, in brackets or after a dash. */
   remarks: rows(remarkMeaning),
-  /** Cells and signs of an attendance grid. */
+  /** Cell contents of an attendance grid. */
   marks: rows(z.enum(['present', 'partial', 'absent', 'excused', 'remote'])),
-  /** One person in place of another: {substitute} and {absent} stand first, last or inside. */
+  /** One person replaces another, with {substitute} and {absent} at any position. */
   substitutions: phrasesWithSlot('substitute'),
-  /** Words before the organisation a person stands for: "representing", "fra". */
+  /** Words before the organisation that a person represents: "representing", "fra". */
   representing: phrases,
   /** Words that begin a clause about the person just named: "who", "der". */
   relatives: phrases,
-  /** Someone came, left or took no part; {name} stands first or last. */
+  /** Someone arrived, left or took no part. {name} comes first or last. */
   changes: rows(changeWord),
   /** Someone took part in the item under which this is printed, or in the items that it names. */
   participated: phrases,
   /** The same in the present tense, which is only an announcement in text written before the meeting. */
   participates: phrases,
-  /** Where in the handling of an item that was. */
+  /** When that happened, relative to an item. */
   timing: rows(z.enum(['before', 'during', 'after'])),
-  /** A quorum was there, or was not; {number} of # where numbers are told. */
+  /** Whether there was a quorum; "{number} of #" where numbers are printed. */
   quorum: rows(z.enum(['met', 'not-met'])),
   /** Forms of address, dropped from names. */
   honorifics: phrases,
-  /** Honours and degrees behind a name, dropped. */
+  /** Honours and degrees after a name, dropped from it. */
   postNominals: phrases,
 });
-export type AttendanceWords = Readonly<z.infer<typeof attendanceWords>>;

@@ -64,4 +64,3 @@ export const detailWords = z.strictObject({
   /** The same after the name: "seconded". */
   othersBefore: phrases,
 });
-export type DetailWords = Readonly<z.infer<typeof detailWords>>;

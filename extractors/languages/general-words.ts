@@ -4,17 +4,17 @@ import * as z from 'zod';
 import { numbers, words } from './list-schemas.ts';
 
 export const generalWords = z.strictObject({
-  /** The commonest small words, lower case: they tell the language of a text. */
+  /** The most frequent function words, in lowercase. They identify the language of a text. */
   functionWords: z.array(z.string().min(1)).readonly(),
-  /** Abbreviations without their last full stop, lower case: no sentence ends behind them. */
+  /** Abbreviations in lowercase, without their last full stop. They do not end a sentence. */
   abbreviations: words,
-  /** Order of an all-number date; null where both are usual. */
+  /** The order of a numeric date; null where both are common. */
   dateOrder: z.enum(['dmy', 'mdy']).nullable(),
-  /** Month words beyond what Intl gives, folded → 1..12. */
+  /** Month names that `Intl` lacks, folded, with their number from 1 to 12. */
   extraMonths: numbers,
-  /** Numbers in words, folded, up to what votes need. */
+  /** Numbers in words, folded, as far as votes need them. */
   numberWords: numbers,
-  /** Words behind the hour of a time in words ("horas"), folded; empty where times are not spelled out. */
+  /** Words after the hour of a time in words ("horas"), folded. Empty where times are not spelled out. */
   hours: words,
   /** Words for parts of an hour → minutes ("media" → 30), folded. */
   hourParts: numbers,
@@ -24,7 +24,7 @@ export const generalWords = z.strictObject({
   that: words,
   /** Values that say "none": "ingen", "-", folded. */
   none: words,
-  /** Words for a page in page furniture ("side 3 af 9"). */
+  /** Words for "page" in headers and footers: "side 3 af 9". */
   page: words,
   /** Words that mark a table as continued on another page, lower case. */
   continued: words,
@@ -33,4 +33,3 @@ export const generalWords = z.strictObject({
   /** Words of minutes that no other list has. They only extend the vocabulary that corrects OCR errors. */
   otherWords: words,
 });
-export type GeneralWords = Readonly<z.infer<typeof generalWords>>;

@@ -12,21 +12,21 @@ const actionLabel = z.enum(['text', 'responsible', 'deadline']);
 export type ActionLabel = z.infer<typeof actionLabel>;
 
 export const handlingWords = z.strictObject({
-  /** Labels of an earlier handling, each on a line of its own with its value behind a colon. */
+  /** Labels of earlier handling, each on its own line with the value after a colon. */
   history: rows(historyLabel),
   /** Words before the names of the bodies that will handle the case next. */
   referred: phrases,
   /** Words between the name of such a body and its date: "den", "on". */
   dateLinks: phrases,
-  /** Labels and column heads of tasks. */
+  /** Labels and column headers of tasks. */
   actions: rows(actionLabel),
-  /** A task is handed to whom is named before: "was asked to", "bedes". */
+  /** Phrases that assign a task to the person named before them: "was asked to", "bedes". */
   tasked: phrases,
-  /** A task is taken over by whom is named before, in notes: "undersøger", "to contact". */
+  /** Phrases in notes with which the person named before them takes on a task: "undersøger", "to contact". */
   taken: phrases,
-  /** Words before such a phrase that name nobody: "sagen", "it". */
+  /** Words before such a phrase that are not a person: "sagen", "it". */
   nobody: phrases,
-  /** Words before the day by which a task is due. */
+  /** Words before the due date of a task. */
   deadlines: phrases,
 });
 export type HandlingWords = Readonly<z.infer<typeof handlingWords>>;

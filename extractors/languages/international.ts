@@ -1,18 +1,18 @@
 // Word lists that apply to every language: parts of names, and postal addresses.
 
-/** Small words inside names of any country, lower case; they neither begin nor end a name of one word. */
+/** Particles within names of any country, in lowercase. */
 export const nameParticles: ReadonlySet<string> = new Set(
   "van von der den de del della di da dos das do du des la le el al af av zu zum zur ten ter te 't bin ibn ben y e op vom st st. san".split(
     ' ',
   ),
 );
 
-/** Endings of names that belong to the name. */
+/** Suffixes that are part of a name. */
 export const nameSuffixes: ReadonlySet<string> = new Set(
   'jr jr. sr sr. jun jun. sen sen. ii iii iv jnr jnr. snr snr. junior senior júnior d.y. d.ä. d.e. d.æ.'.split(' '),
 );
 
-/** Letters that have no accent to lose, as names are spelt without them. */
+/** Letters without a Unicode decomposition, and their ASCII spelling in names. */
 export const plainLetters: ReadonlyMap<string, string> = new Map([
   ['ø', 'o'],
   ['æ', 'ae'],

@@ -7,30 +7,30 @@ import { phrases, rows } from './list-schemas.ts';
 export const itemWords = z.strictObject({
   /** Words before an item's number ("punkt", "pkt.", "sag nr."), as phrases. */
   words: phrases,
-  /** Words that number items in order, first to last: each as the alternatives in which it is printed. */
+  /** Ordinal words that number items, from the first on, each with its variants. */
   ordinals: z.array(phrases).readonly(),
-  /** Heads of a contents list. */
+  /** Headings of a contents list. */
   contents: phrases,
-  /** Heads of an agenda printed before the minutes proper. */
+  /** Headings of an agenda that is printed before the minutes. */
   agenda: phrases,
-  /** Ritual titles and title beginnings, with what kind of item they are. */
+  /** Routine titles and beginnings of titles, by the kind of item. */
   ritual: rows(itemClassification),
   /** Headings that are never items: signatures, appeals guidance, distribution. */
   never: phrases,
-  /** Beginnings of what stands behind the last item: signatures, certificates. */
+  /** Beginnings of the text after the last item: signatures, certificates. */
   closings: phrases,
-  /** Titles that tell the kind of document. */
+  /** Titles, by the kind of document. */
   kinds: rows(documentKind),
-  /** Words of a meeting that was held: past tense, presence, decisions. */
+  /** Words that show that a meeting was held: past tense, presence, decisions. */
   held: phrases,
-  /** Marks of closed and open items, at the start or end of a title or on a line of their own. */
+  /** Markers of closed items, at the start or end of a title or on a line of their own. */
   closed: phrases,
+  /** The same for open items. */
   open: phrases,
-  /** Marks of items added at the meeting. */
+  /** Markers of items that were added at the meeting. */
   offAgenda: phrases,
   /** Labels before a case, journal or file number. */
   caseLabels: phrases,
   /** Labels before other numbers (documents, journal plan). */
   referenceLabels: phrases,
 });
-export type ItemWords = Readonly<z.infer<typeof itemWords>>;

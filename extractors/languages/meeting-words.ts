@@ -26,7 +26,7 @@ export type HeadLabel = z.infer<typeof headLabel>;
 const nameRole = z.enum([
   /** Names a body by itself or with the words before it: "byrådet", "planning commission". */
   'body',
-  /** Says nothing of whom it belongs to; a name beside it is the organisation's: "bestyrelsen", "board of directors". */
+  /** A generic body; a name next to it is the organisation's: "bestyrelsen", "board of directors". */
   'organ',
   /** A body that is an organisation in its own right: "X Parish Council". */
   'both',
@@ -40,11 +40,11 @@ export type NameRole = z.infer<typeof nameRole>;
 const statusRows = rows(approvalStatus.exclude(['unknown']));
 
 export const meetingWords = z.strictObject({
-  /** Words that call a paper minutes, decision list, agenda; they are part of no name. */
+  /** Names for the document, such as minutes, decision list or agenda. They are never part of a name. */
   titles: phrases,
-  /** Words for a meeting that stand beside the name of the body; they are part of no name. */
+  /** Words for a meeting next to the name of the body. They are never part of a name. */
   meetings: phrases,
-  /** How the paper calls its own state. */
+  /** Phrases with which the document states its approval status. */
   status: statusRows,
   /** Words that state a status only as a watermark or stamp. */
   stamps: statusRows,
@@ -52,7 +52,7 @@ export const meetingWords = z.strictObject({
   classification: rows(meeting.shape.classification.unwrap()),
   /** Labels of the header block. */
   labels: rows(headLabel),
-  /** Lines that begin so end the title block: lists of people, the agenda. */
+  /** Beginnings of lines that end the title block: lists of people, the agenda. */
   headEnds: phrases,
   /** Words near a date that is not the meeting's: sent out, approved, printed, earlier minutes, signed. */
   otherDates: phrases,
@@ -60,8 +60,9 @@ export const meetingWords = z.strictObject({
   rescheduledFrom: phrases,
   /** Between that date and the date on which it was held. */
   rescheduledTo: phrases,
-  /** Words before the date of the next and of the previous meeting. */
+  /** Words before the date of the next meeting. */
   next: phrases,
+  /** Words before the date of the previous meeting. */
   previous: phrases,
   /** How a time of day is printed where digits alone do not show it: "kl. {time}". */
   clocks: phrases,
@@ -71,28 +72,31 @@ export const meetingWords = z.strictObject({
   closed: phrases,
   /** Breaks, closed sessions and other beginnings and ends that are not the meeting's. */
   pauses: phrases,
-  /** The meeting took place: the sentence tells its date and place. */
+  /** The meeting took place; the sentence gives its date and place. */
   held: phrases,
-  /** Words that stand before a place: "in", "at". */
+  /** Words before a place: "in", "at". */
   placeLinks: phrases,
-  /** Words that stand before a means instead of a place: "via", "by". */
+  /** Words before a medium instead of a place: "via", "by". */
   mediumLinks: phrases,
   /** Words at which a place printed in a sentence ends. */
   placeEnds: phrases,
   /** Words that show a printed line to be a place. */
   places: phrases,
-  /** Means that stand for a place: "zoom", "teleconference". */
+  /** Media that count as a place: "zoom", "teleconference". */
   media: phrases,
   /** Words before the meeting's number, with the slot {number}. */
   numbers: phrases,
   /** Nouns in the names of bodies and organisations. */
   names: rows(nameRole),
-  /** Words that belong to a body's name when they stand before its noun: "planning", "library". */
+  /** Words that belong to a body's name when they precede its noun: "planning", "library". */
   topics: phrases,
   /** Words that follow a body's noun inside its name: "committee on X", "udvalget for X". */
   complements: phrases,
+  /** Articles before the name of a body or organisation. */
   articles: phrases,
-  /** Ends of names in the genitive and what stands there in the nominative: "Gemeinderates" is the Gemeinderat's. */
+  /**
+   * Genitive endings of names, each with its nominative ending: `[es, '']` turns "Gemeinderates" into "Gemeinderat".
+   */
   genitives: z.array(z.tuple([z.string(), z.string()]).readonly()).readonly(),
   /** Words between an organ and the organisation it belongs to: "generalforsamling i X", "board of X". */
   owners: phrases,
@@ -100,9 +104,9 @@ export const meetingWords = z.strictObject({
   links: phrases,
   /** Words that join the parts of one name: "og", "and". */
   joins: phrases,
-  /** Forms of companies and clubs behind a name: "inc.", "A/S". */
+  /** Legal forms after a name: "inc.", "A/S". */
   forms: phrases,
-  /** Words behind a body's noun that make it the attribute of something else: "board members", "council chamber". */
+  /** Words after a body's noun that make it modify something else: "board members", "council chamber". */
   attributes: phrases,
 });
 export type MeetingWords = Readonly<z.infer<typeof meetingWords>>;

@@ -45,4 +45,3 @@ export const resultWords = z.strictObject({
   /** Words for taking an item out of a consent block. */
   pulled: phrases,
 });
-export type ResultWords = Readonly<z.infer<typeof resultWords>>;

@@ -7,4 +7,3 @@ export const sectionWords = z.strictObject({
   /** Labels with their role; a label may be followed by a body and date ("Beslutning i U den D"). */
   labels: rows(sectionRole),
 });
-export type SectionWords = Readonly<z.infer<typeof sectionWords>>;

@@ -1,4 +1,4 @@
-// A language's data → the words its phrases are made of: whole ones, and beginnings of words that go on.
+// Collects the words, prefixes and suffixes that a language's phrases are made of.
 import { fold } from '../text/folding.ts';
 import { type Lexicon, perLexicon } from './lexicon.ts';
 
@@ -35,7 +35,7 @@ export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ lang
   };
 });
 
-/** A word of a phrase with its stars; what stands in braces is the name of a part. */
+/** A word of a phrase with its stars; slot names in braces are skipped. */
 const phraseWord = /(?<![{\p{L}*])\*?\p{L}{1,40}\*?(?![\p{L}}\d])/gu;
 
 /** The strings of all lists that hold strings only: the first of a row such as `['approved', ['godkend*']]` is a meaning. */

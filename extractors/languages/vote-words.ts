@@ -13,61 +13,65 @@ export type BallotOption = z.infer<typeof ballotOption>;
 export const voteWords = z.strictObject({
   /** A sentence that puts a motion forward ("made a motion to", "moved approval"). */
   motions: phrases,
-  /** The same where a name stands before it ("Ek moved to …"): without one they are no motion ("the shed was moved to …"). */
+  /** The same only after a name: "Ek moved to …", but not "the shed was moved to …". */
   moving: phrases,
-  /** The motion before came to no vote: "there was not a vote". */
+  /** The previous motion was not voted on: "there was not a vote". */
   dropped: phrases,
-  /** Words for a motion that put none forward ("entertained a motion"). */
+  /** Phrases that mention a motion without putting one: "entertained a motion". */
   noMotions: phrases,
-  /** The mover stands before these words ("moved") or behind them ("moved by"). */
+  /** Words that follow the mover's name: "moved". */
   moverBefore: phrases,
+  /** Words that precede the mover's name: "moved by". */
   moverAfter: phrases,
+  /** Words that follow the seconder's name. */
   seconderBefore: phrases,
+  /** Words that precede the seconder's name. */
   seconderAfter: phrases,
-  /** What a vote was on, where someone put it forward in a sentence before: "the amendment", "forslaget". */
+  /** Words for the subject of a vote that an earlier sentence put forward: "the amendment", "forslaget". */
   proposals: phrases,
-  /** The word before who acted: "by", "af"; it tells the mover where a name stands right before the seconder. */
+  /** The word before an agent: "by", "af". It identifies the mover where a name directly precedes the seconder. */
   agents: phrases,
-  /** Behind these words stand both, parted by a slash or dash ("m/s Ahl/Bo"). */
+  /** Words before mover and seconder, separated by a slash or dash: "m/s Ahl/Bo". */
   pairAfter: phrases,
   /** The speaker moves in the first person ("i move that"). */
   firstPerson: phrases,
-  /** Sentences that only tell how a vote went, and name no matter: "motion carried". */
+  /** Sentences that state only the result of a vote: "motion carried". */
   results: rows(voteResult),
-  /** One or two words that tell the same as a sentence of their own: "carried", "passed 3-0". */
+  /** The same in one or two words that form a sentence of their own: "carried", "passed 3-0". */
   verdicts: rows(voteResult),
-  /** Those of them that only a vote brings about: "carried", "nedstemt"; "adopted" alone tells of none. */
+  /** Those of them that imply a vote: "carried", "nedstemt", but not "adopted". */
   carried: phrases,
-  /** Words beside a decision that say that and how it was voted on: "seconded and approved". */
+  /** Words next to a decision that state the result of a vote on it: "seconded and approved". */
   beside: rows(voteResult),
-  /** Words that say a vote was held, not how it went: "stemte for", "roll call vote". */
+  /** Words that say that a vote was held, without its result: "stemte for", "roll call vote". */
   held: phrases,
-  /** Lines that introduce a tally and are no text of a decision: "roll call vote as follows". */
+  /** Lines that introduce a tally and are not part of a decision: "roll call vote as follows". */
   tallyLeads: phrases,
+  /** Words for the kind of majority. */
   majorities: rows(voteMajority),
+  /** Words for the method of voting. */
   methods: rows(voteMethod),
   /**
    * Numbers of votes in prose, by the slots {yes} {no} {abstain} {absent} {tally} ("6-0" or "5-1-1"); {won} and {lost}
    * where the words do not say who was for it: "rejected with 38 votes against 12".
    */
   counts: phrases,
-  /** Numbers that look like votes and are none ("31 of 215 members"). */
+  /** Numbers that look like votes but are not: "31 of 215 members". */
   noCounts: phrases,
-  /** What a candidate or one of several proposals got: "fik # stemmer". It says that a vote was held, not who was for or against. */
+  /** The votes for one of several candidates or proposals: "fik # stemmer". They show only that a vote was held. */
   shares: phrases,
-  /** Labels of a section that only tells how the vote went: "votering", "abstimmungsergebnis". */
+  /** Labels of a section that holds only the result of a vote: "votering", "abstimmungsergebnis". */
   headings: phrases,
-  /** Phrases behind which those follow who voted so, with or without a colon: "against voted". */
+  /** Phrases before the names of those who voted one way, with or without a colon: "against voted". */
   voterLeads: rows(ballotOption),
   /** Words before the names of parties in such a list: "the parties". */
   groupLeads: phrases,
-  /** Heads of a list or number of voters ("ayes:", "for stemte:"), and the same word behind a voter's name. */
+  /** Labels of a list or count of voters ("ayes:", "for stemte:"), and the same words after a voter's name. */
   options: rows(ballotOption),
   /** A named voter's vote in prose, the name before the words: "abstained", "stemte imod". */
   spoken: rows(ballotOption),
-  /** Words beside a voter's name that are no part of it, beyond the offices of attendance: plurals, groups, "number of". */
+  /** Words next to a voter's name that are not part of it, besides the offices of attendance: plurals, groups. */
   titles: phrases,
   /** Decisions passed as one block for several items. */
   consent: phrases,
 });
-export type VoteWords = Readonly<z.infer<typeof voteWords>>;

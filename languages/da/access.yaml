@@ -1,4 +1,4 @@
-# Danish: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# Danish: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: ['hemmelig[t]', tavshedspligt, lukket, lukkede, closed]
 itemMarkers: [(lukket|fortroligt) *punkt, (lukket|fortrolig) *sag]
 markers: ['ikke offentlig[t]', 'ikke-offentlig[t]', 'strengt fortrolig[t]', 'hemmelig[t]', tavshedspligt]

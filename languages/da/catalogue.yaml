@@ -1,4 +1,4 @@
-# Danish: keywords, search and the comparison of names. The keys are described in extractors/languages/catalogue-words.ts.
+# Danish: keywords, search and the comparison of names. Keys: extractors/languages/catalogue-words.ts.
 common: [møde, referat, dagsorden, punkt, sag, sagsnr, bilag, beslutning, beslutte, besluttet, godkende, godkendt,
   godkendelse, vedtage, vedtaget, enstemmigt, indstilling, indstille, indstiller, anbefale, forslag, foreslå, foreslog,
   stemme, afstemning, imod, efterretning, orientering, orientere, orienteret, drøfte, drøftelse, behandle, behandling,

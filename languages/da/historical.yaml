@@ -1,4 +1,4 @@
-# Danish: old spellings and date forms. The keys are described in extractors/languages/historical-words.ts.
+# Danish: old spellings and date forms. Keys: extractors/languages/historical-words.ts.
 until: 1960
 markers: [paa, saa, aar, ogsaa, maa]
 spellings: {aa: å, ee: e, ii: i, uu: u, kj: k, gj: g, ei: ej, øi: øj, ö: ø, ä: æ, ph: f, c: k}

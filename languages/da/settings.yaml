@@ -1,4 +1,4 @@
-# Danish. The keys are described in extractors/languages/settings.ts.
+# Danish. Keys: extractors/languages/settings.ts.
 name: Danish
 rank: 1
 iso6392: dan

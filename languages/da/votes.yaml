@@ -1,4 +1,4 @@
-# Danish: motions and votes. The keys are described in extractors/languages/vote-words.ts.
+# Danish: motions and votes. Keys: extractors/languages/vote-words.ts.
 parts:
   adopted: (vedtaget|godkendt|tiltrådt|valgt|genvalgt|nyvalgt|besluttet|anbefalet)
   rejected: (forkastet|nedstemt|afvist|ikke vedtaget|ikke godkendt|faldt)

@@ -1,4 +1,4 @@
-# German: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# German: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: [nö, intern, geheim]
 itemMarkers: [(nichtöffentlicher|nicht öffentlicher|vertraulicher) (tagesordnungspunkt|top|punkt)]
 markers: [streng vertraulich, verschlusssache, nur für den dienstgebrauch]

@@ -1,4 +1,4 @@
-# German: attachments. The keys are described in extractors/languages/attachment-words.ts.
+# German: attachments. Keys: extractors/languages/attachment-words.ts.
 nouns: [anlage, anlage nr., anlagen, anhang, anhänge, beilage, beilage nr., beilagen, anl.]
 open: [öffentlich, ö]
 closed: [nichtöffentlich, nicht öffentlich, nicht-öffentlich, vertraulich, nö, gesperrt]

@@ -1,4 +1,4 @@
-# German: section labels. The keys are described in extractors/languages/section-words.ts.
+# German: section labels. Keys: extractors/languages/section-words.ts.
 labels:
   - background: [sachverhalt, sachdarstellung, sachstand, begründung, ausgangslage, erläuterung, erläuterungen,
       hintergrund, problem, problemstellung, ziel, vorbemerkung, einleitung, zusammenfassung, lösung, erwägungen,

@@ -1,4 +1,4 @@
-# German. The keys are described in extractors/languages/settings.ts.
+# German. Keys: extractors/languages/settings.ts.
 # It covers Germany, Austria and Switzerland.
 name: German
 rank: 5

@@ -1,4 +1,4 @@
-# English: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# English: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: [in private, nonpublic, closed, exempt, restricted, private]
 itemMarkers: [(confidential|exempt|closed|restricted|private) (item|matter|minute)]
 markers: [strictly confidential, (private|privileged) (and|&) confidential, non-public, nonpublic, not public,

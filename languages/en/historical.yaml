@@ -1,4 +1,4 @@
-# English: old spellings and date forms. The keys are described in extractors/languages/historical-words.ts.
+# English: old spellings and date forms. Keys: extractors/languages/historical-words.ts.
 until: 0
 markers: []
 spellings: {}

@@ -1,4 +1,4 @@
-# English. The keys are described in extractors/languages/settings.ts.
+# English. Keys: extractors/languages/settings.ts.
 name: English
 rank: 2
 iso6392: eng

@@ -1,4 +1,4 @@
-# Spanish: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# Spanish: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: [reservado, reservada, secreto]
 itemMarkers: [(punto|asunto) (reservado|confidencial|secreto)]
 markers: [estrictamente confidencial, no pública]

@@ -1,4 +1,4 @@
-# Spanish. The keys are described in extractors/languages/settings.ts.
+# Spanish. Keys: extractors/languages/settings.ts.
 name: Spanish
 rank: 9
 iso6392: spa

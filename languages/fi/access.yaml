@@ -1,4 +1,4 @@
-# Finnish: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# Finnish: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: [suljettu]
 itemMarkers: [(salainen|salassa pidettävä|luottamuksellinen) (asia|pykälä)]
 markers: [ei julkaista]

@@ -1,4 +1,4 @@
-# Finnish: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+# Finnish: details of decisions. Keys: extractors/languages/detail-words.ts.
 recommendations: ['*ehdotuksen mukai*', '*ehdotuksen mukaan', '*esityksen mukai*', '*esityksen mukaan', päätösehdotu*,
   päätösesity*, pohjaehdotu*, pohjaesity*]
 motions: [ehdotus, ehdotuksen, esitys, esityksen]

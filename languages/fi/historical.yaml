@@ -1,4 +1,4 @@
-# Finnish: old spellings and date forms. The keys are described in extractors/languages/historical-words.ts.
+# Finnish: old spellings and date forms. Keys: extractors/languages/historical-words.ts.
 until: 1930
 markers: [owat, wuonna]
 spellings: {w: v}

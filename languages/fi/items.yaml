@@ -1,4 +1,4 @@
-# Finnish: item headings and contents. The keys are described in extractors/languages/item-words.ts.
+# Finnish: item headings and contents. Keys: extractors/languages/item-words.ts.
 words: ['§', '§§', pykälä, asia, asia nro, asianro, kohta, kh §, kv §, khall §, kvalt §, kh, kv, khall, kvalt, ltk §,
   nro, asiakohta]
 ordinals: []

@@ -1,4 +1,4 @@
-# Finnish: section labels. The keys are described in extractors/languages/section-words.ts.
+# Finnish: section labels. Keys: extractors/languages/section-words.ts.
 labels:
   - history: [päätöshistoria, aikaisempi käsittely, aiempi käsittely, asian aikaisempi käsittely,
       asian aiemmat käsittelyt, aikaisemmat päätökset, asian käsittelyvaiheet, käsittelyhistoria, aiemmat käsittelyt,

@@ -1,4 +1,4 @@
-# Finnish. The keys are described in extractors/languages/settings.ts.
+# Finnish. Keys: extractors/languages/settings.ts.
 name: Finnish
 rank: 6
 iso6392: fin

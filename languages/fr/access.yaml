@@ -1,4 +1,4 @@
-# French: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# French: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: [privé]
 itemMarkers: [point confidentiel, (affaire|délibération) confidentielle]
 markers: [strictement confidentiel, diffusion restreinte, non publique]

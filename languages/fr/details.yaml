@@ -1,4 +1,4 @@
-# French: details of decisions. The keys are described in extractors/languages/detail-words.ts.
+# French: details of decisions. Keys: extractors/languages/detail-words.ts.
 recommendations: [recommandation*, avis de la commission, comme (proposé|recommandé),
   projet de (délibération|résolution)]
 motions: [proposition*, motion, résolution, l'amendement]

@@ -1,4 +1,4 @@
-# French: old spellings and date forms. The keys are described in extractors/languages/historical-words.ts.
+# French: old spellings and date forms. Keys: extractors/languages/historical-words.ts.
 until: 1850
 markers: [étoient, étoit]
 spellings: {oi: ai}

@@ -1,4 +1,4 @@
-# French: section labels. The keys are described in extractors/languages/section-words.ts.
+# French: section labels. Keys: extractors/languages/section-words.ts.
 labels:
   - background: [exposé, expose, exposé des motifs, expose des motifs, rappel, rappels, rappel du contexte,
       rappel des faits, contexte, préambule, préambule explicatif, présentation, présentation du dossier, introduction,

@@ -1,4 +1,4 @@
-# French. The keys are described in extractors/languages/settings.ts.
+# French. Keys: extractors/languages/settings.ts.
 name: French
 rank: 7
 iso6392: fra

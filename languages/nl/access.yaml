@@ -1,4 +1,4 @@
-# Dutch: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# Dutch: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: [besloten, geheim]
 itemMarkers: [(besloten|vertrouwelijk|geheim) (agendapunt|punt)]
 markers: [strikt vertrouwelijk, geheimhouding]

@@ -1,4 +1,4 @@
-# Dutch: old spellings and date forms. The keys are described in extractors/languages/historical-words.ts.
+# Dutch: old spellings and date forms. Keys: extractors/languages/historical-words.ts.
 until: 1955
 markers: [zoo, tusschen]
 spellings: {sch: s, oo: o, ee: e, ph: f}

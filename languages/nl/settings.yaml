@@ -1,4 +1,4 @@
-# Dutch. The keys are described in extractors/languages/settings.ts.
+# Dutch. Keys: extractors/languages/settings.ts.
 name: Dutch
 rank: 8
 iso6392: nld

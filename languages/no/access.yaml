@@ -1,4 +1,4 @@
-# Norwegian: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# Norwegian: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: [lukket, lukka, gradert]
 itemMarkers: [(lukket|lukka|fortrolig) sak, b-sak]
 markers: [konfidensielt, taushetsbelagt, skjermet sak]

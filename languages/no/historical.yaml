@@ -1,4 +1,4 @@
-# Norwegian: old spellings and date forms. The keys are described in extractors/languages/historical-words.ts.
+# Norwegian: old spellings and date forms. Keys: extractors/languages/historical-words.ts.
 until: 1945
 markers: [paa, saa, aar, ogsaa]
 spellings: {aa: å, ee: e, æ: e, øi: øy, ld: ll, nd: nn, d: t, g: k, b: p, af: av}

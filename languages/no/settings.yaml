@@ -1,4 +1,4 @@
-# Norwegian. The keys are described in extractors/languages/settings.ts.
+# Norwegian. Keys: extractors/languages/settings.ts.
 # Bokmål and Nynorsk share this folder, because minutes mix them and their words seldom conflict.
 name: Norwegian
 rank: 3

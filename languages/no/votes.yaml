@@ -1,4 +1,4 @@
-# Norwegian: motions and votes. The keys are described in extractors/languages/vote-words.ts.
+# Norwegian: motions and votes. Keys: extractors/languages/vote-words.ts.
 parts:
   adopted: (vedtatt|vedteke|vedteken|vedtas|godkjent|godkjend|godkjennes|tiltrådt|valgt|vald|velges|gjenvalgt|attvald|besluttet|bestemt|anbefalt|innstilt|innvilget|bifalt)
   rejected: (forkastet|forkastes|nedstemt|avvist|falt|faller|fall|fell|ikke vedtatt|ikke godkjent|ikkje vedteke|avslått)

@@ -1,4 +1,4 @@
-# Portuguese: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# Portuguese: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: [reservado, reservada]
 itemMarkers: [(ponto|assunto) (reservado|confidencial|sigiloso)]
 markers: [sigiloso, sigilosa, não público]

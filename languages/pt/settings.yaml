@@ -1,4 +1,4 @@
-# Portuguese. The keys are described in extractors/languages/settings.ts.
+# Portuguese. Keys: extractors/languages/settings.ts.
 name: Portuguese
 rank: 10
 iso6392: por

@@ -1,4 +1,4 @@
-# Swedish: closed business and personal data. The keys are described in extractors/languages/access-words.ts.
+# Swedish: closed business and personal data. Keys: extractors/languages/access-words.ts.
 ambiguous: ['hemlig[t]', stängt, slutet]
 itemMarkers: [sekretessärende, (sekretessbelagt|slutet|stängt) ärende]
 markers: [konfidentiell, 'hemlig[t]', ej offentligt]

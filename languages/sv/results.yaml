@@ -1,4 +1,4 @@
-# Swedish: results of motions. The keys are described in extractors/languages/result-words.ts.
+# Swedish: results of motions. Keys: extractors/languages/result-words.ts.
 parts:
   motion: (*förslaget|yrkandet|motionen)
   thus: '[därmed|därför|således|alltså|därefter]'

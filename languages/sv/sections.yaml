@@ -1,4 +1,4 @@
-# Swedish: section labels. The keys are described in extractors/languages/section-words.ts.
+# Swedish: section labels. Keys: extractors/languages/section-words.ts.
 labels:
   - history: [tidigare behandling, tidigare handläggning, tidigare beslut, tidigare beredning, tidigare behandlat,
       ärendets (beredning|handläggning|gång|tidigare behandling), beslutshistorik, historik, beslutsgång i *,

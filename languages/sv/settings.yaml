@@ -1,4 +1,4 @@
-# Swedish. The keys are described in extractors/languages/settings.ts.
+# Swedish. Keys: extractors/languages/settings.ts.
 name: Swedish
 rank: 4
 iso6392: swe
