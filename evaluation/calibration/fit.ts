@@ -40,7 +40,7 @@ const ridge = { facts: 25, quality: 0.5 } as const;
 const maxFactsPerDocument = 8;
 
 /** Drops features until no weight is negative: with few organisations, a warning sign could pass for a good one. */
-export function fitModel(observations: readonly Observation[], penalty: number): LogisticModel {
+export function fitNonNegative(observations: readonly Observation[], penalty: number): LogisticModel {
   const rounded = (value: number): number => Number(value.toFixed(3));
   let names = [...new Set(observations.flatMap(({ features }) => Object.keys(features)))];
   for (;;) {
@@ -82,14 +82,14 @@ function fitTable(samples: readonly Scored[]): CalibrationTable {
   const table = { ...identityTable };
   for (const group of factGroups) {
     const observations = samples.flatMap(({ facts }) => facts.get(group) ?? []);
-    if (observations.length > 0) table[group] = fitModel(observations, ridge.facts);
+    if (observations.length > 0) table[group] = fitNonNegative(observations, ridge.facts);
   }
   const records = samples.map(({ record, missed, score, weight }) => ({
     features: qualityFeatures(withConfidence(record, table), missed),
     target: score,
     weight,
   }));
-  return records.length === 0 ? table : { ...table, quality: fitModel(records, ridge.quality) };
+  return records.length === 0 ? table : { ...table, quality: fitNonNegative(records, ridge.quality) };
 }
 
 export interface Calibration {

@@ -3,7 +3,7 @@ import { voteParts } from '../../extractors/annotations/annotation.ts';
 import { addGradient, residualOf, type SparseRow } from '../../extractors/sources/profile/residual/design.ts';
 import { networkScore, type Target } from '../../extractors/sources/profile/residual/targets.ts';
 import type { LinearModel } from '../../schemas/profile.ts';
-import { minimize } from './minimize.ts';
+import { minimize, type Precision } from '../minimize.ts';
 import type { Passage } from './passages.ts';
 
 /** The standard deviation of each weight: how far the examples can move it. The parts of a vote have few examples. */
@@ -14,11 +14,13 @@ const spanTrust = 0.6;
 const minError = 0.2;
 /** Features whose weights all stay below this are left out of the profile. */
 const minWeight = 0.025;
+/** Enough for weights that are rounded to two decimals, and quick while a reviewer waits. */
+const precision: Precision = { maxIterations: 60, tolerance: 1e-3 };
 /** The limit of the profile format. */
 const maxWeight = 100;
 
 /** `features` names the ids of the passages. */
-export function fitModel(passages: readonly Passage[], target: Target, features: readonly string[]): LinearModel {
+export function fitResidual(passages: readonly Passage[], target: Target, features: readonly string[]): LinearModel {
   const deviation = voteParts.some((part) => part === target.role) ? deviations.votePart : deviations.usual;
   const trust = target.attribute ? 1 : spanTrust;
   const width = target.names.length;
@@ -49,7 +51,7 @@ export function fitModel(passages: readonly Passage[], target: Target, features:
     }
     return total;
   };
-  const weights = used.length > 0 ? minimize(objective, used.length * width) : [];
+  const weights = used.length > 0 ? minimize(objective, used.length * width, precision) : [];
   const rows = [
     [networkScore, target.names.map(() => rounded(trust - 1))] as const,
     ...used.map((id, i) => [features[id] ?? '', target.names.map((_, k) => rounded(weights[i * width + k]))] as const),

@@ -3,7 +3,7 @@ import { designOf, type FeatureIds, namesIn } from '../../extractors/sources/pro
 import { targets } from '../../extractors/sources/profile/residual/targets.ts';
 import type { LinearModel, Profile } from '../../schemas/profile.ts';
 import type { Example } from './example.ts';
-import { fitModel } from './fit.ts';
+import { fitResidual } from './fit.ts';
 import { passagesOf } from './passages.ts';
 import { namesOf, phrasesOf } from './phrases.ts';
 
@@ -29,7 +29,7 @@ function modelsOf(examples: readonly Example[]): Record<string, LinearModel> {
   return Object.fromEntries(
     targets.flatMap((target) => {
       const passages = described.flatMap(({ example, window, design }) => passagesOf(example, window, design, target));
-      return passages.length > 0 ? [[target.model, fitModel(passages, target, features)]] : [];
+      return passages.length > 0 ? [[target.model, fitResidual(passages, target, features)]] : [];
     }),
   );
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { calibrate, fitModel, type Sample } from '../../evaluation/calibration/fit.ts';
+import { calibrate, fitNonNegative, type Sample } from '../../evaluation/calibration/fit.ts';
 import { calibrationReport } from '../../evaluation/calibration/report.ts';
 import { calibrationTable, identityTable, probability } from '../../extractors/confidence.ts';
 import { inventedGold } from './invented.ts';
@@ -9,14 +9,14 @@ const observed = (raw: number, target: number) => ({ features: { raw, constant: 
 
 describe('fitting a model', () => {
   it('reproduces the observed shares and ignores a constant feature', () => {
-    const model = fitModel([observed(2, 0.6), observed(0, 0.2)], 1);
+    const model = fitNonNegative([observed(2, 0.6), observed(0, 0.2)], 1);
     expect(probability(model, { raw: 2 })).toBeCloseTo(0.6, 1);
     expect(probability(model, { raw: 0 })).toBeCloseTo(0.2, 1);
     expect(Object.keys(model.weights)).toEqual(['raw']);
   });
 
   it('drops a feature that would count against the fact', () => {
-    expect(fitModel([observed(2, 0.2), observed(0, 0.8)], 1).weights).toEqual({});
+    expect(fitNonNegative([observed(2, 0.2), observed(0, 0.8)], 1).weights).toEqual({});
   });
 });
 

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { spanLoss, valueLoss } from '../../../evaluation/learning/losses.ts';
-import { minimize } from '../../../evaluation/learning/minimize.ts';
+import { minimize } from '../../../evaluation/minimize.ts';
 import { marginalsOf } from '../../../extractors/sources/profile/models/chain.ts';
 import { addGradient, type Design, residualOf } from '../../../extractors/sources/profile/residual/design.ts';
 

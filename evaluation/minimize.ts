@@ -9,14 +9,23 @@ interface Correction {
   readonly curvature: number;
 }
 
-const maxIterations = 60;
+export interface Precision {
+  readonly maxIterations: number;
+  /** Relative improvement below which the search stops. */
+  readonly tolerance: number;
+}
+
+const fullPrecision: Precision = { maxIterations: 1000, tolerance: 0 };
+
 const memory = 5;
-/** Relative improvement below which the search stops. */
-const tolerance = 1e-3;
 const minStep = 1e-6;
 
 /** Starts at the origin. */
-export function minimize(objective: Objective, size: number): Float64Array {
+export function minimize(
+  objective: Objective,
+  size: number,
+  { maxIterations, tolerance } = fullPrecision,
+): Float64Array {
   let [point, gradient] = [new Float64Array(size), new Float64Array(size)];
   let value = objective(point, gradient);
   const history: Correction[] = [];
