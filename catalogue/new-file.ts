@@ -2,7 +2,8 @@
 import { open, readdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import pRetry from 'p-retry';
-import { errnoOf, storeFault } from '../pipeline/store/faults.ts';
+import { storeFault } from '../pipeline/store/faults.ts';
+import { isRunning } from '../pipeline/store/processes.ts';
 
 /**
  * `make` writes a temporary file in the same folder, which is then flushed and renamed to `file`. Temporary files of
@@ -50,15 +51,5 @@ export async function removeLeftovers(file: string): Promise<void> {
     if (!name.startsWith(path.basename(file))) continue;
     const [, pid] = leftOver.exec(name.slice(path.basename(file).length)) ?? [];
     if (pid !== undefined && !isRunning(Number(pid))) await rm(path.join(folder, name), { force: true });
-  }
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    // EPERM: it runs, under another user.
-    return errnoOf(error) === 'EPERM';
   }
 }

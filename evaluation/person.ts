@@ -1,11 +1,13 @@
-// Two printed names to whether they are one person's: initials, left-out names and one slip of a letter are forgiven.
+// Decides whether two names are one person's, allowing for initials, omitted names and one edit.
+
+import { withinOneEdit } from '../extractors/text/similarity.ts';
 import { tokens } from './wording.ts';
 
 /** How sure two names are one person's; only the order matters, the surest pair is made first. */
 const sure = { allNames: 1, someNames: 0.9, oneName: 0.6, not: 0 } as const;
 
-/** Shorter words are not forgiven a slip: it would make other names of them. */
-const slipFrom = 4;
+/** Letters. One edit would turn a shorter word into another name. */
+const minFuzzyLength = 4;
 
 /**
  * `Anna Holm` and `Anna M. Holm`, `A. Holm`, `Holm` → more than 0; other people → 0.
@@ -41,15 +43,5 @@ const standsAtAnEnd = (token: string | undefined, many: readonly string[]): bool
 
 function near(one: string, other: string): boolean {
   if (one === other) return true;
-  return one.length >= slipFrom && other.length >= slipFrom && oneSlipApart(one, other);
-}
-
-/** One letter put in, left out or changed. */
-function oneSlipApart(one: string, other: string): boolean {
-  const [short, long] = one.length <= other.length ? [one, other] : [other, one];
-  if (long.length - short.length > 1) return false;
-  let at = 0;
-  while (at < short.length && short[at] === long[at]) at += 1;
-  const rest = short.length === long.length ? short.slice(at + 1) : short.slice(at);
-  return rest === long.slice(at + 1);
+  return one.length >= minFuzzyLength && other.length >= minFuzzyLength && withinOneEdit(one, other);
 }

@@ -1,4 +1,6 @@
-// Two printed texts to the similarity of their words, whatever their case, accents and punctuation.
+// Compares the words of two texts, ignoring case, diacritics and punctuation.
+import { normaliseText } from '../extractors/text/normalisation.ts';
+import { diceCoefficient, overlapCoefficient } from '../extractors/text/similarity.ts';
 
 /** Share of like words from which two texts are the same fact; measured on the labelled documents by the scorer's authors. */
 export const minSimilarity = {
@@ -12,47 +14,19 @@ export const minSimilarity = {
   found: 0.8,
 } as const;
 
-function fold(text: string): string {
-  return text
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .replace(/[øö]/g, 'o')
-    .replace(/æ/g, 'ae')
-    .replace(/ß/g, 'ss')
-    .replace(/\u00ad/g, '');
-}
-
 /** The words and numbers of a text, folded to plain lower-case letters. */
 export function tokens(text: string | null): string[] {
-  return fold(text ?? '').match(/[\p{L}\p{N}]+/gu) ?? [];
+  return normaliseText(text ?? '').match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 
 /** 0..1: the F1 of two bags of words; two empty texts are alike. */
 export function tokenF1(one: string | null, other: string | null): number {
-  const left = tokens(one);
-  const right = tokens(other);
-  if (left.length === 0 || right.length === 0) return left.length === right.length ? 1 : 0;
-  return (2 * shared(left, right)) / (left.length + right.length);
+  return diceCoefficient(tokens(one), tokens(other));
 }
 
 /** 0..1: the share of the shorter text's words that are in the other. */
 export function containment(one: string, other: string): number {
-  const [left, right] = [tokens(one), tokens(other)];
-  return shared(left, right) / Math.max(1, Math.min(left.length, right.length));
-}
-
-function shared(left: readonly string[], right: readonly string[]): number {
-  const bag = new Map<string, number>();
-  for (const token of left) bag.set(token, (bag.get(token) ?? 0) + 1);
-  let hits = 0;
-  for (const token of right) {
-    const spare = bag.get(token) ?? 0;
-    if (spare === 0) continue;
-    bag.set(token, spare - 1);
-    hits += 1;
-  }
-  return hits;
+  return overlapCoefficient(tokens(one), tokens(other));
 }
 
 /** The same words in the same order. */

@@ -9,7 +9,7 @@ export function portFrom(text: string): number {
   throw new InvalidArgumentError(`It must be a whole number from 0 to ${maxPort}.`);
 }
 
-/** Stopping a server is normal, so the exit code is 0. A second signal kills the process. */
+/** Stopping a server or worker is normal, so the exit code is 0. A second signal kills the process. */
 export function untilStopped(): Promise<void> {
   return new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());

@@ -1,4 +1,6 @@
 // Resolves a reference such as "It goes to the finance committee on 6 December" to an item of that meeting.
+
+import { jaccardIndex } from '../../extractors/text/similarity.ts';
 import { stemOf } from '../search/stems.ts';
 import { numberKey } from './cases.ts';
 import { nameWords } from './names.ts';
@@ -77,7 +79,7 @@ function itemIn({ items }: MeetingOnDay, { of, itemNumber }: Mention): Found {
   if (only !== undefined && sameCase.length === 1) return { item: only.id, reason: 'same body, date and case number' };
   const alike = items
     .filter(({ caseNumber }) => number === null || caseNumber === null || numberKey(caseNumber) === number)
-    .map((item) => ({ item, similarity: titleSimilarity(item.title, of.title) }))
+    .map((item) => ({ item, similarity: titleJaccard(item.title, of.title) }))
     .sort((one, other) => other.similarity - one.similarity);
   const [best, next] = alike;
   if (
@@ -94,8 +96,6 @@ function itemIn({ items }: MeetingOnDay, { of, itemNumber }: Mention): Found {
 }
 
 /** Jaccard similarity of the words of two titles. */
-export function titleSimilarity(one: string, other: string): number {
-  const [words, others] = [new Set(nameWords(one)), new Set(nameWords(other))];
-  const shared = words.intersection(others).size;
-  return shared === 0 ? 0 : shared / words.union(others).size;
+export function titleJaccard(one: string, other: string): number {
+  return jaccardIndex(new Set(nameWords(one)), new Set(nameWords(other)));
 }

@@ -1,4 +1,5 @@
 // Normalises names to keys that match across spellings.
+import { withoutDiacritics } from '../../extractors/text/normalisation.ts';
 
 /** Conventional ASCII transliterations. */
 const spelledOut: ReadonlyMap<string, string> = new Map([
@@ -26,12 +27,7 @@ const longestName = 200;
 export function nameWords(name: string): string[] {
   const lower = name.slice(0, longestName).normalize('NFC').toLowerCase();
   const spelled = Array.from(lower, (letter) => spelledOut.get(letter) ?? letter).join('');
-  return (
-    spelled
-      .normalize('NFD')
-      .replaceAll(/\p{M}/gu, '')
-      .match(/[\p{L}\p{N}]+/gu) ?? []
-  );
+  return withoutDiacritics(spelled).match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 
 /** A slug for ids: `Klithede Kommune` → `klithede-kommune`. */

@@ -1,6 +1,6 @@
 // Decides which documents of one body and day are versions of each other, and which are parts of one meeting.
 import { extraWords, isMisspelled } from './bodies/name-similarity.ts';
-import { titleSimilarity } from './item-references.ts';
+import { titleJaccard } from './item-references.ts';
 import { nameWords, slug } from './names.ts';
 import { rules } from './rules.ts';
 
@@ -55,7 +55,7 @@ function supersedes(preferred: Version, other: Version, isIdentified: boolean): 
   if (shared >= rules.sameText * Math.max(1, other.shingles.size, preferred.shingles.size)) return 'same text';
   if (!isIdentified || (!other.isAgenda && headersDiffer(preferred, other))) return null;
   const matched = other.headings.filter(({ title }) =>
-    preferred.headings.some((heading) => titleSimilarity(title, heading.title) >= rules.sameTitle),
+    preferred.headings.some((heading) => titleJaccard(title, heading.title) >= rules.sameTitle),
   ).length;
   if (other.isAgenda && matched >= rules.sameItems * other.headings.length) return 'agenda of the meeting';
   if (shared >= rules.containedText * Math.max(1, other.shingles.size) && matched > 0)

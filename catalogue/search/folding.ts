@@ -1,6 +1,7 @@
 // Tokenises text and folds case and diacritics by language.
 
 import type { LanguageSettings } from '../../extractors/languages/settings.ts';
+import { withoutDiacritics } from '../../extractors/text/normalisation.ts';
 import { settingsByRank } from '../../languages/compiled/settings.ts';
 import { memoised } from '../memoised.ts';
 
@@ -39,7 +40,7 @@ export function foldWord(word: string, language: string): string {
   const { letters, digraphs } = byLanguage[language] ?? plain;
   const lower = word.slice(0, longestWord).normalize('NFC').toLowerCase();
   const replaced = Array.from(lower, (letter) => letters[letter] ?? everywhere[letter] ?? letter).join('');
-  const bare = replaced.normalize('NFD').replaceAll(/\p{M}/gu, '');
+  const bare = withoutDiacritics(replaced);
   return bare.replaceAll(/aa|ae|oe|ue/g, (pair) => digraphs[pair] ?? pair);
 }
 

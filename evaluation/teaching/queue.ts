@@ -1,5 +1,5 @@
 // Ranks templates by what a review would gain, and picks the documents to review in each.
-import { similarity } from '../../extractors/sources/profile/template/fingerprint.ts';
+import { fingerprintSimilarity } from '../../extractors/sources/profile/template/fingerprint.ts';
 import { worthReviewing } from '../../extractors/sources/profile/template/review.ts';
 import { profileHash } from '../../pipeline/profiles/offer.ts';
 import { type Member, mostFrequent, reviewSample } from '../../pipeline/profiles/templates.ts';
@@ -59,7 +59,7 @@ function nextToReview(members: readonly Member[], reviewed: readonly Member[]): 
       ...member,
       covered: Math.max(
         member.covered,
-        ...reviewed.map(({ fingerprint }) => similarity(member.fingerprint, fingerprint)),
+        ...reviewed.map(({ fingerprint }) => fingerprintSimilarity(member.fingerprint, fingerprint)),
       ),
     }));
   return [...members.filter(({ status }) => status === 'corrected'), ...worthReviewing(candidates, listLength)].slice(

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { errnoOf, storeFault } from '../../pipeline/store/faults.ts';
 import { statUnlinked } from '../../pipeline/store/links.ts';
+import { isRunning } from '../../pipeline/store/processes.ts';
 import { openTextFile, type TextFile } from './text-file.ts';
 
 /** Stands in every folder that an export wrote: only such a folder is ever replaced. */
@@ -165,16 +166,6 @@ async function isAbandoned(folder: string, pid: number): Promise<boolean> {
   // In a container, every run gets the same process id.
   if (pid === process.pid) return !ownFolders.has(folder);
   return !isRunning(pid) || (await ageOf(folder)) > leftOverAfter;
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    // EPERM: it runs, under another user.
-    return errnoOf(error) === 'EPERM';
-  }
 }
 
 async function ageOf(folder: string): Promise<number> {

@@ -2,6 +2,7 @@
 import type { Anchor } from '../../schemas/anchor.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout } from '../layout/model.ts';
+import { diceCoefficient } from '../text/similarity.ts';
 import { type Span, trimmed } from '../text/span.ts';
 import { findQuote, textKey, tokensOf, withPunctuation } from './quotes.ts';
 import { overlap, spansIn } from './spans.ts';
@@ -42,9 +43,7 @@ export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
     if (at >= 0) return { start: word.start + at, end: word.start + at + quote.length };
   }
   const [best] = firsts
-    .flatMap(({ start }) =>
-      lasts.map(({ end }) => ({ start, end, score: textSimilarity(text.slice(start, end), quote) })),
-    )
+    .flatMap(({ start }) => lasts.map(({ end }) => ({ start, end, score: bigramDice(text.slice(start, end), quote) })))
     .sort((a, b) => b.score - a.score);
   if (best && best.score >= minSimilarityInPlace) return { start: best.start, end: best.end };
   return alignedNear(layout, quote, [...firsts, ...lasts]);
@@ -95,11 +94,10 @@ function wordsOf(layout: Layout): Words {
 }
 
 /** The Dice coefficient of the letter pairs, 0..1. Case, spacing and punctuation are ignored. */
-export function textSimilarity(one: string, other: string): number {
+export function bigramDice(one: string, other: string): number {
   const [left = [], right = []] = [one, other].map((text) => {
     const letters = ` ${textKey(text).replaceAll(' ', '')} `;
     return Array.from({ length: letters.length - 1 }, (_, i) => letters.slice(i, i + 2));
   });
-  const unmatched = Map.groupBy(left, (pair) => pair);
-  return (2 * right.filter((pair) => unmatched.get(pair)?.pop()).length) / (left.length + right.length);
+  return diceCoefficient(left, right);
 }

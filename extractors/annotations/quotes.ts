@@ -1,5 +1,6 @@
 // Finds quoted text in a document despite differences in case, accents, punctuation and OCR errors.
 import type { Layout } from '../layout/model.ts';
+import { withoutDiacritics } from '../text/normalisation.ts';
 import type { Span } from '../text/span.ts';
 
 export interface Token extends Span {
@@ -24,7 +25,7 @@ export function tokenize(text: string): Token[] {
   return Array.from(text.matchAll(/[\p{L}\p{M}]{1,80}|\p{N}{1,40}/gu), ({ 0: word, index }) => ({
     start: index,
     end: index + word.length,
-    key: (/[^ -~]/u.test(word) ? word.normalize('NFKD').replace(/\p{M}/gu, '') : word).toLowerCase(),
+    key: withoutDiacritics(word, 'NFKD').toLowerCase(),
   }));
 }
 

@@ -7,7 +7,7 @@ export function overlap(a: Span, b: Span): number {
 }
 
 /** The Dice coefficient: 1 for equal spans, 0 for disjoint ones. */
-export function spanSimilarity(a: Span, b: Span): number {
+export function spanDice(a: Span, b: Span): number {
   return (2 * overlap(a, b)) / Math.max(1, a.end - a.start + b.end - b.start);
 }
 

@@ -1,7 +1,7 @@
 // Builds decisions from annotations. Their amounts and dissent are added in `details/`, once they are placed.
 import type { Decision } from '../../schemas/record.ts';
 import { type DecisionAnnotation, ruleOf } from '../annotations/annotation.ts';
-import { factSpan, spanSimilarity } from '../annotations/spans.ts';
+import { factSpan, spanDice } from '../annotations/spans.ts';
 import { numberIn } from '../facts/decisions/fields/numbers.ts';
 import { outcomeIn } from '../facts/decisions/fields/outcome.ts';
 import { partsIn } from '../facts/decisions/fields/parts.ts';
@@ -42,7 +42,7 @@ function decisionAt(annotation: DecisionAnnotation, known: Known<Decision> | und
   }
   const text = passages.map((span) => sliceOf(layout.text, span)).join(' ');
   const stated = outcomeIn(segmented, passages);
-  const isAlike = near && spanSimilarity(factSpan(near), annotation) >= sameOutcome;
+  const isAlike = near && spanDice(factSpan(near), annotation) >= sameOutcome;
   const outcome = annotation.outcome ?? stated?.outcome ?? (isAlike ? near.outcome : 'unknown');
   const parts = partsIn(segmented, passages);
   const number = numberIn(folded, annotation, lexicon);

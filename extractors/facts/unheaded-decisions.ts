@@ -10,9 +10,9 @@ import type { ItemSegment, Segmented } from '../segment/model.ts';
 import { sectionsOf } from '../segment/sections/sections.ts';
 import { sentencesIn } from '../text/sentences.ts';
 import type { Span } from '../text/span.ts';
+import { overlaps } from '../text/span.ts';
 import type { FactContext } from './context.ts';
 import { decisionsOf } from './decisions/decisions.ts';
-import { overlaps } from './decisions/phrase-matchers.ts';
 import type { MeetingHead } from './meeting/meeting.ts';
 
 /** Raw confidence of such an item: its extent is a guess. */

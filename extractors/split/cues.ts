@@ -7,8 +7,9 @@ import { numberMark } from '../segment/numbering/marks.ts';
 import { spacePartCount } from '../text/characters.ts';
 import { findDates, type PrintedDate } from '../text/dates.ts';
 import { fold } from '../text/folding.ts';
-import { overlaps, withOldDates } from '../text/old-dates.ts';
+import { withOldDates } from '../text/old-dates.ts';
 import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '../text/phrases/matcher.ts';
+import { overlaps } from '../text/span.ts';
 import { foldedText, type TextRow } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 

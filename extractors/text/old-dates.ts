@@ -4,6 +4,7 @@
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { romanValue } from '../layout/furniture.ts';
 import { fullYear, isoDate, type PrintedDate } from './dates.ts';
+import { overlaps } from './span.ts';
 
 interface Patterns {
   readonly days: ReadonlyMap<string, number>;
@@ -57,10 +58,6 @@ export function withOldDates(folded: string, dates: readonly PrintedDate[], lexi
     ),
   ].filter((date) => !complete.some((other) => overlaps(date, other)));
   return [...dates.filter((date) => !added.some((other) => overlaps(date, other))), ...added];
-}
-
-export function overlaps(a: PrintedDate, b: PrintedDate): boolean {
-  return a.start < b.end && b.start < a.end;
 }
 
 function dateAround(

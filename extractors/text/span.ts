@@ -10,6 +10,10 @@ export interface Span {
   readonly end: number;
 }
 
+export function overlaps(a: Span, b: Span): boolean {
+  return a.start < b.end && b.start < a.end;
+}
+
 /** More than any text has characters. */
 const mostCharacters = 2 ** 26;
 

@@ -4,7 +4,7 @@ import type { Issue } from '../../schemas/codes.ts';
 import type { Item } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
-import { similarity } from '../segment/document/agenda-entries.ts';
+import { titleOverlap } from '../segment/document/agenda-entries.ts';
 import { laterMeetings } from '../split/boundaries.ts';
 import { fold } from '../text/folding.ts';
 import { evidenceOf } from '../text/span.ts';
@@ -105,7 +105,7 @@ function contentsIssues(facts: MinutesFacts): Issue[] {
     const text = segmented.folded.slice(entry.start, entry.end);
     return (
       /\p{L}{3}/u.test(text) &&
-      !titles.some((title) => similarity(text.replaceAll(/\d/gu, ' '), title) >= t.contentsLikeness)
+      !titles.some((title) => titleOverlap(text.replaceAll(/\d/gu, ' '), title) >= t.contentsLikeness)
     );
   });
   return lost.map((entry) => {

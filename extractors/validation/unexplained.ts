@@ -4,13 +4,13 @@
 import type { Issue } from '../../schemas/codes.ts';
 import type { SectionRole } from '../../schemas/record.ts';
 import { hasDecisionLabel } from '../confidence/features.ts';
-import { decisionMatchers, matchesExcept, overlaps } from '../facts/decisions/phrase-matchers.ts';
+import { decisionMatchers, matchesExcept } from '../facts/decisions/phrase-matchers.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { hasPhrase, phraseMatcher } from '../text/phrases/matcher.ts';
 import { wordKeys } from '../text/phrases/word-keys.ts';
 import { sentencesIn } from '../text/sentences.ts';
-import { evidenceOf, type Span } from '../text/span.ts';
+import { evidenceOf, overlaps, type Span } from '../text/span.ts';
 import { issueOf } from './issues.ts';
 import { validationThresholds as t } from './thresholds.ts';
 

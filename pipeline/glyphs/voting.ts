@@ -3,6 +3,7 @@
 //     layer  Udski�ning   drø�et   e�erretning
 //     OCR    Udskiftning  draftet  efterretning      →  ft
 import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
+import { withoutDiacritics } from '../../extractors/text/normalisation.ts';
 import type { Word } from '../../schemas/pages.ts';
 import { ligatures } from '../pdf/text/ligatures.ts';
 import { type Occurrence, replaced } from './occurrences.ts';
@@ -53,7 +54,9 @@ function voteOf(sample: Occurrence, { byWord, readings }: Evidence, known: Reado
     replaced(sample.word, all, ({ glyph }) => (glyph === sample.glyph ? text : known.get(glyph)));
   const candidates = new Set([...expectedTexts(sample), ...literalReadings(sample, filled('\n'), reading)]);
   const own = ownText(sample);
-  const distanceOf = (text: string): number => LevenshteinDistance(plain(filled(text)), plain(reading));
+  // The language data reads a foreign `ī` as `i`.
+  const distanceOf = (text: string): number =>
+    LevenshteinDistance(withoutDiacritics(filled(text)), withoutDiacritics(reading));
   const [best, second] = [...candidates.add(own)]
     .map((text) => ({ text, distance: distanceOf(text) }))
     // A real letter stays unless a ligature fits better.
@@ -62,11 +65,6 @@ function voteOf(sample: Occurrence, { byWord, readings }: Evidence, known: Reado
     return null;
   const unknown = all.filter(({ glyph }) => glyph !== sample.glyph && !known.has(glyph)).length;
   return best.distance <= maxMisread * reading.length + 2 * unknown ? best.text : null;
-}
-
-/** Without diacritics: the language data reads a foreign `ī` as `i`. */
-function plain(text: string): string {
-  return text.normalize('NFD').replace(/\p{M}/gu, '');
 }
 
 /** For a glyph without any text, what OCR read in its place if the rest of the word agrees exactly. */

@@ -5,6 +5,7 @@ import { type FileHandle, mkdir, open, readdir, rm, stat } from 'node:fs/promise
 import os from 'node:os';
 import path from 'node:path';
 import { errnoOf, isReadOnly, storeFault } from './faults.ts';
+import { isRunning } from './processes.ts';
 import type { Body } from './store.ts';
 
 /** Not a name that `keys.ts` allows, so no object can ever lie in it. */
@@ -83,15 +84,5 @@ async function isLeftOver(file: string, name: string): Promise<boolean> {
   } catch (error) {
     if (errnoOf(error) === 'ENOENT') return false;
     throw error;
-  }
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    // EPERM: it runs, under another user.
-    return errnoOf(error) === 'EPERM';
   }
 }

@@ -13,6 +13,7 @@ import { addExamples } from '../examples.ts';
 import { limitOption } from '../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
 import { noSplitOption, storeOption } from '../options.ts';
+import { untilStopped } from '../server-options.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, oneLine, printable } from '../terminal.ts';
 
@@ -76,13 +77,6 @@ async function work(options: WorkOptions, command: Command): Promise<void> {
   // Should queue or store be away as well, nothing more can be put back: the jobs come back by themselves.
   setTimeout(() => process.exit(0), queueLimits.lastMilliseconds).unref();
   await Promise.all([workshop.close(), modelWork?.close()]);
-}
-
-/** The end of a worker is nothing unusual, so its exit code is 0; a second signal ends it as hard as ever. */
-function untilStopped(): Promise<void> {
-  return new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
-  });
 }
 
 /** With `--json` every word is a line for a program; in words, only what a person may want to act on. */

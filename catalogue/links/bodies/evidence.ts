@@ -1,5 +1,5 @@
 // Compares the members and templates of two meetings.
-import { similarity } from '../../../extractors/sources/profile/template/fingerprint.ts';
+import { fingerprintSimilarity } from '../../../extractors/sources/profile/template/fingerprint.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 
@@ -21,7 +21,7 @@ export function evidenceOf(one: Signature, other: Signature): Evidence {
   const sizes = [one.members().size, other.members().size];
   const [fewer, more] = [Math.min(...sizes), Math.max(...sizes, 1)];
   const shared = one.members().intersection(other.members()).size;
-  const template = similarity(one.template(), other.template());
+  const template = fingerprintSimilarity(one.template(), other.template());
   const otherMembers = fewer >= rules.sharedMembers && shared <= 1;
   return {
     sharesMembers: shared >= rules.sharedMembers && shared >= rules.sharedPart * fewer,

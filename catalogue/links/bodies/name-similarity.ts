@@ -1,5 +1,6 @@
 // Normalises and compares the names of organizations and bodies.
-import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
+
+import { withinOneEdit } from '../../../extractors/text/similarity.ts';
 import { memoised } from '../../memoised.ts';
 import { stemOf } from '../../search/stems.ts';
 import { wordList } from '../../word-lists.ts';
@@ -116,7 +117,7 @@ const isLabel = (word: string): boolean => word.length === 1 || /^\d|\d$/.test(w
 
 export function isMisspelled(one: string, other: string): boolean {
   if (Math.min(one.length, other.length) < rules.minFuzzyWord || isLabel(one) || isLabel(other)) return false;
-  return Math.abs(one.length - other.length) <= 1 && LevenshteinDistance(one, other) <= 1;
+  return withinOneEdit(one, other);
 }
 
 /** Also matches an inflection or a compound: "Elmpark", "Elmparken". */

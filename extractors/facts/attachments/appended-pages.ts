@@ -5,7 +5,7 @@
 import type { Attachment } from '../../../schemas/record.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import { type Block, firstLine } from '../../layout/model.ts';
-import { similarity } from '../../segment/document/agenda-entries.ts';
+import { titleOverlap } from '../../segment/document/agenda-entries.ts';
 import { isAppendixHeading, isAppendixLabel, opensAppendix } from '../../segment/document/appendices.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { fold } from '../../text/folding.ts';
@@ -52,7 +52,7 @@ export function appendicesOf(segmented: Segmented): Appendix[] {
 /** The listed attachment that an appendix prints: the one with its title, or the only one with its number. */
 export function attachmentFor({ number, title }: Appendix, attachments: readonly Attachment[]): Attachment | undefined {
   const named = attachments.filter(
-    ({ name }) => similarity(fold(name).replace(/\.\w{3,4}$/u, ''), title) >= t.sameName,
+    ({ name }) => titleOverlap(fold(name).replace(/\.\w{3,4}$/u, ''), title) >= t.sameName,
   );
   const numbered = attachments.filter((attachment) => number !== null && attachment.number === number);
   return (

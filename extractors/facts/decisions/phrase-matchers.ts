@@ -8,7 +8,7 @@ import {
   phraseMatcher,
 } from '../../text/phrases/matcher.ts';
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import { overlaps } from '../../text/span.ts';
 
 export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon) => ({
   outcomes: phraseMatcher(decisions.outcomes),
@@ -35,10 +35,6 @@ export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon
   assemblies: listMatcher(decisions.assemblies),
   recommending: phraseMatcher(decisions.outcomes.filter(([outcome]) => outcome === 'recommended')),
 }));
-
-export function overlaps(a: Span, b: Span): boolean {
-  return a.start < b.end && b.start < a.end;
-}
 
 /** The matches that no excluding phrase overlaps. */
 export function matchesExcept<T>(

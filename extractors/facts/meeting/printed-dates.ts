@@ -4,8 +4,8 @@
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { findDates, fullYear, isoDate, type PrintedDate } from '../../text/dates.ts';
-import { overlaps, withOldDates } from '../../text/old-dates.ts';
-import { type Span, spanKey } from '../../text/span.ts';
+import { withOldDates } from '../../text/old-dates.ts';
+import { overlaps, type Span, spanKey } from '../../text/span.ts';
 import { resolvedYear } from './century.ts';
 import { meetingMatchers } from './meeting-lexicon.ts';
 

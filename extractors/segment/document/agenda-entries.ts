@@ -9,6 +9,7 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
 import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { overlapCoefficient } from '../../text/similarity.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
@@ -104,7 +105,7 @@ export function recurs(folded: string, entry: Candidate, other: Candidate): bool
   if (entry.mark?.text !== other.mark?.text) return false;
   const [a, b] = [titleOf(folded, entry), titleOf(folded, other)];
   if (!entry.mark) return a.startsWith(b) || b.startsWith(a);
-  return similarity(a, b) >= t.sameTitle;
+  return titleOverlap(a, b) >= t.sameTitle;
 }
 
 function titleOf(folded: string, candidate: Candidate): string {
@@ -112,14 +113,10 @@ function titleOf(folded: string, candidate: Candidate): string {
 }
 
 /** Word overlap relative to the shorter title, because agendas abbreviate titles. */
-export function similarity(a: string, b: string): number {
-  const x = wordsOf(a);
-  const y = wordsOf(b);
-  if (x.size === 0 || y.size === 0) return 0;
-  const shared = [...x].filter((word) => y.has(word)).length;
-  return shared / Math.min(x.size, y.size);
+export function titleOverlap(a: string, b: string): number {
+  return overlapCoefficient(wordsOf(a), wordsOf(b));
 }
 
-function wordsOf(text: string): Set<string> {
-  return new Set(text.match(/[\p{L}\p{N}]{2,40}/gu) ?? []);
+function wordsOf(text: string): string[] {
+  return [...new Set(text.match(/[\p{L}\p{N}]{2,40}/gu))];
 }

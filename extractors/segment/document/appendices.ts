@@ -10,7 +10,7 @@ import { hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/mat
 import type { Span } from '../../text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import type { SourceText } from '../model.ts';
-import { similarity } from '../numbering/chain.ts';
+import { styleSimilarity } from '../numbering/chain.ts';
 import { withPeers } from '../numbering/numbering.ts';
 import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';
@@ -120,7 +120,7 @@ function numberingContinues(open: readonly Candidate[], at: number): boolean {
   const next = open.find((one) => one.at > at && one.mark);
   return (
     next !== undefined &&
-    open.some((one) => one.at < at && numberOf(one) === (numberOf(next) ?? 0) - 1 && similarity(one, next) === 0)
+    open.some((one) => one.at < at && numberOf(one) === (numberOf(next) ?? 0) - 1 && styleSimilarity(one, next) === 0)
   );
 }
 
@@ -145,7 +145,9 @@ function afterMeetingEnd(layout: Layout, folded: string, lexicon: Lexicon, { ope
   const numbers = open.filter(({ mark }) => mark?.value.length === 1);
   const last = numbers.findLast((one) => one.at <= end);
   const next = (numberOf(last) ?? 0) + 1;
-  const continues = numbers.some((one) => one.at > at && numberOf(one) === next && last && similarity(last, one) === 0);
+  const continues = numbers.some(
+    (one) => one.at > at && numberOf(one) === next && last && styleSimilarity(last, one) === 0,
+  );
   return next <= t.minHeadings || continues ? Infinity : at;
 }
 

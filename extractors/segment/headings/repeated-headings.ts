@@ -5,7 +5,7 @@
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import { isAppendixTitle } from '../document/appendices.ts';
-import { similarity } from '../numbering/chain.ts';
+import { styleSimilarity } from '../numbering/chain.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
 import type { Candidate } from './heading.ts';
@@ -56,7 +56,8 @@ export function listedAttachments(
     if (isEntry || (isPlain(candidate) && namesFile(folded, candidate))) {
       listed.add(candidate);
       last = candidate;
-    } else if (!heading || similarity(heading, candidate) === 0 || candidate.score > heading.score) heading = candidate;
+    } else if (!heading || styleSimilarity(heading, candidate) === 0 || candidate.score > heading.score)
+      heading = candidate;
   }
   return listed;
 }
@@ -68,7 +69,7 @@ function isPlain({ style }: Candidate): boolean {
 /** The next number, in the same style. */
 function follows(before: Candidate | undefined, candidate: Candidate): boolean {
   const next = (before?.mark?.value.at(-1) ?? Number.NaN) + 1;
-  return before !== undefined && candidate.mark?.value.at(-1) === next && similarity(before, candidate) === 0;
+  return before !== undefined && candidate.mark?.value.at(-1) === next && styleSimilarity(before, candidate) === 0;
 }
 
 /** Directly below an entry, unless it is the next item heading. */

@@ -98,7 +98,7 @@ export function stepScore(a: Candidate, b: Candidate, mayRestart: Restart): numb
   const depth = b.mark.value.length - a.mark.value.length;
   const weaker = depth < 0 && isStyled(a) && !isStyled(b);
   const outline = depth !== 0 && !weaker && depthStep(a.mark.value, b.mark.value) > 0;
-  const alike = outline ? Math.max(points.otherDepth, similarity(a, b)) : similarity(a, b);
+  const alike = outline ? Math.max(points.otherDepth, styleSimilarity(a, b)) : styleSimilarity(a, b);
   const style = alike + (a.mark.word === b.mark.word ? 0 : unlike.word);
   return alike < minSimilarity || style < minStyleSimilarity ? forbidden : succession(a, b, mayRestart) + alike;
 }
@@ -135,7 +135,7 @@ function depthStep(x: readonly number[], y: readonly number[]): number {
 }
 
 /** Similarity of format and style: 0 if identical, negative for each difference. */
-export function similarity(a: Candidate, b: Candidate): number {
+export function styleSimilarity(a: Candidate, b: Candidate): number {
   let score = 0;
   if (a.mark?.word !== b.mark?.word) score -= unlike.word;
   if (a.mark?.numeral !== b.mark?.numeral) score -= unlike.numeral;

@@ -2,7 +2,7 @@
 
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { bestChain, type Chain, type Restart, similarity } from './chain.ts';
+import { bestChain, type Chain, type Restart, styleSimilarity } from './chain.ts';
 
 export interface Numbering {
   readonly chain: Chain;
@@ -18,7 +18,7 @@ export function numbering(numbered: readonly Candidate[], plain: readonly Candid
   const headBetween = (a: Candidate, b: Candidate) =>
     plain.some((head) => head.at > a.at && head.at < b.at && head.score >= t.restartHead);
   const underHeads: Restart = (a, b) =>
-    similarity(a, b) > t.restartSimilarity && headBetween(a, b) ? t.restartCost : null;
+    styleSimilarity(a, b) > t.restartSimilarity && headBetween(a, b) ? t.restartCost : null;
   const weightOf = ({ members, score }: Chain) => weight(members, score, input);
   const continuous = bestChain(numbered, () => null, input.blockCount);
   const restarting = bestChain(numbered, underHeads, input.blockCount);

@@ -1,6 +1,6 @@
 // Finds the fact that each change means, and states the change as an annotation.
 import type { FactValues, Target as StoredTarget } from '../../../schemas/correction.ts';
-import { textSimilarity } from '../../annotations/anchor.ts';
+import { bigramDice } from '../../annotations/anchor.ts';
 import { type Annotation, reject, restated } from '../../annotations/annotation.ts';
 import { firstOffset, sharedLength } from '../../annotations/spans.ts';
 import type { Draft } from '../../assemble/draft.ts';
@@ -74,7 +74,7 @@ function bestMatch(candidates: readonly Target[], change: LocatedChange): Target
     const { evidence, values } = candidate;
     const similarity =
       seen.name && values.name
-        ? textSimilarity(seen.name, values.name)
+        ? bigramDice(seen.name, values.name)
         : (2 * sharedLength(evidence, change.passages)) / (lengthOf(evidence) + lengthOf(change.passages));
     return { candidate, similarity, differences: Object.keys(changedValues(values, seen)).length };
   });

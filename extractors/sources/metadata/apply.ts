@@ -4,6 +4,7 @@ import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';
 import type { Meeting } from '../../../schemas/record.ts';
 import type { Annotation } from '../../annotations/annotation.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
+import { withoutDiacritics } from '../../text/normalisation.ts';
 import { issueOf } from '../../validation/issues.ts';
 import { withSource } from '../contribution.ts';
 import { metadataIn, suppliedBy } from './state.ts';
@@ -55,6 +56,6 @@ function includesName(whole: string, part: string): boolean {
 }
 
 function wordsOf(name: string): string[] {
-  const plain = name.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '').replaceAll('æ', 'a').replaceAll('ø', 'o');
+  const plain = withoutDiacritics(name.toLowerCase()).replaceAll('æ', 'a').replaceAll('ø', 'o');
   return plain.replace(/(?<=[aou])[ae]/g, '').match(/[\p{L}\d]{1,80}/gu) ?? [];
 }

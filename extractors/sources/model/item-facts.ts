@@ -8,7 +8,7 @@ import {
   type VotePart,
 } from '../../annotations/annotation.ts';
 import { textKey, tokensOf, withPunctuation } from '../../annotations/quotes.ts';
-import { byStart, disjoint, factSpan, hull, overlap, spanSimilarity, spansIn } from '../../annotations/spans.ts';
+import { byStart, disjoint, factSpan, hull, overlap, spanDice, spansIn } from '../../annotations/spans.ts';
 import { countAt } from '../../assemble/vote-text.ts';
 import { parseVote } from '../../assemble/votes.ts';
 import type { MinutesFacts } from '../../facts/facts.ts';
@@ -30,9 +30,7 @@ export function decisionOf(
   if (found.length === 0 || found.length < text.length) return null;
   const passages = disjoint(found.map((span) => withPunctuation(layout.text, span))).sort(byStart);
   const span = hull(passages);
-  const ruled = items
-    .flatMap((item) => item.decisions)
-    .find((each) => spanSimilarity(factSpan(each), span) >= sameDecision);
+  const ruled = items.flatMap((item) => item.decisions).find((each) => spanDice(factSpan(each), span) >= sameDecision);
   if (ruled && textKey(ruled.text) === textKey(passages.map((each) => sliceOf(layout.text, each)).join(' ')))
     return { ...fromModel(factSpan(ruled), true), role: 'decision', outcome };
   return { ...fromModel(span, ruled !== undefined), role: 'decision', outcome, passages };

@@ -1,5 +1,5 @@
 // Measures how far a profile departs from the facts without it.
-import { factSpan, headingSpan, overlapIndex, spanSimilarity } from '../../annotations/spans.ts';
+import { factSpan, headingSpan, overlapIndex, spanDice } from '../../annotations/spans.ts';
 import type { MinutesFacts } from '../../facts/facts.ts';
 import type { Span } from '../../text/span.ts';
 
@@ -10,9 +10,7 @@ const sameFact = 0.75;
 export function disagreement(one: MinutesFacts, other: MinutesFacts): number {
   const [left, right] = [spansByRole(one), spansByRole(other)];
   const near = right.map((spans) => overlapIndex(spans));
-  const shared = left.flatMap((spans, i) =>
-    spans.filter((a) => near[i]?.(a).some((b) => spanSimilarity(a, b) >= sameFact)),
-  );
+  const shared = left.flatMap((spans, i) => spans.filter((a) => near[i]?.(a).some((b) => spanDice(a, b) >= sameFact)));
   const total = left.flat().length + right.flat().length;
   return total === 0 ? 0 : Math.max(0, 1 - (2 * shared.length) / total);
 }

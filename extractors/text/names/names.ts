@@ -41,7 +41,11 @@ export type ListPart =
 
 /** Given a span that holds a list of people, returns the people, in printed order. */
 export function namesIn(text: string, span: Span, lexicon: Lexicon): NameSpan[] {
-  return listParts(text, span, lexicon).flatMap((part) => (part.kind === 'person' ? [part.person] : []));
+  return peopleOf(listParts(text, span, lexicon));
+}
+
+export function peopleOf(parts: readonly ListPart[]): NameSpan[] {
+  return parts.flatMap((part) => (part.kind === 'person' ? [part.person] : []));
 }
 
 /** The lists of the document last asked about, by lexicon: several rules read the same lists. */

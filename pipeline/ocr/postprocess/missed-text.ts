@@ -4,7 +4,7 @@
 //   ╶──╴ Bo Lund was elected.
 
 import type { HocrLine, HocrWord, PixelBounds } from '../engine/hocr.ts';
-import type { Blob } from '../preprocess/blobs.ts';
+import { type Blob, boundsAround } from '../preprocess/blobs.ts';
 import { missedText as t } from '../thresholds.ts';
 
 /** Reads one part of the image as one line; positions are those of the image. */
@@ -88,15 +88,6 @@ function groupsOf(letters: readonly Blob[]): readonly (readonly Blob[])[] {
     else groups.push([letter]);
   }
   return groups;
-}
-
-function boundsAround(blobs: readonly Blob[]): PixelBounds {
-  return [
-    Math.min(...blobs.map(({ left }) => left)),
-    Math.min(...blobs.map(({ top }) => top)),
-    Math.max(...blobs.map(({ right }) => right)),
-    Math.max(...blobs.map(({ bottom }) => bottom)),
-  ];
 }
 
 /** The line that begins after a few letters, on their level. */

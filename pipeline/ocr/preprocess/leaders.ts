@@ -2,7 +2,7 @@
 
 import type { PixelBounds } from '../engine/hocr.ts';
 import { leaders as t } from '../thresholds.ts';
-import type { Blob } from './blobs.ts';
+import { type Blob, boundsAround } from './blobs.ts';
 import { type GreyImage, white } from './grey-image.ts';
 
 export interface Leader {
@@ -107,13 +107,4 @@ function leaderOf(row: readonly Blob[], letters: readonly Blob[], resolution: nu
 function isLetter({ left, top, right, bottom }: Blob, resolution: number): boolean {
   const [short, tall] = [t.letter.min * resolution, t.letter.max * resolution];
   return bottom - top >= short && bottom - top <= tall && right - left <= tall;
-}
-
-function boundsAround(blobs: readonly Blob[]): PixelBounds {
-  return [
-    Math.min(...blobs.map(({ left }) => left)),
-    Math.min(...blobs.map(({ top }) => top)),
-    Math.max(...blobs.map(({ right }) => right)),
-    Math.max(...blobs.map(({ bottom }) => bottom)),
-  ];
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fingerprintOf, similarity } from '../../../extractors/sources/profile/template/fingerprint.ts';
+import { fingerprintOf, fingerprintSimilarity } from '../../../extractors/sources/profile/template/fingerprint.ts';
 import { startGrouping } from '../../../extractors/sources/profile/template/grouping.ts';
 import { worthReviewing } from '../../../extractors/sources/profile/template/review.ts';
 import { selectProfile } from '../../../extractors/sources/profile/template/selection.ts';
@@ -39,7 +39,7 @@ describe('a fingerprint', () => {
 
   it('separates organisations that share their wording but no names', () => {
     const boilerplate = words(0, 400, 'w');
-    expect(similarity(of(`${words(0, 30)} ${boilerplate}`), of(`${words(100, 30)} ${boilerplate}`))).toBe(0);
+    expect(fingerprintSimilarity(of(`${words(0, 30)} ${boilerplate}`), of(`${words(100, 30)} ${boilerplate}`))).toBe(0);
   });
 });
 

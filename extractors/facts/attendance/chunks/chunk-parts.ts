@@ -4,7 +4,7 @@
 
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import { withoutUnparsed } from '../../../text/names/name-gaps.ts';
-import type { ListPart, NameSpan } from '../../../text/names/names.ts';
+import { type ListPart, peopleOf } from '../../../text/names/names.ts';
 import { sliceOf } from '../../../text/span.ts';
 import { affiliatedIn } from '../lists/affiliations.ts';
 import { entriesIn } from '../lists/entries.ts';
@@ -32,10 +32,6 @@ export function partsOf({ text, lexicon, affiliated, inverted }: ListText, chunk
   return small && others.length <= peopleOf(parts).length * t.brokenWordShare
     ? parts.filter((part) => part.kind !== 'other')
     : parts;
-}
-
-export function peopleOf(parts: readonly ListPart[]): NameSpan[] {
-  return parts.flatMap((part) => (part.kind === 'person' ? [part.person] : []));
 }
 
 /** Whether the list continues: it ends with a comma or "and". */

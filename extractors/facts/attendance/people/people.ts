@@ -3,7 +3,7 @@ import type { AttendanceRole, AttendanceStatus } from '../../../../schemas/recor
 import type { Mention } from '../mentions.ts';
 import { rolePrecedence } from '../offices/roles.ts';
 import { attendanceConfidence } from '../thresholds.ts';
-import { fits, type NameKey, nameKey, similarity } from './person-match.ts';
+import { fits, type NameKey, nameKey, nameMatchRank } from './person-match.ts';
 
 export interface Person {
   /** The fullest printed form. */
@@ -77,7 +77,7 @@ export function findPerson(
   let best: number = fits.not;
   let found: Person | null = null;
   for (const person of people) {
-    const score = isOpen(person) ? similarity(person.key, key) : fits.not;
+    const score = isOpen(person) ? nameMatchRank(person.key, key) : fits.not;
     if (score === fits.not || score < best) continue;
     found = score > best ? person : null;
     best = score;

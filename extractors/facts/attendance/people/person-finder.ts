@@ -1,6 +1,7 @@
 // Resolves a printed name, possibly abbreviated, to an attendee.
 import type { Attendance } from '../../../../schemas/record.ts';
-import { bestFit, type NameKey, nameKey, plain } from './person-match.ts';
+import { normaliseName } from '../../../text/normalisation.ts';
+import { bestFit, type NameKey, nameKey } from './person-match.ts';
 
 /** Given attendance, returns a finder: a printed name to the id of the only person it fits, else null. */
 export function personFinder(attendance: readonly Attendance[]): (name: string) => string | null {
@@ -21,14 +22,14 @@ export function personFinder(attendance: readonly Attendance[]): (name: string) 
 function find(keys: readonly NameKey[], name: string, titles: ReadonlySet<string>): number | null {
   const direct = bestFit(keys, nameKey(name));
   if (direct !== null) return direct;
-  const bare = name.split(/\s+/u).filter((word) => !titles.has(plain(word.replace(/[.,]$/u, ''))));
+  const bare = name.split(/\s+/u).filter((word) => !titles.has(normaliseName(word.replace(/[.,]$/u, ''))));
   return bare.length > 0 && bare.join(' ') !== name ? bestFit(keys, nameKey(bare.join(' '))) : null;
 }
 
 /** Words of a person's entry that are not part of the name: "Trustee", "Chairman". */
 function titleWords({ name, verbatim, title }: Attendance): string[] {
-  const names = new Set(plain(name).split(/[\s.]+/u));
-  return plain(`${verbatim} ${title ?? ''}`)
+  const names = new Set(normaliseName(name).split(/[\s.]+/u));
+  return normaliseName(`${verbatim} ${title ?? ''}`)
     .split(/[^\p{L}]/u)
     .filter((word) => word.length > 1 && !names.has(word));
 }

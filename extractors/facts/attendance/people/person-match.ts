@@ -1,7 +1,9 @@
 // Scores whether two names refer to one person, by full name, partial name, surname, first name or initials.
 //
 //   Anna Q. Dahl · Anna Dahl · A Q Dahl · Dahl · Anna · AQD
-import { nameParticles, nameSuffixes, plainLetters } from '../../../languages/international.ts';
+import { nameParticles, nameSuffixes } from '../../../languages/international.ts';
+import { normaliseName } from '../../../text/normalisation.ts';
+import { withinOneEdit } from '../../../text/similarity.ts';
 import { attendanceThresholds as t } from '../thresholds.ts';
 
 /** Similarity ranks; only the order matters. */
@@ -20,27 +22,18 @@ export interface NameKey {
 /** The comparison key of a name without titles. */
 export function nameKey(name: string, initials: string | null = null): NameKey {
   const words = name.split(/[\s.,]+/u).filter((word) => word !== '');
-  const last = plain(words.at(-1) ?? '');
+  const last = normaliseName(words.at(-1) ?? '');
   const isSuffix = words.length > 1 && nameSuffixes.has(last);
   const suffix = isSuffix ? last.replace(/^([js])\p{L}{1,5}$/u, '$1') : null;
   const tokens = (isSuffix ? words.slice(0, -1) : words)
-    .filter((word) => /^\p{Lu}$/u.test(word) || !nameParticles.has(plain(word)))
-    .map(plain)
+    .filter((word) => /^\p{Lu}$/u.test(word) || !nameParticles.has(normaliseName(word)))
+    .map(normaliseName)
     .filter((token) => token !== '');
   return { tokens, suffix, initials: initials?.toLowerCase() ?? null, bare: /^\p{Lu}{2,4}$/u.test(name) };
 }
 
-/** Lowercases and removes diacritics, hyphens and apostrophes, which vary between spellings. */
-export function plain(text: string): string {
-  const bare = text
-    .normalize('NFKD')
-    .replace(/[\p{M}\u00AD\u200B'’‐‑-]/gu, '')
-    .toLowerCase();
-  return bare.replace(/[øæßđł]/gu, (letter) => plainLetters.get(letter) ?? letter);
-}
-
 /** The similarity rank of two names. */
-export function similarity(one: NameKey, other: NameKey): number {
+export function nameMatchRank(one: NameKey, other: NameKey): number {
   const rank = rankOf(one, other);
   if (rank === fits.not || (one.suffix && other.suffix && one.suffix !== other.suffix)) return fits.not;
   const sameSuffix = one.suffix === other.suffix && (one.suffix !== null || rank === fits.same);
@@ -98,17 +91,12 @@ function initialsFit(bare: NameKey, named: NameKey): number {
 /** Equal, or within edit distance 1 if long enough. */
 function alike(one: string, other: string): boolean {
   if (one === other) return true;
-  return one.length >= t.minFuzzyLength && other.length >= t.minFuzzyLength && oneEditApart(one, other);
-}
-
-/** One insertion, deletion or substitution after the first letter. */
-function oneEditApart(one: string, other: string): boolean {
-  const [short, long] = one.length <= other.length ? [one, other] : [other, one];
-  if (long.length - short.length > 1 || short[0] !== long[0]) return false;
-  let at = 0;
-  while (at < short.length && short[at] === long[at]) at += 1;
-  const rest = short.length === long.length ? short.slice(at + 1) : short.slice(at);
-  return rest === long.slice(at + 1);
+  return (
+    one.length >= t.minFuzzyLength &&
+    other.length >= t.minFuzzyLength &&
+    one[0] === other[0] &&
+    withinOneEdit(one, other)
+  );
 }
 
 /** The index of the unique best match; null if there is none or a tie. */
@@ -116,7 +104,7 @@ export function bestFit(keys: readonly NameKey[], name: NameKey): number | null 
   let best: number = fits.not;
   let found: number | null = null;
   keys.forEach((key, index) => {
-    const score = similarity(key, name);
+    const score = nameMatchRank(key, name);
     if (score === fits.not || score < best) return;
     found = score > best ? index : null;
     best = score;

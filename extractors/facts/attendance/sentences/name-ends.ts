@@ -5,7 +5,7 @@
 import { nameParticles } from '../../../languages/international.ts';
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import { withoutUnparsed } from '../../../text/names/name-gaps.ts';
-import { type ListPart, listParts, type NameSpan } from '../../../text/names/names.ts';
+import { type ListPart, listParts, type NameSpan, peopleOf } from '../../../text/names/names.ts';
 import type { Span } from '../../../text/span.ts';
 
 /** Given a span, returns the person named at its very end, or null. */
@@ -49,10 +49,6 @@ export function isInBracket(text: string, span: Span): boolean {
     Math.max(printed.lastIndexOf('('), printed.lastIndexOf('[')) >
     Math.max(printed.lastIndexOf(')'), printed.lastIndexOf(']'))
   );
-}
-
-function peopleOf(parts: readonly ListPart[]): NameSpan[] {
-  return parts.flatMap((part) => (part.kind === 'person' ? [part.person] : []));
 }
 
 /** The offset after the last lowercase word that is neither bracketed nor a name particle. */

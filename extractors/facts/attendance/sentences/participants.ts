@@ -12,7 +12,7 @@ import { referencedItems } from '../../item-references.ts';
 import { candidateBlocks } from '../chunks/candidate-blocks.ts';
 import type { Mention } from '../mentions.ts';
 import { roleInfoOf } from '../offices/roles.ts';
-import { fits, nameKey, similarity } from '../people/person-match.ts';
+import { fits, nameKey, nameMatchRank } from '../people/person-match.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../thresholds.ts';
 import { cueMatcher, findCues } from './cues.ts';
 import { isInBracket, peopleBeside } from './name-ends.ts';
@@ -57,7 +57,7 @@ export function participationOf(segmented: Segmented, known: readonly Mention[],
   const stated = found.filter(({ announced }) => !announced);
   const isListed = ({ name, span }: NameSpan): boolean =>
     span.start >= segmented.head.end &&
-    others.some(({ person }) => similarity(nameKey(person.name), nameKey(name)) >= fits.surname);
+    others.some(({ person }) => nameMatchRank(nameKey(person.name), nameKey(name)) >= fits.surname);
   const remarked = others.flatMap(({ person, listed, remarks }) =>
     listed === 'present' &&
     remarks.length > 0 &&

@@ -10,7 +10,8 @@ import { findPhrases, firstPhrase, hasPhrase, openingOf, type PhraseMatch } from
 import { wordKeys } from '../../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
-import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
+import { overlaps } from '../../../text/span.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { resultMatchers } from '../statements/rulings.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 

@@ -5,10 +5,11 @@
 import type { Segmented } from '../../../segment/model.ts';
 import { findPhrases, hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
+import { overlaps } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
 import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { noVote } from '../../votes/vote-facts.ts';
-import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { resultMatchers, rulingIn } from '../statements/rulings.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import type { Matter } from './matters.ts';

@@ -11,11 +11,12 @@ import {
   wholeIn,
 } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
+import { overlaps } from '../../../text/span.ts';
 import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { roundsOf } from '../../votes/rounds.ts';
 import { noVote, type VoteFacts } from '../../votes/vote-facts.ts';
 import { numberIn } from '../fields/numbers.ts';
-import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import { isMajorityLine } from '../statements/parse-statement.ts';
 import type { Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';

@@ -6,11 +6,11 @@
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { findPhrases, hasPhrase } from '../../../text/phrases/matcher.ts';
-import { type Span, trimmed } from '../../../text/span.ts';
+import { overlaps, type Span, trimmed } from '../../../text/span.ts';
 import { isTitle } from '../../votes/names.ts';
 import { optionsOf } from '../../votes/options.ts';
 import { voteMatchers } from '../../votes/phrase-matchers.ts';
-import { decisionMatchers, overlaps } from '../phrase-matchers.ts';
+import { decisionMatchers } from '../phrase-matchers.ts';
 import type { Passage, Statement } from '../statements/statements.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { endsWithColon, listBelow } from './lists.ts';

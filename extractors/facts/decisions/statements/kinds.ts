@@ -8,6 +8,7 @@ import { findPhrases, firstPhrase, hasPhrase, type PhraseMatcher, wholeIn } from
 import { PhraseIndex } from '../../../text/phrases/phrase-index.ts';
 import { wordKeys } from '../../../text/phrases/word-keys.ts';
 import type { Span } from '../../../text/span.ts';
+import { overlaps } from '../../../text/span.ts';
 import type { Tally } from '../../votes/ballots.ts';
 import { countsIn } from '../../votes/counts.ts';
 import { moverPairAt } from '../../votes/mover-pairs.ts';
@@ -15,7 +16,7 @@ import { moversIn } from '../../votes/movers.ts';
 import { namedMotion } from '../../votes/named-motions.ts';
 import { voteMatchers } from '../../votes/phrase-matchers.ts';
 import { isQuotedMotion } from '../passages/motions.ts';
-import { decisionMatchers, matchesExcept, overlaps } from '../phrase-matchers.ts';
+import { decisionMatchers, matchesExcept } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import { recommendsToAnother } from '../zones/own-recommendations.ts';
 import { isStamp, minutesMatcher } from './approval-notes.ts';

@@ -1,9 +1,9 @@
 // Defines the statement kinds and filters out discussion and fragments of tallies.
 import type { Lexicon } from '../../../languages/lexicon.ts';
 import type { Span } from '../../../text/span.ts';
+import { overlaps } from '../../../text/span.ts';
 import type { Tally } from '../../votes/ballots.ts';
 import type { VoteFacts } from '../../votes/vote-facts.ts';
-import { overlaps } from '../phrase-matchers.ts';
 import { decisionThresholds as t } from '../thresholds.ts';
 import type { Unit } from './units.ts';
 

@@ -1,14 +1,13 @@
 // Parses a span of item text into statements with their tallies.
 
 import type { Segmented } from '../../../segment/model.ts';
-import { type Span, spanKey } from '../../../text/span.ts';
+import { overlaps, type Span, spanKey } from '../../../text/span.ts';
 import type { FactContext } from '../../context.ts';
 import { type Tally, talliesIn } from '../../votes/ballots.ts';
 import { markedRollsIn } from '../../votes/marked-rolls.ts';
 import { rollCallsIn } from '../../votes/roll-calls.ts';
 import { voteTablesIn } from '../../votes/vote-tables.ts';
 import { withOpenClauses } from '../passages/capital-clauses.ts';
-import { overlaps } from '../phrase-matchers.ts';
 import { withCountedSentences } from './counted-sentences.ts';
 import { statementOf } from './parse-statement.ts';
 import { insideTally, type Statement, withoutDiscussion } from './statements.ts';

@@ -1,7 +1,7 @@
 // Finds attachments with a profile's models, among the rules' attachments, known names, file names and short lines.
 import type { AttachmentAnnotation } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
-import { disjoint, factSpan, overlapIndex, spanSimilarity } from '../../../annotations/spans.ts';
+import { disjoint, factSpan, overlapIndex, spanDice } from '../../../annotations/spans.ts';
 import { attachmentMatchers } from '../../../facts/attachments/attachment-lexicon.ts';
 import type { MinutesFacts } from '../../../facts/facts.ts';
 import type { Segmented } from '../../../segment/model.ts';
@@ -77,7 +77,7 @@ function attachmentCandidates(
 function withCandidates(known: Place[], added: readonly Place[]): Place[] {
   const near = overlapIndex(known);
   const fresh = added.filter((place) => {
-    const same = near(place).find((other) => spanSimilarity(other, place) >= sameCandidate);
+    const same = near(place).find((other) => spanDice(other, place) >= sameCandidate);
     same?.origins.push(...place.origins);
     return same === undefined;
   });

@@ -1,7 +1,7 @@
 // Finds decisions and their outcomes with a profile's models.
 import { outcome } from '../../../../schemas/decision.ts';
 import type { DecisionAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
-import { factSpan, overlapIndex, spanSimilarity } from '../../../annotations/spans.ts';
+import { factSpan, overlapIndex, spanDice } from '../../../annotations/spans.ts';
 import { maxLinkDistance, voteDistance } from '../../../assemble/placement.ts';
 import { attachmentMatchers } from '../../../facts/attachments/attachment-lexicon.ts';
 import { outcomeIn } from '../../../facts/decisions/fields/outcome.ts';
@@ -69,7 +69,7 @@ export function isNegated({ folded, lexicon }: Segmented, { start, end }: Span):
 function outcomeRow(facts: MinutesFacts, span: Span): Row {
   const { segmented } = facts;
   const { layout } = segmented;
-  const ruled = decisionsAt(facts, span).sort((a, b) => spanSimilarity(b, span) - spanSimilarity(a, span))[0]?.fact;
+  const ruled = decisionsAt(facts, span).sort((a, b) => spanDice(b, span) - spanDice(a, span))[0]?.fact;
   const stated = outcomeIn(segmented, [span]);
   const verdict = features(
     'bias',

@@ -69,7 +69,7 @@ function hashOf(text: string): number {
 }
 
 /** From 0 to 1, with three decimals: the mean cosine similarity of the two sets. */
-export function similarity(one: Fingerprint, other: Fingerprint): number {
+export function fingerprintSimilarity(one: Fingerprint, other: Fingerprint): number {
   const names = cosine(one.names, other.names, minNames);
   const mean = (names + cosine(one.wording, other.wording, minWording)) / 2;
   // The same wording with many names and hardly any in common is another organisation that uses the same software.

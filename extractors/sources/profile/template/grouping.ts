@@ -1,5 +1,5 @@
 // Groups fingerprints by template in one pass. Each is compared with a few exemplars, so the time grows linearly.
-import { type Fingerprint, hashRange, similarity } from './fingerprint.ts';
+import { type Fingerprint, fingerprintSimilarity, hashRange } from './fingerprint.ts';
 
 /** Stricter than profile selection, because groups are transitive: one false link would join two organisations. */
 const linkSimilarity = 0.12;
@@ -40,7 +40,10 @@ export function startGrouping(): Grouping {
       const hashes = [...fingerprint.names, ...fingerprint.wording.subarray(0, indexedWording)];
       const links = index
         .candidates(hashes)
-        .map((exemplar) => ({ exemplar, score: similarity(fingerprint, exemplars[exemplar] ?? fingerprint) }))
+        .map((exemplar) => ({
+          exemplar,
+          score: fingerprintSimilarity(fingerprint, exemplars[exemplar] ?? fingerprint),
+        }))
         .filter(({ score }) => score >= linkSimilarity)
         .sort((one, other) => other.score - one.score);
       const own = links.find(({ score }) => score >= coveredSimilarity)?.exemplar ?? exemplars.length;

@@ -1,5 +1,5 @@
 // Picks the documents of a template that would teach a profile most: typical, poorly extracted and unlike each other.
-import { type Fingerprint, similarity } from './fingerprint.ts';
+import { type Fingerprint, fingerprintSimilarity } from './fingerprint.ts';
 
 export interface ReviewCandidate {
   readonly fingerprint: Fingerprint;
@@ -28,7 +28,9 @@ export function worthReviewing<Candidate extends ReviewCandidate>(
 ): Candidate[] {
   const rows = candidates.map((candidate) => ({
     candidate,
-    reach: candidates.map((other) => Math.min(fullCoverage, similarity(candidate.fingerprint, other.fingerprint))),
+    reach: candidates.map((other) =>
+      Math.min(fullCoverage, fingerprintSimilarity(candidate.fingerprint, other.fingerprint)),
+    ),
   }));
   let covered = candidates.map((candidate) => candidate.covered);
   const picked: Candidate[] = [];

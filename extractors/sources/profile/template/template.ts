@@ -1,6 +1,6 @@
 // Builds the `template` of a profile from the fingerprints of its examples, and compares documents with it.
 import { hashDigits, type Template, templateLimits } from '../../../../schemas/template.ts';
-import { type Fingerprint, similarity } from './fingerprint.ts';
+import { type Fingerprint, fingerprintSimilarity } from './fingerprint.ts';
 
 /** Above what real minutes of different organisations reach; see docs/accuracy.md. */
 export const defaultMinSimilarity = 0.08;
@@ -32,7 +32,7 @@ export function templateSimilarity(fingerprint: Fingerprint, template: Template)
 }
 
 function nearest(fingerprint: Fingerprint, examples: readonly Fingerprint[]): number {
-  return Math.max(0, ...examples.map((example) => similarity(fingerprint, example)));
+  return Math.max(0, ...examples.map((example) => fingerprintSimilarity(fingerprint, example)));
 }
 
 function encode(hashes: Int32Array): string {

@@ -1,4 +1,6 @@
 // Describes a token by its letters and by how it is printed.
+
+import { withoutDiacritics } from '../../../text/normalisation.ts';
 import type { Token } from '../tokens.ts';
 
 const gramLength = 4;
@@ -6,7 +8,7 @@ const maxGrams = 13;
 
 /** Takes folded text. The parts of a word carry over to its inflections, its compounds and related languages. */
 export function wordFeatures(word: string): string[] {
-  const plain = word.normalize('NFD').replaceAll(/\p{M}/gu, '').replaceAll('ø', 'o').replaceAll('æ', 'a');
+  const plain = withoutDiacritics(word).replaceAll('ø', 'o').replaceAll('æ', 'a');
   const marked = `<${plain}>`;
   const grams = Array.from({ length: Math.min(maxGrams, marked.length - gramLength + 1) }, (_, i) =>
     marked.slice(i, i + gramLength),
