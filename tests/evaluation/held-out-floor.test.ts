@@ -18,14 +18,14 @@ const read = (pattern: string) =>
     .map((file) => ({ name: path.basename(file, '.txt'), markup: fs.readFileSync(file, 'utf8') }));
 const heldOut = read('fixtures/held-out/*.txt');
 
-async function score(extract: typeof extractPagesWithoutTagger) {
+async function score(extract: typeof extractPages | typeof extractPagesWithoutTagger) {
   const tallies: Tallies[] = [];
   for (const { name, markup } of heldOut)
     for (const variant of typesettings) {
       const { record } = await extract(inventedPages(markup, name, variant).document);
       tallies.push(compareRecord(goldFromMarkup(markup, name.slice(0, 2)), record).tallies);
     }
-  return overall(sum(tallies));
+  return overall(sum(tallies)) ?? 0;
 }
 
 it('keeps its F1 on held-out synthetic minutes, where the tagger beats the rules', async () => {
