@@ -1,49 +1,48 @@
-// One sign of a text → what it is: a blank, a letter, a digit. By its code, as it is asked thousands of times a page.
+// Classifies and counts characters through a lookup table, which is much faster than a regular expression.
 //
-// The answers are those of \s, \p{L}, \p{N}, \p{Ll} and \p{Lu} in a pattern; a pattern for a single sign takes far longer.
+// The classes are those of \s, \p{L}, \p{N}, \p{Ll} and \p{Lu}.
 
-const [blank, letter, digit, lower, upper, cased, capital, half] = [1, 2, 4, 8, 32, 64, 128, 256] as const;
+const [space, letter, digit, lower, upper, cased, capital, surrogate] = [1, 2, 4, 8, 32, 64, 128, 256] as const;
 
 const kinds = [
-  [blank, /\s/u],
+  [space, /\s/u],
   [letter, /\p{L}/u],
   [digit, /\p{N}/u],
   [lower, /\p{Ll}/u],
   [upper, /\p{Lu}/u],
-  /** Signs beyond the first plane are pairs of codes, of which neither alone is a letter. */
-  [half, /[\uD800-\uDFFF]/u],
+  [surrogate, /[\uD800-\uDFFF]/u],
 ] as const;
 
-/** What is known of each sign of the first plane: nothing yet (0), or its kinds and that it is known. */
+/** The flags of each UTF-16 code unit, or 0 until it is first seen. */
 const table = new Uint16Array(0x10000);
 const isKnown = 16;
 
-function learnt(code: number): number {
-  const sign = String.fromCharCode(code);
-  const own = kinds.reduce((all, [kind, pattern]) => (pattern.test(sign) ? all | kind : all), isKnown);
-  table[code] = own | caseOf(sign);
-  return own | caseOf(sign);
+function classify(code: number): number {
+  const character = String.fromCharCode(code);
+  const own = kinds.reduce((all, [kind, pattern]) => (pattern.test(character) ? all | kind : all), isKnown);
+  table[code] = own | caseOf(character);
+  return own | caseOf(character);
 }
 
-function caseOf(sign: string): number {
-  const large = sign.toUpperCase();
-  if (large === sign.toLowerCase()) return 0;
-  return large === sign ? cased | capital : cased;
+function caseOf(character: string): number {
+  const uppercase = character.toUpperCase();
+  if (uppercase === character.toLowerCase()) return 0;
+  return uppercase === character ? cased | capital : cased;
 }
 
 function isAt(text: string, at: number, kind: number): boolean {
   return at >= 0 && at < text.length && (kindsAt(text, at) & kind) !== 0;
 }
 
-/** All that the sign at an offset is; the offset must be one of the text. */
+/** The offset must be inside the text. */
 function kindsAt(text: string, at: number): number {
   const code = text.charCodeAt(at);
-  return table[code] || learnt(code);
+  return table[code] || classify(code);
 }
 
-/** Is there white space at an offset? False outside the text, as are the others. */
+/** Like the other tests, false outside the text. */
 export function isSpaceAt(text: string, at: number): boolean {
-  return isAt(text, at, blank);
+  return isAt(text, at, space);
 }
 
 export function isLowercaseAt(text: string, at: number): boolean {
@@ -55,24 +54,24 @@ export function isWordAt(text: string, at: number): boolean {
   return isAt(text, at, letter | digit);
 }
 
-/** True where a stretch of text has a letter or digit. */
+/** True if a stretch of text has a letter or digit. */
 export function hasWord(text: string, start = 0, end = text.length): boolean {
   for (let at = start; at < end; at++) if (isWordAt(text, at)) return true;
-  return hasPairs(text, start, end) && /[\p{L}\p{N}]/u.test(text.slice(start, end));
+  return hasSurrogates(text, start, end) && /[\p{L}\p{N}]/u.test(text.slice(start, end));
 }
 
-/** True where a text has so many capitals in a row. */
+/** True if a text has so many capitals in a row. */
 export function hasCapitals(text: string, count: number): boolean {
   let run = 0;
   for (let at = 0; at < text.length && run < count; at++) {
     const kinds = kindsAt(text, at);
-    if (kinds & half) return new RegExp(String.raw`\p{Lu}{${count}}`, 'u').test(text);
+    if (kinds & surrogate) return new RegExp(String.raw`\p{Lu}{${count}}`, 'u').test(text);
     run = kinds & upper ? run + 1 : 0;
   }
   return run >= count;
 }
 
-/** How many letters of a text are large or small, and how many of them large; alphabets without case have neither. */
+/** Counts the letters that have case, and the capitals among them. */
 export function casedLetters(text: string): { readonly letters: number; readonly capitals: number } {
   let [letters, capitals] = [0, 0];
   for (let at = 0; at < text.length; at++) {
@@ -82,47 +81,52 @@ export function casedLetters(text: string): { readonly letters: number; readonly
   return { letters, capitals };
 }
 
-/** In how many parts white space parts a text: those of `split(/\s+/u)`, empty ones at its ends among them. */
+/** The length of `split(/\s+/u)`. */
 export function partCount(text: string): number {
   let parts = 1;
-  let inBlank = false;
+  let inSpace = false;
   for (let at = 0; at < text.length; at++) {
-    const isBlank = isAt(text, at, blank);
-    if (isBlank && !inBlank) parts++;
-    inBlank = isBlank;
+    const isSpace = isAt(text, at, space);
+    if (isSpace && !inSpace) parts++;
+    inSpace = isSpace;
   }
   return parts;
 }
 
-/** The same for single blanks: the parts of `split(' ')`. */
+/** The length of `split(' ')`. */
 export function spacePartCount(text: string): number {
   let parts = 1;
   for (let at = text.indexOf(' '); at >= 0; at = text.indexOf(' ', at + 1)) parts++;
   return parts;
 }
 
-/** Runs of signs that are no white space, as spans; one longer than `longest` is cut into several. */
+/** The spans between white space, split at `longest` characters. */
 export function nonSpaceRuns(
   text: string,
   start: number,
   end: number,
   longest: number,
 ): { start: number; end: number }[] {
-  if (hasPairs(text, start, end)) return inkRunsOfPairs(text, start, end, longest);
+  if (hasSurrogates(text, start, end)) return nonSpaceRunsByPattern(text, start, end, longest);
   const runs: { start: number; end: number }[] = [];
   let from = -1;
   for (let at = start; at <= end; at++) {
-    const isInk = at < end && !isSpaceAt(text, at);
-    if (from >= 0 && (!isInk || at - from === longest)) {
+    const isInRun = at < end && !isSpaceAt(text, at);
+    if (from >= 0 && (!isInRun || at - from === longest)) {
       runs.push({ start: from, end: at });
       from = -1;
     }
-    if (isInk && from < 0) from = at;
+    if (isInRun && from < 0) from = at;
   }
   return runs;
 }
 
-function inkRunsOfPairs(text: string, start: number, end: number, longest: number): { start: number; end: number }[] {
+function nonSpaceRunsByPattern(
+  text: string,
+  start: number,
+  end: number,
+  longest: number,
+): { start: number; end: number }[] {
   const runs = text.slice(start, end).matchAll(new RegExp(String.raw`\S{1,${longest}}`, 'gu'));
   return Array.from(runs, ({ 0: run, index }) => ({ start: start + index, end: start + index + run.length }));
 }
@@ -133,7 +137,7 @@ export function wordCount(text: string, start = 0, end = text.length): number {
   let inside = false;
   for (let at = start; at < Math.min(end, text.length); at++) {
     const kinds = kindsAt(text, at);
-    if (kinds & half) return text.slice(start, end).match(/[\p{L}\p{N}]+/gu)?.length ?? 0;
+    if (kinds & surrogate) return text.slice(start, end).match(/[\p{L}\p{N}]+/gu)?.length ?? 0;
     const isWord = (kinds & (letter | digit)) !== 0;
     if (isWord && !inside) count++;
     inside = isWord;
@@ -146,13 +150,13 @@ export function letterCount(text: string): number {
   let count = 0;
   for (let at = 0; at < text.length; at++) {
     const kinds = kindsAt(text, at);
-    if (kinds & half) return text.match(/\p{L}/gu)?.length ?? 0;
+    if (kinds & surrogate) return text.match(/\p{L}/gu)?.length ?? 0;
     if (kinds & letter) count++;
   }
   return count;
 }
 
-/** How many signs of a stretch of text are no white space. */
+/** Counts the characters that are not white space. */
 export function nonSpaceCount(text: string, start = 0, end = text.length): number {
   let count = 0;
   for (let at = start; at < end; at++) if (!isSpaceAt(text, at)) count++;
@@ -161,7 +165,7 @@ export function nonSpaceCount(text: string, start = 0, end = text.length): numbe
 
 /** Runs of letters, in order, at most `most`; a run longer than `longest` is cut into several. */
 export function letterRuns(text: string, longest: number, most: number): string[] {
-  if (hasPairs(text)) return text.match(new RegExp(String.raw`\p{L}{1,${longest}}`, 'gu'))?.slice(0, most) ?? [];
+  if (hasSurrogates(text)) return text.match(new RegExp(String.raw`\p{L}{1,${longest}}`, 'gu'))?.slice(0, most) ?? [];
   const runs: string[] = [];
   let start = -1;
   for (let at = 0; at <= text.length && runs.length < most; at++) {
@@ -175,7 +179,7 @@ export function letterRuns(text: string, longest: number, most: number): string[
   return runs;
 }
 
-/** Runs of white space become one blank, those at the ends nothing. */
+/** Trims, and replaces each run of white space with one space. */
 export function collapseSpaces(text: string): string {
   const last = text.length - 1;
   for (let at = 0; at <= last; at++) {
@@ -186,8 +190,8 @@ export function collapseSpaces(text: string): string {
   return text;
 }
 
-/** Signs beyond the first plane are pairs of codes, of which neither alone is a letter. */
-function hasPairs(text: string, start = 0, end = text.length): boolean {
+/** The table cannot classify surrogate pairs, so texts with them take a regular expression. */
+function hasSurrogates(text: string, start = 0, end = text.length): boolean {
   for (let at = start; at < end; at++) {
     const code = text.charCodeAt(at);
     if (code >= 0xd800 && code <= 0xdfff) return true;

@@ -1,10 +1,10 @@
-// Printed dates in text → calendar days. Endings of ordinals and little words between day and month are any letters.
+// Finds dates in text. Any letters are accepted as ordinal endings and as short words between day and month.
 //
 //   Onsdag d. 27. august 2025   ·   12-10-2022   ·   April 28, 2011   ·   7th of May 2019   ·   d. 6. december
 import { fold, isLetterAt } from './folding.ts';
 import { type NumberWords, type SpelledNumber, spelledNumbers } from './number-words.ts';
 
-/** What a language knows of dates; month names come from Intl. */
+/** The date vocabulary of a language; month names come from Intl. */
 export interface Calendar {
   /** Folded month names and abbreviations → 1..12. */
   readonly months: ReadonlyMap<string, number>;
@@ -26,7 +26,7 @@ export interface PrintedDate {
   readonly end: number;
   readonly day: number;
   readonly month: number;
-  /** Null where no year is printed. */
+  /** Null if no year is printed. */
   readonly year: number | null;
   /** `YYYY-MM-DD`, null without a year. */
   readonly iso: string | null;
@@ -94,7 +94,7 @@ export function findDates(folded: string, calendar: Calendar): PrintedDate[] {
     .filter((date, i, all) => !all.some((other, k) => k < i && other.end > date.start));
 }
 
-/** Letters of the name of a month by which it is told quickly. */
+/** Letters of a month's name that the prefilter compares. */
 const openingLetters = 3;
 
 /** The letters at an offset as one number. */
@@ -104,15 +104,15 @@ function lettersAt(folded: string, at: number): number {
   return letters;
 }
 
-/** A letter of folded text, no digit: the name of a month may stand behind its day without a blank. */
-function isSmallLetterAt(folded: string, at: number): boolean {
+/** Excludes digits, because a month may follow its day without a space. */
+function isLowercaseLetterAt(folded: string, at: number): boolean {
   return isLetterAt(folded, at) && folded.charCodeAt(at) > 0x39;
 }
 
-/** False where no name of a month begins, as a word or behind a number. */
+/** False if no name of a month begins, as a word or after a number. */
 function mayNameMonth(folded: string, { openings }: Calendar): boolean {
   for (let at = 0; at < folded.length; at++) {
-    if (isSmallLetterAt(folded, at - 1) || !isSmallLetterAt(folded, at)) continue;
+    if (isLowercaseLetterAt(folded, at - 1) || !isLowercaseLetterAt(folded, at)) continue;
     if (openings.has(lettersAt(folded, at))) return true;
   }
   return false;
@@ -132,7 +132,7 @@ function wordedDates(folded: string, calendar: Calendar): PrintedDate[] {
   }).filter((date) => date !== null);
 }
 
-/** The longest stretch of little words between the parts of a date in words ("dias do mês de"). */
+/** The longest stretch of short words between the parts of a date in words ("dias do mês de"). */
 const spelledGap = /^(?:[\s,]{1,3}\p{L}{1,6}){0,4}[\s,]{1,3}$/u;
 
 /** Characters from a year to its day: "l'an deux mille vingt et un, le vendredi douze mars". */
@@ -226,7 +226,7 @@ function dated(
   return { start, end: start + match[0].trimEnd().length, day, month, year: year || null, iso, ambiguous };
 }
 
-/** `YYYY-MM-DD`, or null where the month has no such day. */
+/** `YYYY-MM-DD`, or null if the month has no such day. */
 export function isoDate(year: number, month: number, day: number): string | null {
   const date = new Date(Date.UTC(year, month - 1, day));
   if (date.getUTCMonth() !== month - 1) return null;

@@ -1,4 +1,4 @@
-// Text → the same text of the same length in one case and with plain quotes and dashes, for matching phrases.
+// Folds text for phrase matching: lowercase, with plain quotes and dashes, and of the same length.
 
 const plain = new Map([
   ['ſ', 's'],
@@ -23,12 +23,15 @@ const plain = new Map([
 /** Fills up a word that was shortened in folded text. It is white space that `fold` never leaves. */
 export const padding = '\u00A0';
 
-/** Given text, returns lower case of equal length: offsets into one are offsets into the other. */
+/** Given text, returns lowercase of equal length: offsets into one are offsets into the other. */
 export function fold(text: string): string {
   const lower = text.toLowerCase();
   const sameLength = lower.length === text.length ? lower : Array.from(text, lowerOne).join('');
-  const signs = sameLength.replace(/[ſ’‘´“”„«»–—‐‑\u00AD\u00A0\n\t]/gu, (sign) => plain.get(sign) ?? sign);
-  return signs.includes('(') ? withOpenEndings(signs) : signs;
+  const folded = sameLength.replace(
+    /[ſ’‘´“”„«»–—‐‑\u00AD\u00A0\n\t]/gu,
+    (character) => plain.get(character) ?? character,
+  );
+  return folded.includes('(') ? withOpenEndings(folded) : folded;
 }
 
 /** "onthouding(en)", "désigné(e)": an ending in brackets is part of the word, whatever the number meant. */
@@ -53,7 +56,7 @@ export function accentless(letter: string): string {
   return accents.get(letter) ?? letter;
 }
 
-/** Is there a Latin letter or digit at an offset of folded text? By code, as it is asked a million times a document. */
+/** True for a Latin letter or digit of folded text. Compares codes, because it runs a million times per document. */
 export function isLetterAt(folded: string, at: number): boolean {
   const code = folded.charCodeAt(at);
   if (code < 0xdf) return (code >= 0x61 && code <= 0x7a) || (code >= 0x30 && code <= 0x39);

@@ -1,4 +1,4 @@
-// A folded word → its skeleton: words that a recogniser takes for one another have the same.
+// Reduces a folded word to a skeleton that is shared by the words that OCR confuses.
 //
 //   forrnand, formand, f0rmancl → formaud        mødet, modet, mødct → modcf
 
@@ -10,7 +10,7 @@ const pairs = [
   [/ae/gu, 'æ'],
 ] as const;
 
-/** Letters, digits and signs that differ by a dot, a hook or a closed bow. */
+/** Characters that differ by a dot, a hook or a closed bowl. */
 const classes = [
   'il1|!íìîï',
   'oø0öóòôõ',
@@ -46,11 +46,11 @@ const digits = new Map([
   ['b', '8'],
 ]);
 
-/** A letter between two digits, before the sign that parts two numbers, or at the beginning of digits: `2o12`, `1o.30`, `l7`. */
+/** A letter between two digits, before the separator of two numbers, or at the beginning of digits: `2o12`, `1o.30`, `l7`. */
 const misreadDigit =
   /(?<=\d)[oil|sb](?=[oil|]?\d)|(?<=\d)[oil|](?=[.:/-]\d)|(?<![\p{L}\p{N}])[oil|](?=\d{1,3}(?![\p{L}\p{N}]))/gu;
 
-/** Given folded text of recognised words, returns it with digits that were read as letters, of equal length. */
+/** Restores digits that OCR read as letters. Offsets are preserved. */
 export function withDigits(folded: string): string {
   return folded.replace(misreadDigit, (letter) => digits.get(letter) ?? letter);
 }

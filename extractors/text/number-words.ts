@@ -1,4 +1,4 @@
-// Numbers in words → their values: "treinta y uno", "vingt-trois", "dois mil e vinte e cinco".
+// Parses numbers in words: "treinta y uno", "vingt-trois", "dois mil e vinte e cinco".
 import { withoutAccents } from './folding.ts';
 
 export interface SpelledNumber {
@@ -54,7 +54,7 @@ function opened(start: number, end: number, value: number): Run {
   return { start, end, thousands: value === 1000 ? 1000 : 0, sum: value === 1000 ? 0 : value, last: value };
 }
 
-/** Adds the next word to a number; false where it begins another. */
+/** Adds the next word to a number; false if it begins another. */
 function grow(run: Run, value: number, end: number): boolean {
   const next = grown(run, value);
   if (!next) return false;

@@ -1,4 +1,4 @@
-// A span of text → its sentences: a full stop ends one unless it belongs to an abbreviation, number, initial or date.
+// Splits text into sentences. A full stop ends one unless it belongs to an abbreviation, number, initial or date.
 
 import { hasWord, isLowercaseAt, isSpaceAt } from './characters.ts';
 import type { Calendar } from './dates.ts';
@@ -8,18 +8,18 @@ import { type Span, spanKey } from './span.ts';
 
 /** What a language adds to the splitting. */
 export interface SentenceWords {
-  /** In lower case, without their last full stop ("kr", "jf", "f.eks"). */
+  /** In lowercase, without their last full stop ("kr", "jf", "f.eks"). */
   readonly abbreviations: ReadonlySet<string>;
   /** A day's full stop before the name of its month ends nothing: "am 31. Januar". */
   readonly calendar: Pick<Calendar, 'months'>;
-  /** Words of money, without their full stop: behind an amount one may end a sentence, "for 900 kr. Forslaget …". */
+  /** Words of money, without their full stop: after an amount one may end a sentence, "for 900 kr. Forslaget …". */
   readonly currencies: ReadonlySet<string>;
 }
 
-/** Characters behind a full stop in which the name of a month is looked for. */
+/** Characters after a full stop in which the name of a month is looked for. */
 const monthReach = 14;
 
-/** Sentences of the text last asked about: several rules ask for those of the same span. */
+/** Caches the sentences of the last text, because several rules split the same span. */
 const latest = new WeakMap<SentenceWords, { readonly text: string; readonly spans: Map<number, readonly Span[]> }>();
 
 /** Splits a span of canonical text; line feeds and tabs (blocks, cells) always end a sentence. */
@@ -36,7 +36,7 @@ export function sentencesIn(text: string, span: Span, words: SentenceWords): rea
 }
 
 const [tab, lineFeed] = [9, 10];
-/** Signs that may end a sentence, and the first code behind all of them: most letters are told by that alone. */
+/** Characters that may end a sentence, and a code above them all, which rules out most letters at once. */
 const stops = '.!?';
 const afterStops = 0x40;
 
@@ -48,9 +48,9 @@ function split(text: string, span: Span, words: SentenceWords): Span[] {
     start = end;
   };
   for (let i = span.start; i < span.end; i++) {
-    const sign = text.charCodeAt(i);
-    if (sign >= afterStops) continue;
-    if (sign === lineFeed || sign === tab) close(i);
+    const code = text.charCodeAt(i);
+    if (code >= afterStops) continue;
+    if (code === lineFeed || code === tab) close(i);
     else if (stops.includes(text.charAt(i)) && endsSentence(text, i, span.end, words))
       close(closingEnd(text, i + 1, span.end));
   }
@@ -64,7 +64,7 @@ function tightened(text: string, start: number, end: number): Span {
   return { start, end };
 }
 
-/** Signs behind a full stop that belong to its sentence. */
+/** Characters after a full stop that belong to its sentence. */
 const closing = `"”’')].!?`;
 
 function closingEnd(text: string, from: number, end: number): number {
@@ -92,38 +92,38 @@ function isAbbreviation(word: string, { abbreviations }: SentenceWords): boolean
   return abbreviations.has(word) || abbreviations.has(word.slice(word.lastIndexOf('-') + 1));
 }
 
-/** "21.380 kr": a word of money behind a number. */
+/** "21.380 kr": a word of money after a number. */
 function isAmount(text: string, start: number, word: string, { currencies }: SentenceWords): boolean {
   return (
     currencies.has(word.toLowerCase()) && /\d[\d.,–-]{0,3}\s{0,2}$/u.test(text.slice(Math.max(0, start - 6), start))
   );
 }
 
-function isMonth(behind: string, { calendar }: SentenceWords): boolean {
-  const word = /^\s{1,3}(\p{L}{3,12})/u.exec(behind)?.[1];
+function isMonth(following: string, { calendar }: SentenceWords): boolean {
+  const word = /^\s{1,3}(\p{L}{3,12})/u.exec(following)?.[1];
   return word !== undefined && calendar.months.has(fold(word));
 }
 
 /**
- * Given the text between a full stop and `end`, returns where the next word begins, behind signs that close and open:
- * -1 where none is in reach, null where the full stop stands inside a word.
+ * Given the text between a full stop and `end`, returns where the next word begins, after characters that close and open:
+ * -1 where none is in reach, null if the full stop is inside a word.
  */
 function nextWord(text: string, from: number, end: number): number | null {
   let at = from;
-  while (at < end && at - from < mostSigns && closing.includes(text.charAt(at))) at++;
+  while (at < end && at - from < maxRunLength && closing.includes(text.charAt(at))) at++;
   if (at >= end) return -1;
   if (!isSpaceAt(text, at)) return null;
-  const blank = at;
-  while (at < end && at - blank < mostSigns && isSpaceAt(text, at)) at++;
+  const spaceStart = at;
+  while (at < end && at - spaceStart < maxRunLength && isSpaceAt(text, at)) at++;
   if (at < end && opening.includes(text.charAt(at))) at++;
   return at < end && !isSpaceAt(text, at) ? at : -1;
 }
 
-/** Of one kind behind a full stop. */
-const mostSigns = 3;
+/** Maximum characters of one kind after a full stop. */
+const maxRunLength = 3;
 const opening = `"“”„'(`;
 
-/** What stands before an offset up to a blank, bracket or quote; nothing where that is longer than any word. */
+/** The text before an offset, back to a space, bracket or quote; empty if it is longer than any word. */
 function wordBefore(text: string, at: number): string {
   let start = at;
   while (

@@ -1,4 +1,4 @@
-// A span of the canonical text → its words on the page: evidence.
+// Spans of the canonical text, and their evidence on the page.
 import type { Evidence } from '../../schemas/evidence.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { enclosing, type Layout, type Line } from '../layout/model.ts';
@@ -17,7 +17,7 @@ export function overlaps(a: Span, b: Span): boolean {
 /** More than any text has characters. */
 const mostCharacters = 2 ** 26;
 
-/** A span as a number, to find it in a map: a printed pair of numbers takes far longer to make. */
+/** A numeric map key, which is much faster to build than a string. */
 export function spanKey({ start, end }: Span): number {
   return start * mostCharacters + end;
 }
@@ -30,7 +30,7 @@ export function trimmed(text: string, span: Span): Span {
   return { start, end };
 }
 
-/** What a span says, on one line: line feeds, tabs and runs of blanks become one blank. */
+/** What a span says, on one line: line feeds, tabs and runs of spaces become one space. */
 export function sliceOf(text: string, span: Span): string {
   return collapseSpaces(text.slice(span.start, span.end));
 }

@@ -1,4 +1,4 @@
-// Times of day in words → `HH:MM`.
+// Finds times of day that are written in words.
 //
 //   siendo las dieciocho horas y treinta minutos   ·   à vingt heures quarante-cinq   ·   pelas nove horas e meia
 import { type NumberWords, type SpelledNumber, spelledNumbers } from './number-words.ts';
@@ -18,10 +18,10 @@ export function spelledTimes(folded: string, { hours, hourParts }: ClockWords, n
   return Array.from(folded.matchAll(word)).flatMap(({ 0: hourWord, index }) => {
     const hour = spelled.find(({ end, value }) => value <= 24 && /^\s{1,2}$/u.test(folded.slice(end, index)));
     if (!hour) return [];
-    const behind = index + hourWord.length;
-    const minute = minuteBehind(folded, behind, spelled, hourParts);
+    const following = index + hourWord.length;
+    const minute = minuteAfter(folded, following, spelled, hourParts);
     const value = `${two(hour.value % 24)}:${two(minute?.value ?? 0)}`;
-    return [{ start: hour.start, end: minute?.end ?? behind, value }];
+    return [{ start: hour.start, end: minute?.end ?? following, value }];
   });
 }
 
@@ -34,8 +34,8 @@ function digits(folded: string): SpelledNumber[] {
   }));
 }
 
-/** Minutes stand right behind the hour, or behind one little word: "y treinta", "et demie". */
-function minuteBehind(
+/** Minutes follow the hour directly or after one short word: "y treinta", "et demie". */
+function minuteAfter(
   folded: string,
   from: number,
   spelled: readonly SpelledNumber[],

@@ -1,4 +1,4 @@
-// Printed times of day → `HH:MM`.
+// Finds times of day and formats them as `HH:MM`.
 //
 //   kl. 16.00   ·   7:03 p.m.   ·   1711h   ·   10.02am   ·   19,05   ·   20h36
 

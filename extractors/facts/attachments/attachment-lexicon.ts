@@ -1,4 +1,4 @@
-// A language's words for attachments → compiled matchers, once a process.
+// Compiles the attachment vocabulary of a language into phrase matchers.
 import type { AttachmentWords } from '../../languages/attachment-words.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
@@ -26,7 +26,6 @@ export interface AttachmentMatchers {
   readonly pronouns: ReadonlySet<string>;
 }
 
-/** The compiled matchers of a lexicon. */
 export const attachmentMatchers = perLexicon(({ language }): AttachmentMatchers => {
   const words: AttachmentWords = language.attachments;
   const matcher = <T>(meaning: T, phrases: readonly string[]) => phraseMatcher<T>([[meaning, phrases]]);

@@ -1,4 +1,4 @@
-// A language's words for a case's way and an item's meta lines → compiled matchers, once a process.
+// Compiles the case handling vocabulary of a language into phrase matchers.
 import type { ItemClassification } from '../../../schemas/record.ts';
 import type { ActionLabel, HandlingWords, HistoryLabel } from '../../languages/handling-words.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
@@ -21,7 +21,6 @@ export interface HandlingMatchers {
   readonly numberLabels: PhraseMatcher<'case' | 'reference'>;
 }
 
-/** The compiled matchers of a lexicon. */
 export const handlingMatchers = perLexicon(({ language }): HandlingMatchers => {
   const words: HandlingWords = language.handling;
   const { items } = language;

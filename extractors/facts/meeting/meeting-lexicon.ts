@@ -1,4 +1,4 @@
-// A language's words for the head of minutes → compiled matchers, once a process.
+// Compiles the meeting header vocabulary of a language into phrase matchers.
 
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { HeadLabel, MeetingWords, NameRole } from '../../languages/meeting-words.ts';
@@ -41,7 +41,6 @@ export interface MeetingMatchers {
   readonly weekdays: ReadonlyMap<string, number>;
 }
 
-/** The compiled matchers of a lexicon. */
 export const meetingMatchers = perLexicon((lexicon): MeetingMatchers => {
   const words: MeetingWords = lexicon.language.meeting;
   const matcher = <T>(meaning: T, phrases: readonly string[]) => phraseMatcher<T>([[meaning, phrases]]);

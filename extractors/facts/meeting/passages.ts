@@ -7,7 +7,7 @@ import { meetingThresholds as t } from './thresholds.ts';
 
 export interface Passage {
   readonly span: Span;
-  /** Its folded text with the keys of its words: a dozen matchers are asked about it. */
+  /** Its folded text with the keys of its words: a dozen matchers search it. */
   readonly keys: WordKeys;
   readonly place: 'opening' | 'closing';
   /** In the head, or the very first sentence of the first item: speaks of the meeting itself. */

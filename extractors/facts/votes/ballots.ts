@@ -1,4 +1,4 @@
-// Text of a vote → votes with a name: roll calls, lists under "Ayes:", party lists, single voters in prose.
+// Reads named votes: roll calls, lists under "Ayes:", party lists and single voters in prose.
 //
 //   Crockett-yes; Oswald-yes        Ayes: Holm, Ek (2); Nays: (0)        For stemte: A, B og Ø (Ek, Holm)
 
@@ -13,7 +13,7 @@ import { trimmed } from '../../text/span.ts';
 import { countedAs, noCounts, type VoteCounts } from './counts.ts';
 import { type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
-import { bareName, behindAddress, isTitle, looksLikeName } from './names.ts';
+import { afterAddress, bareName, isTitle, looksLikeName } from './names.ts';
 import { type PartyList, partyListAt } from './party-lists.ts';
 import { voteMatchers } from './phrase-matchers.ts';
 
@@ -21,19 +21,19 @@ export interface NamedVote {
   /** The voter's name, or the letter of a whole party. */
   readonly name: Span;
   readonly party: string | null;
-  /** How many persons voted: one; a whole party, so nobody knows; or one if the name is a person's. */
+  /** How many people it counts as: one, an unknown number for a party, or one if the name is a person's. */
   readonly heads: 'one' | 'unknown' | 'one-if-known';
   readonly option: BallotOption;
 }
 
-/** A run of text that only tells how people voted. */
+/** A passage that only reports how people voted. */
 export interface Tally {
   readonly span: Span;
   readonly ballots: readonly NamedVote[];
   readonly counts: VoteCounts;
 }
 
-/** Given a span of text, returns the lists of voters in it, neighbouring ones joined to one tally. */
+/** The lists of voters in a span. Adjacent lists form one tally. */
 export function talliesIn(text: string, folded: string, span: Span, lexicon: Lexicon): Tally[] {
   const heads = listHeads(text, folded, span, lexicon);
   const lists = heads.map((head, i) => listUnder(text, head, heads[i + 1]?.start ?? span.end, lexicon));
@@ -51,7 +51,7 @@ export function talliesIn(text: string, folded: string, span: Span, lexicon: Lex
   return tallies.filter(isTally).map((tally) => withoutShortParties(tally, text));
 }
 
-/** Most characters between two lists of one vote. */
+/** Maximum characters between two lists of one vote. */
 const gap = 60;
 
 /** "Wu" beside "Holm" is a person's name; beside "H" and "V" it may be a party's, as capitals always may. */
@@ -111,12 +111,12 @@ type Voter = Omit<NamedVote, 'option'>;
 
 interface Entries {
   readonly votes: readonly Voter[];
-  /** "(12)" behind the list. */
+  /** "(12)" after the list. */
   readonly number: number | null;
   readonly end: number;
 }
 
-/** Reads names as long as they come: the first entry that is none ends the list. */
+/** Reads names up to the first entry that is not one. */
 function entriesOf(text: string, span: Span, lexicon: Lexicon): Entries {
   const parties = partyListAt(text, span, lexicon);
   if (parties && parties.parties.length > 1) return ofParties(text, parties);
@@ -215,7 +215,7 @@ function groupOf(text: string, part: Span, lexicon: Lexicon): Group | null {
 
 const groupLeads = perLexicon(({ language }: Lexicon) => listMatcher(language.votes.groupLeads));
 
-/** The part behind its group's name, and among parties without their articles. */
+/** The part after the group's name, without the article of a party. */
 function withoutGroup(text: string, part: Part, group: Group | null, lexicon: Lexicon): Part {
   if (!group) return part;
   const start = Math.max(part.start, group.end);
@@ -259,7 +259,7 @@ function single(text: string, span: Span, of: string | null, lexicon: Lexicon): 
     const heads = /\p{Ll}|\p{Lu}{2}/u.test(printed) ? 'one-if-known' : 'unknown';
     return [{ name: { start, end: start + printed.length }, party: printed, heads }];
   }
-  const named = behindAddress(text, span, lexicon);
+  const named = afterAddress(text, span, lexicon);
   if (!looksLikeName(text.slice(named.start, named.end).replace(/!$/u, ''))) return null;
   const name = bareName(text, named, lexicon);
   return name ? [{ name, party: of, heads: 'one' }] : [];

@@ -1,4 +1,4 @@
-// Text of a vote → the numbers of votes printed in it.
+// Reads the printed counts of a vote.
 //
 //   carried 6-0   ·   med 12 stemmer for og 3 imod   ·   Ayes 7, Noes 0   ·   4 out of 5 directors
 import type { Vote } from '../../../schemas/record.ts';
@@ -17,7 +17,7 @@ export type VoteCounts = Vote['counts'];
 
 export interface FoundCounts {
   readonly counts: VoteCounts;
-  /** The numbers stand for those who won and lost, as if the matter was carried: "with 38 votes against 12". */
+  /** The numbers are those of the winning and the losing side: "with 38 votes against 12". */
   readonly sided: boolean;
   readonly spans: readonly Span[];
 }
@@ -27,10 +27,10 @@ export const noCounts: VoteCounts = { yes: null, no: null, abstain: null, absent
 /** More votes than this are shares, years or amounts. */
 const mostVotes = 20_000;
 
-/** The sentence last asked about: several rules ask for the numbers of the same one. */
+/** Caches the last sentence, because several rules read its counts. */
 const latest = perLexicon((): { folded: string; found: FoundCounts | null } => ({ folded: '', found: null }));
 
-/** Given folded text of a vote and where it begins in the document, returns the printed numbers; null if there are none. */
+/** The counts in folded text that starts at the given document offset; null if there are none. */
 export function countsIn(folded: string, offset: number, lexicon: Lexicon, keys: WordKeys): FoundCounts | null {
   const kept = latest(lexicon);
   if (kept.folded !== folded) {
@@ -42,7 +42,7 @@ export function countsIn(folded: string, offset: number, lexicon: Lexicon, keys:
   return { ...found, spans: found.spans.map(({ start, end }) => ({ start: start + offset, end: end + offset })) };
 }
 
-/** "Venstre (6) stemte imod": the number of a party's members counts as if it stood before the words. */
+/** "Venstre (6) stemte imod": the number of a party's members is read as the count. */
 const countedParty = /(?<=\p{L}\s)\((\d{1,2})\)(?=\s\p{L})/gu;
 
 function numbersIn(printed: string, lexicon: Lexicon, keys: WordKeys): FoundCounts | null {
@@ -70,7 +70,7 @@ function numbersIn(printed: string, lexicon: Lexicon, keys: WordKeys): FoundCoun
 }
 
 interface CountEntry extends Span {
-  /** A colon or the like stands between word and number. */
+  /** A colon or similar separates the word from the number. */
   readonly signed: boolean;
   /** See `FoundCounts`. */
   readonly sided: boolean;
@@ -87,10 +87,10 @@ function spokenCounts(folded: string, lexicon: Lexicon, keys: WordKeys): CountEn
   return withoutOverlaps(entries);
 }
 
-/** Names in brackets behind a number or its word, or votes by party ("11 (9 Ap, 2 SV) mot 16"), where the sentence goes on. */
+/** Names in brackets after a number or its word, or votes by party ("11 (9 Ap, 2 SV) mot 16"), where the sentence goes on. */
 const namesBetween = /\s\((?:(?=\p{L})[^()\d]{1,300}|(?=\d{1,3}\s?\p{L}{1,5}[,)])[^()]{2,300})\)(?=\s\p{L})/gu;
 
-/** "2 (Ek, Holm) voted against", "got 2 votes (Ek, Holm) and fell": the numbers as if no names stood between. */
+/** "2 (Ek, Holm) voted against", "got 2 votes (Ek, Holm) and fell": reads the numbers, ignoring the names. */
 function pastNames(folded: string, lexicon: Lexicon): CountEntry[] {
   if (!folded.includes('(')) return [];
   const names = [...folded.matchAll(namesBetween)].map((match) => ({ at: match.index, length: match[0].length }));
@@ -104,12 +104,12 @@ function pastNames(folded: string, lexicon: Lexicon): CountEntry[] {
   }));
 }
 
-/** A bar is one only where numbers stand in its places: "votes pour 1" counts nothing, but is no "3 pour 100" either. */
+/** An excluding phrase applies only if its slots hold numbers: "votes pour 1" is not "3 pour 100". */
 function holdsNumbers({ slots }: PhraseMatch<true>, folded: string, lexicon: Lexicon): boolean {
   return Object.values(slots).every((place) => numberOf(folded.slice(place.start, place.end), lexicon)?.start === 0);
 }
 
-/** Of entries that overlap the one with more numbers stays, then the one that begins first: "12 voix pour 2 abstentions". */
+/** Of overlapping entries, keeps the one with more numbers, then the earlier: "12 voix pour 2 abstentions". */
 function withoutOverlaps(entries: readonly CountEntry[]): CountEntry[] {
   const kept: CountEntry[] = [];
   const ranked = entries.toSorted((a, b) => b.values.length - a.values.length || a.start - b.start);
@@ -184,7 +184,7 @@ const optionNumbers = perLexicon((lexicon: Lexicon) => {
   };
 });
 
-/** "15 yes - 2 no - 1 abstained": numbers before their option words, parted by dashes. */
+/** "15 yes - 2 no - 1 abstained": numbers before their option words, separated by dashes. */
 function countsBefore(folded: string, lexicon: Lexicon, words: WordKeys): CountEntry[] {
   const { meaning, searchBefore } = optionNumbers(lexicon);
   const found = searchBefore(folded, words).flatMap((match): CountEntry[] => {
@@ -197,8 +197,8 @@ function countsBefore(folded: string, lexicon: Lexicon, words: WordKeys): CountE
 }
 
 /**
- * "Ayes: 5. Noes: 0": an option word with its number, not "15 for - 2 against", where the dash parts them; without a sign,
- * and for the short words ("for", "no"), only in company.
+ * "Ayes: 5. Noes: 0": an option word with its number, not "15 for - 2 against", where the dash separates them; without punctuation,
+ * and for the short words ("for", "no"), only beside other counts.
  */
 function listedCounts(folded: string, lexicon: Lexicon, words: WordKeys): CountEntry[] {
   if (!/\d/u.test(folded)) return [];

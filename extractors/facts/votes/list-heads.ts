@@ -1,4 +1,4 @@
-// Text of a vote → the heads of lists of voters: "Ayes:", "For (52)", "Imod stemte:".
+// Finds the headings of lists of voters: "Ayes:", "For (52)", "Imod stemte:".
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import { keywordSearch } from '../../text/phrases/keyword-search.ts';
@@ -12,13 +12,13 @@ export interface ListHead extends Span {
   readonly number: number | null;
 }
 
-/** What may stand before a head, `before` and `ahead` below: a sign, blanks, a bullet, blanks, a number, blanks. */
+/** What may precede a heading (`before` and `ahead` below): punctuation, a bullet and a number, with spaces. */
 const beginning = { reach: 19, characters: '.:;,()\n\t' } as const;
 
 /** "84%", "62,5 %": a share of the votes, not their number. */
 const share = String.raw`\d{1,3}(?:[.,]\d{1,2})?\s?%`;
 
-/** A head stands where a line, sentence or list begins, and ends with a colon, a number in brackets or its line. */
+/** A heading starts a line, sentence or list, and ends with a colon, a number in brackets or the line. */
 const heads = perLexicon((lexicon: Lexicon) => {
   const { source, phrases, meaning } = optionsOf(lexicon);
   const leads = leadsOf(lexicon);
@@ -58,13 +58,13 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
   const named = pattern(printed, keys)
     .map((match) => {
       const { ahead, option: printedOption = '', opening: names } = match.groups ?? {};
-      const [, before = '', , , line, bracket, behindColon, plain, opening] = match;
+      const [, before = '', , , line, bracket, afterColon, plain, opening] = match;
       const opens = opening !== undefined || names !== undefined;
       const isBulleted = opening !== undefined && /[•●○◦▪■□‣*·–-]/u.test(before);
       if (opens && !isBulleted && !opensNames(text, span.start + match.index + match[0].length)) return null;
       if (names !== undefined && (ahead === undefined || !/^\s{0,9}$|\n/u.test(before))) return null;
       if (ahead !== undefined && !opens && !/:\s{0,2}$/u.test(match[0])) return null;
-      const number = ahead ?? line ?? bracket ?? behindColon ?? plain ?? opening;
+      const number = ahead ?? line ?? bracket ?? afterColon ?? plain ?? opening;
       const option = meaning(printedOption) ?? 'other';
       const start = span.start + match.index + (match[1]?.length ?? 0);
       return {
@@ -90,7 +90,7 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
   );
 }
 
-/** "Against: Ek", "NAY – Ek" or "against 16% …" behind another list; "for – as we heard –" is none. */
+/** "Against: Ek", "NAY – Ek" or "against 16% …" after another list; "for – as we heard –" is none. */
 function isPrintedAsHead(printed: string): boolean {
   if (printed.includes('%')) return true;
   return printed.endsWith(':') ? /^\p{Lu}/u.test(printed) : /^\p{Lu}{2}/u.test(printed);
@@ -101,7 +101,7 @@ function opensNames(text: string, at: number): boolean {
   return /^\(\s?\p{Lu}/u.test(text.slice(at, at + 3));
 }
 
-/** Folded text of a span with its line feeds and tabs, which folding turns into blanks. */
+/** Folded text of a span with its line feeds and tabs, which folding turns into spaces. */
 function lined(text: string, folded: string, span: Span): string {
   let out = '';
   let from = span.start;

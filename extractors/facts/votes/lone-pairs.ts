@@ -1,15 +1,15 @@
-// A line with nothing but two numbers → the votes for and against.
+// Reads a line of only two numbers as the votes for and against.
 //
 //   The permit is granted.
 //                                   12 : 0
 
-/** A blank stands on both sides of the sign, or the second number has one digit: "19:30" is a time. */
+/** The separator has a space on both sides, or the second number has one digit: "19:30" is a time. */
 const pair = /^\(?(\d{1,3})(?:\s{1,3}[:/]\s{1,3}(\d{1,3})|:(\d))\)?\.?$/u;
 
 /** "(4/0/1)": the last figure has one digit, unlike a year. */
 const triple = /^\(?(\d{1,3}) ?[:/] ?(\d{1,2}) ?[:/] ?(\d)\)?\.?$/u;
 
-/** Given the folded text of a whole line, returns the votes counted on it; null where it holds anything else. */
+/** The counts on a whole folded line; null if it contains anything else. */
 export function lonePairIn(folded: string): { yes: number; no: number; abstain?: number } | null {
   const three = triple.exec(folded.trim());
   if (three) return { yes: Number(three[1]), no: Number(three[2]), abstain: Number(three[3]) };

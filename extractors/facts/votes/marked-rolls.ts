@@ -14,7 +14,7 @@ import { countedAs, noCounts, type VoteCounts } from './counts.ts';
 import { optionsOf } from './options.ts';
 import { type Cell, type CellRow, cellRowsIn } from './table-cells.ts';
 
-/** Fewest members of such a table: a cross below two sides may be an answer on a form. */
+/** Minimum members of such a table: a cross below two sides may be an answer on a form. */
 const fewestMembers = 3;
 
 /** The last two are the ticks of Wingdings. */

@@ -1,4 +1,4 @@
-// A text → who moved and who seconded, where their names stand side by side before the result.
+// Reads the mover and seconder from a pair of names before the result.
 //
 //   The minutes were taken as read. Ann Ek/Bo Holm. Carried        (Ek – Holm) CARRIED
 import type { Lexicon } from '../../languages/lexicon.ts';
@@ -17,13 +17,13 @@ const word = String.raw`\p{Lu}(?:\.|[\p{L}\p{M}'’‐‑-]{0,20}\p{Ll}[\p{L}\p{
 const name = `${word}(?: ${word}){0,3}`;
 const pair = new RegExp(String.raw`[\s(]{0,3}(${name})\s?[/–]\s?(${name})`, 'uy');
 
-/** Characters up to the sign between the names: most sentences hold none there. */
+/** Characters searched for the separator of the names. Maximum sentences have none. */
 const longestName = 180;
 
-/** Most characters between the names and the result. */
+/** Maximum characters between the names and the result. */
 const gap = 6;
 
-/** Given a sentence, returns the pair of names with which it begins, if the word behind them tells how the vote went. */
+/** The pair of names that starts a sentence, if a result follows it. */
 export function moverPairAt(text: string, folded: string, sentence: Span, lexicon: Lexicon): MoverPair | null {
   if (!/[/–]/u.test(text.slice(sentence.start, Math.min(sentence.end, sentence.start + longestName)))) return null;
   pair.lastIndex = sentence.start;

@@ -1,4 +1,4 @@
-// A sentence → who moved and who seconded.
+// Finds the mover and the seconder in a sentence.
 //
 //   Motion by Ek, second by Holm to …      Ek moved … Holm seconded …      M/S Ek/Holm      Moved by Cr Ek
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
@@ -14,13 +14,13 @@ import { voteMatchers } from './phrase-matchers.ts';
 export interface Movers {
   readonly mover: Span | null;
   readonly seconder: Span | null;
-  /** Where the words of moving and seconding stand with their names. */
+  /** The spans of the moving and seconding phrases, with their names. */
   readonly spans: readonly Span[];
 }
 
 export const nobody: Movers = { mover: null, seconder: null, spans: [] };
 
-/** Given a sentence, returns its mover and seconder; a name that stands nowhere near the words is null. */
+/** The mover and seconder of a sentence; null for one without a name near its phrase. */
 export function moversIn(text: string, folded: string, sentence: Span, lexicon: Lexicon, keys: WordKeys): Movers {
   const matchers = voteMatchers(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
@@ -47,7 +47,7 @@ function aheadOfSecond(text: string, sentence: Span, { name, span }: Person, lex
   return mover && { name: mover, span: mover };
 }
 
-/** "Motion by Ek/Holm to …": a mover and a seconder, parted by a stroke. */
+/** "Motion by Ek/Holm to …": a mover and a seconder, separated by a slash. */
 function partedNames(text: string, { start, end }: Span, lexicon: Lexicon): Pick<Movers, 'mover' | 'seconder'> | null {
   const stroke = text.slice(start, end).indexOf('/');
   if (stroke < 0) return null;
@@ -71,14 +71,14 @@ function personAt(
   const inside = keys.folded;
   const { seconderAfter } = voteMatchers(lexicon);
   const seconding = findPhrases(seconderAfter, inside, keys).map(({ start }) => sentence.start + start);
-  const behind = longestFirst(findPhrases(after, inside, keys)).map((match) => {
+  const following = longestFirst(findPhrases(after, inside, keys)).map((match) => {
     const name = nameUntil(text, sentence.start + match.end, seconding, lexicon);
     return name && name.end <= sentence.end
       ? { name, span: { start: sentence.start + match.start, end: name.end } }
       : null;
   });
   const ahead = longestFirst(findPhrases(before, inside, keys)).map((match) => {
-    const called = calledBehind(text, inside, sentence, match, lexicon);
+    const called = calledAfter(text, inside, sentence, match, lexicon);
     if (called) return { name: called, span: { start: sentence.start + match.start, end: called.end } };
     const name =
       nameBefore(text, sentence.start + match.start, lexicon, sentence.start) ??
@@ -87,7 +87,7 @@ function personAt(
       ? { name, span: { start: name.start, end: sentence.start + match.end } }
       : null;
   });
-  return [...behind, ...ahead].find((person) => person !== null) ?? null;
+  return [...following, ...ahead].find((person) => person !== null) ?? null;
 }
 
 /** "Moved by Ann Ek Seconded by Bo Holm": a name ends where the words of seconding begin, in capitals or not, and before a label. */
@@ -109,7 +109,7 @@ function beforeLabel(text: string, name: Span | null, lexicon: Lexicon): Span | 
 }
 
 /** "Moved Ann Ek, seconded Bo Holm.", "Moved (Ek) and seconded (Holm)": the verb begins the clause, and the name that follows ends it. */
-function calledBehind(
+function calledAfter(
   text: string,
   inside: string,
   sentence: Span,
@@ -130,7 +130,7 @@ const clauseEnd = perLexicon(
     new RegExp(String.raw`(?:^|[,;:.”"»)–-]|\s(?:${language.general.and.join('|')}))[\s“"«(•-]{0,4}$`, 'u'),
 );
 
-/** "A motion was made to … by Trustee Ek, seconded by …", "… – B. EK SECONDED: …": the name behind "by" or a dash, right before the seconder. */
+/** "A motion was made to … by Trustee Ek, seconded by …", "… – B. EK SECONDED: …": the name after "by" or a dash, right before the seconder. */
 function agentBeforeSecond(text: string, inside: string, sentence: Span, lexicon: Lexicon): Person | null {
   const matchers = voteMatchers(lexicon);
   for (const match of findPhrases(matchers.seconderAfter, inside)) {
@@ -152,7 +152,7 @@ const agentWord = perLexicon(
     ),
 );
 
-/** First in the text; of two at one place the longer. */
+/** Orders by offset, then longest first. */
 function longestFirst(matches: readonly PhraseMatch<true>[]): PhraseMatch<true>[] {
   return matches.toSorted((a, b) => a.start - b.start || b.end - a.end);
 }
@@ -168,11 +168,11 @@ function subjectOf(text: string, sentence: Span, match: PhraseMatch<true>, lexic
   return titled && joinedOn && verbs && name.start - sentence.start < 40 ? name : null;
 }
 
-/** "M/S Ek/Holm", "Adopted Motion (Ek – Holm)", "Motion/Second, (Ek, Holm)": both names behind one word. */
+/** "M/S Ek/Holm", "Adopted Motion (Ek – Holm)", "Motion/Second, (Ek, Holm)": both names after one word. */
 function pairIn(text: string, inside: string, sentence: Span, lexicon: Lexicon, keys: WordKeys): Movers | null {
   for (const match of findPhrases(voteMatchers(lexicon).pairAfter, inside, keys)) {
     const at = sentence.start + match.end;
-    const pair = namesBehind.exec(text.slice(at, at + 120));
+    const pair = namesAfter.exec(text.slice(at, at + 120));
     const { first, second } = pair?.groups ?? {};
     if (!pair || !first || !second || !/^\p{Lu}/u.test(first)) continue;
     const end = at + pair[0].length;
@@ -184,6 +184,6 @@ function pairIn(text: string, inside: string, sentence: Span, lexicon: Lexicon, 
   return null;
 }
 
-/** Two names parted by a stroke or a dash; by a comma only where a bracket closes behind them. */
-const namesBehind =
+/** Two names separated by a slash or a dash; by a comma only where a bracket closes after them. */
+const namesAfter =
   /^[\s:,]{0,2}\(?\s?(?<first>[\p{L}\p{M}.'’\u00AD‐‑-]{2,30}(?: [\p{L}\p{M}.'’]{1,30}){0,2})\s?(?:[/–-]|,(?=[^(),]{2,60}\)))\s?(?<second>[\p{Lu}][\p{L}\p{M}.'’\u00AD‐‑-]{1,30}(?: [\p{Lu}][\p{L}\p{M}.'’]{1,30}){0,2})/u;

@@ -1,4 +1,4 @@
-// A sentence that begins with a name and goes on with "that" → who moved it, and the words of the motion.
+// Reads the mover and the motion from a sentence that starts with a name and "that".
 //
 //   EK: That the accounts be approved for payment.
 //   ^^  ~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
@@ -14,7 +14,7 @@ export interface NamedMotion {
 /** One to four words in capitals and a colon. */
 const called = /^(\p{Lu}[\p{L}'’.-]{1,30}(?: \p{Lu}[\p{L}'’.-]{0,30}){0,3}):\s{1,3}(?=(\p{Lu}\p{L}{1,5})\s)/u;
 
-/** Given a sentence, returns its mover and words; null where it does not begin so. */
+/** Null if the sentence does not have this form. */
 export function namedMotion(text: string, { start, end }: Span, lexicon: Lexicon): NamedMotion | null {
   const match = called.exec(text.slice(start, Math.min(end, start + 150)));
   if (!match?.[1] || !lexicon.language.general.that.includes((match[2] ?? '').toLowerCase())) return null;

@@ -1,4 +1,4 @@
-// Text around the words of a vote → the names printed there, without titles.
+// Finds the names beside a vote phrase, without their titles.
 //
 //   seconded by Vice President Holm.        Board Member Ek moved to …
 //               ^^^^^^^^^^^^^^~~~~                       ~~
@@ -9,17 +9,17 @@ import { fold } from '../../text/folding.ts';
 import { isNameTail, isSuffix, nameTailEnd } from '../../text/names/name-suffixes.ts';
 import type { Span } from '../../text/span.ts';
 
-/** A word of a name: a capital, then letters; soft hyphens and zero-width signs of the text layer are let through. */
+/** A word of a name: a capital, then letters, which may include soft hyphens and zero-width characters. */
 const nameWord = String.raw`(?:\p{Ll}{1,3}['’-]?)?\p{Lu}[\p{L}\p{M}'’.\u00AD\u200B‐‑-]{0,40}`;
-const smallWord = [...nameParticles].map((word) => word.replace('.', String.raw`\.`)).join('|');
-const wordsOfName = `${nameWord}(?:[ /]{1,2}(?:${nameWord}|(?:${smallWord})(?= ))){0,8}`;
+const particle = [...nameParticles].map((word) => word.replace('.', String.raw`\.`)).join('|');
+const wordsOfName = `${nameWord}(?:[ /]{1,2}(?:${nameWord}|(?:${particle})(?= ))){0,8}`;
 const ahead = new RegExp(String.raw`[\s:,(–-]{0,4}((?:\p{Ll}{1,14}\s){0,2}?)(${wordsOfName})`, 'uy');
-const behind = new RegExp(String.raw`(?<![\p{L}\p{M}])(${wordsOfName})[\s,]{0,3}$`, 'u');
+const nameAtEnd = new RegExp(String.raw`(?<![\p{L}\p{M}])(${wordsOfName})[\s,]{0,3}$`, 'u');
 
-/** Longest text before a word in which its name may stand, in characters. */
+/** Characters before a phrase that are searched for its name. */
 const reach = 90;
 
-/** Words that stand with names and are no part of them: honours, and the nouns of offices. */
+/** Words that accompany names: honorifics and the nouns of offices. */
 const titleWords = perLexicon(({ language }: Lexicon) => {
   const { attendance, votes, general } = language;
   const nouns = attendance.offices.flatMap(([, phrases]) => phrases.map(nounOf));
@@ -36,30 +36,32 @@ function nounOf(office: string): string {
   return /(?:\([^()]{1,120}\)|[^\s()]{1,40})$/u.exec(parts)?.[0] ?? '';
 }
 
-const smallWords = perLexicon(({ language }: Lexicon) => new Set<string>(language.general.functionWords.map(fold)));
+const functionWordsOf = perLexicon(
+  ({ language }: Lexicon) => new Set<string>(language.general.functionWords.map(fold)),
+);
 
-/** Given an offset behind "moved by", returns the span of the name that follows. */
+/** Given an offset after "moved by", returns the span of the name that follows. */
 export function nameAfter(text: string, at: number, lexicon: Lexicon): Span | null {
   ahead.lastIndex = at;
   const match = ahead.exec(text);
   if (!match?.[2] || !skippable(match[1] ?? '', lexicon)) return null;
   const start = at + match[0].length - match[2].length;
   const end = suffixEnd(text, start + endOfName(match[2], lexicon));
-  return bareName(text, { start, end }, lexicon) ?? behindSmallTitle(text, end, lexicon);
+  return bareName(text, { start, end }, lexicon) ?? afterLowercaseTitle(text, end, lexicon);
 }
 
-/** "Mayor Pro tem Ek": capitals that are a title alone, and the name behind its last word in small letters. */
-function behindSmallTitle(text: string, at: number, lexicon: Lexicon): Span | null {
+/** "Mayor Pro tem Ek": capitals that are a title alone, and the name after its last word in lowercase. */
+function afterLowercaseTitle(text: string, at: number, lexicon: Lexicon): Span | null {
   const word = /^\s(\p{Ll}{2,14})\s(?=\p{Lu})/u.exec(text.slice(at, at + 18));
   return word?.[1] && isTitle(word[1], lexicon) ? nameAfter(text, at + word[0].length, lexicon) : null;
 }
 
-/** Small letters before a name: "the", "board member". */
+/** Lowercase words before a name: "the", "board member". */
 function skippable(words: string, lexicon: Lexicon): boolean {
-  return words.split(' ').every((word) => word === '' || isTitle(word, lexicon) || smallWords(lexicon).has(word));
+  return words.split(' ').every((word) => word === '' || isTitle(word, lexicon) || functionWordsOf(lexicon).has(word));
 }
 
-/** Given the offset of "moved", returns the span of the name that stands before it, not before `first`. */
+/** The name that precedes the offset of "moved" and starts at or after `first`. */
 export function nameBefore(text: string, end: number, lexicon: Lexicon, first = 0): Span | null {
   const from = Math.max(first, end - reach);
   const tail = /(?<=\p{L})(?:, ?| (?=\p{Ll}))([\p{L}.]{2,6})[\s,]{0,3}$/u.exec(text.slice(from, end));
@@ -67,13 +69,13 @@ export function nameBefore(text: string, end: number, lexicon: Lexicon, first = 
     const name = nameBefore(text, from + tail.index, lexicon, from);
     return name && { start: name.start, end: text.indexOf(tail[1], from + tail.index) + tail[1].length };
   }
-  const match = behind.exec(text.slice(from, end));
+  const match = nameAtEnd.exec(text.slice(from, end));
   if (!match?.[1]) return null;
   const start = from + match.index + startOfName(match[1], lexicon);
   return bareName(text, { start, end: from + match.index + match[1].length }, lexicon);
 }
 
-/** A name begins behind the last word that ends a sentence. */
+/** A name begins after the last word that ends a sentence. */
 function startOfName(words: string, lexicon: Lexicon): number {
   const ends = Array.from(words.matchAll(/[^\s/]{1,60}[\s/]{1,3}/gu)).filter((match) =>
     stops(fold(match[0]).trim(), lexicon),
@@ -92,13 +94,13 @@ function endOfName(words: string, lexicon: Lexicon): number {
   return words.length;
 }
 
-/** "Holm AND", "Holm THAT": small words of the sentence, printed in capitals. */
+/** "Holm AND", "Holm THAT": function words printed in capitals. */
 function joins(printed: string, word: string, { language: { general } }: Lexicon): boolean {
   if (general.and.includes(word) || general.that.includes(word)) return true;
-  return word.length > 1 && printed === printed.toUpperCase() && isSmall(word, general.functionWords);
+  return word.length > 1 && printed === printed.toUpperCase() && isListed(word, general.functionWords);
 }
 
-function isSmall(word: string, words: readonly string[]): boolean {
+function isListed(word: string, words: readonly string[]): boolean {
   return words.includes(word) && !nameParticles.has(word);
 }
 
@@ -114,7 +116,7 @@ export function isTitle(word: string, lexicon: Lexicon): boolean {
   return titleWords(lexicon).has(word.replace(/\.$/u, ''));
 }
 
-/** Given the span of a printed name, returns it without titles, honours and closing signs; null if nothing is left. */
+/** A printed name without titles, honorifics and final punctuation; null if nothing is left. */
 export function bareName(text: string, span: Span, lexicon: Lexicon): Span | null {
   const words = Array.from(
     text.slice(span.start, span.end).matchAll(/[\p{L}\p{M}\p{N}'’.\u00AD\u200B‐‑-]+/gu),
@@ -124,27 +126,28 @@ export function bareName(text: string, span: Span, lexicon: Lexicon): Span | nul
       end: span.start + match.index + match[0].length,
     }),
   );
-  const isSmallWord = ({ folded }: { folded: string }) => isSmall(folded, lexicon.language.general.functionWords);
+  const isFunctionWord = ({ folded }: { folded: string }) => isListed(folded, lexicon.language.general.functionWords);
   const isTail = (word: Span): boolean => words.length > 1 && isNameTail(text.slice(word.start, word.end));
   while (words[0] && isTitle(words[0].folded, lexicon)) words.shift();
   for (let word = words.at(-1); word && isTitle(word.folded, lexicon) && !isTail(word); word = words.at(-1))
     words.pop();
   const [first, last] = [words[0], words.at(-1)];
   if (!first || !last) return null;
-  if (smallWords(lexicon).has(first.folded) && (words.length === 1 || words.slice(1).some(isSmallWord))) return null;
+  if (functionWordsOf(lexicon).has(first.folded) && (words.length === 1 || words.slice(1).some(isFunctionWord)))
+    return null;
   const kept = /^\p{L}\.$/u.test(last.folded) || nameSuffixes.has(last.folded);
   const end = kept ? last.end : last.end - (/[.'’-]{1,3}$/u.exec(last.folded)?.[0].length ?? 0);
   return end > first.start ? { start: first.start, end } : null;
 }
 
-/** Does a title stand before a name: "Ms. Holm"? */
-export function behindTitle(text: string, name: Span, lexicon: Lexicon): boolean {
+/** True if a title precedes the name: "Ms. Holm". */
+export function followsTitle(text: string, name: Span, lexicon: Lexicon): boolean {
   const before = /(\S{1,30})\s{1,2}$/u.exec(text.slice(Math.max(0, name.start - reach), name.start))?.[1];
   return before !== undefined && isTitle(fold(before), lexicon) && !lexicon.language.general.and.includes(fold(before));
 }
 
-/** "mevrouw Holm", "de heren Ek": a printed name behind forms of address in small letters. */
-export function behindAddress(text: string, span: Span, lexicon: Lexicon): Span {
+/** "mevrouw Holm", "de heren Ek": a printed name after forms of address in lowercase. */
+export function afterAddress(text: string, span: Span, lexicon: Lexicon): Span {
   const printed = text.slice(span.start, span.end);
   const office = officeBefore(printed, lexicon);
   if (office > 0) return { start: span.start + office, end: span.end };
@@ -156,7 +159,7 @@ export function behindAddress(text: string, span: Span, lexicon: Lexicon): Span 
   return titled && skippable(words.trim(), lexicon) ? { start: span.start + words.length, end: span.end } : span;
 }
 
-/** "Council member Ek", "Mayor Pro tem Holm": characters of an office that begins with a capital and ends in small letters. */
+/** "Council member Ek", "Mayor Pro tem Holm": characters of an office that begins with a capital and ends in lowercase. */
 function officeBefore(printed: string, lexicon: Lexicon): number {
   const office =
     /^\s{0,3}\p{Lu}\p{L}{1,13}\s(?:\p{L}{2,14}\s){0,2}?\p{Ll}{2,14}\s{1,2}(?=\p{Lu})/u.exec(printed)?.[0] ?? '';
@@ -175,7 +178,7 @@ export function looksLikeName(text: string): boolean {
 }
 
 const entryPattern = new RegExp(
-  String.raw`^(?:(?:${smallWord})\s){0,2}${nameWord}(?:[\s/]{1,2}(?:${nameWord}|${smallWord})){0,9}$`,
+  String.raw`^(?:(?:${particle})\s){0,2}${nameWord}(?:[\s/]{1,2}(?:${nameWord}|${particle})){0,9}$`,
   'u',
 );
 

@@ -1,4 +1,4 @@
-// A language's words for voting options → one pattern for all of them, and what a printed one means.
+// Compiles the voting options of a language into one pattern, and maps printed options to their meaning.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import { fold } from '../../text/folding.ts';
@@ -10,7 +10,7 @@ type Rows = readonly (readonly [BallotOption, readonly string[]])[];
 export interface OptionWords {
   /** Alternatives, the longest first, without groups of their own. */
   readonly source: string;
-  /** The same one by one. */
+  /** The alternatives as a list. */
   readonly phrases: readonly string[];
   /** What a printed option means. */
   meaning(folded: string): BallotOption | null;

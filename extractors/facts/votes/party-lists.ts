@@ -1,4 +1,4 @@
-// What follows the head of a list of voters → the parties named there, each with how many of its members voted so.
+// Reads a list of parties, each with the number of its members who voted that way.
 //
 //   CDA (5), D66 (1)        (4 SPD, 2 BÜNDNIS 90/DIE GRÜNEN)        PS: 5, PSD: 3
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
@@ -6,21 +6,21 @@ import type { Span } from '../../text/span.ts';
 
 export interface PartyList {
   readonly parties: readonly Span[];
-  /** Members of all of them. */
+  /** The sum over all parties. */
   readonly number: number;
   readonly end: number;
 }
 
 const name = String.raw`(?<name>\p{Lu}[^,;:()\n\t]{0,60}?)`;
 
-/** One party with its number, behind or before its name. */
+/** One party with its number, after or before its name. */
 const forms = [
   new RegExp(String.raw`\s{0,3}${name}\s?\((?<number>\d{1,3})\)`, 'uy'),
   new RegExp(String.raw`\s{0,3}(?<number>\d{1,3})[^\S\n]${name}(?=\s{0,2}(?:[,;)\n\t]|$))`, 'uy'),
   new RegExp(String.raw`\s{0,3}${name}(?::\s?|\s)(?<number>\d{1,3})(?=\s{0,2}(?:[,;)\n\t]|$))`, 'uy'),
 ] as const;
 
-/** Most parties in one list. */
+/** Maximum parties in one list. */
 const most = 30;
 
 const borders = perLexicon(({ language }: Lexicon) => {
@@ -28,7 +28,7 @@ const borders = perLexicon(({ language }: Lexicon) => {
   return new RegExp(String.raw`\s{0,2}(?:[,;+]|\s(?:${and}|&)(?=\s))`, 'uy');
 });
 
-/** Given the text behind a head, returns its list of parties; null where no name with a number stands there. */
+/** The list of parties after a heading; null if there is no name with a number. */
 export function partyListAt(text: string, span: Span, lexicon: Lexicon): PartyList | null {
   const opening = /^\s{0,3}\(/u.exec(text.slice(span.start, span.start + 6))?.[0].length ?? 0;
   const start = span.start + opening;

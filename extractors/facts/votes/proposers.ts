@@ -1,4 +1,4 @@
-// A vote on "the proposal" → who put it forward in a sentence before.
+// Finds the mover of "the proposal" in a sentence before the vote.
 //
 //   Bo Ek foreslog, at skuret males grønt. Ida Lund var enig. Forslaget blev vedtaget med 5 stemmer mod 2.
 //   ~~~~~                                                     ^^^^^^^^^
@@ -11,7 +11,7 @@ import { moversIn } from './movers.ts';
 import { voteMatchers } from './phrase-matchers.ts';
 import type { VoteFacts } from './vote-facts.ts';
 
-/** Most sentences between a proposal and the vote on it. */
+/** Maximum sentences between a proposal and the vote on it. */
 const reach = 8;
 
 /** Given a vote and its item, returns the vote with its mover, where only the title or a sentence before names one. */
@@ -29,11 +29,11 @@ function moverInTitle(vote: VoteFacts, title: Span, { layout, folded, lexicon }:
 }
 
 function proposerBefore(vote: VoteFacts, body: Span, { layout, folded, lexicon }: Segmented): VoteFacts {
-  const [told] = vote.spans;
-  if (vote.mover || vote.seconder || !told || told.start <= body.start) return vote;
+  const [reported] = vote.spans;
+  if (vote.mover || vote.seconder || !reported || reported.start <= body.start) return vote;
   const { proposals, moverBefore, moverAfter } = voteMatchers(lexicon);
-  if (!hasPhrase(proposals, folded.slice(told.start, told.end))) return vote;
-  const sentences = sentencesIn(layout.text, body, lexicon).filter(({ start }) => start < told.start);
+  if (!hasPhrase(proposals, folded.slice(reported.start, reported.end))) return vote;
+  const sentences = sentencesIn(layout.text, body, lexicon).filter(({ start }) => start < reported.start);
   for (const sentence of sentences.slice(-reach).toReversed()) {
     const keys = wordKeysWithin(folded, sentence.start, sentence.end);
     if (!hasPhrase(moverBefore, keys.folded, keys) && !hasPhrase(moverAfter, keys.folded, keys)) continue;
@@ -43,7 +43,7 @@ function proposerBefore(vote: VoteFacts, body: Span, { layout, folded, lexicon }
   return vote;
 }
 
-/** "The office proposes …" begins with a word that is no name: only one of two words or more is told from it. */
+/** Requires two or more words, because "The office proposes …" also starts with a capital. */
 function isFullName(text: string, { start, end }: Span): boolean {
   return /\S\s\S/u.test(text.slice(start, end));
 }

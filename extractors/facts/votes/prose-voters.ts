@@ -1,4 +1,4 @@
-// A sentence about a vote → the voters it names behind its words: in brackets, or behind "the abstention of".
+// Reads the voters that a sentence names in brackets or after a phrase such as "the abstention of".
 //
 //   nine votes for (Greens, Ek) and two against (Holm)        with the abstention of Ms. Holm and Mr. Ek
 
@@ -10,11 +10,11 @@ import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { type NamedVote, votersIn } from './ballots.ts';
 import { countedAs, numberOf, type VoteCounts } from './counts.ts';
-import { behindAddress, behindTitle, nameAfter } from './names.ts';
+import { afterAddress, followsTitle, nameAfter } from './names.ts';
 import { leadsOf, optionsOf } from './options.ts';
 import { voteMatchers } from './phrase-matchers.ts';
 
-/** Most names read behind one lead, and most characters of a list in brackets. */
+/** Maximum names read after one lead, and maximum characters of a list in brackets. */
 const longest = { names: 30, brackets: 400 } as const;
 
 const searches = perLexicon((lexicon: Lexicon) => {
@@ -32,7 +32,7 @@ const searches = perLexicon((lexicon: Lexicon) => {
   };
 });
 
-/** Given a sentence about a vote and the numbers read in it, returns the voters named behind its words. */
+/** Given a sentence about a vote and the numbers read in it, returns the voters named after its words. */
 export function proseVoters(
   text: string,
   folded: string,
@@ -55,7 +55,7 @@ export function proseVoters(
     const option = lead(match[1] ?? '');
     const names = option ? namesFrom(text, { start: at, end: sentence.end }, lexicon) : [];
     return names.map((name): NamedVote => {
-      const heads = behindTitle(text, name, lexicon) ? 'one' : 'one-if-known';
+      const heads = followsTitle(text, name, lexicon) ? 'one' : 'one-if-known';
       return { name, party: null, heads, option: option ?? 'other' };
     });
   });
@@ -66,13 +66,13 @@ export function proseVoters(
   ];
 }
 
-/** A number of votes, perhaps with what is counted, and the list in brackets behind it. */
+/** A number of votes, perhaps with what is counted, and the list in brackets after it. */
 const numberedList = new RegExp(
   String.raw`(?<!\p{L})(\d{1,3}|\p{L}{2,12})(?:\s(\p{L}{2,20}))?\s{1,2}(\((?=\p{L})[^()]{2,${longest.brackets}}\))`,
   'gu',
 );
 
-/** "2 (Ek, Holm) voted against": as many names as the number says voted as that number did. */
+/** "2 (Ek, Holm) voted against": the names take the option of the count, if there are that many. */
 function besideNumbers(
   text: string,
   folded: string,
@@ -92,7 +92,7 @@ function besideNumbers(
   });
 }
 
-/** Names that are as many as the number printed are persons; parties where they are not. */
+/** The names are people if they match the printed count, and parties otherwise. */
 function inBrackets(
   text: string,
   list: Span,
@@ -107,7 +107,7 @@ function inBrackets(
   return voters.map((voter) => ({ ...voter, heads: voter.heads === 'unknown' ? 'unknown' : heads, option }));
 }
 
-/** The name that follows at once, and those that follow it where the last stands behind "and". */
+/** The next name, and the list that follows it if its last name comes after "and". */
 function namesFrom(text: string, { start, end }: Span, lexicon: Lexicon): Span[] {
   const names: Span[] = [];
   let sure = 1;
@@ -125,7 +125,7 @@ function namesFrom(text: string, { start, end }: Span, lexicon: Lexicon): Span[]
 }
 
 function nameAt(text: string, span: Span, lexicon: Lexicon): Span | null {
-  const { start } = behindAddress(text, span, lexicon);
+  const { start } = afterAddress(text, span, lexicon);
   const name = nameAfter(text, start, lexicon);
   if (!name || name.end > span.end) return null;
   return /^[\s\p{L}.]*$/u.test(text.slice(span.start, name.start)) ? name : null;
@@ -135,9 +135,9 @@ function nameAt(text: string, span: Span, lexicon: Lexicon): Span | null {
 const separatorReach = 12;
 
 function separatorAt(text: string, at: number, lexicon: Lexicon): { end: number; last: boolean } | null {
-  const behind = text.slice(at, at + separatorReach);
-  const and = searches(lexicon).and.exec(fold(behind));
+  const following = text.slice(at, at + separatorReach);
+  const and = searches(lexicon).and.exec(fold(following));
   if (and) return { end: at + and[0].length, last: true };
-  const comma = /^,\s{1,2}/u.exec(behind);
+  const comma = /^,\s{1,2}/u.exec(following);
   return comma ? { end: at + comma[0].length, last: false } : null;
 }

@@ -1,4 +1,4 @@
-// Text of a vote → roll calls and voters named in prose.
+// Reads roll calls and voters named in prose.
 //
 //   Roll call: Trustee Ek – yes, Trustee Holm – no.        … with Ms. Holm abstaining        (Ø) stemte imod.
 
@@ -12,21 +12,21 @@ import { type Span, trimmed } from '../../text/span.ts';
 import type { NamedVote, Tally } from './ballots.ts';
 import { noCounts } from './counts.ts';
 import { isShortForm } from './list-entries.ts';
-import { bareName, behindTitle, looksLikeName, nameBefore } from './names.ts';
+import { bareName, followsTitle, looksLikeName, nameBefore } from './names.ts';
 import { optionsOf } from './options.ts';
 import { voteMatchers } from './phrase-matchers.ts';
 
-/** An option behind a name: "– yes", ": Aye", ", no;", "(Yes)". */
+/** An option after a name: "– yes", ": Aye", ", no;", "(Yes)". */
 const answers = perLexicon((lexicon: Lexicon) => {
   const { source, phrases, meaning } = optionsOf(lexicon);
   const pattern = String.raw`(?:[-:]|,(?=\s{0,2}\S{2,12}(?:[;,.]|\s*$))|\((?=[^()]{2,20}\)))\s{0,2}(${source})(?=[\s;,.)]|$)`;
   return { meaning, search: keywordSearch(pattern, phrases, { reach: 3, characters: '-:,(' }) };
 });
 
-/** Most characters between two answers of one roll call. */
+/** Maximum characters between two answers of one roll call. */
 const gap = 90;
 
-/** Longest party letters in brackets behind a name, in characters: " (SF)". */
+/** Longest party letters in brackets after a name, in characters: " (SF)". */
 const partyReach = 5;
 
 /** Given a span, returns the roll calls in it: at least two names, each with its answer, one of them for or against. */
@@ -44,14 +44,14 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
   const anew = (between: Span) => leadsRollCall(folded.slice(between.start, between.end), lexicon);
   return runsOf(found, anew).flatMap((run) => {
     const ballots: NamedVote[] = run.map(({ name, option }) => ({ name, party: null, heads: 'one', option }));
-    const told = ballots.some((ballot) => ballot.option === 'yes' || ballot.option === 'no');
+    const reported = ballots.some((ballot) => ballot.option === 'yes' || ballot.option === 'no');
     const [first, last] = [run[0], run.at(-1)];
-    if (!first || !last || run.length < 2 || !told) return [];
+    if (!first || !last || run.length < 2 || !reported) return [];
     return [{ span: { start: first.name.start, end: last.end }, ballots, counts: noCounts }];
   });
 }
 
-/** "Ann Ek, Chair (Ware) (Yes)": the name stands before an office and what is said in brackets. */
+/** "Ann Ek, Chair (Ware) (Yes)": the name is before an office and what is said in brackets. */
 function voterBefore(text: string, at: number, lexicon: Lexicon, first: number): Span | null {
   let end = at;
   for (let round = 0; round < besideName; round++) {
@@ -64,10 +64,10 @@ function voterBefore(text: string, at: number, lexicon: Lexicon, first: number):
   return null;
 }
 
-/** Most offices and brackets between a name and its answer, and the name itself. */
+/** Maximum offices and brackets between a name and its answer, and the name itself. */
 const besideName = 3;
 
-/** "Moved by Ek – yes, seconded by Holm. Roll call: Ek – yes, Holm – yes": the roll call begins behind the words that open it. */
+/** "Moved by Ek – yes, seconded by Holm. Roll call: Ek – yes, Holm – yes": the roll call begins after the words that open it. */
 function leadsRollCall(between: string, lexicon: Lexicon): boolean {
   return between.length > answerGap && hasPhrase(voteMatchers(lexicon).tallyLeads, between);
 }
@@ -90,7 +90,7 @@ function runsOf<T extends { name: Span; end: number }>(
   return runs;
 }
 
-/** Given a sentence, returns those whose vote it tells in prose. */
+/** The voters that a sentence names in prose. */
 export function spokenVotes(
   text: string,
   folded: string,
@@ -114,24 +114,24 @@ function spokenVote(text: string, name: Span, option: NamedVote['option'], lexic
   if (/^\p{Lu}{1,2}$/u.test(printed)) return { name, party: printed, heads: 'unknown', option };
   return {
     name,
-    party: partyBehind(text, name),
+    party: partyAfter(text, name),
     heads: headsOf(text, name, lexicon),
     option,
   };
 }
 
-/** "Venstre (6) stemte imod": a number behind the name counts the members of a party. */
+/** "Venstre (6) stemte imod": a number after the name counts the members of a party. */
 function headsOf(text: string, name: Span, lexicon: Lexicon): NamedVote['heads'] {
   if (/^\s?\(\d{1,2}\)/u.test(text.slice(name.end, name.end + partyReach))) return 'unknown';
-  return behindTitle(text, name, lexicon) ? 'one' : 'one-if-known';
+  return followsTitle(text, name, lexicon) ? 'one' : 'one-if-known';
 }
 
 /** "Lars Holm (V)". */
-function partyBehind(text: string, name: Span): string | null {
+function partyAfter(text: string, name: Span): string | null {
   return /^\s?\((\p{Lu}{1,2})\)/u.exec(text.slice(name.end, name.end + partyReach))?.[1] ?? null;
 }
 
-/** What stands before a name; a bracket only where the sentence stands in it: "(Mr. Ek abstained.)", not "(Ø) stemte imod". */
+/** What may precede a name. A bracket must enclose the sentence: "(Mr. Ek abstained.)", not "(Ø) stemte imod". */
 const borders = perLexicon(({ language }: Lexicon) => {
   const and = language.general.and.filter((word) => /\p{L}/u.test(word)).join('|');
   return new RegExp(String.raw`(?:,|\s(?:${and})\s|\((?![^()]{0,90}\))|^|[.;:])`, 'gu');

@@ -1,13 +1,13 @@
-// What the sentences under one label tell of votes → the rounds of voting held there: amendments first, the matter last.
+// Groups the vote sentences under one label into rounds: amendments first, the main motion last.
 //
 //   The amendment was lost by 8 votes to 31. The motion was then carried by 33 votes to 6.
 //   ^ round                                  ^ round
 import { joinedFacts, noVote, type VoteFacts } from './vote-facts.ts';
 
-/** Given what each sentence tells, in printed order, returns one for each vote held; never empty. */
-export function roundsOf(told: readonly VoteFacts[]): readonly [VoteFacts, ...VoteFacts[]] {
+/** Merges the facts of consecutive sentences into one entry per vote; never empty. */
+export function roundsOf(reported: readonly VoteFacts[]): readonly [VoteFacts, ...VoteFacts[]] {
   const rounds: [VoteFacts, ...VoteFacts[]] = [noVote];
-  for (const facts of told) {
+  for (const facts of reported) {
     const last = rounds.at(-1) ?? noVote;
     if (isWhole(last) && isWhole(facts) && !isRepeat(last, facts) && !isTallyOf(last, facts)) rounds.push(facts);
     else if (last.result === 'fail' && facts.result === 'pass' && facts.counts.no !== null && !isWhole(last))
@@ -17,7 +17,7 @@ export function roundsOf(told: readonly VoteFacts[]): readonly [VoteFacts, ...Vo
   return rounds;
 }
 
-/** It counts both sides, or tells how the vote went, and by how many or whom. */
+/** It has the counts of both sides, or a result with a count or voters. */
 function isWhole({ result, counts, majority, ballots }: VoteFacts): boolean {
   if (counts.yes !== null && counts.no !== null) return true;
   return result !== null && (counts.yes !== null || counts.no !== null || majority !== null || ballots.length > 0);

@@ -1,4 +1,4 @@
-// Columns beside the text in which votes are counted → the counts of each row, with the height at which it stands.
+// Reads vote counts from columns beside the text, with the vertical position of each row.
 //
 //   No.  present  for  against   Decision
 //   14                           New roof for the school
@@ -15,15 +15,15 @@ import { optionsOf } from './options.ts';
 const t = {
   /** Words of the longest line that may be a head or a number: cells of narrow columns. */
   cellWords: 4,
-  /** Fewest rows counted in such columns. */
+  /** Minimum rows counted in such columns. */
   fewestRows: 2,
   /** Points between the baselines of cells of one row. */
   sameRowPt: 4,
   /** Points between the middles of a head and a number below it: half a narrow column. */
   belowHeadPt: 16,
-  /** Points above the heads in which further heads of the same table stand: two lines. */
+  /** Points above the column headers that may hold more headers of the same table: two lines. */
   headPt: 30,
-  /** Points above the text of a decision in which its label, and the numbers beside that, stand: two lines. */
+  /** Points above a decision that may hold its label and the counts beside it: two lines. */
   labelPt: 32,
 } as const;
 
@@ -47,7 +47,7 @@ interface Heads {
   readonly sides: readonly { readonly option: BallotOption; readonly middle: number }[];
 }
 
-/** Given a document, returns the votes counted beside its text; none where each row has its own heads: tables below decisions. */
+/** Given a document, returns the votes counted beside its text; none if each row has its own heads: tables below decisions. */
 export function voteColumnsIn(layout: Layout, lexicon: Lexicon): VoteColumns {
   const short = layout.lines.filter(({ words }) => words.length <= t.cellWords);
   const heads = headsIn(short, lexicon);
@@ -92,7 +92,7 @@ function headsIn(lines: readonly Line[], lexicon: Lexicon): Heads[] {
   });
 }
 
-/** Numbers on one height of a page. */
+/** Numbers on one baseline. */
 function rowsOf(lines: readonly Line[]): Line[][] {
   const pages = new Map<number, Line[][]>();
   for (const line of lines) {
@@ -105,7 +105,7 @@ function rowsOf(lines: readonly Line[]): Line[][] {
   return [...pages.values()].flat();
 }
 
-/** The numbers below the heads that stand last above them; a side for and one against are counted. */
+/** Assigns numbers to the nearest headers above them. Requires counts for and against. */
 function voteIn(row: readonly Line[], heads: readonly Heads[]): ColumnVote | null {
   const [first] = row;
   const above = heads.findLast((head) => first && isAbove(head, first));
@@ -125,7 +125,7 @@ function isAbove(head: Heads, line: Line): boolean {
   return head.page < line.page || (head.page === line.page && head.baseline < line.baseline);
 }
 
-/** The row of the heads, and what stands close above it: "No. | Vote | Talk and decision". */
+/** The header row and the lines just above it: "No. | Vote | Talk and decision". */
 function isHead({ page, baseline }: Line, heads: readonly Heads[]): boolean {
   return heads.some((head) => {
     const above = head.baseline - baseline;

@@ -1,4 +1,4 @@
-// The sentences of one vote → what they tell of it: result, majority, method, movers, numbers, ballots.
+// Collects the facts of a vote from its sentences: result, majority, method, movers, counts and ballots.
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { VoteMajority, VoteMethod, VoteResult } from '../../languages/vote-words.ts';
 import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
@@ -16,7 +16,7 @@ export interface VoteFacts extends Movers {
   readonly moverSpans: readonly Span[];
   /** Where its sentences say how the vote went: result, majority, method and numbers. */
   readonly tellingSpans: readonly Span[];
-  /** The paper says that a vote was held: more than a mover. */
+  /** The text reports a vote, not just a mover. */
   readonly held: boolean;
   readonly result: VoteResult | null;
   readonly resultSpan: Span | null;
@@ -42,7 +42,7 @@ export const noVote: VoteFacts = {
   ballots: [],
 };
 
-/** What a sentence may be read for: names of movers only where it puts a motion, seconds it or tells of both. */
+/** Movers are read only from a sentence that moves, seconds or does both. */
 export interface Reading {
   readonly movers: boolean;
   /** A lone "carried" is its result: anywhere in a sentence about the vote, at the end of a motion. */
@@ -53,7 +53,7 @@ export interface Reading {
   readonly keys: WordKeys;
 }
 
-/** Given a sentence, returns what it tells of a vote. */
+/** The vote facts of one sentence. */
 export function voteFactsIn(
   text: string,
   folded: string,
@@ -64,14 +64,14 @@ export function voteFactsIn(
   const matchers = voteMatchers(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
   const { keys } = reading;
-  const told = resultIn(inside, reading, lexicon);
+  const reported = resultIn(inside, reading, lexicon);
   const numbers = countsIn(inside, sentence.start, lexicon, keys);
   const majority = firstPhrase(matchers.majorities, inside, keys);
   const listed = reading.tallies.flatMap((tally) => tally.ballots);
   const counts = reading.tallies.reduce((sum, tally) => filledIn(sum, tally.counts), numbers?.counts ?? noCounts);
   const method = firstPhrase(matchers.methods, inside, keys);
   const held =
-    told !== null ||
+    reported !== null ||
     (method !== null && method.meaning !== 'consent') ||
     hasPhrase(matchers.held, inside, keys) ||
     hasPhrase(matchers.shares, inside, keys) ||
@@ -79,7 +79,7 @@ export function voteFactsIn(
     numbers !== null ||
     listed.length > 0 ||
     hasNumbers(counts);
-  const printed = [told, majority, method, ...findPhrases(matchers.verdicts, inside, keys)];
+  const printed = [reported, majority, method, ...findPhrases(matchers.verdicts, inside, keys)];
   const within = printed.flatMap((match) => (match && !match.phrase.includes('…') ? [placed(match, sentence)] : []));
   const movers = reading.movers ? moversIn(text, folded, sentence, lexicon, keys) : nobody;
   return {
@@ -89,8 +89,8 @@ export function voteFactsIn(
     tellingSpans: [...within, ...(numbers?.spans ?? [])],
     spans: [...(held ? [sentence] : movers.spans), ...reading.tallies.map((tally) => tally.span)],
     held,
-    result: told?.meaning ?? null,
-    resultSpan: told ? placed(told, sentence) : null,
+    result: reported?.meaning ?? null,
+    resultSpan: reported ? placed(reported, sentence) : null,
     majority: majority?.meaning ?? null,
     method: method?.meaning ?? null,
     counts,
@@ -107,7 +107,7 @@ function placed({ start, end }: Span, sentence: Span): Span {
   return { start: sentence.start + start, end: sentence.start + end };
 }
 
-/** Voters named before the words of a vote, and behind them; a name read twice counts once. */
+/** Voters named before the words of a vote, and after them; a name read twice counts once. */
 function votersOf(
   text: string,
   folded: string,
@@ -115,10 +115,11 @@ function votersOf(
   lexicon: Lexicon,
   { keys, counts }: { keys: WordKeys; counts: VoteCounts },
 ): readonly NamedVote[] {
-  const behind = proseVoters(text, folded, sentence, counts, lexicon);
+  const following = proseVoters(text, folded, sentence, counts, lexicon);
   const spoken = spokenVotes(text, folded, sentence, lexicon, keys);
-  const met = ({ name }: NamedVote) => behind.some((vote) => vote.name.start < name.end && name.start < vote.name.end);
-  return [...behind, ...spoken.filter((vote) => !met(vote))];
+  const met = ({ name }: NamedVote) =>
+    following.some((vote) => vote.name.start < name.end && name.start < vote.name.end);
+  return [...following, ...spoken.filter((vote) => !met(vote))];
 }
 
 /** The head of a table of votes names no voters. */
@@ -154,7 +155,7 @@ function filledIn(a: VoteCounts, b: VoteCounts): VoteCounts {
   return { yes: a.yes ?? b.yes, no: a.no ?? b.no, abstain: a.abstain ?? b.abstain, absent: a.absent ?? b.absent };
 }
 
-/** Joins what two sentences tell of one vote; the first word on each point counts, ballots add up. */
+/** Merges the facts of two sentences: the first value of each field wins, and ballots are concatenated. */
 export function joinedFacts(a: VoteFacts, b: VoteFacts): VoteFacts {
   const known = new Set(a.ballots.map((ballot) => ballot.name.start));
   return {

@@ -1,4 +1,4 @@
-// Text of a vote → the votes counted in a small table: the sides in one row, their numbers or voters below.
+// Reads a vote from a table with the options in one row and their counts or voters below.
 //
 //   For   Against   Abstained          For (2)      Against (1)
 //   5     1         0                  Ann Ek       Ida Lund
@@ -10,7 +10,7 @@ import { type NamedVote, type Tally, votersIn } from './ballots.ts';
 import { countedAs, noCounts, type VoteCounts } from './counts.ts';
 import { optionsOf } from './options.ts';
 
-/** Fewest and most sides that a table counts: one alone may be any heading over a number. */
+/** Minimum and maximum sides that a table counts: one alone may be any heading over a number. */
 const sides = { fewest: 2, most: 6 } as const;
 
 interface Row extends Span {
@@ -35,7 +35,7 @@ export function voteTablesIn(text: string, folded: string, span: Span, lexicon: 
   });
 }
 
-/** `For (2)`: how many names stand below a side. */
+/** `For (2)`: how many names are below a side. */
 interface CountedSide {
   readonly option: BallotOption;
   readonly number: number;
@@ -82,13 +82,13 @@ function namesUnder(
   return [{ span: { start: head.start, end }, ballots, counts }];
 }
 
-/** True where a tab stands in the span: most text has no table. */
+/** True if the span contains a tab. Most text has no table. */
 function hasCells(text: string, { start, end }: Span): boolean {
   const tab = text.indexOf('\t', start);
   return tab >= 0 && tab < end;
 }
 
-/** Lines of the span that are rows of a table: their cells are parted by tabs. */
+/** Lines of the span that are rows of a table: their cells are separated by tabs. */
 function rowsIn(text: string, folded: string, span: Span): Row[] {
   return Array.from(text.slice(span.start, span.end).matchAll(/[^\n]{1,400}/gu), (line) => {
     const start = span.start + line.index;
@@ -104,7 +104,7 @@ function rowsIn(text: string, folded: string, span: Span): Row[] {
   });
 }
 
-/** What the cells of a row stand for, where each is a side and one of them is for or against. */
+/** The options of a header row, if every cell is one and at least one is for or against. */
 function sidesOf({ cells }: Row, lexicon: Lexicon): BallotOption[] | null {
   if (cells.length < sides.fewest || cells.length > sides.most) return null;
   const { meaning } = optionsOf(lexicon);

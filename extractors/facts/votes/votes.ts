@@ -1,4 +1,4 @@
-// What the paper tells of a vote → the vote of the record, with its result and whether numbers and names agree.
+// Builds the vote of the record, with its result and whether counts and names agree.
 
 import type { Ballot, Vote } from '../../../schemas/record.ts';
 import type { Segmented } from '../../segment/model.ts';
@@ -7,7 +7,7 @@ import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
 import type { FactContext } from '../context.ts';
 import type { NamedVote } from './ballots.ts';
 import { countedAs, noCounts, numberOf, type VoteCounts } from './counts.ts';
-import { behindTitle } from './names.ts';
+import { followsTitle } from './names.ts';
 import { voteMatchers } from './phrase-matchers.ts';
 import { withThirdFigure } from './third-figure.ts';
 import type { VoteFacts } from './vote-facts.ts';
@@ -34,8 +34,8 @@ export function voteOf(segmented: Segmented, found: VoteFacts, frame: VoteFrame,
   const printed = facts.sided && fallen ? againstMatter(facts.counts) : facts.counts;
   const countable = facts.ballots.every((ballot) => isOneHead(ballot, text, context)) ? facts.ballots : [];
   const counts = countsFrom(printed, countable);
-  const told = fellBehind(counts, frame) || turnedDown(segmented, facts, frame) ? 'fail' : facts.result;
-  const result = told ?? (outweighs(counts, facts) ? null : frame.stated) ?? resultFrom(counts, facts);
+  const reported = isOutvoted(counts, frame) || turnedDown(segmented, facts, frame) ? 'fail' : facts.result;
+  const result = reported ?? (outweighs(counts, facts) ? null : frame.stated) ?? resultFrom(counts, facts);
   const evidence = merged([
     ...facts.spans,
     ...(facts.mover ? [facts.mover] : []),
@@ -59,8 +59,8 @@ export function voteOf(segmented: Segmented, found: VoteFacts, frame: VoteFrame,
   };
 }
 
-/** "In favour: 3. Against: 8.": the matter fell, whatever other words tell, unless its outcome says that it was carried. */
-function fellBehind({ yes, no }: VoteCounts, { stated }: VoteFrame): boolean {
+/** "In favour: 3. Against: 8.": the motion failed whatever the wording, unless the outcome says that it was carried. */
+function isOutvoted({ yes, no }: VoteCounts, { stated }: VoteFrame): boolean {
   return stated !== 'pass' && yes !== null && no !== null && yes < no;
 }
 
@@ -114,7 +114,7 @@ function withoutNumbers(facts: VoteFacts, { layout, folded, lexicon }: Segmented
     const number = numberOf(folded.slice(name.start, name.end), lexicon);
     if (number?.start !== 0 || context.personId(sliceOf(layout.text, name)) !== null) return true;
     const before = layout.text.slice(Math.max(0, name.start - maxTitleLength), name.start);
-    if (/\p{Lu}\p{L}{1,20}\.? $/u.test(before) && behindTitle(layout.text, name, lexicon)) return true;
+    if (/\p{Lu}\p{L}{1,20}\.? $/u.test(before) && followsTitle(layout.text, name, lexicon)) return true;
     const key = countedAs(option);
     if (key) counts[key] ??= number.value;
     return false;
@@ -137,7 +137,7 @@ function ballotOf(segmented: Segmented, vote: NamedVote, context: FactContext): 
   return { name, person, party, option: vote.option, basis: 'explicit', evidence };
 }
 
-/** Heads are counted where persons are listed; a party's name tells no number. */
+/** Listed people are counted; a party's name gives no count. */
 function isOneHead({ heads, name }: NamedVote, text: string, context: FactContext): boolean {
   return heads === 'one' || (heads === 'one-if-known' && context.personId(sliceOf(text, name)) !== null);
 }

@@ -1,4 +1,4 @@
-// Readings of pieces, one after the other → people with their titles, parties and remarks put together.
+// Assembles people, with their titles, parties and remarks, from the classified pieces of a list.
 
 import { spacePartCount } from '../characters.ts';
 import { fold } from '../folding.ts';
@@ -36,7 +36,7 @@ interface Assembly {
   /** Titles before the name they belong to. */
   waiting: Span[];
   last: Reading['kind'] | null;
-  /** Start of what follows "NAME:": all of it up to the next strong break is what the person stands for. */
+  /** Start of what follows "NAME:". Up to the next strong break, it is the person's affiliation. */
   absorbed: number | null;
 }
 
@@ -75,7 +75,7 @@ function place(list: Assembly, reading: Reading, next: Reading | undefined): voi
   else if (reading.kind !== 'honour' && reading.kind !== 'address') setApart(list, reading);
 }
 
-/** `Director of Nursing and Quality`: a word or two behind "and" that the office is of, too. */
+/** `Director of Nursing and Quality`: a word or two after "and" continue the office. */
 function goesOnOffice({ text, words, open, waiting }: Assembly, reading: Reading): boolean {
   if (reading.piece.before !== 'and') return false;
   const office = open ? open.titles.at(-1) : waiting.at(-1);
@@ -83,8 +83,8 @@ function goesOnOffice({ text, words, open, waiting }: Assembly, reading: Reading
     reading.kind === 'other' || (reading.kind === 'name' && reading.prefixes.length === 0 && !reading.rest);
   if (!office || !isFree || spacePartCount(sliceOf(text, reading.piece)) > 2) return false;
   if (reading.kind === 'name' && sliceOf(text, reading.name).includes(' ')) return false;
-  const small = /\s(\p{Ll}{1,3})\s\p{Lu}[^\s]{0,30}(?:\s\S{1,30}){0,2}$/u.exec(sliceOf(text, office))?.[1];
-  return small !== undefined && words.functionWords.has(small);
+  const lowercase = /\s(\p{Ll}{1,3})\s\p{Lu}[^\s]{0,30}(?:\s\S{1,30}){0,2}$/u.exec(sliceOf(text, office))?.[1];
+  return lowercase !== undefined && words.functionWords.has(lowercase);
 }
 
 function goOnOffice({ open, waiting }: Assembly, piece: Piece): void {
@@ -104,14 +104,14 @@ function placeName(list: Assembly, reading: NameReading, next: Reading | undefin
   else addPerson(list, reading);
 }
 
-/** `Jo Holm, Director of Care`: behind a title that ends in "of" stands no name. */
+/** `Jo Holm, Director of Care`: no name follows a title that ends in "of". */
 function isOffice({ text, words }: Assembly, { prefixes, name }: NameReading): boolean {
   const title = prefixes.at(-1);
   const word = title ? /(?<=\s)\p{Ll}{1,4}$/u.exec(sliceOf(text, title))?.[0] : undefined;
   return word !== undefined && words.functionWords.has(word) && !sliceOf(text, name).includes(' ');
 }
 
-/** `Ann Holm, Firma Ek, Burgwil`: a word by itself behind what a person stands for is where that has its seat. */
+/** `Ann Holm, Firma Ek, Burgwil`: a single word after an affiliation is its location. */
 function isSeat({ text, last }: Assembly, { piece, prefixes, name, rest }: NameReading): boolean {
   const isWord = !sliceOf(text, name).includes(' ') && prefixes.length === 0 && rest === null;
   return last === 'organization' && piece.before === 'comma' && isWord;
@@ -138,7 +138,7 @@ function addPerson(list: Assembly, reading: NameReading): void {
   if (reading.rest) placeRest(list, person, reading.rest);
 }
 
-/** `J & Howard Holm`: an initial before "and" has the surname of the name behind. */
+/** `J & Howard Holm`: an initial before "and" has the surname of the name after. */
 function sharesSurname(list: Assembly, reading: Reading, next: Reading): next is NameReading {
   const isFree = list.open === null || reading.piece.before !== 'comma';
   const isLone = isFree && reading.kind === 'party' && /^\p{Lu}\.?$/u.test(sliceOf(list.text, reading.piece));
@@ -150,7 +150,7 @@ function addSharing(list: Assembly, piece: Piece, next: NameReading): void {
   if (list.open) list.open.name = `${list.open.name} ${sliceOf(list.text, next.name).split(' ').at(-1)}`;
 }
 
-/** `Ann Holm: Acme, Holm & Co`: a list of what the person stands for. */
+/** `Ann Holm: Acme, Holm & Co`: a list of affiliations. */
 function absorb({ text }: Assembly, open: Draft, start: number, piece: Piece): void {
   open.organization = sliceOf(text, { start, end: piece.end });
   open.end = piece.end;
@@ -166,7 +166,7 @@ function addInitials(list: Assembly, piece: Piece): void {
   addPerson(list, { kind: 'name', piece, prefixes: [], name: core(piece), rest: null });
 }
 
-/** Behind a dash: initials, a remark, or what the person stands for. */
+/** After a dash: initials, a remark or an affiliation. */
 function decorate(list: Assembly, open: Draft, reading: NameReading): void {
   const printed = sliceOf(list.text, reading.name);
   if (isInitials(printed)) open.initials = printed;
@@ -224,7 +224,7 @@ function attach(list: Assembly, open: Draft, { kind, piece }: Reading): void {
   open.end = piece.end;
 }
 
-/** Initials, a party, what the person stands for or a remark; a number counts the list and is not the person's. */
+/** Initials, a party, an affiliation or a remark. A number belongs to the list, not to the person. */
 function placeBracket(list: Assembly, open: Draft, bracket: Span): void {
   const printed = sliceOf(list.text, bracket);
   if (/^\d{1,3}$/u.test(printed)) {
@@ -239,7 +239,7 @@ function placeBracket(list: Assembly, open: Draft, bracket: Span): void {
   }
 }
 
-/** Behind "representing", up to a dash or comma. */
+/** After "representing", up to a dash or comma. */
 function organizationIn({ text, words }: Assembly, span: Span): string | null {
   const folded = ' '.repeat(span.start) + fold(text.slice(span.start, span.end));
   const at = representingEnd(text, folded, span, words);

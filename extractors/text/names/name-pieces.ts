@@ -1,4 +1,4 @@
-// A list of people → its pieces, cut at commas, "and", line feeds, dashes and colons, never inside brackets.
+// Splits a list of people at commas, "and", line feeds, dashes and colons, but never inside brackets.
 //
 //   Mr B W Holm (Chairman), Mrs E Ek (Chief Executive) and Mr C Dam
 //   └─────────────────────┘ └──────────────────────────┘     └──────────┘
@@ -9,20 +9,20 @@ import type { Span } from '../span.ts';
 import { isSuffix, nameTailEnd } from './name-suffixes.ts';
 import type { NameWords } from './name-words.ts';
 
-/** What stands between a piece and the one before it; a `strong` break parts people, a comma need not. */
+/** The separator before a piece. A `strong` break always separates people, a comma may not. */
 export type Separator = 'strong' | 'comma' | 'and' | 'dash' | 'colon';
 
 export interface Piece extends Span {
   readonly before: Separator;
-  /** Brackets inside the piece, without the signs. */
+  /** The contents of the piece's brackets. */
   readonly brackets: readonly Span[];
 }
 
 const openers = '([{';
 const closers = ')]}';
 const dashes = '-–—/';
-/** Stand at the edges of a piece and are no part of it: before it, behind it. */
-const edges = { before: '"“”*_.–—\u200B-', behind: '"“”*_\u200B' } as const;
+/** Characters that are trimmed from the start and the end of a piece. */
+const edges = { before: '"“”*_.–—\u200B-', after: '"“”*_\u200B' } as const;
 const bullets = '•●▪■◦○‣·\u{F0B7}\u{F0A7}\u{F0D8}|';
 
 /** Given a span of canonical text, returns its pieces in printed order. */
@@ -52,8 +52,8 @@ export function piecesIn(text: string, folded: string, span: Span, words: NameWo
       at = marker;
       continue;
     }
-    const sign = text[at] ?? '';
-    const bracketEnd = openers.includes(sign) ? closingBracket(text, at, span.end) : -1;
+    const character = text[at] ?? '';
+    const bracketEnd = openers.includes(character) ? closingBracket(text, at, span.end) : -1;
     if (bracketEnd > 0) {
       brackets.push({ start: at + 1, end: bracketEnd });
       at = bracketEnd + 1;
@@ -67,13 +67,13 @@ export function piecesIn(text: string, folded: string, span: Span, words: NameWo
   return pieces;
 }
 
-/** The end of a bracket that is closed within the span; a bracket of more than 200 letters is taken for a stray sign. */
+/** The end of a bracket that closes within the span and within 200 characters. */
 function closingBracket(text: string, at: number, end: number): number {
   let depth = 0;
   for (let i = at; i < Math.min(end, at + 200); i++) {
-    const sign = text[i] ?? '';
-    if (openers.includes(sign)) depth++;
-    if (closers.includes(sign) && --depth === 0) return i;
+    const character = text[i] ?? '';
+    if (openers.includes(character)) depth++;
+    if (closers.includes(character) && --depth === 0) return i;
   }
   return -1;
 }
@@ -98,21 +98,22 @@ interface Cut {
 }
 
 function cutAt(text: string, folded: string, at: number, span: Span, words: NameWords): Cut | null {
-  const sign = text[at] ?? '';
-  if (sign === '→' || text.startsWith('->', at)) return { next: at + (sign === '-' ? 2 : 1), separator: 'colon' };
-  if (sign === ',') return isBeforeSuffix(text, at, span.end) ? null : { next: at + 1, separator: 'comma' };
-  if (sign === ';' || sign === '\n' || sign === '\t' || bullets.includes(sign))
+  const character = text[at] ?? '';
+  if (character === '→' || text.startsWith('->', at))
+    return { next: at + (character === '-' ? 2 : 1), separator: 'colon' };
+  if (character === ',') return isBeforeSuffix(text, at, span.end) ? null : { next: at + 1, separator: 'comma' };
+  if (character === ';' || character === '\n' || character === '\t' || bullets.includes(character))
     return { next: at + 1, separator: 'strong' };
-  if (sign === ':') return /[\d\p{Ll}]/u.test(text[at + 1] ?? '') ? null : { next: at + 1, separator: 'colon' };
-  if (sign === '.') return endsSentence(text, at, span.end, words) ? { next: at + 1, separator: 'strong' } : null;
-  if (sign === '-' && isJoinedOffice(text, folded, at, span, words)) return { next: at + 1, separator: 'dash' };
+  if (character === ':') return /[\d\p{Ll}]/u.test(text[at + 1] ?? '') ? null : { next: at + 1, separator: 'colon' };
+  if (character === '.') return endsSentence(text, at, span.end, words) ? { next: at + 1, separator: 'strong' } : null;
+  if (character === '-' && isJoinedOffice(text, folded, at, span, words)) return { next: at + 1, separator: 'dash' };
   if (at > 0 && !isSpaceAt(text, at - 1)) return null;
-  if (dashes.includes(sign) && /[\s–—-]/u.test(text[at + 1] ?? ' '))
-    return { next: at + 1, separator: sign === '/' ? 'strong' : 'dash' };
+  if (dashes.includes(character) && /[\s–—-]/u.test(text[at + 1] ?? ' '))
+    return { next: at + 1, separator: character === '/' ? 'strong' : 'dash' };
   return andAt(folded, at, span, words);
 }
 
-/** `Susan Holm-Chairperson`: an office joined to a name without blanks. */
+/** `Susan Holm-Chairperson`: an office joined to a name without spaces. */
 function isJoinedOffice(text: string, folded: string, at: number, span: Span, words: NameWords): boolean {
   if (!/\p{L}/u.test(text[at - 1] ?? '') || !/\p{Lu}/u.test(text[at + 1] ?? '')) return false;
   const word = at - (/\p{L}{1,30}$/u.exec(text.slice(Math.max(span.start, at - 30), at))?.[0].length ?? 0);
@@ -129,10 +130,10 @@ function andAt(folded: string, at: number, span: Span, words: NameWords): Cut | 
   return suspended ? null : { next: at + word.length, separator: 'and' };
 }
 
-/** Signs of the longest word for "and". */
+/** Characters of the longest word for "and". */
 const longestAnd = 8;
 
-/** The word that begins at an offset and ends before a blank or the end; nothing where it is too long for "and". */
+/** The word that begins at an offset and ends before a space or the end; nothing where it is too long for "and". */
 function shortWordAt(folded: string, from: number, end: number): string {
   let at = from;
   while (at < end && at - from <= longestAnd && !isSpaceAt(folded, at)) {
@@ -142,7 +143,7 @@ function shortWordAt(folded: string, from: number, end: number): string {
   return at - from > longestAnd ? '' : folded.slice(from, at);
 }
 
-/** A full stop behind a word of three letters or more that is no abbreviation and does not end in one (`Dipl.-Ing.`). */
+/** A full stop after a word of three letters or more that is no abbreviation and does not end in one (`Dipl.-Ing.`). */
 function endsSentence(text: string, at: number, end: number, words: NameWords): boolean {
   if (at + 1 < end && !/\s/u.test(text[at + 1] ?? '')) return false;
   if (closers.includes(text[at - 1] ?? '')) return true;
@@ -161,14 +162,14 @@ function isStray(text: string, start: number, end: number): boolean {
   return openers.includes(last) || (closers.includes(last) && !/[([{]/u.test(text.slice(start, end)));
 }
 
-function isEdge(text: string, at: number, signs: string): boolean {
-  return isSpaceAt(text, at) || signs.includes(text.charAt(at));
+function isEdge(text: string, at: number, characters: string): boolean {
+  return isSpaceAt(text, at) || characters.includes(text.charAt(at));
 }
 
 function tight(text: string, from: number, to: number): Span {
   let [start, end] = [from, to];
   while (start < end && isEdge(text, start, edges.before)) start++;
-  while (end > start && (isEdge(text, end - 1, edges.behind) || isStray(text, start, end))) end--;
+  while (end > start && (isEdge(text, end - 1, edges.after) || isStray(text, start, end))) end--;
   return { start, end };
 }
 
@@ -178,12 +179,12 @@ export function core(piece: Piece): Span {
   return bracket && bracket.start - 1 > piece.start ? { start: piece.start, end: bracket.start - 1 } : piece;
 }
 
-/** `nr. 3 Mr A. Holm`, `Unit 12B Ann Holm`: the home an owner votes for stands before the owner. */
-export function behindHouseNumber(text: string, piece: Piece): Piece {
+/** `nr. 3 Mr A. Holm`, `Unit 12B Ann Holm`: the owner's home precedes the name. */
+export function afterHouseNumber(text: string, piece: Piece): Piece {
   const home = houseNumber.exec(text.slice(piece.start, Math.min(piece.end, piece.start + houseLetters)));
   return home ? { ...piece, start: piece.start + home[0].length } : piece;
 }
 
 const houseNumber = /^\p{L}{2,4}\.?\s\d{1,4}\p{L}?\s{1,3}(?=\p{L}{1,6}\.\s|\p{Lu}[\p{L}.'’-]{0,20}\s\p{Lu})/u;
-/** Signs that such a number and the beginning of the name take. */
+/** Characters searched for such a number and the start of the name. */
 const houseLetters = 50;

@@ -1,11 +1,11 @@
-// One piece of a list of people → what it is: a name with its decoration, a title, a party, a remark, or nothing of the kind.
+// Classifies one piece of a list of people as a name with its titles, a title, a party, a remark or other text.
 
 import { nameParticles } from '../../languages/international.ts';
 import { partCount } from '../characters.ts';
 import { firstPhrase, longestAt, openingOf, type PhraseMatcher } from '../phrases/matcher.ts';
 import { noKeys, type WordKeys, wordKeys } from '../phrases/word-keys.ts';
 import type { Span } from '../span.ts';
-import { behindHouseNumber, type Piece } from './name-pieces.ts';
+import { afterHouseNumber, type Piece } from './name-pieces.ts';
 import { isInitial, isInitials, isRemainder, isTooBare, nameLength, wordsIn } from './name-shape.ts';
 import { applicableWords, type ListWords, lastStop, type NameWords } from './name-words.ts';
 import { representingEnd } from './representing.ts';
@@ -46,13 +46,13 @@ interface Source {
   /** The piece up to its first bracket. */
   readonly core: Span;
   readonly words: NameWords;
-  /** Keys of the piece's words: only phrases with one of them are tried; `noKeys` where none of any matcher can stand in it. */
+  /** The piece's word keys; `noKeys` if no phrase can match. */
   readonly keys: WordKeys;
 }
 
-/** Given a piece and the folded text, says what it is. */
+/** Classifies a piece. */
 export function readingOf(text: string, folded: string, whole: Piece, all: ListWords): Reading {
-  const piece = behindHouseNumber(text, whole);
+  const piece = afterHouseNumber(text, whole);
   const core = { start: piece.start, end: piece.brackets[0] ? piece.brackets[0].start - 1 : piece.end };
   const bare = folded.slice(core.start, core.end).trim().replace(/[.:]$/u, '');
   if (bare === '') return { kind: piece.brackets.length ? 'remark' : 'other', piece };
@@ -76,10 +76,10 @@ export function readingOf(text: string, folded: string, whole: Piece, all: ListW
   return personReading(source);
 }
 
-/** Signs of an address for letters, or five figures and more: no remark like "§§ 41-50" or "until 4 pm" holds them. */
+/** An e-mail address or telephone number, unlike remarks such as "§§ 41-50" or "until 4 pm". */
 const reachable = /@|\d{5}|\d\s\d{2}/u;
 
-/** Words of a street with its number, a telephone number, an address for letters. */
+/** Maximum words in a street address, telephone number or e-mail address. */
 const mostContactWords = 4;
 
 /** `F5`, `2R`, `A25`, `3. tv`: where someone lives. */
@@ -87,7 +87,7 @@ function isAddress(bare: string): boolean {
   return /^(?:\p{L}{1,2}\s?\d{1,4}\p{L}?|\d{1,4}\s?\p{L}{1,2}(?:[\s.].{0,8})?)$/u.test(bare);
 }
 
-/** "alternate for Bo Ek", "arrived at 6:17": a remark in small letters, or nothing but one. */
+/** "alternate for Bo Ek", "arrived at 6:17": a remark in lowercase, or nothing but one. */
 function isRemark(source: Source): boolean {
   const { text, core, words } = source;
   const end = phraseEnd(source, words.remarks, core.start, core.end);
@@ -101,12 +101,12 @@ function isClause(source: Source): boolean {
   return phraseEnd(source, words.relatives, core.start, core.end) > core.start;
 }
 
-/** Where the longest phrase of a matcher that begins at `at` ends, up to `end`; `at` where none does. */
+/** See `longestAt`. */
 function phraseEnd({ folded, keys }: Source, matcher: PhraseMatcher<true>, at: number, end: number): number {
   return keys === noKeys ? at : longestAt(matcher, folded, at, end, keys);
 }
 
-/** "do Senhor Vereador Holm": behind the particle stands someone's form of address, no organisation. */
+/** "do Senhor Vereador Holm": a form of address follows the particle, so it is not an organisation. */
 function isAddressed(source: Source, end: number): boolean {
   const { text, core, words } = source;
   const isParticle = nameParticles.has(text.slice(core.start, end).trim());
@@ -127,15 +127,15 @@ function personReading(source: Source): Reading {
   return named(source, prefixes, name, folded.slice(core.start, core.end));
 }
 
-/** Forms of address, offices and titles in small letters at the start, each by itself, as long as they follow one another. */
+/** Forms of address, offices and titles in lowercase at the start, each by itself, as long as they follow one another. */
 function prefixesOf(source: Source): { spans: Span[]; end: number } {
   const { text, folded, core, words, keys } = source;
   const spans: Span[] = [];
   let at = core.start;
   for (let i = 0; i < mostPrefixes; i++) {
     const office = phraseEnd(source, words.prefixes, at, core.end);
-    const small = office === at && keys !== noKeys && /^\p{Ll}/u.test(text.slice(at, core.end));
-    const known = small ? longestAt(words.titles, folded, at, core.end, keys) : office;
+    const lowercase = office === at && keys !== noKeys && /^\p{Ll}/u.test(text.slice(at, core.end));
+    const known = lowercase ? longestAt(words.titles, folded, at, core.end, keys) : office;
     const unknown = known === at && i === 0;
     const end = unknown ? unknownEnd(source) : known;
     if (end === at || (i > 0 && isInitial(text.slice(at, end)))) break;
@@ -146,14 +146,14 @@ function prefixesOf(source: Source): { spans: Span[]; end: number } {
   return { spans, end: at };
 }
 
-/** Where a title that no phrase of the language tells ends; the start where none stands there. */
+/** The end of a title that is in no word list; the start if there is none. */
 function unknownEnd(source: Source): number {
   const { text, core, words, keys } = source;
   const word = core.start + unknownTitle(text.slice(core.start, core.end), words);
   return keys === noKeys ? word : Math.max(word, qualifiedTitle(source), rankedOffice(source));
 }
 
-/** `1. Bürgermeister Ek`, `2nd deputy leader Ek`, `1er adjoint`, `1:e vice ordförande`: a number that ranks the office behind it; else the start. */
+/** `1. Bürgermeister Ek`, `2nd deputy leader Ek`, `1er adjoint`, `1:e vice ordförande`: a number that ranks the office after it; else the start. */
 function rankedOffice(source: Source): number {
   const { folded, core, words } = source;
   const rank = /^\d{1,2}(?:\.?[ºª°]|\.|:?\p{Ll}{1,4})\s{1,3}/u.exec(folded.slice(core.start, core.start + rankLetters));
@@ -163,10 +163,10 @@ function rankedOffice(source: Source): number {
   return end > from ? end : core.start;
 }
 
-/** Signs of the longest rank, with the blanks behind it: `12.º `. */
+/** Characters of the longest rank, with the spaces after it: `12.º `. */
 const rankLetters = 10;
 
-/** Letters of a word in small letters, and nothing else, before a whole name: "dekan Ann Holm". */
+/** Letters of a word in lowercase, and nothing else, before a whole name: "dekan Ann Holm". */
 function unknownTitle(printed: string, { functionWords }: NameWords): number {
   const word = /^(\p{Ll}[\p{Ll}-]{3,30})(?=(?:\s\p{Lu}[\p{L}'’.-]{0,30}){2,4}\s{0,2}$)/u.exec(printed)?.[1];
   return word !== undefined && !functionWords.has(word) ? word.length : 0;
@@ -208,9 +208,9 @@ function isTitle({ text, folded, words, keys }: Source, span: Span): boolean {
   if (partCount(printed) > mostTitleWords || /\d/u.test(printed) || !firstPhrase(words.titles, plain, keys))
     return false;
   const all = printed.split(/\s+/u);
-  const small = all.filter((word) => /^\p{Ll}(?!['’]\p{Lu})/u.test(word)).length;
+  const lowercase = all.filter((word) => /^\p{Ll}(?!['’]\p{Lu})/u.test(word)).length;
   const opens = openingOf(words.titles, plain, keys) !== null || /^\p{Ll}{2,30}-\s/u.test(printed);
-  return small <= all.length / 2 || (/^\p{Ll}/u.test(printed) && opens);
+  return lowercase <= all.length / 2 || (/^\p{Ll}/u.test(printed) && opens);
 }
 
 /** A run of capitalised words: all of it a name, a title before a name, or a title and no name. */
@@ -238,7 +238,7 @@ function named(source: Source, prefixes: { spans: Span[]; end: number }, run: Sp
   return { kind: 'name', piece, prefixes: [...prefixes.spans, ...(title ? [title] : [])], name, rest };
 }
 
-/** "Director of" Care: behind a title that ends in a small word stands what it is of. */
+/** "Director of" Care: the words after a function word continue the title. */
 function endsOpen(title: string, { functionWords }: NameWords): boolean {
   const last = /\s(\p{Ll}{1,3})\s{0,2}$/u.exec(title)?.[1];
   return last !== undefined && functionWords.has(last);
@@ -271,13 +271,13 @@ function trimmedPrefix(text: string, span: Span): Span | null {
   return printed ? { start: span.start, end: span.start + printed.length } : null;
 }
 
-/** What the piece says behind the name: brackets are told apart by the caller. */
+/** The text after the name. The caller handles brackets. */
 function restOf(source: Source, span: Span): Rest | null {
   const { text, folded, words, keys } = source;
   let { start } = span;
   while (start < span.end && /[\s"“”'*.]/u.test(text[start] ?? '')) start++;
   const bracketed = '([{'.includes(text[start] ?? ' ');
-  if (bracketed) start = behindBracket(text, start, span.end);
+  if (bracketed) start = afterBracket(text, start, span.end);
   if (start >= span.end) return null;
   const rest = { start, end: span.end };
   const begins = (matcher: PhraseMatcher<true>) => phraseEnd(source, matcher, start, span.end) > start;
@@ -288,8 +288,8 @@ function restOf(source: Source, span: Span): Rest | null {
   return { kind: isTitle(source, rest) ? 'title' : 'other', span: rest };
 }
 
-/** `(S) for Ann Holm`: behind the bracket, where no other follows. */
-function behindBracket(text: string, start: number, end: number): number {
+/** `(S) for Ann Holm`: after the bracket, where no other follows. */
+function afterBracket(text: string, start: number, end: number): number {
   const bracket = /^[([{][^()[\]{}]{0,60}[)\]}]\s{1,3}(?=\p{Ll})/u.exec(text.slice(start, end))?.[0].length;
   return bracket === undefined ? end : start + bracket;
 }

@@ -1,4 +1,4 @@
-// Words of a line → how many of them, from the first on, look like a person's name.
+// Counts how many leading words of a line look like a person's name.
 import { ambiguousGivenNames, nameParticles, nameSuffixes } from '../../languages/international.ts';
 import { hasWord, nonSpaceRuns } from '../characters.ts';
 import type { Span } from '../span.ts';
@@ -7,7 +7,7 @@ import type { NameWords } from './name-words.ts';
 /** Longer runs of capitalised words, not counting particles, are headings or institutions. */
 const mostNameWords = 7;
 
-/** Signs after which a word without a blank is cut. */
+/** Characters after which a word is truncated. */
 const longestWord = 80;
 
 const capitalised =
@@ -17,12 +17,12 @@ const initial = /^\p{Lu}(?:\.?\p{Lu}\.?)?\.?$|^(?:\p{Lu}\p{Ll}?\.){2,6}$/u;
 /** The "v." of "G. v. Ek" and the "v.d." of "J. v.d. Ek". After a whole name, it more often means "by" or "versus". */
 const abbreviatedParticle = /^(?:\p{Ll}\.){1,2}$/u;
 
-/** The words of a span with their places; signs that stand alone are no words. */
+/** The words of a span with their offsets, without lone punctuation. */
 export function wordsIn(text: string, span: Span): Span[] {
   return nonSpaceRuns(text, span.start, span.end, longestWord).filter((word) => hasWord(text, word.start, word.end));
 }
 
-/** Given words in order, how many of the first form a name: capitalised words, initials, particles between, suffixes behind. */
+/** Given words in order, how many of the first form a name: capitalised words, initials, particles between, suffixes after. */
 export function nameLength(text: string, tokens: readonly Span[], words: NameWords): number {
   let length = 0;
   let counted = 0;
@@ -66,7 +66,7 @@ function isNameWord(word: string, words: NameWords): boolean {
   return word.length === 1 || !words.functionWords.has(word.toLowerCase());
 }
 
-/** Only initials and suffixes: "II" behind a title is no name. */
+/** Only initials and suffixes: "II" after a title is no name. */
 export function isRemainder(text: string, tokens: readonly Span[]): boolean {
   return tokens.every((_, i) => nameSuffixes.has(wordAt(text, tokens, i).toLowerCase()));
 }
@@ -86,7 +86,7 @@ export function isTooBare(word: string): boolean {
   return isInitials(word) && word.length < 3;
 }
 
-/** True where letters could be the initials of a name: `AQD` of Anna Quist Dahl, `STO` of Sine Toftum. */
+/** True if letters could be the initials of a name: `AQD` of Anna Quist Dahl, `STO` of Sine Toftum. */
 export function areInitialsOf(letters: string, name: string): boolean {
   if (!/^\p{Lu}[\p{L}]{1,3}$/u.test(letters)) return false;
   const names = name.toLowerCase().split(/[\s-]+/u);

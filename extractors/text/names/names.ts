@@ -1,4 +1,4 @@
-// A printed list of people → one entry a person: the name by itself, and what is printed with it.
+// Parses a list of people into one entry per person: the name and what is printed with it.
 //
 //   Mr B C Holm, OBE (Chairman); HANSEN, Peter (A); Lori Dam – representing Acme, alternate for Bo Ek
 
@@ -21,12 +21,12 @@ export interface NameSpan {
   readonly nameSpan: Span;
   /** All that is printed of the person here. */
   readonly span: Span;
-  /** Offices, titles and forms of address before and behind the name. */
+  /** Offices, titles and forms of address before and after the name. */
   readonly titles: readonly Span[];
   /** Brackets and clauses that are neither title nor party. */
   readonly remarks: readonly Span[];
   readonly party: string | null;
-  /** What or whom the person stands for. */
+  /** The person's affiliation. */
   readonly organization: string | null;
   /** `AQD`, where printed with the name. */
   readonly initials: string | null;
@@ -36,7 +36,7 @@ export interface NameSpan {
 export type ListPart =
   | { readonly kind: 'person'; readonly person: NameSpan }
   | { readonly kind: 'none' | 'aside' | 'title'; readonly span: Span }
-  /** `glued`: it follows a name without any sign between. */
+  /** `glued`: it follows a name without a separator. */
   | { readonly kind: 'other'; readonly span: Span; readonly glued: boolean };
 
 /** Given a span that holds a list of people, returns the people, in printed order. */
@@ -48,10 +48,10 @@ export function peopleOf(parts: readonly ListPart[]): NameSpan[] {
   return parts.flatMap((part) => (part.kind === 'person' ? [part.person] : []));
 }
 
-/** The lists of the document last asked about, by lexicon: several rules read the same lists. */
+/** Caches the lists of the last document by lexicon, because several rules read them. */
 const latest = perLexicon(() => ({ text: '', lists: new Map<number, readonly ListPart[]>() }));
 
-/** The same with all that stands between them, so that a caller can tell a list from prose. */
+/** Includes the text between the people, so that a caller can distinguish a list from prose. */
 export function listParts(text: string, span: Span, lexicon: Lexicon): readonly ListPart[] {
   const kept = latest(lexicon);
   if (kept.text !== text) {
@@ -92,11 +92,11 @@ const movedPerson = (person: NameSpan, by: number): NameSpan => ({
 
 const moved = ({ start, end }: Span, by: number): Span => ({ start: start + by, end: end + by });
 
-/** In a list of so many names, most of all pieces, with nothing but dashes between them, dashes part people. */
+/** Dashes separate people in a list with this many names, which are most of its pieces, and no other separators. */
 const dashedNames = 4;
 const mostOfList = 0.7;
 
-/** `Anna Holm - Bo Ek - Ida-Bo Lund - Ida Dam`: a single word behind a dash is the second half of a surname. */
+/** `Anna Holm - Bo Ek - Ida-Bo Lund - Ida Dam`: a single word after a dash is the second half of a surname. */
 function parted(text: string, readings: readonly Reading[]): readonly Reading[] {
   if (readings.length < dashedNames) return readings;
   const isFull = ({ kind, piece }: Reading) => kind === 'name' && /\S\s+\S/u.test(text.slice(piece.start, piece.end));

@@ -21,7 +21,7 @@ const texts = fc
 
 const holds = (property: (text: string) => void) => fc.assert(fc.property(texts, property), { numRuns: 500 });
 
-describe('signs of a text are what the patterns say', () => {
+describe('character classes agree with regular expressions', () => {
   it('letters and digits', () =>
     holds((text) => {
       expect(hasWord(text)).toBe(/[\p{L}\p{N}]/u.test(text));
@@ -53,7 +53,7 @@ describe('signs of a text are what the patterns say', () => {
       expect(casedLetters(text)).toEqual({ letters: letters.length, capitals: capitals.length });
     }));
 
-  it('a stretch is asked for itself alone', () => {
+  it('a range ignores the text around it', () => {
     expect(wordCount('one two three', 4, 9)).toBe(2);
     expect(nonSpaceCount('one two three', 3, 8)).toBe(3);
     expect(hasWord('one … three', 3, 6)).toBe(false);

@@ -11,7 +11,7 @@ const lexicon = (code: string) => {
 const entries = (text: string, code: string) => namesIn(text, { start: 0, end: text.length }, lexicon(code));
 const names = (text: string, code = 'en') => entries(text, code).map(({ name }) => name);
 
-describe('offices with a rank in digits, and firms behind a name', () => {
+describe('offices with a rank in digits, and firms after a name', () => {
   it.each([
     ['de', '1. Bürgermeister Jan Ott, 2. Bürgermeisterin Ida Roth', ['Jan Ott', 'Ida Roth']],
     ['fr', '1er adjoint Jean Dupont', ['Jean Dupont']],
@@ -34,7 +34,7 @@ describe('an abbreviated particle', () => {
   ])('%s: %s', (code, text, expected) => expect(names(text, code)).toEqual(expected));
 });
 
-describe('owners behind the number of their home', () => {
+describe('owners after the number of their home', () => {
   it.each([
     ['nl', 'nr. 3 dhr. H. Jansen', ['H. Jansen']],
     ['sv', 'lgh 12 Anna Holm', ['Anna Holm']],

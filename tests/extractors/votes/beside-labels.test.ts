@@ -13,7 +13,7 @@ describe('A vote printed beside a decision label', () => {
     expect(told(facts)).toEqual({ outcomes: ['adopted'], votes: [[6, 0, 'pass']] });
   });
 
-  it('tells below its own label how the motion above it went, with answers in brackets behind names and offices', () => {
+  it('reports the result of the motion above under its own label, with answers in brackets after names and offices', () => {
     const facts = decidedIn('en', [
       { role: 'other', label: null, paragraphs: ['Moved (Ek) and seconded (Holm)', 'To buy a pump for the well'] },
       {
@@ -36,7 +36,7 @@ describe('A vote printed beside a decision label', () => {
     ).toEqual([['Ek', 'Holm', 'Ann Ek', 'Bo Holm', 'Ida Lund']]);
   });
 
-  it('is told by the sentence that runs into the label', () => {
+  it('is given by the sentence that runs into the label', () => {
     const spanish = decidedIn('es', [
       {
         role: 'other',
@@ -77,7 +77,7 @@ describe('A vote printed beside a decision label', () => {
     expect(told(facts).votes).toEqual([[4, 2, 'pass']]);
   });
 
-  it('may stand in the discussion or under a label of its own, amendments before the matter', () => {
+  it('may be in the discussion or under a label of its own, amendments before the matter', () => {
     const facts = decidedIn('no', [
       { role: 'discussion', label: 'Behandling:', paragraphs: ['Ola Moe fremmet et forslag om 15 meter.'] },
       {
@@ -99,7 +99,7 @@ describe('A vote printed beside a decision label', () => {
     });
   });
 
-  it('may be told by its majority alone under its own label', () => {
+  it('may be reported by its majority alone under its own label', () => {
     const facts = decidedIn('nl', [
       { role: 'other', label: 'Stemming', paragraphs: ['Met eenparigheid van stemmen'] },
       { role: 'decision', label: 'Besluit', paragraphs: ['De notulen worden goedgekeurd.'] },
@@ -128,7 +128,7 @@ describe('A vote printed beside a decision label', () => {
     expect(told(facts)).toEqual({ outcomes: ['rejected'], votes: [[4, 9, 'fail']] });
   });
 
-  it('is not that of another body, whose record stands before', () => {
+  it('is not that of another body, whose record is before', () => {
     const record = (body: string, day: string, vote: string, decided: string) => [
       { role: 'decision' as const, label: `Saksprotokoll i ${body} - ${day}`, paragraphs: [] },
       { role: 'discussion' as const, label: 'Behandling:', paragraphs: [vote] },
@@ -155,7 +155,7 @@ describe('the method of a vote', () => {
   });
 });
 
-describe('a vote told in a sentence under a decision label', () => {
+describe('a vote reported in a sentence under a decision label', () => {
   it('is read whatever the sentence decides', () => {
     const { votes } = underLabel('en', 'Decision', 'The shop, unanimously, gets new doors.');
     expect(votes.map(({ result, majority }) => [result, majority])).toEqual([['pass', 'unanimous']]);
@@ -172,7 +172,7 @@ describe('votes in words under a decision label', () => {
   });
 });
 
-describe('the vote behind its decision', () => {
+describe('the vote after its decision', () => {
   it.each([
     ['en', 'The council approves the new pump.', 'Approved unanimously.'],
     ['es', 'El concejo aprueba la bomba nueva.', 'Aprobado por unanimidad.'],

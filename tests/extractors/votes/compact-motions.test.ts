@@ -27,7 +27,7 @@ describe('A motion that names no matter', () => {
     expect(told(decided('en', `${text} Motion carried.`))).toEqual([`adopted: ${text}`]);
   });
 
-  it('stands alone where the sentence before is another paragraph', () => {
+  it('is separate where the sentence before is another paragraph', () => {
     const motion = 'Motion by Trustee Ek, seconded by Trustee Holm.';
     expect(told(decided('en', 'The clerk spoke of the well.', `${motion} Motion carried.`))).toEqual([
       `adopted: ${motion}`,
@@ -40,7 +40,7 @@ it('takes the request that a decision approves from the sentence before', () => 
   expect(told(decided('en', text))).toEqual([`adopted: ${text}`]);
 });
 
-it('counts the mover once whose vote stands beside the motion and in the roll call', () => {
+it('counts the mover once whose vote is beside the motion and in the roll call', () => {
   const moved = 'A gift to the fire brigade. Motion by: Trustee Ek – yes, seconded by Trustee Holm.';
   const roll = 'Roll call as follows: Trustee Ek – yes, Trustee Holm – yes, Trustee Lund – yes.';
   expect(decided('en', `${moved} ${roll}`).votes.map(({ counts }) => counts.yes)).toEqual([3]);

@@ -28,7 +28,7 @@ describe('Danish numbers of votes', () => {
     expect(vote && [counts(vote), vote.result]).toEqual([expected, result]);
   });
 
-  it('are told before the decision they belong to', () => {
+  it('are reported before the decision they belong to', () => {
     const facts = decided(
       'da',
       'Antal stemmer for 39 med i alt fordelingstal 3917',
@@ -72,7 +72,7 @@ describe('Danish party votes', () => {
     expect(vote?.result).toBe('pass');
   });
 
-  it('in brackets behind the numbers', () => {
+  it('in brackets after the numbers', () => {
     const [vote] = decided('da', 'Forslaget blev vedtaget.', 'For stemte 18 (A, B og Ø).', 'Imod stemte 7 (V).').votes;
     expect(vote && counts(vote)).toEqual([18, 7, null]);
     expect(vote && ballots(vote)).toEqual(['A yes', 'B yes', 'Ø yes', 'V no']);
@@ -100,7 +100,7 @@ describe('Danish party votes', () => {
     expect(vote?.result).toBe('pass');
   });
 
-  it('in prose tell no number of heads where a party voted', () => {
+  it('in prose give no number of heads where a party voted', () => {
     const [vote] = decided('da', 'Forslaget blev vedtaget. Grønne Venner og Midten stemte imod.').votes;
     expect(vote && ballots(vote)).toEqual(['Grønne Venner no', 'Midten no']);
     expect(vote && counts(vote)).toEqual([null, null, null]);

@@ -66,7 +66,7 @@ describe('English movers and seconders', () => {
     ['A motion made by Ada Holm to accept the report was seconded and approved.', 'Ada Holm', null],
   ])('%s', (text, mover, seconder) => expect(votes(text).map(summary)[0]?.movers).toEqual([mover, seconder]));
 
-  it('in a pair behind the result', () => {
+  it('in a pair after the result', () => {
     const [vote] = votes('Adopted Motion (Holm – Ek) - SEE ATTACHED', 'Ayes: Dahl, Ek, Holm (3); Nays: (0)');
     expect(vote && summary(vote)).toEqual({ counts: [3, 0, null], result: 'pass', movers: ['Holm', 'Ek'] });
   });
@@ -122,7 +122,7 @@ describe('English named votes', () => {
     expect([vote?.method, vote?.result]).toEqual(['roll-call', 'pass']);
   });
 
-  it('behind titles, with the sum below', () => {
+  it('after titles, with the sum below', () => {
     const [vote] = votes(
       `${motion} On the call for the question, the motion carried by the following roll call vote: Councilmembers Dahl: No; Van Ek: Aye; and Mayor Holm: Aye. Ayes: 2. Noes: 1.`,
     );
@@ -171,7 +171,7 @@ describe('English results', () => {
     expect([vote?.majority, vote?.result]).toEqual([majority, result]);
   });
 
-  it('of amendments are told before that of the motion', () => {
+  it('of amendments are reported before that of the motion', () => {
     const { decisions } = decided(
       'en',
       'Holm made a motion to adopt the policy. Ek seconded the motion. Dahl made a subsidiary motion to delete section 5. The motion was seconded by Lund.',

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { decided, decidedIn } from '../decided.ts';
 
 describe('the head of a list of voters', () => {
-  it('may stand behind the colon of the word for the vote', () => {
+  it('may be after the colon of the word for the vote', () => {
     const { votes } = decided('en', 'The budget was approved.', 'Roll call vote: Ayes: Holm, Ek, Dam. Nays: Lund.');
     expect(votes.map(({ ballots }) => ballots.map(({ name, option }) => `${name} ${option}`))).toEqual([
       ['Holm yes', 'Ek yes', 'Dam yes', 'Lund no'],
     ]);
   });
 
-  it('leads voters behind offices that end in small letters', () => {
+  it('leads voters after offices that end in lowercase', () => {
     const { votes } = decided(
       'en',
       'The budget was approved.',
@@ -39,7 +39,7 @@ describe('the head of a list of voters', () => {
 });
 
 describe('several rounds under the label of the vote', () => {
-  it('the one that was carried decides, whatever fell behind it', () => {
+  it('the one that was carried decides, whatever fell after it', () => {
     const { decisions, votes } = decidedIn('no', [
       {
         role: 'discussion',

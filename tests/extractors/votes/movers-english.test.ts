@@ -30,7 +30,7 @@ describe('who moved and who seconded', () => {
     expect(facts.votes.map((one) => [one.mover, one.seconder, one.result])).toEqual([['B. EK', 'A. HOLM', vote]]);
   });
 
-  it('reads both in brackets behind the words of a motion under its label', () => {
+  it('reads both in brackets after the words of a motion under its label', () => {
     const { votes } = underLabel(
       'en',
       'Motion:',
@@ -52,14 +52,14 @@ describe('who moved and who seconded, with no word of a vote', () => {
   const movers = (...paragraphs: string[]) =>
     decided('en', ...paragraphs).votes.map(({ mover, seconder, result }) => [mover, seconder, result]);
 
-  it('stand on lines of their own above what was resolved', () => {
+  it('are on lines of their own above what was resolved', () => {
     const lines = ['It was proposed by Cllr. A. Ek', 'Seconded by Cllr. B. Holm', 'And Resolved:'];
     expect(movers(...lines, '“That we the Members of the Council approve the sale of the land.”')).toEqual([
       ['A. Ek', 'B. Holm', 'pass'],
     ]);
   });
 
-  it('stand before who was elected', () => {
+  it('are before who was elected', () => {
     const sentence = 'On the proposal of Cllr. A. Ek and seconded by Cllr. B. Holm, Ms. Lund was elected to the Board.';
     expect(movers(sentence)).toEqual([['A. Ek', 'B. Holm', 'pass']]);
   });
@@ -101,7 +101,7 @@ describe('sentences that decide', () => {
   });
 });
 
-it('who moved and who seconded may stand in the title alone', () => {
+it('who moved and who seconded may be in the title alone', () => {
   const voted = ['Adopted Item', 'Ayes: Ek, Holm, Lund, Berg (4); Nays: (0)', ''];
   const titles = [
     'MOTION (EK - HOLM) relative to the pier.',

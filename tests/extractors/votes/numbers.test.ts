@@ -50,7 +50,7 @@ describe('a resolution below the names of its movers', () => {
   it.each([
     ['Carried', 'adopted', 'pass'],
     ['Defeated', 'rejected', 'fail'],
-  ])('is told by the word below it: %s', (verdict, outcome, result) => {
+  ])('is given by the word below it: %s', (verdict, outcome, result) => {
     const { decisions, votes } = decided('en', ...lines, verdict);
     expect(decisions.map((decision) => [decision.text, decision.outcome])).toEqual([[lines[2], outcome]]);
     expect(votes.map((vote) => [vote.mover, vote.seconder, vote.result])).toEqual([['Ann Ek', 'Bo Holm', result]]);
@@ -69,7 +69,7 @@ describe('a motion without the names of its movers', () => {
   });
 });
 
-describe('a vote told in short sentences behind its motion', () => {
+describe('a vote reported in short sentences after its motion', () => {
   const moved = 'Motion by Commissioner Ek, seconded by Commissioner Holm, to approve the minutes.';
 
   it.each([
@@ -82,7 +82,7 @@ describe('a vote told in short sentences behind its motion', () => {
   });
 });
 
-describe('numbers in brackets behind what was decided', () => {
+describe('numbers in brackets after what was decided', () => {
   it('leave it the decision', () => {
     const { decisions, votes } = underLabel('en', 'Resolved:', 'that Ann Ek be co-opted (4 votes to 2)');
     expect(decisions.map(({ text, outcome }) => [text, outcome])).toEqual([
@@ -101,7 +101,7 @@ describe('sentences that decide nothing', () => {
   });
 });
 
-describe('a motion whose last word already tells how it went', () => {
+describe('a motion whose last word already gives how it went', () => {
   it('is one matter with the word below it', () => {
     const { decisions, votes } = decided(
       'en',

@@ -9,7 +9,7 @@ const told = ({ votes }: Read): string[] =>
   );
 
 describe('parties with how many of their members voted so', () => {
-  it('behind shares in percent', () =>
+  it('after shares in percent', () =>
     expect(
       told(
         underLabel(
@@ -37,7 +37,7 @@ describe('parties with how many of their members voted so', () => {
 });
 
 describe('parties named in full', () => {
-  it('stand behind a count with a colon, or before their own number', () => {
+  it('are after a count with a colon, or before their own number', () => {
     const lines = ['For stemte 10: Socialdemokratiet og Det Radikale Venstre.', 'Imod stemte 6: Venstre.'];
     const read = underLabel(
       'da',
@@ -55,7 +55,7 @@ describe('parties named in full', () => {
 });
 
 describe('lists of names', () => {
-  it('stand in brackets behind a number and the word for the vote', () =>
+  it('are in brackets after a number and the word for the vote', () =>
     expect(
       told(
         underLabel(
@@ -73,7 +73,7 @@ describe('lists of names', () => {
       told(decided('en', 'Ms. Holm moved to approve the plan.', 'AYE – Holm, Ek, Dam NAY – Lund', 'Motion carried.')),
     ).toEqual(['3/1/null, Holm yes, Ek yes, Dam yes, Lund no']));
 
-  it('go on behind an initial at the end of a line', () =>
+  it('go on after an initial at the end of a line', () =>
     expect(
       told(
         decided(

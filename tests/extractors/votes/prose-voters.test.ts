@@ -10,7 +10,7 @@ const votesOf = ({ votes }: DecisionFacts) =>
   }));
 
 describe('Voters named in the sentence of a vote', () => {
-  it('stand in brackets behind the word for how they voted', () => {
+  it('are in brackets after the word for how they voted', () => {
     const facts = decided(
       'es',
       'El Pleno, por siete votos a favor (Verdes), ninguno en contra y dos abstenciones (Lista Sol), aprueba la propuesta.',
@@ -46,17 +46,17 @@ describe('Voters named in the sentence of a vote', () => {
       ['Prado no', 'Melo abstain'],
     ],
     ['fr', 'Le conseil municipal adopte la motion à la majorité, avec une abstention de Mme Petit.', ['Petit abstain']],
-  ])('stand behind the words (%s: %s)', (code, sentence, ballots) => {
+  ])('are after the words (%s: %s)', (code, sentence, ballots) => {
     expect(votesOf(decided(code, sentence)).map((vote) => vote.ballots)).toEqual([ballots]);
   });
 
-  it('are none where other words follow', () => {
+  it('are none if other words follow', () => {
     const facts = decided('pt', 'A Câmara deliberou, por maioria, com duas abstenções, Aprovar a ata da reunião.');
     expect(votesOf(facts).map((vote) => vote.ballots)).toEqual([[]]);
   });
 });
 
-describe('Voters in brackets behind their number', () => {
+describe('Voters in brackets after their number', () => {
   it.each<[Code, string, (number | null)[], string, string[]]>([
     [
       'da',

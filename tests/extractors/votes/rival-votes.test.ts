@@ -22,20 +22,20 @@ describe('what each candidate got', () => {
   });
 });
 
-describe('numbers told in a sentence before the result', () => {
-  it('are those of the decision behind it', () =>
+describe('numbers reported in a sentence before the result', () => {
+  it('are those of the decision after it', () =>
     expect(told(decided('da', 'Ved håndsoprækning stemte 8 for og 14 imod. Forslaget blev dermed forkastet.'))).toEqual(
       ['8/14/null fail'],
     ));
 
-  it('may have a blank between the thousands', () =>
+  it('may have a space between the thousands', () =>
     expect(
       told(
         decided('fi', 'Hankkeen puolesta annettiin 3 402 ääntä ja vastaan 1 518 ääntä. Päätettiin toteuttaa hanke.'),
       ),
     ).toEqual(['3402/1518/null pass']));
 
-  it('may stand on the line below it', () =>
+  it('may be on the line below it', () =>
     expect(
       told(
         underLabel(
@@ -67,12 +67,12 @@ describe('a proposal that fell', () => {
 });
 
 describe('a short label with the word for unanimity', () => {
-  it('tells the vote', () =>
+  it('gives the vote', () =>
     expect(told(underLabel('no', 'Enstemmig vedtak:', 'Planen vedtas.'))).toEqual(['null/null/null pass']));
 });
 
 describe('who moved', () => {
-  it('may stand behind the matter with the seconder, before the result', () => {
+  it('may be after the matter with the seconder, before the result', () => {
     expect(moved(decided('en', 'The apologies were accepted. Ann Ek/Bo Holm. Carried'))).toEqual([
       'Ann Ek/Bo Holm pass',
     ]);
@@ -81,7 +81,7 @@ describe('who moved', () => {
     expect(read.decisions.map(({ text }) => text)).toEqual(['That Ida Lund be appointed to review the accounts.']);
   });
 
-  it('may stand some sentences before the vote on the proposal', () =>
+  it('may be some sentences before the vote on the proposal', () =>
     expect(
       moved(
         decided(

@@ -61,7 +61,7 @@ describe('a line that only counts', () => {
 });
 
 describe('named voters', () => {
-  it('go on behind a second side in the same line', () => {
+  it('go on after a second side in the same line', () => {
     const { votes } = underLabel('de', 'Beschluss', 'Genehmigt.', 'Dafür: Ada Holm, Bo Ek Dagegen: Cleo Dahl');
     expect(votes.flatMap(({ ballots }) => ballots.map(({ name, option }) => `${name} ${option}`))).toEqual([
       'Ada Holm yes',
@@ -72,7 +72,7 @@ describe('named voters', () => {
 });
 
 describe('an outcome in one word', () => {
-  it('under a label tells of no vote', () => {
+  it('under a label reports no vote', () => {
     expect(underLabel('en', 'Decision', 'Approved.').votes).toEqual([]);
   });
 });

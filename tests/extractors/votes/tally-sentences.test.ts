@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decided } from '../decided.ts';
 
-describe('a sentence whose tally stands before the word that decides', () => {
+describe('a sentence whose tally is before the word that decides', () => {
   it.each([
     ['de', 'Der Antrag wird mit 39 Ja- gegen 16 Nein-Stimmen bei 3 Enthaltungen abgelehnt.', 'rejected', 39, 16, 3],
     ['de', 'Der Antrag wird mit 12 gegen 3 Stimmen bei 2 Enthaltungen gutgeheissen.', 'adopted', 12, 3, 2],
