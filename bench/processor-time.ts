@@ -9,13 +9,6 @@ export function processorSeconds(pids: readonly number[]): number {
   return pids.reduce((sum, pid) => sum + ticksOf(pid), 0) / ticksPerSecond;
 }
 
-/** Of the whole machine, whoever took it. */
-export function machineSeconds(): number {
-  const [, ...ticks] = (fs.readFileSync('/proc/stat', 'utf8').split('\n')[0] ?? '').split(/\s+/).map(Number);
-  const [user = 0, nice = 0, system = 0, , , hard = 0, soft = 0] = ticks;
-  return (user + nice + system + hard + soft) / ticksPerSecond;
-}
-
 /** Fields 14 to 17 of `/proc/<pid>/stat`: user and system time, own and of children that ended. */
 function ticksOf(pid: number): number {
   const fields = statOf(pid)

@@ -3,12 +3,9 @@ import type { Evidence } from '../../schemas/evidence.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { enclosing, type Layout, type Line } from '../layout/model.ts';
 import { collapseSpaces, isSpaceAt } from './characters.ts';
+import type { Span } from './offsets.ts';
 
-/** UTF-16 offsets into the canonical text, end exclusive. */
-export interface Span {
-  readonly start: number;
-  readonly end: number;
-}
+export type { Span };
 
 export function overlaps(a: Span, b: Span): boolean {
   return a.start < b.end && b.start < a.end;

@@ -3,7 +3,7 @@
 //   blev *godkendt        den budget*        not "(a|b)", "[x]", "…", "#", "{slot}"
 import { isSpaceAt } from '../characters.ts';
 import { accentless, fold, isLetterAt, withoutAccents } from '../folding.ts';
-import type { Span } from '../span.ts';
+import type { Span } from '../offsets.ts';
 import { maxWildcardLength, minAccentlessLength, needsAccent } from './syntax.ts';
 
 interface Word {

@@ -1,6 +1,6 @@
 // Finds one phrase in folded text.
 import { isLetterAt, padding } from '../folding.ts';
-import type { Span } from '../span.ts';
+import type { Span } from '../offsets.ts';
 import { type LiteralSearch, literalSearch } from './literal-search.ts';
 import { hasAlternatives, openingKeysOf, type RequiredKeys, requiredKeysOf } from './phrase-keys.ts';
 import { compilePhrase, phrasePattern } from './syntax.ts';
