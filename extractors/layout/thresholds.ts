@@ -126,8 +126,6 @@ export const layoutThresholds = {
   furnitureDepth: 8,
   /** A title stands at most so far (em) below the number that heads it on a line of its own. */
   headingPitchEm: 1.7,
-  /** Rows in a line that share their columns before we call it a table. */
-  tableRows: 2,
   /** A line is bold or italic when more than this share of its letters is. */
   styledShare: 0.8,
   /** A printed line this close below a baseline underlines it. */
