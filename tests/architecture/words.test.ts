@@ -11,14 +11,15 @@ import { type SourceFile, sourceFile, sourceFiles } from './source.ts';
 const fileWords = ['pdf', 'htm', 'doc', 'xls', 'ppt', 'jp', 'mp', 'pages', 'key', 'numbers', 'kb', 'mb'];
 /** Letters that are written in two ways, and the code of BCP 47 for a language that could not be told. */
 const letterPairs = ['aa', 'ae', 'oe', 'ue', 'ss'];
+/** Names of features, and letters that OCR confuses, that happen to be words too. */
+const coincidences = ['action', 'has', 'in', 'ft', 'rn'];
 const unknownLanguage = 'und';
 const plain = (text: string): string => text.normalize('NFC').toLowerCase();
 const wordsIn = (text: string): string[] => plain(text).match(/\p{L}{2,}/gu) ?? [];
 
-/** Every text in the data of all languages, or one, as whole entries: `godkend*`, `taget til efterretning`. */
-async function entries(language = ''): Promise<Set<string>> {
-  const chosen = (await loadLanguages()).filter(({ code }) => language === '' || code === language);
-  const lists = chosen.flatMap(({ catalogue, wordLists }) => [
+/** Every text in the data of all languages, as whole entries: `godkend*`, `taget til efterretning`. */
+async function entries(): Promise<Set<string>> {
+  const lists = (await loadLanguages()).flatMap(({ catalogue, wordLists }) => [
     catalogue,
     Object.values(wordLists).map((json) => JSON.parse(json)),
   ]);
@@ -45,11 +46,12 @@ function contractWords(): string[] {
   return [...publishedSchemas().values()].flatMap((content) => enumsIn(JSON.parse(content)));
 }
 
-/** Words that name things of the code: its own enumerations, keys and variables. */
+/** The code's own enumerations and keys. The name of a variable exempts no word. */
 function identifiersOf({ parsed }: SourceFile): string[] {
   const found: string[] = [];
   new Visitor({
-    Identifier: (node) => void found.push(node.name),
+    Property: ({ key }) => void (key.type === 'Identifier' && found.push(key.name)),
+    TSPropertySignature: ({ key }) => void (key.type === 'Identifier' && found.push(key.name)),
     TSLiteralType(node) {
       if (node.literal.type === 'Literal' && typeof node.literal.value === 'string') found.push(node.literal.value);
     },
@@ -112,7 +114,7 @@ function wordsInPattern(source: string, flags: string): string[] {
 interface Knowledge {
   entries: ReadonlySet<string>;
   words: ReadonlySet<string>;
-  /** Texts that code may use: of the contract or of the code itself, which is written in English words. */
+  /** Texts that code may use: the values of the record's enumerations, and its own. */
   neutral: ReadonlySet<string>;
 }
 
@@ -130,14 +132,15 @@ const code = extractors.filter(({ path }) => !path.startsWith('extractors/langua
 async function knowledge(): Promise<Knowledge> {
   const known = await entries();
   const contract = new Set(contractWords().map(plain));
-  const english = [...(await entries('en'))].filter((entry) => !entry.includes(' '));
   const wordless = new Set([...fileWords, ...letterPairs]);
   const neutral = new Set([
     unknownLanguage,
     ...languageCodes(),
     ...contract,
-    ...english,
+    ...coincidences,
     ...extractors.flatMap(identifiersOf).map(plain),
+    // The schemas of the word lists name their kinds of entry.
+    ...extractors.filter((file) => !code.includes(file)).flatMap(textsOf),
   ]);
   const words = new Set([...known].flatMap(wordsIn).filter((word) => !contract.has(word) && !wordless.has(word)));
   return { entries: known, words, neutral };
@@ -148,6 +151,8 @@ describe('words of languages', () => {
     const known = await knowledge();
     expect(known.entries.size).toBeGreaterThan(100);
     expect(code.flatMap((file) => wordsOfLanguages(file, known))).toEqual([]);
+    const hardCoded = sourceFile('extractors/a.ts', "const words = ['godkendt', 'unanimously', 'apologies'];");
+    expect(wordsOfLanguages(hardCoded, known)).toHaveLength(3);
   });
 });
 
