@@ -107,6 +107,7 @@ describe('data from a newer release', () => {
       corrections: ['list'],
       push: ['--to', 'opensearch', '--url', `http://127.0.0.1:${await freePort()}`],
       export: ['--to', 'csv', '--out', path.join(newFolder(), 'export')],
+      publish: ['--out', path.join(newFolder(), 'site')],
       serve: ['--keys', accessKey().file, '--port', String(await freePort())],
     };
     const commands = (await buildProgram()).commands.filter(({ options }) =>
