@@ -7,7 +7,7 @@ import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { print, printJson } from '../../terminal.ts';
 import { tableText } from '../../views/table-view.ts';
-import { limitFrom } from '../search.ts';
+import { limitFrom } from './search.ts';
 
 const columns = ['similarity', 'date', 'body', 'title', 'item'] as const;
 

@@ -2,23 +2,23 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import * as z from 'zod';
-import { parseFilter } from '../../../catalogue/filter.ts';
-import { parseBagField } from '../../../exports/bagit/bag-info.ts';
-import { offsetFormat } from '../../../exports/date-time.ts';
-import { checkSelection, type ExportSummary, exportStore } from '../../../exports/export.ts';
-import { exportFormats } from '../../../exports/formats.ts';
-import { mayHaveOlderIndex } from '../../../exports/opensearch/older-index.ts';
-import { countDocuments, type Selection } from '../../../exports/selection/documents.ts';
-import { keepHeapSmall } from '../../../exports/small-heap.ts';
-import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { startCounting } from '../counting.ts';
-import { addExamples } from '../examples.ts';
-import { listenForInterruption } from '../interruption.ts';
-import { storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { warnOfStaleFeed } from '../stale-feed.ts';
-import { counted, notice, print, printable, printJson } from '../terminal.ts';
+import { parseFilter } from '../../../../catalogue/filter.ts';
+import { parseBagField } from '../../../../exports/bagit/bag-info.ts';
+import { offsetFormat } from '../../../../exports/date-time.ts';
+import { checkSelection, type ExportSummary, exportStore } from '../../../../exports/export.ts';
+import { exportFormats } from '../../../../exports/formats.ts';
+import { mayHaveOlderIndex } from '../../../../exports/opensearch/older-index.ts';
+import { countDocuments, type Selection } from '../../../../exports/selection/documents.ts';
+import { keepHeapSmall } from '../../../../exports/small-heap.ts';
+import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { startCounting } from '../../counting.ts';
+import { addExamples } from '../../examples.ts';
+import { listenForInterruption } from '../../interruption.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { warnOfStaleFeed } from '../../stale-feed.ts';
+import { counted, notice, print, printable, printJson } from '../../terminal.ts';
 
 const exportOptions = z.object({
   store: z.string(),

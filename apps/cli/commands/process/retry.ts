@@ -1,18 +1,18 @@
 // `minutebook retry`: processes failed, unfinished and outdated documents again.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { selectForRetry } from '../../../pipeline/records/retry-selection.ts';
-import { eachStored } from '../../../pipeline/run/entries.ts';
-import { buildWith } from '../../../pipeline/run/run.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { type ErrorCode, errorCode } from '../../../schemas/failure.ts';
-import { addExamples } from '../examples.ts';
-import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { noSplitOption, storeOption, strictOption } from '../options.ts';
-import { runAndReport } from '../reported-run.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, notice } from '../terminal.ts';
+import { selectForRetry } from '../../../../pipeline/records/retry-selection.ts';
+import { eachStored } from '../../../../pipeline/run/entries.ts';
+import { buildWith } from '../../../../pipeline/run/run.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { type ErrorCode, errorCode } from '../../../../schemas/failure.ts';
+import { addExamples } from '../../examples.ts';
+import { limitOption } from '../../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { noSplitOption, storeOption, strictOption } from '../../options.ts';
+import { runAndReport } from '../../reported-run.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, notice } from '../../terminal.ts';
 
 interface RetryOptions extends OcrOptions {
   readonly store: string;

@@ -1,12 +1,12 @@
 // `minutebook person`: a name into attendance and votes.
 import type { Command } from 'commander';
-import { peopleNamed } from '../../../catalogue/person-account.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
-import { addExamples } from '../examples.ts';
-import { settingsOf } from '../settings.ts';
-import { print, printJson } from '../terminal.ts';
-import { peopleText } from '../views/person-view.ts';
+import { peopleNamed } from '../../../../catalogue/person-account.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { settingsOf } from '../../settings.ts';
+import { print, printJson } from '../../terminal.ts';
+import { peopleText } from '../../views/person-view.ts';
 
 export function addPerson(program: Command): void {
   const command = program

@@ -1,23 +1,23 @@
 // `minutebook metadata`: supplies metadata for documents that are in a store already.
 import { type Command, InvalidArgumentError } from 'commander';
 import pc from 'picocolors';
-import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
-import { openRebuilder } from '../../../pipeline/inputs/rebuild.ts';
-import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
-import { type MetadataUpdate, storedFiles, updateMetadata } from '../../../pipeline/metadata/update.ts';
-import { type Cell, strictValues } from '../../../pipeline/metadata/values.ts';
-import { findResult } from '../../../pipeline/records/repository.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { Supplied } from '../../../schemas/supplied.ts';
-import { addExamples } from '../examples.ts';
-import { dateOrderOption, metadataText, pathPatternOption, showWarnings } from '../intake/metadata-options.ts';
-import { cataloguedVersions, warnOfVersion } from '../intake/other-versions.ts';
-import { storeOption } from '../options.ts';
-import { type Settings, settingsOf } from '../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
-import { suppliedLines } from '../views/record-view.ts';
-import { shownDigits } from '../views/report-view.ts';
+import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
+import { openRebuilder } from '../../../../pipeline/inputs/rebuild.ts';
+import { type MetadataOptions, openFindingAid } from '../../../../pipeline/metadata/finding-aid.ts';
+import { type MetadataUpdate, storedFiles, updateMetadata } from '../../../../pipeline/metadata/update.ts';
+import { type Cell, strictValues } from '../../../../pipeline/metadata/values.ts';
+import { findResult } from '../../../../pipeline/records/repository.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import type { MinutesRecord } from '../../../../schemas/record.ts';
+import type { Supplied } from '../../../../schemas/supplied.ts';
+import { addExamples } from '../../examples.ts';
+import { dateOrderOption, metadataText, pathPatternOption, showWarnings } from '../../intake/metadata-options.ts';
+import { cataloguedVersions, warnOfVersion } from '../../intake/other-versions.ts';
+import { storeOption } from '../../options.ts';
+import { type Settings, settingsOf } from '../../settings.ts';
+import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
+import { suppliedLines } from '../../views/record-view.ts';
+import { shownDigits } from '../../views/report-view.ts';
 
 interface Options extends MetadataOptions {
   readonly store: string;

@@ -2,40 +2,40 @@
 
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import { demandRedis } from '../../../pipeline/config/services.ts';
-import { errorTable } from '../../../pipeline/errors.ts';
+import { demandRedis } from '../../../../pipeline/config/services.ts';
+import { errorTable } from '../../../../pipeline/errors.ts';
 import {
   type FindingAid,
   type MetadataOptions,
   type MetadataReport,
   openFindingAid,
-} from '../../../pipeline/metadata/finding-aid.ts';
-import { type BatchStatus, profilesOfBatch } from '../../../pipeline/queue/batch.ts';
-import { type Admission, enqueue } from '../../../pipeline/queue/enqueue.ts';
-import { openIntake, type QueueIntake } from '../../../pipeline/queue/intake.ts';
-import type { Priority } from '../../../pipeline/queue/jobs.ts';
-import type { ProfileUsage } from '../../../pipeline/run/report.ts';
-import type { Skipped, Source } from '../../../pipeline/run/sources.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { addExamples } from '../examples.ts';
-import { checkReportFile, type FileRow, reportOption, writeReport } from '../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption } from '../intake/join-pages.ts';
+} from '../../../../pipeline/metadata/finding-aid.ts';
+import { type BatchStatus, profilesOfBatch } from '../../../../pipeline/queue/batch.ts';
+import { type Admission, enqueue } from '../../../../pipeline/queue/enqueue.ts';
+import { openIntake, type QueueIntake } from '../../../../pipeline/queue/intake.ts';
+import type { Priority } from '../../../../pipeline/queue/jobs.ts';
+import type { ProfileUsage } from '../../../../pipeline/run/report.ts';
+import type { Skipped, Source } from '../../../../pipeline/run/sources.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { addExamples } from '../../examples.ts';
+import { checkReportFile, type FileRow, reportOption, writeReport } from '../../intake/file-report.ts';
+import { announceFolders, type JoinOptions, joinPagesOption } from '../../intake/join-pages.ts';
 import {
   dateOrderOption,
   metadataOption,
   metadataText,
   pathPatternOption,
   showWarnings,
-} from '../intake/metadata-options.ts';
-import { type Interruption, listenForInterruption } from '../interruption.ts';
-import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { noSplitOption, storeOption } from '../options.ts';
-import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
-import { type Settings, settingsOf } from '../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
-import { awaitBatch, batchText } from '../views/batch-view.ts';
-import { row, skippedText, usageText } from '../views/report-view.ts';
+} from '../../intake/metadata-options.ts';
+import { type Interruption, listenForInterruption } from '../../interruption.ts';
+import { limitOption } from '../../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { noSplitOption, storeOption } from '../../options.ts';
+import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
+import { type Settings, settingsOf } from '../../settings.ts';
+import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
+import { awaitBatch, batchText } from '../../views/batch-view.ts';
+import { row, skippedText, usageText } from '../../views/report-view.ts';
 
 interface EnqueueOptions extends OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;

@@ -3,16 +3,16 @@
 import { once } from 'node:events';
 import { type Command, InvalidArgumentError } from 'commander';
 import pc from 'picocolors';
-import type { Change } from '../../../exports/changes/entry.ts';
-import { type ChangePage, openChangeFeed } from '../../../exports/changes/feed.ts';
-import { exportLimits } from '../../../exports/limits.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { addExamples } from '../examples.ts';
-import { storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { warnOfStaleFeed } from '../stale-feed.ts';
-import { counted, print, printJson } from '../terminal.ts';
-import { shownDigits } from '../views/report-view.ts';
+import type { Change } from '../../../../exports/changes/entry.ts';
+import { type ChangePage, openChangeFeed } from '../../../../exports/changes/feed.ts';
+import { exportLimits } from '../../../../exports/limits.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { addExamples } from '../../examples.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { warnOfStaleFeed } from '../../stale-feed.ts';
+import { counted, print, printJson } from '../../terminal.ts';
+import { shownDigits } from '../../views/report-view.ts';
 
 interface ChangesOptions {
   readonly store: string;

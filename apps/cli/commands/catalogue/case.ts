@@ -1,13 +1,13 @@
 // `minutebook case`: a case number into its way through the bodies.
 import type { Command } from 'commander';
-import { listOpenMatters } from '../../../catalogue/browse/open-matters.ts';
-import { caseThreads } from '../../../catalogue/case-thread.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
-import { addExamples } from '../examples.ts';
-import { settingsOf } from '../settings.ts';
-import { print, printJson } from '../terminal.ts';
-import { openMattersText, threadText } from '../views/case-view.ts';
+import { listOpenMatters } from '../../../../catalogue/browse/open-matters.ts';
+import { caseThreads } from '../../../../catalogue/case-thread.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { settingsOf } from '../../settings.ts';
+import { print, printJson } from '../../terminal.ts';
+import { openMattersText, threadText } from '../../views/case-view.ts';
 
 interface CaseOptions extends CatalogueOptions {
   readonly open?: boolean;

@@ -2,18 +2,18 @@
 import { createInterface } from 'node:readline/promises';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { type RemovalOptions, removeFiles } from '../../../exports/removal.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { planRemoval, type RemovalPlan, wasRemoved } from '../../../pipeline/removal/plan.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import type { Store } from '../../../pipeline/store/store.ts';
-import { catalogueOption } from '../catalogue-access.ts';
-import { addExamples } from '../examples.ts';
-import { cataloguedVersions, warnOfVersion } from '../intake/other-versions.ts';
-import { storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
-import { shownDigits } from '../views/report-view.ts';
+import { type RemovalOptions, removeFiles } from '../../../../exports/removal.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { planRemoval, type RemovalPlan, wasRemoved } from '../../../../pipeline/removal/plan.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import type { Store } from '../../../../pipeline/store/store.ts';
+import { catalogueOption } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { cataloguedVersions, warnOfVersion } from '../../intake/other-versions.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
+import { shownDigits } from '../../views/report-view.ts';
 
 interface RemoveOptions extends RemovalOptions {
   readonly store: string;

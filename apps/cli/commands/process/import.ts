@@ -1,25 +1,25 @@
 // `minutebook import`: PDFs into a store, resumable, with a report at the end.
 
 import type { Command } from 'commander';
-import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
-import { eachNewContent } from '../../../pipeline/run/entries.ts';
-import { listSources } from '../../../pipeline/run/sources.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { isS3Address } from '../../../pipeline/store/s3-address.ts';
-import { checkModelFiles } from '../../../pipeline/tagger/model-files.ts';
-import { addModelOptions, budgetOption, type ModelOptions, optionalModel } from '../assist/options.ts';
-import { assistImported } from '../assist/other-commands.ts';
-import { addExamples } from '../examples.ts';
-import { reportOption } from '../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption } from '../intake/join-pages.ts';
-import { dateOrderOption, metadataOption, pathPatternOption } from '../intake/metadata-options.ts';
-import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { noSplitOption, storeOption, strictOption } from '../options.ts';
-import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
-import { runAndReport } from '../reported-run.ts';
-import { settingsOf } from '../settings.ts';
-import { notice, oneLine } from '../terminal.ts';
+import { type MetadataOptions, openFindingAid } from '../../../../pipeline/metadata/finding-aid.ts';
+import { eachNewContent } from '../../../../pipeline/run/entries.ts';
+import { listSources } from '../../../../pipeline/run/sources.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { isS3Address } from '../../../../pipeline/store/s3-address.ts';
+import { checkModelFiles } from '../../../../pipeline/tagger/model-files.ts';
+import { addModelOptions, budgetOption, type ModelOptions, optionalModel } from '../../assist/options.ts';
+import { assistImported } from '../../assist/other-commands.ts';
+import { addExamples } from '../../examples.ts';
+import { reportOption } from '../../intake/file-report.ts';
+import { announceFolders, type JoinOptions, joinPagesOption } from '../../intake/join-pages.ts';
+import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
+import { limitOption } from '../../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { noSplitOption, storeOption, strictOption } from '../../options.ts';
+import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
+import { runAndReport } from '../../reported-run.ts';
+import { settingsOf } from '../../settings.ts';
+import { notice, oneLine } from '../../terminal.ts';
 
 interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;

@@ -2,20 +2,20 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
-import { describeMachine } from '../../../pipeline/config/machine.ts';
-import { demandRedis } from '../../../pipeline/config/services.ts';
-import { type QueueName, queueNames } from '../../../pipeline/queue/jobs.ts';
-import { queueLimits } from '../../../pipeline/queue/limits.ts';
-import { openWorkerNode, type WorkerNodeEvent } from '../../../pipeline/queue/worker-node.ts';
-import { optionalModel } from '../assist/options.ts';
-import { addModelWorkOptions, type ModelWorkOptions, startModelWork } from '../assist/worker.ts';
-import { addExamples } from '../examples.ts';
-import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { noSplitOption, storeOption } from '../options.ts';
-import { untilStopped } from '../server-options.ts';
-import { settingsOf } from '../settings.ts';
-import { notice, oneLine, printable } from '../terminal.ts';
+import { describeMachine } from '../../../../pipeline/config/machine.ts';
+import { demandRedis } from '../../../../pipeline/config/services.ts';
+import { type QueueName, queueNames } from '../../../../pipeline/queue/jobs.ts';
+import { queueLimits } from '../../../../pipeline/queue/limits.ts';
+import { openWorkerNode, type WorkerNodeEvent } from '../../../../pipeline/queue/worker-node.ts';
+import { optionalModel } from '../../assist/options.ts';
+import { addModelWorkOptions, type ModelWorkOptions, startModelWork } from '../../assist/worker.ts';
+import { addExamples } from '../../examples.ts';
+import { limitOption } from '../../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { noSplitOption, storeOption } from '../../options.ts';
+import { untilStopped } from '../../server-options.ts';
+import { settingsOf } from '../../settings.ts';
+import { notice, oneLine, printable } from '../../terminal.ts';
 
 interface WorkOptions extends OcrOptions, ModelWorkOptions {
   readonly store: string;

@@ -1,11 +1,11 @@
 // `minutebook stats`: what is in a store.
 import type { Command } from 'commander';
-import { statisticsOf } from '../../../catalogue/statistics.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
-import { addExamples } from '../examples.ts';
-import { settingsOf } from '../settings.ts';
-import { print, printJson } from '../terminal.ts';
-import { statisticsText } from '../views/stats-view.ts';
+import { statisticsOf } from '../../../../catalogue/statistics.ts';
+import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { settingsOf } from '../../settings.ts';
+import { print, printJson } from '../../terminal.ts';
+import { statisticsText } from '../../views/stats-view.ts';
 
 export function addStats(program: Command): void {
   const command = program

@@ -2,23 +2,23 @@
 
 import { stat } from 'node:fs/promises';
 import type { Command } from 'commander';
-import type { Configuration } from '../../../pipeline/config/configuration.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
-import { eachFile } from '../../../pipeline/run/entries.ts';
-import { listSources } from '../../../pipeline/run/sources.ts';
-import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
-import { toFolder, toStandardOutput } from '../delivery.ts';
-import { addExamples } from '../examples.ts';
-import { reportOption } from '../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption } from '../intake/join-pages.ts';
-import { dateOrderOption, metadataOption, pathPatternOption } from '../intake/metadata-options.ts';
-import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { noTaggerOption, strictOption } from '../options.ts';
-import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
-import { runAndReport } from '../reported-run.ts';
-import { settingsOf } from '../settings.ts';
+import type { Configuration } from '../../../../pipeline/config/configuration.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { type MetadataOptions, openFindingAid } from '../../../../pipeline/metadata/finding-aid.ts';
+import { eachFile } from '../../../../pipeline/run/entries.ts';
+import { listSources } from '../../../../pipeline/run/sources.ts';
+import { addModelOptions, type ModelOptions, optionalModel } from '../../assist/options.ts';
+import { toFolder, toStandardOutput } from '../../delivery.ts';
+import { addExamples } from '../../examples.ts';
+import { reportOption } from '../../intake/file-report.ts';
+import { announceFolders, type JoinOptions, joinPagesOption } from '../../intake/join-pages.ts';
+import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
+import { limitOption } from '../../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { noTaggerOption, strictOption } from '../../options.ts';
+import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
+import { runAndReport } from '../../reported-run.ts';
+import { settingsOf } from '../../settings.ts';
 
 interface ExtractOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;

@@ -2,23 +2,28 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { documentsWhere, whereColumns } from '../../../exports/selection/where.ts';
-import { errorTable } from '../../../pipeline/errors.ts';
-import type { Difference } from '../../../pipeline/reextract/differences.ts';
-import { type Reextracted, reextract, type Selected, selectOutdated } from '../../../pipeline/reextract/reextract.ts';
-import { buildWith, type RunResult } from '../../../pipeline/run/run.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../catalogue-access.ts';
-import { startCounting } from '../counting.ts';
-import { addExamples } from '../examples.ts';
-import { exitCodeOf, tell } from '../exit.ts';
-import { type Interruption, listenForInterruption } from '../interruption.ts';
-import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { noSplitOption } from '../options.ts';
-import { type Settings, settingsOf } from '../settings.ts';
-import { counted, print, printJson } from '../terminal.ts';
-import { changesText, differencesText } from '../views/differences-view.ts';
+import { documentsWhere, whereColumns } from '../../../../exports/selection/where.ts';
+import { errorTable } from '../../../../pipeline/errors.ts';
+import type { Difference } from '../../../../pipeline/reextract/differences.ts';
+import {
+  type Reextracted,
+  reextract,
+  type Selected,
+  selectOutdated,
+} from '../../../../pipeline/reextract/reextract.ts';
+import { buildWith, type RunResult } from '../../../../pipeline/run/run.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../../catalogue-access.ts';
+import { startCounting } from '../../counting.ts';
+import { addExamples } from '../../examples.ts';
+import { exitCodeOf, tell } from '../../exit.ts';
+import { type Interruption, listenForInterruption } from '../../interruption.ts';
+import { limitOption } from '../../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { noSplitOption } from '../../options.ts';
+import { type Settings, settingsOf } from '../../settings.ts';
+import { counted, print, printJson } from '../../terminal.ts';
+import { changesText, differencesText } from '../../views/differences-view.ts';
 
 interface ReextractOptions extends CatalogueOptions, OcrOptions {
   readonly where: string;

@@ -1,18 +1,18 @@
 // `minutebook sweep`: what a store has without result and without job goes into the queue again.
 
 import type { Command } from 'commander';
-import { demandRedis } from '../../../pipeline/config/services.ts';
-import { openQueues } from '../../../pipeline/queue/queues.ts';
-import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
-import { sweep } from '../../../pipeline/queue/sweep.ts';
-import { buildWith } from '../../../pipeline/run/run.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { addExamples } from '../examples.ts';
-import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { noSplitOption, storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, print, printJson } from '../terminal.ts';
+import { demandRedis } from '../../../../pipeline/config/services.ts';
+import { openQueues } from '../../../../pipeline/queue/queues.ts';
+import { demandFitRedis } from '../../../../pipeline/queue/redis.ts';
+import { sweep } from '../../../../pipeline/queue/sweep.ts';
+import { buildWith } from '../../../../pipeline/run/run.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { addExamples } from '../../examples.ts';
+import { limitOption } from '../../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { noSplitOption, storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, print, printJson } from '../../terminal.ts';
 
 export function addSweep(program: Command): void {
   const command = program

@@ -2,14 +2,14 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { rowCounts } from '../../../catalogue/counts.ts';
-import { openForReading } from '../../../catalogue/database.ts';
-import { publicCatalogueFile } from '../../../catalogue/location.ts';
-import { catalogueOption, type TimedUpdate, update } from '../catalogue-access.ts';
-import { addExamples } from '../examples.ts';
-import { storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, print, printable, printJson } from '../terminal.ts';
+import { rowCounts } from '../../../../catalogue/counts.ts';
+import { openForReading } from '../../../../catalogue/database.ts';
+import { publicCatalogueFile } from '../../../../catalogue/location.ts';
+import { catalogueOption, type TimedUpdate, update } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, print, printable, printJson } from '../../terminal.ts';
 
 interface CommandOptions {
   readonly store: string;

@@ -1,22 +1,22 @@
 // `minutebook status`: import progress and failures.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { demandRedis } from '../../../pipeline/config/services.ts';
-import { statusOfBatch } from '../../../pipeline/queue/batch.ts';
-import { watchProgress } from '../../../pipeline/queue/progress.ts';
-import { type StoreStatus, statusOf } from '../../../pipeline/records/status.ts';
-import { buildWith } from '../../../pipeline/run/run.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import type { Store } from '../../../pipeline/store/store.ts';
-import { addExamples } from '../examples.ts';
-import { listenForInterruption } from '../interruption.ts';
-import { storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, print, printJson } from '../terminal.ts';
-import { batchText } from '../views/batch-view.ts';
-import { showPulse } from '../views/pulse-view.ts';
-import { failuresText, gradesText, lookFirstText, row } from '../views/report-view.ts';
+import { defaultConfiguration } from '../../../../pipeline/config/configuration.ts';
+import { demandRedis } from '../../../../pipeline/config/services.ts';
+import { statusOfBatch } from '../../../../pipeline/queue/batch.ts';
+import { watchProgress } from '../../../../pipeline/queue/progress.ts';
+import { type StoreStatus, statusOf } from '../../../../pipeline/records/status.ts';
+import { buildWith } from '../../../../pipeline/run/run.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import type { Store } from '../../../../pipeline/store/store.ts';
+import { addExamples } from '../../examples.ts';
+import { listenForInterruption } from '../../interruption.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, print, printJson } from '../../terminal.ts';
+import { batchText } from '../../views/batch-view.ts';
+import { showPulse } from '../../views/pulse-view.ts';
+import { failuresText, gradesText, lookFirstText, row } from '../../views/report-view.ts';
 
 export function addStatus(program: Command): void {
   const command = program

@@ -1,17 +1,17 @@
 // `minutebook serve`: runs the HTTP API and the review app behind API keys.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { configuredServices } from '../../../pipeline/config/services.ts';
-import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../server/access-keys.ts';
-import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
-import { catalogueOption } from '../catalogue-access.ts';
-import { addExamples } from '../examples.ts';
-import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { noSplitOption, storeOption } from '../options.ts';
-import { portFrom, untilStopped } from '../server-options.ts';
-import { settingsOf } from '../settings.ts';
-import { notice, print, printJson } from '../terminal.ts';
+import { configuredServices } from '../../../../pipeline/config/services.ts';
+import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../../server/access-keys.ts';
+import { addModelOptions, type ModelOptions, optionalModel } from '../../assist/options.ts';
+import { catalogueOption } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { limitOption } from '../../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { noSplitOption, storeOption } from '../../options.ts';
+import { portFrom, untilStopped } from '../../server-options.ts';
+import { settingsOf } from '../../settings.ts';
+import { notice, print, printJson } from '../../terminal.ts';
 
 interface ServeOptions extends OcrOptions, ModelOptions {
   readonly store: string;
@@ -78,7 +78,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     return;
   }
   // Loaded here, so that no other command has to wait for it.
-  const { serve } = await import('../../server/serving.ts');
+  const { serve } = await import('../../../server/serving.ts');
   const stop = untilStopped();
   const serving = await serve({
     store: options.store,

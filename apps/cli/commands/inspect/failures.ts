@@ -2,15 +2,15 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { errorTable } from '../../../pipeline/errors.ts';
-import { type CurrentFailure, currentFailures } from '../../../pipeline/records/status.ts';
-import { type RejectedFile, rejectedFiles } from '../../../pipeline/sources/rejected.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { addExamples } from '../examples.ts';
-import { storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, oneLine, print, printJson } from '../terminal.ts';
-import { shownDigits } from '../views/report-view.ts';
+import { errorTable } from '../../../../pipeline/errors.ts';
+import { type CurrentFailure, currentFailures } from '../../../../pipeline/records/status.ts';
+import { type RejectedFile, rejectedFiles } from '../../../../pipeline/sources/rejected.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { addExamples } from '../../examples.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, oneLine, print, printJson } from '../../terminal.ts';
+import { shownDigits } from '../../views/report-view.ts';
 
 export function addFailures(program: Command): void {
   const command = program

@@ -1,23 +1,23 @@
 // `minutebook publish`: writes the public view of a store as a static website.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { Run } from '../../../exports/site/documents/sources.ts';
+import type { Run } from '../../../../exports/site/documents/sources.ts';
 import {
   type PublishReport,
   type ReportedDocument,
   type SiteOptions,
   siteLocales,
-} from '../../../exports/site/options.ts';
-import { publishSite } from '../../../exports/site/publish.ts';
-import { keepHeapSmall } from '../../../exports/small-heap.ts';
-import { errorTable } from '../../../pipeline/errors.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { type Counting, startCounting } from '../counting.ts';
-import { addExamples } from '../examples.ts';
-import { listenForInterruption } from '../interruption.ts';
-import { storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
+} from '../../../../exports/site/options.ts';
+import { publishSite } from '../../../../exports/site/publish.ts';
+import { keepHeapSmall } from '../../../../exports/small-heap.ts';
+import { errorTable } from '../../../../pipeline/errors.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { type Counting, startCounting } from '../../counting.ts';
+import { addExamples } from '../../examples.ts';
+import { listenForInterruption } from '../../interruption.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
 
 /** Names listed for one reason. `--json` has all. */
 const maxNames = 10;

@@ -1,21 +1,21 @@
 // `minutebook push`: keeps a search index in sync with the store.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { openChangeFeed } from '../../../exports/changes/feed.ts';
-import { indexName } from '../../../exports/opensearch/index-template.ts';
-import { type Engine, engines } from '../../../exports/push/engines.ts';
-import { followChanges } from '../../../exports/push/follow.ts';
-import { pushLimits } from '../../../exports/push/limits.ts';
-import { type PushOrder, type PushSummary, pushChanges } from '../../../exports/push/push.ts';
-import { withBackoff } from '../../../exports/push/retry.ts';
-import { keepHeapSmall } from '../../../exports/small-heap.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { startCounting } from '../counting.ts';
-import { addExamples } from '../examples.ts';
-import { listenForInterruption } from '../interruption.ts';
-import { storeOption } from '../options.ts';
-import { type Settings, settingsOf } from '../settings.ts';
-import { counted, notice, oneLine, print } from '../terminal.ts';
+import { openChangeFeed } from '../../../../exports/changes/feed.ts';
+import { indexName } from '../../../../exports/opensearch/index-template.ts';
+import { type Engine, engines } from '../../../../exports/push/engines.ts';
+import { followChanges } from '../../../../exports/push/follow.ts';
+import { pushLimits } from '../../../../exports/push/limits.ts';
+import { type PushOrder, type PushSummary, pushChanges } from '../../../../exports/push/push.ts';
+import { withBackoff } from '../../../../exports/push/retry.ts';
+import { keepHeapSmall } from '../../../../exports/small-heap.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { startCounting } from '../../counting.ts';
+import { addExamples } from '../../examples.ts';
+import { listenForInterruption } from '../../interruption.ts';
+import { storeOption } from '../../options.ts';
+import { type Settings, settingsOf } from '../../settings.ts';
+import { counted, notice, oneLine, print } from '../../terminal.ts';
 
 interface PushOptions {
   readonly store: string;

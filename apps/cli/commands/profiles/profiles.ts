@@ -1,8 +1,8 @@
 // `minutebook profiles`: lists, adds, shows and removes the profiles of a store.
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from 'commander';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { profileJson } from '../../../pipeline/profiles/offer.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { profileJson } from '../../../../pipeline/profiles/offer.ts';
 import {
   addProfiles,
   currentProfiles,
@@ -10,19 +10,19 @@ import {
   listProfiles,
   readStoredProfile,
   removeProfile,
-} from '../../../pipeline/profiles/repository.ts';
-import { currentRecords } from '../../../pipeline/records/repository.ts';
-import { profileDigest, profileOfVersion } from '../../../pipeline/records/versions.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { orCorruption } from '../../../pipeline/store/faults.ts';
-import type { Store } from '../../../pipeline/store/store.ts';
-import type { Profile } from '../../../schemas/profile.ts';
-import { addExamples } from '../examples.ts';
-import { storeOption } from '../options.ts';
-import { readOffer } from '../profile-options.ts';
-import { settingsOf } from '../settings.ts';
-import { notice, oneLine, print, printJson } from '../terminal.ts';
-import { tableText } from '../views/table-view.ts';
+} from '../../../../pipeline/profiles/repository.ts';
+import { currentRecords } from '../../../../pipeline/records/repository.ts';
+import { profileDigest, profileOfVersion } from '../../../../pipeline/records/versions.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { orCorruption } from '../../../../pipeline/store/faults.ts';
+import type { Store } from '../../../../pipeline/store/store.ts';
+import type { Profile } from '../../../../schemas/profile.ts';
+import { addExamples } from '../../examples.ts';
+import { storeOption } from '../../options.ts';
+import { readOffer } from '../../profile-options.ts';
+import { settingsOf } from '../../settings.ts';
+import { notice, oneLine, print, printJson } from '../../terminal.ts';
+import { tableText } from '../../views/table-view.ts';
 
 const nextStep = 'Existing records are unchanged. `minutebook reextract` previews the effect, and --apply stores it.';
 

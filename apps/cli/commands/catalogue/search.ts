@@ -1,13 +1,13 @@
 // `minutebook search`: full-text search.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type SearchOptions as Filters, search, sortOrders } from '../../../catalogue/search/search.ts';
-import { outcome } from '../../../schemas/record.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../catalogue-access.ts';
-import { addExamples } from '../examples.ts';
-import { settingsOf } from '../settings.ts';
-import { print, printJson } from '../terminal.ts';
-import { foundText } from '../views/search-view.ts';
-import { allowDashedArguments } from './catalogue/dashed-arguments.ts';
+import { type SearchOptions as Filters, search, sortOrders } from '../../../../catalogue/search/search.ts';
+import { outcome } from '../../../../schemas/record.ts';
+import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { settingsOf } from '../../settings.ts';
+import { print, printJson } from '../../terminal.ts';
+import { foundText } from '../../views/search-view.ts';
+import { allowDashedArguments } from './dashed-arguments.ts';
 
 interface SearchOptions extends CatalogueOptions, Filters {
   readonly until?: string;

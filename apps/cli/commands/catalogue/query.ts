@@ -3,17 +3,17 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
-import { limits } from '../../../catalogue/limits.ts';
-import { ask } from '../../../catalogue/query/query.ts';
-import { tables } from '../../../catalogue/tables/tables.ts';
-import { views } from '../../../catalogue/tables/views.ts';
-import { type Cell, csvLine } from '../../../exports/csv/csv.ts';
-import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../catalogue-access.ts';
-import { addExamples } from '../examples.ts';
-import { listenForInterruption } from '../interruption.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, notice, print } from '../terminal.ts';
-import { named, tableText } from '../views/table-view.ts';
+import { limits } from '../../../../catalogue/limits.ts';
+import { ask } from '../../../../catalogue/query/query.ts';
+import { tables } from '../../../../catalogue/tables/tables.ts';
+import { views } from '../../../../catalogue/tables/views.ts';
+import { type Cell, csvLine } from '../../../../exports/csv/csv.ts';
+import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { listenForInterruption } from '../../interruption.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, notice, print } from '../../terminal.ts';
+import { named, tableText } from '../../views/table-view.ts';
 
 interface QueryOptions extends CatalogueOptions {
   readonly format?: Format;

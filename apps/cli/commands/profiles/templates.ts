@@ -1,16 +1,16 @@
 // `minutebook templates`: the documents of a store, grouped by template.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { groupByTemplate, type TemplateGroup, type Templates } from '../../../pipeline/profiles/templates.ts';
-import { currentRecords } from '../../../pipeline/records/repository.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { startCounting } from '../counting.ts';
-import { addExamples } from '../examples.ts';
-import { listenForInterruption } from '../interruption.ts';
-import { storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, oneLine, print, printJson } from '../terminal.ts';
-import { shownDigits } from '../views/report-view.ts';
+import { groupByTemplate, type TemplateGroup, type Templates } from '../../../../pipeline/profiles/templates.ts';
+import { currentRecords } from '../../../../pipeline/records/repository.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { startCounting } from '../../counting.ts';
+import { addExamples } from '../../examples.ts';
+import { listenForInterruption } from '../../interruption.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, oneLine, print, printJson } from '../../terminal.ts';
+import { shownDigits } from '../../views/report-view.ts';
 
 const maxShown = 20;
 

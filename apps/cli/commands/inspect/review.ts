@@ -6,18 +6,18 @@ import os from 'node:os';
 import path from 'node:path';
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import { localAuthor } from '../../../pipeline/corrections/local.ts';
-import type { ReviewServer } from '../../server/review.ts';
-import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
-import { catalogueOption } from '../catalogue-access.ts';
-import { addExamples } from '../examples.ts';
-import { limitOption } from '../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../ocr-options.ts';
-import { noSplitOption, storeOption } from '../options.ts';
-import { sampleFiles } from '../samples.ts';
-import { portFrom, untilStopped } from '../server-options.ts';
-import { settingsOf } from '../settings.ts';
-import { notice, print, printable, printJson } from '../terminal.ts';
+import { localAuthor } from '../../../../pipeline/corrections/local.ts';
+import type { ReviewServer } from '../../../server/review.ts';
+import { addModelOptions, type ModelOptions, optionalModel } from '../../assist/options.ts';
+import { catalogueOption } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { limitOption } from '../../limit-option.ts';
+import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { noSplitOption, storeOption } from '../../options.ts';
+import { sampleFiles } from '../../samples.ts';
+import { portFrom, untilStopped } from '../../server-options.ts';
+import { settingsOf } from '../../settings.ts';
+import { notice, print, printable, printJson } from '../../terminal.ts';
 
 interface ReviewOptions extends OcrOptions, ModelOptions {
   readonly store: string;
@@ -60,7 +60,7 @@ export function addReview(program: Command): void {
 
 async function run(options: ReviewOptions, command: Command): Promise<void> {
   const { json, quiet, jobs } = settingsOf(command);
-  const { serveReview } = await import('../../server/review.ts');
+  const { serveReview } = await import('../../../server/review.ts');
   const stop = untilStopped();
   await using demo = options.demo && (await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-demo-')));
   const server = await serveReview({

@@ -2,14 +2,14 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { journalHashes } from '../../../exports/changes/journal.ts';
-import { errorTable } from '../../../pipeline/errors.ts';
-import { type Checked, verifyStore } from '../../../pipeline/records/verification.ts';
-import { openStore } from '../../../pipeline/store/address.ts';
-import { addExamples } from '../examples.ts';
-import { storeOption } from '../options.ts';
-import { settingsOf } from '../settings.ts';
-import { counted, print, printable, printJson } from '../terminal.ts';
+import { journalHashes } from '../../../../exports/changes/journal.ts';
+import { errorTable } from '../../../../pipeline/errors.ts';
+import { type Checked, verifyStore } from '../../../../pipeline/records/verification.ts';
+import { openStore } from '../../../../pipeline/store/address.ts';
+import { addExamples } from '../../examples.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, print, printable, printJson } from '../../terminal.ts';
 
 export function addVerify(program: Command): void {
   const command = program
