@@ -1,23 +1,11 @@
 // The names of the enumerated values in a record.
+import { ballotLabels, outcomeLabels } from '../../../exports/labels.ts';
 import { defineMessages } from '../frame/language.tsx';
 
 export const terms = defineMessages({
   en: {
     grade: { excellent: 'Excellent', good: 'Good', fair: 'Fair', poor: 'Poor' },
-    outcome: {
-      adopted: 'Adopted',
-      'adopted-amended': 'Adopted as amended',
-      rejected: 'Rejected',
-      postponed: 'Postponed',
-      referred: 'Referred',
-      returned: 'Returned',
-      withdrawn: 'Withdrawn',
-      noted: 'Noted',
-      recommended: 'Recommended',
-      elected: 'Elected',
-      'no-decision': 'No decision',
-      unknown: 'Outcome unknown',
-    },
+    outcome: { ...outcomeLabels.en, returned: 'Returned', unknown: 'Outcome unknown' },
     attendance: {
       present: 'Present',
       absent: 'Absent',
@@ -39,35 +27,12 @@ export const terms = defineMessages({
       guest: 'Guest',
       unknown: 'Unknown',
     },
-    ballot: {
-      yes: 'For',
-      no: 'Against',
-      abstain: 'Abstained',
-      blank: 'Blank',
-      absent: 'Absent',
-      excused: 'Excused',
-      recused: 'Recused',
-      'not-voting': 'Did not vote',
-      other: 'Other',
-    },
+    ballot: ballotLabels.en,
     result: { pass: 'Passed', fail: 'Failed', tied: 'Tied' },
   },
   da: {
     grade: { excellent: 'Fremragende', good: 'God', fair: 'Middel', poor: 'Ringe' },
-    outcome: {
-      adopted: 'Vedtaget',
-      'adopted-amended': 'Vedtaget med ændringer',
-      rejected: 'Forkastet',
-      postponed: 'Udsat',
-      referred: 'Henvist',
-      returned: 'Sendt tilbage',
-      withdrawn: 'Trukket tilbage',
-      noted: 'Taget til efterretning',
-      recommended: 'Anbefalet',
-      elected: 'Valgt',
-      'no-decision': 'Ingen beslutning',
-      unknown: 'Ukendt udfald',
-    },
+    outcome: { ...outcomeLabels.da, unknown: 'Ukendt udfald' },
     attendance: {
       present: 'Til stede',
       absent: 'Fraværende',
@@ -89,17 +54,7 @@ export const terms = defineMessages({
       guest: 'Gæst',
       unknown: 'Ukendt',
     },
-    ballot: {
-      yes: 'For',
-      no: 'Imod',
-      abstain: 'Undlod',
-      blank: 'Blank',
-      absent: 'Fraværende',
-      excused: 'Afbud',
-      recused: 'Inhabil',
-      'not-voting': 'Stemte ikke',
-      other: 'Andet',
-    },
+    ballot: { ...ballotLabels.da, abstain: 'Undlod' },
     result: { pass: 'Vedtaget', fail: 'Faldet', tied: 'Stemmelighed' },
   },
 });

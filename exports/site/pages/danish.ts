@@ -1,4 +1,6 @@
 // The Danish text of a site.
+
+import { ballotLabels, outcomeLabels } from '../../labels.ts';
 import type { SiteText } from './english.ts';
 
 const counted = (one: string, several: string) => (count: number) =>
@@ -91,32 +93,9 @@ export const danish: SiteText = {
     corrected: 'Rettet udgave',
     unknown: '',
   },
-  outcomes: {
-    adopted: 'Vedtaget',
-    'adopted-amended': 'Vedtaget med ændringer',
-    rejected: 'Forkastet',
-    postponed: 'Udsat',
-    referred: 'Henvist',
-    returned: 'Sendt tilbage',
-    withdrawn: 'Trukket tilbage',
-    noted: 'Taget til efterretning',
-    recommended: 'Anbefalet',
-    elected: 'Valgt',
-    'no-decision': 'Ingen beslutning',
-    unknown: '',
-  },
+  outcomes: { ...outcomeLabels.da, unknown: '' },
   voteResults: { pass: 'Vedtaget', fail: 'Forkastet', tied: 'Stemmelighed' },
-  ballots: {
-    yes: 'For',
-    no: 'Imod',
-    abstain: 'Undlod at stemme',
-    blank: 'Blank',
-    absent: 'Fraværende',
-    excused: 'Afbud',
-    recused: 'Inhabil',
-    'not-voting': 'Stemte ikke',
-    other: 'Andet',
-  },
+  ballots: ballotLabels.da,
   statuses: {
     present: 'Til stede',
     remote: 'Deltog online',

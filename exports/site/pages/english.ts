@@ -1,12 +1,6 @@
 // The English text of a site.
-import type {
-  ApprovalStatus,
-  AttendanceRole,
-  AttendanceStatus,
-  BallotOption,
-  DocumentKind,
-  Outcome,
-} from '../../../schemas/record.ts';
+import type { ApprovalStatus, AttendanceRole, AttendanceStatus, DocumentKind } from '../../../schemas/record.ts';
+import { ballotLabels, outcomeLabels } from '../../labels.ts';
 
 const counted = (one: string, several: string) => (count: number) =>
   `${count.toLocaleString('en')} ${count === 1 ? one : several}`;
@@ -101,32 +95,9 @@ export const english = {
     corrected: 'Corrected',
     unknown: '',
   } satisfies Record<ApprovalStatus, string>,
-  outcomes: {
-    adopted: 'Adopted',
-    'adopted-amended': 'Adopted as amended',
-    rejected: 'Rejected',
-    postponed: 'Postponed',
-    referred: 'Referred',
-    returned: 'Sent back',
-    withdrawn: 'Withdrawn',
-    noted: 'Noted',
-    recommended: 'Recommended',
-    elected: 'Elected',
-    'no-decision': 'No decision',
-    unknown: '',
-  } satisfies Record<Outcome, string>,
+  outcomes: { ...outcomeLabels.en, unknown: '' },
   voteResults: { pass: 'Carried', fail: 'Lost', tied: 'Tied' },
-  ballots: {
-    yes: 'For',
-    no: 'Against',
-    abstain: 'Abstained',
-    blank: 'Blank',
-    absent: 'Absent',
-    excused: 'Excused',
-    recused: 'Recused',
-    'not-voting': 'Did not vote',
-    other: 'Other',
-  } satisfies Record<BallotOption, string>,
+  ballots: ballotLabels.en,
   statuses: {
     present: 'Present',
     remote: 'Online',
