@@ -1,23 +1,13 @@
 // Reviews by exception, from the keyboard alone. The rules extract without the tagger, whose suggestions are scripted.
-import { mkdtempDisposable } from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, it } from 'vitest';
-import { serveReview } from '../../../../apps/server/review.ts';
-import { defaultConfiguration } from '../../../../pipeline/config/configuration.ts';
+import { expect, it } from 'vitest';
 import type { FactRole, FactValues, SuggestionList } from '../../../../schemas/correction.ts';
-import { axeFindings, launchBrowser, openTab } from '../browser.ts';
+import { axeFindings, openTab } from '../browser.ts';
 import { correct, highlightedText, openDocument, pagesShown, press, recordOf, selectText, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';
+import { startSession } from './session.ts';
 
-const cleanup = new AsyncDisposableStack();
-afterAll(() => cleanup.disposeAsync());
-const store = cleanup.use(await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-'))).path;
-const configuration = { ...defaultConfiguration, tagger: false } as const;
-const server = await serveReview({ store, configuration, jobs: 1, port: 0, author: 'Edith' });
-cleanup.defer(() => server.close());
-const browser = cleanup.use(await launchBrowser());
-const { page } = cleanup.use(await openTab(browser, server.url));
+const { server, browser, page } = await startSession();
 
 const minutes = (year: number) => [
   '!Larkmere Rowing Club',
