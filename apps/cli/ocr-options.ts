@@ -16,7 +16,8 @@ export interface OcrOptions {
 export const ocrOption = (): Option =>
   new Option(
     '--ocr <when>',
-    'when to run OCR: auto (pages with a missing or bad text layer), never, or force (every page)',
+    'when to run OCR: auto (pages with a missing or bad text layer), force (every page), or never, ' +
+      'which can expose words that are blacked out in a scan',
   )
     .choices(['auto', 'never', 'force'])
     .default('auto');
