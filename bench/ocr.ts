@@ -1,9 +1,10 @@
 // Accuracy, CPU time and memory of both OCR engines on synthetic scans, against the bare `tesseract` program (Linux).
 //
-//   npx node bench/ocr.ts [--seeds 2]                     30 pages per seed
+//   npx node bench/ocr.ts [--seeds 2] [--only dense]      30 sparse and 3 dense pages per seed
 //   npx node bench/ocr.ts --pages 300 [--engine native]   memory during one long scan
 //   npx node bench/ocr.ts --text minutes.pdf --scan scan.pdf --language dan
 //                                                     error rates on a scan whose pages also exist as text
+import { randomUUID } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
@@ -18,13 +19,17 @@ import { nativeVersion } from '../pipeline/ocr/engine/native-version.ts';
 import { type OcrLanguage, ocrLanguage } from '../pipeline/ocr/languages.ts';
 import { type OcrPool, openOcrPool } from '../pipeline/ocr/pool.ts';
 import { openReaderPool } from '../pipeline/pdf/pool.ts';
+import type { PageModel } from '../schemas/pages.ts';
 import { childCpuSeconds, childMemory } from './child-processes.ts';
 import { type BoxedWord, characterErrorRate, rowText } from './error-rate.ts';
 import { ourLanguageData, readNative } from './native-tesseract.ts';
 import { comparePair, pairTable } from './scan-pair.ts';
+import { typewrittenPage } from './typewritten-page.ts';
+
+type Wears = readonly (readonly [string, Wear])[];
 
 /** What is done to the pages, from good scans to bad ones. */
-const wears: readonly (readonly [string, Wear])[] = [
+const sparseWears: Wears = [
   ['300 dpi', { resolution: 300 }],
   ['200 dpi', { resolution: 200 }],
   ['150 dpi', { resolution: 150, jpeg: 80 }],
@@ -36,6 +41,13 @@ const wears: readonly (readonly [string, Wear])[] = [
   ['200 dpi, dust', { resolution: 200, dust: 0.002 }],
   ['200 dpi, blurred', { resolution: 200, blur: 1.3 }],
 ];
+/** A sparse page is the first of some synthetic minutes. A dense one is filled with their words, typewritten. */
+const density = z.enum(['sparse', 'dense']);
+type Density = z.infer<typeof density>;
+const wearsOf: Readonly<Record<Density, Wears>> = {
+  sparse: sparseWears,
+  dense: [['300 dpi, noise', { resolution: 300, noise: 8 }]],
+};
 const styles: readonly (readonly [StyleName, OcrLanguage])[] = [
   ['da-municipal-a', 'dan'],
   ['da-association', 'dan'],
@@ -57,6 +69,7 @@ const { values } = parseArgs({
   options: {
     pages: { type: 'string' },
     seeds: { type: 'string', default: '1' },
+    only: { type: 'string' },
     engine: { type: 'string', default: 'tesseract.js' },
     text: { type: 'string' },
     scan: { type: 'string' },
@@ -66,25 +79,31 @@ const { values } = parseArgs({
 const cores = os.availableParallelism();
 const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-bench-'));
 try {
-  const { pages, seeds, text, scan, language } = values;
+  const { pages, seeds, only, text, scan, language } = values;
+  const densities = only === undefined ? density.options : [density.parse(only)];
   if (text !== undefined && scan !== undefined)
     console.log(pairTable(await comparePair({ text, scan, language: ocrLanguage.parse(language) })));
-  else if (pages === undefined) await compare(Number(seeds));
+  else if (pages === undefined) for (const each of densities) await compare(each, Number(seeds));
   else await longScan(Number(pages));
 } finally {
   await rm(folder, { recursive: true, force: true });
 }
 
 /** Every style in every state. */
-async function makeSamples(seed: number): Promise<readonly Sample[]> {
+async function makeSamples(kind: Density, seed: number): Promise<readonly Sample[]> {
   const readers = await openReaderPool({ size: 1 });
+  const pagesOf = async (pdf: Uint8Array): Promise<readonly PageModel[]> => {
+    const file = path.join(folder, `${randomUUID()}.pdf`);
+    await writeFile(file, pdf);
+    return (await readers.read(file)).pages;
+  };
   const samples: Sample[] = [];
   for (const [style, language] of styles) {
-    const { pdf } = await generateMinutes(style, seed);
-    const source = path.join(folder, `${style}-${seed}.pdf`);
-    await writeFile(source, pdf);
-    const printed = rowText((await readers.read(source)).pages[0]?.words ?? []);
-    for (const [wear, how] of wears) {
+    const { pdf: minutes } = await generateMinutes(style, seed);
+    const words = (await pagesOf(minutes)).flatMap((page) => page.words.map(({ text }) => text));
+    const pdf = kind === 'dense' ? typewrittenPage(words) : minutes;
+    const printed = rowText((await pagesOf(pdf))[0]?.words ?? []);
+    for (const [wear, how] of wearsOf[kind]) {
       const scan = await scanOf(pdf, how, seed, 1);
       const [page] = scan.pages;
       if (page === undefined) continue;
@@ -114,14 +133,19 @@ interface Measurement {
 }
 
 /** The contenders take turns page by page, so other load on the machine affects them equally. Start-up is included. */
-async function compare(seeds: number): Promise<void> {
-  console.log(nativeVersion());
+async function compare(kind: Density, seeds: number): Promise<void> {
+  console.log(`${kind} pages, ${nativeVersion()}`);
+  const wears = wearsOf[kind];
   // Replacing an OCR process would lose the CPU time of its children.
   const options = { size: 1, limits: { pagesPerProcess: seeds * styles.length * wears.length } };
   const [js, native] = [await openOcrPool(options), await openOcrPool({ ...options, engine: 'native' })];
   const data = await ourLanguageData([...new Set(styles.map(([, language]) => language))]);
   const contenders: readonly Contender[] = [
-    { name: 'tesseract.js', command: /--allow-worker/, read: (sample) => readWith(js, sample) },
+    {
+      name: 'tesseract.js',
+      command: /--allow-addons(?!.--allow-child-process)/,
+      read: (sample) => readWith(js, sample),
+    },
     { name: 'native', command: /--allow-child-process/, read: (sample) => readWith(native, sample) },
     {
       name: 'bare tesseract',
@@ -133,12 +157,12 @@ async function compare(seeds: number): Promise<void> {
   const measurements: Measurement[] = [];
   try {
     for (let seed = firstSeed; seed < firstSeed + seeds; seed += 1)
-      for (const sample of await makeSamples(seed))
+      for (const sample of await makeSamples(kind, seed))
         for (const contender of contenders) measurements.push(await measure(contender, sample));
   } finally {
     await Promise.all([js.close(), native.close(), data.remove()]);
   }
-  report(measurements);
+  report(measurements, wears);
 }
 
 async function readWith(pool: OcrPool, { pdf, language }: Sample): Promise<readonly BoxedWord[]> {
@@ -159,7 +183,7 @@ async function measure({ name, command, read }: Contender, sample: Sample): Prom
   return { name, wear: sample.wear, errorRate, cpuSeconds, peakBytes };
 }
 
-function report(measurements: readonly Measurement[]): void {
+function report(measurements: readonly Measurement[], wears: Wears): void {
   const columns = [...Map.groupBy(measurements, ({ name }) => name).values()];
   const row = (label: string, cell: (pages: readonly Measurement[]) => string): void =>
     console.log(label.padEnd(28) + columns.map((pages) => cell(pages).padStart(16)).join(''));
