@@ -64,6 +64,11 @@ export function openProcessPool<Process extends PooledProcess>(
       try {
         return await task(() => processOf(slot));
       } finally {
+        // A process that is due for replacement gives its memory back now, not at the next task.
+        if (slot.process?.isReusable() === false) {
+          void end(slot.process);
+          slot.process = null;
+        }
         slots.release(slot);
       }
     },

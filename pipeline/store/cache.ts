@@ -1,6 +1,7 @@
 // Caches reproducible values in the store as compressed JSON. A damaged entry is a cache miss.
-import { promisify } from 'node:util';
-import { constants, gunzip, gzip } from 'node:zlib';
+import { buffer, text } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import { constants, createGunzip, createGzip } from 'node:zlib';
 import type * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
 import type { Context } from '../stages/stage.ts';
@@ -12,15 +13,43 @@ import type { Context } from '../stages/stage.ts';
  */
 export function gzipped(content: object): () => Promise<Uint8Array> {
   return async () => {
-    const bytes = await promisify(gzip)(JSON.stringify(content), { level: constants.Z_BEST_SPEED });
+    const bytes = await pipeline(jsonPieces(content), createGzip({ level: constants.Z_BEST_SPEED }), buffer);
     bytes[gzipSystemByte] = gzipUnknownSystem;
     return bytes;
   };
 }
 
+/** Characters compressed at a time. Most documents are one piece; the JSON of a volume has 100 million. */
+const pieceLength = 1_000_000;
+
+/** `JSON.stringify` in pieces, which end between the elements of top-level arrays. */
+function* jsonPieces(content: object): Iterable<string> {
+  let piece = '{';
+  const entries = Object.entries(content).filter(([, value]) => value !== undefined);
+  for (const [index, [key, value]] of entries.entries()) {
+    piece += `${index > 0 ? ',' : ''}${JSON.stringify(key)}:`;
+    if (!Array.isArray(value)) {
+      piece += JSON.stringify(value);
+      continue;
+    }
+    piece += '[';
+    for (const [at, element] of value.entries()) {
+      piece += `${at > 0 ? ',' : ''}${JSON.stringify(element)}`;
+      if (piece.length < pieceLength) continue;
+      yield piece;
+      piece = '';
+    }
+    piece += ']';
+  }
+  yield `${piece}}`;
+}
+
 /** RFC 1952: byte 9 names the operating system; 255 is "unknown", so that every machine writes the same bytes. */
 const gzipSystemByte = 9;
 const gzipUnknownSystem = 255;
+
+/** Bytes inflated at a time. Each chunk is decoded and dropped, so a volume's JSON is never held as bytes too. */
+const chunkSize = 65_536;
 
 /**
  * The cached value, or null. An unusable entry is logged and deleted so that it can be written again.
@@ -33,7 +62,7 @@ export async function readCache<Content>(
 ): Promise<Content | null> {
   try {
     const bytes = await store.get(key);
-    return bytes && schema.parse(JSON.parse((await promisify(gunzip)(bytes)).toString()));
+    return bytes && schema.parse(JSON.parse(await pipeline([bytes], createGunzip({ chunkSize }), text)));
   } catch (error) {
     if (error instanceof MinutebookError && error.code !== 'store_corrupt') throw error;
     note(`${key.split('/')[0]}: a cache entry was unusable and was rebuilt (${briefly(error)}).`);

@@ -54,6 +54,13 @@ const maxErrorLength = 500;
 /** V8 aborts when it runs out of memory; Windows and some shells report that as exit code 134. */
 const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
+const heapFlags: readonly string[] = [
+  // V8 would let the heap grow to twice the pages of a volume before it collects garbage.
+  '--heap-growing-percent=20',
+  // In megabytes. The young generation takes twice this, and the default is 64.
+  '--max-semi-space-size=32',
+];
+
 const compilerFlags: readonly string[] = [
   // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
   '--no-regexp-tier-up',
@@ -63,7 +70,7 @@ const compilerFlags: readonly string[] = [
 
 export function startWorker({ settings, program, limits }: WorkerOptions): WorkerProcess {
   const child = fork(program, {
-    execArgv: [`--max-old-space-size=${limits.heapMegabytes}`, ...compilerFlags],
+    execArgv: [`--max-old-space-size=${limits.heapMegabytes}`, ...heapFlags, ...compilerFlags],
     windowsHide: true,
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
