@@ -46,9 +46,9 @@ export function summarise(record: MinutesRecord): Summary {
   };
 }
 
-/** For the records of one file: their totals and their lowest grade. */
-export function summariseFile(records: readonly MinutesRecord[]): Summary {
-  return records.map(summarise).reduce((all, one) => ({
+/** For the records of one file: their totals and their lowest grade. `later` summarises those that follow them. */
+export function summariseFile(records: readonly MinutesRecord[], later: readonly Summary[] = []): Summary {
+  return [...records.map(summarise), ...later].reduce((all, one) => ({
     profile: all.profile ?? one.profile,
     status: one.status === 'read' ? all.status : one.status,
     grade: grade.options.indexOf(one.grade) > grade.options.indexOf(all.grade) ? one.grade : all.grade,
@@ -57,6 +57,6 @@ export function summariseFile(records: readonly MinutesRecord[]): Summary {
     errors: all.errors + one.errors,
     warnings: all.warnings + one.warnings,
     codes: [...new Set([...all.codes, ...one.codes])],
-    meetings: records.length,
+    meetings: records.length + later.length,
   }));
 }

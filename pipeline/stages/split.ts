@@ -7,6 +7,7 @@ import { findBoundaries } from '../../extractors/split/boundaries.ts';
 import { sliceDocument } from '../../extractors/split/slice.ts';
 import type { MeetingRange } from '../../schemas/input.ts';
 import type { PageModel } from '../../schemas/pages.ts';
+import { MinutebookError } from '../errors.ts';
 import { type PlannedMeeting, planMeetings } from '../inputs/plan.ts';
 import { readInputs } from '../inputs/repository.ts';
 import { hasCurrentProfile } from '../profiles/assignment.ts';
@@ -14,8 +15,12 @@ import { currentProfiles } from '../profiles/repository.ts';
 import { linkMeeting } from '../records/history.ts';
 import type { Manifest } from '../records/manifest.ts';
 import { documentState, meetingsOf } from '../records/repository.ts';
+import { type Summary, summarise } from '../records/summary.ts';
 import { inputsOfVersion } from '../records/versions.ts';
+import { discardIfRemoved } from '../removal/objects.ts';
 import { withStoredPath } from '../sources/stored-path.ts';
+import { type Extracted, emit, emitMeeting } from './emit.ts';
+import { isWhole } from './read.ts';
 import { type Carried, type Context, type Pipeline, pipelineOf, type Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
 
@@ -23,13 +28,9 @@ interface Split {
   readonly manifest: Manifest;
   /** Those to extract; at least one. */
   readonly meetings: readonly PlannedMeeting[];
+  /** False if pages failed or were left out, so that another run may give other records. */
+  readonly isReproducible: boolean;
   layoutOf(range: MeetingRange | null): Layout;
-}
-
-export interface Extracted {
-  readonly manifest: Manifest;
-  /** At least one, in printed order. */
-  readonly meetings: readonly Minutes[];
 }
 
 export const split: Stage<Carried<Layout>, Carried<Split>> = {
@@ -49,6 +50,7 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
         : isVolume && changedOnly
           ? await changedMeetings(original.sha256, planned, context)
           : planned,
+      isReproducible: isWhole({ info: layout.info, pages: [...layout.pdfPages] }),
       layoutOf: isVolume ? sliceLayouts(layout) : () => layout,
     };
     return { original: await withStoredPath(store, original), content };
@@ -78,18 +80,35 @@ async function changedMeetings(
   return changed.length > 0 ? changed : planned.slice(0, 1);
 }
 
-/** Runs `stages` on one meeting after another. */
+/**
+ * Runs `stages` on one meeting after another. With `emitEarly`, all but the first are stored as they finish, unless a
+ * rerun after a kill could contradict them. The first is left for `emit`, so that the file stays pending until then.
+ */
 export function eachMeeting(
   stages: Pipeline<Carried<Layout>, Carried<Minutes>>,
 ): Pipeline<Carried<Split>, Carried<Extracted>> {
   return pipelineOf(stages.stages, async ({ original, content }, context, enter) => {
+    const { manifest, isReproducible } = content;
     const meetings: Minutes[] = [];
+    const stored: Summary[] = [];
     for (const meeting of content.meetings) {
       if (meeting.id !== original.sha256) await linkMeeting(context.store, original.sha256, meeting.id);
       if (meeting.range !== null) enter(labelOf('lay out').name);
       const input = { original, content: content.layoutOf(meeting.range) };
-      meetings.push((await stages.run(input, { ...context, meeting }, enter)).content);
+      const minutes = (await stages.run(input, { ...context, meeting }, enter)).content;
+      if (context.emitEarly && isReproducible && meetings.length > 0) {
+        enter(emit.name);
+        stored.push(await storeEarly(minutes, manifest, context));
+      } else meetings.push(minutes);
     }
-    return { original, content: { manifest: content.manifest, meetings } };
+    return { original, content: { manifest, meetings, ...(stored.length > 0 && { stored }) } };
   });
+}
+
+/** Stops at a removal of the file, because a job that is killed later could not discard what it has stored since. */
+async function storeEarly(minutes: Minutes, manifest: Manifest, context: Context): Promise<Summary> {
+  await emitMeeting(minutes, manifest, context);
+  if (await discardIfRemoved(context.store, minutes.record.file.sha256))
+    throw new MinutebookError('bad_args', 'The document has been removed.');
+  return summarise(minutes.record);
 }

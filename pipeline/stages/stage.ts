@@ -46,6 +46,8 @@ export interface DocumentOptions {
   readonly changedOnly?: boolean | undefined;
   /** In a volume, extracts only the meeting with this id. For runs that store nothing. */
   readonly only?: string | undefined;
+  /** In a volume, stores the later meetings as they finish and keeps only their summaries. */
+  readonly emitEarly?: boolean | undefined;
 }
 
 /** Gives the model's answer or failure as an input, or null if no text may be sent. `outline` is the rules'. */

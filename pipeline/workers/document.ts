@@ -42,7 +42,10 @@ export async function delivered(
   explanations: readonly string[] = [],
 ): Promise<Success> {
   if (task.attemptsBefore > 0) await clearFailure(store, build, task);
-  const summary = summariseFile(emitted.meetings.map(({ record }) => record));
+  const summary = summariseFile(
+    emitted.meetings.map(({ record }) => record),
+    emitted.stored,
+  );
   const meetings = task.deliver ? emitted.meetings : [];
   const [first, ...later] = meetings.map(({ json, text }, i) => ({
     json,
@@ -74,7 +77,8 @@ export async function runTask(
     const fetching = task.original.stored === true ? await openFetching(task.original, context) : null;
     const original = fetching?.original ?? task.original;
     const { inputs, split = context.split, changedOnly, only } = task;
-    const stageContext = { ...(fetching?.context ?? context), note, inputs, split, changedOnly, only };
+    const emitEarly = !task.deliver && !task.warmUp;
+    const stageContext = { ...(fetching?.context ?? context), note, inputs, split, changedOnly, only, emitEarly };
     return passed(await run(original, stageContext, timer.enter).finally(() => fetching?.release()));
   } catch (error) {
     if (context.signal.aborted) return passed({ status: 'stopped' });

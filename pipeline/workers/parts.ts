@@ -10,7 +10,7 @@ import { canonicalJson } from '../records/canonical-json.ts';
 import { describeFailure } from '../records/failures.ts';
 import { manifest } from '../records/manifest.ts';
 import { finishedRecord, readRecord } from '../records/repository.ts';
-import { summarise } from '../records/summary.ts';
+import { summarise, summary } from '../records/summary.ts';
 import { discardIfRemoved } from '../removal/objects.ts';
 import {
   type Fault,
@@ -23,9 +23,8 @@ import {
   stoppedBy,
   type Task,
 } from '../run/result.ts';
-import { emit } from '../stages/emit.ts';
+import { type Extracted, emit } from '../stages/emit.ts';
 import { ocrAndCache, pagesNeedingOcr } from '../stages/ocr.ts';
-import type { Extracted } from '../stages/split.ts';
 import type { Context, Original } from '../stages/stage.ts';
 import { readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
@@ -86,7 +85,7 @@ async function ocrPart(original: Original, pages: readonly number[], shared: Con
   return partDone;
 }
 
-/** Extracts the records from the cached or staged pages, and stages them for `emit`. */
+/** Extracts the records from the cached or staged pages, and stages those that are not stored yet for `emit`. */
 async function extractPart(original: Original, shared: Context, enter: Enter): Promise<Success> {
   const { context, release } = stagedPages(original, shared);
   try {
@@ -106,6 +105,7 @@ async function extractPart(original: Original, shared: Context, enter: Enter): P
 const staged: z.ZodType<Extracted> = z.strictObject({
   manifest,
   meetings: z.array(z.strictObject({ record: minutesRecord, text: z.string() })).min(1),
+  stored: z.array(summary).optional(),
 });
 
 /** Writes record and text. What is staged goes last, so that this part can be done again at any moment. */

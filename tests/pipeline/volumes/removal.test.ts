@@ -112,3 +112,19 @@ it('is not undone by a late job, but by a new import', async () => {
   await importFile(store);
   expect(await meetingsIn(store)).toHaveLength(4);
 });
+
+it('stops a running job at its next meeting, and leaves nothing that the job stored', async () => {
+  const store = await copyOfBase();
+  const [, second, third] = ids;
+  let isRemoved = false;
+  const afterRemoval: string[] = [];
+  const putIfAbsent: Store['putIfAbsent'] = async (key, body) => {
+    if (isRemoved) afterRemoval.push(key);
+    const outcome = await store.putIfAbsent(key, body);
+    if (!isRemoved && key.startsWith(`history/${second}/assign.`)) isRemoved = await remove(store).then(() => true);
+    return outcome;
+  };
+  expect((await runFile({ ...store, putIfAbsent })).fault?.message).toMatch(/removed/);
+  expect(afterRemoval.filter((key) => key.includes(`${third}`))).toEqual([]);
+  expect(await traces(store)).toEqual([]);
+});

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { inventoryOf } from '../../../catalogue/inventory.ts';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
@@ -31,6 +32,15 @@ const faults = async (repair = false) =>
 const editBoundary = (data: object) => appendInput(store, volume.id, () => ({ kind: 'boundary', at: null, data }));
 const startOfLast = async () => (await readMeeting(store, (await meetingsIn(store))[2]?.id ?? '')).range?.from;
 
+const recordKeys = async () => (await keysIn(store)).filter((key) => key.startsWith('records/'));
+
+/** Replaces the store with one that has only the PDF. */
+async function withOriginal(): Promise<Store> {
+  store = openMemoryStore();
+  await store.putIfAbsent(keys.original(volume.id), volume.bytes);
+  return store;
+}
+
 beforeEach(async () => {
   store = openMemoryStore();
   await importFile(store);
@@ -58,13 +68,65 @@ describe('a volume', () => {
 
   it('shows no meeting after a kill at any write, and all after a rerun', async () => {
     const complete = await keysIn(store);
-    for (let writes = 0; writes < complete.length; writes++) {
+    let writes = 0;
+    for (; ; writes++) {
       const fresh = openMemoryStore();
-      await importFile(killedAfter(fresh, writes)).catch(() => undefined);
+      const result = await importFile(killedAfter(fresh, writes)).catch(() => undefined);
+      if (result?.summary) break;
       expect(await dates(fresh)).toEqual([]);
       await importFile(fresh);
       expect(await keysIn(fresh)).toEqual(complete);
     }
+    expect(writes).toBeGreaterThanOrEqual(complete.length);
+  });
+
+  it('stores each later meeting before the next is extracted, and the first one last', async () => {
+    const fresh = openMemoryStore();
+    const written: string[] = [];
+    const putIfAbsent: Store['putIfAbsent'] = (key, body) => {
+      written.push(key);
+      return fresh.putIfAbsent(key, body);
+    };
+    await importFile({ ...fresh, putIfAbsent });
+    const [first, second, third] = await meetingsIn(fresh);
+    expect(written.filter((key) => key.startsWith('records/'))).toEqual(
+      [second, third, first].map((one) => one?.ref.key),
+    );
+    expect(written.indexOf(second?.ref.key ?? '')).toBeLessThan(
+      written.findIndex((key) => key.includes(`${third?.id}`)),
+    );
+    expect(written.at(-1)).toContain('/manifest.');
+  });
+
+  it('has the same summary whether its records are stored early, staged or delivered', async () => {
+    const { summary, delivered } = await runFile(store, volume, { deliver: true });
+    expect(summary?.meetings).toBe(3);
+    expect(delivered?.later).toHaveLength(2);
+    expect((await runFile(store)).summary).toEqual(summary);
+    await runFile(await withOriginal(), volume, { part: { kind: 'extract' } });
+    expect((await runFile(store, volume, { part: { kind: 'emit' } })).summary).toEqual(summary);
+  });
+
+  it('is one unfinished document while it is half stored', async () => {
+    await runFile(await withOriginal(), volume, { part: { kind: 'extract' } });
+    expect(await recordKeys()).toHaveLength(2);
+    expect(await statusOf(store, version)).toMatchObject({ documents: 1, read: 0, unfinished: 1 });
+    expect([...(await inventoryOf(store)).values()]).toMatchObject([{ id: volume.id, record: null }]);
+    expect((await openChangeFeed(store).since(null)).changes).toEqual([]);
+    expect(await faults()).toEqual([]);
+    expect(await Array.fromAsync(takeBacklog(store, version))).toMatchObject([{ id: volume.id }]);
+    for (const kind of ['extract', 'emit', 'emit'] as const) await runFile(store, volume, { part: { kind } });
+    expect(await dates()).toEqual(allDates);
+  });
+
+  it('stores nothing early if a page failed, because the run after a kill may read it', async () => {
+    const pages = volume.document.pages.map((page) =>
+      page.number === 2 ? { ...page, words: page.words.slice(0, -5), failed: 'reader_timeout' as const } : page,
+    );
+    const timedOut = { ...volume, document: { ...volume.document, pages } };
+    expect((await runFile(await withOriginal(), timedOut, { part: { kind: 'extract' } })).fault).toBeNull();
+    expect(await recordKeys()).toEqual([]);
+    expect(await runFile(store)).toMatchObject({ status: 'read', summary: { meetings: 3 } });
   });
 
   it('becomes one record with splitting turned off, and the feed follows both ways', async () => {
