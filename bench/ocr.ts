@@ -143,7 +143,7 @@ async function compare(kind: Density, seeds: number): Promise<void> {
   const contenders: readonly Contender[] = [
     {
       name: 'tesseract.js',
-      command: /--allow-addons(?!.--allow-child-process)/,
+      command: /--allow-worker/,
       read: (sample) => readWith(js, sample),
     },
     { name: 'native', command: /--allow-child-process/, read: (sample) => readWith(native, sample) },

@@ -36,10 +36,10 @@ export interface OcrPoolOptions {
 
 /**
  * Rendering (`@napi-rs/canvas`) is a native addon. It gets only numbers and pixels, and its process has no network, but
- * Node's permission model does not cover it. The native engine needs a child process.
+ * Node's permission model does not cover it. tesseract.js needs a thread, and the native engine a child process.
  */
 const permissions: Readonly<Record<OcrEngine, readonly string[]>> = {
-  'tesseract.js': ['--allow-addons'],
+  'tesseract.js': ['--allow-addons', '--allow-worker'],
   native: ['--allow-addons', '--allow-child-process'],
 };
 

@@ -11,7 +11,7 @@ const { resolve } = createRequire(import.meta.url);
 const dataForm = '4.0.0_best_int';
 
 /** Path of a language's data, packed with gzip. Throws if the package is not installed. */
-function languageFile(language: OcrLanguage): string {
+export function languageFile(language: OcrLanguage): string {
   const home = path.dirname(resolve(`@tesseract.js-data/${language}/package.json`));
   return path.join(home, dataForm, `${language}.traineddata.gz`);
 }

@@ -1,56 +1,62 @@
-// The default OCR engine: the WebAssembly core of tesseract.js, in this thread and offline.
+// The default OCR engine: tesseract.js in a worker thread, offline. docs/architecture.md explains which core it loads.
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import Tesseract from 'tesseract.js';
 import type { OcrLanguage } from '../languages.ts';
-import { type Core, loadCore } from './core/core.ts';
 import { type Engine, tesseractParameters } from './engine.ts';
 import { linesOfHocr } from './hocr.ts';
-import { languageData } from './language-data.ts';
+import { languageFile } from './language-data.ts';
 import { encodeTiff } from './tiff.ts';
 
-/** Tesseract's `OEM_LSTM_ONLY`. */
-const lstmOnly = 1;
-/** The EXIF orientation of an upright image. */
-const upright = 1;
-
-/** The core is loaded on first use, because an inspection needs none. `load` is for tests. */
-export function openTesseractJs(load: () => Promise<Core> = loadCore): Engine {
-  let opened: Promise<Engine> | null = null;
+export function openTesseractJs(): Engine {
+  let current: { readonly key: string; readonly worker: Tesseract.Worker } | null = null;
+  const workerFor = async (languages: readonly OcrLanguage[]): Promise<Tesseract.Worker> => {
+    const key = languages.join('+');
+    if (current?.key === key) return current.worker;
+    // V8 shares optimised WebAssembly code between live threads, so the old worker ends after the new one starts.
+    const worker = await startWorker(languages);
+    await current?.worker.terminate();
+    current = { key, worker };
+    return worker;
+  };
   return {
-    async read(...request) {
-      opened ??= load().then(engineOf);
-      return (await opened).read(...request);
+    async read(image, resolution, languages, options) {
+      const worker = await workerFor(languages);
+      await worker.setParameters(tesseractParameters(resolution, options));
+      const { data } = await worker.recognize(encodeTiff(image), {}, { text: false, hocr: true });
+      return linesOfHocr(data.hocr ?? '');
     },
     async close() {
-      await (await opened)?.close();
-      opened = null;
+      await current?.worker.terminate();
+      current = null;
     },
   };
 }
 
-function engineOf({ TessBaseAPI, FS }: Core): Engine {
-  const api = new TessBaseAPI();
-  let loaded = '';
-  const use = (languages: readonly OcrLanguage[]): void => {
-    const key = languages.join('+');
-    if (key === loaded) return;
-    api.End();
-    for (const language of languages) FS.writeFile(`${language}.traineddata`, languageData(language), { canOwn: true });
-    if (api.Init(null, key, lstmOnly) !== 0) throw new Error(`Tesseract cannot load ${key}.`);
-    for (const language of new Set(languages)) FS.unlink(`${language}.traineddata`);
-    loaded = key;
-  };
-  return {
-    async read(image, resolution, languages, options) {
-      use(languages);
-      for (const [name, value] of Object.entries(tesseractParameters(resolution, options)))
-        api.SetVariable(name, value);
-      FS.writeFile('/input', encodeTiff(image), { canOwn: true });
-      if (api.SetImageFile(upright, 0) !== 0) throw new Error('Tesseract cannot load the image.');
-      FS.unlink('/input');
-      api.Recognize(null);
-      return linesOfHocr(api.GetHOCRText());
-    },
-    async close() {
-      api.End();
-    },
-  };
+/**
+ * A worker loads its languages from one folder, but each language is a package of its own. Several languages are
+ * therefore copied into the sandbox's working folder until they are loaded.
+ */
+async function startWorker(languages: readonly OcrLanguage[]): Promise<Tesseract.Worker> {
+  const files = languages.map(languageFile);
+  if (files[0] !== undefined && files.length === 1) return createWorker(languages, path.dirname(files[0]));
+  const folder = fs.mkdtempSync(path.resolve('tessdata-'));
+  try {
+    for (const file of files) fs.copyFileSync(file, path.join(folder, path.basename(file)));
+    return await createWorker(languages, folder);
+  } finally {
+    fs.rmSync(folder, { recursive: true });
+  }
+}
+
+/** With an `errorHandler`, a failed start would never settle. Without one it ends the process, which the pool replaces. */
+async function createWorker(languages: readonly OcrLanguage[], langPath: string): Promise<Tesseract.Worker> {
+  const [[thread], worker] = await Promise.all([
+    once(process, 'worker'),
+    Tesseract.createWorker([...languages], Tesseract.OEM.LSTM_ONLY, { langPath, cacheMethod: 'none' }),
+  ]);
+  // Standard output carries the messages to the parent process, so whatever Tesseract prints is discarded.
+  thread.stdout.unpipe().resume();
+  return worker;
 }

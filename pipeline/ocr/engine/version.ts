@@ -3,7 +3,7 @@
 import { createRequire } from 'node:module';
 import canvas from '@napi-rs/canvas/package.json' with { type: 'json' };
 import pdfjs from 'pdfjs-dist/package.json' with { type: 'json' };
-import tesseractJs from 'tesseract.js-core/package.json' with { type: 'json' };
+import tesseractJs from 'tesseract.js/package.json' with { type: 'json' };
 import { ocrLanguage } from '../languages.ts';
 
 const load = createRequire(import.meta.url);
