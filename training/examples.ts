@@ -1,6 +1,7 @@
 // Writes the features and labels of each training document for the Python trainer. The product's own code makes them.
 import fs from 'node:fs/promises';
 import path from 'node:path';
+import { bagNames, featureHash } from '../extractors/sources/tagger/features/bags.ts';
 import {
   type Attribute,
   attributeNames,
@@ -9,7 +10,7 @@ import {
   roles,
   scoresPerToken,
 } from '../extractors/sources/tagger/labels.ts';
-import { bagNames, featureHash, tokenRange, windowsOf } from '../extractors/sources/tagger/windows.ts';
+import { tokenRange, windowsOf } from '../extractors/sources/tagger/windows.ts';
 import { extractRuleFacts } from '../pipeline/run/extract-pages.ts';
 import type { TrainingDocument } from './data/corpus.ts';
 

@@ -20,6 +20,7 @@ export const programs = {
   cli: 'apps/cli/main.ts',
   'library-host': 'apps/library/host/main.ts',
   worker: 'pipeline/workers/worker.ts',
+  tagger: 'pipeline/tagger/thread.ts',
   'pdf-reader': 'pipeline/pdf/child.ts',
   learner: 'apps/server/teaching/child.ts',
   ocr: 'pipeline/ocr/child.ts',

@@ -1,17 +1,18 @@
-// Runs the tagger's network with ONNX Runtime. Its WebAssembly build gives the same bytes on every CPU.
-import type { Tensor } from 'onnxruntime-web';
+// Scores windows of text with the tagger's network. It has a thread of its own, so other stages go on while it loads or runs.
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
 import PQueue from 'p-queue';
 import type { ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
-import { bagNames, featureHash, type Window } from '../../extractors/sources/tagger/windows.ts';
+import { bagNames, featureHash } from '../../extractors/sources/tagger/features/bags.ts';
+import type { Window } from '../../extractors/sources/tagger/windows.ts';
+import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
 import { type ModelFiles, readModelFiles } from './model-files.ts';
+import type { Feeds } from './thread.ts';
 
 export interface Network {
   run(window: Window): Promise<ScoredWindow>;
 }
-
-/** The runtime keeps the state of a run in one place, so runs must not overlap. */
-const runs = new PQueue({ concurrency: 1 });
 
 let installed: Promise<Network> | null = null;
 
@@ -25,30 +26,61 @@ export async function installedNetwork(): Promise<Network> {
 }
 
 export async function openNetwork({ graph, vocabulary }: ModelFiles): Promise<Network> {
-  const runtime = await import('onnxruntime-web');
-  // With one thread the runtime starts no worker. In Node.js it reads its WebAssembly from its own package.
-  runtime.env.wasm.numThreads = 1;
-  runtime.env.logLevel = 'error';
-  const session = await runtime.InferenceSession.create(graph, { graphOptimizationLevel: 'basic' });
-  const vector = (values: readonly number[]): Tensor => new runtime.Tensor(Int32Array.from(values), [values.length]);
+  // The runtime keeps the state of a run in one place, so runs must not overlap.
+  const runs = new PQueue({ concurrency: 1 });
+  let thread: Worker | null = await startThread(graph);
+  const score = async (feeds: Feeds): Promise<unknown> => {
+    try {
+      thread ??= await startThread(graph);
+      thread.postMessage(feeds);
+      return await reply(thread);
+    } catch (error) {
+      // An error ends the thread, and must fail only this window.
+      thread = null;
+      throw error;
+    }
+  };
   return {
     async run(window) {
-      const { bags, form } = window;
-      const feeds: Record<string, Tensor> = { form: vector(form) };
-      for (const bag of bagNames) {
-        const { rows, index } = bags[bag];
-        const width = rows.reduce((max, row) => Math.max(max, row.length), 1);
-        const ids = new Int32Array(rows.length * width);
-        for (const [i, row] of rows.entries())
-          for (const [k, feature] of row.entries()) ids[i * width + k] = idOf(featureHash(bag, feature), vocabulary);
-        feeds[`${bag}.rows`] = new runtime.Tensor(ids, [rows.length, width]);
-        feeds[`${bag}.index`] = vector(index);
-      }
-      const { scores } = await runs.add(() => session.run(feeds));
-      if (!(scores?.data instanceof Float32Array)) throw new Error('The network of the tagger gave no scores.');
-      return { ...window, scores: scores.data };
+      const feeds = feedsOf(window, vocabulary);
+      const scores = await runs.add(() => score(feeds));
+      if (!(scores instanceof Float32Array)) throw new Error('The network of the tagger gave no scores.');
+      return { ...window, scores };
     },
   };
+}
+
+async function startThread(graph: Uint8Array): Promise<Worker> {
+  // The runtime compares `workerData` with a string, which would convert bare bytes to text.
+  const thread = new Worker(programPath('tagger'), { workerData: { graph }, execArgv: [] });
+  await reply(thread);
+  return thread;
+}
+
+/** An idle thread does not keep the process alive. */
+async function reply(thread: Worker): Promise<unknown> {
+  thread.ref();
+  const [message] = await once(thread, 'message');
+  thread.unref();
+  return message;
+}
+
+function feedsOf({ bags, form }: Window, vocabulary: Uint32Array): Feeds {
+  const vector = (values: readonly number[]): Feeds[string] => ({
+    values: Int32Array.from(values),
+    shape: [values.length],
+  });
+  const feeds: Feeds = { form: vector(form) };
+  for (const bag of bagNames) {
+    const { rows, index } = bags[bag];
+    const width = rows.reduce((max, row) => Math.max(max, row.length), 1);
+    const values = new Int32Array(rows.length * width);
+    for (const [i, row] of rows.entries())
+      for (const [k, feature] of row.entries()) values[i * width + k] = idOf(featureHash(bag, feature), vocabulary);
+    feeds[`${bag}.rows`] = { values, shape: [rows.length, width] };
+    feeds[`${bag}.index`] = vector(index);
+  }
+  return feeds;
 }
 
 /** Ids count from 1 in the sorted hashes. An unknown feature is 0, which has no weights. */

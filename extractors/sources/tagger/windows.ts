@@ -1,22 +1,13 @@
 // Cuts a document into overlapping windows of features, so that memory does not grow with its length.
 import { indexAfter, overlapIndex } from '../../annotations/spans.ts';
 import type { Span } from '../../text/span.ts';
+import { type Bag, type BagName, bagOf } from './features/bags.ts';
 import { type DescribedParagraph, layoutFeatures } from './features/layout.ts';
 import { verdictMarks } from './features/verdicts.ts';
 import { listMatches, type Marked } from './features/word-lists.ts';
 import { magnitude, tokenFeatures, wordFeatures, wordKey } from './features/words.ts';
 import { paragraphsOf, type Sentence, sentencesOf, type Token } from './tokens.ts';
 import { type RuleFacts, verdictsOf } from './verdicts.ts';
-
-/** The kinds of features. Training hides words and verdicts at random, so they are kept apart. */
-export const bagNames = ['word', 'print', 'layout', 'verdict'] as const;
-export type BagName = (typeof bagNames)[number];
-
-/** The distinct sets of features, and the set of each token. */
-export interface Bag {
-  readonly rows: readonly (readonly string[])[];
-  readonly index: readonly number[];
-}
 
 export interface Window {
   readonly tokens: readonly Token[];
@@ -125,19 +116,6 @@ function mark(rows: readonly string[][], tokens: readonly Token[], marks: readon
 
 const keyOf = (features: readonly string[]): string => features.join('\n');
 const featuresIn = (key: string): string[] => key.split('\n');
-
-function bagOf(keys: readonly string[], featuresOf: (key: string) => string[]): Bag {
-  const rows = new Map<string, number>();
-  const index = keys.map((key) => rows.get(key) ?? rows.set(key, rows.size).size - 1);
-  return { rows: Array.from(rows.keys(), featuresOf), index };
-}
-
-/** FNV-1a. The model holds only these hashes, never a word. */
-export function featureHash(bag: BagName, feature: string): number {
-  let hash = 0x811c9dc5 ^ bagNames.indexOf(bag);
-  for (let i = 0; i < feature.length; i++) hash = Math.imul(hash ^ feature.charCodeAt(i), 0x01000193);
-  return hash >>> 0;
-}
 
 /** The first and last token that a span touches; null if it touches none. */
 export function tokenRange(tokens: readonly Token[], { start, end }: Span): { first: number; last: number } | null {

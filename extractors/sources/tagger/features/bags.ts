@@ -1,0 +1,24 @@
+// The form in which features enter the network: distinct sets of them, by kind, and their hashes.
+
+/** The kinds of features. Training hides words and verdicts at random, so they are kept apart. */
+export const bagNames = ['word', 'print', 'layout', 'verdict'] as const;
+export type BagName = (typeof bagNames)[number];
+
+/** The distinct sets of features, and the set of each token. */
+export interface Bag {
+  readonly rows: readonly (readonly string[])[];
+  readonly index: readonly number[];
+}
+
+export function bagOf(keys: readonly string[], featuresOf: (key: string) => string[]): Bag {
+  const rows = new Map<string, number>();
+  const index = keys.map((key) => rows.get(key) ?? rows.set(key, rows.size).size - 1);
+  return { rows: Array.from(rows.keys(), featuresOf), index };
+}
+
+/** FNV-1a. The model holds only these hashes, never a word. */
+export function featureHash(bag: BagName, feature: string): number {
+  let hash = 0x811c9dc5 ^ bagNames.indexOf(bag);
+  for (let i = 0; i < feature.length; i++) hash = Math.imul(hash ^ feature.charCodeAt(i), 0x01000193);
+  return hash >>> 0;
+}
