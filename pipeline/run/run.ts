@@ -12,6 +12,7 @@ import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import type { Store } from '../store/store.ts';
 import { checkModelFiles } from '../tagger/model-files.ts';
+import { openOverlappingPool } from '../workers/overlapping-pool.ts';
 import { openWorkerPool } from '../workers/pool.ts';
 import { runBatch, type Stop } from './batch.ts';
 import type { Entry, Intake, Outcome } from './entries.ts';
@@ -78,7 +79,8 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     ocrProcesses,
     ...(session.store === null && { offer, split: session.split, model: session.model, explain: session.explain }),
   };
-  const pool = openWorkerPool({ size, settings, signal: session.signal });
+  const openPool = mayOverlap(session, size) ? openOverlappingPool : openWorkerPool;
+  const pool = openPool({ size, settings, signal: session.signal });
   const outcomes: Outcome[] = [];
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;
@@ -97,6 +99,13 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     log?.write({ event: 'ended', interrupted: session.signal.aborted, seconds: seconds() });
     await log?.close();
   }
+}
+
+/** Overlapping needs spare cores. Other limits may be too tight for it, and a model gets one request per job. */
+function mayOverlap({ configuration, model }: RunOptions, workers: number): boolean {
+  const { limits, ocrLimits, workerLimits } = configuration;
+  const hasDefaultLimits = Object.keys({ ...limits, ...ocrLimits, ...workerLimits }).length === 0;
+  return os.availableParallelism() >= 2 * workers && hasDefaultLimits && model === undefined;
 }
 
 function startLog(store: Store, build: Build, { command, jobs, total }: RunOptions): RunLog {

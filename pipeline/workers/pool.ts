@@ -8,7 +8,7 @@ import { cancelled, faultOf, type Result, stoppedBy, type Task } from '../run/re
 import { openProcessPool } from '../sandbox/process-pool.ts';
 import { checkModelFiles } from '../tagger/model-files.ts';
 import { type WorkerLimits, workerLimits } from './limits.ts';
-import { startWorker, type WorkerSettings } from './worker-process.ts';
+import { startWorker, type WorkerProcess, type WorkerSettings } from './worker-process.ts';
 
 export interface WorkerPool {
   readonly size: number;
@@ -34,11 +34,9 @@ export interface WorkerPoolOptions {
 }
 
 /** Opens the pool; each worker starts with its first document. Throws if the tagger's model is damaged. */
-export function openWorkerPool({ size, settings, signal: interruption, ...options }: WorkerPoolOptions): WorkerPool {
-  if (settings.configuration.tagger !== false) checkModelFiles();
-  const program = options.program ?? programPath('worker');
-  const limits = { ...workerLimits, ...settings.configuration.workerLimits, ...options.limits };
-  const pool = openProcessPool(size, () => startWorker({ settings, program, limits }));
+export function openWorkerPool(options: WorkerPoolOptions): WorkerPool {
+  const { size, signal: interruption } = options;
+  const pool = openProcessPool(size, workerStarter(options));
   return {
     size,
     run(task, kill) {
@@ -52,4 +50,12 @@ export function openWorkerPool({ size, settings, signal: interruption, ...option
     },
     close: pool.close,
   };
+}
+
+/** Returns a function that starts one worker. Throws if the tagger's model is damaged. */
+export function workerStarter({ settings, ...options }: WorkerPoolOptions): () => WorkerProcess {
+  if (settings.configuration.tagger !== false) checkModelFiles();
+  const program = options.program ?? programPath('worker');
+  const limits = { ...workerLimits, ...settings.configuration.workerLimits, ...options.limits };
+  return () => startWorker({ settings, program, limits });
 }

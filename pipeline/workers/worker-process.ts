@@ -1,4 +1,4 @@
-// The parent's side of one worker process: sends it documents one at a time, and kills it when it exceeds a limit.
+// The parent's side of one worker process: sends it documents, and kills it when it exceeds a limit.
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { addAbortListener } from 'node:events';
@@ -77,24 +77,24 @@ export function startWorker({ settings, program, limits }: WorkerOptions): Worke
   });
   const errorOutput = collect(child.stderr);
   const closed = new Promise<void>((resolve) => child.once('close', () => resolve()));
-  /** Set once the process is dying: the result for the document that it was working on. */
+  /** Set once the process is dying: the result for the documents that it was working on. */
   let lastResult: Result | null = null;
-  let pending: { readonly resolve: (result: Result) => void; readonly timer: NodeJS.Timeout } | null = null;
+  const pending: { readonly resolve: (result: Result) => void; readonly timer: NodeJS.Timeout }[] = [];
   const send = (command: WorkerCommand): void => void (child.connected && child.send(command));
   const killWith = (result: Result): void => {
     lastResult ??= result;
     child.kill('SIGKILL');
   };
   child.on('message', (message: WorkerMessage) => {
-    if (message === 'heartbeat') pending?.timer.refresh();
-    else pending?.resolve(message);
+    if (message !== 'heartbeat') pending.shift()?.resolve(message);
+    for (const { timer } of pending) timer.refresh();
   });
   child.on('error', (error) => {
     lastResult ??= stoppedBy(faultOf(error, 'intake'));
   });
   child.on('close', () => {
     lastResult ??= failedWith(causeOfExit(child, errorOutput(), limits));
-    pending?.resolve(lastResult);
+    for (const { resolve } of pending.splice(0)) resolve(lastResult);
   });
   send({ kind: 'start', settings });
   return {
@@ -103,11 +103,9 @@ export function startWorker({ settings, program, limits }: WorkerOptions): Worke
       using timer = setTimeout(() => killWith(failedWith(timedOut(limits))), limits.documentSeconds * 1000);
       using _onInterrupt = addAbortListener(interrupt, () => send({ kind: 'abort' }));
       using _onKill = kill && addAbortListener(kill, () => killWith(cancelled));
-      pending = { resolve, timer };
+      pending.push({ resolve, timer });
       send({ kind: 'task', task });
-      const result = await promise;
-      pending = null;
-      return result;
+      return await promise;
     },
     isReusable: () => lastResult === null && child.connected,
     async end() {

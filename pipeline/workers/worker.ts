@@ -1,4 +1,4 @@
-// Entry point of a worker process: takes documents one at a time and sends back their results.
+// Entry point of a worker process: takes documents and sends back their results in the same order.
 
 import { describeBuild } from '../config/build.ts';
 import { storeOptions } from '../inputs/stored-options.ts';
@@ -23,16 +23,14 @@ const orphanTimeout = 2_000;
 const interruption = new AbortController();
 let settings: WorkerSettings | null = null;
 let worker: Promise<Worker> | null = null;
-let running: Promise<Result> | null = null;
+/** Resolves when every task so far has been answered. */
+let running: Promise<void> = Promise.resolve();
 
 process.on('message', async (command: WorkerCommand) => {
   if (command.kind === 'start') settings = command.settings;
   else if (command.kind === 'abort') interruption.abort();
   else if (command.kind === 'close') await shutDown();
-  else {
-    running = run(command.task);
-    send(await running);
-  }
+  else running = Promise.all([run(command.task), running]).then(([result]) => send(result));
 });
 process.on('disconnect', shutDown);
 // A terminal sends Ctrl-C to every process; the parent decides what it means.
@@ -45,6 +43,8 @@ function send(message: WorkerMessage): void {
 async function run(task: Task): Promise<Result> {
   try {
     if (settings === null) throw new Error('A worker got a task before its settings.');
+    // The model takes longest to load, so it starts first. The tag stage reports a failure.
+    if (settings.configuration.tagger !== false && !task.part) installedNetwork().catch(() => undefined);
     worker ??= openWorker(settings);
     return await (await worker).run(task);
   } catch (error) {
@@ -86,18 +86,10 @@ async function openWorker({
     // A long scan is not a stuck document.
     recognise: (request, signal) => ocr.recognise(request, signal).finally(() => send('heartbeat')),
   };
-  // The model loads while the reader parses. The tag stage reports a failure.
-  const readAndLoad: Context['read'] = (path, signal) => {
-    if (configuration.tagger !== false) setImmediate(() => installedNetwork().catch(() => undefined));
-    return readers.read(path, signal);
-  };
-  // A cluster job that only reads or runs OCR needs no model.
-  const run: Worker['run'] = (task) =>
-    processTask({ ...task, explain }, task.part ? context : { ...context, read: readAndLoad });
-  return { readers, ocr, run };
+  return { readers, ocr, run: (task) => processTask({ ...task, explain }, context) };
 }
 
-/** Lets the running document end as `stopped`, so that nothing partial is left in the store. */
+/** Lets the running documents end as `stopped`, so that nothing partial is left in the store. */
 async function shutDown(): Promise<void> {
   interruption.abort();
   if (!process.connected) setTimeout(() => process.exit(), orphanTimeout).unref();

@@ -2,12 +2,13 @@ import { setImmediate as dispatched } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import type { WorkerLimits } from '../../pipeline/workers/limits.ts';
+import { openOverlappingPool } from '../../pipeline/workers/overlapping-pool.ts';
 import { openWorkerPool } from '../../pipeline/workers/pool.ts';
 
 const program = new URL('./programs/worker.ts', import.meta.url);
 const settings = { store: null, configuration: defaultConfiguration, ocrProcesses: 1 };
-const taskFor = (name: string) => ({
-  original: { path: `/${name}`, name, sha256: 'a'.repeat(64), size: 0 },
+const taskFor = (name: string, size = 0) => ({
+  original: { path: `/${name}`, name, sha256: 'a'.repeat(64), size },
   attemptsBefore: 0,
   deliver: false,
 });
@@ -80,5 +81,56 @@ describe('a worker pool', () => {
     await dispatched();
     await pool.close();
     expect(await result).toMatchObject({ status: 'failed' });
+  });
+});
+
+describe('an overlapping pool', () => {
+  async function overlapped(size: number, tasks: readonly ReturnType<typeof taskFor>[], limits = {}) {
+    const pool = openOverlappingPool({ size, settings, program, limits, signal: new AbortController().signal });
+    const results = await Promise.all(tasks.map((task) => pool.run(task)));
+    await pool.close();
+    return results;
+  }
+  const mostHeld = (results: Awaited<ReturnType<typeof overlapped>>) =>
+    Math.max(...results.map(({ notes }) => Number(notes[0])));
+
+  it('gives a worker four small documents at once', async () => {
+    const results = await overlapped(
+      1,
+      Array.from({ length: 9 }, () => taskFor('counts')),
+    );
+    expect(mostHeld(results)).toBe(4);
+    expect(new Set(results.map(({ worker }) => worker)).size).toBe(1);
+  });
+
+  it('uses every worker before it shares one', async () => {
+    expect(mostHeld(await overlapped(2, [taskFor('counts'), taskFor('counts')]))).toBe(1);
+  });
+
+  it.each([
+    ['a large file', taskFor('counts', 50_000_000)],
+    ['a document that failed before', { ...taskFor('counts'), attemptsBefore: 1 }],
+  ])('gives %s a worker to itself', async (_kind, task) => {
+    expect(mostHeld(await overlapped(1, [taskFor('counts'), task, taskFor('counts')]))).toBe(1);
+  });
+
+  it.each([
+    ['dies', 'internal'],
+    ['hangs', 'limit'],
+    ['eats', 'limit'],
+  ])('fails only the document that %s, not those that share its worker', async (name, code) => {
+    const tasks = ['counts', name, 'counts', 'counts', 'counts'].map((each) => taskFor(each));
+    const results = await overlapped(1, tasks, { documentSeconds: 4, heapMegabytes: 50 });
+    expect(results.map(({ status, fault }) => fault?.code ?? status)).toEqual(['read', code, 'read', 'read', 'read']);
+  });
+
+  it('stops running and waiting documents when the user interrupts', async () => {
+    const interruption = new AbortController();
+    const pool = openOverlappingPool({ size: 1, settings, program, signal: interruption.signal });
+    const results = Promise.all(Array.from({ length: 6 }, () => pool.run(taskFor('waits'))));
+    await dispatched();
+    interruption.abort();
+    expect((await results).map(({ status }) => status)).toEqual(Array(6).fill('stopped'));
+    await pool.close();
   });
 });

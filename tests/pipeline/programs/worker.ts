@@ -2,6 +2,8 @@
 import { blankResult } from '../../../pipeline/run/result.ts';
 import type { WorkerCommand } from '../../../pipeline/workers/worker-process.ts';
 
+let [held, most] = [0, 0];
+
 const doings: Record<string, () => void> = {
   answers: () => process.send?.({ ...blankResult, status: 'read' }),
   dies: () => process.exit(1),
@@ -16,6 +18,14 @@ const doings: Record<string, () => void> = {
     for (;;) eaten.push({ bite: [eaten.length] });
   },
   waits: () => undefined,
+  // Answers after a moment, with the most documents that the worker has held at once.
+  counts: () => {
+    most = Math.max(most, ++held);
+    setTimeout(() => {
+      held -= 1;
+      process.send?.({ ...blankResult, status: 'read', notes: [String(most)] });
+    }, 300);
+  },
 };
 
 process.on('message', (order: WorkerCommand) => {
