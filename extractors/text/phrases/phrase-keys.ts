@@ -10,11 +10,11 @@ import { keyLength, suffixMark } from './word-keys.ts';
 export type RequiredKeys = readonly (readonly string[])[];
 
 export function requiredKeysOf(phrase: string): RequiredKeys {
-  const branches = splitTopLevel(phrase, /\|/u);
+  const branches = splitTopLevel(phrase, '|');
   const sets =
     branches.length > 1
       ? [keysOfAlternatives(branches)]
-      : splitTopLevel(phrase, /\s/u).map((element) => {
+      : splitTopLevel(phrase, ' ').map((element) => {
           const keys = keysOfElement(element);
           return keys && [...new Set(keys)];
         });
@@ -33,7 +33,7 @@ function keysOfAlternatives(phrases: readonly string[]): string[] | null {
 
 function keysOfElement(element: string): string[] | null {
   if (element.includes('\\')) return null;
-  if (isGroup(element)) return keysOfAlternatives(splitTopLevel(element.slice(1, -1), /\|/u));
+  if (isGroup(element)) return keysOfAlternatives(splitTopLevel(element.slice(1, -1), '|'));
   const forms = inflections(element);
   const keys = forms && union(forms.map(keysOfWord));
   if (keys) return keys;
@@ -55,8 +55,8 @@ function keysOfWord(word: string): string[] | null {
 /** The first word of any match has one of these keys; null if that word is unknown. */
 export function openingKeysOf(phrase: string): string[] | null {
   if (hasAlternatives(phrase)) return null;
-  const [first = ''] = splitTopLevel(phrase, /\s/u);
-  const forms = isGroup(first) ? splitTopLevel(first.slice(1, -1), /\|/u) : inflections(first);
+  const [first = ''] = splitTopLevel(phrase, ' ');
+  const forms = isGroup(first) ? splitTopLevel(first.slice(1, -1), '|') : inflections(first);
   if (forms) return union(forms.map(openingKeysOf));
   const [, star = '', letters = '', rest = ''] = /^(\*?)([0-9a-zß-öø-ſ]{1,60})(.{0,200})$/u.exec(first) ?? [];
   // The first word of "m/s" and of "m[:]" is "m".
@@ -67,7 +67,7 @@ export function openingKeysOf(phrase: string): string[] | null {
 
 /** True for `a|b`, but not for `(a|b)`. */
 export function hasAlternatives(phrase: string): boolean {
-  return splitTopLevel(phrase, /\|/u).length > 1;
+  return splitTopLevel(phrase, '|').length > 1;
 }
 
 function prefixKey(word: string): string {
@@ -90,16 +90,20 @@ function inflections(element: string): string[] | null {
 }
 
 /** Splits at separators outside brackets. */
-function splitTopLevel(phrase: string, separator: RegExp): string[] {
-  if (!/[([]/u.test(phrase)) return phrase.split(separator);
-  const parts = [''];
-  let depth = 0;
-  for (const character of phrase) {
+function splitTopLevel(phrase: string, separator: '|' | ' '): string[] {
+  if (!phrase.includes('(') && !phrase.includes('[')) return phrase.split(separator);
+  const parts: string[] = [];
+  let [depth, start] = [0, 0];
+  for (let at = 0; at < phrase.length; at++) {
+    const character = phrase[at];
     if (character === '(' || character === '[') depth++;
-    if (character === ')' || character === ']') depth--;
-    if (depth === 0 && separator.test(character)) parts.push('');
-    else parts[parts.length - 1] += character;
+    else if (character === ')' || character === ']') depth--;
+    else if (depth === 0 && character === separator) {
+      parts.push(phrase.slice(start, at));
+      start = at + 1;
+    }
   }
+  parts.push(phrase.slice(start));
   return parts;
 }
 

@@ -20,6 +20,32 @@ interface Pattern {
   readonly opening: KeySet | null;
 }
 
+/** Each part is undefined until its first use. */
+interface Compiled {
+  requiredKeys: RequiredKeys | undefined;
+  openingKeys: readonly string[] | null | undefined;
+  literal: LiteralSearch | null | undefined;
+  pattern: Pattern | undefined;
+  sticky: RegExp | undefined;
+  whole: RegExp | undefined;
+}
+
+/** A phrase of the word lists is in three matchers on average, which share its compiled form. */
+const compiledPhrases = new Map<string, Compiled>();
+
+function compiledOf(phrase: string): Compiled {
+  const compiled = compiledPhrases.get(phrase) ?? {
+    requiredKeys: undefined,
+    openingKeys: undefined,
+    literal: undefined,
+    pattern: undefined,
+    sticky: undefined,
+    whole: undefined,
+  };
+  compiledPhrases.set(phrase, compiled);
+  return compiled;
+}
+
 const noMatches: readonly never[] = [];
 const noSlots = {};
 
@@ -27,24 +53,22 @@ const noSlots = {};
 export class Phrase<T> {
   readonly meaning: T;
   readonly phrase: string;
-  #requiredKeys: RequiredKeys | undefined;
-  #literal: LiteralSearch | null | undefined;
-  #pattern: Pattern | undefined;
-  #sticky: RegExp | undefined;
-  #whole: RegExp | undefined;
+  readonly #cache: Compiled;
 
   constructor(meaning: T, phrase: string) {
     this.meaning = meaning;
     this.phrase = phrase;
+    this.#cache = compiledOf(phrase);
   }
 
   get requiredKeys(): RequiredKeys {
-    this.#requiredKeys ??= requiredKeysOf(this.phrase);
-    return this.#requiredKeys;
+    this.#cache.requiredKeys ??= requiredKeysOf(this.phrase);
+    return this.#cache.requiredKeys;
   }
 
   get openingKeys(): readonly string[] | null {
-    return openingKeysOf(this.phrase);
+    if (this.#cache.openingKeys === undefined) this.#cache.openingKeys = openingKeysOf(this.phrase);
+    return this.#cache.openingKeys;
   }
 
   /** All matches, in order and without overlaps. A phrase with only optional parts has empty matches. */
@@ -67,9 +91,9 @@ export class Phrase<T> {
   endAt(folded: string, at: number): number {
     const literal = this.#literalSearch();
     if (literal) return afterPadding(folded, literal.endAt(folded, at));
-    this.#sticky ??= new RegExp(this.#withoutSlots(), 'uy');
-    this.#sticky.lastIndex = at;
-    return this.#sticky.test(folded) ? afterPadding(folded, this.#sticky.lastIndex) : -1;
+    this.#cache.sticky ??= new RegExp(this.#withoutSlots(), 'uy');
+    this.#cache.sticky.lastIndex = at;
+    return this.#cache.sticky.test(folded) ? afterPadding(folded, this.#cache.sticky.lastIndex) : -1;
   }
 
   isWhole(padded: string, keys?: WordKeys): boolean {
@@ -82,8 +106,8 @@ export class Phrase<T> {
       const words = wordKeys(folded, keys);
       if (!opening.hasWord(words, words.from)) return false;
     }
-    this.#whole ??= new RegExp(String.raw`^(?:${this.#withoutSlots()})\s?$`, 'u');
-    return this.#whole.test(`${folded} `);
+    this.#cache.whole ??= new RegExp(String.raw`^(?:${this.#withoutSlots()})\s?$`, 'u');
+    return this.#cache.whole.test(`${folded} `);
   }
 
   #next(folded: string, from: number, keys?: WordKeys): PhraseMatch<T> | null {
@@ -101,18 +125,18 @@ export class Phrase<T> {
   }
 
   #literalSearch(): LiteralSearch | null {
-    if (this.#literal === undefined) this.#literal = literalSearch(this.phrase);
-    return this.#literal;
+    if (this.#cache.literal === undefined) this.#cache.literal = literalSearch(this.phrase);
+    return this.#cache.literal;
   }
 
   #compiled(): Pattern {
-    if (this.#pattern) return this.#pattern;
+    if (this.#cache.pattern) return this.#cache.pattern;
     const { source, bounded } = compilePhrase(this.phrase);
     const keys = bounded ? this.openingKeys : null;
     const startsAtWord = keys !== null || (bounded && startsWithWildcard(this.phrase, source));
     const opening = keys && new KeySet(keys.map(keyNumber));
-    this.#pattern = { regexp: new RegExp(source, startsAtWord ? 'uy' : 'gu'), bounded, startsAtWord, opening };
-    return this.#pattern;
+    this.#cache.pattern = { regexp: new RegExp(source, startsAtWord ? 'uy' : 'gu'), bounded, startsAtWord, opening };
+    return this.#cache.pattern;
   }
 
   #withoutSlots(): string {

@@ -110,8 +110,8 @@ export const minAccentlessLength = 4;
 
 function literalPattern(word: string): string {
   if (word.length < minAccentlessLength) return escaped(word);
-  return Array.from(word, (letter, i) => (needsAccent(letter, i, word) ? escaped(letter) : letterPattern(letter))).join(
-    '',
+  return escaped(word).replace(/[^\0-\x7F]/gu, (letter: string, at: number, all: string) =>
+    needsAccent(letter, at, all) ? letter : letterPattern(letter),
   );
 }
 
@@ -122,9 +122,9 @@ export function needsAccent(letter: string, at: number, word: string): boolean {
 
 function letterPattern(letter: string): string {
   const bare = accentless(letter);
-  return bare === letter ? escaped(letter) : `[${letter}${bare}]`;
+  return bare === letter ? letter : `[${letter}${bare}]`;
 }
 
 function escaped(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\/]/gu, String.raw`\$&`);
+  return text.replace(/[.*+?^${}()|[\]\\/]/gu, '\\$&');
 }
