@@ -49,17 +49,18 @@ export async function bundle(): Promise<void> {
   rmSync(path.join(dist, 'chunks'), { recursive: true, force: true });
   // These two run in the user's own Node.js.
   await build({ ...shared, target: 'node20', entryPoints: { index: 'index.ts', launch: 'apps/cli/launch.ts' } });
-  const { metafile } = await build({
-    ...shared,
-    target: 'node24',
-    metafile: true,
-    entryPoints: programs,
-    splitting: true,
-    chunkNames: 'chunks/[name]-[hash]',
-  });
+  // Chunks shared with every command are many and small, and loading them would delay each worker.
+  const { worker, 'pdf-reader': reader, ...others } = programs;
+  const inputs = await Promise.all([{ worker }, { 'pdf-reader': reader }, others].map(bundlePrograms));
   cpSync(siteAssetsFolder, path.join(dist, 'site'), { recursive: true });
-  const folders = Object.keys(metafile.inputs).flatMap((input) => packageFolder.exec(input)?.[0] ?? []);
+  const folders = inputs.flat().flatMap((input) => packageFolder.exec(input)?.[0] ?? []);
   writeFileSync(path.join(dist, 'THIRD-PARTY-LICENSES.txt'), [...new Set(folders)].map(licenceOf).join('\n\n'));
+}
+
+/** Returns the source files that went in. */
+async function bundlePrograms(entryPoints: Record<string, string>): Promise<string[]> {
+  const options = { entryPoints, target: 'node24', splitting: true, chunkNames: 'chunks/[name]-[hash]' };
+  return Object.keys((await build({ ...shared, ...options, metafile: true })).metafile.inputs);
 }
 
 function licenceOf(name: string): string {

@@ -3,6 +3,8 @@ import { isUtf8 } from 'node:buffer';
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import * as z from 'zod';
+// Through `z.core`, the bundle would include all of zod's locales.
+import { toDotPath } from 'zod/v4/core';
 import { type Profile, profile, profileVersion } from '../../schemas/profile.ts';
 import { MinutebookError } from '../errors.ts';
 import { isNewer } from '../records/versions.ts';
@@ -46,7 +48,7 @@ export function checkProfile(value: unknown, name: string, lineOf?: (path: JsonP
   const lines = issues.slice(0, maxIssues).map((issue) => {
     const parent = issue.path.filter((part) => typeof part !== 'symbol');
     const path = issue.code === 'unrecognized_keys' ? [...parent, ...issue.keys.slice(0, 1)] : parent;
-    return `${lineOf ? `line ${lineOf(path)}, ` : ''}${z.core.toDotPath(path).slice(0, 200)}: ${issue.message}`;
+    return `${lineOf ? `line ${lineOf(path)}, ` : ''}${toDotPath(path).slice(0, 200)}: ${issue.message}`;
   });
   if (issues.length > maxIssues) lines.push(`and ${issues.length - maxIssues} more`);
   throw new MinutebookError(
