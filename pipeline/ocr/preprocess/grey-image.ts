@@ -12,6 +12,11 @@ export type QuarterTurn = 0 | 90 | 180 | 270;
 
 export const white = 255;
 
+/** For reading and writing four pixels at a time. */
+export function wordsOf({ buffer, byteOffset, byteLength }: Uint8Array): DataView {
+  return new DataView(buffer, byteOffset, byteLength);
+}
+
 function blankImage(width: number, height: number): GreyImage {
   return { width, height, pixels: new Uint8Array(width * height).fill(white) };
 }

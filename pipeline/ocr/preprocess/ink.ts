@@ -1,5 +1,5 @@
 // Binarises a greyscale image into ink and background.
-import { type GreyImage, white } from './grey-image.ts';
+import { type GreyImage, white, wordsOf } from './grey-image.ts';
 
 /** One byte a pixel, rows from top to bottom: 1 is ink. */
 export interface Ink {
@@ -64,10 +64,6 @@ function countsOf(pixels: Uint8Array): Uint32Array {
 
 function count(counts: Uint32Array, at: number): void {
   counts[at] = (counts[at] ?? 0) + 1;
-}
-
-function wordsOf({ buffer, byteOffset, byteLength }: Uint8Array): DataView {
-  return new DataView(buffer, byteOffset, byteLength);
 }
 
 function otsu(counts: Uint32Array, all: number): number {

@@ -3,6 +3,7 @@ import { shading as t } from '../thresholds.ts';
 import { type Blob, blobsOf } from './blobs.ts';
 import { type GreyImage, white } from './grey-image.ts';
 import { upTo } from './ink.ts';
+import { darkest, lightest } from './morphology.ts';
 import { halved } from './resize.ts';
 
 export interface Unshaded {
@@ -17,7 +18,7 @@ export function removeShading(image: GreyImage, resolution: number): Unshaded {
   while (resolution / step > t.resolution) [small, step] = [halved(small), 2 * step];
   const inch = resolution / step;
   // A morphological closing erases the strokes of letters and leaves what is behind them.
-  const ground = filtered(filtered(small, 1), -1);
+  const ground = darkest(lightest(small, t.radius), t.radius);
   const shapes = blobsOf(upTo(t.lightest, ground))
     .filter(({ left, top, right, bottom }) => Math.min(right - left, bottom - top) >= t.smallest * inch)
     .slice(0, t.maxShapes)
@@ -31,7 +32,7 @@ export function removeShading(image: GreyImage, resolution: number): Unshaded {
   );
   if (removed.length === 0) return { image, watermark: null };
   const result = { ...image, pixels: image.pixels.slice() };
-  const widened = filtered(ground, -1);
+  const widened = darkest(ground, t.radius);
   for (const { blob, grey } of removed) {
     const [left, top] = [Math.max(0, blob.left - 1), Math.max(0, blob.top - 1)];
     const [right, bottom] = [Math.min(small.width, blob.right + 1), Math.min(small.height, blob.bottom + 1)];
@@ -90,19 +91,4 @@ function eachPixel(
   visit: (at: number, x: number, y: number) => void,
 ): void {
   for (let y = top; y < bottom; y += 1) for (let x = left; x < right; x += 1) visit(y * width + x, x, y);
-}
-
-/** The maximum (`sign` 1) or minimum (-1) of each pixel's neighbourhood. */
-function filtered(image: GreyImage, sign: 1 | -1): GreyImage {
-  let { pixels } = image;
-  for (const stride of [1, image.width]) {
-    const result = pixels.slice();
-    for (let at = t.radius * stride; at < pixels.length - t.radius * stride; at += 1) {
-      let best = -white;
-      for (let k = -t.radius; k <= t.radius; k += 1) best = Math.max(best, sign * (pixels[at + k * stride] ?? white));
-      result[at] = sign * best;
-    }
-    pixels = result;
-  }
-  return { ...image, pixels };
 }
