@@ -1,4 +1,5 @@
 // The default OCR engine: tesseract.js in a worker thread, offline. docs/architecture.md explains which core it loads.
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -10,13 +11,16 @@ import { languageFile } from './language-data.ts';
 import { encodeTiff } from './tiff.ts';
 
 export function openTesseractJs(): Engine {
+  // The processes of a pool share the sandbox's working folder.
+  const folder = path.resolve(`tessdata-${randomUUID()}`);
   let current: { readonly key: string; readonly worker: Tesseract.Worker } | null = null;
   const workerFor = async (languages: readonly OcrLanguage[]): Promise<Tesseract.Worker> => {
     const key = languages.join('+');
     if (current?.key === key) return current.worker;
-    // V8 shares optimised WebAssembly code between live threads, so the old worker ends after the new one starts.
-    const worker = await startWorker(languages);
-    await current?.worker.terminate();
+    const worker = await withLanguageFiles(folder, languages, async () => {
+      await current?.worker.reinitialize(key);
+      return current?.worker ?? createWorker(languages, folder);
+    });
     current = { key, worker };
     return worker;
   };
@@ -34,17 +38,16 @@ export function openTesseractJs(): Engine {
   };
 }
 
-/**
- * A worker loads its languages from one folder, but each language is a package of its own. Several languages are
- * therefore copied into the sandbox's working folder until they are loaded.
- */
-async function startWorker(languages: readonly OcrLanguage[]): Promise<Tesseract.Worker> {
-  const files = languages.map(languageFile);
-  if (files[0] !== undefined && files.length === 1) return createWorker(languages, path.dirname(files[0]));
-  const folder = fs.mkdtempSync(path.resolve('tessdata-'));
+/** A worker loads all its languages from one folder, but each language is a package of its own. */
+async function withLanguageFiles<Result>(
+  folder: string,
+  languages: readonly OcrLanguage[],
+  load: () => Promise<Result>,
+): Promise<Result> {
+  fs.mkdirSync(folder);
   try {
-    for (const file of files) fs.copyFileSync(file, path.join(folder, path.basename(file)));
-    return await createWorker(languages, folder);
+    for (const file of languages.map(languageFile)) fs.copyFileSync(file, path.join(folder, path.basename(file)));
+    return await load();
   } finally {
     fs.rmSync(folder, { recursive: true });
   }
