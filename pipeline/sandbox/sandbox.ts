@@ -30,6 +30,8 @@ export interface ProgramSource {
   readonly reservedBytes?: number;
   /** What it may do besides reading files: options of Node's permission model. */
   readonly permissions?: readonly string[];
+  /** Options that tune V8 for this program. */
+  readonly v8Options?: readonly string[];
   /** Extra environment variables. */
   readonly environment?: Readonly<Record<string, string>>;
 }
@@ -87,6 +89,7 @@ export function sandboxCommand({
   limits,
   reservedBytes = 0,
   permissions = [],
+  v8Options = [],
 }: ProgramSource): readonly string[] {
   return [
     ...(sandbox.withoutNetwork ? ['unshare', ...tools.unshare] : []),
@@ -101,6 +104,7 @@ export function sandboxCommand({
       : []),
     process.execPath,
     `--max-old-space-size=${limits.heapMebibytes}`,
+    ...v8Options,
     '--disallow-code-generation-from-strings',
     '--permission',
     '--allow-fs-read=*',
