@@ -39,5 +39,6 @@ export function isOutdated(version: string, ours: string): boolean {
 /** Compares the leading `major.minor.patch` of two versions. False if either has none. */
 export function isNewer(one: string, other: string): boolean {
   const [left, right] = [one, other].map((version) => /^\d{1,9}\.\d{1,9}\.\d{1,9}/.exec(version)?.[0]);
-  return left !== undefined && right !== undefined && left.localeCompare(right, 'en', { numeric: true }) > 0;
+  if (left === undefined || right === undefined || left === right) return false;
+  return left.localeCompare(right, 'en', { numeric: true }) > 0;
 }

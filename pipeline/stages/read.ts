@@ -1,5 +1,6 @@
 // A PDF into its page models: out of the store if they are there, otherwise read in the sandbox and kept.
-import { type ReadDocument, readDocument } from '../../schemas/pages.ts';
+import * as z from 'zod';
+import { type PageModel, pageModel, type ReadDocument, readDocument } from '../../schemas/pages.ts';
 import { recoverGlyphs } from '../glyphs/recovery.ts';
 import { gzipped, readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
@@ -7,12 +8,17 @@ import type { Store } from '../store/store.ts';
 import type { Carried, Context, Original, Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
 
+/** Checks each page without keeping zod's copy of it, which would double the memory of a volume. */
+const cachedDocument = readDocument.extend({
+  pages: z.array(z.custom<PageModel>((page) => pageModel.safeParse(page).success)),
+});
+
 /** Second stage. A page model that cannot be used any more is noted, dropped and made anew: it is only a copy. */
 export const read: Stage<Original, Carried<ReadDocument>> = {
   ...labelOf('read'),
   async run(original, context) {
     const key = keys.pages(original.sha256, context.build.readVersion);
-    const kept = await readCache(key, readDocument, context);
+    const kept = await readCache(key, cachedDocument, context);
     const document = kept ?? (await readAndKeep(original, key, context));
     return { original, content: await recoverGlyphs(document, original, context) };
   },
