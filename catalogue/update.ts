@@ -111,6 +111,7 @@ async function buildIn(db: DatabaseSync, options: UpdateOptions, sources: Source
   db.exec('PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF');
   const update = await inTransaction(db, async () => {
     defineTables(db, options.public);
+    setMerging(db, mergingInBuild);
     const changes = changesFor(db, sources);
     await writeChanges(db, options.store, changes, { ...options, beforeLinks: () => addIndices(db) });
     return described(options, changes, true);
@@ -122,7 +123,17 @@ async function buildIn(db: DatabaseSync, options: UpdateOptions, sources: Source
       `A row of ${dangling.table} refers to a row of ${dangling.parent} that does not exist.`,
     );
   db.exec(`INSERT INTO search_index (search_index) VALUES ('optimize'); PRAGMA optimize = 0x10002`);
+  setMerging(db, defaultMerging);
   return update;
+}
+
+/** Segments of one level at which FTS5 starts to merge them, and at which it must. A build merges once, at its end. */
+const defaultMerging = { automerge: 4, crisismerge: 16 };
+const mergingInBuild = { automerge: 0, crisismerge: 500 };
+
+function setMerging(db: DatabaseSync, options: typeof defaultMerging): void {
+  for (const [name, value] of Object.entries(options))
+    db.exec(`INSERT INTO search_index (search_index, rank) VALUES ('${name}', ${value})`);
 }
 
 function described({ file }: UpdateOptions, changes: Changes, built: boolean): Update {

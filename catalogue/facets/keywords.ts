@@ -1,7 +1,7 @@
 // Picks the keywords of items by TF-IDF over the items of their meeting, so that other imports never change them.
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
-import { itemTerms, type Term, termsOf } from './terms.ts';
-import { termWeights } from './weights.ts';
+import { itemTerms, termsOf } from './terms.ts';
+import { countTerms, termWeights } from './weights.ts';
 
 const maxKeywords = 5;
 
@@ -12,17 +12,15 @@ const minOccurrences = 2;
 export function keywordsOf({ items, language, meeting, attendance }: MinutesRecord): string[][] {
   const names = [meeting.organization, meeting.body, ...attendance.map(({ name }) => name), ...items.flatMap(voters)];
   const excluded = new Set(termsOf(names.join(' '), language).map(({ stem }) => stem));
-  const byStem = items.map((item) => Map.groupBy(itemTerms(item.title, textOf(item), language), ({ stem }) => stem));
+  const byStem = items.map((item) => countTerms(itemTerms(item.title, textOf(item), language)));
   const frequencies = new Map<string, number>();
   for (const stems of byStem) for (const stem of stems.keys()) frequencies.set(stem, (frequencies.get(stem) ?? 0) + 1);
   const corpus = { size: items.length, frequencyOf: (stem: string) => frequencies.get(stem) ?? 0 };
   return byStem.map((stems) => {
-    const candidates = [...stems].filter(([stem, terms]) => terms.length >= minOccurrences && !excluded.has(stem));
-    const weights = termWeights(
-      candidates.flatMap(([, terms]) => terms),
-      corpus,
-    );
-    return [...weights.keys()].slice(0, maxKeywords).map((stem) => shortestForm(stems.get(stem) ?? []));
+    const candidates = [...stems.values()].filter(({ stem, count }) => count >= minOccurrences && !excluded.has(stem));
+    return [...termWeights(candidates, corpus).keys()]
+      .slice(0, maxKeywords)
+      .map((stem) => stems.get(stem)?.word ?? stem);
   });
 }
 
@@ -33,9 +31,4 @@ function voters({ votes }: Item): (string | null)[] {
 /** Section headings belong to the template, and decisions repeat the text of their section. */
 export function textOf({ sections, decisions }: Item): string {
   return (sections.length > 0 ? sections : decisions).map(({ text }) => text).join('\n');
-}
-
-/** The printed form that is closest to the dictionary form. */
-function shortestForm(terms: readonly Term[]): string {
-  return terms.map(({ word }) => word).reduce((best, word) => (word.length < best.length ? word : best));
 }

@@ -4,8 +4,8 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
 import { passagesSuffix } from '../search/definitions.ts';
-import { itemTerms, type Term } from './terms.ts';
-import { type Corpus, termWeights } from './weights.ts';
+import { itemTerms } from './terms.ts';
+import { type Corpus, type CountedTerm, countTerms, termWeights } from './weights.ts';
 
 export interface SimilarItem {
   readonly item: string;
@@ -71,13 +71,14 @@ function corpusOf(db: DatabaseSync, language: string): Corpus {
   };
 }
 
-function termReader(db: DatabaseSync, language: string): (item: string) => Term[] {
+function termReader(db: DatabaseSync, language: string): (item: string) => Iterable<CountedTerm> {
   const joined = (table: string): string =>
     `(SELECT group_concat(text, ' ' ORDER BY position) FROM ${table} WHERE item = i.id)`;
   const texts = db.prepare(
     `SELECT title, coalesce(${joined('sections')}, ${joined('decisions')}, '') AS text FROM items i WHERE id = ?`,
   );
-  return (item) => texts.all(item).flatMap(({ title, text }) => itemTerms(String(title), String(text), language));
+  return (item) =>
+    countTerms(texts.all(item).flatMap(({ title, text }) => itemTerms(String(title), String(text), language))).values();
 }
 
 function cosine(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>): number {

@@ -37,7 +37,10 @@ function subjectOf(item: Titled): ReadonlySet<string> {
  * may gain or lose words, but not exchange one: "Sale of a plot in Elm Road" is not "Sale of a plot in Oak Road".
  */
 export function titleMatch(one: Titled, other: Titled): number {
-  const [words, others] = [subjectOf(one), subjectOf(other)];
+  return subjectMatch(subjectOf(one), subjectOf(other));
+}
+
+function subjectMatch(words: ReadonlySet<string>, others: ReadonlySet<string>): number {
   const [shorter, longer] = words.size <= others.size ? [words, others] : [others, words];
   const share = shorter.size / longer.size;
   return share >= rules.sameTitle && shorter.isSubsetOf(longer) ? share : 0;
@@ -45,25 +48,32 @@ export function titleMatch(one: Titled, other: Titled): number {
 
 /** Returns a search for the items whose title matches, in their given order. The index is built on first use. */
 export function titleIndex<Item extends Titled>(items: readonly Item[]): (item: Titled) => Item[] {
-  let byWord: Map<string, number[]> | undefined;
+  let byWord: Map<string, Entry<Item>[]> | undefined;
   return (item) => {
     const index = byWord ?? wordIndex(items);
     byWord = index;
-    const lists = Array.from(subjectOf(item), (word) => index.get(word) ?? []);
+    const own = subjectOf(item);
+    const lists = Array.from(own, (word) => index.get(word) ?? []);
     // A match has most of the words, so it has one of the rarest.
     const rarest = lists
       .sort((one, other) => one.length - other.length)
       .slice(0, lists.length - Math.ceil(lists.length * rules.sameTitle) + 1);
-    return [...new Set(rarest.flat())]
-      .filter((at) => titleMatch(item, items[at] ?? item) > 0)
-      .sort((one, other) => one - other)
-      .flatMap((at) => items[at] ?? []);
+    const matches = rarest.flatMap((list) => list.filter(({ subject }) => subjectMatch(own, subject) > 0));
+    return [...new Set(matches)].sort((one, other) => one.at - other.at).map((entry) => entry.item);
   };
 }
 
-function wordIndex(items: readonly Titled[]): Map<string, number[]> {
-  const index = new Map<string, number[]>();
-  for (const [at, item] of items.entries())
-    for (const word of subjectOf(item)) if (!index.get(word)?.push(at)) index.set(word, [at]);
+interface Entry<Item> {
+  readonly at: number;
+  readonly item: Item;
+  readonly subject: ReadonlySet<string>;
+}
+
+function wordIndex<Item extends Titled>(items: readonly Item[]): Map<string, Entry<Item>[]> {
+  const index = new Map<string, Entry<Item>[]>();
+  for (const [at, item] of items.entries()) {
+    const entry = { at, item, subject: subjectOf(item) };
+    for (const word of entry.subject) if (!index.get(word)?.push(entry)) index.set(word, [entry]);
+  }
   return index;
 }

@@ -78,26 +78,29 @@ const groupSeparators = ".,'’\u00a0\u2009\u202f";
 const tokenWithoutSpaces = tokenPattern(groupSeparators);
 const tokenWithSpaces = tokenPattern(`${groupSeparators} `);
 
-const ungrouped = ([token, separator]: RegExpExecArray): string =>
-  separator === undefined ? token : token.replaceAll(separator, '');
+const patternOf = (language: string): RegExp => (spaceGrouping.has(language) ? tokenWithSpaces : tokenWithoutSpaces);
 
-const folderOf = memoised((language) => memoised((word) => foldWord(word, language)));
+const separator = new RegExp(`[${groupSeparators} ]`, 'g');
+const ungrouped = (token: string): string => token.replace(separator, '');
+
+const folderOf = memoised((language) => memoised((token) => foldWord(ungrouped(token), language)));
 
 /** The folded words of a text, in order, with their offsets. */
 export function tokensOf(text: string, language: string): Token[] {
-  const tokens: Token[] = [];
   const fold = folderOf(language);
-  for (const match of text.matchAll(spaceGrouping.has(language) ? tokenWithSpaces : tokenWithoutSpaces))
-    tokens.push({ word: fold(ungrouped(match)), start: match.index, end: match.index + match[0].length });
-  return tokens;
+  return Array.from(text.matchAll(patternOf(language)), ({ 0: token, index }) => ({
+    word: fold(token),
+    start: index,
+    end: index + token.length,
+  }));
 }
 
 /** The words of a query, not yet folded because its language is unknown. */
 export function typedWords(text: string): string[] {
-  return Array.from(text.matchAll(tokenWithSpaces), ungrouped);
+  return (text.match(tokenWithSpaces) ?? []).map(ungrouped);
 }
 
 /** The words alone. */
 export function wordsOf(text: string, language: string): string[] {
-  return tokensOf(text, language).map(({ word }) => word);
+  return (text.match(patternOf(language)) ?? []).map(folderOf(language));
 }

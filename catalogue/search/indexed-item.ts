@@ -25,8 +25,8 @@ export function indexedItem({ language, title, decisions, sections }: SearchedIt
   const words = (text: string): string[] => wordsOf(text, language);
   return {
     title: words(title),
-    decisions: decisions.flatMap(({ text, operative }) => words(operative === null ? text : `${text}\n${operative}`)),
-    text: sections.flatMap(({ heading, text }) => words(heading === null ? text : `${heading}\n${text}`)),
+    decisions: words(decisions.map(({ text, operative }) => `${text}\n${operative ?? ''}`).join('\n')),
+    text: words(sections.map(({ heading, text }) => `${heading ?? ''}\n${text}`).join('\n')),
   };
 }
 

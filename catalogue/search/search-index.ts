@@ -40,14 +40,14 @@ export function openSearchIndex(db: DatabaseSync): SearchIndex {
       const outcomes = outcomesOf(item);
       const key = statements.key.run(item.id, meeting, date, item.language, outcomes, closed).lastInsertRowid;
       statements.add.run(key, ...columnsOf(indexed));
-      vocabulary.count(item.language, distinct(indexed), 1);
+      vocabulary.count(item.language, indexed, 1);
     },
     removeDocument(document) {
       for (const { key, ...item } of itemsOf(document)) {
         const indexed = indexedItem(item);
         statements.remove.run(key, ...columnsOf(indexed));
         statements.forget.run(key);
-        vocabulary.count(item.language, distinct(indexed), -1);
+        vocabulary.count(item.language, indexed, -1);
       }
     },
     finish: vocabulary.write,
@@ -61,10 +61,6 @@ function outcomesOf({ decisions }: SearchedItem): string {
 
 function columnsOf({ title, decisions, text }: IndexedItem): [string, string, string] {
   return [title.join(' '), decisions.join(' '), text.join(' ')];
-}
-
-function distinct({ title, decisions, text }: IndexedItem): ReadonlySet<string> {
-  return new Set([...title, ...decisions, ...text]);
 }
 
 /** Reads the entries of a document back as they were added. */

@@ -1,21 +1,37 @@
 // Maintains the vocabulary: each word with its stem and item count.
 import type { DatabaseSync } from 'node:sqlite';
+import type { IndexedItem } from './indexed-item.ts';
 import { stemOf } from './stems.ts';
 
 export interface Vocabulary {
   /** Notes that an item with these words was added (1) or removed (-1). */
-  count(language: string, words: ReadonlySet<string>, change: 1 | -1): void;
+  count(language: string, words: IndexedItem, change: 1 | -1): void;
   /** Flushes the counts, writing each word once. */
   write(): void;
 }
 
+interface Tally {
+  by: number;
+  /** The number of the last item that had the word, so that an item counts once. */
+  lastItem: number;
+}
+
 export function openVocabulary(db: DatabaseSync): Vocabulary {
-  const changes = new Map<string, Map<string, number>>();
+  const changes = new Map<string, Map<string, Tally>>();
+  let item = 0;
   return {
-    count(language, words, change) {
-      const known = changes.get(language) ?? new Map<string, number>();
+    count(language, { title, decisions, text }, change) {
+      const known = changes.get(language) ?? new Map<string, Tally>();
       changes.set(language, known);
-      for (const word of words) known.set(word, (known.get(word) ?? 0) + change);
+      item += 1;
+      for (const word of title.concat(decisions, text)) {
+        const tally = known.get(word);
+        if (tally === undefined) known.set(word, { by: change, lastItem: item });
+        else if (tally.lastItem !== item) {
+          tally.by += change;
+          tally.lastItem = item;
+        }
+      }
     },
     write() {
       writeChanges(db, changes);
@@ -24,7 +40,7 @@ export function openVocabulary(db: DatabaseSync): Vocabulary {
   };
 }
 
-function writeChanges(db: DatabaseSync, changes: ReadonlyMap<string, ReadonlyMap<string, number>>): void {
+function writeChanges(db: DatabaseSync, changes: ReadonlyMap<string, ReadonlyMap<string, Tally>>): void {
   const change = db.prepare(
     `INSERT INTO search_words (language, word, stem, items) VALUES (?, ?, ?, ?)
       ON CONFLICT (language, word) DO UPDATE SET items = items + excluded.items RETURNING key, items`,
@@ -36,7 +52,7 @@ function writeChanges(db: DatabaseSync, changes: ReadonlyMap<string, ReadonlyMap
   );
   const [added, removed]: [[number, string][], [number, string][]] = [[], []];
   for (const [language, words] of changes) {
-    for (const [word, by] of words) {
+    for (const [word, { by }] of words) {
       if (by === 0) continue;
       const { key, items } = change.get(language, word, stemOf(word, language), by) ?? {};
       if (items === by) added.push([Number(key), word]);
