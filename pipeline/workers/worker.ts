@@ -20,6 +20,9 @@ interface Worker {
 /** Milliseconds in which a worker exits after its parent has gone, whatever it is waiting for. */
 const orphanTimeout = 2_000;
 
+/** A larger file may be a volume, whose layout needs the memory before the model does. */
+const maxPreloadBytes = 2 * 2 ** 20;
+
 const interruption = new AbortController();
 let settings: WorkerSettings | null = null;
 let worker: Promise<Worker> | null = null;
@@ -44,7 +47,8 @@ async function run(task: Task): Promise<Result> {
   try {
     if (settings === null) throw new Error('A worker got a task before its settings.');
     // The model takes longest to load, so it starts first. The tag stage reports a failure.
-    if (settings.configuration.tagger !== false && !task.part) installedNetwork().catch(() => undefined);
+    if (settings.configuration.tagger !== false && !task.part && task.original.size <= maxPreloadBytes)
+      installedNetwork().catch(() => undefined);
     worker ??= openWorker(settings);
     return await (await worker).run(task);
   } catch (error) {
