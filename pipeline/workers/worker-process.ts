@@ -56,7 +56,7 @@ const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
 const heapFlags: readonly string[] = [
   // V8 would let the heap grow to twice the pages of a volume before it collects garbage.
-  '--heap-growing-percent=20',
+  '--heap-growing-percent=10',
   // In megabytes. The young generation takes twice this, and the default is 64.
   '--max-semi-space-size=32',
 ];
