@@ -21,6 +21,8 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { runs: { type: 'string', default: '2' }, compare: { type: 'string', multiple: true, default: [] } },
 });
+/** Their differences are the costs of OCR and of the tagger. */
+const variants = [[], ['--ocr', 'never'], ['--ocr', 'never', '--no-tagger']];
 const samples = path.join(packageRoot, 'fixtures', 'golden');
 const bareProgram = `import { readBare } from ${JSON.stringify(import.meta.resolve('./bare-pdfjs.ts'))};
 for (const file of process.argv.slice(1)) await readBare(file);`;
@@ -40,7 +42,10 @@ async function compare(input: string, runs: number): Promise<void> {
   const extract = ['extract', input, '--jobs', '1', '--quiet', '--out', out.path];
   const rows = [
     { name: 'bare pdf.js', args: ['--input-type=module', '--eval', bareProgram, ...files] },
-    { name: 'minutebook', args: [path.join(packageRoot, 'bin', 'minutebook.mjs'), ...extract] },
+    ...variants.map((options) => ({
+      name: ['minutebook', ...options].join(' '),
+      args: [path.join(packageRoot, 'bin', 'minutebook.mjs'), ...extract, ...options],
+    })),
     ...values.compare.map((program) => ({ name: program, args: [program, ...extract] })),
   ].map((row) => ({ ...row, wall: Number.POSITIVE_INFINITY, cpu: Number.POSITIVE_INFINITY }));
   for (let run = 0; run < runs; run++)
