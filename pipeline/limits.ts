@@ -94,7 +94,7 @@ export const ocrLimits: OcrLimits = {
   // A full A4 page peaks below 500 MB at up to 400 dpi, and at about 650 MB as a 600 dpi JPEG.
   memoryBytes: 800 * 1_000_000,
   heapMebibytes: 256,
-  // Leaks of a megabyte a page would not be noticed; a start costs half a second.
+  // Leaks of a megabyte a page would not be noticed; a start costs two seconds, with warm-up.
   pagesPerProcess: 50,
   // A page of 20,000 words takes 2 MB.
   lineBytes: 8 * mebibyte,

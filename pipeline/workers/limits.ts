@@ -1,4 +1,5 @@
 // The limits of one worker process, with their reasons.
+import type { Task } from '../run/result.ts';
 
 export interface WorkerLimits {
   readonly documentSeconds: number;
@@ -15,3 +16,11 @@ export const workerLimits: WorkerLimits = {
   // For a graceful shutdown, before the worker is killed.
   closeSeconds: 5,
 };
+
+/** Some hundred pages of text. */
+const maxSmallBytes = 2 * 2 ** 20;
+
+/** Such a file may need a worker's whole heap, and hold up its timers. */
+export function mayBeVolume({ original }: Task): boolean {
+  return original.size > maxSmallBytes;
+}

@@ -2,14 +2,12 @@
 // tagger's thread and its own stages each have one to work on.
 import PQueue from 'p-queue';
 import { cancelled, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
+import { mayBeVolume } from './limits.ts';
 import { type WorkerPool, type WorkerPoolOptions, workerStarter } from './pool.ts';
 import type { WorkerProcess } from './worker-process.ts';
 
 /** One each for the reader, the tagger and the stages, and one to even out their times. */
 const documentsPerWorker = 4;
-
-/** A larger file may be a volume, which needs a worker's whole heap and holds up its timers. */
-const maxSharedBytes = 2 * 2 ** 20;
 
 interface Job {
   readonly isExclusive: boolean;
@@ -55,8 +53,8 @@ export function openOverlappingPool(options: WorkerPoolOptions): WorkerPool {
 }
 
 /** A document that failed before may have done so for want of time or memory. */
-function needsOwnWorker({ original, attemptsBefore }: Task): boolean {
-  return original.size > maxSharedBytes || attemptsBefore > 0;
+function needsOwnWorker(task: Task): boolean {
+  return mayBeVolume(task) || task.attemptsBefore > 0;
 }
 
 /** Waits for the slot with the fewest documents among those that can take one more. */

@@ -55,8 +55,8 @@ const maxErrorLength = 500;
 const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
 const heapFlags: readonly string[] = [
-  // V8 would let the heap grow to twice the pages of a volume before it collects garbage.
-  '--heap-growing-percent=10',
+  // V8 would let the heap grow up to fourfold before it collects garbage.
+  '--heap-growing-percent=50',
   // In megabytes. The young generation takes twice this, and the default is 64.
   '--max-semi-space-size=32',
 ];

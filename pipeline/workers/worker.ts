@@ -1,5 +1,6 @@
 // Entry point of a worker process: takes documents and sends back their results in the same order.
 
+import { setFlagsFromString } from 'node:v8';
 import { describeBuild } from '../config/build.ts';
 import { storeOptions } from '../inputs/stored-options.ts';
 import { type OcrPool, openOcrPool } from '../ocr/pool.ts';
@@ -9,6 +10,7 @@ import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import { installedNetwork } from '../tagger/network.ts';
+import { mayBeVolume } from './limits.ts';
 import type { WorkerCommand, WorkerMessage, WorkerSettings } from './worker-process.ts';
 
 interface Worker {
@@ -19,9 +21,6 @@ interface Worker {
 
 /** Milliseconds in which a worker exits after its parent has gone, whatever it is waiting for. */
 const orphanTimeout = 2_000;
-
-/** A larger file may be a volume, whose layout needs the memory before the model does. */
-const maxPreloadBytes = 2 * 2 ** 20;
 
 const interruption = new AbortController();
 let settings: WorkerSettings | null = null;
@@ -46,9 +45,7 @@ function send(message: WorkerMessage): void {
 async function run(task: Task): Promise<Result> {
   try {
     if (settings === null) throw new Error('A worker got a task before its settings.');
-    // The model takes longest to load, so it starts first. The tag stage reports a failure.
-    if (settings.configuration.tagger !== false && !task.part && task.original.size <= maxPreloadBytes)
-      installedNetwork().catch(() => undefined);
+    prepareFor(task, settings);
     worker ??= openWorker(settings);
     return await (await worker).run(task);
   } catch (error) {
@@ -56,6 +53,13 @@ async function run(task: Task): Promise<Result> {
     worker = null;
     return stoppedBy(faultOf(error, 'intake'));
   }
+}
+
+function prepareFor(task: Task, { configuration }: WorkerSettings): void {
+  // A volume trades time for memory: garbage is collected more often, and the model loads after the layout.
+  if (mayBeVolume(task)) setFlagsFromString('--heap-growing-percent=10');
+  // Otherwise the model starts first, as it takes longest to load. The tag stage reports a failure.
+  else if (configuration.tagger !== false && !task.part) installedNetwork().catch(() => undefined);
 }
 
 async function openWorker({
