@@ -1,5 +1,4 @@
 // The limits of one worker process, with their reasons.
-import type { Task } from '../run/result.ts';
 
 export interface WorkerLimits {
   readonly documentSeconds: number;
@@ -21,6 +20,6 @@ export const workerLimits: WorkerLimits = {
 const maxSmallBytes = 2 * 2 ** 20;
 
 /** Such a file may need a worker's whole heap, and hold up its timers. */
-export function mayBeVolume({ original }: Task): boolean {
-  return original.size > maxSmallBytes;
+export function mayBeVolume(fileBytes: number): boolean {
+  return fileBytes > maxSmallBytes;
 }

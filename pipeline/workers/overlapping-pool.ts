@@ -54,7 +54,7 @@ export function openOverlappingPool(options: WorkerPoolOptions): WorkerPool {
 
 /** A document that failed before may have done so for want of time or memory. */
 function needsOwnWorker(task: Task): boolean {
-  return mayBeVolume(task) || task.attemptsBefore > 0;
+  return mayBeVolume(task.original.size) || task.attemptsBefore > 0;
 }
 
 /** Waits for the slot with the fewest documents among those that can take one more. */

@@ -57,7 +57,7 @@ async function run(task: Task): Promise<Result> {
 
 function prepareFor(task: Task, { configuration }: WorkerSettings): void {
   // A volume trades time for memory: garbage is collected more often, and the model loads after the layout.
-  if (mayBeVolume(task)) setFlagsFromString('--heap-growing-percent=10');
+  if (mayBeVolume(task.original.size)) setFlagsFromString('--heap-growing-percent=10');
   // Otherwise the model starts first, as it takes longest to load. The tag stage reports a failure.
   else if (configuration.tagger !== false && !task.part) installedNetwork().catch(() => undefined);
 }
