@@ -17,6 +17,10 @@ export const meeting = z.strictObject({
   classification: classification.nullable().describe('kind of meeting, null if not stated'),
   number: text.nullable().describe("the meeting's or protocol's own number, as printed"),
   date: isoDate.nullable().describe('the day the meeting began, ISO 8601'),
+  yearInferred: z
+    .literal(true)
+    .optional()
+    .describe('the year is not printed with the date, and comes from other text or the neighbouring meetings'),
   startTime: clockTime.nullable().describe('24 h HH:MM'),
   endTime: clockTime.nullable().describe('24 h HH:MM, when the meeting was closed'),
   location: text.nullable().describe('as printed'),

@@ -17,6 +17,7 @@ export interface FieldValue extends Span {
   readonly value: string;
   /** Day and month could be the other way round. */
   readonly isAmbiguous?: boolean;
+  readonly isYearInferred?: boolean;
 }
 
 /** The value that a field has now, with its span. */
@@ -62,6 +63,6 @@ export function valueAround(
 function datesIn(segmented: Segmented, span: Span, knownDate: string | null): FieldValue[] {
   return headDatesIn(segmented, span, true).flatMap(({ span: printed, iso, month, day, ambiguous }) => {
     const value = iso ?? (knownDate && isoDate(Number(knownDate.slice(0, 4)), month, day));
-    return value ? [{ ...printed, value, isAmbiguous: ambiguous }] : [];
+    return value ? [{ ...printed, value, isAmbiguous: ambiguous, isYearInferred: iso === null }] : [];
   });
 }

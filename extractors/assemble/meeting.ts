@@ -4,6 +4,7 @@ import { annotationSources, type FieldAnnotation, meetingFields, ruleOf } from '
 import { sameSpan, sharedLength } from '../annotations/spans.ts';
 import type { Verdict } from '../facts/meeting/claims.ts';
 import type { MeetingFacts, MeetingHead } from '../facts/meeting/meeting.ts';
+import { yearInferred } from '../facts/meeting/meeting-date.ts';
 import { inOneHalfOfDay } from '../facts/meeting/meeting-times.ts';
 import type { Segmented } from '../segment/model.ts';
 import { evidenceOf } from '../text/span.ts';
@@ -19,6 +20,7 @@ interface Field {
   /** Entered by a reviewer and not printed at the evidence. */
   readonly isTyped?: boolean;
   readonly isAmbiguous?: boolean;
+  readonly isYearInferred?: boolean;
 }
 
 export interface BuiltMeeting extends MeetingFacts {
@@ -44,6 +46,7 @@ export function buildMeeting({ reading, annotations }: Annotated, segmented: Seg
       meeting.evidence[role] = field.evidence;
     else delete meeting.evidence[role];
   }
+  if (fields.some(({ isYearInferred }) => isYearInferred)) meeting.yearInferred = true;
   const typed = fields.filter(({ isTyped }) => isTyped).map(({ annotation }) => annotation.role);
   return {
     meeting: typed.length > 0 ? { ...meeting, typed } : meeting,
@@ -70,12 +73,14 @@ function fieldOf(
       ? known.evidence
       : known.evidence.map((entry) => ({ ...entry, rule: ruleOf(annotation) }));
     const isAmbiguous = role === 'date' && reading.dateAmbiguous && known.value === reading.meeting.date;
-    return { annotation, value: known.value, evidence, confidence, isAmbiguous };
+    const isYearInferred = amended?.isYearInferred ?? known.evidence.some(({ rule }) => rule.endsWith(yearInferred));
+    return { annotation, value: known.value, evidence, confidence, isAmbiguous, isYearInferred };
   }
   const printed = valueAround(segmented, role, annotation, reading.meeting.date);
   if (!printed?.value) return null;
   const evidence = evidenceOf(segmented.layout, printed, ruleOf(annotation));
-  return { annotation, value: printed.value, evidence, confidence, isAmbiguous: printed.isAmbiguous ?? false };
+  const { value, isAmbiguous = false, isYearInferred = false } = printed;
+  return { annotation, value, evidence, confidence, isAmbiguous, isYearInferred };
 }
 
 /** The rules settle the century, the order of day and month, and am or pm from the whole document. */

@@ -34,7 +34,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   coverage: { copied: 'pages textPages ocrPages mixedPages blankPages failedPages characters charactersAssigned' },
   pages: { copied: 'number width height rotation textSource textTrust ocrConfidence' },
   meeting: {
-    copied: 'classification date startTime endTime previousMeeting nextMeeting typed confidence evidence',
+    copied: 'classification date yearInferred startTime endTime previousMeeting nextMeeting typed confidence evidence',
     text: 'organization body number location title',
     references: 'chair secretary',
     nested: 'quorum',

@@ -18,7 +18,7 @@ import { isSuperseded, replacementOf } from './rescheduling.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 /** Ends the rule's name where the year is not printed with the day. */
-const yearInferred = '-year-inferred';
+export const yearInferred = '-year-inferred';
 
 export interface MeetingDate {
   readonly verdict: Verdict<string> | null;
