@@ -12,6 +12,7 @@ import type { Span } from '../../text/span.ts';
 import { lonePairIn } from './lone-pairs.ts';
 import { optionsOf } from './options.ts';
 import { voteMatchers } from './phrase-matchers.ts';
+import { withDigits } from './spelled-counts.ts';
 
 export type VoteCounts = Vote['counts'];
 
@@ -34,12 +35,20 @@ const latest = perLexicon((): { folded: string; found: FoundCounts | null } => (
 export function countsIn(folded: string, offset: number, lexicon: Lexicon, keys: WordKeys): FoundCounts | null {
   const kept = latest(lexicon);
   if (kept.folded !== folded) {
-    kept.found = numbersIn(folded, lexicon, keys);
+    kept.found = spelledOrNot(folded, lexicon, keys);
     kept.folded = folded;
   }
   const { found } = kept;
   if (found === null || offset === 0) return found;
   return { ...found, spans: found.spans.map(({ start, end }) => ({ start: start + offset, end: end + offset })) };
+}
+
+function spelledOrNot(folded: string, lexicon: Lexicon, keys: WordKeys): FoundCounts | null {
+  const { text, printedAt } = withDigits(folded, lexicon);
+  if (text === folded) return numbersIn(folded, lexicon, keys);
+  const found = numbersIn(text, lexicon, wordKeys(text));
+  const spans = found?.spans.map(({ start, end }) => ({ start: printedAt(start), end: printedAt(end) })) ?? [];
+  return found && { ...found, spans };
 }
 
 /** "Venstre (6) stemte imod": the number of a party's members is read as the count. */
@@ -53,8 +62,11 @@ function numbersIn(printed: string, lexicon: Lexicon, keys: WordKeys): FoundCoun
   const wordsFirst = !/\d\s{0,2}$/u.test(folded.slice(0, listed[0]?.start ?? 0));
   const paired = listed.filter((entry) => entry.signed || wordsFirst);
   const isList = new Set(paired.flatMap(({ values }) => values.map(([key]) => key))).size > 1;
+  // In "Ayes: 4 Nays: Ek", the 4 are no nays.
+  const endsInLabel = ({ end }: Span): boolean => wordsFirst && folded[end] === ':';
   const spoken = withoutOverlaps([...spokenCounts(folded, lexicon, keys), ...pastNames(folded, lexicon)]).filter(
-    (entry) => !isList || !listed.some((other) => other.start < entry.end && entry.start < other.end),
+    (entry) =>
+      !(isList || endsInLabel(entry)) || !listed.some((other) => other.start < entry.end && entry.start < other.end),
   );
   const found = [...spoken, ...listed].sort((a, b) => a.start - b.start);
   const counts = { ...noCounts };
@@ -157,7 +169,7 @@ function tallyValues(printed: string): [keyof VoteCounts, number][] {
 
 /** A number in digits or words of the language at the end of what is printed, else null. */
 export function numberOf(printed: string, lexicon: Lexicon): { start: number; value: number } | null {
-  const digits = printed.replace(/^(\d{1,3})[ .](\d{3})$/u, '$1$2');
+  const digits = withDigits(printed, lexicon).text.replace(/^(\d{1,3})[ .](\d{3})$/u, '$1$2');
   if (/^\d{1,6}$/u.test(digits)) return { start: 0, value: Number(digits) };
   const last = spelledNumbers(printed, lexicon.numbers).at(-1);
   if (last?.end === printed.length) return last;
