@@ -31,6 +31,14 @@ export const detailWords = z.strictObject({
   rates: phrases,
   /** Words directly before an amount that make it a former or a compared one: "from", "instead of". */
   former: phrases,
+  /** Words in the name of a body that reports to another. */
+  committees: phrases,
+  /** Bodies that grant what a committee asks for. */
+  superiors: phrases,
+  /** Words before one of `superiors` that ask it, or pass the matter to it. */
+  requests: phrases,
+  /** Plain words for the hundredth of a currency. */
+  cents: phrases,
   /** Signs and words of several currencies, such as "$". */
   sharedSigns: phrases,
   /** Places and institutions that show which currency a shared sign means, by ISO 4217 code. */

@@ -263,11 +263,12 @@ assemblies: [
   (byrådet|kommunalbestyrelsen|regionsrådet|borgerrepræsentationen|repræsentantskabet|generalforsamlingen|provstiudvalget) (godkender|vedtager|tiltræder|beslutter|bevilger|meddeler)]
 numberLabels: [beslutning nr., beslutningsnr., beslutning nr]
 currencies:
-  - DKK: [kr., kr, kroner, dkk, t.kr., tkr., tkr, mio. kr., mio. kr, mio.kr., mia. kr., '1.000 kr.']
+  - DKK: [kr., kr, kroner, dkk, t.kr., tkr., tkr, mio. kr., mio. kr, mio.kr., mia. kr., mkr., mkr]
   - EUR: ['€', eur, euro]
   - USD: [usd, us$]
   - SEK: [sek]
   - NOK: [nok]
 magnitudes: {t.kr.: 1000, mio.: 1000000, mio: 1000000, million: 1000000, millioner: 1000000, mia.: 1000000000,
-  mia: 1000000000, milliard: 1000000000, milliarder: 1000000000, tusind: 1000, t.: 1000, tkr.: 1000, tkr: 1000}
+  mia: 1000000000, milliard: 1000000000, milliarder: 1000000000, tusind: 1000, t.: 1000, tkr.: 1000, tkr: 1000,
+  mill.: 1000000, mill: 1000000, mrd.: 1000000000, tusinde: 1000, mkr: 1000000, mkr.: 1000000, k: 1000}
 decimal: ','

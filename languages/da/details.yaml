@@ -22,6 +22,12 @@ breakdown: [fordelt, fordeles, heraf, hvoraf, finansiere*, budgetlægges, dække
 rates: [
   (pr.|pr|per|/) (medlem|person|husstand|matrikel|parcel|lejemål|lejlighed|time|ton|m2|kvm|stk|barn|elev|deltager|andel|grund)]
 former: [fra, i stedet for, over, under, mod]
+committees: ['*udvalg', '*udvalget', '*nævn', '*nævnet', '*kommission', '*kommissionen']
+superiors: [byrådet, kommunalbestyrelsen, borgerrepræsentationen, regionsrådet, sognerådet, amtsrådet, økonomiudvalget,
+  generalforsamlingen]
+requests: [(fremlægges|fremlægge) for, forelægges, forelægge, søge, søger, søges, ansøge, ansøger, ansøges, anmode*,
+  (indstille*|anbefale*) (til|over for|overfor), anbefaler, anbefales, oversende*, videresende*, sendes til]
+cents: [øre]
 sharedSigns: ['$', dollar, dollars]
 regions: {}
 opposing: [(ønskede|ønsker) … (tilført|ført til) (beslutningsprotokollen|protokol*|referat*),

@@ -220,5 +220,6 @@ currencies:
   - GBP: ['£', gbp]
   - DEM: [dm, d-mark]
 magnitudes: {teur: 1000, t€: 1000, mio.: 1000000, mio: 1000000, million: 1000000, millionen: 1000000, mrd.: 1000000000,
-  mrd: 1000000000, milliarde: 1000000000, milliarden: 1000000000, tausend: 1000, tsd.: 1000, tsd: 1000}
+  mrd: 1000000000, milliarde: 1000000000, milliarden: 1000000000, tausend: 1000, tsd.: 1000, tsd: 1000,
+  mill.: 1000000, mill: 1000000, k: 1000}
 decimal: ','

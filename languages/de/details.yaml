@@ -23,6 +23,10 @@ offers: [(das|dem) angebot, den betrag, (der|den) zuschuss]
 breakdown: [davon, hiervon, aufgeteilt, finanziert, deckung, gedeckt]
 rates: [(pro|je|/) (mitglied|person|haushalt|stunde|stück|kind|teilnehmer|kopf)]
 former: [statt, anstatt, bisher, über, unter]
+committees: ['*ausschuss*', '*kommission', '*beirat', ortschaftsrat*]
+superiors: [gemeinderat, stadtrat, kreistag, gemeindevertretung, stadtverordnetenversammlung, mitgliederversammlung]
+requests: [empfiehlt, empfehlen, bittet, bitten, ersucht, beantrag* (beim|bei der), vorlage an]
+cents: [cent, ct, pfennig, pf, pfg, rappen, rp]
 sharedSigns: ['$', dollar]
 regions: {}
 opposing: [(gibt|gab|geben|gaben) … (ablehnung|widerspruch|bedenken) zu protokoll,

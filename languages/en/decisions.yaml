@@ -231,5 +231,6 @@ currencies:
   - AUD: [a$, au$, aud]
   - CAD: [cad, ca$, c$, cdn$, cad$]
   - NZD: [nz$, nzd]
-magnitudes: {million: 1000000, millions: 1000000, m: 1000000, billion: 1000000000, thousand: 1000, k: 1000}
+magnitudes: {million: 1000000, millions: 1000000, m: 1000000, billion: 1000000000, thousand: 1000, k: 1000,
+  mm: 1000000, mn: 1000000, mil: 1000000, mill: 1000000, mln: 1000000, b: 1000000000, bn: 1000000000, bil: 1000000000, bln: 1000000000, billions: 1000000000, trillion: 1000000000000}
 decimal: '.'

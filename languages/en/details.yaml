@@ -34,6 +34,11 @@ rates: [
   each]
 former: [from, instead of, rather than, over, under, above, below, more than, less than, 'vat [of]', including, incl.,
   inc.]
+committees: ['*committee', subcommittee, working (group|party)]
+superiors: [council, cabinet, board, general meeting]
+requests: [ask, asks, asked, request, requests, requested, recommend, recommends, recommended, recommendation to,
+  (apply|submitted|forwarded|referred|put) to]
+cents: [cents, cent, pence]
 sharedSigns: ['$', dollars]
 regions:
   USD: [united states, u.s.a, pledge of allegiance, flag salute, brown act, irs, '501\(c\)*',

@@ -166,5 +166,6 @@ currencies:
   - ARS: [ars]
   - PEN: [s/, s/., soles]
   - CRC: ['₡', colones]
-magnitudes: {millones: 1000000, millón: 1000000, mill: 1000000, mil: 1000}
+magnitudes: {millones: 1000000, millón: 1000000, mill: 1000000, mil: 1000,
+  mill.: 1000000, millon: 1000000, m: 1000000, mil millones: 1000000000, k: 1000}
 decimal: ','

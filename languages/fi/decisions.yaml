@@ -121,10 +121,11 @@ assemblies: [
   (kaupunginvaltuusto|kunnanvaltuusto|valtuusto|kirkkovaltuusto|yhtymävaltuusto|aluevaltuusto|vuosikokous) (päättää|hyväksyy|vahvistaa|myöntää)]
 numberLabels: [päätös nro, päätöksen numero, päätösnro]
 currencies:
-  - EUR: ['€', eur, euro, euroa, euron, eurolla, milj. euroa, m€, t€]
+  - EUR: ['€', eur, euro, euroa, euron, eurolla, milj. euroa, m€, t€, meur, teur]
   - SEK: [sek]
   - USD: [usd]
   - FIM: [mk, markkaa]
 magnitudes: {t€: 1000, m€: 1000000, miljoona: 1000000, miljoonaa: 1000000, milj.: 1000000, milj: 1000000,
-  miljardi: 1000000000, miljardia: 1000000000, mrd.: 1000000000, tuhat: 1000, tuhatta: 1000}
+  miljardi: 1000000000, miljardia: 1000000000, mrd.: 1000000000, tuhat: 1000, tuhatta: 1000,
+  miljoonan: 1000000, miljoonalla: 1000000, miljardin: 1000000000, mrd: 1000000000, meur: 1000000, teur: 1000, k: 1000}
 decimal: ','

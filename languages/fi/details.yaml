@@ -18,6 +18,11 @@ offers: [tarjous, tarjouksen, hakemus, hakemuksen]
 breakdown: [josta, joista, rahoitetaan, katetaan]
 rates: ['/ (jäsen|henkilö|tunti|kokous|hlö)', jäseneltä, henkilöltä, kokoukselta, tunnilta]
 former: [yli, alle]
+committees: ['*lautakunta', '*lautakunnan', '*jaosto*', '*toimikunta', kunnanhallitus, kaupunginhallitus]
+superiors: ['*valtuustolle', '*valtuustolta', kunnanhallitukselle, kaupunginhallitukselle, kunnanhallitukselta,
+  kaupunginhallitukselta]
+requests: [esittää, esitetään, ehdottaa, anoo, anoa, hakee, hakea, pyytää]
+cents: [senttiä, snt, penniä]
 sharedSigns: ['$', dollaria]
 regions: {}
 opposing: [(jätti|jättivät|ilmoitti|ilmoittivat|esitti|esittivät) … eriävän, (äänesti|äänestivät) vastaan, vastusti,

@@ -195,5 +195,6 @@ currencies:
   - XPF: [xpf, fcfp]
   - XOF: [fcfa, f cfa]
 magnitudes: {million: 1000000, millions: 1000000, milliard: 1000000000, milliards: 1000000000, mille: 1000, k: 1000,
-  m: 1000000}
+  m: 1000000,
+  md: 1000000000, mds: 1000000000, mrd: 1000000000, mio: 1000000}
 decimal: ','

@@ -200,5 +200,6 @@ currencies:
   - SRD: [srd]
   - AWG: [awg, afl.]
 magnitudes: {miljoen: 1000000, mln: 1000000, mln.: 1000000, miljard: 1000000000, mld: 1000000000, duizend: 1000,
-  k: 1000}
+  k: 1000,
+  milj.: 1000000, mio: 1000000, mld.: 1000000000, m: 1000000, mille: 1000}
 decimal: ','

@@ -22,6 +22,10 @@ offers: [de (offerte|aanvraag), het bedrag]
 breakdown: [waarvan, verdeeld, te dekken, gedekt, ten laste van]
 rates: [(per|/) (lid|persoon|huishouden|uur|stuk|overnachting|inwoner|deelnemer)]
 former: [in plaats van, meer dan, minder dan, boven, onder]
+committees: ['*commissie']
+superiors: [raad, gemeenteraad, ledenvergadering]
+requests: [vraagt, vragen, verzoekt, verzoeken, adviseert, adviseren, (voorgelegd|voorleggen|voor te leggen) aan, stelt]
+cents: [cent]
 sharedSigns: ['$', dollar]
 regions: {}
 opposing: [(stemt|stemmen|stemde|stemden) tegen, (heeft|hebben) (tegengestemd|tegen gestemd),

@@ -225,11 +225,12 @@ assemblies: [
   (kommunestyret|bystyret|fylkestinget|heradsstyret|kyrkjelydsmøtet|årsmøtet|generalforsamlingen|representantskapet|kirkemøtet) (vedtar|vedtek|godkjenner|godkjenn|beslutter|bevilger|tar|gir|slutter seg til|ber|tilrår|gjør)]
 numberLabels: [vedtak nr., vedtak nr, vedtaksnr., vedtaksnr, vedtak]
 currencies:
-  - NOK: [kr., kr, kroner, nok, mill. kr, mill. kroner, mrd. kr, tkr, millioner kroner]
+  - NOK: [kr., kr, kroner, nok, mill. kr, mill. kroner, mrd. kr, tkr, mkr, mnok, millioner kroner]
   - EUR: ['€', eur, euro]
   - USD: [usd, us$]
   - SEK: [sek]
   - DKK: [dkk]
 magnitudes: {mill.: 1000000, mill: 1000000, million: 1000000, millioner: 1000000, millionar: 1000000, mrd.: 1000000000,
-  mrd: 1000000000, milliard: 1000000000, milliarder: 1000000000, tusen: 1000, tkr: 1000}
+  mrd: 1000000000, milliard: 1000000000, milliarder: 1000000000, tusen: 1000, tkr: 1000,
+  mio.: 1000000, mio: 1000000, mnok: 1000000, mkr: 1000000, milliardar: 1000000000, k: 1000}
 decimal: ','

@@ -22,6 +22,11 @@ offers: [tilbudet, søknaden, beløpet, søknadssummen]
 breakdown: [fordelt, fordeles, herav, hvorav, finansier*, dekkes (av|ved|fra|over), tas fra]
 rates: [(pr.|pr|per|/) (medlem|person|husstand|time|tonn|stk|barn|elev|deltaker|semester)]
 former: [fra, frå, i stedet for, over, under, mot]
+committees: ['*utvalg', '*utvalget', '*utval', '*utvalet', '*komité*', '*komite*', formannskap*, '*nemnd*']
+superiors: [kommunestyret, bystyret, fylkestinget, heradsstyret, formannskapet, årsmøtet, generalforsamlingen]
+requests: [(legges|leggjast) (fram|frem) for, forelegges, søke, søker, søkes, ber, be, anmode*, innstille* (til|overfor),
+  anbefale*, tilrår, rår, oversende*, sendes til]
+cents: [øre]
 sharedSigns: ['$', dollar]
 regions: {}
 opposing: [(ba om|ønsket) … (protokolltilførsel|protokollført|protokollert),

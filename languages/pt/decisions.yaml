@@ -145,5 +145,6 @@ currencies:
   - CVE: [cve]
   - AOA: [kz, aoa]
   - MZN: [mt, mzn]
-magnitudes: {milhão: 1000000, milhões: 1000000, mil: 1000, bilhão: 1000000000, bilhões: 1000000000}
+magnitudes: {milhão: 1000000, milhões: 1000000, mil: 1000, bilhão: 1000000000, bilhões: 1000000000,
+  mi: 1000000, m: 1000000, bi: 1000000000, mil milhões: 1000000000, k: 1000}
 decimal: ','

@@ -19,6 +19,10 @@ offers: [o orçamento apresentado, a (despesa|fatura)]
 breakdown: [dos quais, das quais, distribuíd*, repartid*, financiad*]
 rates: [(por|/) (pessoa|sócio|associado|membro|hora|aluno|habitante)]
 former: [em vez de, ao invés de, mais de, menos de]
+committees: [comissão, comité, comitê, câmara municipal, junta de freguesia]
+superiors: [assembleia, plenário]
+requests: [(solicitar|solicita|propor|propõe|submeter|submete|pedir|pede) (à|ao)]
+cents: [cêntimos, centavos]
 sharedSigns: ['$', dólares]
 regions: {}
 opposing: [(vota|votam|votou|votaram|votando) contra, (opôs-se|opuseram-se|se opôs), (votou|votaram) vencid*,

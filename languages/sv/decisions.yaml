@@ -198,11 +198,12 @@ assemblies: [
   (kommunfullmäktige|fullmäktige|stadsfullmäktige|regionfullmäktige|kyrkofullmäktige|landstingsfullmäktige|årsmötet|föreningsstämman|årsstämman) (beslutar|beslutade|godkänner|antar|fastställer|beviljar)]
 numberLabels: [beslut nr, beslutsnr, beslutsnummer, beslut nr.]
 currencies:
-  - SEK: [kr, kr., kronor, ':-', sek, tkr, kkr, mkr, mnkr, miljoner kronor, mdkr]
+  - SEK: [kr, kr., kronor, ':-', sek, tkr, kkr, mkr, mnkr, miljoner kronor, mdkr, msek, tsek, ksek]
   - EUR: ['€', eur, euro]
   - NOK: [nok]
   - USD: [usd, us$]
   - DKK: [dkk]
 magnitudes: {tkr: 1000, kkr: 1000, mkr: 1000000, mnkr: 1000000, mdkr: 1000000000, miljon: 1000000, miljoner: 1000000,
-  milj.: 1000000, milj: 1000000, miljard: 1000000000, miljarder: 1000000000, tusen: 1000}
+  milj.: 1000000, milj: 1000000, miljard: 1000000000, miljarder: 1000000000, tusen: 1000,
+  mn: 1000000, msek: 1000000, tsek: 1000, ksek: 1000, mdr: 1000000000, k: 1000}
 decimal: ','

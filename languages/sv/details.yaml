@@ -21,6 +21,10 @@ offers: [offerten, anbudet, ansökan, äskandet, äskningen, beloppet]
 breakdown: [fördelat, fördelas, varav, finansiera*, tas (ur|från)]
 rates: [(per|/) (medlem|person|hushåll|fastighet|lägenhet|timme|andel|styck|st|termin|möte|sammanträde)]
 former: [från, i stället för, istället för, över, under]
+committees: ['*nämnd', '*nämnden', '*utskott', '*utskottet', '*beredning*', kommunstyrelse*, regionstyrelse*]
+superiors: ['*fullmäktige', kommunstyrelsen, regionstyrelsen, årsmötet, föreningsstämman]
+requests: [föreslå, föreslår, hemställ*, begär, begära, äska, äskar, ansök(a|er) hos, överlämna* till, förslag till]
+cents: [öre]
 sharedSigns: ['$', dollar]
 regions: {}
 opposing: [(reserverar|reserverade) sig,

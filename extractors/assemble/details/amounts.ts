@@ -7,6 +7,7 @@ import { amountsIn, type FoundAmount, type Passage } from './amount-kinds.ts';
 import { localCurrency } from './currency.ts';
 import { addingUpTo, listedPayments } from './payments.ts';
 import { cite, isCarried, type Place, passagesOf, surroundings } from './place.ts';
+import { isRequested } from './requests.ts';
 import { printedAt } from './typed.ts';
 import { detailWords, hasCue } from './words.ts';
 
@@ -18,10 +19,11 @@ export function amountsOf(place: Place, operative: readonly DecisionPart[]): Amo
     () => acceptedOffer(place),
   ];
   const amounts = sources.reduce<FoundAmount[]>((found, read) => (found.length > 0 ? found : read()), []);
-  return amounts.map(({ value, currency, verbatim, kind, start, end, offset }) => {
+  return amounts.map(({ value, currency, verbatim, kind: named, start, end, offset }) => {
     const span = offset === null ? printedAt(verbatim, place) : { start: offset + start, end: offset + end };
     // A sum without a sign is not in the currency of a "$".
     const local = /[^\d.,]/u.test(verbatim) ? () => localCurrency(place.segmented) : () => null;
+    const kind = named === 'expenditure' && span && isRequested(span, place) ? 'other' : named;
     return { value, currency: currency ?? local(), verbatim, kind, evidence: cite(place, span, 'amount') };
   });
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { moneyIn, parseNumber } from '../../../extractors/facts/decisions/fields/amounts.ts';
+import { moneyIn } from '../../../extractors/facts/decisions/fields/amounts.ts';
+import { parseNumber } from '../../../extractors/facts/decisions/fields/printed-numbers.ts';
 import { lexiconOf } from '../decided.ts';
 
 describe('amounts of money', () => {
@@ -35,6 +36,47 @@ describe('amounts of money', () => {
     const found = moneyIn(text, lexiconOf(code)).map(({ value, currency, verbatim }) => [value, currency, verbatim]);
     expect(found).toEqual(expected);
   });
+
+  it.each([
+    ['en', '$2.5MM, $1.5-million and $1.2B.', [2_500_000, 1_500_000, 1_200_000_000]],
+    ['en', 'a loan of $2.5 M. The vote', [2_500_000]],
+    ['en', 'Wages £20.00 M Smith', [20]],
+    ['en', 'a grant of £12 500 be approved', [12_500]],
+    ['en', 'Hall\t£40\t100', [40]],
+    ['en', 'Cheque 101 £500', [500]],
+    ['en', 'Item 2 €40', [40]],
+    ['da', 'en bevilling på kr. 2,4 mill. til hallen', [2_400_000]],
+    ['da', 'Skilte\t3\t500 kr.', [500]],
+    ['da', 'for 2024 kr. 500', [500]],
+    ['da', 'der ydes 500 kr. 3 gange', [500]],
+    ['da', 'der ydes 1.000 kr. 2024 og 2025', [1000]],
+    ['da', '100 kr. 200 kr. 300 kr.', [100, 200, 300]],
+    ['da', 'kr. 100 kr. 200', [100, 200]],
+    ['da', 'bevilget 12 Kr. 50 Øre til Brændsel', [12.5]],
+    ['da', 'et resultat på -1.200 kr. og kr. -300', [-1200, -300]],
+    ['sv', 'ett bidrag på 12 500:50 kr', [12_500.5]],
+    ['de', 'einen Zuschuss von 3.500,-- Euro', [3500]],
+    ['fr', 'un devis de 850€40', [850.4]],
+    ['fr', "un emprunt de 1,5 million d'euros", [1_500_000]],
+    ['es', 'un préstamo de 2 mil millones de pesos', [2_000_000_000]],
+  ] as const)('reads the values of %s: %j', (code, text, values) =>
+    expect(moneyIn(text, lexiconOf(code)).map(({ value }) => value)).toEqual(values),
+  );
+
+  it.each([
+    ['en', 'between $2-3 million'],
+    ['en', 'about $1 1/2 million'],
+    ['en', 'fuel at $3.459'],
+    ['en', 'a sum of $1,00,000'],
+    ['en', 'paid £3 10s. 6d. for coal'],
+    ['en', 'Clerk £120 345'],
+    ['en', 'Wages £20 M Smith'],
+    ['da', 'konto 410 kr. 500'],
+    ['fr', 'un devis de 850 € 40 pour la salle'],
+    ['fr', '2 millions 500 000 euros'],
+  ] as const)('gives no value for the ambiguous %s: %s', (code, text) =>
+    expect(moneyIn(text, lexiconOf(code))).toEqual([]),
+  );
 
   it.each([
     ['1.234.567,89', ',', 1_234_567.89],
