@@ -5,13 +5,14 @@ import { hull, overlap, withinLine } from '../annotations/spans.ts';
 import { clockTimesIn } from '../facts/meeting/meeting-times.ts';
 import { headDatesIn } from '../facts/meeting/printed-dates.ts';
 import type { Segmented } from '../segment/model.ts';
-import { findDates, isoDate } from '../text/dates.ts';
+import { isoDate } from '../text/dates.ts';
+import { findAllDates } from '../text/old-dates.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import { spelledTimes } from '../text/spelled-times.ts';
 import { findTimes } from '../text/times.ts';
 
-/** Characters around a date or time that may be needed to parse it, such as a weekday, "kl." or "pm". */
-const valueContext = 16;
+/** Characters around a date or time that may be needed to parse it, such as a year in words or "in the evening". */
+const valueContext = { date: 120, time: 30 } as const;
 
 export interface FieldValue extends Span {
   readonly value: string;
@@ -36,7 +37,7 @@ export function valuesIn({ layout, folded, lexicon }: Segmented, field: MeetingF
   const text = folded.slice(span.start, span.end);
   const found =
     field === 'date'
-      ? findDates(text, lexicon.calendar).map((date) => ({ ...date, value: date.ambiguous ? null : date.iso }))
+      ? findAllDates(text, lexicon).map((date) => ({ ...date, value: date.ambiguous ? null : date.iso }))
       : [...findTimes(text), ...spelledTimes(text, lexicon.language.general, lexicon.numbers)];
   return found.flatMap(({ start, end, value }) =>
     value === null ? [] : [{ start: span.start + start, end: span.start + end, value }],
@@ -50,7 +51,7 @@ export function valueAround(
   span: Span,
   knownDate: string | null,
 ): FieldValue | undefined {
-  const around = withinLine(segmented.layout.text, span, valueContext);
+  const around = withinLine(segmented.layout.text, span, valueContext[field === 'date' ? 'date' : 'time']);
   const found = isTextField(field)
     ? []
     : field === 'date'

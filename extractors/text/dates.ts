@@ -28,12 +28,14 @@ export interface PrintedDate {
   readonly month: number;
   /** Null if no year is printed. */
   readonly year: number | null;
-  /** `YYYY-MM-DD`, null without a year. */
+  /** `YYYY-MM-DD`, null without a year or with `needsCentury`. */
   readonly iso: string | null;
   /** Day and month could be the other way round. */
   readonly ambiguous: boolean;
   /** The century of `year` is a default. */
   readonly twoDigitYear?: boolean;
+  /** The two digits may be another number, so they count only if the document shows their century. */
+  readonly needsCentury?: boolean;
 }
 
 /** Given a BCP 47 code, the order of all-number dates and extra month words, builds its calendar. Each lexicon caches its own. */
@@ -51,7 +53,7 @@ export function calendarOf(
   const month = `(${names.join('|')})`;
   const letter = '[a-zß-öø-ſ]';
   const year = String.raw`(?:(?:,|\s|\.|-|/|\s[\p{L}]{1,3}){0,2}\s{0,2}((?:1[5-9]|20)\d{2})(?!\d))?`;
-  const dayFirst = String.raw`(?<!\d)(\d{1,2})(?:\s?${letter}{2}(?!${letter})|\s?[.:ºª]|)(?:\s{1,2}${letter}{2,3}){0,2}[\s\-/.]{0,3}(?<!${letter})${month}(?!\p{L})\.?${year}`;
+  const dayFirst = String.raw`(?<!\d)(\d{1,2})(?:\s?${letter}{2}(?!${letter})|\s?[.:ºª']|)(?:\s{1,2}${letter}{2,3}){0,2}[\s\-/.]{0,3}(?<!${letter})${month}(?!\p{L})\.?${year}`;
   const monthFirst = String.raw`(?<!\p{L})${month}(?!\p{L})\.?\s{1,2}(\d{1,2})(?!\d)(?:\s?${letter}{2}(?!${letter}))?${year}`;
   const worded = new RegExp(`${dayFirst}|${monthFirst}`, 'gu');
   const openings = new Set(names.map((name) => lettersAt(name, 0)));

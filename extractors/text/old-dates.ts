@@ -1,10 +1,14 @@
 // Finds the date forms of older minutes.
 //
-//   Aar 1893 den 2den Marts   ·   the fourteenth day of March, A.D. 1893   ·   14. III. 1893   ·   Oct. 13, '64
+//   Aar 1893 Lørdag d. 4' Marts   ·   the fourteenth day of March, A.D. 1893   ·   14. III. 1893   ·   d. 5/4 -45
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { romanValue } from '../layout/furniture.ts';
-import { fullYear, isoDate, type PrintedDate } from './dates.ts';
+import { anyOf, compoundNumbersOf } from './compound-numbers.ts';
+import { findDates, fullYear, isoDate, type PrintedDate } from './dates.ts';
+import { findMonths, type MonthName } from './old-months.ts';
 import { overlaps } from './span.ts';
+
+type DayAndMonth = Pick<PrintedDate, 'start' | 'end' | 'day' | 'month'>;
 
 interface Patterns {
   readonly days: ReadonlyMap<string, number>;
@@ -12,91 +16,135 @@ interface Patterns {
   readonly dayAfter: RegExp;
   readonly yearBefore: RegExp;
   readonly yearAfter: RegExp;
+  /** "den", "le" or a weekday, after which a number is a day. */
+  readonly introduction: RegExp;
 }
 
 /** Characters beside a month in which its day and year are looked for. */
-const reach = 50;
+const reach = 130;
 
-const patternsOf = perLexicon(({ language: { historical, code } }): Patterns => {
+const patternsOf = perLexicon((lexicon): Patterns => {
+  const { historical, code } = lexicon.language;
   const days = new Map(
     historical.days.split(', ').flatMap((forms, i) => forms.split('|').map((form) => [form, i + 1] as const)),
   );
   const format = new Intl.DateTimeFormat(code, { weekday: 'long', timeZone: 'UTC' });
   const weekdays = [1, 2, 3, 4, 5, 6, 7].map((day) => format.format(Date.UTC(2001, 0, day)).toLowerCase());
-  const fillers = historical.dateFillers.replaceAll('.', String.raw`\.`);
-  const gap = `(?:[ ,]{1,3}(?:${fillers})){0,6}[ ,]{1,3}`;
-  const day = String.raw`(?<![\p{L}\d.:/-])(\d{1,2}(?:\.|[:']?[a-z]{1,4})?|${[...days.keys()].join('|')})`;
-  const year = String.raw`(?<![\d.:/-])((?:1[6-9]|20)\d{2})(?!\d)`;
+  const weekday = `${anyOf(weekdays)}[a-z]{0,2}`;
+  const number = compoundNumbersOf(lexicon).pattern;
+  const filler = anyOf([...historical.dateFillers, ...historical.beforeDay]);
+  const gap = String.raw`(?:[\s,]{1,4}(?:${filler}|${weekday})){0,10}(?:[\s,]{1,4}|(?<=\.))`;
+  // Only the Romance languages name a day by its cardinal number.
+  const spelledDay = anyOf(days.keys()) + (lexicon.calendar.numbers ? `|${number}` : '');
+  const day = String.raw`(?<![\p{L}\d:/-]|\d\.)(\d{1,2}(?:[.'"°º]|[:'.]?[a-z]{1,4}\.?)?|${spelledDay})`;
+  const year = String.raw`(?<![\p{L}\d:/-]|\d\.)((?:1[5-9]|20)\d{2}|${number})(?![\p{L}\d])`;
   return {
     days,
     dayBefore: new RegExp(`${day}${gap}$`, 'u'),
     dayAfter: new RegExp(String.raw`^\.?${gap}${day}(?![\p{L}\d])`, 'u'),
-    yearBefore: new RegExp(
-      `(?:^|(?<![a-z])(?:${fillers}) {1,3})${year}(?:,? (?:${weekdays.join('|')})[a-z]{0,2})?${gap}$`,
-      'u',
-    ),
-    yearAfter: new RegExp(String.raw`^\.?${gap}${year}`, 'u'),
+    yearBefore: new RegExp(String.raw`(?:^|(?<!\p{L})${filler}\s{1,4})${year}${gap}$`, 'du'),
+    yearAfter: new RegExp(`^[.:]?${gap}${year}`, 'u'),
+    introduction: new RegExp(String.raw`(?<!\p{L})(?:${anyOf(historical.beforeDay)}|${weekday},?)\s{0,3}$`, 'u'),
   };
 });
 
 /** A two-digit year has an apostrophe or hyphen, or is too large for a day or an hour and ends the phrase. */
 const shortYear =
-  /^\.?(?:,? ?'|-| -(?=[3-9])|,? (?=(?:3[2-9]|[4-9]\d)(?:$|[.,;)]| \p{L}{2}\.? \d)))(\d{2})(?![\d\p{L}]|[.,:]\d|, \d{4})/u;
+  /^\.?(?:,? ?'|-| -(?=[3-9])|,? (?=(?:3[2-9]|[4-9]\d)(?:$|[.,;)]| \(| \p{L}{2}\.? \d)))(\d{2})(?![\d\p{L}]|[.,:]\d|, \d{4})/u;
+/** `Aug. 11th 09`: after an ordinal, any two digits that end the phrase. */
+const bareYear = /^,? (\d{2})(?=$|[.,;)]| \p{L})(?![.,:]\d|, \d{4}| (?:[ap]\.? ?m|o'?cl|noon|h))/u;
 const romanMonth = /(?<![\d./-])(\d{1,2})[./ -] ?([ivx]{1,4})[./ -] ?((?:1[6-9]|20)\d{2})(?!\d)/gu;
+const slashed =
+  /(?<![\d/,-]|\d\.)(\d{1,2}) ?\/ ?(\d{1,2})(?:( ?- ?| '?|\. )((?:1[6-9]|20)\d{2}|\d{2}))?(?![\d/]|[.,:]\d)/gu;
 
-/** Adds these forms to the `dates` of folded text, replacing those that were read without their year. */
-export function withOldDates(folded: string, dates: readonly PrintedDate[], lexicon: Lexicon): readonly PrintedDate[] {
-  if (!/\d{2}/u.test(folded)) return dates;
+/** All dates of folded text, modern and old, in order. `year` and `iso` are null where only day and month are printed. */
+export function findAllDates(folded: string, lexicon: Lexicon): PrintedDate[] {
+  return withOldDates(folded, findDates(folded, lexicon.calendar), lexicon).sort((a, b) => a.start - b.start);
+}
+
+/** Adds the old forms to the `dates` of folded text, replacing those that were read without their year. */
+export function withOldDates(folded: string, dates: readonly PrintedDate[], lexicon: Lexicon): PrintedDate[] {
   const complete = dates.filter(({ year }) => year !== null);
-  const months = [...folded.matchAll(lexicon.calendar.month)].filter(
-    ({ index }) => !complete.some(({ start, end }) => start <= index && index < end),
-  );
+  const months = findMonths(folded, lexicon).filter((name) => !complete.some((date) => overlaps(date, name)));
   const added = [
-    ...months.flatMap((month) => dateAround(folded, month, dates, lexicon)),
+    ...months.flatMap((name) => dateAround(folded, name, dates, lexicon)),
     ...[...folded.matchAll(romanMonth)].flatMap(({ 0: printed, 1: day, 2: month = '', 3: year = '', index }) =>
-      dated(index, index + printed.length, year, romanValue(month), Number(day)),
+      dated({ start: index, end: index + printed.length, month: romanValue(month), day: Number(day) }, year),
     ),
-  ].filter((date) => !complete.some((other) => overlaps(date, other)));
+    ...(lexicon.calendar.order === 'dmy' ? [...folded.matchAll(slashed)] : []).flatMap((match) =>
+      slashedDate(folded, match, lexicon),
+    ),
+  ].filter((date) => !(date.year === null ? dates : complete).some((other) => overlaps(date, other)));
   return [...dates.filter((date) => !added.some((other) => overlaps(date, other))), ...added];
 }
 
-function dateAround(
-  folded: string,
-  name: RegExpExecArray,
-  dates: readonly PrintedDate[],
-  lexicon: Lexicon,
-): PrintedDate[] {
-  const patterns = patternsOf(lexicon);
-  const month = lexicon.calendar.months.get(name[0]) ?? 0;
-  const found =
-    dayBeside(folded, name, patterns) ?? dates.find(({ start, end }) => start <= name.index && name.index < end);
+/** `5/4` and `5/4 45` may be fractions, so they need a word such as "den". */
+function slashedDate(folded: string, match: RegExpExecArray, lexicon: Lexicon): PrintedDate[] {
+  const { 0: printed, 1: day, 2: month, 3: separator = '', 4: year = '', index: start } = match;
+  const found = { start, end: start + printed.length, day: Number(day), month: Number(month) };
+  if (year.length === 4 || (separator.includes('-') && Number(year) > 31)) return dated(found, year);
+  if (!isIntroduced(folded, start, lexicon)) return [];
+  // In `den 5/4 19-21`, the numbers are hours.
+  if (year && folded[found.end] !== '-') return dated(found, year);
+  const bare = { ...found, end: found.end - separator.length - year.length };
+  return withYearBefore(folded, bare, lexicon) ?? dated(bare, null);
+}
+
+function dateAround(folded: string, name: MonthName, dates: readonly PrintedDate[], lexicon: Lexicon): PrintedDate[] {
+  const found = dayBeside(folded, name, lexicon) ?? dates.find((date) => overlaps(date, name));
   if (!found) return [];
-  const { start, end, day } = found;
+  const { start, end } = found;
   const rest = folded.slice(end, end + reach);
+  const until = (match: RegExpExecArray): DayAndMonth => ({ ...found, end: end + match[0].length });
+  const after = patternsOf(lexicon).yearAfter.exec(rest);
+  const year = after && yearOf(after[1], lexicon);
+  if (after && year) return dated(until(after), year);
   // `June 10-11` is a range of days.
-  const isRange = start === name.index && rest.startsWith('-');
-  const after = patterns.yearAfter.exec(rest) ?? (isRange ? null : shortYear.exec(rest));
-  if (after?.[1]) return dated(start, end + after[0].length, after[1], month, day);
-  const year = patterns.yearBefore.exec(folded.slice(Math.max(0, start - reach), start))?.[1];
-  return year ? dated(folded.lastIndexOf(year, start), end, year, month, day) : [];
+  const short = start === name.start && rest.startsWith('-') ? null : shortYear.exec(rest);
+  if (short?.[1]) return dated(until(short), short[1]);
+  const bare = /\d(?:st|nd|th|r?d)$/u.test(folded.slice(start, end)) ? bareYear.exec(rest) : null;
+  if (bare?.[1]) return dated(until(bare), bare[1]).map((date) => ({ ...date, iso: null, needsCentury: true }));
+  const isPlain = /^\d{1,2}\S{0,4}\s{0,2}$/u.test(folded.slice(start, name.start));
+  return (
+    withYearBefore(folded, found, lexicon) ??
+    (isPlain || isIntroduced(folded, start, lexicon) ? dated(found, null) : [])
+  );
 }
 
-function dayBeside(
-  folded: string,
-  name: RegExpExecArray,
-  { days, dayBefore, dayAfter }: Patterns,
-): Pick<PrintedDate, 'start' | 'end' | 'day'> | null {
-  const [start, end] = [name.index, name.index + name[0].length];
+function withYearBefore(folded: string, found: DayAndMonth, lexicon: Lexicon): PrintedDate[] | null {
+  const from = Math.max(0, found.start - reach);
+  const before = patternsOf(lexicon).yearBefore.exec(folded.slice(from, found.start));
+  const year = yearOf(before?.[1], lexicon);
+  return year ? dated({ ...found, start: from + (before?.indices?.[1]?.[0] ?? 0) }, year) : null;
+}
+
+function yearOf(printed: string | undefined, lexicon: Lexicon): string | null {
+  const year = printed ? compoundNumbersOf(lexicon).parse(printed) : 0;
+  return year >= 1500 && year < 2100 ? String(year) : null;
+}
+
+function isIntroduced(folded: string, start: number, lexicon: Lexicon): boolean {
+  return patternsOf(lexicon).introduction.test(folded.slice(Math.max(0, start - 20), start));
+}
+
+function dayBeside(folded: string, { start, end, month }: MonthName, lexicon: Lexicon): DayAndMonth | null {
+  const { days, dayBefore, dayAfter } = patternsOf(lexicon);
+  const dayOf = (match: RegExpExecArray | null): number => {
+    const printed = match?.[1]?.replace(/\s{1,3}/gu, ' ') ?? '';
+    const day = days.get(printed) ?? compoundNumbersOf(lexicon).parse(printed);
+    return day <= 31 ? day : 0;
+  };
   const before = dayBefore.exec(folded.slice(Math.max(0, start - reach), start));
-  const after = before ? null : dayAfter.exec(folded.slice(end, end + reach));
-  const printed = (before ?? after)?.[1];
-  if (!printed) return null;
-  const day = days.get(printed) ?? Number.parseInt(printed, 10);
-  return { start: start - (before?.[0].length ?? 0), end: end + (after?.[0].length ?? 0), day };
+  if (before && dayOf(before)) return { start: start - before[0].length, end, month, day: dayOf(before) };
+  const after = dayAfter.exec(folded.slice(end, end + reach));
+  if (!after || !dayOf(after)) return null;
+  return { start, end: end + after[0].replace(/\.$/u, '').length, month, day: dayOf(after) };
 }
 
-function dated(start: number, end: number, digits: string, month: number, day: number): PrintedDate[] {
-  const year = fullYear(digits);
-  const iso = isoDate(year, month, day);
-  return iso ? [{ start, end, year, month, day, iso, ambiguous: false, twoDigitYear: digits.length === 2 }] : [];
+function dated({ start, end, month, day }: DayAndMonth, digits: string | null): PrintedDate[] {
+  const year = digits === null ? null : fullYear(digits);
+  // Without a year, the day must exist in a leap year.
+  const iso = isoDate(year ?? 2000, month, day);
+  const date = { start, end, year, month, day, ambiguous: false, twoDigitYear: digits?.length === 2 };
+  return iso ? [{ ...date, iso: year === null ? null : iso }] : [];
 }

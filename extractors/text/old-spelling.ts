@@ -4,7 +4,7 @@
 import type { HistoricalWords } from '../languages/historical-words.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { type Vocabulary, vocabularyOf } from '../languages/vocabulary.ts';
-import { padding } from './folding.ts';
+import { fold, padding } from './folding.ts';
 
 /** Characters at the start of a document that show its age. */
 const sample = 3000;
@@ -31,6 +31,12 @@ export function withModernSpelling(printed: string, lexicon: Lexicon): string {
     known.set(word, modern);
     return modern.padEnd(word.length, padding);
   });
+}
+
+/** True if the start of a document, as printed, has several words in the old spelling. */
+export function hasOldSpelling(printed: string, { language }: Lexicon): boolean {
+  const words = fold(printed.slice(0, sample)).split(' ');
+  return words.filter((word) => language.historical.markers.includes(word)).length > 1;
 }
 
 function isOld(opening: string, { until, markers }: HistoricalWords): boolean {

@@ -36,7 +36,8 @@ export function parseTime(folded: string): string | null {
   return bare ? clock(Number(bare[1]), 0, undefined) : null;
 }
 
-function clock(hour: number, minute: number, half: string | undefined): string | null {
+/** `half` is `a` or `p`. Null if there is no such time. */
+export function clock(hour: number, minute: number, half: string | undefined): string | null {
   let h = hour;
   if (half === 'p' && h < 12) h += 12;
   if (half === 'a' && h === 12) h = 0;

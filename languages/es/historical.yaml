@@ -1,7 +1,17 @@
-# Spanish: old spellings and date forms. Keys: extractors/languages/historical-words.ts.
+# Spanish: old spellings, dates and times. Keys: extractors/languages/historical-words.ts.
 until: 0
 markers: []
 spellings: {}
 words: {}
 days: [primero]
-dateFillers: [año, de, del, a, á, los, días, día, mes]
+dateFillers: [año, de, del, a, á, días, dias, día, mes, en, señor]
+beforeDay: [el, los]
+months: {henero: 1, hebrero: 2, maio: 5, otubre: 10, diziembre: 12}
+numbers: {nuevecientos: 900}
+beforeHour: []
+afterHour: []
+hourOffsets: {}
+dayParts:
+  - morning: [de la mañana, de la madrugada]
+  - afternoon: [de la tarde, de su tarde]
+  - night: [de la noche]

@@ -1,7 +1,25 @@
-# Finnish: old spellings and date forms. Keys: extractors/languages/historical-words.ts.
+# Finnish: old spellings, dates and times. Keys: extractors/languages/historical-words.ts.
 until: 1930
 markers: [owat, wuonna]
 spellings: {w: v}
 words: {}
-days: [ensimmäisenä]
+days: [ensimmäisenä, toisena, kolmantena, neljäntenä, viidentenä, kuudentena, seitsemäntenä, kahdeksantena,
+  yhdeksäntenä, kymmenentenä, yhdentenätoista, kahdentenatoista, kolmantenatoista, neljäntenätoista, viidentenätoista,
+  kuudentenatoista, seitsemäntenätoista, kahdeksantenatoista, yhdeksäntenätoista, kahdentenakymmenentenä,
+  kahdentenakymmenentenäensimmäisenä, kahdentenakymmenentenätoisena, kahdentenakymmenentenäkolmantena,
+  kahdentenakymmenentenäneljäntenä, kahdentenakymmenentenäviidentenä, kahdentenakymmenentenäkuudentena,
+  kahdentenakymmenentenäseitsemäntenä, kahdentenakymmenentenäkahdeksantena, kahdentenakymmenentenäyhdeksäntenä,
+  kolmantenakymmenentenä, kolmantenakymmenentenäensimmäisenä]
 dateFillers: [vuonna, wuonna, v., päivänä, päiwänä, 'p:nä', pnä, p.]
+beforeDay: []
+months: {}
+numbers: {kuusitoista: 16, seitsemäntoista: 17, kahdeksantoista: 18, yhdeksäntoista: 19, kaksikymmentä: 20,
+  kolmekymmentä: 30, neljäkymmentä: 40, viisikymmentä: 50, kuusikymmentä: 60, seitsemänkymmentä: 70,
+  kahdeksankymmentä: 80, yhdeksänkymmentä: 90, sataa: 100, tuhat: 1000, tuhatta: 1000}
+beforeHour: [klo, kello, 'k:lo', kl]
+afterHour: []
+hourOffsets: {puoli: -30, '1/2': -30, ½: -30}
+dayParts:
+  - morning: [aamulla, aamupäivällä, ap., a.p., e.pp., epp.]
+  - afternoon: [illalla, iltapäivällä, ip., i.p., j.pp., jpp., j.p.p.]
+  - night: [yöllä]

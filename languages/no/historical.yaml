@@ -1,4 +1,4 @@
-# Norwegian: old spellings and date forms. Keys: extractors/languages/historical-words.ts.
+# Norwegian: old spellings, dates and times. Keys: extractors/languages/historical-words.ts.
 until: 1945
 markers: [paa, saa, aar, ogsaa]
 spellings: {aa: å, ee: e, æ: e, øi: øy, ld: ll, nd: nn, d: t, g: k, b: p, af: av}
@@ -8,4 +8,16 @@ days: [første, andre|annen|anden, tredje|tredie, fjerde, femte, sjette, sjuende
   enogtyvende|en og tyvende, toogtyvende|to og tyvende, treogtyvende|tre og tyvende, fireogtyvende|fire og tyvende,
   femogtyvende|fem og tyvende, seksogtyvende|seks og tyvende, syvogtyvende|syv og tyvende,
   åtteogtyvende|åtte og tyvende, niogtyvende|ni og tyvende, trettiende|tredevte, enogtredevte|en og tredevte]
-dateFillers: [aar, år, anno, den, d., dag, i]
+dateFillers: [aar, år, aaret, året, anno, ao., dag, i, maaned, måned, herrens, thorsdag, laurdag]
+beforeDay: [den, d., d]
+months: {maj: 5, may: 5}
+numbers: {sex: 6, otte: 8, tretti: 30, tredve: 30, tredive: 30, førti: 40, firti: 40, femti: 50, seksti: 60, sytti: 70,
+  åtti: 80, otti: 80, nitti: 90, hundre: 100, hundrede: 100, tusen: 1000, tusind: 1000}
+beforeHour: [kl, klokken, klokka]
+afterHour: [slet]
+hourOffsets: {halv: -30, kvart på: -15, kvart over: 15}
+dayParts:
+  - morning: [formiddag, om formiddagen, morgen, om morgenen, fm, form., f.m.]
+  - afternoon: [ettermiddag, eftermiddag, om ettermiddagen, om eftermiddagen, aften, om aftenen, kveld, om kvelden, em,
+      eftm, efterm, e.m.]
+  - night: [nat, natt, om natten, om natta]

@@ -1,11 +1,12 @@
-// Chooses the century of a two-digit year, from the printed weekday and the full years in the text.
+// Chooses the century of a two-digit year, from the printed weekday, the full years in the text and its spelling.
 //
 //   Tuesday, 10/13/25 … budget for 1926      ← 1925: in 2025 that day was a Monday
 import type { Segmented } from '../../segment/model.ts';
 import { isoDate, type PrintedDate, weekdayOf } from '../../text/dates.ts';
+import { hasOldSpelling } from '../../text/old-spelling.ts';
 
 /** Either clue outweighs the default century, but a mistyped weekday does not outweigh the default and the text together. */
-const weights = { usual: 1, text: 2, weekday: 2.5 } as const;
+const weights = { usual: 1, spelling: 1.5, text: 2, weekday: 2.5 } as const;
 /** Minutes mention the accounts, budgets and terms of office of nearby years. */
 const nearYears = 3;
 
@@ -16,25 +17,31 @@ const yearsByDocument = new WeakMap<Segmented, readonly number[]>();
 /** The year of a date; `weekday` is 0 for Sunday, or null if none is printed. */
 export function resolvedYear(
   segmented: Segmented,
-  { year, month, day, twoDigitYear }: PrintedDate,
+  { year, month, day, twoDigitYear, needsCentury }: PrintedDate,
   weekday: number | null,
 ): number | null {
   if (year === null || !twoDigitYear) return year;
   const years = yearsByDocument.get(segmented) ?? (segmented.folded.match(printedYear) ?? []).map(Number);
   yearsByDocument.set(segmented, years);
+  const { until } = segmented.lexicon.language.historical;
+  const isOld = years.every((other) => other <= until) && hasOldSpelling(segmented.layout.text, segmented.lexicon);
   const score = (candidate: number): number => {
     const iso = isoDate(candidate, month, day);
     const near = years.filter((other) => Math.abs(other - candidate) <= nearYears).length;
     const later = years.filter((other) => other > candidate + 50).length;
-    const isPlausible = candidate === year || near > later || (later === 0 && candidate >= 1900 && candidate < year);
+    const fitsSpelling = isOld && candidate <= until && candidate > until - 100;
+    const isPlausible =
+      candidate === year || fitsSpelling || near > later || (later === 0 && candidate >= 1900 && candidate < year);
     if (iso === null || !isPlausible) return 0;
     return (
       weights.usual * Number(candidate === year) +
+      weights.spelling * Number(fitsSpelling) +
       weights.text * Number(near > 0) +
       weights.weekday * Number(weekdayOf(iso) === weekday)
     );
   };
   // Plans and postcodes name years far ahead, so a later century needs the weekday too.
   const ahead = score(year + 100) > weights.weekday ? [year + 100] : [];
-  return [year, year - 100, year - 200, ...ahead].reduce((best, other) => (score(other) > score(best) ? other : best));
+  const best = [year, year - 100, year - 200, ...ahead].reduce((a, b) => (score(b) > score(a) ? b : a));
+  return needsCentury && score(best) <= weights.usual ? null : best;
 }

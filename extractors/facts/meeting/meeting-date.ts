@@ -20,6 +20,8 @@ import { meetingThresholds as t } from './thresholds.ts';
 /** Ends the rule's name where the year is not printed with the day. */
 export const yearInferred = '-year-inferred';
 
+const placeBeforeDate = /(?:\n|[.)] )(?:\p{Lu}[\p{L}.-]{1,30},?\s){1,6}(?:(?:den|d\.?|le|am|the|a)\s?)?$/u;
+
 export interface MeetingDate {
   readonly verdict: Verdict<string> | null;
   /** Another date that is printed as plainly as the meeting's. */
@@ -41,6 +43,7 @@ export function meetingDateOf(
     ...meetingLineClaims(segmented),
     ...sentenceClaims(segmented, passages),
   ];
+  if (claims.length === 0) claims.push(...signatureClaims(segmented));
   const printed = claims.filter((claim) => !claim.rule.endsWith(yearInferred));
   const [first, second] = verdictsOf(printed.length > 0 ? printed : claims, (iso) => iso);
   const close =
@@ -125,7 +128,7 @@ function linesWith<T>({ folded }: Segmented, lines: readonly ZoneLine[], matcher
 }
 
 /** A word such as "next", "approved", in prose also "minutes of", stands before the date with no label in between. */
-function claimedElsewhere(segmented: Segmented, span: Span, date: HeadDate, prose: boolean): boolean {
+function claimedElsewhere(segmented: Segmented, span: Span, date: Pick<HeadDate, 'span'>, prose: boolean): boolean {
   const { folded, lexicon } = segmented;
   const matchers = meetingMatchers(lexicon);
   const original = headDatesIn(segmented, span, false).findLast((other) => other.span.end <= date.span.start);
@@ -201,6 +204,22 @@ function sentenceClaims(segmented: Segmented, passages: readonly Passage[]): Cla
         return claimOf(segmented, date, base * factor, 'date-sentence');
       });
   });
+}
+
+/** `Ringby Sogneraad d. 5/4 1945` above the signatures: a name of a place or body, a date, and no further words. */
+function signatureClaims(segmented: Segmented): Claim<string>[] {
+  const { text, bodyEnd } = segmented.layout;
+  const closing = { start: Math.max(0, bodyEnd - t.signatureChars), end: bodyEnd };
+  const date = heldDatesIn(segmented, closing, false).findLast(({ iso, span }) => {
+    const before = text.slice(Math.max(0, span.start - t.dateContext), span.start);
+    return (
+      iso !== null &&
+      placeBeforeDate.test(before) &&
+      /^[.,]?(?:\n|\s{1,3}\p{Lu}|\s{0,3}$)/u.test(text.slice(span.end, span.end + 5)) &&
+      !claimedElsewhere(segmented, closing, { span }, true)
+    );
+  });
+  return date ? claimOf(segmented, date, t.strength.certificate, 'date-signature') : [];
 }
 
 function claimOf(segmented: Segmented, date: HeadDate, strength: number, rule: string): Claim<string>[] {

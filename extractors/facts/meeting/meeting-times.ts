@@ -5,6 +5,7 @@
 //   Mødet hævet kl. 19.53                          ← the last such sentence is the end
 import type { HeadLabel } from '../../languages/meeting-words.ts';
 import type { Segmented } from '../../segment/model.ts';
+import { dayPartOf, dayPartWithin, inDayPart, oldTimes } from '../../text/old-times.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { spelledTimes } from '../../text/spelled-times.ts';
@@ -74,11 +75,18 @@ function sameHalf(segmented: Segmented, start: Verdict<string>, end: Verdict<str
   return { ...end, value: later, claims: [{ ...first, value: later, spans: [...first.spans, half] }] };
 }
 
-/** Where the half of the day is printed behind a time: letters behind its digits. */
-function halfOfDay({ folded }: Segmented, time: Verdict<string>): Span | null {
+/** Where the half of the day of a time is printed. */
+function halfOfDay(segmented: Segmented, time: Verdict<string>): Span | null {
   const [span] = time.claims[0]?.spans ?? [];
-  const letters = span ? /[ap]\.?\s?m\.?$/u.exec(folded.slice(span.start, span.end)) : null;
-  return span && letters ? { start: span.start + letters.index, end: span.end } : null;
+  if (!span) return null;
+  const { folded, lexicon } = segmented;
+  const part = amOrPm(segmented, span) ?? dayPartWithin(folded, span, lexicon) ?? dayPartOf(folded, span, lexicon);
+  return part && { start: part.start, end: part.end };
+}
+
+function amOrPm({ folded }: Segmented, span: Span): Span | null {
+  const letters = /[ap]\.?\s?m\.?$/u.exec(folded.slice(span.start, span.end));
+  return letters && { start: span.start + letters.index, end: span.end };
 }
 
 /** `Ende: 19:25 Uhr` above, `schließt die öffentliche Sitzung um 18:55 Uhr` below: the part closed first was not the end. */
@@ -108,7 +116,12 @@ export function clockTimesIn(segmented: Segmented, span: Span): ClockTime[] {
     .replaceAll(/(?<=[:.]\d{2}(?:\s?[ap]\.?m\.?)?\s?)-(?=\s?\d{1,2}(?:[:.]\d{2}|\s?[ap]\.?m)(?!\d))/gu, ' ');
   const isDay = (time: ClockTime, all: readonly ClockTime[]) => all.length > 1 && isDayAndMonth(segmented, time.span);
   const spelled = spelledTimes(folded, segmented.lexicon.language.general, segmented.lexicon.numbers);
-  const times = [...findTimes(folded), ...labelledTimes(segmented, folded), ...spelled];
+  const times = [
+    ...findTimes(folded),
+    ...labelledTimes(segmented, folded),
+    ...spelled,
+    ...oldTimes(folded, segmented.lexicon),
+  ];
   if (times.length === 0) return [];
   const dates = headDatesIn(segmented, span, false);
   const found = times
@@ -116,7 +129,15 @@ export function clockTimesIn(segmented: Segmented, span: Span): ClockTime[] {
     .filter((time) => !dates.some((date) => date.span.start < time.span.end && time.span.start < date.span.end))
     .sort((a, b) => a.span.start - b.span.start || b.span.end - a.span.end);
   const apart = found.filter((time, i) => !found.some((other, k) => k < i && other.span.end > time.span.start));
-  return apart.filter((time) => !isDay(time, apart));
+  return apart.filter((time) => !isDay(time, apart)).map((time) => withDayPart(segmented, time));
+}
+
+function withDayPart(segmented: Segmented, time: ClockTime): ClockTime {
+  const { folded, lexicon } = segmented;
+  const part =
+    amOrPm(segmented, time.span) || folded[time.span.start] === '0' ? null : dayPartOf(folded, time.span, lexicon);
+  if (!part) return time;
+  return { span: { ...time.span, end: Math.max(time.span.end, part.end) }, value: inDayPart(time.value, part.part) };
 }
 
 /** `Tirsdag 07.03 kl. 19.30`: behind a weekday, with a time of its own behind it, stand day and month. */

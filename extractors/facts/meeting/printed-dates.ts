@@ -3,8 +3,8 @@
 //   onsdag den 27. august 2025  ·  12 – 15 September 1995  ·  090901  ·  28/2 2022  ·  tirsdag 9. februar
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findDates, fullYear, isoDate, type PrintedDate } from '../../text/dates.ts';
-import { withOldDates } from '../../text/old-dates.ts';
+import { fullYear, isoDate, type PrintedDate } from '../../text/dates.ts';
+import { findAllDates } from '../../text/old-dates.ts';
 import { overlaps, type Span, spanKey } from '../../text/span.ts';
 import { resolvedYear } from './century.ts';
 import { meetingMatchers } from './meeting-lexicon.ts';
@@ -40,7 +40,7 @@ export function headDatesIn(segmented: Segmented, span: Span, short: boolean): r
 function findHeadDates(segmented: Segmented, span: Span, short: boolean): readonly HeadDate[] {
   const { lexicon } = segmented;
   const folded = segmented.folded.slice(span.start, span.end);
-  const plain = withOldDates(folded, findDates(folded, lexicon.calendar), lexicon).map((date) => ({
+  const plain = findAllDates(folded, lexicon).map((date) => ({
     ...date,
     short: false,
   }));

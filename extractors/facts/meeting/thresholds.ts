@@ -18,6 +18,8 @@ export const meetingThresholds = {
   runningLines: 8,
   /** Characters before a date in which a word such as "approved" or "next" claims it. */
   dateContext: 70,
+  /** Characters at the end of the text in which a date may stand by the signatures. */
+  signatureChars: 400,
   /** Minutes that a meeting may be called to order after the time for which it was announced. */
   lateMinutes: 30,
   /** Hours that a meeting may last. */

@@ -56,7 +56,7 @@ async function recordOf(code: Code, head: string, ...more: string[]) {
 }
 
 describe('the meeting date', () => {
-  it.each<[Code, string, string, string]>([
+  it.each<[Code, string, string, string | null]>([
     ['en', '10/13/64', '', '1964-10-13'],
     ['en', '10/13/25', '', '2025-10-13'],
     ['en', 'Tuesday, 10/13/25', '', '1925-10-13'],
@@ -70,8 +70,17 @@ describe('the meeting date', () => {
     ['da', 'den 14. marts 52', '', '1952-03-14'],
     ['da', '14.03.29 kl. 1930', '', '2029-03-14'],
     ['de', 'Dienstag, 14.3.33', '', '1933-03-14'],
+    ['da', 'den 14/3 33', 'Vejen paa Bakken maa vente.', '1933-03-14'],
+    ['da', 'den 14/3 93', 'Vejen paa Bakken maa vente.', '1893-03-14'],
+    ['en', 'Aug. 11th 09', 'The budget for 1910.', '1909-08-11'],
+    ['en', 'Wednesday, Aug. 11th 09', '', '1909-08-11'],
+    ['en', 'Aug. 11th 09', '', null],
+    ['da', 'i Skolen', 'Intet.||Ringby Sogneraad d. 5/4 1945||Ole Holm', '1945-04-05'],
+    ['da', '2.3.1945', 'Intet.||Ringby Sogneraad d. 5/4 1945||Ole Holm', '1945-03-02'],
+    ['da', 'i Skolen', 'Lejen gælder fra den 5/4 1945.', null],
+    ['da', 'i Skolen', 'Intet.||Næste Møde den 5/4 1945', null],
   ])('%s: "%s" with "%s" is %s', async (code, head, text, date) => {
-    expect((await recordOf(code, head, text)).meeting.date).toBe(date);
+    expect((await recordOf(code, head, ...text.split('|'))).meeting.date).toBe(date);
   });
 
   it.each<[Code, string]>([
@@ -112,6 +121,42 @@ describe('the meeting date', () => {
     ['pt', 'adiada de 5 de março de 2019|12 de março de 2019'],
   ])('of a rescheduled meeting, %s: %s', async (code, head) => {
     expect((await recordOf(code, head)).meeting.date).toBe('2019-03-12');
+  });
+});
+
+describe('the start time', () => {
+  it.each<[Code, string, string]>([
+    ['da', 'Kl. 1700', '17:00'],
+    ['da', 'Kl 930', '09:30'],
+    ['da', 'Kl. 19 30', '19:30'],
+    ['da', 'Kl. 7½', '07:30'],
+    ['da', 'Kl. 13 1/2', '13:30'],
+    ['da', 'Kl. 7¼ Aften', '19:15'],
+    ['da', 'Kl. 11 Fm.', '11:00'],
+    ['da', 'Eftermiddag Kl. 3', '15:00'],
+    ['da', 'Klokken halv otte om Aftenen', '19:30'],
+    ['no', 'kl. 5 eftm.', '17:00'],
+    ['sv', 'kl. 1/2 8 e.m.', '19:30'],
+    ['de', 'abends 7 3/4 Uhr', '19:45'],
+    ['de', 'um halb ein Uhr nachmittags', '12:30'],
+    ['nl', 'des avonds ten zeven ure', '19:00'],
+    ['fi', 'kello 6 j.pp.', '18:00'],
+    ['en', 'at 7 o’clock in the evening', '19:00'],
+    ['en', "at seven o'clock P. M.", '19:00'],
+    ['en', "at 10 o'clock a. m.", '10:00'],
+    ['en', 'at half past seven in the evening', '19:30'],
+    ['en', 'at 8 in the evening', '20:00'],
+    ['fr', 'à sept heures et demie du soir', '19:30'],
+    ['es', 'a las siete de la tarde', '19:00'],
+    ['es', 'a las ocho y media de la noche', '20:30'],
+    ['pt', 'pelas oito horas da noite', '20:00'],
+  ])('%s: %s', async (code, printed, time) => {
+    expect((await recordOf(code, `23.3.1893 ${printed}`)).meeting.startTime).toBe(time);
+  });
+
+  it('gives its part of the day to the end time', async () => {
+    const { meeting } = await recordOf('da', '2.3.1893 Kl. 7 Aften', 'Mødet hævet Kl. 9½.');
+    expect(meeting).toMatchObject({ startTime: '19:00', endTime: '21:30' });
   });
 });
 
