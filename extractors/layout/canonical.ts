@@ -1,6 +1,8 @@
 // Blocks and furniture → one canonical text, in which every word knows its place.
+import { lexicons } from '../languages/languages.ts';
 import { isWordAt } from '../text/characters.ts';
 import type { Block, Furniture, Line } from './model.ts';
+import { endsBroken, repeatsMark } from './word-breaks.ts';
 
 export interface CanonicalText {
   readonly text: string;
@@ -40,9 +42,10 @@ function sameRow(a: Block, b: Block): boolean {
 function vocabulary(blocks: readonly Block[]): Map<string, number> {
   const counts = new Map<string, number>();
   for (const block of blocks) {
-    for (const line of block.lines) {
+    for (const [at, line] of block.lines.entries()) {
       line.words.forEach(({ word }, i) => {
-        if (i === line.words.length - 1 && (word.text.endsWith('-') || word.text.endsWith('\u00AD'))) return;
+        if (i === 0 && endsBroken(block.lines[at - 1]?.text ?? '')) return;
+        if (i === line.words.length - 1 && (word.text.endsWith('-') || endsBroken(word.text))) return;
         const key = bare(word.text);
         counts.set(key, (counts.get(key) ?? 0) + 1);
       });
@@ -92,12 +95,16 @@ class CanonicalWriter {
   line(line: Line): void {
     this.lines.push(line);
     for (const [i, placed] of line.words.entries()) {
-      const join = i === 0 && !this.#fresh ? this.#joint(placed.word.text) : 'blank';
+      const { text } = placed.word;
+      const wraps = i === 0 && !this.#fresh;
+      const isRepeated = wraps && repeatsMark(text) && endsBroken(this.#pieces.at(-1) ?? '');
+      const rest = isRepeated ? text.slice(1) : text;
+      const join = wraps ? this.#joint(rest, isRepeated) : 'blank';
       if (join === 'drop-hyphen') this.#dropHyphen();
       if (!this.#fresh && join === 'blank') this.#write(' ');
       this.#fresh = false;
       placed.start = this.#length;
-      this.#write(withoutSoftHyphens(placed.word.text));
+      this.#write(withoutSoftHyphens(join === 'blank' ? text : rest));
       placed.end = this.#length;
     }
   }
@@ -108,20 +115,27 @@ class CanonicalWriter {
   }
 
   /** How the first word of a line joins the last word of the line above. */
-  #joint(word: string): 'blank' | 'keep-hyphen' | 'drop-hyphen' {
+  #joint(word: string, isRepeated: boolean): 'blank' | 'keep-hyphen' | 'drop-hyphen' {
     const last = this.#pieces.at(-1) ?? '';
     if (last.endsWith('\u00AD')) return 'drop-hyphen';
-    if (!last.endsWith('-')) return 'blank';
-    const broken = /^[("“„]{0,2}([\p{L}\p{M}\p{N}'’]{1,60}(?:-[\p{L}\p{N}]{1,60}){0,4})-$/u.exec(last);
+    if (!last.endsWith('-') && !endsBroken(last)) return 'blank';
+    const broken = /^[("“„]{0,2}([\p{L}\p{M}\p{N}'’]{1,60}(?:[-=][\p{L}\p{N}]{1,60}){0,4}).$/u.exec(last);
     if (!broken?.[1] || !/^\p{L}/u.test(word)) return 'blank';
     const head = broken[1].toLowerCase();
     const tail = bare(word);
     const whole = this.#known.get(head + tail) ?? 0;
     const parted = this.#known.get(`${head}-${tail}`) ?? 0;
     if (whole !== parted) return whole > parted ? 'drop-hyphen' : 'keep-hyphen';
-    if (isSuspended(tail, this.#known)) return 'blank';
+    if (last.endsWith('¬')) return 'drop-hyphen';
+    if (!isRepeated && isSuspended(tail, this.#known)) return 'blank';
+    if (last.endsWith('–') && !isRepeated && this.#isDash(head, word)) return 'blank';
     if (!/^\p{Ll}/u.test(word) || /[\p{N}]$|^.$|\p{Lu}$/u.test(broken[1])) return 'keep-hyphen';
     return 'drop-hyphen';
+  }
+
+  /** A dash that touches the word before it stands between two whole words. */
+  #isDash(head: string, word: string): boolean {
+    return !/^\p{Ll}/u.test(word) || (this.#known.has(head) && this.#known.has(bare(word)));
   }
 
   #dropHyphen(): void {
@@ -138,7 +152,15 @@ function withoutSoftHyphens(text: string): string {
   return text.includes('\u00AD') ? text.replaceAll(/\u00AD(?!$)/gu, '') : text;
 }
 
-/** "bygge- og anlæg": a short word that often stands alone follows a hyphen that is meant. */
+/** Words that follow a suspended hyphen in any language, since layout runs before the language is known. */
+const conjunctions = new Set([
+  ...lexicons.flatMap(({ language }) => language.general.and),
+  ...'eller oder bzw bis or to of tot ou tai till til als wie som'.split(' '),
+]);
+/** These are never the last syllable of a word. */
+const certainConjunctions = new Set('og och und and eller oder samt sowie sekä'.split(' '));
+
+/** "bygge- og anlæg": the hyphen is meant. A word that could be an ending must often stand alone in the document. */
 function isSuspended(tail: string, known: ReadonlyMap<string, number>): boolean {
-  return tail.length <= 4 && (known.get(tail) ?? 0) >= 3;
+  return certainConjunctions.has(tail) || (conjunctions.has(tail) && (known.get(tail) ?? 0) >= 3);
 }

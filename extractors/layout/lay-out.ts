@@ -17,7 +17,13 @@ import { captionParts } from './margin-captions.ts';
 import { numbersItems, withMarginNotes } from './margin-notes.ts';
 import type { Block, CellPlace, Furniture, FurnitureKind, Layout, Line, PageStamp, PrintColumn } from './model.ts';
 import type { PageRows } from './page-labels.ts';
-import { goesOnOverBreak, paragraphsOf, rightEdgeOf } from './paragraphs.ts';
+import {
+  goesOnOverBreak,
+  goesOnTranscribed,
+  paragraphsOf,
+  rightEdgeOf,
+  transcribedParagraphsOf,
+} from './paragraphs.ts';
 import { parallelText } from './parallel-text.ts';
 import { type PrintPart, printColumns } from './print-columns.ts';
 import { withRecurringHeadings } from './recurring-headings.ts';
@@ -25,6 +31,7 @@ import { type Region, regionsOf } from './regions.ts';
 import { type Row, rowsOf } from './rows.ts';
 import { type SideColumn, sideColumns } from './side-columns.ts';
 import { withSuperscripts } from './superscripts.ts';
+import { isTranscribed, type TextColumn } from './transcriptions.ts';
 
 /** Lays out a read document. Pure: the same pages give the same layout. */
 export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'info'>): Layout {
@@ -88,7 +95,7 @@ function findBlocks(
   const kinds = new Map([...volumeFurniture(pageRows, stamps), ...findFurniture(pageRows)]);
   const continued = withContinuedTables(pages, pageParts, kinds);
   const furniture: Furniture[] = [];
-  const filled: Block[] = [];
+  const parts: BodyPart[] = [];
   let tables = 0;
   pages.forEach((page, i) => {
     const rows = pageRows[i]?.rows ?? [];
@@ -110,14 +117,46 @@ function findBlocks(
       const notes = side && !side.running && numbersItems(side.lines) ? side.lines : null;
       const regions = [...(notes ? [] : sideRegion(side)), ...regionsOf(part.page ?? page, body)];
       const edge = rightEdgeOf(body.flatMap((row) => row.lines));
-      const partBlocks = part.heading
-        ? oneBlock(body)
-        : regions.flatMap((region) => blocksOf(region, edge, part.column, () => tables++));
-      if (k === 0 || part.column) joinOverBreak(filled, partBlocks, edge);
-      filled.push(...(notes ? withMarginNotes(partBlocks, notes) : partBlocks));
+      const columns = part.heading ? [] : regions.flatMap((region) => columnsOf(region, edge, () => tables++));
+      const caption = part.heading ? oneBlock(body) : [];
+      parts.push({ columns, caption, edge, notes, print: part.column, followsBreak: k === 0 || part.column !== null });
     }
   });
-  return { blocks: filled, furniture: [...furniture, ...(parallel?.translation ?? [])] };
+  return { blocks: blocksOf(parts, pages[0]?.width ?? 0), furniture: [...furniture, ...(parallel?.translation ?? [])] };
+}
+
+/** The text of a page or of a column of print, before it is divided into paragraphs. */
+interface BodyPart {
+  readonly columns: readonly BodyColumn[];
+  /** Set instead of `columns` for a heading in the margin. */
+  readonly caption: Block[];
+  readonly edge: number;
+  readonly notes: SideColumn['lines'] | null;
+  readonly print: PrintColumn | null;
+  readonly followsBreak: boolean;
+}
+
+interface BodyColumn extends TextColumn {
+  readonly cell: CellPlace | null;
+}
+
+function blocksOf(parts: readonly BodyPart[], pageWidth: number): Block[] {
+  const transcribed = isTranscribed(
+    parts.flatMap(({ columns }) => columns),
+    pageWidth,
+  );
+  const blocks: Block[] = [];
+  for (const { columns, caption, edge, notes, print, followsBreak } of parts) {
+    const paragraphs = columns.flatMap(({ lines, edge, cell }) =>
+      (transcribed ? transcribedParagraphsOf(lines) : paragraphsOf(lines, edge)).map(
+        (own): Block => ({ lines: own, cell, print, contents: false, start: 0, end: 0 }),
+      ),
+    );
+    const own = [...caption, ...paragraphs];
+    if (followsBreak) joinOverBreak(blocks, own, edge, transcribed);
+    blocks.push(...(notes ? withMarginNotes(own, notes) : own));
+  }
+  return blocks;
 }
 
 /**
@@ -206,29 +245,22 @@ function oneBlock(rows: readonly Row[]): Block[] {
   return lines.length > 0 ? [{ lines, cell: null, print: null, caption: true, contents: false, start: 0, end: 0 }] : [];
 }
 
-function blocksOf(region: Region, edge: number, print: PrintColumn | null, nextTable: () => number): Block[] {
+function columnsOf(region: Region, edge: number, nextTable: () => number): BodyColumn[] {
   if (region.kind === 'flow') {
     const own = rightEdgeOf(region.lines);
-    return paragraphBlocks(region.lines, region.column ? own : Math.max(edge, own), null, print);
+    return [{ lines: region.lines, edge: region.column ? own : Math.max(edge, own), cell: null }];
   }
   const table = nextTable();
   const edges = Array.from({ length: region.columns }, (_, c) =>
     rightEdgeOf(region.rows.flatMap((row) => row[c] ?? [])),
   );
   return region.rows.flatMap((cells, row) =>
-    cells.flatMap((lines, column) =>
-      paragraphBlocks(lines, edges[column] ?? edge, { table, row, column, columns: region.columns }, print),
-    ),
+    cells.map((lines, column) => ({
+      lines,
+      edge: edges[column] ?? edge,
+      cell: { table, row, column, columns: region.columns },
+    })),
   );
-}
-
-function paragraphBlocks(
-  lines: readonly Line[],
-  edge: number,
-  cell: CellPlace | null,
-  print: PrintColumn | null,
-): Block[] {
-  return paragraphsOf(lines, edge).map((own) => ({ lines: own, cell, print, contents: false, start: 0, end: 0 }));
 }
 
 /** A column at the side is read before the text beside it, where it stands for the first time. */
@@ -237,11 +269,14 @@ function sideRegion(side: SideColumn | undefined): Region[] {
 }
 
 /** Moves the head of a page's or column's first block into the last block of the one before, where a sentence runs on. */
-function joinOverBreak(before: readonly Block[], page: Block[], edge: number): void {
+function joinOverBreak(before: readonly Block[], page: Block[], edge: number, transcribed: boolean): void {
   const last = before.at(-1);
   const first = page[0];
   if (!last || !first || first.cell || last.cell) return;
-  if (!goesOnOverBreak(last.lines, first.lines, edge)) return;
+  const goesOn = transcribed
+    ? goesOnTranscribed(last.lines, first.lines, page[1]?.lines[0])
+    : goesOnOverBreak(last.lines, first.lines, edge);
+  if (!goesOn) return;
   last.lines.push(...first.lines);
   page.shift();
 }

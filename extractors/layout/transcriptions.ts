@@ -1,0 +1,134 @@
+// Text that keeps the line breaks of a handwritten original → whether a line continues the one above.
+// Such lines end anywhere, so the right edge says little and the words on both sides of the break decide.
+//
+//   4. Application from the              ← far from full, and yet it goes on
+//   Rifle Club for a grant.
+//   Refused.
+import { lexicons } from '../languages/languages.ts';
+import { type Line, right } from './model.ts';
+import { transcriptionThresholds as t } from './thresholds.ts';
+import { endsBroken } from './word-breaks.ts';
+
+/** The lines of a column or a cell from top to bottom, and its right edge in points. */
+export interface TextColumn {
+  readonly lines: readonly Line[];
+  readonly edge: number;
+}
+
+/**
+ * True where many sentences wrap although the next word would have fitted, which no word processor or typesetter does.
+ * Forms and lists have short lines too, so a document with bold type must also break words without need.
+ */
+export function isTranscribed(columns: readonly TextColumn[], pageWidth: number): boolean {
+  const wraps = columns.flatMap(({ lines, edge }) =>
+    lines.flatMap((line, i) => {
+      const above = lines[i - 1];
+      if (!above || !isWrap(above, line)) return [];
+      return [{ isEarly: roomAfter(above, line, edge) > t.earlyEm * line.size, isBroken: endsBroken(above.text) }];
+    }),
+  );
+  const early = wraps.filter(({ isEarly }) => isEarly);
+  const broken = early.filter(({ isBroken }) => isBroken).length;
+  const isRagged = early.length >= t.earlyWraps && early.length + broken >= t.earlyShare * wraps.length;
+  if (columns.some(({ lines }) => lines.some(({ bold }) => bold))) return isRagged && broken >= t.brokenWords;
+  const isNarrow = columns.every(({ edge }) => edge < t.narrowShare * pageWidth);
+  return isRagged || (isNarrow && early.length > 0 && wraps.length >= t.narrowWraps);
+}
+
+/** A sentence plainly goes on from one line to the next. */
+export function isWrap(above: Line, line: Line): boolean {
+  if (line.baseline - above.baseline > t.pitchEm * line.size || above.words.length < t.wrapWords) return false;
+  if (opensMatter(line.text) || !(/\p{L}$/u.test(above.text) || endsBroken(above.text))) return false;
+  return /^[=¬]?\p{Ll}{1,40}(?:[ ,]|\.?$)/u.test(line.text) || endsOpen(above.text);
+}
+
+/** Points that would be left before the edge if the first word of the next line stood on this one. */
+function roomAfter(above: Line, line: Line, edge: number): number {
+  return edge - right(above.box) - (line.words[0]?.word.box[2] ?? 0);
+}
+
+/**
+ * Whether `line` continues `paragraph`, given the lines near both (`around`, which give the local width of the
+ * handwriting) and the line after it.
+ */
+export function continuesTranscribed(
+  paragraph: readonly Line[],
+  line: Line,
+  around: readonly Line[],
+  below: Line | undefined,
+): boolean {
+  const above = paragraph.at(-1);
+  if (!above) return false;
+  if (endsBroken(above.text) && /^[-=–¬]?\p{L}/u.test(line.text) && !opensMatter(line.text)) return true;
+  if (hasDitto(line.text) && !(paragraph.length === 1 && isBareNumber(above.text))) return false;
+  const isOpen = endsOpen(above.text);
+  if (opensMatter(line.text)) return isOpen && /^\d/u.test(line.text) && !above.text.endsWith(',');
+  if (paragraph.length === 1 && isBareNumber(above.text)) return !isBareNumber(line.text);
+  if (isBareNumber(line.text)) return isOpen;
+  if (above.text.endsWith(':')) return false;
+  if (/^\p{Ll}/u.test(line.text)) return true;
+  if (isName(line.text) && !isOpen && (isName(above.text) || isName(below?.text ?? ''))) return false;
+  if (isOpen && !above.text.endsWith(',')) return true;
+  if (paragraph.length === 1 && isName(above.text)) return false;
+  const edge = Math.max(...around.map(({ box }) => right(box)));
+  const room = roomAfter(above, line, edge);
+  if (endsSentence(above.text)) return false;
+  if (!isOpen && opensSentence(line.text)) return false;
+  if (/ \p{Ll}{3,6}\.$/u.test(above.text)) return true;
+  const width = Math.max(...around.map(({ box }) => box[2]));
+  return above.words.length > 1 && room < t.slackShare * width && above.box[2] > t.leastWidthShare * width;
+}
+
+/** `4.`, `b)`, `ad 4`, `§ 2`, or a dash or bullet, before text. */
+function opensMatter(text: string): boolean {
+  return /^(?:[•●▪*–—-] |\(?(?:\d{1,3} ?[a-z]?|[a-z]|[IVX]{1,5})\.?\)|(?:\d{1,3}|[IVX]{2,5})\. |[a-h]\. \p{Lu}|[Aa]d\.? ?\d|§ ?\d{1,3}\.? \p{Lu})/u.test(
+    text,
+  );
+}
+
+function isBareNumber(text: string): boolean {
+  return /^(?:(?:§|N[or]\.?|[Aa]d\.?) ?)?\d{1,3} ?[a-z]?[.)]{0,2}$/u.test(text);
+}
+
+/** A ditto mark stands alone between blanks; `do.` counts at the start of a line. */
+function hasDitto(text: string): boolean {
+  return /^(?:[Dd]o|[Dd]itto)\b|(?:^| )(?:[-–] ?)?["„“”″〃]{1,4}(?: ?[-–])?(?: |$)/u.test(text);
+}
+
+/** Two to twelve capitalised words or initials and nothing else, as in a row of signatures. */
+function isName(text: string): boolean {
+  return /^\p{Lu}[\p{L}.-]{0,24}(?: \p{Lu}[\p{L}.-]{0,24}){1,11}$/u.test(text);
+}
+
+/** Layout runs before the language is known. */
+const abbreviations = new Set(lexicons.flatMap(({ language }) => language.general.abbreviations));
+const functionWords = new Set(
+  lexicons
+    .flatMap(({ language }) => language.general.functionWords)
+    .filter((word) => word.length <= t.functionLetters && word !== 'kl')
+    .flatMap((word) => [word, word.replace('å', 'aa')]),
+);
+
+function lastWord(text: string): string {
+  return text.slice(text.lastIndexOf(' ') + 1);
+}
+
+/** No sentence ends in a comma or in a word such as `of`, `the` or `and`. */
+function endsOpen(text: string): boolean {
+  const last = lastWord(text);
+  return text.endsWith(',') || (last !== text && (functionWords.has(last) || last === 'd.'));
+}
+
+/** Nouns may be capitalised anywhere, but `The` and `To` only at the start of a sentence. */
+function opensSentence(text: string): boolean {
+  const [first = ''] = text.split(' ', 1);
+  return first.length > 1 && functionWords.has(first.toLowerCase());
+}
+
+/** A full stop after an initial or an abbreviation ends nothing, except after a sum: `20 Kr.` Writers also end with a dash. */
+function endsSentence(text: string): boolean {
+  if (/(?: [-–]|\d \p{L}{2,4}\.)$/u.test(text.slice(-8))) return true;
+  const last = lastWord(text);
+  if (/^(?:\p{L}|\d{1,2})\.$/u.test(last) || abbreviations.has(last.toLowerCase().slice(0, -1))) return false;
+  return /[.!?]["”’)]?[-–]?$/u.test(text.slice(-3));
+}
