@@ -8,8 +8,8 @@ export const generalWords = z.strictObject({
   functionWords: z.array(z.string().min(1)).readonly(),
   /** Abbreviations in lowercase, without their last full stop. They do not end a sentence. */
   abbreviations: words,
-  /** The order of a numeric date; null where both are common. */
-  dateOrder: z.enum(['dmy', 'mdy']).nullable(),
+  /** The order of a numeric date; null if several are common. `ymd` applies to 24-05-14, and is otherwise `dmy`. */
+  dateOrder: z.enum(['dmy', 'mdy', 'ymd']).nullable(),
   /** Month names that `Intl` lacks, folded, with their number from 1 to 12. */
   extraMonths: numbers,
   /** Numbers in words, folded, as far as votes need them. */

@@ -9,7 +9,7 @@ export interface Calendar {
   /** Folded month names and abbreviations → 1..12. */
   readonly months: ReadonlyMap<string, number>;
   /** Order of an all-number date such as 03/05/2024; null = only unambiguous ones are read. */
-  readonly order: 'dmy' | 'mdy' | null;
+  readonly order: 'dmy' | 'mdy' | 'ymd' | null;
   readonly worded: RegExp;
   /** The first letters of the names: a text without them needs no search. */
   readonly openings: ReadonlySet<number>;
@@ -190,6 +190,8 @@ function numericDates(folded: string, calendar: Calendar): PrintedDate[] {
   return Array.from(folded.matchAll(numeric), (match) => {
     const [, isoYear, isoMonth, isoDay, a, , b, digits = ''] = match;
     if (isoYear) return dated(match, Number(isoDay), Number(isoMonth), Number(isoYear), false);
+    const yearFirst = calendar.order === 'ymd' ? shortIsoDate(match) : null;
+    if (yearFirst) return yearFirst;
     const [first, second] = [Number(a), Number(b)];
     const year = fullYear(digits);
     const dayFirst = second > 12 ? false : first > 12 ? true : calendar.order !== 'mdy';
@@ -197,6 +199,13 @@ function numericDates(folded: string, calendar: Calendar): PrintedDate[] {
     const date = dayFirst ? dated(match, first, second, year, ambiguous) : dated(match, second, first, year, ambiguous);
     return date && { ...date, twoDigitYear: digits.length === 2 };
   }).filter((date) => date !== null);
+}
+
+/** "24-05-14" is 14 May 2024. With dots or slashes, or where that is no date, the day comes first. */
+function shortIsoDate(match: RegExpMatchArray): PrintedDate | null {
+  const [, year, month, day] = /^(\d\d)-(\d\d)-(\d\d)$/u.exec(match[0]) ?? [];
+  const date = year === undefined ? null : dated(match, Number(day), Number(month), fullYear(year), false);
+  return date && { ...date, twoDigitYear: true };
 }
 
 /** Two-digit years from this one on are read as 19xx. It is fixed, since a record must not depend on the clock. */

@@ -66,14 +66,13 @@ export function findAllDates(folded: string, lexicon: Lexicon): PrintedDate[] {
 export function withOldDates(folded: string, dates: readonly PrintedDate[], lexicon: Lexicon): PrintedDate[] {
   const complete = dates.filter(({ year }) => year !== null);
   const months = findMonths(folded, lexicon).filter((name) => !complete.some((date) => overlaps(date, name)));
+  const isDayFirst = lexicon.calendar.order === 'dmy' || lexicon.calendar.order === 'ymd';
   const added = [
     ...months.flatMap((name) => dateAround(folded, name, dates, lexicon)),
     ...[...folded.matchAll(romanMonth)].flatMap(({ 0: printed, 1: day, 2: month = '', 3: year = '', index }) =>
       dated({ start: index, end: index + printed.length, month: romanValue(month), day: Number(day) }, year),
     ),
-    ...(lexicon.calendar.order === 'dmy' ? [...folded.matchAll(slashed)] : []).flatMap((match) =>
-      slashedDate(folded, match, lexicon),
-    ),
+    ...(isDayFirst ? [...folded.matchAll(slashed)] : []).flatMap((match) => slashedDate(folded, match, lexicon)),
   ].filter((date) => !(date.year === null ? dates : complete).some((other) => overlaps(date, other)));
   return [...dates.filter((date) => !added.some((other) => overlaps(date, other))), ...added];
 }

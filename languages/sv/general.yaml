@@ -10,7 +10,7 @@ abbreviations: [chr, joh, th, vilh, kristj, ang, avd, bif, bil, bl.a, ca, dir, d
   nästk, o, o.d, o.dyl, o.s.v, obs, osv, ordf, p, p.g.a, pga, prel, prof, prot, proc, ref, resp, s, s.k, sek, sekr,
   sign, sid, sms, st, stf, s.t.f, t, t.ex, t.f, t.h, t.o.m, t.v, tel, tf, tfn, tjg, tkr, tr, u.a, uppl, v, v.ordf, vd,
   vice ordf, vpl, å, åk, årg, öv, jan, feb, febr, mars, apr, aug, sept, sep, okt, nov, dec]
-dateOrder: dmy
+dateOrder: ymd
 extraMonths: {jan: 1, feb: 2, febr: 2, mar: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10, nov: 11,
   dec: 12}
 numberWords: {noll: 0, ingen: 0, inga: 0, en: 1, ett: 1, två: 2, tre: 3, fyra: 4, fem: 5, sex: 6, sju: 7, åtta: 8,

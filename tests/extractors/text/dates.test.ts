@@ -5,6 +5,7 @@ import { parseTime } from '../../../extractors/text/times.ts';
 
 const english = calendarOf('en', null, {});
 const danish = calendarOf('da', 'dmy', { okt: 10 });
+const swedish = calendarOf('sv', 'ymd', {});
 
 const dates: [string, typeof english, (string | null)[]][] = [
   ['held on Thursday, 9 January 2025', english, ['2025-01-09']],
@@ -18,6 +19,11 @@ const dates: [string, typeof english, (string | null)[]][] = [
   ['den 6. december og den 13. december', danish, [null, null]],
   ['2022-10-12', danish, ['2022-10-12']],
   ['03.02.19', danish, ['2019-02-03']],
+  ['24-05-14', danish, ['2014-05-24']],
+  ['24-05-14', swedish, ['2024-05-14']],
+  ['98-11-03', swedish, ['1998-11-03']],
+  ['14-05-98', swedish, ['1998-05-14']],
+  ['14.05.24 och 3/4/2024', swedish, ['2024-05-14', '2024-04-03']],
   ['32. maj 2022', danish, []],
   ['31. februar 2022', danish, []],
   ['sag 11/15813', danish, []],
