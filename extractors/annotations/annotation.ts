@@ -77,6 +77,8 @@ export interface DecisionAnnotation extends ItemClaim<Decision> {
   readonly passages?: readonly Span[];
   /** Parsed from the text if omitted. */
   readonly outcome?: Outcome;
+  /** The recommendation or motion that it decides on, within its item. Searched for if omitted; empty if there is none. */
+  readonly operative?: readonly Span[];
 }
 
 export interface VoteAnnotation extends ItemClaim<Vote> {

@@ -3,6 +3,7 @@ import type { FactValues } from '../../../schemas/correction.ts';
 import type { Decision, Item } from '../../../schemas/record.ts';
 import type { FactAnnotation } from '../../annotations/annotation.ts';
 import { firstOffset, itemIndexAt } from '../../annotations/spans.ts';
+import type { Span } from '../../text/span.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
 import { amountsOf } from './amounts.ts';
 import { dissentOf } from './dissent.ts';
@@ -27,7 +28,7 @@ export function withDetails(
       const segment = printedIn?.parent === item.id ? printedIn : segmented.items[i];
       if (!segment) return decision;
       const passages = passagesOf(segmented.layout, decision.evidence);
-      return detailed({ ...scope, decision, passages, item, segment }, typedValues(origins.get(decision.id)));
+      return detailed({ ...scope, decision, passages, item, segment }, origins.get(decision.id));
     }),
   }));
 }
@@ -37,9 +38,14 @@ function typedValues(annotation: FactAnnotation | undefined): FactValues {
   return annotation ? { ...typedValues(annotation.amends), ...annotation.values } : {};
 }
 
-function detailed(place: Place, typed: FactValues): Decision {
+function markedOperative(annotation: FactAnnotation | undefined): readonly Span[] | undefined {
+  return annotation?.role === 'decision' ? (annotation.operative ?? markedOperative(annotation.amends)) : undefined;
+}
+
+function detailed(place: Place, annotation: FactAnnotation | undefined): Decision {
+  const typed = typedValues(annotation);
   const { id, number, text, parts, outcome, outcomeVerbatim, votes, confidence, evidence } = place.decision;
-  const moved = operativeOf(place);
+  const moved = operativeOf(place, markedOperative(annotation));
   const operative = typed.operative?.map((part) => typedOperative(part, moved, place)) ?? moved;
   const read = { operative: moved, amounts: amountsOf(place, operative), dissent: dissentOf(place) };
   const named = electedOf(place, operative);

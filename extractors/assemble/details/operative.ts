@@ -4,11 +4,11 @@
 //   Decision: Approved as recommended.          The motion was carried.
 import type { DecisionPart, Outcome } from '../../../schemas/record.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { hull, sharedLength } from '../../annotations/spans.ts';
+import { byStart, hull, itemSpan, sharedLength } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { cite, isCarried, type Place, sentencesOf, surroundings } from './place.ts';
-import { namedPoints, pointsOf } from './points.ts';
+import { namedPoints, pointsOf, splitIntoPoints } from './points.ts';
 import { type Reference, referenceIn } from './reference.ts';
 import { earlierHandling, listIn, motionBefore, sectionOf } from './referred.ts';
 import { detailWords, hasCue } from './words.ts';
@@ -16,9 +16,22 @@ import { detailWords, hasCue } from './words.ts';
 /** Share of a recommendation's words that a decision repeats if it states the substance itself. */
 const restatedShare = 0.7;
 
-export function operativeOf(place: Place): DecisionPart[] {
+/** `marked` are the spans that the decision's source found. They replace the search, unless all are outside the item. */
+export function operativeOf(place: Place, marked: readonly Span[] | undefined): DecisionPart[] {
+  if (!decides(place.decision.outcome)) return [];
+  // Another item may be closed to the public.
+  const item = itemSpan(place.segment);
+  const own = marked?.filter(({ start, end }) => item.start <= start && start < end && end <= item.end) ?? [];
+  if (own.length === 0 && marked?.length !== 0) return searched(place);
+  return own
+    .filter((span) => sharedLength([span], place.passages) < span.end - span.start)
+    .toSorted(byStart)
+    .flatMap((span) => splitIntoPoints(span, place));
+}
+
+function searched(place: Place): DecisionPart[] {
   const { decision, passages } = place;
-  const reference = decides(decision.outcome) ? referenceIn(passages, place) : null;
+  const reference = referenceIn(passages, place);
   if (reference === null || (reference === 'bare' && decision.outcome === 'rejected' && sectionOf('bare', place)))
     return [];
   const parts = referredTo(reference, place).filter(({ evidence }) => sharedLength(evidence, passages) === 0);

@@ -16,15 +16,17 @@ const rule = 'operative';
 const maxHeadingWords = 5;
 
 export function pointsOf(section: Span, place: Place): DecisionPart[] {
+  const paragraphs = ownParagraphs(section, place);
+  return paragraphs.length === 0 ? [] : splitIntoPoints(hull(paragraphs), place);
+}
+
+export function splitIntoPoints(whole: Span, place: Place): DecisionPart[] {
   const { segmented } = place;
   const { text } = segmented.layout;
-  const paragraphs = ownParagraphs(section, place);
-  if (paragraphs.length === 0) return [];
-  const whole = hull(paragraphs);
   const listed = partsIn(segmented, [whole]);
   if (listed.length > 0)
     return listed.map((part) => ({ ...part, evidence: part.evidence.map((entry) => ({ ...entry, rule })) }));
-  const leads = paragraphs.filter((paragraph) => opensWithThat(paragraph, place));
+  const leads = paragraphsOf(place, whole).filter((paragraph) => opensWithThat(paragraph, place));
   const spans =
     leads.length < 2 ? [whole] : leads.map(({ start }, i) => ({ start, end: leads[i + 1]?.start ?? whole.end }));
   return spans.map((span) => ({ text: sliceOf(text, span), evidence: cite(place, span, rule) }));

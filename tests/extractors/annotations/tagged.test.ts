@@ -4,12 +4,14 @@ import { type Annotation, rejectOthers } from '../../../extractors/annotations/a
 import { assemble } from '../../../extractors/assemble/assemble.ts';
 import { draftRecord } from '../../../extractors/sources/model/acceptance.ts';
 import { annotateFound, annotateInputs } from '../../../extractors/sources/sources.ts';
+import type { Span } from '../../../extractors/text/span.ts';
 import { anchorEdits } from '../../../pipeline/corrections/changes.ts';
 import { goldOf } from '../../../pipeline/corrections/gold.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
 import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import type { Edit } from '../../../schemas/correction.ts';
 import type { Profile } from '../../../schemas/profile.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
 import { documentOf } from '../typeset.ts';
 import { bareAnnotations, rejectAll } from './bare-annotations.ts';
 
@@ -102,6 +104,33 @@ describe('details', () => {
     expect(recordWith([vote]).items[0]?.votes).toMatchObject([
       { result: 'fail', mover: 'Alma Quill', counts: { yes: 3 } },
     ]);
+  });
+});
+
+describe('operative text that a source marks', () => {
+  const decision = { ...at('The hands went up, all of them.'), role: 'decision', outcome: 'adopted' } as const;
+  const roofWith = (operative: Span[]) => recordWith([rejectOthers('decision', 'tagger'), { ...decision, operative }]);
+  const textsOf = ({ items }: MinutesRecord) => items[1]?.decisions[0]?.operative?.map(({ text }) => text);
+
+  it('is cited as printed', () => {
+    expect(textsOf(roofWith([at('plant a hedge')]))).toEqual(['plant a hedge']);
+  });
+
+  it('replaces the search, also if there is none', () => {
+    const carried = { ...at('Motion carried 3-0.'), role: 'decision', outcome: 'adopted' } as const;
+    const operativeOf = (marked: Annotation) =>
+      recordWith([rejectOthers('decision', 'tagger'), marked]).items[0]?.decisions[0]?.operative;
+    expect(operativeOf(carried)).toMatchObject([{ text: 'Bruno Marlow moved to approve the budget.' }]);
+    expect(operativeOf({ ...carried, operative: [] })).toBeUndefined();
+  });
+
+  it.each([
+    ['in', at('the salary be raised')],
+    ['reaching into', { start: at('plant a hedge').start, end: at('the salary be raised').end }],
+  ])('is ignored %s a closed item', (_, span) => {
+    const record = roofWith([span]);
+    expect(JSON.stringify(record.items[1])).not.toContain('salary');
+    expect(JSON.stringify(publicView(record))).not.toContain('salary');
   });
 });
 
