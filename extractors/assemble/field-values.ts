@@ -9,7 +9,7 @@ import { isoDate } from '../text/dates.ts';
 import { findAllDates } from '../text/old-dates.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import { spelledTimes } from '../text/spelled-times.ts';
-import { findTimes } from '../text/times.ts';
+import { findTimes, type PrintedTime } from '../text/times.ts';
 
 /** Characters around a date or time that may be needed to parse it, such as a year in words or "in the evening". */
 const valueContext = { date: 120, time: 30 } as const;
@@ -38,10 +38,16 @@ export function valuesIn({ layout, folded, lexicon }: Segmented, field: MeetingF
   const found =
     field === 'date'
       ? findAllDates(text, lexicon).map((date) => ({ ...date, value: date.ambiguous ? null : date.iso }))
-      : [...findTimes(text), ...spelledTimes(text, lexicon.language.general, lexicon.numbers)];
+      : [...findTimes(text), ...spelledTimes(text, lexicon.language.general, lexicon.numbers), ...bareTime(text)];
   return found.flatMap(({ start, end, value }) =>
     value === null ? [] : [{ start: span.start + start, end: span.start + end, value }],
   );
+}
+
+/** `1900` is a time only where a source points at it. */
+function bareTime(text: string): PrintedTime[] {
+  const [, hour, minute] = /^([01]\d|2[0-3])([0-5]\d)$/u.exec(text) ?? [];
+  return hour ? [{ start: 0, end: text.length, value: `${hour}:${minute}` }] : [];
 }
 
 /** The value that a span points at, read with the words around it. A date without a year takes that of `knownDate`. */

@@ -3,6 +3,7 @@
 import { lexicons } from '../../extractors/languages/languages.ts';
 import { calendarOf, findDates } from '../../extractors/text/dates.ts';
 import { fold } from '../../extractors/text/folding.ts';
+import { inDayPart } from '../../extractors/text/old-times.ts';
 import { findTimes, parseTime } from '../../extractors/text/times.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -107,10 +108,10 @@ function meetingMisreadings(record: MinutesRecord, text: string): Misreading[] {
     const fact = meeting[field];
     return fact === null
       ? []
-      : misread(
-          field,
-          fact,
-          (read) => parseTime(fold(read)) === fact || findTimes(fold(read)).some(({ value }) => value === fact),
+      : misread(field, fact, (read) =>
+          [parseTime(fold(read)), ...findTimes(fold(read)).map(({ value }) => value)].some(
+            (value) => value === fact || (value && inDayPart(value, 'afternoon') === fact),
+          ),
         );
   });
   return [...printed, ...dates, ...times];

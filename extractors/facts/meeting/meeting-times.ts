@@ -70,9 +70,16 @@ function sameHalf(segmented: Segmented, start: Verdict<string>, end: Verdict<str
   const later = `${String(Number(hour) + 12)}:${minute}`;
   const [first] = end.claims;
   const half = halfOfDay(segmented, start);
-  if (!first || !half || halfOfDay(segmented, end) || end.value >= start.value || Number(hour) >= 12) return end;
-  if (later <= start.value) return end;
-  return { ...end, value: later, claims: [{ ...first, value: later, spans: [...first.spans, half] }] };
+  if (!first || halfOfDay(segmented, end) || end.value >= start.value || Number(hour) >= 12) return end;
+  if (later <= start.value || !(half || isOnTwelveHourClock(segmented, start))) return end;
+  const spans = half ? [...first.spans, half] : first.spans;
+  return { ...end, value: later, claims: [{ ...first, value: later, spans }] };
+}
+
+/** `4:30` for 16:30. */
+function isOnTwelveHourClock({ folded }: Segmented, { value, claims }: Verdict<string>): boolean {
+  const { start = 0, end = 0 } = claims[0]?.spans[0] ?? {};
+  return Number.parseInt(folded.slice(start, end), 10) + 12 === Number(value.slice(0, 2));
 }
 
 /** Where the half of the day of a time is printed. */
@@ -132,11 +139,12 @@ export function clockTimesIn(segmented: Segmented, span: Span): ClockTime[] {
   return apart.filter((time) => !isDay(time, apart)).map((time) => withDayPart(segmented, time));
 }
 
+/** Applies "in the evening" and the like. Without such words, an hour at which no meeting is held is in the afternoon. */
 function withDayPart(segmented: Segmented, time: ClockTime): ClockTime {
   const { folded, lexicon } = segmented;
-  const part =
-    amOrPm(segmented, time.span) || folded[time.span.start] === '0' ? null : dayPartOf(folded, time.span, lexicon);
-  if (!part) return time;
+  if (amOrPm(segmented, time.span) || folded[time.span.start] === '0') return time;
+  const part = dayPartOf(folded, time.span, lexicon);
+  if (!part) return time.value < t.earliestTime ? { ...time, value: inDayPart(time.value, 'afternoon') } : time;
   return { span: { ...time.span, end: Math.max(time.span.end, part.end) }, value: inDayPart(time.value, part.part) };
 }
 

@@ -22,6 +22,8 @@ export const meetingThresholds = {
   signatureChars: 400,
   /** Minutes that a meeting may be called to order after the time for which it was announced. */
   lateMinutes: 30,
+  /** An earlier time without a leading zero is on a twelve-hour clock. */
+  earliestTime: '06:00',
   /** Hours that a meeting may last. */
   longestHours: 10,
   /** Characters before a name in which the words for minutes or meeting introduce it. */

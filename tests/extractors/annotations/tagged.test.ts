@@ -88,6 +88,11 @@ describe('details', () => {
     expect(meeting.endTime).toBe('21:15');
   });
 
+  it('include a time without a separator', async () => {
+    const club = await meetingOf(['!Minutes of the Radio Club', 'We sat down at 1905 and went through the logs.']);
+    expect(club.recordWith([{ ...club.at('1905'), role: 'startTime' }]).meeting.startTime).toBe('19:05');
+  });
+
   it('belong to one person, whichever mention is annotated', () => {
     const mentions = [at('Bruno Marlow', at('1. Budget').start), at('Bruno Marlow', garden.start)];
     const tagged = [rejectOthers('attendee', 'tagger'), ...mentions.map((span) => ({ ...span, ...present }))];

@@ -130,12 +130,16 @@ describe('the start time', () => {
     ['da', 'Kl 930', '09:30'],
     ['da', 'Kl. 19 30', '19:30'],
     ['da', 'Kl. 7½', '07:30'],
+    ['da', 'Kl. 2¼', '14:15'],
+    ['da', 'Kl. 2 om Natten', '02:00'],
+    ['da', 'kl. 02.15', '02:15'],
     ['da', 'Kl. 13 1/2', '13:30'],
     ['da', 'Kl. 7¼ Aften', '19:15'],
     ['da', 'Kl. 11 Fm.', '11:00'],
     ['da', 'Eftermiddag Kl. 3', '15:00'],
     ['da', 'Klokken halv otte om Aftenen', '19:30'],
     ['no', 'kl. 5 eftm.', '17:00'],
+    ['sv', 'Storgatan 18, 19.00', '19:00'],
     ['sv', 'kl. 1/2 8 e.m.', '19:30'],
     ['de', 'abends 7 3/4 Uhr', '19:45'],
     ['de', 'um halb ein Uhr nachmittags', '12:30'],
@@ -154,9 +158,9 @@ describe('the start time', () => {
     expect((await recordOf(code, `23.3.1893 ${printed}`)).meeting.startTime).toBe(time);
   });
 
-  it('gives its part of the day to the end time', async () => {
-    const { meeting } = await recordOf('da', '2.3.1893 Kl. 7 Aften', 'Mødet hævet Kl. 9½.');
-    expect(meeting).toMatchObject({ startTime: '19:00', endTime: '21:30' });
+  it.each(['Kl. 5 Aften', 'Kl. 5'])('"%s" gives its part of the day to the end time', async (start) => {
+    const { meeting } = await recordOf('da', `2.3.1893 ${start}`, 'Mødet hævet Kl. 9½.');
+    expect(meeting).toMatchObject({ startTime: '17:00', endTime: '21:30' });
   });
 });
 
