@@ -4,10 +4,11 @@
 //   … text …
 //             2                   ← counts with the pages
 import type { FurnitureKind, Line } from './model.ts';
-import { type PageRows, unrepeatedFurniture } from './page-labels.ts';
+import { type PageRows, pageWords, unrepeatedFurniture } from './page-labels.ts';
 import type { Row } from './rows.ts';
 import { isMisread, runningKey } from './running-keys.ts';
-import { layoutThresholds as t } from './thresholds.ts';
+import { layoutThresholds as t, transcriptionThresholds } from './thresholds.ts';
+import { endsSentence, isWrap } from './transcriptions.ts';
 
 /** Given the rows of each page, returns the furniture lines with their kind. */
 export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKind> {
@@ -25,6 +26,44 @@ export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKi
   }
   for (const [line, kind] of pages.flatMap((page) => unrepeatedFurniture(page, found))) found.set(line, kind);
   return found;
+}
+
+/**
+ * Removes from the furniture of a transcription what its writer repeats: meetings open and close with the same
+ * sentences and signatures, often at the edge of a page. A running line there names the page, is smaller than the
+ * text, or is the same on nearly all pages and stands apart.
+ */
+export function withoutFormulas(
+  pages: readonly PageRows[],
+  found: ReadonlyMap<Line, FurnitureKind>,
+): Map<Line, FurnitureKind> {
+  const { runningShare, pitchEm } = transcriptionThresholds;
+  const kept = new Map(found);
+  const counts = Map.groupBy(found.keys(), ({ text }) => text);
+  for (const { rows, height } of pages) {
+    const first = rows.flatMap(({ lines }) => lines).find((line) => !found.has(line));
+    rows.forEach(({ lines, baseline }, i) => {
+      const isTop = baseline < height / 2;
+      const below = rows[i + 1]?.lines[0];
+      const gap = isTop ? (first?.baseline ?? height) - baseline : baseline - (rows[i - 1]?.baseline ?? 0);
+      for (const line of lines) {
+        if (found.get(line) !== 'running-line' || namesPage(line.text)) continue;
+        if (first && line.size < first.size * t.superscriptSize) continue;
+        const isEverywhere = (counts.get(line.text)?.length ?? 0) >= runningShare * pages.length;
+        const above = rows[i - 1]?.lines[0];
+        const isProse = endsSentence(line.text) || (below && isWrap(line, below)) || (above && isWrap(above, line));
+        const followsText = isTop && above !== undefined && !kept.has(above);
+        const isApart = gap > (isTop ? pitchEm : t.footerGapEm) * line.size && !followsText;
+        if (!isEverywhere || !isApart || isProse) kept.delete(line);
+      }
+    });
+  }
+  return kept;
+}
+
+function namesPage(text: string): boolean {
+  const word = /(?:^| )([\p{L}.]{1,10}) ?\d{1,4}$/u.exec(text.toLowerCase().slice(-16))?.[1];
+  return pageWords.has(word ?? '');
 }
 
 /** How often each text stands between the margin zones of a page. */
@@ -92,6 +131,7 @@ function isNumberOfHeading({ lines: [line, more], baseline }: Row, below: Row | 
   return (below?.baseline ?? 0) - baseline < t.headingPitchEm * line.size;
 }
 
+const dittoAlone = /^(?:[-– ]{0,2}["„“”″〃]{1,4}[-– ]{0,2}|[Dd]o\.)$/u;
 const wordAndNumber = /^(?:\p{L}{3,14}\.?|\p{L}{0,6}\s?§)\s\d{1,4}[.:]?$/u;
 
 /** `**Ks § 43**   **The harbour**`: beside the number stands a title in the same type, another one on each page. */
@@ -112,7 +152,7 @@ function markRepeated(
   const byKey = Map.groupBy(lines, ({ key }) => key);
   let marked = false;
   for (const line of lines) {
-    if (isPageOfPages(line.line.text)) {
+    if (isPageOfPages(line.line.text) && !isYearsOrDate(line, pageCount)) {
       found.set(line.line, 'page-number');
       marked = true;
       continue;
@@ -121,7 +161,7 @@ function markRepeated(
       (other) => Math.abs(other.at - line.at) < t.furnitureDrift || Math.abs(other.margin - line.margin) < t.indentPt,
     );
     const pagesOfKin = new Set(kin.map((other) => other.page));
-    if (isBesideTitle(line, kin)) continue;
+    if (isBesideTitle(line, kin) || dittoAlone.test(line.line.text)) continue;
     const sequence = pageNumber(line.line.text) !== null;
     if (pagesOfKin.size < (sequence ? 2 : needed) && !(pagesOfKin.size >= 3 && !sequence)) continue;
     // A label such as "Decision" happens to be the first line of some pages; it stands as often in the midst of others.
@@ -171,6 +211,12 @@ function isPageOfPages(text: string): boolean {
     text.trim(),
   );
   return found !== null && Number(found[1]) <= Number(found[2]);
+}
+
+/** `42/43`, `3/9`: two bare numbers, of which neither is this page or the number of pages. */
+function isYearsOrDate({ line, page }: EdgeLine, pageCount: number): boolean {
+  const found = /^(\d{1,2})\/(\d{1,2})\.?$/u.exec(line.text);
+  return found !== null && Number(found[1]) !== page && Number(found[2]) !== pageCount;
 }
 
 /** `3`, `- 3 -`, `xii`: nothing but one number. */

@@ -1,10 +1,11 @@
 // Pages of words → the laid-out document: furniture apart, blocks in reading order, one canonical text.
 import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
 import { readWords } from '../judgement/scan-layer.ts';
+import { type BodyPart, blocksOf, isTranscription } from './blocks.ts';
 import { writeCanonical } from './canonical.ts';
 import { markContents } from './contents.ts';
 import { type RowPart, withContinuedTables } from './continued-tables.ts';
-import { findFurniture } from './furniture.ts';
+import { findFurniture, withoutFormulas } from './furniture.ts';
 import { logicalPages } from './geometry/logical-pages.ts';
 import { overlaysOf, withoutStruck, wordsIn } from './geometry/overlays.ts';
 import { withScannedStyles } from './geometry/scanned-styles.ts';
@@ -14,24 +15,16 @@ import { withoutFillers } from './line-fillers.ts';
 import { lineNumbers } from './line-numbers.ts';
 import { lineOf } from './lines.ts';
 import { captionParts } from './margin-captions.ts';
-import { numbersItems, withMarginNotes } from './margin-notes.ts';
-import type { Block, CellPlace, Furniture, FurnitureKind, Layout, Line, PageStamp, PrintColumn } from './model.ts';
+import { numbersItems } from './margin-notes.ts';
+import { hasMatterColumns } from './matter-columns.ts';
+import type { Furniture, FurnitureKind, Layout, Line, PageStamp } from './model.ts';
 import type { PageRows } from './page-labels.ts';
-import {
-  goesOnOverBreak,
-  goesOnTranscribed,
-  paragraphsOf,
-  rightEdgeOf,
-  transcribedParagraphsOf,
-} from './paragraphs.ts';
 import { parallelText } from './parallel-text.ts';
 import { type PrintPart, printColumns } from './print-columns.ts';
 import { withRecurringHeadings } from './recurring-headings.ts';
-import { type Region, regionsOf } from './regions.ts';
-import { type Row, rowsOf } from './rows.ts';
+import { rowsOf } from './rows.ts';
 import { type SideColumn, sideColumns } from './side-columns.ts';
 import { withSuperscripts } from './superscripts.ts';
-import { isTranscribed, type TextColumn } from './transcriptions.ts';
 
 /** Lays out a read document. Pure: the same pages give the same layout. */
 export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'info'>): Layout {
@@ -83,20 +76,26 @@ function findBlocks(
   const uprightWords = perPage((page) => textWords(page).filter((word) => !word.turned));
   const parallel = parallelText(pages, uprightWords);
   const columns = parallel?.parts ?? printColumns(pages, uprightWords);
-  const printed = columns.size > 0 ? columns : captionParts(pages, uprightWords);
+  const printed = new Map(columns.size > 0 ? columns : captionParts(pages, uprightWords));
+  const wholeRows = pages.map((page) => rowsOf(page, uprightWords(page)));
+  const transcribed = !parallel && isTranscription(pages, wholeRows);
+  const twoColumns = new Set(transcribed ? pages.filter((_, i) => hasMatterColumns(wholeRows[i] ?? [])) : []);
+  for (const { number } of twoColumns) printed.delete(number);
   const sides = sideColumns(
-    pages.filter((page) => !printed.has(page.number)),
+    pages.filter((page) => !printed.has(page.number) && !twoColumns.has(page)),
     textWords,
   );
-  const pageParts = pages.map((page) =>
-    rowParts(page, printed.get(page.number) ?? [besideOf(uprightWords(page), sides.get(page.number))]),
+  const pageParts = pages.map((page, i): RowPart[] =>
+    printed.has(page.number) || sides.has(page.number)
+      ? rowParts(page, printed.get(page.number) ?? [besideOf(uprightWords(page), sides.get(page.number))])
+      : [{ column: null, rows: wholeRows[i] ?? [] }],
   );
   const pageRows = pages.map((page, i) => allRows(page, pageParts[i] ?? []));
-  const kinds = new Map([...volumeFurniture(pageRows, stamps), ...findFurniture(pageRows)]);
-  const continued = withContinuedTables(pages, pageParts, kinds);
+  const running = transcribed ? withoutFormulas(pageRows, findFurniture(pageRows)) : findFurniture(pageRows);
+  const kinds = new Map([...volumeFurniture(pageRows, stamps), ...running]);
+  const continued = twoColumns.size > 0 ? pageParts : withContinuedTables(pages, pageParts, kinds);
   const furniture: Furniture[] = [];
   const parts: BodyPart[] = [];
-  let tables = 0;
   pages.forEach((page, i) => {
     const rows = pageRows[i]?.rows ?? [];
     furniture.push(
@@ -115,48 +114,18 @@ function findBlocks(
         .filter((row) => row.lines.length > 0);
       const side = k === 0 ? sides.get(page.number) : undefined;
       const notes = side && !side.running && numbersItems(side.lines) ? side.lines : null;
-      const regions = [...(notes ? [] : sideRegion(side)), ...regionsOf(part.page ?? page, body)];
-      const edge = rightEdgeOf(body.flatMap((row) => row.lines));
-      const columns = part.heading ? [] : regions.flatMap((region) => columnsOf(region, edge, () => tables++));
-      const caption = part.heading ? oneBlock(body) : [];
-      parts.push({ columns, caption, edge, notes, print: part.column, followsBreak: k === 0 || part.column !== null });
+      parts.push({
+        page: part.page ?? page,
+        rows: body,
+        side: notes ? [] : sideLines(side),
+        notes,
+        isCaption: part.heading === true,
+        print: part.column,
+        followsBreak: k === 0 || part.column !== null,
+      });
     }
   });
-  return { blocks: blocksOf(parts, pages[0]?.width ?? 0), furniture: [...furniture, ...(parallel?.translation ?? [])] };
-}
-
-/** The text of a page or of a column of print, before it is divided into paragraphs. */
-interface BodyPart {
-  readonly columns: readonly BodyColumn[];
-  /** Set instead of `columns` for a heading in the margin. */
-  readonly caption: Block[];
-  readonly edge: number;
-  readonly notes: SideColumn['lines'] | null;
-  readonly print: PrintColumn | null;
-  readonly followsBreak: boolean;
-}
-
-interface BodyColumn extends TextColumn {
-  readonly cell: CellPlace | null;
-}
-
-function blocksOf(parts: readonly BodyPart[], pageWidth: number): Block[] {
-  const transcribed = isTranscribed(
-    parts.flatMap(({ columns }) => columns),
-    pageWidth,
-  );
-  const blocks: Block[] = [];
-  for (const { columns, caption, edge, notes, print, followsBreak } of parts) {
-    const paragraphs = columns.flatMap(({ lines, edge, cell }) =>
-      (transcribed ? transcribedParagraphsOf(lines) : paragraphsOf(lines, edge)).map(
-        (own): Block => ({ lines: own, cell, print, contents: false, start: 0, end: 0 }),
-      ),
-    );
-    const own = [...caption, ...paragraphs];
-    if (followsBreak) joinOverBreak(blocks, own, edge, transcribed);
-    blocks.push(...(notes ? withMarginNotes(own, notes) : own));
-  }
-  return blocks;
+  return { blocks: blocksOf(parts, transcribed), furniture: [...furniture, ...(parallel?.translation ?? [])] };
 }
 
 /**
@@ -239,44 +208,7 @@ function furnitureOf(
   return [...running, ...margins.map((line): Furniture => ({ kind: 'margin', line }))];
 }
 
-/** All lines of some rows as one block. */
-function oneBlock(rows: readonly Row[]): Block[] {
-  const lines = rows.flatMap((row) => row.lines);
-  return lines.length > 0 ? [{ lines, cell: null, print: null, caption: true, contents: false, start: 0, end: 0 }] : [];
-}
-
-function columnsOf(region: Region, edge: number, nextTable: () => number): BodyColumn[] {
-  if (region.kind === 'flow') {
-    const own = rightEdgeOf(region.lines);
-    return [{ lines: region.lines, edge: region.column ? own : Math.max(edge, own), cell: null }];
-  }
-  const table = nextTable();
-  const edges = Array.from({ length: region.columns }, (_, c) =>
-    rightEdgeOf(region.rows.flatMap((row) => row[c] ?? [])),
-  );
-  return region.rows.flatMap((cells, row) =>
-    cells.map((lines, column) => ({
-      lines,
-      edge: edges[column] ?? edge,
-      cell: { table, row, column, columns: region.columns },
-    })),
-  );
-}
-
 /** A column at the side is read before the text beside it, where it stands for the first time. */
-function sideRegion(side: SideColumn | undefined): Region[] {
-  return side && !side.running ? [{ kind: 'flow', lines: [...side.lines], column: true }] : [];
-}
-
-/** Moves the head of a page's or column's first block into the last block of the one before, where a sentence runs on. */
-function joinOverBreak(before: readonly Block[], page: Block[], edge: number, transcribed: boolean): void {
-  const last = before.at(-1);
-  const first = page[0];
-  if (!last || !first || first.cell || last.cell) return;
-  const goesOn = transcribed
-    ? goesOnTranscribed(last.lines, first.lines, page[1]?.lines[0])
-    : goesOnOverBreak(last.lines, first.lines, edge);
-  if (!goesOn) return;
-  last.lines.push(...first.lines);
-  page.shift();
+function sideLines(side: SideColumn | undefined): readonly Line[] {
+  return side && !side.running ? side.lines : [];
 }

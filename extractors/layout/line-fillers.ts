@@ -6,10 +6,10 @@ import type { PageModel, Word } from '../../schemas/pages.ts';
 import { lineOf } from './lines.ts';
 import type { Block, Line } from './model.ts';
 
-/** Strokes at an end of a line: so many that no dash or rule of a sentence is meant. */
-const fillAtEnd = /(?:[-–—=_~]\s?){4,300}$/u;
+/** Strokes at an end of a line: so many that no dash or rule of a sentence is meant. Those around a ditto mark belong to it. */
+const fillAtEnd = /(?<![-–—]\s?["„“”″〃]\s?[-–—\s]{0,300})(?:[-–—=_~]\s?){4,300}$/u;
 const strokes = '-–—=_~';
-const fillAtStart = /^(?:[-–—=~]\s?){3,300}/u;
+const fillAtStart = /^(?![-–—\s]{1,300}["„“”″〃]\s?[-–—])(?:[-–—=~]\s?){3,300}/u;
 
 /** True where a line is filled up behind its text: a paragraph ends there. */
 export function isFilledUp(text: string): boolean {

@@ -309,4 +309,10 @@ export const transcriptionThresholds = {
   slackShare: 0.15,
   /** A line of less than this share of the local width is not full, even at the right edge, where dates and names stand. */
   leastWidthShare: 0.45,
+  /** Two columns hold matters and decisions if this share of the rows with both has words on the right, not sums. */
+  decidedShare: 0.5,
+  /** A decision begins level with its matter, give or take this much (em): handwriting keeps no common baseline. */
+  levelEm: 0.8,
+  /** A running line of a transcription is on this share of the pages: its formulas recur at the edges of fewer. */
+  runningShare: 0.8,
 } as const;

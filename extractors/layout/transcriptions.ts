@@ -35,9 +35,9 @@ export function isTranscribed(columns: readonly TextColumn[], pageWidth: number)
   return isRagged || (isNarrow && early.length > 0 && wraps.length >= t.narrowWraps);
 }
 
-/** A sentence plainly goes on from one line to the next. */
-export function isWrap(above: Line, line: Line): boolean {
-  if (line.baseline - above.baseline > t.pitchEm * line.size || above.words.length < t.wrapWords) return false;
+/** A sentence plainly goes on from a line of at least this many words to the next. */
+export function isWrap(above: Line, line: Line, words: number = t.wrapWords): boolean {
+  if (line.baseline - above.baseline > t.pitchEm * line.size || above.words.length < words) return false;
   if (opensMatter(line.text) || !(/\p{L}$/u.test(above.text) || endsBroken(above.text))) return false;
   return /^[=¬]?\p{Ll}{1,40}(?:[ ,]|\.?$)/u.test(line.text) || endsOpen(above.text);
 }
@@ -86,17 +86,22 @@ function opensMatter(text: string): boolean {
   );
 }
 
+/** The line begins with the number of a matter, or holds nothing else. */
+export function opensNumbered(text: string): boolean {
+  return isBareNumber(text) || /^(?:\d{1,3}[.)]{1,2} |(?:§|N[or]\.?) ?\d{1,3}\.? \p{Lu})/u.test(text);
+}
+
 function isBareNumber(text: string): boolean {
   return /^(?:(?:§|N[or]\.?|[Aa]d\.?) ?)?\d{1,3} ?[a-z]?[.)]{0,2}$/u.test(text);
 }
 
 /** A ditto mark stands alone between blanks; `do.` counts at the start of a line. */
-function hasDitto(text: string): boolean {
-  return /^(?:[Dd]o|[Dd]itto)\b|(?:^| )(?:[-–] ?)?["„“”″〃]{1,4}(?: ?[-–])?(?: |$)/u.test(text);
+export function hasDitto(text: string): boolean {
+  return /^(?:[Dd]o|[Dd]itto)\b|(?:^| )[-–—]{0,20}["„“”″〃]{1,4}[-–—]{0,20}(?: |$)/u.test(text);
 }
 
 /** Two to twelve capitalised words or initials and nothing else, as in a row of signatures. */
-function isName(text: string): boolean {
+export function isName(text: string): boolean {
   return /^\p{Lu}[\p{L}.-]{0,24}(?: \p{Lu}[\p{L}.-]{0,24}){1,11}$/u.test(text);
 }
 
@@ -126,7 +131,7 @@ function opensSentence(text: string): boolean {
 }
 
 /** A full stop after an initial or an abbreviation ends nothing, except after a sum: `20 Kr.` Writers also end with a dash. */
-function endsSentence(text: string): boolean {
+export function endsSentence(text: string): boolean {
   if (/(?: [-–]|\d \p{L}{2,4}\.)$/u.test(text.slice(-8))) return true;
   const last = lastWord(text);
   if (/^(?:\p{L}|\d{1,2})\.$/u.test(last) || abbreviations.has(last.toLowerCase().slice(0, -1))) return false;
