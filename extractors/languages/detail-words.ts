@@ -39,6 +39,10 @@ export const detailWords = z.strictObject({
   requests: phrases,
   /** Plain words for the hundredth of a currency. */
   cents: phrases,
+  /** Plain words between a magnitude and its currency: "2 millions d'euros". */
+  magnitudeLinks: phrases,
+  /** Plain words after a count, where a space rarely separates thousands: "£40 100 times". */
+  repetitions: phrases,
   /** Signs and words of several currencies, such as "$". */
   sharedSigns: phrases,
   /** Places and institutions that show which currency a shared sign means, by ISO 4217 code. */

@@ -28,6 +28,8 @@ superiors: [byrådet, kommunalbestyrelsen, borgerrepræsentationen, regionsråde
 requests: [(fremlægges|fremlægge) for, forelægges, forelægge, søge, søger, søges, ansøge, ansøger, ansøges, anmode*,
   (indstille*|anbefale*) (til|over for|overfor), anbefaler, anbefales, oversende*, videresende*, sendes til]
 cents: [øre]
+magnitudeLinks: []
+repetitions: []
 sharedSigns: ['$', dollar, dollars]
 regions: {}
 opposing: [(ønskede|ønsker) … (tilført|ført til) (beslutningsprotokollen|protokol*|referat*),

@@ -27,6 +27,8 @@ committees: ['*ausschuss*', '*kommission', '*beirat', ortschaftsrat*]
 superiors: [gemeinderat, stadtrat, kreistag, gemeindevertretung, stadtverordnetenversammlung, mitgliederversammlung]
 requests: [empfiehlt, empfehlen, bittet, bitten, ersucht, beantrag* (beim|bei der), vorlage an]
 cents: [cent, ct, pfennig, pf, pfg, rappen, rp]
+magnitudeLinks: []
+repetitions: []
 sharedSigns: ['$', dollar]
 regions: {}
 opposing: [(gibt|gab|geben|gaben) … (ablehnung|widerspruch|bedenken) zu protokoll,

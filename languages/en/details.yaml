@@ -39,6 +39,8 @@ superiors: [council, cabinet, board, general meeting]
 requests: [ask, asks, asked, request, requests, requested, recommend, recommends, recommended, recommendation to,
   (apply|submitted|forwarded|referred|put) to]
 cents: [cents, cent, pence]
+magnitudeLinks: []
+repetitions: [times, x]
 sharedSigns: ['$', dollars]
 regions:
   USD: [united states, u.s.a, pledge of allegiance, flag salute, brown act, irs, '501\(c\)*',

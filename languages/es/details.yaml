@@ -24,6 +24,8 @@ committees: [comisión, comité, junta de gobierno]
 superiors: [pleno, asamblea]
 requests: [(solicitar|solicita|proponer|propone|elevar|eleva|pedir|pide) (al|a la)]
 cents: [céntimos, centavos]
+magnitudeLinks: [de]
+repetitions: []
 sharedSigns: ['$', pesos]
 regions:
   MXN: [méxico, mexican*, jalisco, aguascalientes, puebla, nuevo león, oaxaca, veracruz]

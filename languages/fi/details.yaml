@@ -23,6 +23,8 @@ superiors: ['*valtuustolle', '*valtuustolta', kunnanhallitukselle, kaupunginhall
   kaupunginhallitukselta]
 requests: [esittää, esitetään, ehdottaa, anoo, anoa, hakee, hakea, pyytää]
 cents: [senttiä, snt, penniä]
+magnitudeLinks: []
+repetitions: []
 sharedSigns: ['$', dollaria]
 regions: {}
 opposing: [(jätti|jättivät|ilmoitti|ilmoittivat|esitti|esittivät) … eriävän, (äänesti|äänestivät) vastaan, vastusti,

@@ -26,6 +26,8 @@ committees: [commission, comité]
 superiors: [conseil, assemblée générale]
 requests: [(demande|demander|propose|proposer|recommande|recommander|soumet|soumettre|soumis|soumise) (au|à)]
 cents: [centimes, cts]
+magnitudeLinks: [de, "d'"]
+repetitions: []
 sharedSigns: ['$', dollars, francs]
 regions:
   CAD: [québec, québécois*, canada, montréal, ontario, nouveau-brunswick, tps, tvq, cégep, mrc]

@@ -26,6 +26,8 @@ committees: ['*commissie']
 superiors: [raad, gemeenteraad, ledenvergadering]
 requests: [vraagt, vragen, verzoekt, verzoeken, adviseert, adviseren, (voorgelegd|voorleggen|voor te leggen) aan, stelt]
 cents: [cent]
+magnitudeLinks: []
+repetitions: []
 sharedSigns: ['$', dollar]
 regions: {}
 opposing: [(stemt|stemmen|stemde|stemden) tegen, (heeft|hebben) (tegengestemd|tegen gestemd),

@@ -27,6 +27,8 @@ superiors: [kommunestyret, bystyret, fylkestinget, heradsstyret, formannskapet, 
 requests: [(legges|leggjast) (fram|frem) for, forelegges, søke, søker, søkes, ber, be, anmode*, innstille* (til|overfor),
   anbefale*, tilrår, rår, oversende*, sendes til]
 cents: [øre]
+magnitudeLinks: []
+repetitions: []
 sharedSigns: ['$', dollar]
 regions: {}
 opposing: [(ba om|ønsket) … (protokolltilførsel|protokollført|protokollert),

@@ -23,6 +23,8 @@ committees: [comissão, comité, comitê, câmara municipal, junta de freguesia]
 superiors: [assembleia, plenário]
 requests: [(solicitar|solicita|propor|propõe|submeter|submete|pedir|pede) (à|ao)]
 cents: [cêntimos, centavos]
+magnitudeLinks: [de]
+repetitions: []
 sharedSigns: ['$', dólares]
 regions: {}
 opposing: [(vota|votam|votou|votaram|votando) contra, (opôs-se|opuseram-se|se opôs), (votou|votaram) vencid*,

@@ -25,6 +25,8 @@ committees: ['*nämnd', '*nämnden', '*utskott', '*utskottet', '*beredning*', ko
 superiors: ['*fullmäktige', kommunstyrelsen, regionstyrelsen, årsmötet, föreningsstämman]
 requests: [föreslå, föreslår, hemställ*, begär, begära, äska, äskar, ansök(a|er) hos, överlämna* till, förslag till]
 cents: [öre]
+magnitudeLinks: []
+repetitions: []
 sharedSigns: ['$', dollar]
 regions: {}
 opposing: [(reserverar|reserverade) sig,

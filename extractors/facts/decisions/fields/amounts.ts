@@ -70,7 +70,7 @@ function withSignBefore(printed: PrintedNumber, source: Source): Signed | null {
 
 /** "£40 100 times": in English, the digits after a space may be a number of their own. */
 function withoutCount(number: PrintedNumber, { folded, words }: Source): PrintedNumber {
-  const isCount = words.decimal === '.' && /^ (?:times|x) ?(?!\p{L})/u.test(folded.slice(number.end, number.end + 7));
+  const isCount = words.repetition.test(folded.slice(number.end, number.end + reach));
   return isCount && / \d{3}$/u.test(number.digits)
     ? { ...number, digits: number.digits.slice(0, -4), end: number.end - 4 }
     : number;

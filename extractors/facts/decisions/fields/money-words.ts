@@ -19,9 +19,13 @@ export const moneyWords = perLexicon(({ language: { decisions, details } }: Lexi
     signBefore: new RegExp(String.raw`(?<![\p{L}\p{N}])${sign}${gap}(?:-|− ?)?$`, 'u'),
     /** What follows the number of a sign before it. */
     ending: new RegExp(String.raw`^${noCents}(?:(?: {1,2}|-)?${factor}(?![\p{L}\p{N}]))?`, 'u'),
-    signAfter: new RegExp(String.raw`^${noCents}(?: {0,2}${factor}(?: de| d')?)?${gap}${sign}(?!\p{L})`, 'u'),
+    signAfter: new RegExp(
+      String.raw`^${noCents}(?: {0,2}${factor}(?: (?:${alternatives(details.magnitudeLinks)}))?)?${gap}${sign}(?!\p{L})`,
+      'u',
+    ),
     /** "850€40", "12 kr. 50 øre" */
     cents: new RegExp(String.raw`^(?:(\d\d)(?![.,]?\d)| (\d\d?) ?(?:${alternatives(details.cents)})(?!\p{L}))`, 'u'),
+    repetition: new RegExp(String.raw`^ (?:${alternatives(details.repetitions)})(?!\p{L})`, 'u'),
     /** "$2-3 million": the magnitude may belong to both numbers. */
     range: new RegExp(String.raw`^(?: ?- ?| \p{L}{1,3} )\d{1,3}(?:[.,]\d{1,3})? ?${factor}(?!\p{L})`, 'u'),
     /** "2 millions 500 000 euros": the number is only the rest of a sum. */
@@ -31,9 +35,11 @@ export const moneyWords = perLexicon(({ language: { decisions, details } }: Lexi
 
 export type MoneyWords = ReturnType<typeof moneyWords>;
 
+/** Matches nothing if there are no words. */
 function alternatives(words: Iterable<string>): string {
-  return [...words]
+  const pattern = [...words]
     .toSorted((a, b) => b.length - a.length)
     .map((word) => word.replaceAll(/[.*+?^$()|[\]\\{}]/gu, String.raw`\$&`))
     .join('|');
+  return pattern || '(?!)';
 }
