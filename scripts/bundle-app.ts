@@ -4,7 +4,7 @@ import { build } from 'vite';
 import { packageRoot, reviewAppFolder } from '../pipeline/config/installation.ts';
 import { compiledModule, inlinedSource } from './inline-languages.ts';
 
-export async function bundleApp(): Promise<void> {
+export async function bundleApp(outDir: string = reviewAppFolder): Promise<void> {
   await build({
     root: path.join(packageRoot, 'apps', 'review'),
     configFile: false,
@@ -15,7 +15,7 @@ export async function bundleApp(): Promise<void> {
     oxc: { jsx: { development: false } },
     plugins: [{ name: 'languages', load: { filter: { id: compiledModule }, handler: inlinedSource } }],
     build: {
-      outDir: reviewAppFolder,
+      outDir,
       emptyOutDir: true,
       license: { fileName: 'THIRD-PARTY-LICENSES.md' },
       // The content security policy forbids inline assets.

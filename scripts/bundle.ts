@@ -1,12 +1,12 @@
 // Compiles the package's JavaScript into dist/.
+
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
 import packageFile from '../package.json' with { type: 'json' };
 import { packageRoot, programs, siteAssetsFolder } from '../pipeline/config/installation.ts';
+import { sources, stampName } from './build-stamp.ts';
 import { compiledModule, inlinedSource } from './inline-languages.ts';
-
-const dist = path.join(packageRoot, 'dist');
 
 /**
  * Dependencies that are compiled in. Every run loads their many small modules at start-up, and zod's Fastify adapter must
@@ -27,7 +27,6 @@ const packageFolder = /^.{0,500}node_modules\/(?:@[^/]{1,100}\/)?[^/]{1,100}/;
 
 const shared: BuildOptions = {
   absWorkingDir: packageRoot,
-  outdir: dist,
   bundle: true,
   format: 'esm',
   platform: 'node',
@@ -45,21 +44,34 @@ const shared: BuildOptions = {
   ],
 };
 
-export async function bundle(): Promise<void> {
+export async function bundle(dist: string = path.join(packageRoot, 'dist')): Promise<void> {
+  rmSync(path.join(dist, stampName), { force: true });
   rmSync(path.join(dist, 'chunks'), { recursive: true, force: true });
   // These two run in the user's own Node.js.
-  await build({ ...shared, target: 'node20', entryPoints: { index: 'index.ts', launch: 'apps/cli/launch.ts' } });
+  await build({
+    ...shared,
+    outdir: dist,
+    target: 'node20',
+    entryPoints: { index: 'index.ts', launch: 'apps/cli/launch.ts' },
+  });
   // Chunks shared with every command are many and small, and loading them would delay each worker.
   const { worker, 'pdf-reader': reader, ...others } = programs;
-  const inputs = await Promise.all([{ worker }, { 'pdf-reader': reader }, others].map(bundlePrograms));
+  const inputs = await Promise.all(
+    [{ worker }, { 'pdf-reader': reader }, others].map((entries) => bundlePrograms(entries, dist)),
+  );
+  const unlisted = inputs
+    .flat()
+    .find((input) => !packageFolder.test(input) && !sources.includes(input.split('/')[0] ?? ''));
+  if (unlisted !== undefined)
+    throw new Error(`${unlisted} is compiled in, so add its folder to scripts/build-stamp.ts.`);
   cpSync(siteAssetsFolder, path.join(dist, 'site'), { recursive: true });
   const folders = inputs.flat().flatMap((input) => packageFolder.exec(input)?.[0] ?? []);
   writeFileSync(path.join(dist, 'THIRD-PARTY-LICENSES.txt'), [...new Set(folders)].map(licenceOf).join('\n\n'));
 }
 
 /** Returns the source files that went in. */
-async function bundlePrograms(entryPoints: Record<string, string>): Promise<string[]> {
-  const options = { entryPoints, target: 'node24', splitting: true, chunkNames: 'chunks/[name]-[hash]' };
+async function bundlePrograms(entryPoints: Record<string, string>, outdir: string): Promise<string[]> {
+  const options = { entryPoints, outdir, target: 'node24', splitting: true, chunkNames: 'chunks/[name]-[hash]' };
   return Object.keys((await build({ ...shared, ...options, metafile: true })).metafile.inputs);
 }
 

@@ -33,5 +33,5 @@ if (process.env._PACOTE_NO_PREPARE_ === undefined || process.env.npm_config_loca
   restoreGlobalFolder();
   if (!fs.existsSync('node_modules/esbuild'))
     npm('ci --include=dev --include=optional --ignore-scripts --no-audit --no-fund');
-  npm('run --silent build');
+  npm('run --silent build -- --if-changed');
 }

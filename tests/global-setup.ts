@@ -1,2 +1,8 @@
 // Compiles dist/ before the tests, so that end-to-end tests run what users install and never a stale build.
-export { bundle as setup } from '../scripts/bundle.ts';
+import { packageRoot } from '../pipeline/config/installation.ts';
+import { isCurrent } from '../scripts/build-stamp.ts';
+import { bundle } from '../scripts/bundle.ts';
+
+export async function setup(): Promise<void> {
+  if (!isCurrent(packageRoot)) await bundle();
+}

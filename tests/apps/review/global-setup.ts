@@ -1,2 +1,3 @@
-// Builds the review app once, because browser tests that run side by side share it.
-export { bundleApp as setup } from '../../../scripts/bundle-app.ts';
+import { bundleApp } from '../../../scripts/bundle-app.ts';
+
+export const setup = (): Promise<void> => bundleApp();
