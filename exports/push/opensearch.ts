@@ -11,16 +11,31 @@ import type { IndexAddress, IndexInfo, SearchIndex } from './search-index.ts';
 const description = z.object({
   aliases: z.record(z.string(), z.looseObject({})).default({}),
   settings: z.object({
-    index: z.object({
+    index: z.looseObject({
       uuid: z.string(),
       analysis: z.object({ analyzer: z.record(z.string(), z.unknown()).optional() }).optional(),
     }),
   }),
-  mappings: z.object({ _meta: z.object({ minutebook: z.unknown().optional() }).optional() }),
+  mappings: z.object({
+    _meta: z.object({ minutebook: z.unknown().optional() }).optional(),
+    properties: z.unknown().optional(),
+  }),
 });
 type Description = z.infer<typeof description>;
 
+/** What an administrator may have chosen for the index, and `--reset` keeps. */
+const keptSettings: ReadonlySet<string> = new Set([
+  ...['number_of_shards', 'number_of_routing_shards', 'number_of_replicas', 'auto_expand_replicas'],
+  ...['refresh_interval', 'codec', 'max_result_window', 'replication'],
+]);
+const keptRouting = z.object({
+  allocation: z
+    .object({ include: z.unknown(), exclude: z.unknown(), require: z.unknown(), total_shards_per_node: z.unknown() })
+    .partial(),
+});
+
 const itemResult = z.object({
+  _index: z.string(),
   _id: z.string(),
   status: z.number(),
   error: z.object({ type: z.string(), reason: z.string().nullish() }).optional(),
@@ -44,10 +59,7 @@ export function openIndex({ url, index, environment }: IndexAddress, attempt: At
       await call(() => client.indices.refresh({ index }));
       return (await call(() => client.count({ index }))).body.count === 0;
     },
-    async configure() {
-      await call(() => addAnalyzer(client, index));
-      await call(() => client.indices.putMapping({ index, body: indexDefinition().mappings }));
-    },
+    configure: () => call(() => applyDefinition(client, index)),
     async drop() {
       const targets = Object.entries(await call(() => describe(client, index)));
       if (targets.length > 1 || targets.some(([, { aliases }]) => aliases[index]?.filter))
@@ -55,14 +67,21 @@ export function openIndex({ url, index, environment }: IndexAddress, attempt: At
           'bad_args',
           `${index} is an alias of several indexes or has a filter, so --reset could delete other data. Name the index itself with --index.`,
         );
-      for (const [name, { aliases }] of targets) {
+      for (const [name, earlier] of targets) {
         await call(() => client.indices.delete({ index: name, ignore_unavailable: true }));
-        await call(() => createIfMissing(client, name, aliases));
+        await call(() => createIfMissing(client, name, earlier));
       }
     },
     encode: (document) => indexAction(document, index),
     async send({ upserts, deletions }) {
-      const bulk: Bulk = { actions: [...deletions.map((id) => deleteAction(id, index)), ...upserts], rejections: [] };
+      const actions = [...deletions.map((id) => deleteAction(id, index)), ...upserts];
+      const bulk: Bulk = { actions, applied: new Map(), rejections: [] };
+      await call(() => sendBulk(client, bulk));
+      // After a rollover, an alias passes actions only to its newest index, but searches still find the older copies.
+      const targets = await call(() => targetsOf(client, index));
+      bulk.actions = [...bulk.applied].flatMap(([id, written]) =>
+        targets.filter((target) => target !== written).map((target) => deleteAction(id, target)),
+      );
       await call(() => sendBulk(client, bulk));
       return async () => bulk.rejections;
     },
@@ -78,15 +97,41 @@ async function describe(client: Client, index: string): Promise<Record<string, D
   return z.record(z.string(), description).parse((await client.indices.get({ index, ignore_unavailable: true })).body);
 }
 
-async function createIfMissing(client: Client, index: string, aliases: Description['aliases'] = {}): Promise<void> {
-  if (!(await client.indices.exists({ index })).body)
-    await client.indices.create({ index, body: { ...indexDefinition(), aliases } });
+async function targetsOf(client: Client, index: string): Promise<string[]> {
+  return Object.keys((await client.indices.getSettings({ index, name: 'index.uuid' })).body);
+}
+
+/** `earlier` describes the index that it replaces. */
+async function createIfMissing(client: Client, index: string, earlier?: Description): Promise<void> {
+  if ((await client.indices.exists({ index })).body) return;
+  const { settings, mappings } = indexDefinition();
+  const kept = Object.entries(earlier?.settings.index ?? {}).filter(([name]) => keptSettings.has(name));
+  const routing = keptRouting.safeParse(earlier?.settings.index.routing).data;
+  const body: object = {
+    settings: { ...settings, ...Object.fromEntries(kept), routing },
+    mappings,
+    aliases: earlier?.aliases ?? {},
+  };
+  await client.indices.create({ index, body });
 }
 
 async function describeOrCreate(client: Client, index: string): Promise<IndexInfo> {
   await createIfMissing(client, index);
-  const { settings, mappings } = description.parse(Object.values(await describe(client, index))[0]);
+  const targets = Object.entries(await describe(client, index));
+  // Of the indexes behind an alias, the state names the one that was filled first.
+  const owner = targets.find(
+    ([, { settings, mappings }]) => Object(mappings._meta?.minutebook).identity === settings.index.uuid,
+  );
+  // A rollover without an index template makes an index without a mapping.
+  for (const [name, { mappings }] of owner ? targets : [])
+    if (!mappings.properties) await applyDefinition(client, name);
+  const { settings, mappings } = description.parse((owner ?? targets[0])?.[1]);
   return { identity: settings.index.uuid, state: mappings._meta?.minutebook };
+}
+
+async function applyDefinition(client: Client, index: string): Promise<void> {
+  await addAnalyzer(client, index);
+  await client.indices.putMapping({ index, body: indexDefinition().mappings });
 }
 
 /** For an index that an administrator created. Analysers can only be added while it is closed. */
@@ -103,6 +148,8 @@ async function addAnalyzer(client: Client, alias: string): Promise<void> {
 interface Bulk {
   /** Those still to be sent. */
   actions: readonly string[];
+  /** By id, the index in which its action took effect. */
+  readonly applied: Map<string, string>;
   readonly rejections: string[];
 }
 
@@ -113,12 +160,13 @@ async function sendBulk(client: Client, bulk: Bulk): Promise<void> {
   const { body } = await client.transport.request({
     method: 'POST',
     path: '/_bulk',
-    querystring: { filter_path: 'items.*._id,items.*.status,items.*.error' },
+    querystring: { filter_path: 'items.*._index,items.*._id,items.*.status,items.*.error' },
     bulkBody: bulk.actions.join(''),
   });
   const results = bulkResponse.parse(body).items.flatMap((item) => Object.values(item));
-  for (const { _id, status, error } of results)
-    if (error && !isTransientStatus(status)) bulk.rejections.push(`${_id}: ${error.reason ?? error.type}`);
+  for (const { _index, _id, status, error } of results)
+    if (!error) bulk.applied.set(_id, _index);
+    else if (!isTransientStatus(status)) bulk.rejections.push(`${_id}: ${error.reason ?? error.type}`);
   bulk.actions = bulk.actions.filter((_, position) => isTransientStatus(results[position]?.status ?? null));
   const deferred = results.find(({ status }) => isTransientStatus(status))?.error;
   if (bulk.actions.length > 0) throw new Error(deferred?.reason ?? deferred?.type ?? 'incomplete bulk response');

@@ -99,7 +99,12 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
       callEngine('PUT', `${url}/${index}`, JSON.stringify(definition));
 
     it('fills an empty index that an administrator made, and resets it through its alias', async () => {
-      await create('made-1', { settings: { number_of_replicas: 0 }, aliases: { made: {}, reader: {} } });
+      const settings = {
+        number_of_shards: '2',
+        number_of_replicas: '0',
+        routing: { allocation: { exclude: { zone: 'b' } } },
+      };
+      await create('made-1', { settings, aliases: { made: {}, reader: {} } });
       await pushChanges(await order(await storeOf([inventedRecord('full')]), 'made'));
       expect((await callEngine('GET', `${url}/made-1`))['made-1'].settings.index).toMatchObject({
         number_of_replicas: '0',
@@ -108,6 +113,23 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
       const other = await storeOf([inventedRecord('other', { ...plain, items: [item('i1', 'Drains')] })]);
       await pushChanges({ ...(await order(other, 'made')), reset: true });
       for (const name of ['made', 'made-1', 'reader']) expect(await expectFullExport(other, name)).toBe(1);
+      expect((await callEngine('GET', `${url}/made-1`))['made-1'].settings.index).toMatchObject(settings);
+    });
+
+    it('leaves no closed or outdated item in the older indexes of an alias after rollovers', async () => {
+      await create('rolling-000001', { aliases: { rolling: { is_write_index: true } } });
+      const store = await storeOf([inventedRecord('a')]);
+      const push = await order(store, 'rolling');
+      await pushChanges(push);
+      for (const [round, title] of ['Roads', 'Bridges'].entries()) {
+        await callEngine('POST', `${url}/rolling/_rollover`);
+        const items = [item('i1', 'Staff', { public: false }), item('i2', title)];
+        await keep(store, inventedRecord('a', { ...plain, items }), `0.0.${round + 1}-later`);
+        await pushChanges(push);
+        await expectFullExport(store, 'rolling');
+        expect((await callEngine('GET', `${url}/rolling/_count`)).count).toBe(1);
+      }
+      expect((await callEngine('GET', `${url}/rolling-000003`))['rolling-000003'].mappings.dynamic).toBe('strict');
     });
 
     it('refuses to reset an alias of several indexes', async () => {
