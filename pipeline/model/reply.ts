@@ -19,6 +19,7 @@ const choice = z.object({
 });
 const completion = z.object({
   choices: z.tuple([choice], z.unknown()),
+  system_fingerprint: z.unknown().optional(),
   usage: z
     .object({ prompt_tokens: z.int().positive(), completion_tokens: z.int().nonnegative() })
     .optional()
@@ -43,7 +44,7 @@ export function completionReply(body: unknown, minTokens = 0): Reply {
   if (!data) return { failure: 'http-error', detail: 'The response is not a chat completion.' };
   const [{ finish_reason: reason, message }] = data.choices;
   const tokens = data.usage && { input: data.usage.prompt_tokens, output: data.usage.completion_tokens };
-  if (tokens && isTruncated(tokens.input, minTokens)) {
+  if (tokens && isTruncated(tokens.input, minTokens, data.system_fingerprint)) {
     const detail = `The server read only ${tokens.input} tokens of the prompt. With Ollama, raise OLLAMA_CONTEXT_LENGTH.`;
     return { failure: 'context-overflow', detail, tokens };
   }

@@ -14,6 +14,8 @@ export function minTokensOf(text: string): number {
 /** Tokens. Ollama keeps a whole context or half of one, give or take this many. Contexts are usually powers of two. */
 const keptSlack = 3;
 
-export function isTruncated(promptTokens: number, minTokens: number): boolean {
-  return promptTokens < minTokens || Math.abs(promptTokens - 2 ** Math.round(Math.log2(promptTokens))) <= keptSlack;
+/** `fingerprint` is the response's `system_fingerprint`. From another server, a count near a power of two is chance. */
+export function isTruncated(promptTokens: number, minTokens: number, fingerprint: unknown): boolean {
+  if (promptTokens < minTokens) return true;
+  return fingerprint === 'fp_ollama' && Math.abs(promptTokens - 2 ** Math.round(Math.log2(promptTokens))) <= keptSlack;
 }

@@ -22,11 +22,12 @@ export interface Scripted {
   readonly body: unknown;
 }
 
-export function completion(content: unknown, choice: object = {}, promptTokens = 2000): Scripted {
+export function completion(content: unknown, choice: object = {}, promptTokens = 2000, fingerprint?: string): Scripted {
   const message = { role: 'assistant', content: typeof content === 'string' ? content : JSON.stringify(content) };
   return {
     body: {
       choices: [{ message, finish_reason: 'stop', ...choice }],
+      system_fingerprint: fingerprint,
       usage: { prompt_tokens: promptTokens, completion_tokens: 300 },
     },
   };
