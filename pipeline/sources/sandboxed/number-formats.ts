@@ -29,7 +29,7 @@ export function withNumbersAsShown(workbook: Uint8Array): Uint8Array {
   return zipSync(parts, { level: 0 });
 }
 
-/** A date in ISO form, as exact as it is shown; another number as shown. Null keeps the plain number. */
+/** A date in ISO form, to the day, month or year that is shown; another number as shown. Null keeps the plain number. */
 function shown(pattern: string, value: number, epoch: number): string | null {
   if (!Number.isFinite(value) || !isValidFormat(pattern)) return null;
   const { type, isDate } = getFormatInfo(pattern);
@@ -37,7 +37,8 @@ function shown(pattern: string, value: number, epoch: number): string | null {
   if (!isDate) return ['general', 'text', 'grouped'].includes(type) ? null : format(pattern, value);
   const { year, month, day } = getFormatDateInfo(pattern);
   const iso = month ? (day ? 'yyyy-mm-dd' : 'yyyy-mm') : 'yyyy';
-  return format(year ? iso : pattern, value + epoch);
+  // Excel shows a full date as "14-May" where it has chosen the format itself.
+  return format(year || (month && day) ? iso : pattern, value + epoch);
 }
 
 /** The number format of each cell style. */

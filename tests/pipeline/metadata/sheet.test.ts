@@ -74,10 +74,14 @@ it.each<[string | number, string]>([
   expect((await read(workbook([code, 43599 - 1462], undefined, true))).rows[0]?.date).toBe(date);
 });
 
-it('takes no date from a cell that shows no year', async () => {
-  const { rows, warnings } = await read(workbook([16, 43599]));
+it('reads the stored year of a cell that shows a day and month', async () => {
+  expect((await read(workbook([16, 43599]))).rows[0]?.date).toBe('2019-05-14');
+});
+
+it('takes no date from a cell that shows only a month', async () => {
+  const { rows, warnings } = await read(workbook(['mmmm', 43599]));
   expect(rows[0]).not.toHaveProperty('date');
-  expect(warnings).toEqual([expect.stringContaining('14-May')]);
+  expect(warnings).toEqual([expect.stringContaining('May')]);
 });
 
 it.each<[string | number, number, string]>([
