@@ -1,9 +1,11 @@
 // Chooses the file that holds the catalogue of a store.
-import { hash } from 'node:crypto';
-import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
+
+import { hash, randomUUID } from 'node:crypto';
+import fs, { existsSync, mkdirSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { MinutebookError } from '../pipeline/errors.ts';
+import { errnoOf, isReadOnly } from '../pipeline/store/faults.ts';
 import { keys } from '../pipeline/store/keys.ts';
 import type { Store } from '../pipeline/store/store.ts';
 
@@ -35,12 +37,15 @@ export function publicCatalogueFile(file: string): string {
   return path.join(dir, `${name}.public${ext}`);
 }
 
+/** Only an attempt shows it: `access` ignores the access control lists of Windows and of network shares. */
 function isWritable(folder: string): boolean {
+  const probe = path.join(folder, `.probe-${randomUUID()}`);
   try {
-    accessSync(folder, constants.W_OK);
+    fs.writeFileSync(probe, '', { flag: 'wx' });
+    fs.rmSync(probe, { force: true, maxRetries: 5 });
     return true;
-  } catch {
-    return false;
+  } catch (error) {
+    return !isReadOnly(error) && errnoOf(error) !== 'ENOENT';
   }
 }
 

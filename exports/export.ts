@@ -2,7 +2,7 @@
 
 import { readEdits } from '../catalogue/links/edits/repository.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
-import { storeFault } from '../pipeline/store/faults.ts';
+import { outputFault } from '../pipeline/store/faults.ts';
 import type { Store } from '../pipeline/store/store.ts';
 import { openChangeFeed } from './changes/feed.ts';
 import type { ExportFormat, ExportSettings, ExportWriter } from './format.ts';
@@ -65,7 +65,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   } catch (error) {
     await folder.discard();
     if (signal.aborted) throw error;
-    throw storeFault(error, `Writing ${order.out}`);
+    throw outputFault(error, `Writing ${order.out}`);
   }
 }
 

@@ -135,15 +135,18 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
 export class MinutebookError extends Error {
   override readonly name = 'MinutebookError';
   readonly code: ErrorCode;
+  /** Replaces the advice of the table where that does not fit the cause. */
+  readonly ownAdvice: string | undefined;
 
-  constructor(code: ErrorCode, message: string, options?: ErrorOptions) {
+  constructor(code: ErrorCode, message: string, options?: ErrorOptions & { readonly advice?: string | undefined }) {
     super(message, options);
     this.code = code;
+    this.ownAdvice = options?.advice;
   }
 
   /** What the user can do about it. */
   get advice(): string {
-    return this.row.advice;
+    return this.ownAdvice ?? this.row.advice;
   }
 
   get row(): ErrorRow {

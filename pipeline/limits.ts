@@ -16,9 +16,9 @@ export interface ReadLimits {
   readonly streamBytes: number;
   /** Seconds a reader may be silent. */
   readonly stallSeconds: number;
-  /** Seconds after which a reader stops between pages and returns what it has. */
+  /** Seconds after which a reader stops between pages and returns what it has; per `pagesPerTimeLimit`. */
   readonly budgetSeconds: number;
-  /** Seconds a document may take in all. */
+  /** Seconds after which a reader is killed; per `pagesPerTimeLimit`. */
   readonly totalSeconds: number;
   /** Memory a reader may hold in all, in bytes; the file itself is in it. */
   readonly memoryBytes: number;
@@ -29,6 +29,9 @@ export interface ReadLimits {
   /** Bytes of one line a reader prints, so of one page. */
   readonly lineBytes: number;
 }
+
+/** The reader's time limits start again after so many pages, so that a long volume is not taken for a slow file. */
+export const pagesPerTimeLimit = 500;
 
 const mebibyte = 2 ** 20;
 const gibibyte = 2 ** 30;

@@ -151,6 +151,10 @@ export const documentInfo = z.strictObject({
   activeContent: z
     .array(z.string())
     .describe('active content that was found and never run, such as javascript, launch-action'),
+  cutBy: z
+    .enum(['characters', 'budgetSeconds'])
+    .optional()
+    .describe('the limit that left pages out, unless it is `pages`'),
 });
 export type DocumentInfo = z.infer<typeof documentInfo>;
 

@@ -17,8 +17,7 @@ export function translate(error: unknown, json: boolean): number {
 }
 
 /** One fault on standard error, with its advice. */
-export function tell({ code, message, stage }: Fault, json: boolean): void {
-  const { advice } = errorTable[code];
+export function tell({ code, message, stage, advice = errorTable[code].advice }: Fault, json: boolean): void {
   if (json) notice(JSON.stringify({ code, message, stage, advice }));
   else notice(`${pc.red('error')} ${printable(message)}\n${pc.dim(`${code}: ${advice}`)}`);
 }

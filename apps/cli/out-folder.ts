@@ -1,24 +1,26 @@
 // Results into files of a folder that a user named: whole or not at all, and never through a symbolic link.
+
 import { randomBytes } from 'node:crypto';
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { storeFault } from '../../pipeline/store/faults.ts';
+import { ensureFolder } from '../../pipeline/local-paths.ts';
+import { outputFault } from '../../pipeline/store/faults.ts';
 import { statUnlinked } from '../../pipeline/store/links.ts';
 
 /**
  * Writes `content` to `relative` below `folder`, in the place of what an earlier run wrote there.
- * Rejects with `store_unavailable` where a link stands in the way, `disk_full`, or what else `storeFault` says.
+ * Rejects with `store_unavailable` where a link stands in the way, `disk_full`, or what else `outputFault` says.
  */
 export async function writeBelow(folder: string, relative: string, content: string | Uint8Array): Promise<void> {
   const parts = relative.split('/');
   const file = path.join(folder, ...parts);
   try {
-    await mkdir(folder, { recursive: true });
+    ensureFolder(folder);
     for (let depth = 1; depth < parts.length; depth++) await makeFolder(path.join(folder, ...parts.slice(0, depth)));
     await statUnlinked(file);
     await replace(file, content);
   } catch (error) {
-    throw storeFault(error, `Writing ${file}`);
+    throw outputFault(error, `Writing ${file}`);
   }
 }
 

@@ -1,5 +1,7 @@
 // What the commands `serve` and `review` share.
+
 import { InvalidArgumentError } from 'commander';
+import { stopSignals } from '../../pipeline/stop-signals.ts';
 
 const maxPort = 65_535;
 
@@ -12,6 +14,6 @@ export function portFrom(text: string): number {
 /** Stopping a server or worker is normal, so the exit code is 0. A second signal kills the process. */
 export function untilStopped(): Promise<void> {
   return new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
+    for (const signal of stopSignals) process.once(signal, () => resolve());
   });
 }

@@ -1,12 +1,20 @@
 // Listed files into the names of what is written for each: the folders of the input are the folders of the output.
+import { windowsName } from '../../pipeline/local-paths.ts';
 import type { Source } from '../../pipeline/run/sources.ts';
 
 /**
  * A name without extension for each source, below the output folder and with `/` between folders. Where two would meet
  * (`a.pdf` and `a.PDF`, or files of one name from two folders that were named alike), the later ones get `-2`, `-3` …
  */
-export function targetsOf(sources: readonly Source[]): ReadonlyMap<Source, string> {
-  const plain = sources.map((source) => [source, source.relative.replace(/\.(?:pdf|tiff?|jpe?g|png)$/i, '')] as const);
+export function targetsOf(
+  sources: readonly Source[],
+  platform: string = process.platform,
+): ReadonlyMap<Source, string> {
+  // A ZIP file from another system may have names that Windows does not allow.
+  const allowed = (name: string): string => (platform === 'win32' ? name.split('/').map(windowsName).join('/') : name);
+  const plain = sources.map(
+    (source) => [source, allowed(source.relative).replace(/\.(?:pdf|tiff?|jpe?g|png)$/i, '')] as const,
+  );
   const free = new Set(plain.map(([, name]) => folded(name)));
   const used = new Set<string>();
   return new Map(

@@ -1,10 +1,12 @@
 // Files of an export into a folder that a user named: all of them at once when the last is written, or none.
+
 import { randomBytes } from 'node:crypto';
-import { renameSync } from 'node:fs';
+import { closeSync, openSync, renameSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, rmdir, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { errnoOf, storeFault } from '../../pipeline/store/faults.ts';
+import { ensureFolder, isSystemFile } from '../../pipeline/local-paths.ts';
+import { errnoOf, outputFault } from '../../pipeline/store/faults.ts';
 import { statUnlinked } from '../../pipeline/store/links.ts';
 import { isRunning } from '../../pipeline/store/processes.ts';
 import { openTextFile, type TextFile } from './text-file.ts';
@@ -37,7 +39,7 @@ export async function openOutFolder(place: string): Promise<OutFolder> {
   const target = path.resolve(place);
   return attempt(`Writing ${target}`, async () => {
     await demandReplaceable(target);
-    await mkdir(path.dirname(target), { recursive: true });
+    ensureFolder(path.dirname(target));
     await sweep(target);
     const temporary = besides(target, 'part');
     ownFolders.add(temporary);
@@ -96,6 +98,7 @@ function outFolder(target: string, temporary: string): OutFolder {
 async function replace(target: string, temporary: string): Promise<void> {
   await demandReplaceable(target);
   if ((await statUnlinked(target)) === null) return rename(temporary, target);
+  if (process.platform === 'win32') await demandClosed(target);
   const old = besides(target, 'old');
   renameSync(target, old);
   try {
@@ -104,7 +107,22 @@ async function replace(target: string, temporary: string): Promise<void> {
     renameSync(old, target);
     throw error;
   }
-  await remove(target, old);
+  // The export is complete. The next one removes what is left.
+  await remove(target, old).catch(() => undefined);
+}
+
+/** Windows can neither move nor delete a folder while another program has one of its files open. */
+async function demandClosed(folder: string): Promise<void> {
+  for (const name of await readdir(folder, { recursive: true })) {
+    const file = path.join(folder, name);
+    try {
+      closeSync(openSync(file, 'r+'));
+    } catch (cause) {
+      if (errnoOf(cause) !== 'EBUSY') continue;
+      const advice = 'Close it and run the command again. The earlier export is unchanged.';
+      throw new MinutebookError('store_unavailable', `${file} is open in another program.`, { cause, advice });
+    }
+  }
 }
 
 /** Renames the folder first, so that one whose name ends in `.old` is always complete. */
@@ -125,7 +143,7 @@ async function demandReplaceable(target: string): Promise<void> {
   if (!stats.isDirectory())
     throw new MinutebookError('bad_args', `${target} is a file; choose a folder for the export.`);
   const names = await readdir(target);
-  if (names.length === 0 || names.includes(manifestName)) return;
+  if (names.every(isSystemFile) || names.includes(manifestName)) return;
   throw new MinutebookError(
     'bad_args',
     `${target} contains files that are not an export; choose a new or empty folder.`,
@@ -154,7 +172,7 @@ async function sweep(target: string): Promise<void> {
     if (ending === 'old' && (await isVacant(target))) {
       await rmdir(target).catch(() => undefined);
       await rename(left, target);
-    } else if (await isAbandoned(left, Number(pid))) await remove(target, left);
+    } else if (await isAbandoned(left, Number(pid))) await remove(target, left).catch(() => undefined);
   }
 }
 
@@ -176,6 +194,6 @@ async function attempt<T>(what: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    throw storeFault(error, what);
+    throw outputFault(error, what);
   }
 }

@@ -1,11 +1,13 @@
 // Publishes the public view of a store as a static website. See docs/publishing.md.
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { catalogueFault } from '../../catalogue/faults.ts';
 import { parseFilter } from '../../catalogue/filter.ts';
 import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { storeFault } from '../../pipeline/store/faults.ts';
+import { isInside } from '../../pipeline/local-paths.ts';
+import { outputFault } from '../../pipeline/store/faults.ts';
 import { readArchive } from './documents/archive.ts';
 import { openCache } from './documents/cache.ts';
 import { listFiles, type Run } from './documents/sources.ts';
@@ -32,7 +34,7 @@ export async function publishSite(run: Run, out: string, options: SiteOptions): 
     return await publish(run, out, options);
   } catch (error) {
     run.signal.throwIfAborted();
-    throw storeFault(catalogueFault(error, 'of the site'), `Writing ${out}`);
+    throw outputFault(catalogueFault(error, 'of the site'), `Writing ${out}`);
   }
 }
 
@@ -91,10 +93,7 @@ function assets(logo: string): SiteFile[] {
 function checkApart(out: string, store: string): void {
   if (out.trim() === '' || /^[a-z0-9]{2,10}:\/\//i.test(out))
     throw new MinutebookError('bad_args', 'The site must be written to a local folder. Upload it from there.');
-  const real = (file: string): string =>
-    existsSync(file) ? realpathSync(file) : path.join(real(path.dirname(file)), path.basename(file));
-  const [one = '', other = ''] = [out, store].map((folder) => path.join(real(path.resolve(folder)), path.sep));
-  if (existsSync(store) && (one.startsWith(other) || other.startsWith(one)))
+  if (existsSync(store) && (isInside(out, store) || isInside(store, out)))
     throw new MinutebookError(
       'bad_args',
       `The site ${out} and the store must not contain each other. Choose another --out.`,

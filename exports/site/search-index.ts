@@ -116,9 +116,21 @@ function* indexFiles(folder: string, shard: string): Iterable<SiteFile> {
     yield [`search/${shard}/${file.split(path.sep).join('/')}`, fs.readFileSync(path.join(folder, file))];
 }
 
+/** Each system's error numbers for a full disk and an exhausted quota. */
+const noSpace: Readonly<Record<string, readonly number[]>> = {
+  linux: [28, 122],
+  darwin: [28, 69],
+  win32: [39, 112, 1295],
+};
+
+/** Pagefind reports the errors of the operating system only as text. */
+export function reportsFullDisk(stderr: string, platform: string = process.platform): boolean {
+  const numbers = Array.from(stderr.matchAll(/(?:os error|code:) (\d{1,5})\b/g), ([, number]) => Number(number));
+  return numbers.some((number) => noSpace[platform]?.includes(number));
+}
+
 function failed(cause: Error & { stderr?: string }): never {
-  // It reports the errors of the operating system only as text. 28 is ENOSPC, and 122 EDQUOT.
-  const isFull = /(?:os error|code:) (?:28|122)\b/.test(cause.stderr ?? '');
-  if (isFull) throw new MinutebookError('disk_full', 'Writing the search index failed: no space left.', { cause });
+  if (reportsFullDisk(cause.stderr ?? ''))
+    throw new MinutebookError('disk_full', 'Writing the search index failed: no space left.', { cause });
   throw new MinutebookError('internal', `Pagefind failed: ${cause.stderr?.trim() || cause.message}`, { cause });
 }

@@ -99,7 +99,18 @@ const wrongLayers: Readonly<Partial<Record<LayerFinding, string>>> = {
   'poor-layer': 'is a scan whose text layer reads badly',
 };
 
-/** Pages beyond the limit are not read; the record says so. */
+const limitReasons: Readonly<Record<NonNullable<DocumentInfo['cutBy']> | 'pages', string>> = {
+  pages: 'the document is over the page limit',
+  characters: 'the document is over the limit `characters`',
+  budgetSeconds: 'reading ran out of time. Run `minutebook retry`, or raise the limit `budgetSeconds`',
+};
+
+/** True if pages are missing because of a time limit, a lack of memory or a crash. The record has the cause only in words. */
+export function isTransientPageFailure({ code, message }: Pick<Issue, 'code' | 'message'>): boolean {
+  return code === 'PAGE_FAILED' && (message.includes('(reader_') || message.includes(limitReasons.budgetSeconds));
+}
+
+/** Pages beyond a limit are not read; the record says so. */
 function missingPages(layout: Layout, info: DocumentInfo): Issue[] {
   const missing = layout.info.slice?.unreadPages ?? info.pageCount - layout.pdfPages.length;
   if (missing <= 0) return [];
@@ -108,7 +119,7 @@ function missingPages(layout: Layout, info: DocumentInfo): Issue[] {
       'PAGE_FAILED',
       'error',
       '/extraction/pages',
-      `${missing} of ${info.pageCount} pages were not read: the document is over the page limit.`,
+      `${missing} of ${info.pageCount} pages were not read: ${limitReasons[info.cutBy ?? 'pages']}.`,
     ),
   ];
 }

@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import * as z from 'zod';
 import { comparePositions, isInRange, startOfFile } from '../../extractors/split/position.ts';
-import { type DocumentInput, type MeetingRange, type Position, position } from '../../schemas/input.ts';
+import { type DocumentInput, type MeetingRange, type NewInput, type Position, position } from '../../schemas/input.ts';
 import { sortedJson } from '../config/build.ts';
 import type { ListedMeeting } from '../records/manifest.ts';
 
@@ -11,6 +11,12 @@ export interface PlannedMeeting extends ListedMeeting {
 }
 
 const boundaryEdit = z.looseObject({ add: z.array(position).default([]), remove: z.array(position).default([]) });
+
+/**
+ * Asks for new records from the same inputs, because pages may be readable now. A record is never overwritten, so this
+ * changes its digest. It is an empty boundary edit, which earlier releases and the history of corrections ignore.
+ */
+export const retryInput: NewInput = { kind: 'boundary', at: null, data: { add: [], remove: [], retry: true } };
 
 /** A mask applies to each meeting that has one of its lines, or to all if it is for everywhere. So does its undoing. */
 const reach = z.object({
@@ -30,6 +36,9 @@ export function planMeetings(
   inputs: readonly DocumentInput[],
 ): PlannedMeeting[] {
   const starts = [startOfFile, ...correctedBoundaries(detected, inputs)];
+  const retries = inputs
+    .filter(({ kind, data }) => kind === 'boundary' && Object(data).retry)
+    .map(({ number }) => number);
   return starts.map((from, index) => {
     const range = starts.length === 1 ? null : { from, to: starts[index + 1] ?? null };
     const own = inputsIn(range, inputs);
@@ -38,7 +47,10 @@ export function planMeetings(
       // The page rather than the index, so that a boundary added elsewhere does not change the id.
       id: index === 0 ? fileId : hash('sha256', `${fileId}:${from.page}:${onPage}`),
       range,
-      digest: range === null && own.length === 0 ? null : hash('sha256', sortedJson([range, own])).slice(0, 12),
+      digest:
+        range === null && own.length + retries.length === 0
+          ? null
+          : hash('sha256', sortedJson([range, own, ...retries])).slice(0, 12),
       inputs: own,
     };
   });

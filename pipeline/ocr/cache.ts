@@ -43,9 +43,12 @@ export async function cachedOrNew(
   const { store, build, recognise, signal } = context;
   const key = keys.ocr(original.sha256, `${build.ocrVersion}-${variantOf(request)}${part}`, request.page);
   const cached = await readCache(key, ocrPage, context);
-  if (cached !== null) return cached;
+  // Earlier releases also cached `malformed` when the installation could not render any page.
+  if (cached !== null && (cached.failed !== 'malformed' || cached.rendererChecked)) return cached;
   const found = await recognise(request, signal);
-  if (isCacheable(found)) await store.putIfAbsent(key, gzipped(found));
+  if (cached !== null) await store.delete(key);
+  const checked = found.failed === 'malformed' && { rendererChecked: true };
+  if (isCacheable(found)) await store.putIfAbsent(key, gzipped({ ...found, ...checked }));
   return found;
 }
 

@@ -24,6 +24,7 @@ export const ocrPage = z.strictObject({
   page: z.int().positive(),
   languages: z.array(ocrLanguage),
   failed: pageErrorCode.nullable(),
+  rendererChecked: z.literal(true).optional().describe('in the cache, for `malformed`: the page is at fault'),
   turn: z.literal([0, 90, 180, 270]).describe('clockwise degrees by which the displayed page must be rotated'),
   skew: z.number().describe('degrees by which lines fall to the right after that; words and rules are without it'),
   resolution: z.number().nonnegative().describe('dpi of the image that was read by OCR'),

@@ -64,9 +64,14 @@ async function loadPageImage(
   try {
     return await pageImage(pdf, page, images, limits, resolution);
   } catch (error) {
-    if (error instanceof PageImageError) throw error;
+    if (error instanceof PageImageError || isSystemError(error)) throw error;
     throw new PageImageError('malformed', 'The page cannot be drawn.', { cause: error });
   }
+}
+
+/** A file that is locked or on a lost network drive is not damaged. */
+function isSystemError(error: unknown): boolean {
+  return error instanceof Error && 'syscall' in error;
 }
 
 interface PdfCache {
@@ -88,6 +93,7 @@ function openPdfCache(): PdfCache {
         }
         return held.pdf;
       } catch (error) {
+        if (isSystemError(error)) throw error;
         throw new PageImageError('malformed', 'The document cannot be opened for drawing.', { cause: error });
       }
     },

@@ -1,7 +1,7 @@
 // Requests one document from a PDF reader process and validates the pages it sends back.
 import type { PageModel, ReadDocument } from '../../schemas/pages.ts';
 import { MinutebookError } from '../errors.ts';
-import type { ReadLimits } from '../limits.ts';
+import { pagesPerTimeLimit, type ReadLimits } from '../limits.ts';
 import { processorFactor } from '../sandbox/sandbox.ts';
 import { messageIn } from '../sandbox/sandboxed-child.ts';
 import type { Exchange } from '../sandbox/supervisor.ts';
@@ -30,7 +30,8 @@ export function readerExchange(path: string, limits: ReadLimits): Exchange<ReadD
         return { kind: 'failed', error: new MinutebookError(message.code, message.message) };
       if (message.kind === 'page') {
         pages.push(line.toString());
-        return { kind: message.page.number === pages.length && pages.length <= limits.pages ? 'progress' : 'invalid' };
+        if (message.page.number !== pages.length || pages.length > limits.pages) return { kind: 'invalid' };
+        return { kind: 'progress', restartsTimeout: pages.length % pagesPerTimeLimit === 0 };
       }
       const retire =
         pages.length >= retireAfterPages ||

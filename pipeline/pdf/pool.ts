@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
-import { type ReadLimits, readLimits } from '../limits.ts';
+import { pagesPerTimeLimit, type ReadLimits, readLimits } from '../limits.ts';
 import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
 import { readerExchange } from './exchange.ts';
 
@@ -37,7 +37,7 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
     label: 'PDF reader',
     program: program ?? programPath('pdf-reader'),
     folderPrefix: 'minutebook-read-',
-    limits,
+    limits: { ...limits, totalSeconds: limits.totalSeconds * Math.ceil(limits.pages / pagesPerTimeLimit) },
     output: limits,
     maxRequests: 200,
     // On ordinary documents a reader holds a third of its limit.

@@ -13,6 +13,8 @@ export interface StoredDocument {
   readonly name: string;
   /** In bytes. */
   readonly size: number;
+  /** Its record is of this version, but lacks pages that another attempt may read. */
+  readonly isIncomplete?: true;
 }
 
 /**

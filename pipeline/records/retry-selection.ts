@@ -1,9 +1,11 @@
 // Selects the documents that `retry` processes.
 
+import { isTransientPageFailure } from '../../extractors/validation/page-checks.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
+import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import { documentDescriber, type StoredDocument } from './backlog.ts';
-import { listDocuments, type RecordRef, readFailure } from './repository.ts';
+import { listDocuments, type RecordRef, readFailure, readRecord } from './repository.ts';
 import { readLogs } from './status.ts';
 import { baseVersion, hasSameOptions, isOutdated } from './versions.ts';
 
@@ -19,13 +21,19 @@ export interface RetryFilter {
   readonly partlyRead?: boolean;
 }
 
-/** Failures of any version (of one code, if given). Without a code, also unfinished and outdated documents. */
+/** Failures of any version (of one code, if given). Without a code, also unfinished, outdated and incomplete documents. */
 export async function selectForRetry(
   store: Store,
   version: string,
   { code, partlyRead }: RetryFilter = {},
 ): Promise<RetrySelection> {
-  const logs = partlyRead ? await readLogs(store) : null;
+  const logs = partlyRead || code === undefined ? await readLogs(store) : null;
+  const isIncomplete = async (record: RecordRef | null): Promise<boolean> => {
+    const found = record !== null && baseVersion(record.version) === version ? await logs?.summaryOf(record) : null;
+    if (found instanceof Error || !found?.summary.codes.includes('PAGE_FAILED')) return false;
+    const loaded = await orCorruption(readRecord(store, record));
+    return !(loaded instanceof Error) && loaded?.record.issues.some(isTransientPageFailure) === true;
+  };
   const isPartial = async (record: RecordRef | null): Promise<boolean> => {
     const found = record === null || baseVersion(record.version) === version ? null : await logs?.summaryOf(record);
     return !(found instanceof Error) && found?.summary.status === 'partly-read';
@@ -35,7 +43,11 @@ export async function selectForRetry(
   let otherOptions = 0;
   for await (const document of listDocuments(store)) {
     const { record, failure, pending } = document;
-    const partial = await isPartial(record);
+    if (failure === null && pending === null && (await isIncomplete(record))) {
+      documents.push({ ...(await describe(document)), isIncomplete: true });
+      continue;
+    }
+    const partial = partlyRead && (await isPartial(record));
     if (!partial && code !== undefined && (await readFailure(store, failure))?.code !== code) continue;
     if (partial || record === null || failure !== null) documents.push(await describe(document));
     else if (pending === null && !isOutdated(record.version, version)) continue;

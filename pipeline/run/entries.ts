@@ -2,6 +2,8 @@
 
 import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
+import { retryInput } from '../inputs/plan.ts';
+import { appendInput } from '../inputs/repository.ts';
 import type { FindingAid } from '../metadata/finding-aid.ts';
 import { nextInput, supplyAtIntake } from '../metadata/supply.ts';
 import { offerToDocument } from '../profiles/assignment.ts';
@@ -111,6 +113,7 @@ export async function* eachStored(
 ): AsyncIterable<Entry> {
   for (const document of documents) {
     const { source, original } = storedSource(store, document);
+    if (document.isIncomplete) await appendInput(store, document.id, () => retryInput);
     yield entryFor(source, original, await requestRetry(store, document.id, build.version));
   }
 }

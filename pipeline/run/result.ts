@@ -30,6 +30,8 @@ export interface Fault {
   readonly code: ErrorCode;
   readonly message: string;
   readonly stage: string;
+  /** Only if it differs from that of the error table. */
+  readonly advice?: string;
 }
 
 export interface Passage {
@@ -95,7 +97,8 @@ export function isTransient(code: ErrorCode): boolean {
 
 /** An error as plain data. One without a code is our own mistake: `internal`. */
 export function faultOf(error: unknown, stage: string): Fault {
-  if (error instanceof MinutebookError) return { code: error.code, message: error.message, stage };
+  if (error instanceof MinutebookError)
+    return { code: error.code, message: error.message, stage, ...(error.ownAdvice && { advice: error.ownAdvice }) };
   return { code: 'internal', message: `Unexpected error in the stage “${stage}”: ${String(error)}`, stage };
 }
 

@@ -1,11 +1,13 @@
 // Lists the PDFs and scans in the files, folders and ZIP files that a user names.
+
 import { isUtf8 } from 'node:buffer';
 import type { Stats } from 'node:fs';
 import { open, readdir, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
+import { isHidden } from '../local-paths.ts';
 import { decodeText } from '../sources/encoding.ts';
-import { type FileKind, headBytes, isHidden, kindByName, kindOf } from '../sources/file-kind.ts';
+import { type FileKind, headBytes, kindByName, kindOf } from '../sources/file-kind.ts';
 import { joinPages } from '../sources/page-folders.ts';
 import type { Find, Skipped, Source } from '../sources/source.ts';
 import { findInNamedZip, findInZip } from '../sources/zip-sources.ts';

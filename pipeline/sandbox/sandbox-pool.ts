@@ -1,9 +1,11 @@
 // Runs requests in a pool of sandboxed processes, with one retry in a new process after a crash, timeout or memory kill.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import pRetry from 'p-retry';
 import { MinutebookError } from '../errors.ts';
+import { realPath } from '../local-paths.ts';
 import { openProcessPool } from './process-pool.ts';
 import { describeSandbox } from './sandbox.ts';
 import { type Exchange, type SupervisedProgram, startSupervised } from './supervisor.ts';
@@ -29,7 +31,8 @@ export async function openSandboxPool({ size, folderPrefix, ...program }: Sandbo
   const sandbox = await describeSandbox();
   let folder: string | null = null;
   const ownFolder = (): string => {
-    folder ??= mkdtempSync(path.join(os.tmpdir(), folderPrefix));
+    // Node grants write access by name, and a process sees its working folder with links resolved: macOS links /var.
+    folder ??= realPath(mkdtempSync(path.join(os.tmpdir(), folderPrefix)));
     return folder;
   };
   const pool = openProcessPool(size, () => startSupervised({ ...program, sandbox, folder: ownFolder() }));

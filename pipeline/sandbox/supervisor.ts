@@ -28,7 +28,8 @@ export interface Timeout {
 
 /** What a line of output means. `invalid` kills the process; `retire` replaces it before the next request. */
 export type Reply<Value> =
-  | { readonly kind: 'progress' | 'invalid' }
+  | { readonly kind: 'progress'; readonly restartsTimeout?: boolean }
+  | { readonly kind: 'invalid' }
   | { readonly kind: 'done'; readonly value: Value; readonly retire?: boolean }
   | { readonly kind: 'failed'; readonly error: MinutebookError };
 
@@ -109,6 +110,7 @@ function send<Value>(state: State, exchange: Exchange<Value>, signal: AbortSigna
     onLine(line) {
       stall?.refresh();
       const reply = exchange.parse(line, memory.peak());
+      if (reply.kind === 'progress' && reply.restartsTimeout) total.refresh();
       if (reply.kind === 'invalid') kill(state, crash(program, 'sent an invalid response'));
       if (reply.kind === 'failed') reject(reply.error);
       if (reply.kind !== 'done') return;

@@ -29,8 +29,3 @@ export function kindOf(name: string, head: Buffer): FileKind | null {
   const hasExtension = /\.[a-z][a-z\d]{1,3}$/i.test(name);
   return kindByName(name) ?? (!hasExtension && imageFormat(head) !== null ? 'scan' : null);
 }
-
-/** Includes the resource forks that macOS adds to ZIP files. */
-export function isHidden(name: string): boolean {
-  return name.startsWith('.') || name === '__MACOSX';
-}

@@ -1,14 +1,16 @@
 // The OCR stage: runs OCR on the pages that need it, caches each page, and merges the results with the text layers.
+
 import { type Inspection, inspected, inspectionOf, type JudgedPage } from '../../extractors/judgement/inspection.ts';
 import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/judgement.ts';
 import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
+import { MinutebookError } from '../errors.ts';
 import { ocrLimits as defaultLimits } from '../limits.ts';
 import { cachedOrNew, cachedPage, isCacheable } from '../ocr/cache.ts';
 import { withFraktur } from '../ocr/fraktur.ts';
 import { languagesOf } from '../ocr/language-choice.ts';
 import type { OcrLanguage } from '../ocr/languages.ts';
-import { failedPage, type OcrPage } from '../ocr/ocr-page.ts';
+import { failedPage, type OcrPage, type PageErrorCode } from '../ocr/ocr-page.ts';
 import { mergedPage } from '../ocr/postprocess/merged-page.ts';
 import { withTitlesCorrected } from '../ocr/postprocess/misread-titles.ts';
 import type { OcrRequest } from '../ocr/request.ts';
@@ -21,9 +23,27 @@ export const recognise: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = 
   async run({ original, content }, context) {
     const numbers = pagesNeedingOcr(content, context.configuration);
     const { judged, found } = await processPages(original, content, numbers, context);
-    return { original, content: merged(judged, found, context.configuration) };
+    const document = merged(judged, found, context.configuration);
+    if (document.pages.every(({ words }) => words.length === 0)) rejectUnread(found);
+    return { original, content: document };
   },
 };
+
+/** In the order in which they are reported: first those that another attempt may overcome. */
+const unreadReasons: readonly (readonly [PageErrorCode, string])[] = [
+  ['reader_crash', 'OCR crashed. Run `minutebook doctor` to check the installation'],
+  ['reader_timeout', 'OCR exceeded the limit ocr.pageSeconds'],
+  ['reader_memory', 'OCR exceeded the limit ocr.memoryBytes'],
+  ['limit', 'the images exceed the limit ocr.imageMegapixels or ocr.pageImages'],
+  ['malformed', 'the images are damaged'],
+];
+
+/** A document without any text fails if OCR did, instead of getting an empty record. */
+function rejectUnread(found: readonly OcrPage[]): void {
+  for (const [code, reason] of unreadReasons)
+    if (found.some(({ failed }) => failed === code))
+      throw new MinutebookError(code, `No page could be read: ${reason}.`);
+}
 
 /** The 1-based numbers of the pages that need OCR, or an inspection that may lead to it, in order. */
 export function pagesNeedingOcr(judged: JudgedDocument, configuration: Configuration): number[] {

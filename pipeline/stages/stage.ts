@@ -78,6 +78,8 @@ export interface Context extends DocumentOptions {
    * rejects only with a transient error, or the reason of `signal`.
    */
   recognise(request: OcrRequest, signal: AbortSignal): Promise<OcrPage>;
+  /** Called as each stage starts, which in a volume is several times per meeting. */
+  readonly onProgress?: (() => void) | undefined;
   /** Notes something worth knowing that changed no result: it goes to the run log. */
   note(sentence: string): void;
 }
@@ -154,5 +156,6 @@ async function step<Input, Output>(
 ): Promise<Output> {
   context.signal.throwIfAborted();
   enter(stage.name);
+  context.onProgress?.();
   return stage.run(input, context);
 }

@@ -10,12 +10,21 @@ export function errnoOf(error: unknown): string | null {
 }
 
 /** What a failed operation on the store means; errors that already have a code stay as they are. */
-export function storeFault(error: unknown, what: string): MinutebookError {
+export function storeFault(error: unknown, what: string, advice?: string): MinutebookError {
   if (error instanceof MinutebookError) return error;
   const errno = errnoOf(error);
   if (errno === null) return new MinutebookError('internal', `${what} went wrong.`, { cause: error });
   if (noRoom.has(errno)) return new MinutebookError('disk_full', `${what} failed: no space left.`, { cause: error });
-  return new MinutebookError('store_unavailable', `${what} failed (${errno}).`, { cause: error });
+  return new MinutebookError('store_unavailable', `${what} failed (${errno}).`, { cause: error, advice });
+}
+
+/** The same for a file or folder that a command writes outside the store. Windows locks the files that are open. */
+export function outputFault(error: unknown, what: string): MinutebookError {
+  return storeFault(
+    error,
+    what,
+    'Close any program that has these files open, check that you may write there, and run the command again.',
+  );
 }
 
 /** Such a server counts as read-only, so that its records can still be searched and exported. */

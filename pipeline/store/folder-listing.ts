@@ -1,12 +1,14 @@
 // Folders of a store into its objects, in the order of their keys.
+
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
+import { isHidden, isSystemFile } from '../local-paths.ts';
 import { errnoOf, storeFault } from './faults.ts';
 import { checkKey } from './keys.ts';
 import { statUnlinked } from './links.ts';
 import type { StoredObject } from './store.ts';
 
-/** Walks folders in the order of keys. Hidden names are not objects; links are not followed. */
+/** Walks folders in the order of keys. Hidden and system files are not objects; links are not followed. */
 export async function* listed(place: string, prefix: string): AsyncIterable<StoredObject> {
   const start = prefix.slice(0, prefix.lastIndexOf('/') + 1);
   if (start !== '') checkKey(`${start}x`);
@@ -38,7 +40,7 @@ async function entriesOf(folder: string): Promise<string[]> {
   try {
     const entries = await readdir(folder, { withFileTypes: true });
     return entries
-      .filter((entry) => !entry.name.startsWith('.') && (entry.isFile() || entry.isDirectory()))
+      .filter((entry) => !isHidden(entry.name) && !isSystemFile(entry.name) && (entry.isFile() || entry.isDirectory()))
       .map((entry) => (entry.isDirectory() ? `${entry.name}/` : entry.name))
       .sort();
   } catch (error) {

@@ -4,6 +4,7 @@ import { constants } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
+import { ensureFolder } from '../local-paths.ts';
 import { checkBytes, checkedPieces, checksumOfKey } from './checked-pieces.ts';
 import { errnoOf, storeFault } from './faults.ts';
 import { listed } from './folder-listing.ts';
@@ -53,7 +54,7 @@ export async function openFolderStore(root: string, options: { create: boolean }
 
 async function makeRoot(place: string, create: boolean): Promise<void> {
   try {
-    if (create) await mkdir(place, { recursive: true });
+    if (create) ensureFolder(place);
     else await readdir(place);
   } catch (error) {
     if (!create && errnoOf(error) === 'ENOENT')

@@ -7,8 +7,7 @@ export interface WorkerLimits {
 }
 
 export const workerLimits: WorkerLimits = {
-  // For all stages of one document; each OCR page restarts the clock. Reading may take 120 s twice, with its retry, so
-  // only a hang reaches this.
+  // Without progress: each stage, meeting and OCR page restarts the clock, so only a hang reaches this.
   documentSeconds: 600,
   // Page models take about 0.1 GB per million characters, and reading accepts 8 million.
   heapMegabytes: 1_536,

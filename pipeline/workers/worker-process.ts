@@ -27,7 +27,7 @@ export interface WorkerSettings {
   readonly ocrProcesses: number;
 }
 
-/** From a worker: a heartbeat after each OCR page, or the result of its document. */
+/** From a worker: a heartbeat whenever it makes progress, or the result of its document. */
 export type WorkerMessage = 'heartbeat' | Result;
 
 /** To a worker. */

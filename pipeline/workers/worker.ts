@@ -8,6 +8,7 @@ import { openReaderPool, type ReaderPool } from '../pdf/pool.ts';
 import { faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
 import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
+import { stopSignals } from '../stop-signals.ts';
 import { openStore } from '../store/address.ts';
 import { installedNetwork } from '../tagger/network.ts';
 import { mayBeVolume } from './limits.ts';
@@ -21,6 +22,9 @@ interface Worker {
 
 /** Milliseconds in which a worker exits after its parent has gone, whatever it is waiting for. */
 const orphanTimeout = 2_000;
+
+/** In milliseconds. */
+const heartbeatInterval = 500;
 
 const interruption = new AbortController();
 let settings: WorkerSettings | null = null;
@@ -36,7 +40,7 @@ process.on('message', async (command: WorkerCommand) => {
 });
 process.on('disconnect', shutDown);
 // A terminal sends Ctrl-C to every process; the parent decides what it means.
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => undefined);
+for (const signal of stopSignals) process.on(signal, () => undefined);
 
 function send(message: WorkerMessage): void {
   if (process.connected) process.send?.(message);
@@ -90,7 +94,12 @@ async function openWorker({
     offer,
     askModel: model && (await (await import('../model/inline.ts')).openInlineModel(model, () => send('heartbeat'))),
     signal: interruption.signal,
-    read: readers.read,
+    onProgress: () => send('heartbeat'),
+    async read(file, signal) {
+      // The reader has time limits of its own, which grow with the number of pages.
+      using _heartbeat = setInterval(() => send('heartbeat'), heartbeatInterval);
+      return await readers.read(file, signal);
+    },
     // A long scan is not a stuck document.
     recognise: (request, signal) => ocr.recognise(request, signal).finally(() => send('heartbeat')),
   };

@@ -15,6 +15,11 @@ describe('the help', () => {
     expect(fs.readFileSync(path.join(import.meta.dirname, '..', '..', 'docs', 'commands.md'), 'utf8')).toBe(reference);
   });
 
+  it('has no example with single quotes, which cmd.exe passes on', () => {
+    const examples = reference.split('\n').filter((line) => line.startsWith('  $ '));
+    expect(examples.filter((line) => line.replaceAll(/"[^"]*"/g, '').includes("'"))).toEqual([]);
+  });
+
   it('has the commands that were promised', () => {
     expect(commands).toEqual(
       expect.arrayContaining([

@@ -17,6 +17,7 @@ describe('interruption', () => {
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
+    ['SIGHUP', 129],
   ] as const)('asks at the first %s and ends at once at the second, with exit code %i', async (signal, code) => {
     const running = await startStubborn();
     running.kill(signal);

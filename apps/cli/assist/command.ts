@@ -1,4 +1,5 @@
 // `minutebook assist`: lets a language model point at the facts of stored documents.
+
 import { type Command, Option } from 'commander';
 import { documentsWhere } from '../../../exports/selection/where.ts';
 import { demandRedis } from '../../../pipeline/config/services.ts';
@@ -9,6 +10,7 @@ import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
+import { withWildcards } from '../wildcards.ts';
 import { addModelOptions, budgetOption, requireModel } from './options.ts';
 import { exitCodeOfAssist, showAssistReport } from './report.ts';
 import type { RunContext, RunOptions } from './run.ts';
@@ -42,7 +44,9 @@ export function addAssist(program: Command): void {
     .option('--teach', 'send up to three minutes per template, and learn profiles for the others')
     .addOption(modeOption('--dry-run', 'estimate the tokens and send nothing'))
     .addOption(modeOption('--requests <file>', 'write the requests as an OpenAI Batch file and send nothing'))
-    .addOption(modeOption('--responses <file...>', 'apply OpenAI Batch results', 'where', 'maxTokens'))
+    .addOption(
+      modeOption('--responses <file...>', 'apply OpenAI Batch results', 'where', 'maxTokens').argParser(withWildcards),
+    )
     .addOption(
       modeOption(
         '--enqueue',

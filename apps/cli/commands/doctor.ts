@@ -1,4 +1,5 @@
 // `minutebook doctor`: checks the machine, the store and the queue before an import.
+
 import { access } from 'node:fs/promises';
 import path from 'node:path';
 import type { Command } from 'commander';
@@ -11,6 +12,7 @@ import { installedLanguages } from '../../../pipeline/ocr/engine/language-data.t
 import { nativeVersion } from '../../../pipeline/ocr/engine/native-version.ts';
 import { ocrLanguage } from '../../../pipeline/ocr/languages.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
+import { testExtraction, testOcr } from '../../../pipeline/run/self-test.ts';
 import { describeSandbox } from '../../../pipeline/sandbox/sandbox.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { probeConcurrentWrites, probeStore } from '../../../pipeline/store/probe.ts';
@@ -37,7 +39,7 @@ export function addDoctor(program: Command): void {
     .command('doctor')
     .summary('check this machine and the store')
     .description(
-      'Reports the sandbox protections of this machine, the model of the tagger, the OCR engines and languages, ' +
+      'Runs the PDF reader, the tagger and OCR on a test page. Reports the sandbox protections of this machine, the OCR languages, ' +
         'whether the store is writable, a safe number of jobs, and the state of the queue server if MINUTEBOOK_REDIS_URL is set. ' +
         'Exits with 10 if an import or a worker would fail.',
     )
@@ -48,7 +50,7 @@ export function addDoctor(program: Command): void {
         ...ofMachine(),
         ...(await ofSandbox()),
         await findingOf('tagger', checkTagger),
-        ofOcrLanguages(),
+        await ofOcr(options.ocrEngine),
         ofNativeOcr(options.ocrEngine === 'native'),
         ...(await ofStore(options.store)),
         ...(await ofQueue()),
@@ -122,13 +124,30 @@ async function findingOf(subject: string, check: () => Promise<string>): Promise
     return { subject, verdict: 'good', says: await check() };
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
-    return { subject, verdict: 'bad', says: `${error.message} ${error.row.advice}` };
+    return { subject, verdict: 'bad', says: `${error.message} ${error.advice}` };
   }
 }
 
 async function checkTagger(): Promise<string> {
   await installedNetwork();
-  return 'the model matches its checksums and loads';
+  await testExtraction();
+  return 'the model matches its checksums and runs on a test PDF';
+}
+
+async function ofOcr(wanted: OcrEngine): Promise<Finding> {
+  const languages = ofOcrLanguages();
+  const [language] = installedLanguages();
+  if (language === undefined) return languages;
+  // A missing native engine has a finding of its own.
+  const engine = wanted === 'native' && ofNativeOcr(true).verdict === 'good' ? wanted : 'tesseract.js';
+  const tested = await findingOf(languages.subject, async () => {
+    const problem = await testOcr(engine, language);
+    if (problem === null) return languages.says;
+    const advice =
+      'Install minutebook again with its optional dependencies, and check that the temporary folder is writable.';
+    throw new MinutebookError('reader_crash', `Scans cannot be read: ${problem}.`, { advice });
+  });
+  return tested.verdict === 'good' ? languages : tested;
 }
 
 /** Without language data scans stay unread; everything else goes on. */
@@ -177,7 +196,7 @@ async function ofStore(folder: string): Promise<Finding[]> {
     ];
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
-    return [{ subject: 'store', verdict: 'bad', says: `${error.message} ${error.row.advice}` }];
+    return [{ subject: 'store', verdict: 'bad', says: `${error.message} ${error.advice}` }];
   }
 }
 

@@ -1,5 +1,7 @@
 // Entry point of the library's host process: runs the client's calls, and exits when the client disconnects.
+
 import { faultOf } from '../../../pipeline/run/result.ts';
+import { stopSignals } from '../../../pipeline/stop-signals.ts';
 import type { CallContext, Request, Response, Results } from '../protocol.ts';
 import { correct, getCorrections, getMaskSuggestions } from './corrections.ts';
 import { closeWorkers, extractFile } from './extract.ts';
@@ -62,4 +64,4 @@ async function shutDown(): Promise<void> {
 if (process.connected) process.on('disconnect', shutDown);
 else process.exit();
 // A terminal sends Ctrl-C to every process; the caller decides what it means.
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => undefined);
+for (const signal of stopSignals) process.on(signal, () => undefined);

@@ -1,8 +1,10 @@
 // Updates the folder of a site. Files are staged, and then renamed in an order that keeps every link working.
+
 import fs from 'node:fs';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { ensureFolder } from '../../../pipeline/local-paths.ts';
 import type { PublishReport } from '../options.ts';
 import { isSitePath } from '../paths.ts';
 import { digestOf } from '../version.ts';
@@ -37,7 +39,7 @@ const stateFolder = '.minutebook';
 export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
   if (fs.statSync(out, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new MinutebookError('bad_args', `${out} is not a folder. Choose another --out.`);
-  fs.mkdirSync(out, { recursive: true });
+  ensureFolder(out);
   const root = fs.realpathSync(out);
   const statusOf = statusReader(root);
   const statePath = (name: string): string => {
@@ -115,7 +117,7 @@ export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
       fs.renameSync(path.join(staging, 'journal'), journalFile);
       // No page of the earlier site links to a new file, and no new page to a stale one.
       for (const { name, file } of staged.sort((one, other) => rankOf(one) - rankOf(other))) {
-        fs.mkdirSync(path.dirname(path.join(root, name)), { recursive: true });
+        ensureFolder(path.dirname(path.join(root, name)));
         fs.renameSync(file, path.join(root, name));
       }
       for (const name of stale) fs.unlinkSync(path.join(root, name));

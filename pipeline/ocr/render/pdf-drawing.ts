@@ -13,7 +13,9 @@ import { capturingJpegs, installDecoder } from '../../pdf/patches/native-jpeg.ts
 import { rendering } from '../thresholds.ts';
 
 const home = path.dirname(fileURLToPath(import.meta.resolve('pdfjs-dist/package.json')));
-const folder = (name: string): string => `${path.join(home, name)}${path.sep}`;
+
+/** pdf.js demands a final `/`, also on Windows. */
+export const dataFolder = (name: string): string => `${path.join(home, name)}/`;
 
 export interface DrawablePdf {
   readonly document: PDFDocumentProxy;
@@ -78,11 +80,11 @@ function settings({ imageMegapixels }: OcrLimits) {
   return {
     verbosity: VerbosityLevel.ERRORS,
     maxImageSize: imageMegapixels * 1e6,
-    cMapUrl: folder('cmaps'),
+    cMapUrl: dataFolder('cmaps'),
     cMapPacked: true,
-    standardFontDataUrl: folder('standard_fonts'),
-    wasmUrl: folder('wasm'),
-    iccUrl: folder('iccs'),
+    standardFontDataUrl: dataFolder('standard_fonts'),
+    wasmUrl: dataFolder('wasm'),
+    iccUrl: dataFolder('iccs'),
     useWorkerFetch: false,
     useSystemFonts: false,
     disableFontFace: true,

@@ -2,7 +2,7 @@
 import type { Page, PdfDocument } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import type { ErrorCode } from '../../../schemas/failure.ts';
 import type { DocumentInfo, PageModel } from '../../../schemas/pages.ts';
-import type { ReadLimits } from '../../limits.ts';
+import { pagesPerTimeLimit, type ReadLimits } from '../../limits.ts';
 import type { DocumentFaultCode } from '../messages.ts';
 import { blankPage, frameOf, PageTooFull, readPage } from '../page/page-reading.ts';
 import { core } from '../patches/pdfjs.ts';
@@ -80,28 +80,30 @@ async function readPages(pdf: OpenPdf, limits: ReadLimits, onPage: (page: PageMo
   const active = new Set<string>();
   documentActions(document, active);
   const last = Math.min(document.numPages, limits.pages);
-  const deadline = performance.now() + limits.budgetSeconds * 1000;
+  const nextDeadline = (): number => performance.now() + limits.budgetSeconds * 1000;
+  let deadline = nextDeadline();
   const failures: (string | null)[] = [];
   let characters = 0;
-  for (let number = 1; number <= last && performance.now() < deadline; number += 1) {
+  for (let number = 1; number <= last && (number === 1 || performance.now() < deadline); number += 1) {
     const page = await pageOrFailure(pdf, number, limits, active);
     rejectOversizedStreams();
     characters += page.words.reduce((sum, { text }) => sum + text.length + 1, 0);
     if (characters > limits.characters) break;
     onPage(page);
     failures.push(page.failed);
+    if (number % pagesPerTimeLimit === 0) deadline = nextDeadline();
   }
-  rejectUnreadable(failures, characters > limits.characters);
-  return documentInfo(document, failures.length, active);
+  const cutBy = characters > limits.characters ? 'characters' : failures.length < last ? 'budgetSeconds' : undefined;
+  rejectUnreadable(failures, cutBy);
+  return { ...(await documentInfo(document, failures.length, active)), ...(cutBy && { cutBy }) };
 }
 
-/**
- * `failures` has the error code or null of each emitted page; `tooMany` means the next page exceeded the
- * character limit.
- */
-function rejectUnreadable(failures: readonly (string | null)[], tooMany: boolean): void {
+/** `failures` has the error code or null of each emitted page. */
+function rejectUnreadable(failures: readonly (string | null)[], cutBy: DocumentInfo['cutBy']): void {
   if (failures.includes(null)) return;
-  if (failures.includes('limit') || tooMany) {
+  if (cutBy === 'budgetSeconds')
+    throw new DocumentError('limit', 'No page was read within the time limit `budgetSeconds`.');
+  if (failures.includes('limit') || cutBy === 'characters') {
     throw new DocumentError(
       'limit',
       'The pages have more characters than the limits `pageCharacters` or `characters`.',

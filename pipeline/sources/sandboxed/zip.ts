@@ -1,12 +1,14 @@
 // Lists ZIP files and unpacks single entries. The name of an entry is never used as a path.
+
 import { randomUUID } from 'node:crypto';
 import { closeSync, createWriteStream, openSync, rmSync, statSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { crc32 } from 'node:zlib';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
 import { MinutebookError } from '../../errors.ts';
+import { isHidden } from '../../local-paths.ts';
 import { decodeText } from '../encoding.ts';
-import { isHidden, kindByName, kindOf } from '../file-kind.ts';
+import { kindByName, kindOf } from '../file-kind.ts';
 import { sourceLimits as limits } from '../limits.ts';
 import type { Operation, ZipEntry } from '../messages.ts';
 import { pathSegments } from '../source.ts';

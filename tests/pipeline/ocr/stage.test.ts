@@ -4,11 +4,12 @@ import type { JudgedDocument, PageJudgement } from '../../../extractors/judgemen
 import { describeBuild } from '../../../pipeline/config/build.ts';
 import { type Configuration, defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { cachedOrNew } from '../../../pipeline/ocr/cache.ts';
-import type { OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
+import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
 import type { OcrRequest } from '../../../pipeline/ocr/request.ts';
 import { pipeline } from '../../../pipeline/pipeline.ts';
 import { ocrAndCache, pagesNeedingOcr, recognise } from '../../../pipeline/stages/ocr.ts';
 import type { Context, Original } from '../../../pipeline/stages/stage.ts';
+import { gzipped } from '../../../pipeline/store/cache.ts';
 import { openMemoryStore } from '../../../pipeline/store/memory.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import type { Box } from '../../../schemas/pages.ts';
@@ -140,15 +141,30 @@ describe('recognition', () => {
   });
 
   it('that failed for want of time is tried again in another run, and one that will always fail is not', async () => {
-    await run(judgedDocument(1, [1]), contextWith(defaultConfiguration, '', 'reader_timeout'));
-    const { pages } = await run(judgedDocument(1, [1]), contextWith(defaultConfiguration, '', 'malformed'));
+    await run(judgedDocument(2, [1]), contextWith(defaultConfiguration, '', 'reader_timeout'));
+    const { pages } = await run(judgedDocument(2, [1]), contextWith(defaultConfiguration, '', 'malformed'));
     expect(pages[0]?.failed).toBe('malformed');
-    await run(judgedDocument(1, [1]), contextWith());
+    await run(judgedDocument(2, [1]), contextWith());
     expect(requests).toHaveLength(2);
   });
 
+  it('that an earlier release cached as malformed is done again', async () => {
+    const key = `ocr/${original.sha256}/${contextWith().build.ocrVersion}-dan/1.json.gz`;
+    await store.putIfAbsent(key, gzipped(failedPage(1, ['dan'], 'malformed')));
+    for (const _ of [1, 2]) expect((await run(judgedDocument(1, [1]), contextWith())).pages[0]?.failed).toBeNull();
+    expect(requests).toHaveLength(1);
+  });
+
+  it.each(['malformed', 'limit', 'reader_timeout', 'reader_crash'] as const)(
+    'that fails with %s on every page fails the document',
+    async (code) => {
+      const running = run(judgedDocument(2, [1, 2]), contextWith(defaultConfiguration, '', code));
+      await expect(running).rejects.toMatchObject({ code, message: expect.stringContaining('No page could be read') });
+    },
+  );
+
   it('of a page with an image of too many dots fails with limit, unasked', async () => {
-    const judged = judgedDocument(1, [1]);
+    const judged = judgedDocument(2, [1]);
     const pages = judged.document.pages.map((page) => ({
       ...page,
       images: [{ box: whole, pixelWidth: 30_000, pixelHeight: 30_000 }],

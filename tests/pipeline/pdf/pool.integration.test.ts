@@ -90,6 +90,10 @@ describe('a reader that misbehaves', () => {
 });
 
 describe('the pool', () => {
+  it('allows more time for a long volume', async () => {
+    expect(await outcome(await poolOf('long-volume', { totalSeconds: 7 }))).toBe('finished');
+  });
+
   it('reads one document after the other in the same process', async () => {
     const pool = await poolOf('reads');
     expect(await outcome(pool)).toBe(await outcome(pool));

@@ -240,6 +240,16 @@ describe('the document as a whole', () => {
     expect(await limited(limits, twoPages())).toEqual(expected);
   });
 
+  it.each([
+    [{ budgetSeconds: 0 }, 'budgetSeconds'],
+    [{ characters: 10 }, 'characters'],
+    [{ pages: 1 }, undefined],
+  ])('%j is named as the cause of missing pages', async (limits, cause) => {
+    const reader = await openReaderPool({ size: 1, limits });
+    const { info, pages } = await read(twoPages(), reader).finally(reader.close);
+    expect([pages.length, info.cutBy]).toEqual([1, cause]);
+  });
+
   it('a stream that unpacks to too much stops the document', async () => {
     const { deflateSync } = await import('node:zlib');
     const data = deflateSync(Buffer.from(`${referat} ${' '.repeat(100_000)}`));

@@ -29,7 +29,7 @@ export function addSearch(program: Command): void {
         'prefix, -word or NOT to exclude a word, and OR between alternatives. ' +
         'If nothing is found, a correction of typing errors is suggested.',
     )
-    .argument('<words...>', 'search terms; protect phrase quotes from the shell: \'"ny cykelsti"\'')
+    .argument('<words...>', 'search terms; protect phrase quotes from the shell: "\\"ny cykelsti\\""')
     .option('--body <name>', 'only this body, or bodies whose name has these words')
     .option('--organization <name>', 'only this municipality, company or association')
     .option('--from <date>', 'earliest year, month or day: 2010, 2010-05 or 2010-05-31')
@@ -57,7 +57,7 @@ export function addSearch(program: Command): void {
       'search kloakering --body Byrådet --from 2010 --outcome rejected',
       'finds what the council has rejected since 2010',
     ],
-    ['search \'"ny cykelsti"\' skole* -sommerhus --limit 50', 'combines a phrase, a prefix and an excluded word'],
+    ['search "\\"ny cykelsti\\"" skole* -sommerhus --limit 50', 'combines a phrase, a prefix and an excluded word'],
     ['search legeplads --sort oldest', 'finds the earliest mentions'],
     ['search budget --json | jq -r ".hits[].document"', 'prints the document ids'],
   ]);

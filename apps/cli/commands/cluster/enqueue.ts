@@ -36,6 +36,7 @@ import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
 import { awaitBatch, batchText } from '../../views/batch-view.ts';
 import { row, skippedText, usageText } from '../../views/report-view.ts';
+import { withWildcards } from '../../wildcards.ts';
 
 interface EnqueueOptions extends OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;
@@ -56,6 +57,7 @@ export function addEnqueue(program: Command): void {
     .argument(
       '<pdf|folder|s3-prefix...>',
       'PDFs, scans, ZIP files, folders (searched recursively) or s3://bucket/prefix',
+      withWildcards,
     )
     .addOption(storeOption())
     .addOption(joinPagesOption())

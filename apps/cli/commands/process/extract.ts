@@ -19,6 +19,7 @@ import { noTaggerOption, strictOption } from '../../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
 import { runAndReport } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
+import { withWildcards } from '../../wildcards.ts';
 
 interface ExtractOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;
@@ -38,7 +39,11 @@ export function addExtract(program: Command): void {
         'NAME.failure.json if it fails. The input folder structure is kept; several input folders each ' +
         'get a subfolder. Without --out, one PDF is printed as JSON and several as one JSON line each.',
     )
-    .argument('<pdf|folder...>', 'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)')
+    .argument(
+      '<pdf|folder...>',
+      'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)',
+      withWildcards,
+    )
     .option('--out <dir>', 'output folder')
     .option('--text', 'also write the canonical text that evidence offsets refer to (needs --out)')
     .option(

@@ -20,6 +20,7 @@ import { forceProfileOption, type ProfileOptions, profileOption, readOffer } fro
 import { runAndReport } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, oneLine } from '../../terminal.ts';
+import { withWildcards } from '../../wildcards.ts';
 
 interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;
@@ -37,7 +38,11 @@ export function addImport(program: Command): void {
         'repeating the command resumes an interrupted run. Identical files are stored once, whatever ' +
         'their names.',
     )
-    .argument('<pdf|folder...>', 'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)')
+    .argument(
+      '<pdf|folder...>',
+      'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)',
+      withWildcards,
+    )
     .addOption(storeOption())
     .addOption(joinPagesOption())
     .addOption(metadataOption())

@@ -48,7 +48,7 @@ export function addMetadata(program: Command): void {
     .action(supplyMetadata);
   addExamples(command, [
     ['metadata finding-aid.xlsx --dry-run', 'shows how the sheet is read and which rows match no file'],
-    ["metadata --path-pattern '{organization}/{body}/{year}/*'", 'takes organisation, body and year from the folders'],
+    ['metadata --path-pattern "{organization}/{body}/{year}/*"', 'takes organisation, body and year from the folders'],
     ['metadata --id 1f2e3d4c --set access=open --set shelfMark=A-12', 'lifts a restriction and sets a shelf mark'],
     ['metadata --id 1f2e3d4c --replace', 'removes the metadata of one file'],
   ]);

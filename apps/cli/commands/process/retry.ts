@@ -26,8 +26,8 @@ export function addRetry(program: Command): void {
     .summary('process failed, unfinished and outdated documents again')
     .description(
       'Processes the failed and unfinished documents in a store again, from the stored PDFs and with the options given ' +
-        'here. It also updates records that an older version made with the same options. With --limit or ' +
-        '--code partial, it processes partly read documents again.',
+        'here. It also updates records that an older version made with the same options, and those that lack ' +
+        'pages because of a time limit or a crash. With --limit or --code partial, it processes all partly read documents again.',
     )
     .addOption(storeOption())
     .addOption(new Option('--code <code>', 'only documents that failed with this code').argParser(codeFrom))

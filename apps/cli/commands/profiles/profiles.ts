@@ -1,4 +1,5 @@
 // `minutebook profiles`: lists, adds, shows and removes the profiles of a store.
+
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from 'commander';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
@@ -23,6 +24,7 @@ import { readOffer } from '../../profile-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, oneLine, print, printJson } from '../../terminal.ts';
 import { tableText } from '../../views/table-view.ts';
+import { withWildcards } from '../../wildcards.ts';
 
 const nextStep = 'Existing records are unchanged. `minutebook reextract` previews the effect, and --apply stores it.';
 
@@ -37,7 +39,11 @@ export function addProfilesCommand(program: Command): void {
     .addOption(storeOption())
     .option('--all', 'with list: include replaced and removed profiles that no current record uses');
   command.command('list').description('list profiles and count their records').action(list);
-  command.command('add <file...>').description('add profiles, replacing those of the same name').action(add);
+  command
+    .command('add')
+    .argument('<file...>', 'profile files', withWildcards)
+    .description('add profiles, replacing those of the same name')
+    .action(add);
   command.command('show <name|hash>').description('print a profile as JSON').action(show);
   command.command('remove <name|hash>').description('stop using a profile').action(remove);
   addExamples(command, [
