@@ -3,6 +3,7 @@ import { defineConfig } from 'vitest/config';
 
 const slow = 'tests/**/*.slow.test.ts';
 const integration = 'tests/**/*.integration.test.ts';
+const windows = 'tests/**/*.windows.test.ts';
 
 /** Integration tests that start no server and depend on no timing. None may run dist/, which `npm pack` rebuilds. */
 const parallel = [
@@ -30,13 +31,14 @@ export default defineConfig({
         test: {
           name: 'fast',
           include: ['tests/**/*.test.ts'],
-          exclude: [slow, integration],
+          exclude: [slow, integration, windows],
           // Loading modules once per worker halves the time, so no test may leave global state behind.
           isolate: false,
           maxWorkers: 2,
           ...shortTimeouts,
         },
       },
+      { test: { name: 'windows', include: [windows], maxWorkers: 1, ...longTimeouts } },
       { test: { name: 'slow', include: [slow], maxWorkers: 2, ...longTimeouts } },
       {
         test: {
