@@ -7,6 +7,7 @@ import { outcomeIn } from '../facts/decisions/fields/outcome.ts';
 import { partsIn } from '../facts/decisions/fields/parts.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';
 import type { Builder, Known } from './build.ts';
+import { isLostElection } from './details/lost-election.ts';
 import type { Scope } from './draft.ts';
 import { valuesOf } from './typed-values.ts';
 
@@ -34,16 +35,17 @@ function decisionAt(annotation: DecisionAnnotation, known: Known<Decision> | und
   const { layout, folded, lexicon } = segmented;
   const { confidence, passages = [annotation] } = annotation;
   const near = known?.fact;
+  const marked = markedOutcome(annotation, scope);
   const wordsFor = (outcome: Decision['outcome']): string | null =>
     outcome === near?.outcome ? near.outcomeVerbatim : null;
   if (known?.isSame && !annotation.passages) {
-    const outcome = annotation.outcome ?? known.fact.outcome;
+    const outcome = marked ?? known.fact.outcome;
     return { ...known.fact, outcome, outcomeVerbatim: wordsFor(outcome), confidence };
   }
   const text = passages.map((span) => sliceOf(layout.text, span)).join(' ');
   const stated = outcomeIn(segmented, passages);
   const isAlike = near && spanDice(factSpan(near), annotation) >= sameOutcome;
-  const outcome = annotation.outcome ?? stated?.outcome ?? (isAlike ? near.outcome : 'unknown');
+  const outcome = marked ?? stated?.outcome ?? (isAlike ? near.outcome : 'unknown');
   const parts = partsIn(segmented, passages);
   const number = numberIn(folded, annotation, lexicon);
   return {
@@ -59,4 +61,11 @@ function decisionAt(annotation: DecisionAnnotation, known: Known<Decision> | und
     confidence,
     evidence: passages.flatMap((span) => evidenceOf(layout, span, ruleOf(annotation))),
   };
+}
+
+/** The tagger takes the wording of an election for its success. Outcomes from people and language models stand. */
+function markedOutcome(annotation: DecisionAnnotation, scope: Scope): Decision['outcome'] | undefined {
+  const { source, outcome, passages = [annotation] } = annotation;
+  const isPredicted = (source === 'tagger' || source === 'profile') && (outcome === 'elected' || outcome === 'adopted');
+  return isPredicted && isLostElection(passages, scope) ? 'rejected' : outcome;
 }

@@ -43,7 +43,7 @@ export const detailWords = z.strictObject({
   magnitudeLinks: phrases,
   /** Plain words after a count, where a space rarely separates thousands: "£40 100 times". */
   repetitions: phrases,
-  /** Signs and words of several currencies, such as "$". */
+  /** Signs and words of several currencies, such as "$", and of old ones without an ISO 4217 code. */
   sharedSigns: phrases,
   /** Places and institutions that show which currency a shared sign means, by ISO 4217 code. */
   regions: z.record(z.string(), phrases).readonly(),
@@ -65,8 +65,12 @@ export const detailWords = z.strictObject({
   nominating: phrases,
   /** Words of a clause whose people were not elected now. */
   notElected: phrases,
+  /** Words that say that a candidate lost. */
+  defeated: phrases,
   /** Offices, and bodies to which people are elected. */
   offices: phrases,
+  /** Occupations and ranks that old minutes put before a name, without a full stop. */
+  occupations: phrases,
   /** Words that pair several names with as many offices. */
   respectively: phrases,
   /** Prepositions, after which unknown capitals name a place or an institution. */

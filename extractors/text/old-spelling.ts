@@ -39,6 +39,11 @@ export function hasOldSpelling(printed: string, { language }: Lexicon): boolean 
   return words.filter((word) => language.historical.markers.includes(word)).length > 1;
 }
 
+/** The same, or true if it mostly names years in which the old spelling was common. */
+export function isOldText(printed: string, { language }: Lexicon): boolean {
+  return isOld(fold(printed.slice(0, sample)), language.historical);
+}
+
 function isOld(opening: string, { until, markers }: HistoricalWords): boolean {
   if (markers.some((marker) => opening.includes(` ${marker} `))) return true;
   const years = (opening.match(/\b(?:1[6-9]|20)\d{2}\b/gu) ?? []).map(Number);

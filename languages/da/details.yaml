@@ -10,17 +10,20 @@ reasons: [motivering, motivation, begrundelse, stillet af]
 amounts:
   expenditure: ['*bevilling*', bevilge*, bevillige*, afsætte*, afsat, afsatte, frigive*, '*tilskud*', støtte*, yde*,
     '*udgift*', '*køb', købe*, indkøb*, anskaffe*, donere*, donation*, bruge*, anvende*, ramme på, mandat på, tilbud*,
-    pris på, maksimalpris*, koste*, honorar*, rådighedsbeløb*, øges med, tildele*, gave*]
+    pris på, maksimalpris*, koste*, honorar*, rådighedsbeløb*, øges med, tildele*, gave*, bev, bev., '*løn', '*lønnen',
+    '*vederlag*', '*tillæg', '*tillægget', gratiale*, understøttelse*, '*godtgørelse*', erstatning*, købesum*,
+    erhverve*, merpris*]
   income: ['*indtægt*', salg*, sælge*, provenu*, tilskud fra, lån, optage*, modtaget fra]
   fee: ['*kontingent*', '*kontigent*', '*takst*', '*gebyr*', '*afgift*', '*leje', lejen, '*medlemskab*', '*bidrag',
     '*bidraget', egenbetaling*, brugerbetaling*, depositum, indskud*, opkræve*]
   other: ['*resultat*', overskud*, underskud*, egenkapital*, saldo*, balance*, andelskrone*, '*beholdning*', formue*,
     overfør*, mindreforbrug*, merforbrug*, besparelse*, reducere*, negativ *bevilling*, garanti*, regnskab*, vedrører]
 payments: [regning, regningen, regninger*, faktura*, udbetal*]
-offers: [tilbuddet, tilbudet, ansøgningen, beløbet]
+offers: [tilbuddet, tilbudet, ansøgningen, beløbet, bevilge*, bev.]
 breakdown: [fordelt, fordeles, heraf, hvoraf, finansiere*, budgetlægges, dækkes (af|ved), tages fra]
 rates: [
-  (pr.|pr|per|/) (medlem|person|husstand|matrikel|parcel|lejemål|lejlighed|time|ton|m2|kvm|stk|barn|elev|deltager|andel|grund)]
+  (pr.|pr|per|/) (medlem|person|husstand|matrikel|parcel|lejemål|lejlighed|time|ton|m2|kvm|stk|barn|elev|deltager|andel|grund),
+  '(pr.|pr|per|/) (*time|gang|dag|*dag|læs|favn|meter|indbygger|hl)', '(i|om) (timen|dagen)']
 former: [fra, i stedet for, over, under, mod]
 committees: ['*udvalg', '*udvalget', '*nævn', '*nævnet', '*kommission', '*kommissionen']
 superiors: [byrådet, kommunalbestyrelsen, borgerrepræsentationen, regionsrådet, sognerådet, amtsrådet, økonomiudvalget,
@@ -30,12 +33,13 @@ requests: [(fremlægges|fremlægge) for, forelægges, forelægge, søge, søger,
 cents: [øre]
 magnitudeLinks: []
 repetitions: []
-sharedSigns: ['$', dollar, dollars]
+sharedSigns: ['$', dollar, dollars, rd., rdl., rdlr., rbd., rigsdaler]
 regions: {}
 opposing: [(ønskede|ønsker) … (tilført|ført til) (beslutningsprotokollen|protokol*|referat*),
   (kunne|kan) ikke (tiltræde|godkende|støtte|anbefale|tilslutte|gå ind for|stemme for), (tog|tager) forbehold,
   '(stemte|stemmer) [*] (imod|mod|nej)', (var|er) imod, (ønskede|ønsker) … (mindretalsudtalelse|dissens),
-  afgav (dissens|mindretalsudtalelse), begærede sagen]
+  afgav (dissens|mindretalsudtalelse), begærede sagen, protesterede, nedlagde protest, stemte derimod,
+  '(forlangte|begærede) … (tilført|ført til) protokol*']
 opposedBy: ['(imod|mod) [forslaget|indstillingen] (stemte|stemmer) [#] [:]',
   '(stemte|stemmer|stemme) (imod|mod) (\(|:)', 'imod [:] [#] (:|\()', forbehold fra, 'mindretal* (\(|bestående af)']
 groups: ['*gruppe', '*gruppen', '*grupper', '*grupperne', liste, '*parti', '*partiet']
@@ -43,16 +47,31 @@ parties: [socialdemokrat*, venstre, '*konservative*', enhedslisten*, alternative
   moderaterne, danmarksdemokraterne, nye borgerlige, kristendemokraterne, '*folkeparti*', '*listen', sf, df]
 genitive: s
 electing: ['[gen|ny|ind]valgt', '[gen|ny|ind]valgte', '[gen|ny|ind]valgtes', '[gen|ind]vælges', '[gen]udpege*', udnævn*,
-  konstituere*, genvalg, nyvalg, (fortsætter|forsætter|indtræder|indtrådte) (som|i), uden modkandidat*]
+  konstituere*, genvalg, nyvalg, (fortsætter|forsætter|indtræder|indtrådte) (som|i), uden modkandidat*, '[gen]vælge',
+  beskikke*, antoges, ansattes, ansat]
 nominating: [foreslog, foreslår, foreslået, foreslås, '*opstille*', (stiller|stillede) op, meldte sig, kandidat*,
   indstille*, (modtog|modtager) genvalg]
 notElected: ['ikke [*] [gen|ny](valg|valgt)', (genopstiller|genopstillede|stiller|stillede|ønsker|ønskede) ikke,
   på valg, (udtræder|udtrådte|fratræder|fratrådte|afgår|afgående|takke*), (trak|trækker) sig, 'valgt [i] (19##|20##)']
+defeated: ['(blev|er|var) [dermed|derfor|således] ikke [gen]valgt', '[gen]valgtes ikke', 'opnåede ikke [gen]valg',
+  '(fik|opnåede) ikke (stemmer nok|nok stemmer|tilstrækkelig* stemme*|flertal) [til at blive valgt]', ingen blev valgt,
+  'tabte (valget|afstemningen)']
 offices: [
   '[#.|første|anden|intern|kritisk] (*formand|formandsposten|*formænd|*forperson|*forkvinde|dirigent*|ordstyrer|mødeleder|referent*|*sekretær|kasserer|kassér|*revisor|*revisorer|*suppleant|*suppleanter|stedfortræder*|stemmetæller*|*medlem|*medlemmer|*repræsentant|*repræsentanter|*borgmester|administrator|kirkeværge|kontaktperson|delegere*|*ansvarlig)',
-  bestyrelse, bestyrelsen, '*udvalg', '*udvalget']
+  bestyrelse, bestyrelsen, '*udvalg', '*udvalget', fmd, næstfmd, næstformd, '*supleant*', '*suppliant*', '*synsmand',
+  '*synsmænd', '*foged', '*fogder', '*nævn', '*nævnet', '*kommission', '*kommissionen', tilsynsførende,
+  '(vurderings|taksations|valg)(mand|mænd)']
+occupations: [gdr, grd, hmd, bmd, kbmd, købm, købmd, fmd, formd, næstfmd, næstformd, arbmd, arb, vognmd, propr, forp,
+  landm, '*best', '(murer|tømrer|smede|snedker|bager|slagter|maler|skræder|foder)m', '*mester', '*lærer', '*lærerinde',
+  '*ejer', '*foged', '*ingeniør', '*inspektør', '*handler', '*bestyrer', '*fører', '*gartner', '*præst', '*læge',
+  '*assistent', '*betjent', '*forstander', '*arbejder', '*fuldmægtig', '*direktør', '*fabrikant', '*husmand',
+  '(køb|vogn|vej|land|bols|gård|gaard|arbejds|handels)mand', murer, tømrer, snedker, smed, maler, bager, slagter,
+  skræder, skrædder, typograf, mekaniker, mejerist, chauffør, pedel, kæmner, rentier, partikulier, proprietær,
+  forpagter, entreprenør, installatør, arkitekt, konsulent, konsul, bogholder, provst, enkefru, sygeplejerske,
+  jordemoder]
 respectively: [henholdsvis, hhv.]
 prepositions: [af, for, i, på, hos, til]
-othersAfter: [(foreslået|indstillet|opstillet) af, i stedet for, efter, afløser, sammen med, fra, forslag fra]
+othersAfter: [(foreslået|indstillet|opstillet) af, i stedet for, efter, afløser, sammen med, fra, forslag fra,
+  '(hans|hendes) sted for', i steden for]
 othersBefore: [(foreslog|foreslår|indstillede|indstiller|udpegede|valgte|takkede|konstaterede|oplyste|bød),
   'fik # stemme*']

@@ -12,14 +12,15 @@ amounts:
   expenditure: ['*zuschuss*', '*zuschüsse*', bewillig*, '*ausgabe*', '*kosten*', '*kauf', kaufen, gekauft, anschaff*,
     anzuschaffen, angeschafft, beschaff*, '*auftrag*', vergeben, '*angebot*', spenden, gespendet, budget*, '*kredit*',
     bereitgestellt, bereitstell*, zur verfügung, '*entschädigung*', förder*, unterstütz*, bis zu, ausgeben, ausgegeben,
-    freigegeben, erstatt*, '€ für', euro für]
+    freigegeben, erstatt*, '€ für', euro für, subvention*, '*vorschuß', '*vorschuss', remuneration*, gratifikation*,
+    '*gehalt', '*besoldung', unterstützung*]
   income: ['*einnahme*', '*ertrag*', '*erträge*', '*erlös*', verkauf*, verkauft, spende* von, darlehen*]
   fee: ['*beitrag*', '*beiträge*', '*gebühr*', '*miete*', '*entgelt*', '*mitgliedschaft*', '*tarif*', eintritt*,
     '*umlage*', '*steuer', pfand]
   other: ['*überschuss*', '*fehlbetrag*', '*gewinn*', '*verlust*', '*bestand*', kontostand*, saldo*, bilanz*,
     '*vermögen*', '*ergebnis*', rücklage*, bürgschaft*, satzung*, haushaltsplan*]
 payments: [rechnung, rechnungen, zahlung, zahlungen, auslagen]
-offers: [(das|dem) angebot, den betrag, (der|den) zuschuss]
+offers: [(das|dem) angebot, den betrag, (der|den) zuschuss, bewillig*, verwillig*]
 breakdown: [davon, hiervon, aufgeteilt, finanziert, deckung, gedeckt]
 rates: [(pro|je|/) (mitglied|person|haushalt|stunde|stück|kind|teilnehmer|kopf)]
 former: [statt, anstatt, bisher, über, unter]
@@ -29,11 +30,12 @@ requests: [empfiehlt, empfehlen, bittet, bitten, ersucht, beantrag* (beim|bei de
 cents: [cent, ct, pfennig, pf, pfg, rappen, rp]
 magnitudeLinks: []
 repetitions: []
-sharedSigns: ['$', dollar]
+sharedSigns: ['$', dollar, fl., gulden, thlr., thaler, taler, mark, mk.]
 regions: {}
 opposing: [(gibt|gab|geben|gaben) … (ablehnung|widerspruch|bedenken) zu protokoll,
   (stimmt|stimmte|stimmen|stimmten) (dagegen|mit nein|gegen), (hat|haben) dagegen gestimmt,
-  (konnte|kann|können|konnten) … nicht zustimmen, (widerspricht|widersprach), (gibt|gab) ein sondervotum]
+  (konnte|kann|können|konnten) … nicht zustimmen, (widerspricht|widersprach), (gibt|gab) ein sondervotum, protestiert*,
+  '(spricht|sprach|sprechen|sprachen|erklärt|erklärte|erklären|erklärten) sich (dagegen|gegen)']
 opposedBy: [gegen die stimme* (von|der|des),
   '(gegenstimme|gegenstimmen|nein-stimme|nein-stimmen|neinstimme*|nein|dagegen) [:] [#] (\(|:)',
   gegenstimme* (von|der|des), 'dagegen (stimmt|stimmte|stimmen|stimmten) [:]']
@@ -41,13 +43,17 @@ groups: ['*fraktion', '*fraktionen', gruppe, '*partei', '*liste']
 parties: [cdu, csu, spd, fdp, afd, grüne*, linke*, bündnis*, freie wähler, övp, spö, fpö, neos, svp, glp]
 genitive: null
 electing: ['[wieder|neu]gewählt', wählt, wählte, wählten, wählen, bestimmt, bestellt, ernannt, berufen, benannt,
-  bestätigt, entsandt, '(nimmt|nahm|nehmen|nahmen) [die] wahl an', übernimmt, übernahm]
+  bestätigt, entsandt, '(nimmt|nahm|nehmen|nahmen) [die] wahl an', übernimmt, übernahm, erwählt, nominirt, ernennt]
 nominating: [vorgeschlagen, (schlägt|schlug) … vor, kandid*, (stellt|stellte|stellen|stellten) sich, zur wahl]
 notElected: ['nicht [mehr|wieder] [*] (gewählt|zur wahl|zur verfügung|an)', (tritt|trat) … zurück, zurückgetreten,
   (scheidet|schied) … aus, dank*, lehnt*, entlast*]
+defeated: ['nicht [wieder]gewählt', '(verfehlte|verfehlt) die [*] mehrheit',
+  '(erhielt|erreichte) nicht die [*] mehrheit', 'niemand [wurde] gewählt']
 offices: [
   '[#.|erste*|zweite*|dritte*|stellvertretende*|stellv.|stv.] (*vorsitzende*|vorsitz|*präsident*|*leiter*|*leitung|*schriftführer*|protokollführ*|protokollant*|*wart|*wartin|kassier*|schatzmeister*|*prüfer|*prüferin|*prüferinnen|*revisor*|revisionsstelle|beisitzer*|stellvertreter*|*mitglied|*mitglieder|aktuar*|stimmenzähler*|*bürgermeister*|*vorsteher*|*sprecher*|delegierte*|*beauftragte*|*referent*|*vertreter*)',
-  vorstand, vorstands, vorstandes, beirat]
+  vorstand, vorstands, vorstandes, beirat, '*kommission', '*commission', '*ausschuss', '*ausschuß']
+occupations: ['*meister', '*lehrer', '*besitzer', '*händler', '*fabrikant', pfarrer, pastor, helfer, landwirt,
+  landwirth, gastwirt, gastwirth, ökonom, oekonom, hofrat, hofrath, baron, freiherr, graf]
 respectively: [bzw., beziehungsweise]
 prepositions: [für, bei, in, im, aus, zum, zur, des]
 othersAfter: [(antrag|vorschlag) von, vorgeschlagen von, anstelle von, nachfolger* von, für den ausgeschiedenen]

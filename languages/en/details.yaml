@@ -26,7 +26,8 @@ amounts:
 payments: [payment*, cheque*, checks, 'check (for|#|no)', invoice*, bills, bill (for|from), warrants, vouchers, claims,
   disbursement*, payroll, accounts (payable|for payment), (to|be) (pay|paid), renew*]
 offers: [
-  (the|this|their|that) (quote|quotation|tender|bid|estimate|invoice|purchase|expenditure|expense|donation|grant)]
+  (the|this|their|that) (quote|quotation|tender|bid|estimate|invoice|purchase|expenditure|expense|donation|grant),
+  granted]
 breakdown: [of which, (funded|financed|met|paid|taken) from, made up of, consisting of, comprising, broken down,
   '(bringing|for) (a|the) [new|revised] total [contract|agreement] (amount|value|of|to)']
 rates: [
@@ -62,27 +63,33 @@ opposing: ['[who] (voted|voting|votes|vote) (against|no|nay|in opposition|in the
   in opposition, (could|did) not support,
   (recorded|registered) (his|her|their) (dissent|opposition|objection|vote against),
   '(asked|requested|wished) … (dissent|opposition|objection|vote[s] against) [to] be (recorded|noted|minuted)',
-  'cast (a|the) [only|lone|sole] (no|nay|dissenting) vote']
+  'cast (a|the) [only|lone|sole] (no|nay|dissenting) vote', '(also objected|spoke against|protested)']
 opposedBy: [
   '(nay|nays|noes|nos|no|against|opposed|opposing|dissenting|dissent|no votes|those opposed|voting (no|nay|against)) [:|-] [#] (:|-|\()',
-  (nays|noes), '# (against|opposed|no|nay|nays) (\(|-)', (opposed|voted against) by, 'dissenting vote[s] (by|from|of)']
+  (nays|noes), '# (against|opposed|no|nay|nays) (\(|-)', (opposed|voted against) by, 'dissenting vote[s] (by|from|of)',
+  objected to by]
 groups: [group, groups, party, caucus]
 parties: [labour, conservative*, liberal democrat*, lib dem*, greens, snp, plaid cymru, reform uk, sinn féin,
   fianna fáil, fine gael]
 genitive: null
 electing: ['[re|re-]elect(ed|s)', '[re|re-]elect', '[re|re-]election of', '[re|re-]appoint(ed|s)', '[re|re-]appoint',
   '[re|re-]appointment of', co-opt*, coopt*, voted (in|on|onto),
-  '(chosen|selected|named|confirmed|returned|acclaimed) [as|to]', unopposed, by acclamation,
-  (continue|remain|serve|act|stay on) as, nominated, nominate]
+  '(chosen|selected|confirmed|returned|acclaimed) [as|to]', named (as|to), (was|were|be|been|is|are) named,
+  '(chair|president|mayor) named', unopposed, by acclamation,
+  (continue|remain|serve|act|stay on) as, nominated, nominate, called to the chair]
 nominating: [nominat*, propos*, volunteer*, (stood|stand|standing|stands) (for|as|again), candidate*,
   (agreed|willing|offered) to]
 notElected: ['not [be|been|being] [re|re-](elected|appointed|stand*|seek*|present|considered)', declin*,
   withdr(ew|awn|aws), resign(ed|s|ing), step* down, st(ood|anding) down, thank*, congratulat*, unsuccessful,
   (took|takes|assumed|vacated) the chair, signed, sworn, outgoing, retiring]
+defeated: ['(was|were) [therefore] not [re|re-](elected|appointed)', '(failed|fails) to (be elected|gain election|win)',
+  'did not (receive|get|obtain|gain) (enough|sufficient|a majority) [votes] [to be elected]',
+  '(nobody|no one|no-one) was elected', 'nomination (failed|was lost|was defeated)', 'lost the (election|ballot)']
 offices: [
   '[first|second|1st|2nd|acting|interim|honorary|hon.|assistant|deputy|vice|co|board|general|membership|recording|social|events|parish|internal|executive|meeting|returning|past] [-] [vice] [-] (chair|chairman|chairwoman|chairperson|president|secretary|treasurer|mayor|clerk|auditor*|director*|trustee*|officer|councillor*|supervisor|captain*|representative*|rep|delegate*|alternate*|convenor|convener|commissioner*|teller*|scrutineer*|moderator|coordinator|webmaster|editor|liaison|examiner|governor*|warden|librarian) [pro tem*|elect]',
   vp, '[ordinary|general|executive] (committee|board|council) member*', 'member*[-]at[-]large',
-  board of (directors|trustees), committee, board, council]
+  board of (directors|trustees), committee, board, council, councilor*, counselor*]
+occupations: [elder, elders, deacon, bishop, squire, major, general]
 respectively: [respectively]
 prepositions: [of, for, at, in, 'on', with]
 othersAfter: [
@@ -90,7 +97,7 @@ othersAfter: [
   '(moved|mover|proposed|proposer|prop|prop.|seconded|seconder|second|sec.|2nd|motion) [:|-]',
   (replace|replacing|replaces|succeed|succeeding|succeeds), in place of,
   (resignation|retirement|absence|death|motion|nomination|proposal) of, from, representing,
-  '(ayes|yeas|noes|nays|abstain*|absent|against|opposed) [:]']
+  '(ayes|yeas|noes|nays|abstain*|absent|against|opposed) [:]', term of]
 othersBefore: [
   '[then|also] (moved|moves|motioned|proposed|proposes|seconded|seconds|nominated|nominates|supported|appointed|appoints|recommended|asked|called|declared|announced|reported|said|stated|noted|explained|opened|abstained|abstaining|opposed|voted (against|no))',
   (made|makes) (a|the) (motion|nomination)]

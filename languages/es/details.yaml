@@ -46,9 +46,11 @@ electing: ['[re]elegid*', '[re]elect(o|a|os|as)', '[re]elegir', elige, eligió, 
 nominating: [propon*, propuso, propuest*, candidat*, se presenta*, postul*]
 notElected: ['no [fue|es|resulta|resultó] [re](elegid*|elect*)', renunci*, dimi(te|sión|tió), saliente*, cesa*,
   agradec*]
+defeated: ['no (fue|es|resulta|resultó|fueron) [re]elegid*', 'no (obtuvo|obtiene|alcanzó|alcanza) la mayoría']
 offices: [
   '[primer|primera|segundo|segunda] (*president(e|a)|*secretari(o|a)|tesorer*|vocal*|alcalde*|teniente de alcalde|representante*|delegad*|consejer*|director*|escrutador*|interventor*|suplente*|titular*|coordinador*|miembro*) [titular*|suplente*|general]',
   junta directiva]
+occupations: [licenciado, presbítero, labrador]
 respectively: [respectivamente]
 prepositions: [de, del, para, en]
 othersAfter: [(propuesto|propuesta|secundado|secundada) por, (propuesta|sustitución|lugar|reemplazo) (de|del),

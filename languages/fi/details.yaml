@@ -38,9 +38,12 @@ electing: [valittiin, valitaan, valitsi, valitsee, valita, valituksi, valituiksi
   nimitettiin, kutsuttiin, kutsui, jatkaa]
 nominating: [ehdotettiin, ehdotti, esitettiin, esitti, ehdok*]
 notElected: [ei valittu, erosi, eron, erovuoro*, kieltäyty*, kiit*]
+defeated: ['ei (valittu|tullut valituksi)', 'ei saanut (riittävästi ääniä|enemmistöä)', jäi valitsematta]
 offices: [
   '[#.] (*puheenjohtaja*|*sihteeri*|*tarkastaj*|ääntenlaskij*|*jäsen|*jäseneksi|*jäseniksi|*jäsenet|rahastonhoitaj*|*edustaj*|toimitusjohtaj*)',
   hallitukseen]
+occupations: ['*viljelijä', '*tilallinen', talollinen, '*opettaja', kauppias, torppari, työmies, kirkkoherra,
+  '*mestari']
 respectively: [vastaavasti]
 prepositions: [kuten]
 othersAfter: [ehdottajana, kannattajana]

@@ -1,16 +1,19 @@
 # French: details of decisions. Keys: extractors/languages/detail-words.ts.
 recommendations: [recommandation*, avis de la commission, comme (proposé|recommandé),
-  projet de (délibération|résolution)]
+  projet de (délibération|résolution),
+  '(adopte|adoptent|approuve|approuvent|accepte|acceptent) … (la présente délibération|cette proposition|ces propositions|cette demande)']
 motions: [proposition*, motion, résolution, l'amendement]
 following: [suivant*, ci-dessous]
-moving: [propose, proposent, a proposé, il est proposé, 'proposition [#] :', soumet]
+moving: [propose, proposent, a proposé, il est proposé, 'proposition [#] :', soumet, proposons,
+  '(est|sera) demandé (au|aux)', "sollicite l'autorisation"]
 substance: [que, qu', pour, visant, de (*er|*ir), d'*er]
 points: [point, points, article, articles]
 reasons: [motifs, exposé des motifs]
 amounts:
   expenditure: ['*subvention*', attribu*, accord(e|er|é|ée), allou*, octro*, vers(e|er|ement), achat*, achet*,
     acqu(érir|isition), dépense*, devis, coût*, marché, travaux, don de, financer, abonder, participation*, payer,
-    rembours*, indemnité*, crédit*, budget de, offre, enveloppe, prise en charge, aide]
+    rembours*, indemnité*, crédit*, budget de, offre, enveloppe, prise en charge, aide, dotation communale,
+    'revers(e|er)', régler, acquière, retenir la société]
   income: [recette*, vente*, vendre, cession*, céder, emprunt*,
     sollicit* (une|la|des) (subvention*|aide*) (auprès|de l'état|du département|de la région), demande* de subvention*,
     dotation*]
@@ -33,7 +36,8 @@ regions:
   CAD: [québec, québécois*, canada, montréal, ontario, nouveau-brunswick, tps, tvq, cégep, mrc]
   CHF: [suisse, canton de (vaud|genève|fribourg|neuchâtel|berne), genève, lausanne, valais, préavis municipal]
 opposing: [(vote|votent|a voté|ont voté|votant|ayant voté) contre, (s'oppose|s'opposent|s'est opposé*|se sont opposé*),
-  (inscrit|inscrivent|enregistre|exprime|note) (sa|leur|son) (dissidence|désaccord), (est|sont) dissident*]
+  (inscrit|inscrivent|enregistre|exprime|note) (sa|leur|son) (dissidence|désaccord), (est|sont) dissident*,
+  'qui (vote|votent|a voté|ont voté) contre']
 opposedBy: ['contre [:] [#] (\(|:)', '# [voix|vote|votes] contre [:|-|de]', '(vote|votent|a voté|ont voté) contre [:]',
   (dissidence|opposition) de]
 groups: [groupe, groupes, liste, parti]
@@ -44,9 +48,11 @@ electing: ['[ré]élu', '[ré]élue', '[ré]élus', '[ré]élues', '[ré]élit',
 nominating: [propos*, candidat*, se présent*]
 notElected: ['(pas|non) [été] [ré]élu*', ne se représente*, démission*, sortant*, remerci*, refus*, se retire*,
   'élu* en (19##|20##)']
+defeated: ['(pas|non) [été] [ré]élu*', pas obtenu la majorité, "personne n'(est|a été) élu*"]
 offices: [
   "[#er|#e|#ème|premier|première|deuxième|vice|co] [-] (président*|secrétaire*|trésori*|administrat(eur|eurs|rice|rices)|maire|adjoint*|délégué*|représentant*|scrutat*|vérificat*|réviseur*|commissaire*|gérant*|suppléant*|titulaire*|responsable*|membre*) [adjoint*|général*|titulaire*|suppléant*|de séance|d'assemblée]",
   bureau, conseil d'administration, comité]
+occupations: [sieur, sieurs, citoyen, citoyens, cultivateur, instituteur, abbé]
 respectively: [respectivement]
 prepositions: [de, du, des, pour, à, au, en, chez, société]
 othersAfter: [(proposé|proposée|appuyé|appuyée|secondé|secondée) par,

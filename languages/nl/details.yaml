@@ -4,7 +4,7 @@ recommendations: ['conform [het] (voorstel|advies|besloten)', conform, 'overeenk
 motions: [voorstel, voorstellen, motie, amendement]
 following: [volgende, onderstaand*]
 moving: [(stelt|stelde|stellen) … voor, voorgesteld wordt, wordt voorgesteld, 'voorstel [#] (:|om)',
-  (dient|diende) … motie]
+  (dient|diende) … motie, doet een voorstel]
 substance: [dat, om, tot, te]
 points: ['*punt', '*punten', onderdeel, onderdelen]
 reasons: [toelichting, motivering]
@@ -42,9 +42,12 @@ electing: ['[her|ver]kozen', '[her]gekozen', herverkozen, '[her]benoem(d|t|en)',
   aangeduid, kiest, geïnstalleerd, plaatsnemen]
 nominating: [voorgedragen, voorgesteld, kandida*, (stelt|stellen) zich, (meldt|melden) zich]
 notElected: ['niet [*] (herkiesbaar|gekozen|herkozen|benoemd)', aftredend*, (treedt|treden|trad) af, ontslag, '*dank*']
+defeated: ['niet (gekozen|herkozen|verkozen|benoemd)', '(kreeg|haalde|behaalde) (onvoldoende stemmen|geen meerderheid)',
+  'niemand (werd|is) gekozen']
 offices: [
   '[#e|eerste|tweede|vice|plaatsvervangend|algemeen] [-] (*voorzitter|secretaris|penningmeester|*lid|*leden|notulist*|wethouder*|griffier|*vertegenwoordiger*|commissaris*|stemopnemer*)',
   bestuur, '*commissie']
+occupations: [landbouwer, veehouder, koopman, onderwijzer, notaris, dominee, pastoor]
 respectively: [respectievelijk]
 prepositions: [van, voor, in, bij, uit]
 othersAfter: [(voorgedragen|voorgesteld) door, in plaats van, (opvolger|voordracht|voorstel|vertrek) van, vanuit,

@@ -18,7 +18,7 @@ amounts:
   other: ['*resultat*', overskudd*, underskudd*, egenkapital*, saldo*, balanse*, overfør*, mindreforbruk*, merforbruk*,
     reduser*, garanti*, regnskap*]
 payments: [regning, regningen, regninger, faktura*, utbetal*, refunder*, utlegg*]
-offers: [tilbudet, søknaden, beløpet, søknadssummen]
+offers: [tilbudet, søknaden, beløpet, søknadssummen, bevilge*, innvilge*]
 breakdown: [fordelt, fordeles, herav, hvorav, finansier*, dekkes (av|ved|fra|over), tas fra]
 rates: [(pr.|pr|per|/) (medlem|person|husstand|time|tonn|stk|barn|elev|deltaker|semester)]
 former: [fra, frå, i stedet for, over, under, mot]
@@ -29,11 +29,12 @@ requests: [(legges|leggjast) (fram|frem) for, forelegges, søke, søker, søkes,
 cents: [øre]
 magnitudeLinks: []
 repetitions: []
-sharedSigns: ['$', dollar]
+sharedSigns: ['$', dollar, spd., speciedaler]
 regions: {}
 opposing: [(ba om|ønsket) … (protokolltilførsel|protokollført|protokollert),
   (kunne|kan) (ikke|ikkje) (tiltre|godkjenne|støtte|anbefale|slutte|gå inn for), (tok|tar) (forbehold|dissens),
-  (stemte|stemmer|røysta|røyster) (mot|imot|i mot), dissenterte, (var|er) imot]
+  (stemte|stemmer|røysta|røyster) (mot|imot|i mot), dissenterte, (var|er) imot, protesterte,
+  '(voterte|voterede) (mot|imot)']
 opposedBy: ['(mot|imot) (stemte|stemmer|røysta) [#] [:]', 'mot # (stemme|stemmer|røyst|røyster) (\(|:|avgitt av|fra)',
   dissens (fra|frå), 'mindretall* (\(|bestående av)']
 groups: ['*gruppe', '*gruppen', '*gruppa', '*parti', '*partiet', '*lista', '*listen']
@@ -46,9 +47,14 @@ nominating: [foreslo, foreslår, foreslått, foreslås, stiller, stilte, (meldte
   nominer*]
 notElected: ['(ikke|ikkje) [*] [gjen](valg|valgt|vald)', (stiller|stilte|ønsker) (ikke|ikkje), på valg,
   (trakk|trekker) seg, går av, avtroppende, takke*]
+defeated: ['(ble|vart|blei) [dermed|derfor] (ikke|ikkje) [gjen](valgt|vald)',
+  '(fikk|fekk) (ikke|ikkje) (nok stemmer|flertall) [til å bli valgt]', ingen ble valgt, tapte valget]
 offices: [
   '[#.|første|andre|organisatorisk|politisk] (*leder|*leiar|*formann|*ordfører|*ordførar|ordstyrer*|dirigent*|referent*|*sekretær|kasserer|*revisor|*revisorer|vara|vara(medlem|representant)*|*medlem|*medlemmer|*representant|*representanter|tellekorps*|protokollunder*|parafer*|protokollvitne*|*ansvarlig|*ansvarlige|*sjef|delegat*)',
   styret, '*utvalg', '*utvalget', '*komite', '*komiteen', '*komité', '*komitéen']
+occupations: [gbr, grdbr, '*bruker', '*bruger', '*mester', '*lærer', '*lærerinne', '*eier', '*ingeniør', '*handler',
+  '*bestyrer', '*fører', '*prest', '*præst', '*lege', '*arbeider', kjøpmann, kjøbmand, lensmann, lensmand, disponent,
+  fisker, bonde, snekker, kirkesanger]
 respectively: [henholdsvis, hhv.]
 prepositions: [av, for, i, på, hos, til]
 othersAfter: [(foreslått|innstilt|nominert) av, i stedet for, etter, erstatter, sammen med, fra, frå]

@@ -38,9 +38,11 @@ electing: ['[re]eleit(o|a|os|as)', '[re]eleg(er|eu|e|eram)', nome(ar|ou|ia|ado|a
   design(ar|ou|ado|ada|ados|adas), indicad*, escolhid*, empossad*, reconduzid*, posse]
 nominating: [propôs, propost*, candidat*, indicou, se ofereceu]
 notElected: ['não [foi|foram] [re]eleit*', renunci*, demit*, cessante*, agradec*]
+defeated: ['não (foi|foram|é) [re]eleit*', 'não (obteve|alcançou) [a] maioria']
 offices: [
   '[#º|primeiro|primeira|segundo|segunda|vice|diretor|diretora] [-] (president(e|a)|secretári(o|a|os)|tesoureir*|vogal|vogais|diretor*|director*|representante*|conselheir*|delegad*|coordenador*|suplente*|titular*|membro*|relator*) [geral|financeir*|administrativ*|suplente*|titular*]',
   conselho fiscal, direção, diretoria]
+occupations: [cidadão, cidadãos, capitão, tenente, coronel, padre, lavrador]
 respectively: [respetivamente, respectivamente]
 prepositions: [de, do, da, para, em, 'no', na]
 othersAfter: [(proposto|proposta|indicado|indicada) (por|pelo|pela), '(substituição|lugar) (a|ao|à|de|do|da) [*]',

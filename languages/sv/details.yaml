@@ -17,7 +17,7 @@ amounts:
   other: ['*resultat*', överskott*, underskott*, vinst*, förlust*, balans*, ny räkning, års räkning, disponera*,
     eget kapital, saldo*, överför*, borgen*, '*basbelopp*', prisnivå, budgetpost*]
 payments: [faktura*, fakturor*, räkningar*, utbetal*, utlägg*]
-offers: [offerten, anbudet, ansökan, äskandet, äskningen, beloppet]
+offers: [offerten, anbudet, ansökan, äskandet, äskningen, beloppet, bevilja*, anslogs]
 breakdown: [fördelat, fördelas, varav, finansiera*, tas (ur|från)]
 rates: [(per|/) (medlem|person|hushåll|fastighet|lägenhet|timme|andel|styck|st|termin|möte|sammanträde)]
 former: [från, i stället för, istället för, över, under]
@@ -27,11 +27,11 @@ requests: [föreslå, föreslår, hemställ*, begär, begära, äska, äskar, an
 cents: [öre]
 magnitudeLinks: []
 repetitions: []
-sharedSigns: ['$', dollar]
+sharedSigns: ['$', dollar, rdr, riksdaler]
 regions: {}
 opposing: [(reserverar|reserverade) sig,
   '(anmäler|anmälde|lämnar|lämnade) [en] [skriftlig|muntlig|blank] (reservation|avvikande mening)',
-  (röstade|röstar) (mot|emot|nej), (var|är) emot, (motsätter|motsatte) sig]
+  (röstade|röstar) (mot|emot|nej), (var|är) emot, (motsätter|motsatte) sig, '(anmälde|antecknade) sin reservation']
 opposedBy: [(reserverar|reserverade) sig, 'reservation* [mot beslutet] [anmäls|anmäldes|lämnas|lämnades] (från|av|:)',
   '(nej|emot) (röstar|röstade) [:]', 'nej-röster [#] :']
 groups: ['*gruppen', '*grupp', ledamöter, ledamöterna, '*parti', '*partiet']
@@ -43,9 +43,14 @@ electing: ['[om|ny|in|fyllnads](vald|valda|valde|valdes|valts|väljs|väljes|vä
 nominating: [föreslår, föreslog, föreslås, föreslogs, förslag*, nominer*, kandid*, ställer upp]
 notElected: ['(inte|ej) [*] [om](val|vald|valda)', avgår, avgick, avgående, avböj*, avsäg*, entledig*, tacka*, kvarstår,
   sitter kvar, '(vald|valda) [till] (19##|20##)']
+defeated: ['(valdes|omvaldes) (inte|ej)', 'blev [därmed] (inte|ej) [om]vald*', 'fick inte (tillräckligt|majoritet)',
+  ingen valdes, 'förlorade (valet|omröstningen)']
 offices: [
   '[#:e|förste|andre|vice|ordinarie] [vice] (*ordförande|*ordföranden|*sekreterare|*protokollförare|protokollförande|*justerare*|*justerings(man|män|person|personer)|*rösträknare|kassör|*revisor|*revisorer|*suppleant|*suppleanter|*ledamot|*ledamöter|ersättare|*representant|*representanter|ombud|sammankallande|*ansvarig|*ansvariga|*mästare|firmatecknare|*chef)',
   justera, valberedning*, styrelse, styrelsen]
+occupations: ['*ägaren', '*egaren', '*ägare', '*brukaren', '*brukare', '*mästaren', '*läraren', '*lärarinnan',
+  '*handlaren', '*handlanden', '*arbetaren', '*ingenjören', '*direktören', nämndemannen, kyrkoherden, komministern,
+  kyrkovärden, arrendatorn, torparen, bonden, fabrikören, inspektoren, patron]
 respectively: [respektive]
 prepositions: [av, för, i, på, hos, till]
 othersAfter: [(föreslagen|nominerad|nominerade|föreslås) av, i stället för, istället för, efter, ersätter, från, vid,

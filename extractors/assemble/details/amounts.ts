@@ -5,14 +5,16 @@ import { hull } from '../../annotations/spans.ts';
 import type { Span } from '../../text/span.ts';
 import { amountsIn, type FoundAmount, type Passage } from './amount-kinds.ts';
 import { localCurrency } from './currency.ts';
+import { dittoAmounts } from './ditto.ts';
 import { addingUpTo, listedPayments } from './payments.ts';
 import { cite, isCarried, type Place, passagesOf, surroundings } from './place.ts';
 import { isRequested } from './requests.ts';
 import { printedAt } from './typed.ts';
-import { detailWords, hasCue } from './words.ts';
+import { cuesIn, detailWords, hasCue } from './words.ts';
 
 export function amountsOf(place: Place, operative: readonly DecisionPart[]): Amount[] {
   const sources = [
+    () => dittoAmounts(place),
     () => stated(operative, place),
     () => inTitle(place),
     () => listedPayments(place),
@@ -68,7 +70,10 @@ function acceptedOffer(place: Place): FoundAmount[] {
   if (!isCarried(decision.outcome) || !hasCue(detailWords(segmented.lexicon).offers, segmented.folded, hull(passages)))
     return [];
   const amounts = countedOnce(amountsIn([passageAt(surroundings(place).before, place)], place));
-  return amounts.length === 1 ? amounts : [];
+  if (amounts.length !== 1) return [];
+  // "Granted." makes the sum an expenditure, whatever the words before it.
+  const [cue] = cuesIn(detailWords(segmented.lexicon).amounts, segmented.folded, hull(passages));
+  return amounts.map((amount) => (amount.kind === 'other' && cue ? { ...amount, kind: cue.meaning } : amount));
 }
 
 /** Drops a sum that prose repeats. The sums next to a total that add up to it get the kind `other`. */

@@ -1,10 +1,11 @@
 // Finds the candidates that a sentence names, each with an office.
+import { isOldText } from '../../text/old-spelling.ts';
 import type { Span } from '../../text/span.ts';
 import { areListed, followsArticle, type Name, namesIn, wordBefore } from './names.ts';
 import { labelOf, officeCues, officeFor } from './offices.ts';
 import { isParty } from './parties.ts';
 import type { Place } from './place.ts';
-import { cuesIn, detailWords } from './words.ts';
+import { cuesIn, detailWords, hasCue } from './words.ts';
 
 export interface Candidate {
   readonly name: Name;
@@ -29,10 +30,28 @@ export function candidatesAt(sentence: Span, place: Place): Candidate[] {
   const label = labelOf(sentence, place);
   const cues = [electing, nominating, othersAfter].flatMap((matcher) => cuesIn(matcher, folded, sentence));
   const skipped = [...officeCues(sentence, place), ...(label ? [label] : []), ...bracketsIn(sentence, folded), ...cues];
-  const all = personal(namesIn(sentence, skipped, place), sentence, place);
+  const printed = namesIn(sentence, skipped, place);
+  const all = personal(
+    printed.filter((name, i) => !isResidence(name, printed[i - 1], printed[i + 1], place)),
+    sentence,
+    place,
+  );
   const names = withoutOthers(all, sentence, place);
   const officeOf = officeFor(sentence, names, all, place);
   return names.map((name) => ({ name, office: label ?? officeOf(name) }));
+}
+
+/** "Gdr. Ole Holm, Ringby og Bo Ek, Øster Ringby": old minutes give each person's village. */
+function isResidence(name: Name, previous: Name | undefined, next: Name | undefined, place: Place): boolean {
+  const { layout, folded, lexicon } = place.segmented;
+  if (!previous || name.isPerson || !/^,\s?$/u.test(layout.text.slice(previous.end, name.start))) return false;
+  const hasOccupation = hasCue(detailWords(lexicon).occupations, folded, { start: previous.from, end: previous.start });
+  if (!hasOccupation && !(previous.text.includes(' ') && isOldText(layout.text, lexicon))) return false;
+  const listed = next && areListed(name, next, place) ? next : undefined;
+  // Several single words in a row are surnames.
+  if (!name.text.includes(' ')) return !listed || listed.isPerson || listed.text.includes(' ');
+  // A list of people ends with "and", not with a comma.
+  return hasOccupation && !listed && !name.text.includes('.');
 }
 
 /** Leaves out the unknown capitals that more likely name a place, an institution or a thing. */
@@ -72,7 +91,14 @@ function withoutOthers(names: readonly Name[], sentence: Span, place: Place): Na
   const { folded, lexicon } = place.segmented;
   const words = detailWords(lexicon);
   const leads = new Set(cuesIn(words.othersAfter, folded, sentence));
-  const verbs = cuesIn(words.othersBefore, folded, sentence);
+  const offices = officeCues(sentence, place);
+  // In "Ek appointed clerk", Ek is the clerk.
+  const isPassive = (verb: Span): boolean =>
+    hasCue(words.electing, folded, verb) &&
+    offices.some(
+      ({ start, end }) => start === verb.end + 1 && !names.some((name) => name.from <= end + 2 && name.end > end),
+    );
+  const verbs = cuesIn(words.othersBefore, folded, sentence).filter((verb) => !isPassive(verb));
   const others = new Set<Name>();
   for (const [i, name] of names.entries()) {
     const previous = names[i - 1];

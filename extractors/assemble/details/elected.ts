@@ -6,6 +6,7 @@ import { hull } from '../../annotations/spans.ts';
 import { isElection as isElectionItem } from '../../facts/decisions/matters/elections.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { bracketsIn, type Candidate, candidatesAt } from './candidates.ts';
+import { namesIn } from './names.ts';
 import { labelOf, officeCues, officesIn } from './offices.ts';
 import { cite, isCarried, type Place, passagesOf, personIdOf, sentencesOf, surroundings, wordsIn } from './place.ts';
 import { detailWords, hasCue } from './words.ts';
@@ -32,7 +33,15 @@ export function electedOf(place: Place, operative: readonly DecisionPart[]): Ele
   const named = own.length > 0 ? own : candidatesIn(rowsOf(referred, place), place);
   const candidates = named.length > 0 || !elects(place) ? named : nearby(place);
   const titled = officeCues(place.segment.title, place);
-  const unique = Map.groupBy(candidates, ({ name }) => place.context.personId(name.text) ?? name.text);
+  // A later sentence may give only the surname.
+  const fullName = ({ name }: Candidate): string => {
+    const earlier = candidates.filter(
+      (other) => other.name.text.endsWith(` ${name.text}`) && other.name.end < name.start,
+    );
+    const isRepeated = earlier[0] && sentencesOf(place, [hull([earlier[0].name, name])]).length > 1;
+    return earlier[0] && earlier.length === 1 && isRepeated ? earlier[0].name.text : name.text;
+  };
+  const unique = Map.groupBy(candidates, (each) => place.context.personId(fullName(each)) ?? fullName(each));
   return [...unique.values()].flatMap((mentions) => {
     const { name, office = titled.length === 1 ? titled[0] : undefined } =
       mentions.find((each) => each.office) ?? mentions[0] ?? {};
@@ -64,7 +73,7 @@ function rowsOf(spans: readonly Span[], place: Place): Span[] {
 function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
   const isElection = elects(place);
   const { folded, lexicon } = place.segmented;
-  const { electing, notElected, nominating } = detailWords(lexicon);
+  const { electing, notElected, nominating, defeated } = detailWords(lexicon);
   const electsOffice = (sentence: Span): boolean =>
     hasCue(electing, folded, sentence) && (isElection || officesIn(sentence, place).length > 0);
   const stated: Candidate[] = [];
@@ -73,7 +82,7 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
   let isOpen = isElection;
   for (const sentence of sentences.flatMap((each) => entriesOf(each, place))) {
     const isExcluded = hasCue(notElected, folded, sentence);
-    const found = isExcluded ? [] : candidatesAt(sentence, place);
+    const found = isExcluded || hasCue(defeated, folded, sentence) ? [] : candidatesAt(sentence, place);
     const withOffice = found.map((each) => ({ ...each, office: each.office ?? opening }));
     if (electsOffice(sentence) || (isOpen && isEntry(sentence, found, place))) stated.push(...withOffice);
     else if (isElection && hasCue(nominating, folded, sentence)) nominated.push(...withOffice);
@@ -99,6 +108,8 @@ function entriesOf(sentence: Span, place: Place): Span[] {
 function isEntry(sentence: Span, found: readonly Candidate[], place: Place): boolean {
   const { folded } = place.segmented;
   const known = [
+    // Beside a candidate, further names are those of places.
+    ...(found.length > 0 ? namesIn(sentence, [], place) : []).map(({ from, end }) => ({ start: from, end })),
     ...found.map(({ name }) => ({ start: name.from, end: name.end })),
     ...officesIn(sentence, place),
     ...bracketsIn(sentence, folded),
@@ -108,7 +119,9 @@ function isEntry(sentence: Span, found: readonly Candidate[], place: Place): boo
     ({ index }) =>
       !known.some((span) => span && span.start <= sentence.start + index && sentence.start + index < span.end),
   );
-  return others.length <= (found.some(({ office }) => office) ? maxOtherWords : 1);
+  const people = found.filter(({ name }) => name.isPerson || name.text.includes(' ')).length;
+  const isList = people > 1 || found.some(({ office }) => office);
+  return others.length <= (isList ? Math.max(maxOtherWords, people) : 1);
 }
 
 /** "Both were elected.": the list that follows, or the only nomination since the previous decision. */

@@ -2,13 +2,21 @@
 
 import { hull, sharedLength } from '../../annotations/spans.ts';
 import { isTitle } from '../../facts/votes/names.ts';
-import { ambiguousGivenNames, commonParticles, companyWords, nameParticles } from '../../languages/international.ts';
+import {
+  ambiguousGivenNames,
+  commonParticles,
+  companyWords,
+  nameParticles,
+  nameSuffixes,
+} from '../../languages/international.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { vocabularyOf } from '../../languages/vocabulary.ts';
 import type { Segmented } from '../../segment/model.ts';
+import { wholeIn } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf } from '../../text/span.ts';
 import type { Scope } from '../draft.ts';
 import { isParty, type PartyScope } from './parties.ts';
+import { detailWords } from './words.ts';
 
 export interface Name extends Span {
   readonly text: string;
@@ -37,24 +45,34 @@ export function namesIn(span: Span, skipped: readonly Span[], scope: PartyScope)
   const runs: Word[][] = [];
   for (const [i, word] of words.entries()) {
     const last = runs.at(-1)?.at(-1);
-    const joins = last && last === words[i - 1] && /^ {0,2}$/u.test(text.slice(last.end, word.start));
+    const joins = last && last === words[i - 1] && isWithinName(last, word, text);
     if (joins && (word.type === 'name' || word.type === 'particle')) runs.at(-1)?.push(word);
     else if (word.type === 'name') runs.push([word]);
   }
   return runs.flatMap((run) => byLine(run, scope)).flatMap((run) => nameOf(run, words, scope) ?? []);
 }
 
+/** A full stop may shorten a given name: "Chr. Holm". */
+function isWithinName(last: Word, next: Word, text: string): boolean {
+  const between = text.slice(last.end, next.start);
+  return /^ {0,2}$/u.test(between) || (/^\. ?$/u.test(between) && shortGivenName.test(last.key));
+}
+
+const shortGivenName =
+  /^(?:[b-df-hj-np-tv-xz]{2,4}|johs|joh|alb|alfr|aug|edv|vilh|vald|geo|thos|chas|jas|jos|benj|saml)$/u;
+
 const wordPattern =
   /\p{Lu}\.|\p{L}\/\p{L}(?!\p{L})|[dl]['’](?=\p{Lu})|[\p{L}\d][\p{L}\p{M}\d]{0,40}(?:['’-][\p{L}\p{M}]{1,40}){0,3}/gu;
 
-function wordsOf(span: Span, skipped: readonly Span[], { layout, folded, lexicon }: Segmented): Word[] {
+function wordsOf(span: Span, skipped: readonly Span[], segmented: Segmented): Word[] {
+  const { layout, folded, lexicon } = segmented;
   const words: Word[] = [];
   for (const { 0: printed, index } of layout.text.slice(span.start, span.end).matchAll(wordPattern)) {
     const [start, end] = [span.start + index, span.start + index + printed.length];
-    const key = folded.slice(start, end);
+    const key = folded.slice(start, end).trimEnd();
     const last = words.at(-1);
     const isSkipped = sharedLength(skipped, [{ start, end }]) > 0;
-    const own = typeOf(printed, key, lexicon);
+    const own = isOccupation({ start, end }, segmented) ? 'title' : typeOf(printed, key, lexicon);
     const type = isSkipped && own !== 'title' ? 'other' : own;
     // "M Reeve": after an initial, an office is a surname.
     const isSurname =
@@ -66,6 +84,15 @@ function wordsOf(span: Span, skipped: readonly Span[], { layout, folded, lexicon
     words.push({ start, end, key, type: isSurname ? 'name' : type });
   }
   return words;
+}
+
+/** "Lærer Holm", but not the surname in "Ole Smed og Bo Ek". */
+function isOccupation({ start, end }: Span, { layout, folded, lexicon }: Segmented): boolean {
+  const word = folded.slice(start, end).trimEnd();
+  return (
+    /^\.? {1,2}\p{Lu}/u.test(layout.text.slice(end, end + 4)) &&
+    wholeIn(detailWords(lexicon).occupations, word) !== null
+  );
 }
 
 function typeOf(printed: string, key: string, lexicon: Lexicon): Word['type'] {
@@ -80,11 +107,13 @@ function typeOf(printed: string, key: string, lexicon: Lexicon): Word['type'] {
   return /^\p{Lu}/u.test(printed) ? 'name' : 'other';
 }
 
-/** Splits a long run at the ends of lines, if each line has a full name. */
+/** Splits a run at the ends of lines, if each line has a full name. After a comma, the first may be a residence. */
 function byLine(run: readonly Word[], { segmented: { layout } }: Scope): Word[][] {
-  if (run.length < maxNameWords) return [[...run]];
+  if (run.length < 3) return [[...run]];
   const lines = [...Map.groupBy(run, (word) => linesIn(layout, word)[0]).values()];
-  return lines.every(({ length }) => length > 1) ? lines : [[...run]];
+  const { start } = hull(run);
+  const isResidence = layout.text.slice(start - 2, start) === ', ';
+  return lines.every(({ length }, i) => length > 1 || (i === 0 && isResidence)) ? lines : [[...run]];
 }
 
 function nameOf(run: readonly Word[], words: readonly Word[], scope: PartyScope): Name | null {
@@ -95,7 +124,7 @@ function nameOf(run: readonly Word[], words: readonly Word[], scope: PartyScope)
   const titles = titlesBefore(run[0], words, text);
   const isWord = (word: Word): boolean => word.type === 'name' && (!isCommon(word, segmented) || isKnown([word]));
   const whole = run.slice(0, run.findLastIndex(({ type }) => type === 'name') + 1);
-  if (whole.length === 0) return null;
+  if (whole.every(({ key }) => nameSuffixes.has(key))) return null;
   const first = titles.length > 0 || isParty(printed(whole), scope) ? 0 : whole.findIndex(isWord);
   // A surname may be a common word, but a third word is rarely one.
   const own = whole.slice(first, Math.max(first + 2, whole.findLastIndex(isWord) + 1));
@@ -149,7 +178,7 @@ export function followsArticle(name: Name, { segmented: { folded, lexicon } }: S
 }
 
 export function wordBefore({ from }: Name, folded: string): string {
-  return /(\p{L}{1,12} |\p{L}')$/u.exec(folded.slice(Math.max(0, from - maxWordLength), from))?.[1]?.trim() ?? '';
+  return /(\p{L}{1,12}\s{1,3}|\p{L}')$/u.exec(folded.slice(Math.max(0, from - maxWordLength), from))?.[1]?.trim() ?? '';
 }
 
 /** Only commas, "and", titles and brackets stand between the two names. */

@@ -6,19 +6,26 @@ import type { DecisionPart, Outcome } from '../../../schemas/record.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { byStart, hull, itemSpan, sharedLength } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
+import { decisionMatchers } from '../../facts/decisions/phrase-matchers.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { cite, isCarried, type Place, sentencesOf, surroundings } from './place.ts';
+import { cite, isCarried, type Place, sentencesOf, surroundings, wordsIn } from './place.ts';
 import { namedPoints, pointsOf, splitIntoPoints } from './points.ts';
 import { type Reference, referenceIn } from './reference.ts';
 import { earlierHandling, listIn, motionBefore, sectionOf } from './referred.ts';
-import { detailWords, hasCue } from './words.ts';
+import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Share of a recommendation's words that a decision repeats if it states the substance itself. */
 const restatedShare = 0.7;
+/** Share of a marked text that its points must cover. Below it, the words before the points carry the meaning. */
+const listedShare = 0.8;
+/** Words of a sentence that only takes note. */
+const maxNotingWords = 5;
+
+const undecided: ReadonlySet<Outcome> = new Set(['postponed', 'withdrawn', 'no-decision']);
 
 /** `marked` are the spans that the decision's source found. They replace the search, unless all are outside the item. */
 export function operativeOf(place: Place, marked: readonly Span[] | undefined): DecisionPart[] {
-  if (!decides(place.decision.outcome)) return [];
+  if (undecided.has(place.decision.outcome)) return [];
   // Another item may be closed to the public.
   const item = itemSpan(place.segment);
   const own = marked?.filter(({ start, end }) => item.start <= start && start < end && end <= item.end) ?? [];
@@ -26,16 +33,34 @@ export function operativeOf(place: Place, marked: readonly Span[] | undefined): 
   return own
     .filter((span) => sharedLength([span], place.passages) < span.end - span.start)
     .toSorted(byStart)
-    .flatMap((span) => splitIntoPoints(span, place));
+    .flatMap((span) => {
+      const points = splitIntoPoints(span, place);
+      const covered = sharedLength([hull(points.flatMap(({ evidence }) => evidence))], [span]);
+      return covered >= listedShare * (span.end - span.start) ? points : [partAt(span, place)];
+    });
 }
 
 function searched(place: Place): DecisionPart[] {
   const { decision, passages } = place;
-  const reference = referenceIn(passages, place);
+  if (decision.outcome === 'noted') return notedRecommendation(place);
+  const reference = decides(decision.outcome) ? referenceIn(passages, place) : null;
   if (reference === null || (reference === 'bare' && decision.outcome === 'rejected' && sectionOf('bare', place)))
     return [];
   const parts = referredTo(reference, place).filter(({ evidence }) => sharedLength(evidence, passages) === 0);
   return isRestated(parts, place) ? [] : parts;
+}
+
+/** "Noted." follows a recommendation only if that was to take note. */
+function notedRecommendation(place: Place): DecisionPart[] {
+  const { passages, segmented } = place;
+  const [first] = sentencesOf(place, passages);
+  const refers =
+    first && (wordsIn(place, first) <= maxNotingWords || referenceIn(passages, place) === 'recommendation');
+  const section = refers ? sectionOf('bare', place) : undefined;
+  if (!section || sharedLength([section.body], passages) > 0) return [];
+  const { outcomes } = decisionMatchers(segmented.lexicon);
+  const notes = cuesIn(outcomes, segmented.folded, section.body).some(({ meaning }) => meaning === 'noted');
+  return notes ? pointsOf(section.body, place) : [];
 }
 
 function decides(outcome: Outcome): boolean {

@@ -32,6 +32,8 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   electing: listMatcher(details.electing),
   nominating: listMatcher(details.nominating),
   notElected: listMatcher(details.notElected),
+  defeated: listMatcher(details.defeated),
+  occupations: listMatcher(details.occupations),
   offices: listMatcher(details.offices),
   respectively: listMatcher(details.respectively),
   othersAfter: listMatcher(details.othersAfter),

@@ -29,6 +29,21 @@ describe('the operative text', () => {
     expect(await operativeIn(code, `${label}:\n${words}\n${decisionLabel}:\n«${decision}»`)).toEqual([words]);
   });
 
+  it.each([
+    ['At orienteringen om hallen tages til efterretning.', true],
+    ['At den gamle hal sælges.', false],
+  ])('of a decision that takes note, after "%s": %s', async (words, isFollowed) => {
+    const text = `Indstilling:\n${words}\nBeslutning:\n«Taget til efterretning.»`;
+    expect(await operativeIn('da', text, 'noted')).toEqual(isFollowed ? [words] : undefined);
+  });
+
+  it('is the request that a French council adopts by a formula', async () => {
+    const request = 'Il est demandé au conseil de bien vouloir vendre la vieille salle.';
+    const formula =
+      "Après en avoir délibéré et après avoir entendu le rapport du maire, les membres du conseil adoptent à l'unanimité la présente délibération.";
+    expect(await operativeIn('fr', `${request}\n«${formula}»`)).toEqual([request]);
+  });
+
   const points = ['Hallen sælges.', 'Banen lukkes.', 'Stien flyttes.', 'Broen males.'];
   const listed = `Indstilling:\n${points.map((point, i) => `${i + 1}) ${point}`).join('\n')}\nBeslutning:\n`;
 

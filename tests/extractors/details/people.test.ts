@@ -30,6 +30,9 @@ describe('dissent', () => {
     ['fi', '«Suunnitelma hyväksyttiin.» Bo Holm jätti eriävän mielipiteen.', 'Bo Holm p2'],
     ['fr', '«Le plan est adopté.» Mme Lund vote contre.', 'Lund p3'],
     ['nl', '«Het plan is aangenomen.» De fracties van VVD en Dorpsbelang stemmen tegen.', '[VVD], [Dorpsbelang]'],
+    ['da', '«Det vedtoges at sælge Grunden.» Gdr. Ib Skov protesterede.', 'Ib Skov'],
+    ['en', '«The plan was approved.» It was objected to by Elder Moss.', 'Moss'],
+    ['fr', '«Le plan est adopté», sauf par M. Roux qui vote contre.', 'Roux'],
     ['es', '«Se aprueba el plan», con el voto en contra de Bo Holm.', 'Bo Holm p2'],
     ['pt', '«O plano foi aprovado.» Eva Lund votou contra.', 'Eva Lund p3'],
   ])('%s: %s', async (code, text, expected) => expect(await dissentIn(code, text)).toBe(expected));
@@ -84,6 +87,26 @@ describe('elected people', () => {
     ['nl', '«Kees van Dam wordt benoemd tot penningmeester.»', 'Kees van Dam: penningmeester'],
     ['es', '«Se elige como secretaria a Ana Ruiz.»', 'Ana Ruiz: secretaria'],
     ['pt', '«Rui Costa foi eleito tesoureiro.»', 'Rui Costa: tesoureiro'],
+    ['da', '«Til Snefoged valgtes Gdr. Ib Skov, Ringby.»', 'Ib Skov: Snefoged'],
+    ['da', '«Som Fmd. genvalgtes Murerm. Chr. Dal, Øster Ringby.»', 'Chr. Dal: Fmd'],
+    [
+      'da',
+      '!3. Valg af Revisorer\n«Lærer Dal, Ringby og Købmand Ib Skov, Tofte»',
+      'Dal: Revisorer, Ib Skov: Revisorer',
+    ],
+    ['da', '«Til Revisorer valgtes Ole Smed og Ib Skov.»', 'Ole Smed: Revisorer, Ib Skov: Revisorer'],
+    ['sv', '«Till revisor valdes hemmansägaren Nils Berg, Åby.»', 'Nils Berg: revisor'],
+    [
+      'en',
+      '«Ian Moss, Jun., was called to the chair, and Tom Reed appointed clerk.»',
+      'Ian Moss: chair, Tom Reed: clerk',
+    ],
+    ['en', '«Ann Ek nominated Ian Moss as Auditor. Mr. Moss was elected.»', 'Ian Moss: Auditor'],
+    [
+      'en',
+      '«These delegates were appointed. Upper ward, Ian Moss, Tom Reed; lower ward, Ada Finch.»',
+      'Ian Moss: null, Tom Reed: null, Ada Finch: null',
+    ],
   ])('%s: %j', async (code, text, expected) => expect(await electedIn(code, text)).toBe(expected));
 
   it('are linked to the attendance', async () => {
@@ -97,4 +120,32 @@ describe('elected people', () => {
     ['«Ann Ek moved to thank Bo Holm for the report.»', 'adopted'],
     ['Ann Ek was nominated.\nBo Holm was nominated.\n«The winner was elected by ballot.»', 'elected'],
   ])('are left out of %j', async (text, outcome) => expect(await electedIn('en', text, outcome)).toBeUndefined());
+});
+
+describe('an election that the tagger takes for won', () => {
+  const outcomeOf = async (code: Code, text: string) => {
+    const { outcome, elected } = await decisionIn(code, text, 'elected', 'tagger');
+    return [outcome, ...(elected ?? []).map(({ name }) => name)].join(' ');
+  };
+
+  it.each<[Code, string]>([
+    ['en', '«Cllr Holm was not elected.»'],
+    ['en', '«Cllr Holm was nominated as Treasurer.» Cllr Holm was not elected.'],
+    ['da', '«Bo Holm fik ikke stemmer nok til at blive valgt.»'],
+    ['no', '«Bo Holm ble ikke valgt.»'],
+    ['sv', '«Bo Holm blev inte vald.»'],
+    ['de', '«Bo Holm wurde nicht gewählt.»'],
+    ['nl', '«Bo Holm wordt niet gekozen.»'],
+    ['fi', '«Bo Holm ei tullut valituksi.»'],
+    ['fr', "«Bo Holm n'est pas élu.»"],
+    ['es', '«Bo Holm no resulta elegido.»'],
+    ['pt', '«Bo Holm não foi eleito.»'],
+  ])('is rejected, %s: %s', async (code, text) => expect(await outcomeOf(code, text)).toBe('rejected'));
+
+  it.each([
+    '«Ann Ek was elected Treasurer. Bo Holm was not elected.»',
+    '«Ann Ek was nominated as Treasurer.» Bo Holm was not elected.',
+  ])('stands if another candidate lost: %s', async (text) =>
+    expect(await outcomeOf('en', text)).toBe('elected Ann Ek'),
+  );
 });

@@ -1,0 +1,40 @@
+// Detects an election that nobody won.
+//
+//   Ek was nominated as Treasurer. Ek was not elected.        Holm fik ikke stemmer nok til at blive valgt.
+import { hull, sharedLength } from '../../annotations/spans.ts';
+import { isTitle } from '../../facts/votes/names.ts';
+import { fold } from '../../text/folding.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import type { Scope } from '../draft.ts';
+import { sentencesOf } from './place.ts';
+import { cuesIn, detailWords, hasCue } from './words.ts';
+
+/** Characters after a nomination in which its result is looked for. */
+const maxDistance = 200;
+
+/** True if the passages elect nobody, and they or the next sentence say that their candidate lost. */
+export function isLostElection(passages: readonly Span[], scope: Scope): boolean {
+  const { layout, folded, lexicon } = scope.segmented;
+  const { defeated, electing, nominating } = detailWords(lexicon);
+  const own = hull(passages);
+  const electsNobody = (span: Span): boolean => {
+    const others = [defeated, nominating].flatMap((matcher) => cuesIn(matcher, folded, span));
+    return cuesIn(electing, folded, span).every((cue) => sharedLength(others, [cue]) > 0);
+  };
+  if (!electsNobody(own)) return false;
+  const sentences = sentencesOf(scope, passages);
+  // Beside the loser's sentence, a bare name may be the winner's.
+  if (hasCue(defeated, folded, own))
+    return sentences.every((each) => hasCue(defeated, folded, each) || hasCue(nominating, folded, each));
+  if (!hasCue(nominating, folded, own)) return false;
+  const after = { start: own.end, end: Math.min(own.end + maxDistance, layout.bodyEnd) };
+  const next = sentencesOf(scope, [after]).find(({ start, end }) => end - start > 1);
+  if (!next || !hasCue(defeated, folded, next) || !electsNobody(next)) return false;
+  const losers = capitalisedWords(next, scope);
+  return losers.length === 0 || capitalisedWords(own, scope).some((word) => losers.includes(word));
+}
+
+function capitalisedWords(span: Span, { segmented: { layout, lexicon } }: Scope): string[] {
+  const words = (sliceOf(layout.text, span).match(/\p{Lu}\p{L}{1,30}/gu) ?? []).map(fold);
+  return words.filter((word) => !isTitle(word, lexicon) && !lexicon.language.general.functionWords.includes(word));
+}
