@@ -106,10 +106,12 @@ function entriesOf(sentence: Span, place: Place): Span[] {
 }
 
 function isEntry(sentence: Span, found: readonly Candidate[], place: Place): boolean {
-  const { folded } = place.segmented;
+  const { folded, layout } = place.segmented;
   const known = [
-    // Beside a candidate, further names are those of places.
-    ...(found.length > 0 ? namesIn(sentence, [], place) : []).map(({ from, end }) => ({ start: from, end })),
+    // A residence.
+    ...namesIn(sentence, [], place).filter(({ start }) =>
+      found.some(({ name }) => folded.slice(name.end, start) === ', '),
+    ),
     ...found.map(({ name }) => ({ start: name.from, end: name.end })),
     ...officesIn(sentence, place),
     ...bracketsIn(sentence, folded),
@@ -119,7 +121,7 @@ function isEntry(sentence: Span, found: readonly Candidate[], place: Place): boo
     ({ index }) =>
       !known.some((span) => span && span.start <= sentence.start + index && sentence.start + index < span.end),
   );
-  const people = found.filter(({ name }) => name.isPerson || name.text.includes(' ')).length;
+  const people = found.filter(({ name }) => layout.text.slice(name.from, name.end).includes(' ')).length;
   const isList = people > 1 || found.some(({ office }) => office);
   return others.length <= (isList ? Math.max(maxOtherWords, people) : 1);
 }

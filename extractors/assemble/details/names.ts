@@ -12,6 +12,7 @@ import {
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { vocabularyOf } from '../../languages/vocabulary.ts';
 import type { Segmented } from '../../segment/model.ts';
+import { isOldText } from '../../text/old-spelling.ts';
 import { wholeIn } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf } from '../../text/span.ts';
 import type { Scope } from '../draft.ts';
@@ -107,12 +108,13 @@ function typeOf(printed: string, key: string, lexicon: Lexicon): Word['type'] {
   return /^\p{Lu}/u.test(printed) ? 'name' : 'other';
 }
 
-/** Splits a run at the ends of lines, if each line has a full name. After a comma, the first may be a residence. */
-function byLine(run: readonly Word[], { segmented: { layout } }: Scope): Word[][] {
+/** Splits a run at the ends of lines, if each line has a full name. In old minutes, the first may be a residence. */
+function byLine(run: readonly Word[], { segmented: { layout, lexicon } }: Scope): Word[][] {
   if (run.length < 3) return [[...run]];
   const lines = [...Map.groupBy(run, (word) => linesIn(layout, word)[0]).values()];
   const { start } = hull(run);
-  const isResidence = layout.text.slice(start - 2, start) === ', ';
+  const isResidence =
+    layout.text.slice(start - 2, start) === ', ' && lines.length > 1 && isOldText(layout.text, lexicon);
   return lines.every(({ length }, i) => length > 1 || (i === 0 && isResidence)) ? lines : [[...run]];
 }
 
@@ -178,7 +180,9 @@ export function followsArticle(name: Name, { segmented: { folded, lexicon } }: S
 }
 
 export function wordBefore({ from }: Name, folded: string): string {
-  return /(\p{L}{1,12}\s{1,3}|\p{L}')$/u.exec(folded.slice(Math.max(0, from - maxWordLength), from))?.[1]?.trim() ?? '';
+  return (
+    /(\p{L}{1,12}\u00A0{0,3} |\p{L}')$/u.exec(folded.slice(Math.max(0, from - maxWordLength), from))?.[1]?.trim() ?? ''
+  );
 }
 
 /** Only commas, "and", titles and brackets stand between the two names. */
