@@ -1,4 +1,4 @@
-// Word lists that apply to every language: parts of names, and postal addresses.
+// Word lists that apply to every language: parts of names, postal addresses and old names of months.
 
 /** Particles within names of any country, in lowercase. */
 export const nameParticles: ReadonlySet<string> = new Set(
@@ -40,3 +40,32 @@ export const dollarAddresses: Readonly<Record<string, RegExp>> = {
   CAD: /\b[ABCEGHJ-NPRSTVXY]\d[A-Z] ?\d[A-Z]\d\b/gu,
   AUD: /\b(?:NSW|VIC|QLD|TAS|ACT|WA|SA|NT) [2-7]\d{3}(?!\d)/gu,
 };
+
+/** Latin names of months, which clerks of all languages used. */
+export const latinMonths: readonly (readonly [string, number])[] = [
+  'januarii januarij januari ianuarii januarius',
+  'februarii februarij februari februarius',
+  'martii martij marty martius',
+  'aprilis aprill',
+  'maii maji maij majus',
+  'junii junij juny junius',
+  'julii julij july julius',
+  'augusti augustus',
+  'septembris',
+  'octobris october',
+  'novembris',
+  'decembris december',
+].flatMap((names, i) => names.split(' ').map((name) => [name, i + 1] as const));
+
+/** September to December were written with the numbers in their names. */
+export const numberedMonths: readonly (readonly [string, number])[] = ['7', '8', '9', '10', 'x'].flatMap((number, i) =>
+  ['ber', 'br', 'bre', 'bris', 'bro'].map((ending) => [number + ending, 9 + Math.min(i, 3)] as const),
+);
+
+/** What a contraction keeps of the last syllable of September to December. */
+export const monthEndings: readonly string[] = ['b', 'br', 'ber', 'bre', 'r'];
+
+/** Given names as old minutes shorten them, without the full stop. Those without a vowel need no entry. */
+export const shortGivenNames: ReadonlySet<string> = new Set(
+  'johs joh alb alfr aug edv vilh vald geo thos chas jas jos benj saml'.split(' '),
+);

@@ -42,7 +42,7 @@ const patternsOf = perLexicon((lexicon): Patterns => {
     days,
     dayBefore: new RegExp(`${day}${gap}$`, 'u'),
     dayAfter: new RegExp(String.raw`^\.?${gap}${day}(?![\p{L}\d])`, 'u'),
-    yearBefore: new RegExp(String.raw`(?:^|(?<!\p{L})${filler}\s{1,4})${year}${gap}$`, 'du'),
+    yearBefore: new RegExp(String.raw`(?<=^|(?<!\p{L})${filler}\s{1,4})${year}${gap}$`, 'u'),
     yearAfter: new RegExp(`^[.:]?${gap}${year}`, 'u'),
     introduction: new RegExp(String.raw`(?<!\p{L})(?:${anyOf(historical.beforeDay)}|${weekday},?)\s{0,3}$`, 'u'),
   };
@@ -101,7 +101,7 @@ function dateAround(folded: string, name: MonthName, dates: readonly PrintedDate
   // `June 10-11` is a range of days.
   const short = start === name.start && rest.startsWith('-') ? null : shortYear.exec(rest);
   if (short?.[1]) return dated(until(short), short[1]);
-  const bare = /\d(?:st|nd|th|r?d)$/u.test(folded.slice(start, end)) ? bareYear.exec(rest) : null;
+  const bare = /\d[a-z]{1,2}$/u.test(folded.slice(start, end)) ? bareYear.exec(rest) : null;
   if (bare?.[1]) return dated(until(bare), bare[1]).map((date) => ({ ...date, iso: null, needsCentury: true }));
   const isPlain = /^\d{1,2}\S{0,4}\s{0,2}$/u.test(folded.slice(start, name.start));
   return (
@@ -114,7 +114,7 @@ function withYearBefore(folded: string, found: DayAndMonth, lexicon: Lexicon): P
   const from = Math.max(0, found.start - reach);
   const before = patternsOf(lexicon).yearBefore.exec(folded.slice(from, found.start));
   const year = yearOf(before?.[1], lexicon);
-  return year ? dated({ ...found, start: from + (before?.indices?.[1]?.[0] ?? 0) }, year) : null;
+  return year ? dated({ ...found, start: from + (before?.index ?? 0) }, year) : null;
 }
 
 function yearOf(printed: string | undefined, lexicon: Lexicon): string | null {

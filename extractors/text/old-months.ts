@@ -1,33 +1,13 @@
 // Finds the names of months, including the Latin and contracted forms of older minutes.
 //
 //   Julii   ·   7ber   ·   Xbre   ·   Nobr.   ·   Jany
+import { latinMonths, monthEndings, numberedMonths } from '../languages/international.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import type { Span } from './span.ts';
 
 export interface MonthName extends Span {
   readonly month: number;
 }
-
-/** Clerks of all languages used these. */
-const latinMonths = [
-  'januarii januarij januari ianuarii januarius',
-  'februarii februarij februari februarius',
-  'martii martij marty martius',
-  'aprilis aprill',
-  'maii maji maij majus',
-  'junii junij juny junius',
-  'julii julij july julius',
-  'augusti augustus',
-  'septembris',
-  'octobris october',
-  'novembris',
-  'decembris december',
-].flatMap((names, i) => names.split(' ').map((name) => [name, i + 1] as const));
-
-/** September to December were written with the numbers in their names. */
-const numberedMonths = ['7', '8', '9', '10', 'x'].flatMap((number, i) =>
-  ['ber', 'br', 'bre', 'bris', 'bro'].map((ending) => [number + ending, 9 + Math.min(i, 3)] as const),
-);
 
 const namesOf = perLexicon(({ calendar, language }): ReadonlyMap<string, number> => {
   const names = [...latinMonths, ...Object.entries(language.historical.months), ...calendar.months];
@@ -40,16 +20,13 @@ const namesOf = perLexicon(({ calendar, language }): ReadonlyMap<string, number>
 /** The start of a long name with its last letters: `novbr`, `octob`, `janr`, `feby`, `augt`. */
 function contractions(name: string): string[] {
   if (name.length < 6) return [];
-  const ending = /(?:b(?:er|re|ro)|ry?|t)$/u.exec(name)?.[0] ?? '';
-  const tails = ending.startsWith('b') ? ['b', 'br', 'ber', 'bre', 'r'] : [ending, ...ending];
+  const [ending = ''] = /b[ero]{2}$|ry?$|t$/u.exec(name) ?? [];
+  const isNumbered = ending.startsWith('b');
+  const tails = isNumbered ? monthEndings : [ending, ...ending];
   const starts = [3, 4, 5, 6].map((length) => name.slice(0, length)).filter((start) => !/[aeiou]$/u.test(start));
   const forms = starts.flatMap((start) => ['', ...tails].map((tail) => start + tail));
-  return [
-    ...forms,
-    ...(ending.startsWith('b') ? [`${name.slice(0, 2)}br`, name.slice(0, name.lastIndexOf('b') + 1)] : []),
-  ]
-    .filter((form) => form.length > 3)
-    .flatMap((form) => [form, form.replace('okt', 'oct')]);
+  if (isNumbered) forms.push(`${name.slice(0, 2)}br`, name.slice(0, name.lastIndexOf('b') + 1));
+  return forms.filter((form) => form.length > 3).flatMap((form) => [form, form.replace('k', 'c')]);
 }
 
 export function findMonths(folded: string, lexicon: Lexicon): MonthName[] {

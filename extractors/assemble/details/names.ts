@@ -8,6 +8,7 @@ import {
   companyWords,
   nameParticles,
   nameSuffixes,
+  shortGivenNames,
 } from '../../languages/international.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { vocabularyOf } from '../../languages/vocabulary.ts';
@@ -56,11 +57,11 @@ export function namesIn(span: Span, skipped: readonly Span[], scope: PartyScope)
 /** A full stop may shorten a given name: "Chr. Holm". */
 function isWithinName(last: Word, next: Word, text: string): boolean {
   const between = text.slice(last.end, next.start);
-  return /^ {0,2}$/u.test(between) || (/^\. ?$/u.test(between) && shortGivenName.test(last.key));
+  return (
+    /^ {0,2}$/u.test(between) ||
+    (/^\. ?$/u.test(between) && (shortGivenNames.has(last.key) || /^[b-df-hj-np-tv-xz]{2,4}$/u.test(last.key)))
+  );
 }
-
-const shortGivenName =
-  /^(?:[b-df-hj-np-tv-xz]{2,4}|johs|joh|alb|alfr|aug|edv|vilh|vald|geo|thos|chas|jas|jos|benj|saml)$/u;
 
 const wordPattern =
   /\p{Lu}\.|\p{L}\/\p{L}(?!\p{L})|[dl]['’](?=\p{Lu})|[\p{L}\d][\p{L}\p{M}\d]{0,40}(?:['’-][\p{L}\p{M}]{1,40}){0,3}/gu;

@@ -20,7 +20,7 @@ import { meetingThresholds as t } from './thresholds.ts';
 /** Ends the rule's name where the year is not printed with the day. */
 export const yearInferred = '-year-inferred';
 
-const placeBeforeDate = /(?:\n|[.)] )(?:\p{Lu}[\p{L}.-]{1,30},?\s){1,6}(?:(?:den|d\.?|le|am|the|a)\s?)?$/u;
+const placeBeforeDate = /(?:\n|[.)] )(?:\p{Lu}[\p{L}.-]{1,30},?\s){1,6}(?:(\p{Ll}{1,4}\.?)\s?)?$/u;
 
 export interface MeetingDate {
   readonly verdict: Verdict<string> | null;
@@ -212,9 +212,11 @@ function signatureClaims(segmented: Segmented): Claim<string>[] {
   const closing = { start: Math.max(0, bodyEnd - t.signatureChars), end: bodyEnd };
   const date = heldDatesIn(segmented, closing, false).findLast(({ iso, span }) => {
     const before = text.slice(Math.max(0, span.start - t.dateContext), span.start);
+    const place = placeBeforeDate.exec(before);
     return (
       iso !== null &&
-      placeBeforeDate.test(before) &&
+      place !== null &&
+      (place[1] === undefined || segmented.lexicon.language.historical.beforeDay.includes(place[1])) &&
       /^[.,]?(?:\n|\s{1,3}\p{Lu}|\s{0,3}$)/u.test(text.slice(span.end, span.end + 5)) &&
       !claimedElsewhere(segmented, closing, { span }, true)
     );
