@@ -68,3 +68,21 @@ async function join(
   if (!info) throw new Error('A volume needs at least one document.');
   return { volume: { info: { ...info, pageCount: pages.length }, pages }, parts };
 }
+
+export interface DateScores {
+  readonly meetings: number;
+  /** Meetings that have a record of their own with their date. */
+  readonly dated: number;
+  readonly records: number;
+  /** Records that are neither one of those nor a listed fragment. */
+  readonly spurious: number;
+}
+
+/** Compares the dates of a volume's records with those of its meetings, where null is a fragment without a date. */
+export function scoreDates(expected: readonly (string | null)[], found: readonly (string | null)[]): DateScores {
+  const meetings = expected.filter((date) => date !== null);
+  const left = [...found];
+  const dated = meetings.filter((date) => left.includes(date) && left.splice(left.indexOf(date), 1)).length;
+  const spurious = Math.max(0, left.length - (expected.length - meetings.length));
+  return { meetings: meetings.length, dated, records: found.length, spurious };
+}

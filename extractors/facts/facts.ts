@@ -2,6 +2,7 @@
 
 import type { Closure } from '../../schemas/closure.ts';
 import type { Issue } from '../../schemas/codes.ts';
+import type { MeetingRange } from '../../schemas/input.ts';
 import type {
   AppliedModel,
   ApprovalStatus,
@@ -78,6 +79,8 @@ export interface Publication {
   /** Suggested masks that a reviewer has dismissed. */
   readonly dismissed: Span[];
   readonly clearances: Clearance[];
+  /** Null unless the meeting is part of a volume. */
+  readonly range: MeetingRange | null;
 }
 
 /** Closes or opens the items (role `heading`) or attachments in a span. */

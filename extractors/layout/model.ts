@@ -122,7 +122,7 @@ export interface SliceInfo extends DocumentInfo {
     readonly from: Position;
     /** Taken from the whole file: a cropped page has too little text to show its rotation, fold or skew. */
     readonly origins: readonly PageOrigin[];
-    /** The volume's cover and indexes. Their text becomes furniture, so that no facts are read from it. */
+    /** The volume's cover, indexes and typed copies of scans. Their text becomes furniture, so that no facts are read from it. */
     readonly indexPages: readonly PageOrigin[];
     /** The lines of the volume's cover, where a confidentiality marking applies to every meeting. */
     readonly cover: readonly string[];

@@ -5,8 +5,12 @@ import { datesIn, isAttendance, isClosing, isIndex, isProse, isTitle, itemNumber
 import { isEarlierAndCited, isEnclosedInAgenda, isEnclosure, isOlder } from './enclosures.ts';
 import { isNextEntry } from './entries.ts';
 import { firstHeader, type Header, headerAt, keyOf } from './headers.ts';
+import { installedModel } from './model/installed.ts';
+import type { SplitModel } from './model/linear.ts';
+import { cuesAt } from './model/row-cues.ts';
+import { isWordedAlike, type LearnedHeader, learnedHeaders, minuteBookEntries } from './openings.ts';
 import { boundaryAbove } from './position.ts';
-import { foldedText, type RowText, rowTextOf, wordsOf } from './rows.ts';
+import { foldedText, type RowText, rowTextOf, type TextRow, wordsOf } from './rows.ts';
 import { hasKnownTemplate, listsAttendees, type Signals, scoreOf, signalsOf } from './signals.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
@@ -19,6 +23,7 @@ export interface MeetingStart {
 interface Contents {
   readonly starts: readonly MeetingStart[];
   readonly enclosure: Line | undefined;
+  readonly suspected: readonly MeetingStart[];
 }
 
 const cache = new WeakMap<Layout, Contents>();
@@ -33,19 +38,26 @@ export function laterMeetings(layout: Layout): readonly MeetingStart[] {
   return contentsOf(layout).starts;
 }
 
+/** Where further meetings seem to start in a file that is not split for want of evidence. */
+export function suspectedMeetings(layout: Layout): readonly MeetingStart[] {
+  return contentsOf(layout).suspected;
+}
+
 /** If the file is an agenda followed only by earlier minutes, their first line. */
 export function enclosedMinutes(layout: Layout): Line | undefined {
   return contentsOf(layout).enclosure;
 }
 
 function contentsOf(layout: Layout): Contents {
-  if (layout.info.slice) return { starts: [], enclosure: undefined };
+  if (layout.info.slice) return { starts: [], enclosure: undefined, suspected: [] };
   const known = cache.get(layout);
   if (known) return known;
-  const { headers, isPacket } = findHeaders(rowTextOf(layout));
-  const contents = isPacket
-    ? { starts: [], enclosure: headers[1]?.rows[0]?.lines[0] }
-    : { starts: startsOf(layout, headers.slice(1)), enclosure: undefined };
+  const { headers, isPacket, suspected } = findHeaders(rowTextOf(layout), installedModel());
+  const contents = {
+    starts: isPacket ? [] : startsOf(layout, headers.slice(1)),
+    enclosure: isPacket ? headers[1]?.rows[0]?.lines[0] : undefined,
+    suspected: startsOf(layout, suspected),
+  };
   cache.set(layout, contents);
   return contents;
 }
@@ -61,20 +73,73 @@ function startsOf(layout: Layout, headers: readonly Header[]): MeetingStart[] {
   });
 }
 
-/** The header of every meeting, including the first. A cover or preface gives way to the header after it. */
-function findHeaders(text: RowText): { headers: Header[]; isPacket: boolean } {
-  let current = firstHeader(text);
+interface Headers {
+  /** Of every meeting, including the first. */
+  readonly headers: readonly Header[];
+  /** The file is an agenda, and the later headers are those of the minutes that it encloses. */
+  readonly isPacket: boolean;
+}
+
+/** `suspected` are the openings that are too doubtful to split a file, if there are no others. */
+export function findHeaders(text: RowText, model: SplitModel): Headers & { readonly suspected: readonly Header[] } {
+  const first = firstHeader(text);
+  const learned = learnedHeaders(text, first, model);
+  const entries = minuteBookEntries(text, first, learned);
+  if (entries) return { headers: withFirst(text, first, entries), isPacket: false, suspected: [] };
+  const found = titledMeetings(text, first, learned, t.sureOpening);
+  if (found.headers.length > 1 || learned.every(({ probability }) => probability < t.possibleOpening))
+    return { ...found, suspected: [] };
+  const laterFrom = (probability: number): Header[] => {
+    const { headers, isPacket } = titledMeetings(text, first, learned, probability);
+    return isPacket ? [] : headers.slice(1);
+  };
+  const possible = laterFrom(t.possibleOpening);
+  const isPlain = possible.length === 0 || possible.length >= t.possibleOpenings;
+  return { ...found, suspected: isPlain ? possible : laterFrom(t.likelyOpening) };
+}
+
+/** The meetings of a minute book. Its own heading gives way to the first of them. */
+function withFirst(text: RowText, first: Header, entries: readonly LearnedHeader[]): Header[] {
+  const headers = [first];
+  for (const header of entries) {
+    const current = headers.at(-1) ?? first;
+    if (header.from <= current.title) continue;
+    if (current === first && !header.followsSignatures && !hasProceedings(text, first.title, header.from))
+      headers.pop();
+    headers.push(header);
+  }
+  return headers;
+}
+
+/**
+ * The meetings that have a title with enough evidence, or a learned opening of at least `probability`. A cover or
+ * preface gives way to the header after it.
+ */
+function titledMeetings(text: RowText, start: Header, learned: readonly LearnedHeader[], probability: number): Headers {
+  const openings = new Map(learned.map((header) => [header.title, header]));
+  let current = start;
   const headers = [current];
   let earlier = [current];
   let enclosed: Header | undefined;
   let tried = 0;
   let isAgenda = false;
   for (let at = current.title + 1; at < text.rows.length; at++) {
-    const header = headerAt(text, at, Math.max(tried, current.title), earlier);
-    if (!header) continue;
-    tried = header.from;
-    const signals = startSignals(text, header, current, earlier);
-    if (!signals) continue;
+    const titled = headerAt(text, at, Math.max(tried, current.title), earlier);
+    tried = titled?.from ?? tried;
+    const ruled = titled && startSignals(text, titled, current, earlier, false);
+    const opening = openings.get(at);
+    // Once there is a second meeting, a further one with the same wording needs less.
+    const isSure =
+      opening !== undefined &&
+      opening.from > current.title &&
+      (opening.followsSignatures || (opening.opensPage && isOlder(current, opening))) &&
+      (opening.probability >= probability ||
+        (opening.isChosen && headers.length > 1 && hasKnownTemplate(text, opening, earlier)));
+    const header = ruled ? titled : isSure ? opening : null;
+    const signals = ruled ?? (header && startSignals(text, header, current, earlier, true));
+    if (!header || !signals) continue;
+    tried = Math.max(tried, header.from);
+    const isEntry = isSure && opening.followsSignatures && (!opening.opensPage || signals.repeatsTemplate);
     const isEnclosed = enclosed?.dates.includes(header.dates[0] ?? '') || isEnclosure(text, header, signals, earlier);
     const isFirst = headers.length === 1;
     const followsNoMeeting =
@@ -82,7 +147,7 @@ function findHeaders(text: RowText): { headers: Header[]; isPacket: boolean } {
       (isFirst && !signals.repeatsTemplate && !isEnclosed && isPreface(text, current, header));
     if (isFirst && isEnclosedInAgenda(text, header, signals, current)) {
       isAgenda = true;
-    } else if (followsNoMeeting && !isNextEntry(text, header, earlier)) {
+    } else if (followsNoMeeting && !isEntry && !isNextEntry(text, header, earlier)) {
       if (!isFirst) continue;
       headers.pop();
     } else if (isEnclosed) {
@@ -102,16 +167,29 @@ function findHeaders(text: RowText): { headers: Header[]; isPacket: boolean } {
   };
 }
 
-/** The evidence for a header, or null if it is too weak to start a meeting. */
-function startSignals(text: RowText, header: Header, current: Header, earlier: readonly Header[]): Signals | null {
+/** The evidence for a header, or null if it starts no meeting. A learned one needs less. */
+function startSignals(
+  text: RowText,
+  header: Header,
+  current: Header,
+  earlier: readonly Header[],
+  isLearned: boolean,
+): Signals | null {
   const kind = kindOf(header, current);
-  if (kind === 'undated' && !(header.opensPage && hasKnownTemplate(text, header, earlier))) return null;
+  if (!isLearned && kind === 'undated' && !(header.opensPage && hasKnownTemplate(text, header, earlier))) return null;
   if (kind === 'sameDay' && !isSecondSitting(text, header, current)) return null;
   const signals = signalsOf(text, header, earlier, kind === 'newDate');
   const isStrong = scoreOf(signals) >= t.score[kind] && isPlausible(signals, kind);
-  if (!isStrong && !isNextEntry(text, header, earlier)) return null;
+  // The approval of earlier minutes reads much like an opening.
+  const isSupported =
+    isLearned &&
+    (signals.repeatsTemplate ||
+      isWordedAlike(text, header, current) ||
+      (isOlder(current, header) && (signals.hasAttendance || signals.hasOpening)));
+  if (!isStrong && !isSupported && !isNextEntry(text, header, earlier)) return null;
+  if (!signals.hasAttendance && isItemTitle(text, header)) return null;
   if (kind === 'newDate' && returnsToCurrent(text, header, current)) return null;
-  return isAgendaOrIndex(text, header, signals) ? null : signals;
+  return isAgendaOrIndex(text, header, signals) || (isLearned && isAnnounced(text, header)) ? null : signals;
 }
 
 type StartKind = keyof typeof t.score;
@@ -153,6 +231,23 @@ function isAgendaOrIndex({ rows, lexicon }: RowText, { from, title }: Header, si
     !signals.hasAttendance &&
     mentions('agenda', foldedText(rows.slice(from, title + t.edgeRows)), lexicon);
   return isAgenda || isIndex(rows.slice(from, rows[from]?.pageEnd), lexicon);
+}
+
+/** `1. Adoption of minutes`, with its number just before it: the text names an earlier meeting as a header would. */
+function isItemTitle(text: RowText, { title, opensPage }: Header): boolean {
+  const above = text.rows.slice(Math.max(0, title - t.edgeRows), title);
+  const number = above.findLastIndex((row) => !row.mayHaveYear && /(?:^|, )\d{1,2}\.(?: \p{Lu}|$)/u.test(row.printed));
+  const endsItem = (row: TextRow, i: number): boolean =>
+    isProse(row) ||
+    isClosing(row, text.lexicon) ||
+    cuesAt(text, title - above.length + number + i).cues.join() === 'names';
+  return !opensPage && number >= 0 && !above.slice(number).some(endsItem);
+}
+
+/** `Next meeting` stands directly above, and nobody is listed as present. */
+function isAnnounced(text: RowText, { from, rows }: Header): boolean {
+  const near = foldedText(text.rows.slice(from - 1, from + 1).filter((row) => !isProse(row) && !row.mayHaveYear));
+  return mentions('next', near, text.lexicon) && !listsAttendees(text, rows);
 }
 
 /** Another meeting on the same day has its own attendance or opening, and another time or title. */

@@ -8,31 +8,58 @@ import { spacePartCount } from '../text/characters.ts';
 import { findDates, type PrintedDate } from '../text/dates.ts';
 import { fold } from '../text/folding.ts';
 import { withOldDates } from '../text/old-dates.ts';
-import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../text/phrases/matcher.ts';
 import { overlaps } from '../text/span.ts';
 import { foldedText, type TextRow } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
-const matchers = perLexicon(({ language: { items, meeting, attachments, attendance } }) => {
+const phrasesOf = perLexicon(({ language: { items, meeting, attachments, attendance } }) => {
   const named = <Key>(rows: readonly (readonly [Key, readonly string[]])[], ...keys: Key[]): string[] =>
     rows.flatMap(([key, phrases]) => (keys.includes(key) ? phrases : []));
-  const minutes = named(items.kinds, 'minutes', 'decision-list');
   return {
-    minutes: listMatcher(minutes),
-    titles: listMatcher([...minutes, ...meeting.meetings, ...named(meeting.names, 'body', 'organ', 'both')]),
-    presence: listMatcher(
-      attendance.sentences
-        .flatMap(([status, , phrases]) => (status === 'present' ? phrases : []))
-        .map((phrase) => phrase.replace(/^\{\w{1,9}\} | \{\w{1,9}\}$/gu, ''))
-        .filter((phrase) => phrase.includes(' ') && !phrase.includes('{')),
-    ),
-    index: listMatcher(items.contents),
-    adjourned: listMatcher(meeting.closed),
-    opened: listMatcher(meeting.opened),
-    agenda: listMatcher(named(items.kinds, 'agenda')),
-    signatures: listMatcher(items.closings),
-    appendix: listMatcher(attachments.nouns),
-    closedSession: listMatcher(items.closed),
+    minutes: named(items.kinds, 'minutes', 'decision-list'),
+    meeting: meeting.meetings,
+    body: named(meeting.names, 'body', 'organ', 'both'),
+    held: meeting.held,
+    next: meeting.next,
+    previous: meeting.previous,
+    otherDate: meeting.otherDates,
+    clock: meeting.clocks,
+    presence: attendance.sentences
+      .flatMap(([status, , phrases]) => (status === 'present' ? phrases : []))
+      .map((phrase) => phrase.replace(/^\{\w{1,9}\} | \{\w{1,9}\}$/gu, ''))
+      .filter((phrase) => phrase.includes(' ') && !phrase.includes('{')),
+    index: items.contents,
+    adjourned: meeting.closed,
+    opened: meeting.opened,
+    agenda: named(items.kinds, 'agenda'),
+    signatures: items.closings,
+    appendix: attachments.nouns,
+    closedSession: items.closed,
+  };
+});
+
+/** Finds all kinds of phrase at once, and also the compounds that end in a word for a meeting. */
+export const cueMatcher = perLexicon((lexicon) => {
+  const phrases = phrasesOf(lexicon);
+  const compounds = phrases.meeting.filter((phrase) => /^\p{L}{4,20}$/u.test(phrase)).map((word) => `*${word}`);
+  return phraseMatcher([...Object.entries(phrases), ['meeting', compounds]]);
+});
+
+const matchers = perLexicon((lexicon) => {
+  const phrases = phrasesOf(lexicon);
+  return {
+    minutes: listMatcher(phrases.minutes),
+    titles: listMatcher([...phrases.minutes, ...phrases.meeting, ...phrases.body]),
+    presence: listMatcher(phrases.presence),
+    next: listMatcher(phrases.next),
+    index: listMatcher(phrases.index),
+    adjourned: listMatcher(phrases.adjourned),
+    opened: listMatcher(phrases.opened),
+    agenda: listMatcher(phrases.agenda),
+    signatures: listMatcher(phrases.signatures),
+    appendix: listMatcher(phrases.appendix),
+    closedSession: listMatcher(phrases.closedSession),
   };
 });
 

@@ -1,4 +1,4 @@
-// Detects the entries of a minute book, whose whole header is one dated line.
+// Detects meetings whose whole header is one dated line, also where they are too few or too short for the model.
 //
 //   Jens Hansen    Peder Madsen
 //

@@ -19,6 +19,7 @@ import {
   mentions,
 } from './cues.ts';
 import { frontMatterEnd } from './front-matter.ts';
+import { cuesAt } from './model/row-cues.ts';
 import { foldedText, gapAbove, type RowText, type TextRow, wordsOf } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
@@ -70,14 +71,33 @@ export function headerAt(text: RowText, title: number, after: number, earlier: r
 
 /** The top of the first page after the front matter, with or without a title. */
 export function firstHeader(text: RowText): Header {
-  const { rows, lexicon } = text;
   const from = frontMatterEnd(text);
-  const limit = rows[from]?.pageEnd ?? 0;
-  const top = rows.slice(from, Math.min(limit, from + t.letterheadRows + 1));
+  return headerOf(text, from, titleFrom(text, from), text.rows[from]?.pageEnd ?? 0);
+}
+
+/** The header of a meeting that opens at a row, with any running header or letterhead above it. */
+export function headerFrom(text: RowText, at: number, first: Header): Header {
+  const { rows } = text;
+  const pageStart = rows[at]?.pageStart ?? at;
+  const isLetterhead = (row: TextRow): boolean =>
+    row.isRunning || (!isBodyText(text, row) && (isEmphasised(row) || ['', ...first.keys].includes(keyOf(text, row))));
+  const opensPage = at - pageStart <= t.letterheadRows && rows.slice(pageStart, at).every(isLetterhead);
+  // Below an opening sentence or a dated heading, a title is another meeting's.
+  const isOpening =
+    cuesAt(text, at).cues.includes('meeting') ||
+    hasPhrase(meetingMatchers(text.lexicon).held, foldedText(rows.slice(at, at + 2)));
+  const title = isOpening ? at : titleFrom(text, at);
+  return headerOf(text, opensPage ? pageStart : at, title, opensPage ? (rows[at]?.pageEnd ?? at) : rows.length);
+}
+
+/** The title below a letterhead, or else the row itself. */
+function titleFrom(text: RowText, from: number): number {
+  const { rows, lexicon } = text;
+  const top = rows.slice(from, Math.min(rows[from]?.pageEnd ?? 0, from + t.letterheadRows + 1));
   const title = top.findIndex((row, at) => isTitle(row, top[at + 1], lexicon) && !isVolumeHeading(text, from + at));
   const isInHeader =
     title > 0 && !top.slice(0, title).some((row) => isBodyText(text, row) || isAttendance(row, lexicon));
-  return headerOf(text, from, isInHeader ? from + title : from, limit);
+  return isInHeader ? from + title : from;
 }
 
 /** An undated running header, with the title of a meeting below it. */

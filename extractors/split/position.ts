@@ -1,5 +1,7 @@
 // Positions in a file. Unlike text offsets, they mean the same for every pipeline version and every split.
+import type { Anchor } from '../../schemas/anchor.ts';
 import type { MeetingRange, Position } from '../../schemas/input.ts';
+import { turnedBox } from '../layout/geometry/rotation.ts';
 import type { Layout, Line, PageOrigin } from '../layout/model.ts';
 
 export const startOfFile: Position = { page: 1, side: 0, y: 0 };
@@ -20,6 +22,18 @@ export function positionAt(layout: Layout, offset: number): Position {
   return origin ? later(start, positionOn(origin, line.baseline)) : start;
 }
 
+/** The middle of a box on a PDF page. `origins` need not include that page. */
+export function positionOfPlace(origins: readonly PageOrigin[], { page, box }: Anchor['last']): Position {
+  for (const origin of origins.filter((each) => each.page === page)) {
+    const { width, height, turn, left, right, scale, slope } = origin;
+    const [x, y, across, down] = turnedBox(turn % 180 === 0 ? origin : { width: height, height: width }, box, turn);
+    // On a page with text in two directions, a sideways word is taller than it is wide.
+    if (origin.words === 'upright' && down > across) continue;
+    if (x + across / 2 < right) return positionOn(origin, scale * (y + down / 2 - slope * (x - left)));
+  }
+  return { page, side: 0, y: 0.5 };
+}
+
 /** The boundary of a meeting whose first line contains the offset. The first line of a page takes its header along. */
 export function boundaryAt(layout: Layout, offset: number): Position {
   const line = lineAt(layout, offset);
@@ -33,6 +47,29 @@ export function boundaryAbove({ origins, info }: Layout, line: Line, opensPage: 
   const origin = origins[line.page - 1];
   const start = info.slice?.from ?? startOfFile;
   return origin ? later(start, positionOn(origin, opensPage ? 0 : topOf(line))) : start;
+}
+
+/** Boundaries with at most so many printed rows between them mean the same opening. */
+const sameOpeningRows = 3;
+
+/** The `positions` that are more than a few rows from each of the `others`. */
+export function apartFrom(layout: Layout, positions: readonly Position[], others: readonly Position[]): Position[] {
+  const baselines = layout.blocks.flatMap(({ lines }) =>
+    lines.flatMap(({ page, baseline }) => {
+      const origin = layout.origins[page - 1];
+      return origin ? positionOn(origin, baseline) : [];
+    }),
+  );
+  const byPage = Map.groupBy(baselines, ({ page }) => page);
+  const isNear = (one: Position, other: Position): boolean => {
+    if (Math.abs(one.page - other.page) > 1) return false;
+    const [from = one, to = other] = [one, other].sort(comparePositions);
+    const between = [...new Set([from.page, to.page])]
+      .flatMap((page) => byPage.get(page) ?? [])
+      .filter((baseline) => isInRange(baseline, { from, to }));
+    return new Set(between.map(({ page, side, y }) => `${page} ${side} ${y}`)).size <= sameOpeningRows;
+  };
+  return positions.filter((position) => !others.some((other) => isNear(position, other)));
 }
 
 /** The height of capitals as a share of the font size. */

@@ -3,11 +3,13 @@
 import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
 import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
+import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout, Line } from '../layout/model.ts';
 import { detectLanguage, ownLanguageEnd } from '../segment/document/language.ts';
 import { fold } from '../text/folding.ts';
 import { withModernSpelling } from '../text/old-spelling.ts';
 import { splitThresholds as t } from './thresholds.ts';
+import { transcriptPages } from './transcript-pages.ts';
 
 export interface TextRow {
   /** From left to right. */
@@ -30,7 +32,16 @@ export interface RowText {
 /** In four digits, or in a short date. */
 const year = /(?:1[5-9]|20)\d\d|[\divx][./-] ?\d\d/u;
 
+const cache = new WeakMap<Layout, RowText>();
+
 export function rowTextOf(layout: Layout): RowText {
+  const text = cache.get(layout) ?? readRows(layout);
+  cache.set(layout, text);
+  return text;
+}
+
+function readRows(layout: Layout): RowText {
+  const copies = transcriptPages(layout.pdfPages);
   const { text, blocks, furniture } = layout;
   const lexicon =
     detectLanguage(fold(text.slice(0, Math.min(ownLanguageEnd(layout), t.languageSample))), lexicons)?.lexicon ??
@@ -38,7 +49,9 @@ export function rowTextOf(layout: Layout): RowText {
   const running = furniture.filter(({ kind, line }) =>
     kind === 'margin' ? line.box[3] < 2 * line.size : kind === 'running-line' || kind === 'page-number',
   );
-  const all = [...blocks.flatMap(({ lines }) => lines), ...running.map(({ line }) => line)];
+  const all = [...blocks.flatMap(({ lines }) => lines), ...running.map(({ line }) => line)].filter(
+    ({ page }) => !copies.has(pdfPageOf(layout, page)),
+  );
   all.sort((a, b) => a.page - b.page || a.baseline - b.baseline);
   const thousands = Object.entries(lexicon.language.general.numberWords).filter(([, value]) => value === 1000);
   const runningLines = new Set(running.map(({ line }) => line));

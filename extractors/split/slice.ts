@@ -10,7 +10,7 @@ import { type Volume, volumeOf } from './volume.ts';
 const cache = new WeakMap<readonly PageModel[], Volume>();
 
 /** Pages keep their PDF numbers and sizes. Of adjacent ranges, exactly one gets each word. */
-export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange): ReadDocument {
+export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange): ReadDocument & { info: SliceInfo } {
   const volume = cache.get(pages) ?? volumeOf({ info, pages });
   cache.set(pages, volume);
   const { byPage, indexPages, cover, stampsOn } = volume;

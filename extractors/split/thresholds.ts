@@ -40,8 +40,29 @@ export const splitThresholds = {
   stampPages: 8,
   /** Capitalised words that count as signatures: two full names. */
   signatureWords: 4,
+  /** The probability from which a printed date is the meeting's, and the same for one between the neighbours' dates. */
+  dateProbability: 0.3,
+  orderedDateProbability: 0.05,
+  /** Meetings on either side whose years show which dates are only cited. */
+  nearMeetings: 4,
+  /** From this probability, a date outweighs the order of the meetings and another date from the tagger. */
+  sureDateProbability: 0.8,
+  /** The share of their words that a scan and its typed copy have in common. */
+  transcriptShare: 0.8,
   /** Characters of text from which the language is detected. */
   languageSample: 20_000,
   /** The evidence that a header needs: see signals.ts. */
   score: { newDate: 4, midPage: 4, undated: 5, sameDay: 5 },
+  /** From this probability, the model's opening starts a meeting by itself. */
+  sureOpening: 0.93,
+  /** In a minute book, this suffices for an opening in the usual wording below signatures. */
+  faintOpening: 0.02,
+  /** So many sure openings in the middle of a page make a file a minute book. */
+  bookOpenings: 3,
+  /** The least share of such openings in a minute book. */
+  midPageShare: 1 / 3,
+  /** A file that is not split seems to hold several meetings with one likely opening, or so many possible ones. */
+  likelyOpening: 0.8,
+  possibleOpening: 0.25,
+  possibleOpenings: 3,
 } as const;

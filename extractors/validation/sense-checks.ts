@@ -5,7 +5,7 @@ import type { Item } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../facts/facts.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { titleOverlap } from '../segment/document/agenda-entries.ts';
-import { laterMeetings } from '../split/boundaries.ts';
+import { laterMeetings, suspectedMeetings } from '../split/boundaries.ts';
 import { fold } from '../text/folding.ts';
 import { evidenceOf } from '../text/span.ts';
 import { unparsedAttendeeIssues } from './attendance-checks.ts';
@@ -66,10 +66,14 @@ function missingParts(facts: MinutesFacts): Issue[] {
 
 function severalMeetings({ segmented }: MinutesFacts): Issue[] {
   const { layout } = segmented;
-  const titles = laterMeetings(layout).map(({ title }) => title);
+  const found = laterMeetings(layout);
+  const titles = (found.length > 0 ? found : suspectedMeetings(layout)).map(({ title }) => title);
   if (titles.length === 0) return [];
   const pages = titles.map(({ page }) => pdfPageOf(layout, page)).join(', ');
-  const message = `The file holds ${titles.length + 1} meetings; the later ones start on page ${pages}. This record has the date and attendance of the first only. Import the file, or use "extract --split", for one record per meeting.`;
+  const message =
+    found.length === 0
+      ? `The file seems to hold several meetings, but it was not split. Check page ${pages}, and set a boundary where a meeting starts.`
+      : `The file holds ${titles.length + 1} meetings; the later ones start on page ${pages}. This record has the date and attendance of the first only. Import the file, or use "extract --split", for one record per meeting.`;
   const evidence = titles.flatMap(({ words }) =>
     evidenceOf(layout, { start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 }, 'meeting-head'),
   );

@@ -16,6 +16,7 @@ import type { Store } from '../store/store.ts';
 import { openFetching } from '../workers/fetched-original.ts';
 import { inputsIn } from './plan.ts';
 import { readInputs } from './repository.ts';
+import { routeCorrections } from './routing.ts';
 import { optionsOfVersion } from './stored-options.ts';
 
 export interface StoredMeeting {
@@ -37,8 +38,11 @@ export async function readMeeting(store: Store, id: string): Promise<StoredMeeti
   if (record === null) throw new MinutebookError('bad_args', `Document ${id} has no record.`);
   const range = (await listedMeetings(store, document)).find((meeting) => meeting.id === id)?.range ?? null;
   const pages = await cachedPages(store, document, await optionsOfVersion(store, record.version));
-  const inputs = inputsIn(range, await readInputs(store, fileId));
-  return { fileId, range, pages: range === null ? pages : sliceDocument(pages, range), inputs };
+  const all = await readInputs(store, fileId);
+  if (range === null) return { fileId, range, pages, inputs: inputsIn(range, all) };
+  const slice = sliceDocument(pages, range);
+  const inputs = inputsIn(range, routeCorrections(all, slice.info.slice?.origins ?? [])(range));
+  return { fileId, range, pages: slice, inputs };
 }
 
 function cachedPages(store: Store, document: DocumentState, configuration: Configuration): Promise<ReadDocument> {

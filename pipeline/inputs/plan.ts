@@ -1,16 +1,20 @@
 // Decides the meetings of a file, their ids and which inputs each of them gets.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { comparePositions, isInRange, startOfFile } from '../../extractors/split/position.ts';
+import type { Layout } from '../../extractors/layout/model.ts';
+import { meetingDates, type VolumeDate } from '../../extractors/split/dates.ts';
+import { apartFrom, comparePositions, isInRange, startOfFile } from '../../extractors/split/position.ts';
 import { type DocumentInput, type MeetingRange, type NewInput, type Position, position } from '../../schemas/input.ts';
 import { sortedJson } from '../config/build.ts';
 import type { ListedMeeting } from '../records/manifest.ts';
+import { boundaryEditsIn } from './boundary-edits.ts';
+import { routeCorrections } from './routing.ts';
 
 export interface PlannedMeeting extends ListedMeeting {
   readonly inputs: readonly DocumentInput[];
+  /** In a volume, the date that its place among the other meetings suggests. */
+  readonly date?: VolumeDate | undefined;
 }
-
-const boundaryEdit = z.looseObject({ add: z.array(position).default([]), remove: z.array(position).default([]) });
 
 /**
  * Asks for new records from the same inputs, because pages may be readable now. A record is never overwritten, so this
@@ -30,28 +34,32 @@ type Reach = z.infer<typeof reach>['changes'];
 /** As a share of the page height, about two lines: new OCR moves a detected boundary by less. */
 const sameBoundaryDistance = 0.035;
 
+/** Without the file's `layout`, boundaries and corrections are compared by their stored positions alone. */
 export function planMeetings(
   fileId: string,
   detected: readonly Position[],
   inputs: readonly DocumentInput[],
+  layout?: Layout,
 ): PlannedMeeting[] {
-  const starts = [startOfFile, ...correctedBoundaries(detected, inputs)];
   const retries = inputs
     .filter(({ kind, data }) => kind === 'boundary' && Object(data).retry)
     .map(({ number }) => number);
-  return starts.map((from, index) => {
-    const range = starts.length === 1 ? null : { from, to: starts[index + 1] ?? null };
-    const own = inputsIn(range, inputs);
+  const starts = [startOfFile, ...correctedBoundaries(detected, inputs, layout)];
+  const ranges = starts.map((from, index) => ({ from, to: starts[index + 1] ?? null }));
+  const dates = layout && ranges.length > 1 ? meetingDates(layout, ranges) : [];
+  const routed = routeCorrections(inputs, layout?.origins ?? []);
+  return ranges.map(({ from, to }, index) => {
+    const range = ranges.length === 1 ? null : { from, to };
+    const [own, date] = [inputsIn(range, range ? routed(range) : inputs), dates[index]];
     const onPage = index - starts.findIndex(({ page }) => page === from.page);
+    const content = sortedJson([range, own, ...retries, ...(date ? [date] : [])]);
     return {
       // The page rather than the index, so that a boundary added elsewhere does not change the id.
       id: index === 0 ? fileId : hash('sha256', `${fileId}:${from.page}:${onPage}`),
       range,
-      digest:
-        range === null && own.length + retries.length === 0
-          ? null
-          : hash('sha256', sortedJson([range, own, ...retries])).slice(0, 12),
+      digest: range === null && own.length + retries.length === 0 ? null : hash('sha256', content).slice(0, 12),
       inputs: own,
+      date,
     };
   });
 }
@@ -83,10 +91,20 @@ function changesOf(data: unknown): Reach {
   return changes;
 }
 
-function correctedBoundaries(detected: readonly Position[], inputs: readonly DocumentInput[]): Position[] {
-  let boundaries = [...detected];
-  for (const { data } of inputs.filter(({ kind }) => kind === 'boundary')) {
-    const { add, remove } = boundaryEdit.parse(data);
+/** A reviewer's boundary also replaces a detected one a few lines away, which another version may have placed there. */
+function correctedBoundaries(
+  detected: readonly Position[],
+  inputs: readonly DocumentInput[],
+  layout: Layout | undefined,
+): Position[] {
+  const edits = boundaryEditsIn(inputs);
+  const undone = new Set<number | undefined>();
+  for (const { number, undoes } of edits.toReversed()) if (!undone.has(number)) undone.add(undoes);
+  const decided = edits.flatMap(({ number, undoes, add, remove }) =>
+    undone.has(number) || undoes !== undefined ? [] : [...add, ...remove],
+  );
+  let boundaries = layout && decided.length > 0 ? apartFrom(layout, detected, decided) : [...detected];
+  for (const { add, remove } of edits) {
     const edited = [...add, ...remove];
     boundaries = [...boundaries.filter((one) => !edited.some((other) => isSameBoundary(one, other))), ...add];
   }

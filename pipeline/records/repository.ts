@@ -151,10 +151,14 @@ export async function storedRecord(store: Store, id: string, version: string): P
   return (await readVersion(store, id, version))?.record ?? null;
 }
 
+/** Of any version that starts with `version`. It settles a new document with one request. */
+export async function hasRecord(store: Store, id: string, version = ''): Promise<boolean> {
+  return (await Array.fromAsync(store.list(`records/${id}/${version}`))).length > 0;
+}
+
 /** A file's first record of a base version, or null while one of its meetings is pending. */
 export async function finishedRecord(store: Store, id: string, version: string): Promise<RecordRef | null> {
-  // A new document is settled with one request.
-  if ((await Array.fromAsync(store.list(`records/${id}/${version}`))).length === 0) return null;
+  if (!(await hasRecord(store, id, version))) return null;
   const file = await documentState(store, id);
   const meetings = await meetingsOf(store, file, version);
   return meetings.every(({ records }) => records.has(version)) ? (file.records.get(version) ?? null) : null;

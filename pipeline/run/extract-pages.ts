@@ -31,6 +31,15 @@ export async function extractPages(
   return firstMeeting(original, { ...contextFor(document), calibration, offer, inputs });
 }
 
+/** The record of each meeting, as an import gives them. */
+export async function extractMeetings(
+  document: ReadDocument,
+  inputs: readonly DocumentInput[] = [],
+): Promise<readonly Minutes[]> {
+  const context = { ...contextFor(document), inputs };
+  return (await extraction.run({ ...unnamed, path: unnamed.name }, context, () => undefined)).content.meetings;
+}
+
 export function extractPagesWithoutTagger(document: ReadDocument, offer?: ProfileOffer): Promise<Minutes> {
   return firstMeeting(unnamed, {
     ...contextFor(document),

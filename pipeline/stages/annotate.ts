@@ -3,6 +3,7 @@
 import { assemble } from '../../extractors/assemble/assemble.ts';
 import type { Annotated } from '../../extractors/assemble/draft.ts';
 import { annotateFound, annotateInputs } from '../../extractors/sources/sources.ts';
+import { withVolumeDate } from '../../extractors/sources/volume-date.ts';
 import type { DocumentInput } from '../../schemas/input.ts';
 import type { AppliedProfile } from '../../schemas/record.ts';
 import { profileHash } from '../profiles/offer.ts';
@@ -20,7 +21,7 @@ export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
   async run({ original, content: { found, selection } }, { meeting, askModel, onAnnotated, signal }) {
     const { segmented } = found.rules;
     const inputs = meeting?.inputs ?? [];
-    const profiled = annotateFound(found, selection?.profile);
+    const profiled = withVolumeDate(annotateFound(found, selection?.profile), segmented, meeting?.date);
     const annotatedWith = (all: readonly DocumentInput[]): Annotated =>
       annotateInputs(profiled, all, meeting?.range ?? null);
     const answer = await askModel?.(assemble(annotatedWith(inputs)), segmented, signal);

@@ -5,9 +5,10 @@ import type { Layout } from '../../extractors/layout/model.ts';
 import type { Minutes } from '../../extractors/record-build.ts';
 import { findBoundaries } from '../../extractors/split/boundaries.ts';
 import { sliceDocument } from '../../extractors/split/slice.ts';
-import type { MeetingRange } from '../../schemas/input.ts';
+import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
 import type { PageModel } from '../../schemas/pages.ts';
 import { MinutebookError } from '../errors.ts';
+import { carryOver } from '../inputs/carry-over.ts';
 import { type PlannedMeeting, planMeetings } from '../inputs/plan.ts';
 import { readInputs } from '../inputs/repository.ts';
 import { hasCurrentProfile } from '../profiles/assignment.ts';
@@ -37,9 +38,15 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
   ...labelOf('split'),
   async run({ original, content: layout }, context) {
     const { store, configuration, changedOnly, only } = context;
-    const inputs = context.inputs ?? (await readInputs(store, original.sha256));
     const isSplit = context.split ?? configuration.split ?? true;
-    const planned = planMeetings(original.sha256, isSplit ? findBoundaries(layout) : [], inputs);
+    const detected = isSplit ? findBoundaries(layout) : [];
+    const slices = sliceLayouts(layout);
+    const plan = (all: readonly DocumentInput[]): PlannedMeeting[] =>
+      planMeetings(original.sha256, detected, all, layout);
+    const isStored = context.inputs === undefined && context.split === undefined && only === undefined;
+    if (isStored) await carryOver(store, original.sha256, context.build.version, { isSplit, plan, layoutOf: slices });
+    const inputs = context.inputs ?? (await readInputs(store, original.sha256));
+    const planned = plan(inputs);
     const listed = planned.map(({ id, range, digest }) => ({ id, range, digest }));
     const isVolume = planned.length > 1;
     const wanted = planned.find(({ id }) => id === only);
@@ -51,7 +58,7 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
           ? await changedMeetings(original.sha256, planned, context)
           : planned,
       isReproducible: isWhole({ info: layout.info, pages: [...layout.pdfPages] }),
-      layoutOf: isVolume ? sliceLayouts(layout) : () => layout,
+      layoutOf: isVolume ? slices : () => layout,
     };
     return { original: await withStoredPath(store, original), content };
   },

@@ -108,7 +108,7 @@ function yearBehindRange(folded: string, date: PrintedDate): { year: number; par
   return { year: Number(behind[1]), part: { start: end - behind[1].length, end } };
 }
 
-function weekdayBefore(folded: string, start: number, lexicon: Lexicon): number | null {
+export function weekdayBefore(folded: string, start: number, lexicon: Lexicon): number | null {
   const words = folded.slice(Math.max(0, start - 24), start).match(/\p{L}{2,14}/gu) ?? [];
   const { weekdays } = meetingMatchers(lexicon);
   for (const word of words.slice(-3).reverse()) {
@@ -163,7 +163,7 @@ export function slashedDates(folded: string): PrintedDate[] {
   );
 }
 
-function shortDates(folded: string, lexicon: Lexicon): (PrintedDate & { short: boolean })[] {
+export function shortDates(folded: string, lexicon: Lexicon): (PrintedDate & { short: boolean })[] {
   const found: (PrintedDate | null)[] = [
     ...Array.from(folded.matchAll(shortForms.eightDigits), (m) => short(m, m[1], Number(m[2]), Number(m[3]))),
     ...Array.from(folded.matchAll(shortForms.sixDigits), (m) => short(m, m[1], Number(m[2]), Number(m[3]))),

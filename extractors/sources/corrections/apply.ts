@@ -1,6 +1,6 @@
 // Turns a meeting's corrections into annotations. See docs/corrections.md.
 import type { Issue } from '../../../schemas/codes.ts';
-import type { DocumentInput } from '../../../schemas/input.ts';
+import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';
 import { assemble } from '../../assemble/assemble.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { isInRange, positionAt } from '../../split/position.ts';
@@ -13,18 +13,23 @@ import { correctionLog, isPublicationOp, type LoggedCorrection } from './log.ts'
 import { withCorrectedOutline } from './outline.ts';
 
 /** Closing and opening take effect later, in `withReview`, because closures are found in the finished record. */
-export function withCorrections(before: Draft, inputs: readonly DocumentInput[]): Annotated {
+export function withCorrections(
+  before: Draft,
+  inputs: readonly DocumentInput[],
+  range: MeetingRange | null,
+): Annotated {
   const inForce = correctionLog(inputs).filter(
     ({ undone, changes }) => !undone && changes.some(({ op }) => op !== 'undo' && !isPublicationOp(op)),
   );
   if (inForce.length === 0) return before.input;
   const { layout } = before.segmented;
-  const { batches, access, dismissals, reviews, lost } = locate(layout, inForce);
+  const { batches, access, dismissals, reviews, lost } = locate(layout, inForce, range);
   const draft = batches.reduce(withBatch, before);
   if (draft.items.length === 0) lost.push(...needingAnItem(inForce));
+  const own = reviews.filter(({ isOwn }) => isOwn);
   const isReviewed =
-    reviews.length > 0 &&
-    layout.blocks.every(({ start }) => reviews.some((range) => isInRange(positionAt(layout, start), range)));
+    own.length > 0 &&
+    layout.blocks.every(({ start }) => own.some((review) => isInRange(positionAt(layout, start), review)));
   const issues = [...(before.issues ?? []), ...lostIssues(lost)];
   if (reviews.length > 0 && !isReviewed)
     issues.push(
@@ -32,7 +37,9 @@ export function withCorrections(before: Draft, inputs: readonly DocumentInput[])
         'REVIEW_OUTDATED',
         'warning',
         '/review',
-        'The meeting has gained text since its review. Review it again.',
+        own.length > 0
+          ? 'The meeting has gained text since its review. Review it again.'
+          : 'The meeting was reviewed as part of an earlier one. Check its header and attendance, and review it again.',
       ),
     );
   const unanchored = [...new Set(lost.map(({ number }) => number))];

@@ -4,13 +4,13 @@ import type { MeetingRange } from '../../../schemas/input.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { closedTextTest, isClosedDocument } from '../../access/closed-text.ts';
 import { withheldItems } from '../../access/withheld.ts';
-import { resolveAnchor } from '../../annotations/anchor.ts';
 import { tokensOf } from '../../annotations/quotes.ts';
 import { hull, overlap, spansIn } from '../../annotations/spans.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
 import { isInRange, positionAt } from '../../split/position.ts';
 import type { Span } from '../../text/span.ts';
+import { resolveInMeeting } from './clipping.ts';
 
 /** A `clear` or a `review`. Older reviews do not say what was withheld. */
 export interface Clearance extends MeetingRange {
@@ -32,6 +32,7 @@ export function staysUnpublished(
   record: MinutesRecord,
   layout: Layout,
   opened: readonly Span[],
+  range: MeetingRange | null,
 ): boolean {
   if (isClosedDocument(record, record.closures ?? [])) return true;
   if (document) return false;
@@ -39,9 +40,9 @@ export function staysUnpublished(
   if (wereEmpty.some((page) => pages.has(page))) return false;
   const allowed = [...closedPassages(record, layout), ...opened];
   return passages.every((anchors) => {
-    const ends = anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
-    const words = spansIn(tokensOf(layout), hull(ends));
-    return ends.length === anchors.length && words.every((word) => allowed.some((span) => overlap(span, word) > 0));
+    const ends = resolveInMeeting(layout, anchors, range);
+    const words = spansIn(tokensOf(layout), hull(ends ?? []));
+    return ends !== null && words.every((word) => allowed.some((span) => overlap(span, word) > 0));
   });
 }
 

@@ -8,8 +8,9 @@ import { isTextField } from '../../assemble/field-values.ts';
 import type { AccessChange } from '../../facts/facts.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
-import { isInRange, positionAt } from '../../split/position.ts';
+import { comparePositions, isInRange, positionAt } from '../../split/position.ts';
 import type { Span } from '../../text/span.ts';
+import { resolveInMeeting } from './clipping.ts';
 import type { Dismissal } from './dismissals.ts';
 import type { Batch, LocatedChange } from './edits.ts';
 import type { LoggedCorrection } from './log.ts';
@@ -18,18 +19,18 @@ export interface Located {
   readonly batches: Batch[];
   readonly access: AccessChange[];
   readonly dismissals: Dismissal[];
-  /** What each review covers. */
-  readonly reviews: MeetingRange[];
+  /** What each review covers. It is not the meeting's own if it began in an earlier one. */
+  readonly reviews: (MeetingRange & { readonly isOwn: boolean })[];
   /** The targets that were not found, each with the number of its correction. */
   readonly lost: { readonly number: number; readonly target: Target }[];
 }
 
-export function locate(layout: Layout, corrections: readonly LoggedCorrection[]): Located {
+export function locate(layout: Layout, corrections: readonly LoggedCorrection[], range: MeetingRange | null): Located {
   let pending: LocatedChange[] = [];
   const located: Located = { batches: [{ changes: pending }], access: [], dismissals: [], reviews: [], lost: [] };
   const passagesOf = (target: Target, number: number): Span[] | null => {
-    const passages = target.anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
-    if (passages.length === target.anchors.length) return passages;
+    const passages = resolveInMeeting(layout, target.anchors, range);
+    if (passages) return passages;
     located.lost.push({ number, target });
     // Dates and times are public wherever they are printed, so they can do without evidence.
     return isMeetingField(target.role) && !isTextField(target.role) ? [] : null;
@@ -37,7 +38,14 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[])
   const locateFact = (op: LocatedChange['op'], target: Target, number: number): LocatedChange[] => {
     const passages = passagesOf(target, number);
     return passages
-      ? [{ ...target, op, passages, under: target.under && lastOffset(resolveAnchor(layout, target.under)) }]
+      ? [
+          {
+            ...target,
+            op,
+            passages: passages.filter(({ start, end }) => start < end),
+            under: target.under && lastOffset(resolveAnchor(layout, target.under)),
+          },
+        ]
       : [];
   };
   const addAccess = (op: AccessChange['op'], target: Target, number: number): void => {
@@ -48,12 +56,15 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[])
   const add = (change: Change, number: number): void => {
     if (change.op === 'review') {
       const changes = change.facts.flatMap((target) => locateFact('keep', target, number));
+      // A review that began in an earlier meeting saw neither the header nor the attendance of this one.
+      const isOwn = !range || comparePositions(range.from, change.from) <= 0;
+      const start = isOwn ? 0 : Math.min(...changes.map(headingStart));
       pending = [];
       located.batches.push(
-        { changes, covers: (offset) => isInRange(positionAt(layout, offset), change) },
+        { changes, covers: (offset) => offset >= start && isInRange(positionAt(layout, offset), change) },
         { changes: pending },
       );
-      located.reviews.push(change);
+      located.reviews.push({ ...change, isOwn });
       for (const target of change.closed) addAccess('close', target, number);
     } else if (change.op === 'dismiss') {
       // If its text is gone, so is the warning, or it needs a new look. Nothing is lost.
@@ -69,6 +80,10 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[])
 
 export function isMeetingField(role: FactRole): role is MeetingField {
   return meetingFields.some((field) => field === role);
+}
+
+function headingStart({ role, passages: [first] }: LocatedChange): number {
+  return role === 'heading' && first ? Math.max(1, first.start) : Infinity;
 }
 
 function lastOffset(span: Span | null): number | undefined {

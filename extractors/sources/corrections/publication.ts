@@ -5,9 +5,10 @@ import { resolveAnchor } from '../../annotations/anchor.ts';
 import { byStart } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import type { MinutesFacts, Publication } from '../../facts/facts.ts';
+import { comparePositions } from '../../split/position.ts';
 import { evidenceOf } from '../../text/span.ts';
 import { issueOf } from '../../validation/issues.ts';
-import { type Clearance, clearancesInForce, staysUnpublished } from './clearance.ts';
+import { clearancesInForce, staysUnpublished } from './clearance.ts';
 import { correctionLog } from './log.ts';
 import { locateMask } from './masks.ts';
 
@@ -17,7 +18,7 @@ export function withPublication(
   range: MeetingRange | null,
 ): Annotated {
   const { layout } = segmented;
-  const publication: Publication = { masks: [], quotes: [], lost: [], dismissed: [], clearances: [] };
+  const publication: Omit<Publication, 'range'> = { masks: [], quotes: [], lost: [], dismissed: [], clearances: [] };
   const { masks, quotes, lost, dismissed, clearances } = publication;
   for (const { number, changes } of correctionLog(inputs).filter(({ undone }) => !undone))
     for (const change of changes) {
@@ -31,7 +32,7 @@ export function withPublication(
       if (isLost && !lost.includes(number)) lost.push(number);
     }
   const isEmpty = Object.values(publication).every((list) => list.length === 0);
-  return isEmpty ? input : { ...input, notes: { ...input.notes, publication } };
+  return isEmpty ? input : { ...input, notes: { ...input.notes, publication: { ...publication, range } } };
 }
 
 const unreviewed: Review = { status: 'unreviewed', unanchored: [], openedItems: [], closedText: [], closedNames: [] };
@@ -42,7 +43,7 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
   const { masks, quotes, lost, dismissed } = facts.publication;
   const before = record.review ?? unreviewed;
   const dismissals = dismissed.map(({ start, end }) => ({ role: 'mask', start, end }));
-  const clearance = clearanceOf(record, facts, facts.publication.clearances);
+  const clearance = clearanceOf(record, facts, facts.publication);
   const review: Review = {
     ...before,
     unanchored: [...before.unanchored, ...lost],
@@ -66,13 +67,16 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
 function clearanceOf(
   record: MinutesRecord,
   { segmented: { layout }, corrections }: MinutesFacts,
-  clearances: readonly Clearance[],
+  { clearances, range }: Publication,
 ): Review['clearance'] {
-  const wasCleared = clearances.some(({ op }) => op === 'clear');
+  // A review that began in an earlier meeting still clears this one.
+  const wasCleared = clearances.some(
+    ({ op, from }) => op === 'clear' || (range && comparePositions(from, range.from) < 0),
+  );
   const inForce = clearances.length > 0 ? clearancesInForce(layout, clearances) : null;
   if (inForce === null) return wasCleared ? 'lapsed' : undefined;
   const opened = corrections?.access.filter(({ op }) => op === 'open') ?? [];
-  if (inForce.some(({ unpublished }) => unpublished && !staysUnpublished(unpublished, record, layout, opened)))
+  if (inForce.some(({ unpublished }) => unpublished && !staysUnpublished(unpublished, record, layout, opened, range)))
     return 'lapsed';
   return wasCleared ? 'cleared' : undefined;
 }

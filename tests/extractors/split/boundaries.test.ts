@@ -150,6 +150,17 @@ describe('one meeting', () => {
     ['minutes quoted in an item', [[...open, ...april, ...approval]]],
     ['minutes introduced by a sentence', [[...open, 'The following minutes were read to the Council:'], april]],
     ['minutes between two items', [[...open, '!3. Reports'], april, ['!4. Car park', ...closing]]],
+    [
+      'an item that names the minutes to adopt',
+      [
+        [
+          ...['!Minutes of the monthly meeting of the District Council', present, '', '1.', '!Adoption of Minutes', ''],
+          'Circulated, draft Minutes of the Monthly Meeting of the',
+          'District Council held on 6 April 1987.',
+          ...items,
+        ],
+      ],
+    ],
     ["a committee's minutes appended", [may, committee('20 April 1987')]],
     ['the approved minutes appended', [[...open, ...approval, ...closing], april]],
     ['minutes after a divider', [may, ['!Appendix A'], april]],

@@ -1,0 +1,149 @@
+// Keeps corrections in effect, and withheld text withheld, when another version splits a stored file differently.
+import { isDeepStrictEqual } from 'node:util';
+import { isClosedDocument } from '../../extractors/access/closed-text.ts';
+import { closuresOf } from '../../extractors/access/closures.ts';
+import { withheldItems } from '../../extractors/access/withheld.ts';
+import { wordsAt } from '../../extractors/annotations/anchor.ts';
+import { hull } from '../../extractors/annotations/spans.ts';
+import type { Layout } from '../../extractors/layout/model.ts';
+import { isInRange, positionOfPlace, positionOn, startOfFile } from '../../extractors/split/position.ts';
+import type { Span } from '../../extractors/text/span.ts';
+import { type Change, correctionVersion } from '../../schemas/correction.ts';
+import type { DocumentInput, MeetingRange, NewInput, Position } from '../../schemas/input.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { textTarget } from '../corrections/targets.ts';
+import type { ListedMeeting } from '../records/manifest.ts';
+import { documentState, hasRecord, listedMeetings, readRecord, readText } from '../records/repository.ts';
+import { baseVersion } from '../records/versions.ts';
+import { orCorruption } from '../store/faults.ts';
+import type { Store } from '../store/store.ts';
+import { inputsIn } from './plan.ts';
+import { appendInput, readInputs } from './repository.ts';
+import { overlaps } from './routing.ts';
+
+export interface NewSplit {
+  /** False if the file is to be one record. */
+  readonly isSplit: boolean;
+  plan(inputs: readonly DocumentInput[]): ListedMeeting[];
+  layoutOf(range: MeetingRange | null): Layout;
+}
+
+const wholeFile: MeetingRange = { from: startOfFile, to: null };
+
+/** Appends inputs if the current records are of another version and have other ranges. Repeating it appends nothing. */
+export async function carryOver(store: Store, fileId: string, version: string, split: NewSplit): Promise<void> {
+  if (!(await hasRecord(store, fileId))) return;
+  const file = await documentState(store, fileId);
+  if (file.record === null || baseVersion(file.record.version) === version) return;
+  const earlier = await orCorruption(listedMeetings(store, file));
+  const inputs = await readInputs(store, fileId);
+  if (earlier instanceof Error || changed(earlier, split.plan(inputs)).length === 0) return;
+  const isCorrected = ({ range }: ListedMeeting): boolean =>
+    inputsIn(range, inputs).some(({ kind, data }) => kind === 'correction' && !isCarriedOver(data));
+  const corrected = earlier.filter(isCorrected);
+  if (corrected.length > 0) {
+    // Joining a corrected meeting to another would mix their header fields and outdate its review.
+    const edges = split.isSplit ? corrected.flatMap(({ range }) => [range?.from, range?.to]) : [];
+    const add = earlier
+      .slice(1)
+      .map(startOf)
+      .filter((start) => edges.some((edge) => isDeepStrictEqual(edge, start)));
+    await appendOnce(store, fileId, {
+      kind: 'boundary',
+      at: null,
+      data: { add, remove: [], earlierStarts: earlier.map(startOf) },
+    });
+  }
+  const meetings = split.plan(await readInputs(store, fileId));
+  const changes: Change[] = [];
+  for (const meeting of changed(earlier, meetings))
+    changes.push(...(await closingsOf(store, meeting, meetings, split)));
+  if (changes.length === 0) return;
+  const signature = { formatVersion: correctionVersion, author, time: new Date().toISOString() };
+  await appendOnce(store, fileId, { kind: 'correction', at: startOfFile, data: { ...signature, changes } });
+}
+
+/** Of the correction that keeps text closed. */
+const author = 'minutebook';
+
+function isCarriedOver(data: unknown): boolean {
+  return typeof data === 'object' && data !== null && 'author' in data && data.author === author;
+}
+
+function startOf({ range }: ListedMeeting): Position {
+  return range?.from ?? startOfFile;
+}
+
+function changed(earlier: readonly ListedMeeting[], later: readonly ListedMeeting[]): ListedMeeting[] {
+  const kept = new Set(later.map(({ range }) => JSON.stringify(range)));
+  return earlier.filter(({ range }) => !kept.has(JSON.stringify(range)));
+}
+
+/** A job may run twice. An input that someone has undone since does not count. */
+async function appendOnce(store: Store, fileId: string, input: NewInput & { data: object }): Promise<void> {
+  const untimed = (data: unknown): string => JSON.stringify(data, (key, value) => (key === 'time' ? undefined : value));
+  await appendInput(store, fileId, (inputs) =>
+    untimed(inputs.findLast(({ kind }) => kind === input.kind)?.data) === untimed(input.data) ? null : input,
+  );
+}
+
+/** Closes what an earlier record withheld, since the wording that closed it may now be in another meeting. */
+async function closingsOf(
+  store: Store,
+  { id, range }: ListedMeeting,
+  meetings: readonly ListedMeeting[],
+  { layoutOf }: NewSplit,
+): Promise<Change[]> {
+  const { record: ref } = await documentState(store, id);
+  const loaded = await orCorruption(readRecord(store, ref));
+  // A damaged record has not been served, and extracting it again is its repair.
+  if (!ref || !loaded || loaded instanceof Error) return [];
+  const { record } = loaded;
+  const text = record.closures ? null : await orCorruption(readText(store, record, ref.version));
+  const closures = closuresOf(record, text instanceof Uint8Array ? Buffer.from(text).toString() : null);
+  if (record.supplied?.restricted || (closures.length === 0 && withheldItems(record, closures).size === 0)) return [];
+  return meetings
+    .filter((meeting) => overlaps(meeting.range ?? wholeFile, range ?? wholeFile))
+    .flatMap((meeting) => {
+      const layout = layoutOf(meeting.range);
+      const spans = withheldSpans({ ...record, closures }, range ?? wholeFile, layout);
+      return spans.map((span): Change => ({ op: 'close', ...textTarget(layout, span) }));
+    });
+}
+
+/** The runs of lines in `layout` that `record`, which covered `range`, withheld for their wording. */
+function withheldSpans(record: MinutesRecord, range: MeetingRange, layout: Layout): Span[] {
+  const { closures = [], items } = record;
+  // A reviewer's `close` follows its text by itself, and must stay undoable.
+  const byHand = closures.flatMap((closure) => (record.review && closure.evidence.length === 0 ? closure.items : []));
+  const withheld = new Set(withheldItems(record, closures).keys()).difference(new Set(byHand));
+  const placed = items.flatMap(({ id, evidence: [heading] }) => {
+    const top = heading && { page: heading.page, box: heading.box.with(3, 0) as typeof heading.box };
+    return top ? { id, from: positionOfPlace(layout.origins, top) } : [];
+  });
+  const ranges = isClosedDocument(record, closures)
+    ? [range]
+    : placed.flatMap(({ id, from }, i) => (withheld.has(id) ? { from, to: placed[i + 1]?.from ?? range.to } : []));
+  const end = items.at(-1)?.sections.at(-1)?.evidence.at(-1);
+  // A closure without items covers what follows the last one.
+  if (end && closures.some((closure) => closure.items.length + closure.suspectedItems.length === 0)) {
+    const [x, y, width, height] = end.box;
+    ranges.push({ from: positionOfPlace(layout.origins, { ...end, box: [x, y + height, width, 0] }), to: range.to });
+  }
+  // Beside another column, positions do not follow the reading order.
+  const quoted = new Set(
+    items
+      .filter(({ id }) => withheld.has(id))
+      .flatMap((item) => [item, ...item.sections, ...item.decisions].flatMap(({ evidence }) => evidence))
+      .flatMap(({ page, box: [x, y, width, height] }) => wordsAt(layout, { page, box: [x, y + height / 2, width, 0] }))
+      .map(({ start }) => start),
+  );
+  const runs: Span[][] = [[]];
+  for (const { page, baseline, words } of layout.blocks.flatMap(({ lines }) => lines)) {
+    const origin = layout.origins[page - 1];
+    const isInClosed = origin && ranges.some((each) => isInRange(positionOn(origin, baseline), each));
+    if (isInClosed || words.some(({ start }) => quoted.has(start))) runs.at(-1)?.push(hull(words));
+    else if (runs.at(-1)?.length) runs.push([]);
+  }
+  return runs.filter((run) => run.length > 0).map(hull);
+}
