@@ -167,11 +167,16 @@ describe('the clients', () => {
   });
 
   it('resend only the bulk items that OpenSearch deferred', async () => {
-    const done = { index: { _id: 'a', status: 201 } };
-    const responses = [[done, { index: { _id: 'b', status: 429, error: { type: 'rejected' } } }], [done]];
-    const { url, requests } = await startMock(() => ({ body: { items: responses.shift() } }));
+    const done = { index: { _index: 'items', _id: 'a', status: 201 } };
+    const responses = [
+      [done, { index: { _index: 'items', _id: 'b', status: 429, error: { type: 'rejected' } } }],
+      [done],
+    ];
+    const { url, requests } = await startMock(({ url: { pathname } }) => ({
+      body: pathname === '/_bulk' ? { items: responses.shift() } : { items: { settings: {} } },
+    }));
     const confirm = await (await open('opensearch', url)).send({ upserts: ['a\n', 'b\n'], deletions: [] });
     expect(await confirm()).toEqual([]);
-    expect(requests.map(({ body }) => body)).toEqual(['a\nb\n', 'b\n']);
+    expect(requests.flatMap(({ body }) => body || [])).toEqual(['a\nb\n', 'b\n']);
   });
 });
