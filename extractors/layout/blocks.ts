@@ -3,15 +3,10 @@ import type { PageModel } from '../../schemas/pages.ts';
 import { withMarginNotes } from './margin-notes.ts';
 import { bothColumnsOf, gutterOf, type Matter, stretchesOf } from './matter-columns.ts';
 import type { Block, CellPlace, Line, PrintColumn } from './model.ts';
-import {
-  goesOnOverBreak,
-  goesOnTranscribed,
-  paragraphsOf,
-  rightEdgeOf,
-  transcribedParagraphsOf,
-} from './paragraphs.ts';
+import { goesOnOverBreak, paragraphsOf, rightEdgeOf } from './paragraphs.ts';
 import { type Region, regionsOf } from './regions.ts';
 import type { Row } from './rows.ts';
+import { goesOnTranscribed, transcribedParagraphsOf } from './transcribed-paragraphs.ts';
 import { isTranscribed, type TextColumn } from './transcriptions.ts';
 
 /** The text of a page or of a column of print, without furniture. */

@@ -7,7 +7,8 @@ import type { FurnitureKind, Line } from './model.ts';
 import { type PageRows, pageWords, unrepeatedFurniture } from './page-labels.ts';
 import type { Row } from './rows.ts';
 import { isMisread, runningKey } from './running-keys.ts';
-import { layoutThresholds as t, transcriptionThresholds } from './thresholds.ts';
+import { layoutThresholds as t } from './thresholds.ts';
+import { transcriptionThresholds } from './transcription-thresholds.ts';
 import { endsSentence, isWrap } from './transcriptions.ts';
 
 /** Given the rows of each page, returns the furniture lines with their kind. */

@@ -5,7 +5,7 @@
 //   5. The county's letter.        Noted.
 import { type Line, right } from './model.ts';
 import type { Row } from './rows.ts';
-import { transcriptionThresholds as t } from './thresholds.ts';
+import { transcriptionThresholds as t } from './transcription-thresholds.ts';
 import { hasDitto, isName, isWrap, opensNumbered } from './transcriptions.ts';
 
 export interface Matter {

@@ -5,9 +5,7 @@
 //   2. Regnskab
 import { isFilledUp, opensFilled } from './line-fillers.ts';
 import { type Line, right } from './model.ts';
-import { layoutThresholds as t, transcriptionThresholds } from './thresholds.ts';
-import { continuesTranscribed, isWrap } from './transcriptions.ts';
-import { endsBroken } from './word-breaks.ts';
+import { layoutThresholds as t } from './thresholds.ts';
 
 /** Given the lines of a column from top to bottom and its right edge (points), returns its paragraphs. */
 export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][] {
@@ -23,66 +21,11 @@ export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][
   return paragraphs;
 }
 
-/** The paragraphs of a column in a transcription. Tags are ignored, because each of its lines was typed as a paragraph. */
-export function transcribedParagraphsOf(lines: readonly Line[]): Line[][] {
-  const [bySize, wrapped] = [usualPitch(lines), wrapPitch(lines)];
-  const numbered = numberedLines(lines);
-  const { nearLines } = transcriptionThresholds;
-  const runs = runsOf(lines, (above, line) => {
-    const isBroken = endsBroken(above.text) && /^\p{Ll}{3}/u.test(line.text);
-    const gap = isBroken ? t.spacedOutGap : t.paragraphGap;
-    return isAlike(above, line) && line.baseline - above.baseline <= gap * (wrapped ?? bySize(line.size));
-  });
-  return runs.flatMap((run) => {
-    const paragraphs: Line[][] = [];
-    run.forEach((line, i) => {
-      const paragraph = numbered.has(line) ? undefined : paragraphs.at(-1);
-      const around = run.slice(Math.max(0, i - 1 - nearLines), i + nearLines);
-      if (paragraph && continuesTranscribed(paragraph, line, around, run[i + 1])) paragraph.push(line);
-      else paragraphs.push([line]);
-    });
-    return paragraphs;
-  });
-}
-
-/** The usual distance of lines within a sentence, whatever their size. */
-function wrapPitch(lines: readonly Line[]): number | undefined {
-  const steps = lines.flatMap((line, i) => {
-    const above = lines[i - 1];
-    return above?.page === line.page && isWrap(above, line) ? [line.baseline - above.baseline] : [];
-  });
-  return steps.length > 0 ? lowMedian(steps) : undefined;
-}
-
-function runsOf(lines: readonly Line[], belongs: (above: Line, line: Line) => boolean): Line[][] {
-  const runs: Line[][] = [];
-  lines.forEach((line, i) => {
-    const above = lines[i - 1];
-    if (above && belongs(above, line)) runs.at(-1)?.push(line);
-    else runs.push([line]);
-  });
-  return runs;
-}
-
-/** Nothing in their print separates two lines of a transcription. Text laid over handwriting has a size for each line. */
-function isAlike(above: Line, line: Line): boolean {
-  if (isFilledUp(above.text) || opensFilled(line.text) || !isOneWeight(above, line)) return false;
-  return Math.max(above.size, line.size) <= t.largeEm * Math.min(above.size, line.size);
-}
-
-/** `goesOnOverBreak` for a transcription. */
-export function goesOnTranscribed(last: readonly Line[], next: readonly Line[], below: Line | undefined): boolean {
-  const [above, line] = [last.at(-1), next[0]];
-  if (!above || !line || (line.page === above.page && line.baseline > above.baseline)) return false;
-  const around = [...last.slice(-transcriptionThresholds.nearLines), line];
-  return isAlike(above, line) && continuesTranscribed(last, line, around, next[1] ?? below);
-}
-
 /**
  * Lines that begin with the number before or after that of another at the same indent. They begin a paragraph even below
  * a full line without a full stop, unless that ends in a short word, as before a date: `am` / `3. Mai`.
  */
-function numberedLines(lines: readonly Line[]): ReadonlySet<Line> {
+export function numberedLines(lines: readonly Line[]): ReadonlySet<Line> {
   const starts = lines.flatMap((line, i) => {
     const number = /^(\d{1,3})[.)] \p{Lu}/u.exec(line.text)?.[1];
     return number ? [{ line, above: lines[i - 1]?.text ?? '', number: Number(number) }] : [];
@@ -105,7 +48,7 @@ export function rightEdgeOf(lines: readonly Line[]): number {
  * Median distance between neighbouring baselines, per font size. Where most paragraphs have one line that is the space
  * between paragraphs, so sentences that wrap take precedence.
  */
-function usualPitch(lines: readonly Line[]): (size: number) => number {
+export function usualPitch(lines: readonly Line[]): (size: number) => number {
   const steps = lines.flatMap((line, i) => {
     const above = lines[i - 1];
     if (!above || above.size !== line.size || above.page !== line.page) return [];
@@ -127,7 +70,7 @@ function isProse(line: Line): boolean {
   return line.box[2] > t.justifiedEm * line.size && !endsSentence(line.text);
 }
 
-function lowMedian(values: number[]): number {
+export function lowMedian(values: number[]): number {
   values.sort((a, b) => a - b);
   return values[Math.floor((values.length - 1) * t.pitchRank)] ?? 0;
 }
@@ -177,7 +120,7 @@ function continues(
  * Both bold or both plain; or a heading in bold that ends within the second line, behind its first words, or before the
  * last of the first: `**Letter 12/20, of the mayor:** Sends` / `the accounts of May.`
  */
-function isOneWeight(above: Line, line: Line): boolean {
+export function isOneWeight(above: Line, line: Line): boolean {
   // A harder keystroke looks bold, so a typed sentence continues whatever its weight.
   if (above.typewritten && /[\p{Ll},]$/u.test(above.text) && above.box[2] > t.justifiedEm * above.size) return true;
   if (above.bold === line.bold || (above.bold && line.boldLead > 0)) return true;

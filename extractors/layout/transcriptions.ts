@@ -6,7 +6,7 @@
 //   Refused.
 import { lexicons } from '../languages/languages.ts';
 import { type Line, right } from './model.ts';
-import { transcriptionThresholds as t } from './thresholds.ts';
+import { transcriptionThresholds as t } from './transcription-thresholds.ts';
 import { endsBroken } from './word-breaks.ts';
 
 /** The lines of a column or a cell from top to bottom, and its right edge in points. */
@@ -107,11 +107,18 @@ export function isName(text: string): boolean {
 
 /** Layout runs before the language is known. */
 const abbreviations = new Set(lexicons.flatMap(({ language }) => language.general.abbreviations));
+/** The old ways to write `å`, from all languages. */
+const oldSpellings = lexicons
+  .flatMap(({ language }) => Object.entries(language.historical.spellings))
+  .filter(([, modern]) => modern === 'å');
+/** Several languages write the word before an hour. Such a word is frequent, but is no article or preposition. */
+const isSharedHourWord = (word: string): boolean =>
+  lexicons.filter(({ language }) => language.historical.beforeHour.includes(word)).length > 1;
 const functionWords = new Set(
   lexicons
     .flatMap(({ language }) => language.general.functionWords)
-    .filter((word) => word.length <= t.functionLetters && word !== 'kl')
-    .flatMap((word) => [word, word.replace('å', 'aa')]),
+    .filter((word) => word.length <= t.functionLetters && !isSharedHourWord(word))
+    .flatMap((word) => [word, ...oldSpellings.map(([old, modern]) => word.replace(modern, old))]),
 );
 
 function lastWord(text: string): string {
