@@ -41,7 +41,7 @@ export async function carryOver(store: Store, fileId: string, version: string, s
   const isCorrected = ({ range }: ListedMeeting): boolean =>
     inputsIn(range, inputs).some(({ kind, data }) => kind === 'correction' && !isCarriedOver(data));
   const corrected = earlier.filter(isCorrected);
-  if (corrected.length > 0) {
+  if (corrected.length > 0 || inputs.some(({ kind }) => kind === 'boundary')) {
     // Joining a corrected meeting to another would mix their header fields and outdate its review.
     const edges = split.isSplit ? corrected.flatMap(({ range }) => [range?.from, range?.to]) : [];
     const add = earlier

@@ -91,7 +91,7 @@ function changesOf(data: unknown): Reach {
   return changes;
 }
 
-/** A reviewer's boundary also replaces a detected one a few lines away, which another version may have placed there. */
+/** An earlier edit also overrules a boundary that a later version newly detects a few lines away. */
 function correctedBoundaries(
   detected: readonly Position[],
   inputs: readonly DocumentInput[],
@@ -100,10 +100,14 @@ function correctedBoundaries(
   const edits = boundaryEditsIn(inputs);
   const undone = new Set<number | undefined>();
   for (const { number, undoes } of edits.toReversed()) if (!undone.has(number)) undone.add(undoes);
+  const resplit = edits.findLast(({ earlierStarts }) => earlierStarts);
   const decided = edits.flatMap(({ number, undoes, add, remove }) =>
-    undone.has(number) || undoes !== undefined ? [] : [...add, ...remove],
+    number > (resplit?.number ?? 0) || undone.has(number) || undoes !== undefined ? [] : [...add, ...remove],
   );
-  let boundaries = layout && decided.length > 0 ? apartFrom(layout, detected, decided) : [...detected];
+  const apart = new Set(layout && decided.length > 0 ? apartFrom(layout, detected, decided) : detected);
+  let boundaries = detected.filter(
+    (one) => apart.has(one) || resplit?.earlierStarts?.some((start) => isSameBoundary(one, start)),
+  );
   for (const { add, remove } of edits) {
     const edited = [...add, ...remove];
     boundaries = [...boundaries.filter((one) => !edited.some((other) => isSameBoundary(one, other))), ...add];

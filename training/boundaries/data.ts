@@ -1,7 +1,7 @@
 // Collects the files that the boundary model trains on: single meetings, and volumes. The validation sets are never among them.
 import fs from 'node:fs';
 import path from 'node:path';
-import { readGold } from '../../evaluation/gold-set.ts';
+import * as z from 'zod';
 import { isHeldOut } from '../../evaluation/held-out.ts';
 import { templateOf } from '../../evaluation/leave-out.ts';
 import type { PageReader } from '../../evaluation/read-pages.ts';
@@ -31,10 +31,29 @@ function single(set: string, organisation: string, pages: ReadDocument, date: st
   return { set, organisation, text: rowTextOf(layOut(pages)), meetings: [{ row: 0, date }] };
 }
 
+const goldHeader = z.object({
+  language: z.string().nullish(),
+  doubts: z.string().nullish(),
+  meeting: z.object({ date: z.string().nullish() }).nullish(),
+});
+
+/** Only the header of each gold record matters here. */
+function goldsIn(set: string): { name: string; folder: string; pdf: string; gold: z.infer<typeof goldHeader> }[] {
+  return fs
+    .globSync('**/*.gold.json', { cwd: set })
+    .sort()
+    .map((file) => ({
+      name: path.basename(file, '.gold.json'),
+      folder: file.split(path.sep).slice(0, -1).join('/'),
+      pdf: path.join(set, file.replace(/gold\.json$/u, 'pdf')),
+      gold: goldHeader.parse(JSON.parse(fs.readFileSync(path.join(set, file), 'utf8'))),
+    }));
+}
+
 async function realMeetings({ data, work }: Folders, reader: PageReader): Promise<LabelledVolume[]> {
   const files: LabelledVolume[] = [];
   for (const set of [...realSets, historicalSet]) {
-    const golds = await readGold(path.join(data, set));
+    const golds = goldsIn(path.join(data, set));
     for (const each of golds) {
       const { name, folder, pdf, gold } = each;
       if (isHeldOut(folder) || /\btwo meetings\b/iu.test(gold.doubts ?? '')) continue;
