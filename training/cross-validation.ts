@@ -1,16 +1,17 @@
-// Scores each member of the ensemble on the organisations that it did not train on, and calibrates confidences there.
+// Scores the teachers on the organisations that they did not train on, and calibrates confidences there.
 import { calibrate, type Sample } from '../evaluation/calibration/fit.ts';
 import { calibrationReport } from '../evaluation/calibration/report.ts';
 import { compareRecord } from '../evaluation/comparison.ts';
-import { sum } from '../evaluation/tally.ts';
+import { sum, type Tallies } from '../evaluation/tally.ts';
 import { withheldItems } from '../extractors/access/withheld.ts';
+import { assemble } from '../extractors/assemble/assemble.ts';
 import { type CalibrationTable, identityTable } from '../extractors/confidence.ts';
 import type { MinutesFacts } from '../extractors/facts/facts.ts';
+import { annotateFound } from '../extractors/sources/sources.ts';
+import { taggerAnnotations } from '../extractors/sources/tagger/annotate.ts';
 import { validate } from '../extractors/validation/validate.ts';
-import { extractDraft } from '../pipeline/run/extract-pages.ts';
-import type { Network } from '../pipeline/tagger/network.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
-import type { TrainingDocument } from './data/corpus.ts';
+import type { HeldOut } from './held-out.ts';
 import { markdownTable, points, scoreTable } from './score-table.ts';
 
 export interface CrossValidation {
@@ -21,67 +22,63 @@ export interface CrossValidation {
   readonly misses: readonly object[];
 }
 
-interface ClosureResult {
-  readonly isClosed: boolean;
-  readonly rules: boolean;
-  readonly tagger: boolean;
-}
-
 export function recordOf(facts: MinutesFacts, table?: CalibrationTable): MinutesRecord {
   return validate(facts, { sha256: '', name: '', size: 0 }, { pipelineVersion: '', configHash: '' }, table).record;
 }
 
-/** `members` has one network per fold. */
-export async function crossValidate(
-  documents: readonly TrainingDocument[],
-  members: readonly Network[],
-): Promise<CrossValidation> {
-  const samples: (Sample & { name: string; rules: MinutesRecord })[] = [];
-  const closures: ClosureResult[] = [];
-  for (const { name, fold, gold, organisation, load } of documents) {
-    const member = members[fold ?? -1];
-    if (!member) continue;
-    const { document, isClosed = false } = await load(0);
-    const facts = await extractDraft(document, member);
-    const [record, rules] = [recordOf(facts, identityTable), recordOf(await extractDraft(document, null))];
-    if (gold)
-      samples.push({
-        name,
-        set: 'cross-validation',
-        organisation,
-        weight: 1,
-        gold,
-        record,
-        rules,
-        missed: facts.missed,
-      });
-    else closures.push({ isClosed, rules: showsClosure(rules), tagger: showsClosure(record) });
-  }
+export function factsOf({ rules, candidates }: HeldOut): MinutesFacts {
+  return assemble(annotateFound({ rules, candidates, tagged: taggerAnnotations({ rules, candidates }) }));
+}
+
+/** Both lists hold the same documents, before and after rescoring. */
+export function crossValidate(plain: readonly HeldOut[], rescored: readonly HeldOut[]): CrossValidation {
+  const samples = samplesOf(rescored, factsOf);
+  const systems = {
+    '': samples,
+    ', without rescoring': samplesOf(plain, factsOf),
+    ', rules alone': samplesOf(plain, ({ rules }) => rules),
+  };
+  const scores = Object.entries(systems).flatMap(([system, all]) =>
+    Array.from(
+      Map.groupBy(all, ({ set }) => set),
+      ([set, own]): [string, Tallies] => [
+        `${set} (${own.length})${system}`,
+        sum(own.map(({ gold, record }) => compareRecord(gold, record).tallies)),
+      ],
+    ),
+  );
   const { table, heldOut } = calibrate(samples);
-  const scores = new Map([
-    [`${samples.length} minutes, rules`, sum(samples.map(({ gold, rules }) => compareRecord(gold, rules).tallies))],
-    ['one member', sum(samples.map(({ gold, record }) => compareRecord(gold, record).tallies))],
-  ]);
   return {
     table,
-    report: [scoreTable(scores), closureTable(closures), calibrationReport(heldOut)].join('\n\n'),
+    report: [scoreTable(new Map(scores)), closureTable(rescored), calibrationReport(heldOut)].join('\n\n'),
     misses: samples.flatMap(({ name, gold, record }) =>
       compareRecord(gold, record).misses.map((miss) => ({ name, ...miss })),
     ),
   };
 }
 
-function showsClosure(record: MinutesRecord): boolean {
+function samplesOf(all: readonly HeldOut[], extract: (each: HeldOut) => MinutesFacts): (Sample & { name: string })[] {
+  return all.flatMap((each) => {
+    const { name, kind, organisation, gold } = each.document;
+    if (!gold) return [];
+    const facts = extract(each);
+    const record = recordOf(facts, identityTable);
+    return [{ name, set: kind, organisation, weight: 1, gold, record, missed: facts.missed }];
+  });
+}
+
+function showsClosure(facts: MinutesFacts): boolean {
+  const record = recordOf(facts);
   const { closures = [] } = record;
   return closures.length > 0 || withheldItems(record, closures).size > 0;
 }
 
-function closureTable(results: readonly ClosureResult[]): string {
+function closureTable(all: readonly HeldOut[]): string {
   const rows = [true, false].map((isClosed) => {
-    const own = results.filter((each) => each.isClosed === isClosed);
-    const share = (system: 'rules' | 'tagger'): string =>
-      points(own.filter((each) => each[system]).length / own.length);
-    return [isClosed ? 'with a closure' : 'without', own.length, share('rules'), share('tagger')];
+    const own = all.filter((each) => each.document.origin === 'invented' && each.isClosed === isClosed);
+    const share = (extract: (each: HeldOut) => MinutesFacts): string =>
+      points(own.filter((each) => showsClosure(extract(each))).length / own.length);
+    return [isClosed ? 'with a closure' : 'without', own.length, share(({ rules }) => rules), share(factsOf)];
   });
-  return markdownTable(['invented minutes', 'documents', '% with a closure found, rules', 'with one member'], rows);
+  return markdownTable(['invented minutes', 'documents', '% with a closure found, rules', 'with a teacher'], rows);
 }

@@ -17,18 +17,23 @@ import type { TrainingDocument } from './data/corpus.ts';
 export const outputLayout = {
   roles,
   scoresPerToken,
-  attributes: attributeNames.map((name) => ({ name, column: columnOf(name), size: attributes[name].values.length })),
+  attributes: attributeNames.map((name) => ({
+    name,
+    role: roles.indexOf(attributes[name].role),
+    column: columnOf(name),
+    size: attributes[name].values.length,
+  })),
 };
 
 /** Skips a document whose file exists, so that an interrupted run continues. */
 export async function writeExample(document: TrainingDocument, folder: string): Promise<void> {
-  const { name, set, organisation, isTuned, fold } = document;
+  const { name, origin, kind, organisation, isTuned, fold } = document;
   const file = path.join(folder, `${name}.json`);
   if (await fs.stat(file).catch(() => null)) return;
   const variants = [];
   for (let variant = 0; variant < document.variants; variant++)
     variants.push(await windowsWithLabels(document, variant));
-  await fs.writeFile(`${file}.part`, JSON.stringify({ set, organisation, isTuned, fold, variants }));
+  await fs.writeFile(`${file}.part`, JSON.stringify({ origin, kind, organisation, isTuned, fold, variants }));
   await fs.rename(`${file}.part`, file);
 }
 

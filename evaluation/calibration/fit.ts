@@ -35,7 +35,7 @@ export interface Observation {
 }
 
 /** L2 penalties on standardised weights. */
-const ridge = { facts: 25, quality: 0.5 } as const;
+const ridge = { facts: 10, quality: 0.5 } as const;
 /** The facts of one group in one document are correlated, so together they count as at most this many. */
 const maxFactsPerDocument = 8;
 

@@ -1,8 +1,7 @@
 // An example to learn from: a gold record aligned with its document.
 import type { Draft } from '../../extractors/assemble/draft.ts';
 import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
-import type { Found } from '../../extractors/sources/sources.ts';
-import { taggerAnnotations } from '../../extractors/sources/tagger/annotate.ts';
+import { type Found, foundFrom } from '../../extractors/sources/sources.ts';
 import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import type { Labels } from '../../extractors/sources/tagger/labels.ts';
 import { type Verdict, verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
@@ -42,7 +41,7 @@ export function foundIn({ rules, windows }: Example, profile?: Profile): Found {
   const candidates = windows.flatMap((window) => window.candidates);
   const adapt = profile && adapterFor(rules, profile);
   const adapted = adapt ? windows.flatMap((window) => adapt(window, window.candidates)) : undefined;
-  return { rules, candidates, adapted, tagged: taggerAnnotations({ rules, candidates }) };
+  return foundFrom(rules, candidates, adapted);
 }
 
 /** How many people, items, decisions and attachments are labelled, and how many of them were found in the document. */

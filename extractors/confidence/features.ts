@@ -1,6 +1,6 @@
 // Computes the language-independent features from which the confidence of each fact is estimated.
 // Every feature is oriented so that a higher value speaks for the fact. The fit allows no negative weights.
-import type { Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import type { Attachment, Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
 
 export type Features = Readonly<Record<string, number>>;
 
@@ -59,13 +59,9 @@ export function featuresIn(record: MinutesRecord): RecordFeatures {
     for (const decision of item.decisions) add(decision, { ...context, ...decisionFeatures(decision, item) });
     for (const vote of item.votes) add(vote, { ...context, ...voteFeatures(vote, item) });
   }
-  for (const list of [record.attachments, ...items.map(({ attachments }) => attachments)])
-    for (const attachment of list)
-      add(attachment, {
-        listLength: Math.log(list.length),
-        underItem: Number(list !== record.attachments),
-        numbered: Number((attachment.number ?? attachment.reference) !== null),
-      });
+  for (const attachment of record.attachments) add(attachment, { listLength: Math.log(record.attachments.length) });
+  for (const item of items)
+    for (const attachment of item.attachments) add(attachment, attachmentFeatures(attachment, item));
   return {
     of: (fact) => features.get(fact) ?? {},
     ofField: (field) => ({
@@ -93,6 +89,16 @@ function decisionFeatures({ text, outcome, votes }: Decision, item: Item): Featu
     hasOutcome: Number(outcome !== 'unknown'),
     voted: Number(votes.length > 0),
     shareOfItem: Math.min(1, text.length / item.sections.reduce((sum, section) => sum + section.text.length, 1)),
+  };
+}
+
+function attachmentFeatures({ number, reference }: Attachment, { attachments, confidence, sections }: Item): Features {
+  return {
+    listLength: Math.log(attachments.length),
+    underItem: 1,
+    itemScore: logOdds(confidence),
+    labelled: Number(sections.some(({ role, heading }) => role === 'attachments' && heading !== null)),
+    numbered: Number((number ?? reference) !== null),
   };
 }
 

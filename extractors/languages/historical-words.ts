@@ -30,5 +30,7 @@ export const historicalWords = z.strictObject({
   hourOffsets: numbers,
   /** Words beside a time that name its part of the day, compared as they are. The afternoon includes the evening. */
   dayParts: rows(z.enum(['morning', 'afternoon', 'night'])),
+  /** Words that repeat the decision above, without a full stop: "ditto". */
+  dittos: words,
 });
 export type HistoricalWords = Readonly<z.infer<typeof historicalWords>>;

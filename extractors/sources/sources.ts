@@ -9,9 +9,10 @@ import { withPublication } from './corrections/publication.ts';
 import { withMetadata } from './metadata/apply.ts';
 import { withModel } from './model/apply.ts';
 import { withProfile } from './profile/apply.ts';
-import { missedFacts } from './tagger/annotate.ts';
+import { missedFacts, taggerAnnotations } from './tagger/annotate.ts';
 import { withTagged } from './tagger/apply.ts';
 import type { Candidate } from './tagger/decode/candidates.ts';
+import { rescored } from './tagger/rescore/rescore.ts';
 
 /** What is found without a profile's lists or stored inputs. */
 export interface Found {
@@ -21,6 +22,13 @@ export interface Found {
   readonly candidates: readonly Candidate[];
   /** The same under the weights of the document's profile, if it has any. */
   readonly adapted?: readonly Candidate[] | undefined;
+}
+
+/** Takes the candidates of all windows, without and with a profile's weights. */
+export function foundFrom(rules: Draft, plain: readonly Candidate[], adapted?: readonly Candidate[]): Found {
+  const candidates = rescored({ rules, candidates: plain });
+  const tagged = taggerAnnotations({ rules, candidates });
+  return { rules, candidates, tagged, adapted: adapted && rescored({ rules, candidates: adapted }) };
 }
 
 export function annotateFound(found: Found, profile?: Profile): Annotated {

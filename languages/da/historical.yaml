@@ -24,3 +24,4 @@ dayParts:
   - afternoon: [eftermiddag, eftermiddagen, om eftermiddagen, aften, aftenen, om aftenen, em, emd, eftm, efterm, eftmd,
       e.m.]
   - night: [nat, om natten]
+dittos: [do, dito, ditto]

@@ -21,3 +21,4 @@ dayParts:
   - morning: [vormittags, vormittag, vorm., morgens, früh]
   - afternoon: [nachmittags, nachmittag, nachm., abends, abend, des abends, am abend, am nachmittag]
   - night: [nachts, in der nacht]
+dittos: [do, dto, dito, desgl, desgleichen]

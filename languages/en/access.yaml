@@ -68,6 +68,7 @@ hypothetical: [not, if, when, will, would, shall, until, before, failed, lost, d
 following: [(following|remaining|next|subsequent) … (item|items|business|matter|matters), (rest|remainder) of]
 thisItem: ['this [agenda] (item|matter)']
 exceptions: ['(member|# members) of the public [then] withdrew', '(hearing|nominations|voting) [-|:] closed',
+  'public hearing (was|is) [then|declared] closed',
   no (closed|executive|private) session, no (confidential|exempt) (item|items|business), no need (for|to) … session,
   '(closed|executive) session [was] not (held|needed|required)', '(closed|executive) session (:|-) none',
   '(approve|approved|approval of) … (closed|executive) session [meeting] minutes',

@@ -22,3 +22,4 @@ dayParts:
   - afternoon: [p.m., p. m., p.m, p. m, pm, afternoon, evening, in the afternoon, in the evening, this afternoon,
       this evening]
   - night: [at night]
+dittos: [do, ditto]

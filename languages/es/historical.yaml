@@ -15,3 +15,4 @@ dayParts:
   - morning: [de la mañana, de la madrugada]
   - afternoon: [de la tarde, de su tarde]
   - night: [de la noche]
+dittos: [id, idem, ídem]

@@ -23,3 +23,4 @@ dayParts:
   - morning: [aamulla, aamupäivällä, ap., a.p., e.pp., epp.]
   - afternoon: [illalla, iltapäivällä, ip., i.p., j.pp., jpp., j.p.p.]
   - night: [yöllä]
+dittos: [sama, samoin, dito]

@@ -16,3 +16,4 @@ dayParts:
   - morning: [du matin]
   - afternoon: [du soir, de relevée, "de l'après-midi", "de l'après midi", après midi, après-midi]
   - night: [de la nuit]
+dittos: [id, idem, dito]

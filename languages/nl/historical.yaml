@@ -19,3 +19,4 @@ dayParts:
   - afternoon: [namiddags, des namiddags, "'s namiddags", in de namiddag, des middags, "'s middags", des avonds,
       "'s avonds", n.m., nam.]
   - night: [des nachts, "'s nachts"]
+dittos: [id, idem, dito]

@@ -21,3 +21,4 @@ dayParts:
   - afternoon: [ettermiddag, eftermiddag, om ettermiddagen, om eftermiddagen, aften, om aftenen, kveld, om kvelden, em,
       eftm, efterm, e.m.]
   - night: [nat, natt, om natten, om natta]
+dittos: [do, dito, ditto]

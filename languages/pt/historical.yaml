@@ -15,3 +15,4 @@ dayParts:
   - morning: [da manhã, da madrugada]
   - afternoon: [da tarde]
   - night: [da noite]
+dittos: [id, idem, dito]

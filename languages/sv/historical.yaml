@@ -19,3 +19,4 @@ dayParts:
   - morning: [förmiddagen, på förmiddagen, på morgonen, fm, f.m., f. m.]
   - afternoon: [eftermiddagen, på eftermiddagen, afton, på aftonen, kväll, på kvällen, em, e.m., e. m.]
   - night: [på natten]
+dittos: [do, 'd:o', dito]

@@ -2,8 +2,7 @@
 import type { Draft } from '../../extractors/assemble/draft.ts';
 import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
 import { type Selection, selectProfile } from '../../extractors/sources/profile/template/selection.ts';
-import type { Found } from '../../extractors/sources/sources.ts';
-import { taggerAnnotations } from '../../extractors/sources/tagger/annotate.ts';
+import { type Found, foundFrom } from '../../extractors/sources/sources.ts';
 import { type Candidate, candidatesIn } from '../../extractors/sources/tagger/decode/candidates.ts';
 import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
 import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
@@ -45,5 +44,5 @@ async function find(rules: Draft, profile: Profile | undefined, context: Context
     candidates.push(...own);
     if (adapt) adapted.push(...adapt(scored, own));
   }
-  return { rules, candidates, tagged: taggerAnnotations({ rules, candidates }), ...(adapt && { adapted }) };
+  return foundFrom(rules, candidates, adapt ? adapted : undefined);
 }

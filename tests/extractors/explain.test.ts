@@ -23,7 +23,7 @@ function at(text: string) {
 function candidate(text: string, probability: number): Candidate {
   const shares: Record<string, number> = { postponed: 0.7, rejected: 0.3 };
   const outcome = attributes.outcome.values.map((value) => shares[value] ?? 0);
-  return { ...at(text), role: 'decision', probability, values: { outcome }, agreement: 0 };
+  return { ...at(text), role: 'decision', probability, values: { outcome }, network: 0, touched: 0, agreement: 0 };
 }
 
 function decision(text: string, source: Annotation['source']): Annotation {

@@ -1,4 +1,5 @@
-// Lists the documents that the tagger trains on. The validation set is never among them.
+// Lists the documents that the tagger trains on. The validation sets are never among them.
+import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { alignGold } from '../../evaluation/alignment/align.ts';
@@ -7,20 +8,27 @@ import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
 import { isHeldOut } from '../../evaluation/held-out.ts';
 import { templateOf } from '../../evaluation/leave-out.ts';
 import type { PageReader } from '../../evaluation/read-pages.ts';
+import type { Draft } from '../../extractors/assemble/draft.ts';
+import { contextRoles, type Labels, roles } from '../../extractors/sources/tagger/labels.ts';
 import { chanceOf } from '../../fixtures/chance.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
-import { inventedPages, type LabelledPages } from './invented.ts';
+import type { ReadDocument } from '../../schemas/pages.ts';
+import { inventedKind, inventedPages, type LabelledPages, type MinutesKind } from './invented.ts';
 import { cachedPages } from './page-cache.ts';
 import { readSpans } from './span-files.ts';
+import { passagesOf } from './transcriptions.ts';
+import { contextTags, excerptOf, wordLabels } from './word-labels.ts';
 
 export interface TrainingDocument {
   /** Unique, and usable as a file name. */
   readonly name: string;
-  readonly set: string;
+  readonly origin: 'real' | 'invented' | 'unlabelled';
+  readonly kind: MinutesKind;
   readonly organisation: string;
   /** The rules were tuned on it, so their verdicts are too good to learn from. */
   readonly isTuned: boolean;
-  /** The member of the ensemble that does not train on it, if there is one. */
+  /** The teacher that does not train on it, if there is one. */
   readonly fold: number | null;
   /** The number of its typesettings. */
   readonly variants: number;
@@ -28,43 +36,84 @@ export interface TrainingDocument {
   load(variant: number): Promise<LabelledPages>;
 }
 
-/** The members of the ensemble. Each leaves out one fold, on which it is then scored and calibrated. */
+/** The teachers. Each leaves out one fold, on which it is then scored. */
 export const folds = 4;
 /** One in so many invented minutes is in a fold, to measure closures. */
 const inventedPerFold = 3;
 const typesettings = 3;
+const unlabelledPages = 6;
 
-const realSets = ['training/real', 'training/known', 'series', 'corpus/dev', 'municipal'] as const;
+const realSets: readonly { readonly set: string; readonly kind: MinutesKind; readonly isTuned: boolean }[] = [
+  { set: 'training/real', kind: 'general', isTuned: false },
+  { set: 'training/councils', kind: 'council', isTuned: false },
+  { set: 'training/historical', kind: 'historical', isTuned: false },
+  { set: 'training/known', kind: 'general', isTuned: true },
+  { set: 'series', kind: 'general', isTuned: true },
+  { set: 'corpus/dev', kind: 'general', isTuned: true },
+  { set: 'municipal', kind: 'council', isTuned: true },
+];
 
-export async function realDocuments(data: string, reader: PageReader, cache: string): Promise<TrainingDocument[]> {
+const noLabels = (): Labels => ({ spans: [], incomplete: roles });
+
+/** Unlabelled scans are not worth their OCR. */
+export interface Readers {
+  readonly withOcr: PageReader;
+  readonly withoutOcr: PageReader;
+}
+
+export async function allDocuments(data: string, readers: Readers, cache: string): Promise<TrainingDocument[]> {
+  const real = await realDocuments(data, readers.withOcr, cache);
+  return [...real, ...transcriptions(data, real), ...inventedDocuments(), ...excerpts(data, readers.withoutOcr, cache)];
+}
+
+async function realDocuments(data: string, reader: PageReader, cache: string): Promise<TrainingDocument[]> {
   const documents: TrainingDocument[] = [];
-  for (const set of realSets) {
-    const golds = (await readGold(path.join(data, set))).filter(({ folder }) => !isHeldOut(folder));
-    const isTuned = set !== 'training/real';
+  for (const { set, kind, isTuned } of realSets) {
+    const golds = (await validGold(path.join(data, set))).filter(({ folder }) => !isHeldOut(folder));
     const foldOf = balancedFolds(golds);
+    const unlabelled = contextRoles.filter((role) => role !== 'operative' || kind === 'general');
     for (const each of golds) {
       const { name, folder, pdf, gold } = each;
       const spans = pdf.replace(/pdf$/u, 'spans.jsonl');
-      const labelsIn: LabelledPages['labelsIn'] = (rules) =>
-        fs.existsSync(spans)
-          ? { spans: readSpans(spans, gold, rules.segmented), incomplete: ['closed'] }
-          : labelsOf(gold, alignGold(gold, rules).annotations, rules.segmented.layout);
+      const labelsIn = (rules: Draft, document: ReadDocument): Labels => {
+        const { segmented } = rules;
+        if (!fs.existsSync(spans)) return labelsOf(gold, alignGold(gold, rules).annotations, segmented.layout);
+        const context = contextTags(checksumOf(pdf));
+        return {
+          spans: [...readSpans(spans, gold, segmented), ...wordLabels(context ?? [], document, segmented)],
+          incomplete: context ? ['closed'] : ['closed', ...unlabelled],
+        };
+      };
       documents.push({
         name: `${path.basename(set)}-${name}`,
-        set,
+        origin: 'real',
+        kind,
         organisation: set === 'corpus/dev' || set === 'municipal' ? templateOf(each) : folder,
         isTuned,
         fold: isTuned ? null : (foldOf.get(folder) ?? null),
         variants: 1,
         gold,
-        load: async () => ({
-          document: await cachedPages(reader, pdf, path.join(cache, set, folder, `${name}.json`)),
-          labelsIn,
-        }),
+        async load() {
+          const document = await cachedPages(reader, pdf, path.join(cache, set, folder, `${name}.json`));
+          return { document, labelsIn: (rules) => labelsIn(rules, document) };
+        },
       });
     }
   }
   return documents;
+}
+
+/** A gold record that does not match the schema is reported and left out. */
+async function validGold(directory: string): Promise<GoldDocument[]> {
+  const golds: GoldDocument[] = [];
+  for (const file of fs.globSync('**/*.gold.json', { cwd: directory }).sort())
+    try {
+      golds.push(...(await readGold(directory, path.join(directory, file))));
+    } catch (error) {
+      if (!(error instanceof MinutebookError)) throw error;
+      console.warn(`Left out: ${error.message}`);
+    }
+  return golds;
 }
 
 /** Deals out whole organisations, by language and size. */
@@ -75,7 +124,76 @@ function balancedFolds(golds: readonly GoldDocument[]): Map<string, number> {
   return new Map(organisations.map(({ folder }, i) => [folder, i % folds]));
 }
 
-export function inventedDocuments(): TrainingDocument[] {
+/** A file is named after its parish, whose other minutes give its organisation and fold. */
+function transcriptions(data: string, real: readonly TrainingDocument[]): TrainingDocument[] {
+  const folder = path.join(data, 'archive', 'text');
+  return fs
+    .globSync('*.txt', { cwd: folder })
+    .sort()
+    .flatMap((file) => {
+      const parish = file.replaceAll('-', '');
+      const known = real.find(({ kind, organisation }) => kind === 'historical' && parish.startsWith(organisation));
+      if (!known) throw new Error(`${file} belongs to no organisation of the historical training minutes.`);
+      return passagesOf(path.join(folder, file)).map(
+        ({ start, isLabelled, load }): TrainingDocument => ({
+          name: `archive-${path.basename(file, '.txt')}-${start}`,
+          origin: isLabelled ? 'real' : 'unlabelled',
+          kind: 'historical',
+          organisation: known.organisation,
+          isTuned: false,
+          fold: isLabelled ? known.fold : null,
+          variants: 1,
+          load: async (variant) => ({ ...load(variant), ...(!isLabelled && { labelsIn: noLabels }) }),
+        }),
+      );
+    });
+}
+
+/** The first pages of minutes without gold, some with labels. A copy of a file that has gold in any set is left out. */
+function excerpts(data: string, reader: PageReader, cache: string): TrainingDocument[] {
+  const pdfs = fs
+    .globSync('**/*.gold.json', { cwd: data })
+    .map((file) => path.join(data, file.replace(/gold\.json$/u, 'pdf')));
+  const withGold = new Set(pdfs.filter((file) => fs.existsSync(file)).map(checksumOf));
+  return fs
+    .globSync('corpus/unlabelled/??/**/*.pdf', { cwd: data })
+    .sort()
+    .flatMap((file): TrainingDocument | [] => {
+      const checksum = checksumOf(path.join(data, file));
+      if (withGold.has(checksum)) return [];
+      const labelled = excerptOf(checksum);
+      return {
+        name: `excerpt-${checksum.slice(0, 12)}`,
+        origin: labelled ? 'real' : 'unlabelled',
+        kind: labelled ? 'council' : 'general',
+        organisation: path.basename(file).split('-')[0] ?? '',
+        isTuned: true,
+        fold: null,
+        variants: 1,
+        async load() {
+          const whole = await cachedPages(
+            reader,
+            path.join(data, file),
+            path.join(cache, file.replace(/pdf$/u, 'json')),
+          );
+          const pages = whole.pages.slice(0, labelled?.pages ?? unlabelledPages);
+          const document = { info: { ...whole.info, pageCount: pages.length }, pages };
+          if (!labelled) return { document, labelsIn: noLabels };
+          const incomplete = ['closed', 'mover', 'seconder'] as const;
+          return {
+            document,
+            labelsIn: ({ segmented }) => ({ spans: wordLabels(labelled.tags, document, segmented), incomplete }),
+          };
+        },
+      };
+    });
+}
+
+function checksumOf(file: string): string {
+  return hash('sha256', fs.readFileSync(file));
+}
+
+function inventedDocuments(): TrainingDocument[] {
   const folder = path.join(import.meta.dirname, '..', 'minutes');
   return fs
     .globSync('*/*.txt', { cwd: folder })
@@ -87,7 +205,8 @@ export function inventedDocuments(): TrainingDocument[] {
         .int(0, folds * inventedPerFold - 1);
       return {
         name,
-        set: 'invented',
+        origin: 'invented',
+        kind: inventedKind(name),
         organisation: name,
         isTuned: false,
         fold: fold < folds ? fold : null,

@@ -3,14 +3,16 @@ import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
 import { spansIn } from '../../extractors/annotations/spans.ts';
 import type { Draft } from '../../extractors/assemble/draft.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
-import type { Label, Labels, Role } from '../../extractors/sources/tagger/labels.ts';
+import { contextRoles, type Label, type Labels, type Role } from '../../extractors/sources/tagger/labels.ts';
 import { type Span, trimmed } from '../../extractors/text/span.ts';
 import { chanceOf } from '../../fixtures/chance.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
-import { parseSource, type Tag } from './markup.ts';
+import { parseSource, type Source, type Tag } from './markup.ts';
 import { countLabels, numberLabel } from './parts.ts';
-import { degraded, randomStyle, restyled } from './styles.ts';
+import { degraded, type PageStyle, randomStyle, restyled, transcribed } from './styles.ts';
 import { typeset } from './typeset.ts';
+
+export type MinutesKind = 'general' | 'council' | 'historical';
 
 export interface LabelledPages {
   readonly document: ReadDocument;
@@ -22,11 +24,23 @@ export interface LabelledPages {
 /** The share of typesettings that imitate the OCR text of a scan. The first of a document never does. */
 const scanShare = 0.25;
 
+/** By the name of the file. Only `council` and `historical` minutes label the context roles. */
+export function inventedKind(name: string): MinutesKind {
+  return name.includes('-old-') ? 'historical' : name.includes('-council-') ? 'council' : 'general';
+}
+
 export function inventedPages(markup: string, name: string, variant: number): LabelledPages {
   const random = chanceOf(variant).fork(name);
   const style = randomStyle(random, variant > 0 && random.maybe(scanShare));
-  const clean = variant > 0 ? restyled(parseSource(markup), random) : parseSource(markup);
+  const kind = inventedKind(name);
+  const clean = variant > 0 && kind !== 'historical' ? restyled(parseSource(markup), random) : parseSource(markup);
   const source = style.isScan ? degraded(clean, random) : clean;
+  const own = kind === 'historical' ? transcribed(style, random) : style;
+  return labelledPages(source, own, kind === 'general' ? contextRoles : []);
+}
+
+/** `unlabelled` are roles that the source may hold without a tag. */
+export function labelledPages(source: Source, style: PageStyle, unlabelled: readonly Role[]): LabelledPages {
   const { document, words } = typeset(source, style);
   const locate = (tag: Span, { layout }: Segmented): Span | null => {
     const span = trimmed(source.text, tag);
@@ -36,7 +50,7 @@ export function inventedPages(markup: string, name: string, variant: number): La
     return first && last ? resolveAnchor(layout, { page: first.page, box: first.box, last, quote }) : null;
   };
   const hasMovers = source.tags.some(({ role }) => role === 'mover');
-  const incomplete: Role[] = hasMovers ? [] : ['mover', 'seconder'];
+  const incomplete: Role[] = hasMovers ? [...unlabelled] : [...unlabelled, 'mover', 'seconder'];
   const labelsIn = ({ segmented }: Draft): Labels => ({
     incomplete,
     spans: source.tags.flatMap((tag) => {
@@ -47,7 +61,7 @@ export function inventedPages(markup: string, name: string, variant: number): La
   return { document, labelsIn, isClosed: source.tags.some(({ role }) => role === 'closed') };
 }
 
-function labelsFor({ role, values }: Tag, span: Span, segmented: Segmented): Label[] {
+export function labelsFor({ role, values }: Tag, span: Span, segmented: Segmented): Label[] {
   const [first, second, third, fourth] = values.map((value) => (value === '-' ? undefined : value));
   const count = (value: string | undefined): number | null => (value === undefined ? null : Number(value));
   switch (role) {

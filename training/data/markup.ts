@@ -1,4 +1,5 @@
 // Parses invented minutes: plain text with inline labels. The format is described in training/README.md.
+import * as z from 'zod';
 import type { Role } from '../../extractors/sources/tagger/labels.ts';
 import type { Span } from '../../extractors/text/span.ts';
 
@@ -49,7 +50,20 @@ const tagRoles: Readonly<Record<string, Role>> = {
   closed: 'closed',
   mover: 'mover',
   seconder: 'seconder',
+  op: 'operative',
+  rec: 'recommendation',
+  prior: 'earlierDecision',
 };
+
+/** Tags as training/labels stores them: `["d", start, end, "adopted"]`. */
+export const tagList = z
+  .array(z.tuple([z.enum(Object.keys(tagRoles)), z.int(), z.int()], z.string()))
+  .transform((tags): Tag[] =>
+    tags.flatMap(([name, start, end, ...values]) => {
+      const role = tagRoles[name];
+      return role ? [{ role, start, end, values }] : [];
+    }),
+  );
 
 const markup = /<(\/?)([a-z]{1,8})((?: [^<>]{0,60})?)>|\*\*|(?<!_)__(?!_)|~~|(?<!:)\/\/|[\s\S]/gu;
 

@@ -25,6 +25,8 @@ const quotedSpan = z.object({
 });
 type QuotedSpan = z.infer<typeof quotedSpan>;
 
+const significant = /[^\s=¬–‗⸗‐•\u00AD-]/g;
+
 export function readSpans(file: string, gold: GoldRecord, segmented: Segmented): Label[] {
   const lines = fs.readFileSync(file, 'utf8').split('\n').filter(Boolean);
   const votes = (gold.items ?? []).flatMap((item) => item.votes ?? []).values();
@@ -48,10 +50,10 @@ export function readSpans(file: string, gold: GoldRecord, segmented: Segmented):
   return labels;
 }
 
-/** White space is ignored, so that the labels survive most changes of the layout stage. */
+/** White space, hyphens and bullets are ignored, so that the labels survive most changes of the layout stage. */
 function locator({ layout }: Segmented): (quoted: QuotedSpan, taken: readonly Span[]) => Span | undefined {
-  const squeezed = (text: string): string => text.replaceAll(/\s/g, '');
-  const offsets = Array.from(layout.text.matchAll(/\S/g), ({ index }) => index);
+  const squeezed = (text: string): string => text.match(significant)?.join('') ?? '';
+  const offsets = Array.from(layout.text.matchAll(significant), ({ index }) => index);
   const text = squeezed(layout.text);
   return (quoted, taken) => {
     const [wanted, before] = [squeezed(quoted.text), squeezed(quoted.before)];

@@ -21,6 +21,8 @@ export interface PageStyle {
   readonly hasPageNumbers: boolean;
   readonly hasRunningHeader: boolean;
   readonly isScan: boolean;
+  /** For a transcription: the share of the text width that its lines fill at most. They end unevenly, and break words. */
+  readonly ragged?: number;
 }
 
 export function randomStyle(random: Chance, isScan: boolean): PageStyle {
@@ -40,6 +42,21 @@ export function randomStyle(random: Chance, isScan: boolean): PageStyle {
     hasPageNumbers: random.maybe(0.6),
     hasRunningHeader: random.maybe(0.2),
     isScan,
+  };
+}
+
+/** As a minute book is transcribed: one font, no tab stops, and line by line. */
+export function transcribed(style: PageStyle, random: Chance): PageStyle {
+  return {
+    ...style,
+    paragraphGap: random.pick([0, 0.6, 0.85, 0.85, 1]) * style.leading,
+    headingGap: 0,
+    headingScale: 1,
+    headingColour: '#000000',
+    hangs: false,
+    hasBorders: false,
+    hasRunningHeader: false,
+    ...(random.maybe(0.7) && { ragged: random.pick([0.4, 0.5, 0.6, 0.7, 0.85]) }),
   };
 }
 

@@ -20,6 +20,10 @@ const [pageWidth, pageHeight] = [595, 842];
 const cellPadding = 5;
 const listMarker = /^(?:[-–•*●]|\(?(?:\d{1,3}|[a-zA-Z]|[ivxIVX]{2,4})[.)]|\d{1,3}(?:\.\d{1,2}){0,2})$/u;
 
+/** The share of the width that successive lines of a transcription leave empty. */
+const unevenness = [0.05, 0.25, 0, 0.15, 0.3, 0.1, 0.2];
+const firstSyllables = /^\p{L}{2,6}[aeiouyæøåäö](?=\p{Ll}{3})/u;
+
 const metrics = new PDFDocument({ autoFirstPage: false });
 
 function widthOf(text: string, family: PageStyle['family'], { size, bold }: TextStyle): number {
@@ -36,6 +40,8 @@ interface Placed extends Span {
   readonly row: number;
   readonly width: number;
   readonly style: TextStyle;
+  /** Printed after the first part of a broken word. */
+  readonly hyphen?: string;
 }
 
 export function typeset(source: Source, style: PageStyle): Typeset {
@@ -80,7 +86,9 @@ class Sheets {
     const scale = line.isLarge ? 1.35 : isHeading ? this.style.headingScale : 1;
     const font = { size: size * scale, colour: isHeading ? this.style.headingColour : '#000000' };
     this.y += (heading ? headingGap : 0) + (above?.isRow ? size : 0);
-    const placed = this.wrap(span, margin + indent * line.indent, pageWidth - margin, font, line.isLarge);
+    const [left, { ragged }] = [margin + indent * line.indent, this.style];
+    const right = ragged ? left + ragged * (pageWidth - margin - left) : pageWidth - margin;
+    const placed = this.wrap(span, left, right, font, line.isLarge, ragged !== undefined);
     for (const row of Map.groupBy(placed, (word) => word.row).values()) {
       const free = pageWidth - margin - Math.max(...row.map(({ x, width }) => x + width));
       this.advance(leading * scale);
@@ -131,12 +139,14 @@ class Sheets {
     right: number,
     font: Pick<TextStyle, 'size' | 'colour'>,
     isBold = false,
+    ragged = false,
   ): Placed[] {
     const { family, hangs } = this.style;
     const placed: Placed[] = [];
     let [x, row, edge] = [left, 0, left];
     for (const { 0: text, index } of this.source.text.slice(span.start, span.end).matchAll(/\r|\S{1,200}/gu)) {
-      const start = span.start + index;
+      let start = span.start + index;
+      const end = start + text.length;
       const flags = this.source.emphases[start] ?? 0;
       const style = {
         ...font,
@@ -144,10 +154,19 @@ class Sheets {
         bold: isBold || (flags & emphasis.bold) > 0,
         italic: (flags & emphasis.italic) > 0,
       };
-      const width = widthOf(text, family, style);
-      if (text === '\r' || (x > edge && x + width > right)) [x, row] = [edge, row + 1];
+      const limit = ragged ? right - (right - left) * (unevenness[(span.start + row) % unevenness.length] ?? 0) : right;
+      const wraps = x > edge && x + widthOf(text, family, style) > limit;
+      const part = wraps && ragged && start % 2 === 0 ? firstSyllables.exec(text)?.[0] : undefined;
+      if (part) {
+        const hyphen = this.source.text.length % 4 === 0 ? '=' : '-';
+        const width = widthOf(part + hyphen, family, style);
+        placed.push({ start, end: start + part.length, x, row, width, style, hyphen });
+        start += part.length;
+      }
+      if (text === '\r' || wraps) [x, row] = [edge, row + 1];
       if (text === '\r') continue;
-      placed.push({ start, end: start + text.length, x, row, width, style });
+      const width = widthOf(this.source.text.slice(start, end), family, style);
+      placed.push({ start, end, x, row, width, style });
       x += width + widthOf(' ', family, style);
       if (hangs && placed.length === 1 && listMarker.test(text)) edge = x = left + 18 * Math.ceil((x - left) / 18);
     }
@@ -181,10 +200,10 @@ class Sheets {
     return page;
   }
 
-  private print({ start, end, x, width, style }: Placed, baseline: number): void {
+  private print({ start, end, x, width, style, hyphen = '' }: Placed, baseline: number): void {
     const page = this.pages.at(-1);
     const box: Box = [x, baseline - 0.8 * style.size, width, style.size];
-    const word = { text: this.source.text.slice(start, end), box, baseline, style: this.styleIndex(style) };
+    const word = { text: this.source.text.slice(start, end) + hyphen, box, baseline, style: this.styleIndex(style) };
     page?.words.push(this.style.isScan ? { ...word, confidence: 0.9 } : word);
     if ((this.source.emphases[start] ?? 0) & emphasis.underlined)
       page?.rules.push({ x1: x, y1: baseline + 1.5, x2: x + width + 0.3 * style.size, y2: baseline + 1.5, width: 0.6 });

@@ -25,6 +25,7 @@ class Outputs:
     roles: list[str]
     width: int
     attributes: dict[str, slice]
+    owners: list[int]  # the role of each attribute
 
 
 @dataclass
@@ -32,14 +33,18 @@ class Window:
     rows: list[Tensor]  # per bag: [distinct rows, features], padded with 0
     index: list[Tensor]  # per bag: the row of each token
     form: Tensor
-    marks: Tensor  # [tokens, roles, 3]: whether a span starts at, covers, ends at the token
+    marks: Tensor  # [tokens, roles, 3]: the probability that a span starts at, covers, ends at the token
     complete: Tensor  # [roles]: 1 where all spans are labelled
     spans: Tensor  # [spans, 2 + attributes]: first token, last token, values or -1
+    taught: list[tuple[Tensor, Tensor]] | None = (
+        None  # per attribute: the teachers' spans, and their values' probabilities
+    )
 
 
 @dataclass
 class Document:
-    is_invented: bool
+    origin: str  # real, invented or unlabelled
+    kind: str  # general, council or historical
     is_tuned: bool
     fold: int | None
     variants: list[list[Window]]
@@ -48,7 +53,7 @@ class Document:
 def read_outputs(work: Path) -> Outputs:
     layout = json.loads((work / "outputs.json").read_text())
     columns = {each["name"]: slice(each["column"], each["column"] + each["size"]) for each in layout["attributes"]}
-    return Outputs(layout["roles"], layout["scoresPerToken"], columns)
+    return Outputs(layout["roles"], layout["scoresPerToken"], columns, [each["role"] for each in layout["attributes"]])
 
 
 def read_examples(work: Path) -> tuple[list[int], list[Document]]:
@@ -57,6 +62,8 @@ def read_examples(work: Path) -> tuple[list[int], list[Document]]:
     organisations: dict[int, set[str]] = defaultdict(set)
     for file in files:
         example = json.loads(file.read_text())
+        if example["origin"] == "unlabelled":
+            continue
         bags = (bag for windows in example["variants"] for window in windows for bag in window["bags"].values())
         for feature in {feature for bag in bags for row in bag["rows"] for feature in row}:
             organisations[feature].add(example["organisation"])
@@ -67,9 +74,18 @@ def read_examples(work: Path) -> tuple[list[int], list[Document]]:
     return vocabulary, [to_document(json.loads(file.read_text()), ids, outputs) for file in files]
 
 
+def load_examples(work: Path) -> tuple[list[int], list[Document]]:
+    cache = work / "examples.pt"
+    if not cache.exists():
+        torch.save(read_examples(work), cache.with_suffix(".part"))
+        cache.with_suffix(".part").rename(cache)
+    examples: tuple[list[int], list[Document]] = torch.load(cache, weights_only=False)
+    return examples
+
+
 def to_document(example: dict[str, Any], ids: dict[int, int], outputs: Outputs) -> Document:
     variants = [[to_window(window, ids, outputs) for window in windows] for windows in example["variants"]]
-    return Document(example["set"] == "invented", example["isTuned"], example["fold"], variants)
+    return Document(example["origin"], example["kind"], example["isTuned"], example["fold"], variants)
 
 
 def to_window(window: dict[str, Any], ids: dict[int, int], outputs: Outputs) -> Window:

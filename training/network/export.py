@@ -1,4 +1,4 @@
-"""Writes trained members as one ONNX graph that averages their scores, with 8-bit weights, and its vocabulary."""
+"""Writes a trained network as an ONNX graph with 8-bit weights, and its vocabulary."""
 
 import argparse
 import io
@@ -13,8 +13,8 @@ import torch
 from onnx import helper, numpy_helper
 from torch import Tensor, nn
 
-from dataset import BAGS, read_outputs
-from train import Member, load_examples
+from dataset import BAGS, load_examples, read_outputs
+from learner import Learner
 
 INPUTS = [f"{bag}.{part}" for part in ("rows", "index") for bag in BAGS] + ["form"]
 MIN_QUANTISED_SIZE = 4096
@@ -23,30 +23,17 @@ MIN_QUANTISED_SIZE = 4096
 class Exported(nn.Module):
     table: Tensor
 
-    def __init__(self, member: Member) -> None:
+    def __init__(self, learner: Learner) -> None:
         super().__init__()
-        self.network = member.network
-        self.step = float(member.embeddings.table.abs().max()) / 127
-        self.register_buffer("table", (member.embeddings.table / self.step).round().to(torch.int8))
-
-    def forward(self, rows: list[Tensor], index: list[Tensor], form: Tensor) -> Tensor:
-        sums = [self.table[each].float().sum(1) * self.step for each in rows]
-        states: Tensor = self.network(sums, index, form)
-        return states
-
-
-class Ensemble(nn.Module):
-    def __init__(self, members: list[Member]) -> None:
-        super().__init__()
-        self.heads = [member.network.scores for member in members]
-        self.members = nn.ModuleList(Exported(member) for member in members)
+        self.network = learner.network
+        self.step = float(learner.embeddings.table.abs().max()) / 127
+        self.register_buffer("table", (learner.embeddings.table / self.step).round().to(torch.int8))
 
     def forward(self, *inputs: Tensor) -> Tensor:
         wide = [each.long() for each in inputs]
-        states = [member(wide[: len(BAGS)], wide[len(BAGS) : -1], wide[-1]) for member in self.members]
-        scores = [head(own) for head, own in zip(self.heads, states, strict=True)]
-        mean: Tensor = sum(scores[1:], scores[0]) / len(scores)
-        return mean
+        sums = [self.table[rows].float().sum(1) * self.step for rows in wide[: len(BAGS)]]
+        scores: Tensor = self.network.scores(self.network(sums, wide[len(BAGS) : -1], wide[-1]))
+        return scores
 
 
 def quantise(graph: onnx.GraphProto) -> None:
@@ -63,17 +50,16 @@ def quantise(graph: onnx.GraphProto) -> None:
         graph.node.insert(0, helper.make_node("Cast", [f"{name}.int8"], [f"{name}.float"], to=onnx.TensorProto.FLOAT))
 
 
-def export(work: Path, folds: list[int], folder: Path) -> None:
+def export(work: Path, checkpoint: str, folder: Path) -> None:
     vocabulary, documents = load_examples(work)
-    members = [Member(len(vocabulary), read_outputs(work)) for _ in folds]
-    for member, fold in zip(members, folds, strict=True):
-        member.load_state_dict(torch.load(work / f"member-{fold}.pt")["member"])
+    learner = Learner(len(vocabulary), read_outputs(work))
+    learner.load_state_dict(torch.load(work / f"{checkpoint}.pt")["weights"])
     window = documents[0].variants[0][0]
     axes = {name: {0: f"{name}.0", 1: f"{name}.1"} if name.endswith("rows") else {0: f"{name}.0"} for name in INPUTS}
     file = io.BytesIO()
     with warnings.catch_warnings(action="ignore"):
         torch.onnx.export(
-            Ensemble(members).eval(),
+            Exported(learner).eval(),
             (*window.rows, *window.index, window.form.int()),
             file,  # type: ignore[arg-type]
             input_names=INPUTS,
@@ -97,7 +83,7 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("work", type=Path)
     parser.add_argument("folder", type=Path)
-    parser.add_argument("folds", type=int, nargs="+")
+    parser.add_argument("name", help="of the checkpoint")
     options = parser.parse_args()
     torch.set_num_threads(1)
-    export(options.work, options.folds, options.folder)
+    export(options.work, options.name, options.folder)

@@ -14,10 +14,15 @@ ROLE_WEIGHTS = {
     "attachment": 1.5,
     "closed": 1.5,
     "itemNumber": 0.3,
+    "operative": 0.8,
+    "recommendation": 0.4,
+    "earlierDecision": 0.6,
 }
 ATTRIBUTE_WEIGHTS = {"outcome": 2.5, "status": 1.2, "result": 1.0, "office": 0.7}
 OTHER_ROLES, OTHER_ATTRIBUTES = 0.8, 0.25
 COVERAGE_WEIGHT = 0.2
+# Of the teachers' attributes against labelled ones.
+TAUGHT_WEIGHT = 0.7
 
 
 def log_partition(scores: Tensor) -> Tensor:
@@ -38,6 +43,15 @@ def log_partition(scores: Tensor) -> Tensor:
     return steps[0, 0, 0]
 
 
+def running_totals(scores: Tensor) -> Tensor:
+    return functional.pad(scores, (0, 0, 1, 0)).cumsum(0)
+
+
+def span_means(totals: Tensor, spans: Tensor) -> Tensor:
+    first, last = spans[:, 0], spans[:, 1]
+    return (totals[last + 1] - totals[first]) / (last - first + 1)[:, None]
+
+
 def loss_of(scores: Tensor, coverage: Tensor, window: Window, outputs: Outputs) -> Tensor:
     roles = len(outputs.roles)
     span_scores, value_scores = scores.split([3 * roles, outputs.width - 3 * roles], 1)
@@ -48,13 +62,16 @@ def loss_of(scores: Tensor, coverage: Tensor, window: Window, outputs: Outputs) 
     weights = torch.tensor([ROLE_WEIGHTS.get(role, OTHER_ROLES) for role in outputs.roles])
     loss: Tensor = (per_role * weights * window.complete).sum()
 
-    first, last = window.spans[:, 0], window.spans[:, 1]
-    totals = functional.pad(value_scores, (0, 0, 1, 0)).cumsum(0)
-    means = (totals[last + 1] - totals[first]) / (last - first + 1)[:, None]
+    totals = running_totals(value_scores)
+    means = span_means(totals, window.spans)
     for i, (name, columns) in enumerate(outputs.attributes.items()):
-        own = means[:, columns.start - 3 * roles : columns.stop - 3 * roles]
+        own = slice(columns.start - 3 * roles, columns.stop - 3 * roles)
         errors = functional.cross_entropy(
-            own, window.spans[:, 2 + i], ignore_index=-1, reduction="sum", label_smoothing=0.02
+            means[:, own], window.spans[:, 2 + i], ignore_index=-1, reduction="sum", label_smoothing=0.02
         )
+        if window.taught:
+            spans, values = window.taught[i]
+            taught = functional.cross_entropy(span_means(totals[:, own], spans), values, reduction="sum")
+            errors = errors + TAUGHT_WEIGHT * taught
         loss = loss + ATTRIBUTE_WEIGHTS.get(name, OTHER_ATTRIBUTES) * errors
     return loss

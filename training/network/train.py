@@ -1,155 +1,131 @@
-"""Trains one member of the ensemble on one core. It resumes from the checkpoint of its last epoch."""
+"""Trains one network on one core. It resumes from the checkpoint of its last epoch.
+
+base        learns from the documents that are in no fold
+teacher-N   goes on from there with all labelled documents outside fold N
+student     starts from the mean of the teachers, and learns from all labels and from what they predict
+"""
 
 import argparse
 import random
 import time
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import torch
 from torch import Tensor, nn
-from torch.nn import functional
 
-from dataset import Document, Outputs, Window, read_examples, read_outputs
-from losses import loss_of
-from model import EMBEDDING, Network
+from dataset import Document, Window, load_examples, read_outputs
+from distillation import taught
+from learner import Learner
 
-DROPOUT = 0.22
-FEATURE_DROPOUT = 0.22
-WORD_DROPOUT = 0.15
-# The share of steps without the rules' verdicts, so that the network also learns to find what they miss.
-VERDICT_DROPOUT = 0.3
-REAL_WEIGHT = 2.0
-RATE, EMBEDDING_RATE = 3e-3, 0.045
+RATE = 3e-3
 WEIGHT_DECAY = 0.1
 WARM_UP = 0.03
 WINDOWS_PER_STEP = 2
-DISTILLED_SCALE = 0.25
+WORD_VECTOR_SCALE = 0.25
+# After the base network has learned from them, an epoch takes only this share of the other general minutes.
+REVISED_SHARE = 0.5
+# Council and historical minutes are few, so an epoch takes each real one so many times.
+REPEATS = {"general": 1, "council": 2, "historical": 1}
 
 
-class Embeddings(nn.Module):
-    """A table that is trained with row-wise Adagrad, which touches only the rows of the current window."""
-
-    table: Tensor
-    squares: Tensor
-
-    def __init__(self, features: int) -> None:
-        super().__init__()
-        self.register_buffer("table", 0.03 * torch.randn(features + 1, EMBEDDING))
-        self.register_buffer("squares", torch.full((features + 1,), 1e-7))
-        self.table[0] = 0
-
-    def sums(self, bags: list[Tensor]) -> list[Tensor]:
-        return [functional.embedding_bag(rows, self.table, mode="sum") for rows in bags]
-
-    def update(self, bags: list[Tensor], sums: list[Tensor], rate: float) -> None:
-        for rows, total in zip(bags, sums, strict=True):
-            assert total.grad is not None
-            row, column = rows.nonzero(as_tuple=True)
-            ids, place = rows[row, column].long().unique(return_inverse=True)
-            gradient = torch.zeros(len(ids), EMBEDDING).index_add_(0, place, total.grad.index_select(0, row))
-            squares = self.squares[ids] + gradient.square().mean(1)
-            self.squares[ids] = squares
-            self.table.index_add_(0, ids, gradient * (-rate / (squares.sqrt() + 3e-3))[:, None])
+@dataclass
+class Plan:
+    documents: list[Document]
+    held_out: list[Document]
+    rate: float  # a share of RATE
+    revised_share: float
 
 
-class Member(nn.Module):
-    def __init__(self, features: int, outputs: Outputs) -> None:
-        super().__init__()
-        self.outputs = outputs
-        self.embeddings = Embeddings(features)
-        # Added to invented minutes only, so that their habits, such as many lost motions, are not taken for the norm.
-        self.invented = nn.Parameter(0.2 * torch.randn(EMBEDDING))
-        self.network = Network(outputs.width, len(outputs.roles), DROPOUT)
-
-    def learn(self, window: Window, document: Document, pace: float) -> float:
-        """Adds the gradients of one window, and updates its embeddings."""
-        length = len(window.marks)
-        has_verdicts = not document.is_tuned and random.random() > VERDICT_DROPOUT
-        words = (torch.rand(length, 1) > WORD_DROPOUT) / (1 - WORD_DROPOUT)
-        kept = [words, torch.ones(1), torch.ones(1), torch.tensor(float(has_verdicts))]
-        bags = [rows * (torch.rand(rows.shape) > FEATURE_DROPOUT) for rows in window.rows]
-        sums = [(total / (1 - FEATURE_DROPOUT)).requires_grad_() for total in self.embeddings.sums(bags)]
-        inputs = [sums[0], sums[1], sums[2] + self.invented * float(document.is_invented), sums[3]]
-        states = self.network.drop(self.network(inputs, [index.long() for index in window.index], window.form, kept))
-        loss = loss_of(self.network.scores(states), self.network.coverage(states), window, self.outputs)
-        loss = loss * (1 if document.is_invented else REAL_WEIGHT) / (4 * length**0.5)
-        torch.autograd.backward(loss)
-        self.embeddings.update(bags, sums, EMBEDDING_RATE * min(1, 3 * pace))
-        return float(loss.detach())
-
-    @torch.no_grad()
-    def held_out_loss(self, documents: list[Document]) -> float:
-        """Per 1,000 tokens."""
-        self.eval()
-        total, tokens = 0.0, 0
-        for window in (window for document in documents for window in document.variants[0]):
-            states = self.network(
-                self.embeddings.sums(window.rows), [index.long() for index in window.index], window.form
-            )
-            total += loss_of(self.network.scores(states), self.network.coverage(states), window, self.outputs).item()
-            tokens += len(window.marks)
-        self.train()
-        return 1000 * total / tokens
+def weights_of(work: Path, name: str) -> dict[str, Tensor]:
+    weights: dict[str, Tensor] = torch.load(work / f"{name}.pt")["weights"]
+    return weights
 
 
-def load_examples(work: Path) -> tuple[list[int], list[Document]]:
-    cache = work / "examples.pt"
-    if not cache.exists():
-        torch.save(read_examples(work), cache.with_suffix(".part"))
-        cache.with_suffix(".part").rename(cache)
-    examples: tuple[list[int], list[Document]] = torch.load(cache, weights_only=False)
-    return examples
+def prepare(learner: Learner, work: Path, name: str, documents: list[Document]) -> Plan:
+    """Sets the starting weights, and chooses the documents."""
+    labelled = [each for each in documents if each.origin != "unlabelled"]
+    if name == "base":
+        learner.embeddings.table += WORD_VECTOR_SCALE * torch.load(work / "words.pt")
+        return Plan([each for each in labelled if each.fold is None], [], 1, 1)
+    if name != "student":
+        fold = int(name.removeprefix("teacher-"))
+        learner.load_state_dict(weights_of(work, "base"))
+        held_out = [each for each in labelled if each.fold == fold and each.origin == "real"]
+        return Plan([each for each in labelled if each.fold != fold], held_out, 0.8, REVISED_SHARE)
+    states = [weights_of(work, file.stem) for file in sorted(work.glob("teacher-*.pt"))]
+    learner.load_state_dict({key: torch.stack([state[key] for state in states]).mean(0) for key in states[0]})
+    teachers = [Learner(len(learner.embeddings.table) - 1, learner.outputs).eval() for _ in states]
+    for teacher, state in zip(teachers, states, strict=True):
+        teacher.load_state_dict(state)
+
+    def with_teachers(document: Document) -> Document:
+        if document.origin == "invented":
+            return document
+        return replace(document, variants=[[taught(each, teachers, learner.outputs) for each in document.variants[0]]])
+
+    return Plan([with_teachers(each) for each in documents], [], 0.5, REVISED_SHARE)
 
 
-def train(work: Path, fold: int, epochs: int, seed: int) -> None:
+def windows_of(plan: Plan) -> list[tuple[Window, Document]]:
+    """One epoch, in random order."""
+
+    def count(document: Document) -> int:
+        if document.origin == "real" and not document.is_tuned:
+            return REPEATS[document.kind]
+        return int(document.kind != "general" or random.random() < plan.revised_share)
+
+    chosen = [document for document in plan.documents for _ in range(count(document))]
+    windows = [(window, document) for document in chosen for window in random.choice(document.variants)]
+    random.shuffle(windows)
+    return windows
+
+
+def train(work: Path, name: str, epochs: int, seed: int) -> None:
+    checkpoint = work / f"{name}.pt"
+    state = torch.load(checkpoint) if checkpoint.exists() else {"epochs": 0}
+    if state["epochs"] >= epochs:
+        return
     vocabulary, documents = load_examples(work)
-    held_out = [document for document in documents if document.fold == fold and not document.is_invented]
-    documents = [document for document in documents if document.fold != fold]
     torch.manual_seed(seed)
-    member = Member(len(vocabulary), read_outputs(work))
-    # Only every second member starts from the distilled words, as members that differ make a better ensemble.
-    if fold % 2 == 0:
-        member.embeddings.table += DISTILLED_SCALE * torch.load(work / "words.pt")
-    matrices, vectors = ([each for each in member.parameters() if each.ndim == ndim] for ndim in (2, 1))
+    learner = Learner(len(vocabulary), read_outputs(work))
+    plan = prepare(learner, work, name, documents)
+    matrices, vectors = ([each for each in learner.parameters() if each.ndim == ndim] for ndim in (2, 1))
     groups = [{"params": matrices, "weight_decay": WEIGHT_DECAY}, {"params": vectors, "weight_decay": 0}]
     optimiser = torch.optim.AdamW(groups, RATE, betas=(0.9, 0.99), fused=True)
-    checkpoint, done = work / f"member-{fold}.pt", 0
-    if checkpoint.exists():
-        state = torch.load(checkpoint)
-        member.load_state_dict(state["member"])
+    if state["epochs"] > 0:
+        learner.load_state_dict(state["weights"])
         optimiser.load_state_dict(state["optimiser"])
-        done = state["epochs"]
-    for epoch in range(done, epochs):
-        random.seed(1000 * seed + epoch)
-        torch.manual_seed(1000 * seed + epoch)
-        began, total = time.monotonic(), 0.0
-        windows = [(window, document) for document in documents for window in random.choice(document.variants)]
-        random.shuffle(windows)
+    for epoch in range(state["epochs"], epochs):
+        random.seed(f"{seed} {name} {epoch}")
+        torch.manual_seed(random.getrandbits(32))
+        began, total = time.process_time(), 0.0
+        windows = windows_of(plan)
         for i, (window, document) in enumerate(windows):
             progress = (epoch + (i + 1) / len(windows)) / epochs
             pace = min(progress / WARM_UP, 1.01 - progress)
-            total += member.learn(window, document, pace)
+            total += learner.learn(window, document, pace)
             if (i + 1) % WINDOWS_PER_STEP == 0 or i + 1 == len(windows):
                 for group in optimiser.param_groups:
-                    group["lr"] = RATE * pace
-                nn.utils.clip_grad_norm_(member.parameters(), 1.0, foreach=True)
+                    group["lr"] = RATE * plan.rate * pace
+                nn.utils.clip_grad_norm_(learner.parameters(), 1.0, foreach=True)
                 optimiser.step()
                 optimiser.zero_grad()
-        state = {"member": member.state_dict(), "optimiser": optimiser.state_dict(), "epochs": epoch + 1}
+        state = {"weights": learner.state_dict(), "optimiser": optimiser.state_dict(), "epochs": epoch + 1}
         torch.save(state, checkpoint.with_suffix(".part"))
         checkpoint.with_suffix(".part").rename(checkpoint)
-        seconds = time.monotonic() - began
-        losses = f"loss {total / len(windows):.2f}, held-out {member.held_out_loss(held_out):.1f}"
-        print(f"member {fold}, epoch {epoch + 1} of {epochs}: {losses}, {seconds:.0f} s", flush=True)
+        held_out = f", held-out {learner.held_out_loss(plan.held_out):.1f}" if plan.held_out else ""
+        losses = f"loss {total / len(windows):.2f}{held_out}"
+        print(f"{name}, epoch {epoch + 1} of {epochs}: {losses}, {time.process_time() - began:.0f} s", flush=True)
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("work", type=Path)
-    parser.add_argument("--fold", type=int, required=True, help="the fold to leave out")
+    parser.add_argument("name")
     parser.add_argument("--epochs", type=int, required=True)
     parser.add_argument("--seed", type=int, required=True)
     options = parser.parse_args()
     torch.set_num_threads(1)
     torch.set_flush_denormal(True)
-    train(options.work, options.fold, options.epochs, 100 * options.seed + options.fold)
+    train(options.work, options.name, options.epochs, options.seed)

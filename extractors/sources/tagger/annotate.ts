@@ -7,6 +7,7 @@ import { accepted, isAccepted, sourced, type Tagging } from './decode/choice.ts'
 import { decisionsOf } from './decode/decisions.ts';
 import { attendeesOf, fieldsOf } from './decode/header.ts';
 import { headingsOf } from './decode/headings.ts';
+import { withOperative } from './decode/operative.ts';
 import { votesOf } from './decode/votes.ts';
 
 const factRoles = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields] as const;
@@ -20,7 +21,7 @@ export function taggerAnnotations(tagging: Tagging): Annotation[] {
     ...fieldsOf(tagging),
     ...attendeesOf(tagging),
     ...headings,
-    ...decisionsOf(tagging, headings, votes),
+    ...withOperative(decisionsOf(tagging, headings, votes), headings, tagging),
     ...votes,
     ...attachmentsOf(tagging),
     ...accepted(tagging, 'closed').map(

@@ -3,6 +3,12 @@ import { attendanceRole, attendanceStatus, outcome } from '../../../schemas/reco
 import { closedScopes, meetingFields, voteParts } from '../../annotations/annotation.ts';
 import type { Span } from '../../text/span.ts';
 
+/**
+ * Text that is no fact by itself: the words that a bare decision adopts or rejects, what is recommended to the meeting,
+ * and the quoted decision of another body or meeting.
+ */
+export const contextRoles = ['operative', 'recommendation', 'earlierDecision'] as const;
+
 /** Spans of different roles may overlap; those of one role never do. A `heading` is the title alone. */
 export const roles = [
   'heading',
@@ -14,6 +20,7 @@ export const roles = [
   'closed',
   ...meetingFields,
   ...voteParts,
+  ...contextRoles,
 ] as const;
 export type Role = (typeof roles)[number];
 

@@ -3,9 +3,9 @@ import { indexAfter, overlapIndex } from '../../annotations/spans.ts';
 import type { Span } from '../../text/span.ts';
 import { type Bag, type BagName, bagOf } from './features/bags.ts';
 import { type DescribedParagraph, layoutFeatures } from './features/layout.ts';
-import { verdictMarks } from './features/verdicts.ts';
+import { meetingMarks, verdictMarks } from './features/verdicts.ts';
 import { listMatches, type Marked } from './features/word-lists.ts';
-import { magnitude, tokenFeatures, wordFeatures, wordKey } from './features/words.ts';
+import { capitalShare, magnitude, tokenFeatures, wordFeatures, wordKey } from './features/words.ts';
 import { paragraphsOf, type Sentence, sentencesOf, type Token } from './tokens.ts';
 import { type RuleFacts, verdictsOf } from './verdicts.ts';
 
@@ -30,7 +30,7 @@ interface DescribedSentence extends Sentence {
 
 export function* windowsOf(rules: RuleFacts): Generator<Window> {
   const { segmented } = rules;
-  const { described, featuresOf } = layoutFeatures(segmented.layout, paragraphsOf(segmented.layout));
+  const { described, featuresOf } = layoutFeatures(segmented, paragraphsOf(segmented.layout));
   const verdicts = verdictsOf(rules);
   const marksAt = overlapIndex(verdictMarks(rules, verdicts));
   const headingsAt = overlapIndex(verdicts.filter(({ role }) => role === 'heading'));
@@ -55,11 +55,18 @@ export function* windowsOf(rules: RuleFacts): Generator<Window> {
       own.flatMap((sentence) => listMatches(segmented, sentence)),
     );
     mark(verdict, tokens, marksAt({ start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 }));
+    mark(
+      verdict,
+      tokens,
+      own.flatMap((sentence) => meetingMarks(rules, sentence)),
+    );
+    const capitals = `capitals=${capitalShare(tokens, segmented.layout.text)}`;
     const sentence = own.flatMap((each, i) => each.tokens.map(() => i));
     const layout = own.map((each) => [
       ...featuresOf(each.owner),
       ...sentenceFeatures(each),
       `language=${segmented.language}`,
+      capitals,
     ]);
     const forms = own.map(({ owner, start }) => `${owner.form} ${start === owner.paragraph.start}`);
     const firstOfForm = new Map(forms.map((form, i) => [form, i] as const).reverse());

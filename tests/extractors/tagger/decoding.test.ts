@@ -130,3 +130,31 @@ it('takes no attachment from the bare word for one', async () => {
   const { items } = await recordWith(lines, roof, ['attachment', 'roof survey'], ['attachment', 'appendix.']);
   expect(items.flatMap(({ attachments }) => attachments.map(({ name }) => name))).toEqual(['roof survey']);
 });
+
+it.each(['"', '-"-', 'do.', 'Ditto'])('gives the decision %s the outcome of the one before', async (mark) => {
+  const { items } = await recordWith(
+    ['!1. Roof', 'No money for it.', '!2. Staff', mark, '!3. Garden', 'It grows.'],
+    roof,
+    staff,
+    garden,
+    ['decision', 'No money for it.', { outcome: ['rejected'], ...first }],
+    ['decision', mark, { outcome: ['adopted'], ...first }],
+  );
+  expect(items.flatMap(({ decisions }) => decisions.map(({ outcome }) => outcome))).toEqual(['rejected', 'rejected']);
+});
+
+it('gives the marked operative text to the decision of its own item', async () => {
+  const { items } = await recordWith(
+    ['!1. Roof', 'Slates would do.', 'Thumbs up.', '!2. Staff', 'A cook would do.', '!3. Garden', 'Nods all round.'],
+    roof,
+    staff,
+    garden,
+    ['operative', 'Slates would do.'],
+    ['operative', 'A cook would do.'],
+    ['decision', 'Thumbs up.', { outcome: ['adopted'], ...first }],
+    ['decision', 'Nods all round.', { outcome: ['adopted'], ...first }],
+  );
+  expect(
+    items.map(({ decisions }) => decisions.flatMap(({ operative = [] }) => operative.map(({ text }) => text))),
+  ).toEqual([['Slates would do.'], [], []]);
+});

@@ -14,7 +14,7 @@ import {
 import type { Verdict } from '../verdicts.ts';
 import { tokenRange, type Window } from '../windows.ts';
 import { type Chain, likelyRanges, type Range } from './crf.ts';
-import { bestRanges, type RuledRange, similarityIn, withVerdicts } from './ranges.ts';
+import { bestRanges, creditOf, type RuledRange, similarityIn, withVerdicts } from './ranges.ts';
 import { bonusFor, decoding, thresholds } from './settings.ts';
 
 /** `scores` has one row of `scoresPerToken` for each token. */
@@ -29,6 +29,9 @@ export interface Candidate extends Span {
   readonly role: Role;
   /** That a fact has about this span, by the network and the rules together. */
   readonly probability: number;
+  /** The same by the network alone, and its probability of any span that touches this one. */
+  readonly network: number;
+  readonly touched: number;
   /** The probability of each value of each attribute of the role. */
   readonly values: Readonly<Partial<Record<Attribute, readonly number[]>>>;
   /** The fact of the rules that has the most words in common with it, or to which it is related. */
@@ -66,9 +69,11 @@ export function candidatesIn(
         ruled.find((each) => sharedLength(each.verdict.related ?? [], [{ start, end }]) > 0)?.verdict;
       const own = attributeNames.filter((name) => attributes[name].role === role);
       const values = Object.fromEntries(own.map((name) => [name, valuesOf(window, range, name, verdict)]));
-      return [
-        { role, start, end, probability: range.probability, values, verdict, agreement: closest?.agreement ?? 0 },
-      ];
+      const [network = 0, touched = 0] = [decoding[role].sameFrom, 0].map(
+        (sameFrom) => creditOf(range, likely, sameFrom, similarity).probability,
+      );
+      const { probability } = range;
+      return [{ role, start, end, probability, network, touched, values, verdict, agreement: closest?.agreement ?? 0 }];
     });
   });
 }

@@ -1,7 +1,7 @@
 // Accepts or rejects the candidates of a role.
 import type { SourcedSpan } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
-import { byStart } from '../../../annotations/spans.ts';
+import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Role } from '../labels.ts';
 import type { RuleFacts } from '../verdicts.ts';
@@ -24,6 +24,16 @@ export function accepted({ rules, candidates }: Tagging, role: Role): Candidate[
   const { layout, appendedFrom = layout.bodyEnd } = rules.segmented;
   const limit = role === 'attachment' || role === 'closed' ? layout.bodyEnd : appendedFrom;
   return candidates.filter((each) => each.role === role && each.end <= limit && isAccepted(each));
+}
+
+/** Without those in an earlier decision, if the network is surer of that. */
+export function unquoted(tagging: Tagging, role: 'decision' | 'vote'): Candidate[] {
+  const earlier = accepted(tagging, 'earlierDecision');
+  const isQuoted = (own: Candidate): boolean =>
+    spansIn(earlier, own).some(
+      (each) => each.probability > own.network && overlap(each, own) > thresholds.quoted * (own.end - own.start),
+    );
+  return accepted(tagging, role).filter((each) => !isQuoted(each));
 }
 
 /** For a role that is labelled at only one mention: the best mention of each text, with the probability of them all. */

@@ -1,16 +1,16 @@
 // Joins passages, and motions with their results, into decisions.
-import type { SectionRole } from '../../../../schemas/record.ts';
+import type { Outcome } from '../../../../schemas/record.ts';
 import type { DecisionAnnotation, HeadingAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
-import { hull, indexAfter, overlapIndex, sharedLength, spansIn } from '../../../annotations/spans.ts';
+import { hull, indexAfter, sharedLength, spansIn } from '../../../annotations/spans.ts';
 import { maxLinkDistance } from '../../../assemble/placement.ts';
 import { decisionMatchers } from '../../../facts/decisions/phrase-matchers.ts';
 import { voteMatchers } from '../../../facts/votes/phrase-matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
-import type { Span } from '../../../text/span.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Candidate } from './candidates.ts';
-import { accepted, snapped, sourced, type Tagging } from './choice.ts';
+import { snapped, sourced, type Tagging, unquoted } from './choice.ts';
 import { isDropped, likelyOutcome, outcomeOf } from './outcomes.ts';
 import { thresholds } from './settings.ts';
 
@@ -20,8 +20,6 @@ const maxResultLength = 80;
 
 /** Characters before the words of a motion in which it is said to be moved. */
 const moverReach = 30;
-
-const quoting: ReadonlySet<SectionRole> = new Set(['history', 'recommendation', 'background']);
 
 interface Joined {
   readonly candidate: Candidate;
@@ -36,6 +34,7 @@ export function decisionsOf(
   votes: readonly VoteAnnotation[],
 ): DecisionAnnotation[] {
   const { segmented } = tagging.rules;
+  let previous: Outcome | undefined;
   return joined(tagging, headings).flatMap(({ candidate, passages, result }, i, all) => {
     const span = hull(passages);
     const end = Math.min(
@@ -45,22 +44,22 @@ export function decisionsOf(
     );
     const own = spansIn(votes, { start: span.start, end });
     if (!candidate.verdict && !result && own.length === 0 && isOnlyProposed(span, segmented)) return [];
-    const outcome = result
-      ? outcomeOf(result, [result], own, segmented)
-      : outcomeOf(candidate, passages, own, segmented);
+    const outcome =
+      (isDitto(span, segmented) && previous) ||
+      outcomeOf(result ?? candidate, result ? [result] : passages, own, segmented);
+    previous = outcome;
     return { ...sourced(candidate, span), role: 'decision', outcome, ...(passages.length > 1 && { passages }) };
   });
 }
 
 function joined(tagging: Tagging, headings: readonly HeadingAnnotation[]): Joined[] {
   const { segmented } = tagging.rules;
-  const quotedAt = overlapIndex(quotedSections(segmented));
   const found: Joined[] = [];
-  for (const candidate of accepted(tagging, 'decision')) {
+  for (const candidate of unquoted(tagging, 'decision')) {
     const span = withinItem(extentOf(candidate, segmented.layout.text), headings, segmented.layout.text);
     const last = found.at(-1);
     const before = hull(last?.passages ?? []);
-    if (span.start < before.end || (!candidate.verdict && quotedAt(span).length > 0)) continue;
+    if (span.start < before.end) continue;
     if (!last || indexAfter(headings, before.start) !== indexAfter(headings, span.start))
       found.push({ candidate, passages: [span] });
     else if (isResultOf(last.candidate, candidate, segmented)) {
@@ -72,6 +71,12 @@ function joined(tagging: Tagging, headings: readonly HeadingAnnotation[]): Joine
   return found;
 }
 
+/** Nothing but ditto marks, or words for them. */
+function isDitto(span: Span, { folded, lexicon }: Segmented): boolean {
+  const words = sliceOf(folded, span).split(/[\s"„“”〃'’‘.,–—-]/u);
+  return words.every((word) => word === '' || lexicon.language.historical.dittos.includes(word));
+}
+
 /** "The chair proposes to buy two benches.", and nothing that decides it. */
 function isOnlyProposed(span: Span, segmented: Segmented): boolean {
   const { layout, folded, lexicon } = segmented;
@@ -79,14 +84,6 @@ function isOnlyProposed(span: Span, segmented: Segmented): boolean {
   const text = folded.slice(span.start, span.end);
   const decides = hasPhrase(formal, text) || hasPhrase(soft, text);
   return hasPhrase(proposing, text) && !decides && sentencesIn(layout.text, span, lexicon).length === 1;
-}
-
-/** Where an item has a decision label, its history and its recommendation only quote decisions. */
-function quotedSections({ items }: Segmented): Span[] {
-  return items
-    .map(({ sections }) => sections.filter(({ heading }) => heading !== null))
-    .filter((sections) => sections.some(({ role }) => role === 'decision'))
-    .flatMap((sections) => sections.filter(({ role }) => quoting.has(role)).map(({ body }) => body));
 }
 
 /** "Ek moved that the plan be approved. The motion was lost." is one decision. */

@@ -1,11 +1,18 @@
 // Chooses the attendees and the fields of the meeting.
 import { type AttendeeAnnotation, type FieldAnnotation, meetingFields } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
+import { withinLine } from '../../../annotations/spans.ts';
 import { isTextField, valueAround, valuesIn } from '../../../assemble/field-values.ts';
+import { meetingMatchers } from '../../../facts/meeting/meeting-lexicon.ts';
+import type { Segmented } from '../../../segment/model.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
 import { bestValue, type Candidate } from './candidates.ts';
 import { acceptedOnce, sourced, type Tagging } from './choice.ts';
+
+/** Characters before a date in which it may be given to another meeting. */
+const labelReach = 40;
 
 export function attendeesOf(tagging: Tagging): AttendeeAnnotation[] {
   const { text, bodyEnd } = tagging.rules.segmented.layout;
@@ -56,11 +63,18 @@ function wholeWords({ start, end }: Span, text: string): Span {
   return { start: start - before.length, end: end + after.length };
 }
 
+/** "Next meeting on 5 April" ends the minutes, where the date of old ones stands too. */
+function isOtherMeeting(date: Span, { layout, folded, lexicon }: Segmented): boolean {
+  const line = withinLine(layout.text, date, labelReach);
+  return hasPhrase(meetingMatchers(lexicon).next, folded.slice(line.start, date.start));
+}
+
 export function fieldsOf(tagging: Tagging): FieldAnnotation[] {
   const { segmented, meeting } = tagging.rules;
   return meetingFields.flatMap((role) => {
     const hasValue = (candidate: Candidate): boolean => {
       if (candidate.verdict) return true;
+      if (role === 'date' && isOtherMeeting(candidate, segmented)) return false;
       if (role === 'number') return valuesIn(segmented, 'date', candidate).length === 0;
       return isTextField(role) || valueAround(segmented, role, candidate, meeting.date) !== undefined;
     };

@@ -3,12 +3,15 @@ import type { HeadingAnnotation } from '../../../annotations/annotation.ts';
 import { headingSpan, indexAfter } from '../../../annotations/spans.ts';
 import type { Layout } from '../../../layout/model.ts';
 import type { Span } from '../../../text/span.ts';
+import { listEntries } from '../features/lists.ts';
 import { attributes } from '../labels.ts';
 import { bestValue } from './candidates.ts';
 import { accepted, snapped, sourced, type Tagging } from './choice.ts';
 
 /** Characters between a number and its title: room for a case number. */
 const numberReach = 60;
+/** Characters between the marker of a list entry and its text. */
+const maxMarkGap = 2;
 /** Characters at the start of a paragraph that are taken for a bullet or the word for item. */
 const maxKeywordLength = 16;
 
@@ -27,10 +30,21 @@ export function headingsOf(tagging: Tagging): HeadingAnnotation[] {
       return { ...sourced(title), role: 'heading', from: item.heading.start, number: item.numberSpan, level };
     const before = numbers[indexAfter(numbers, title.start) - 1];
     const isOwn = before && before.start >= Math.max(previous, title.start - numberReach);
-    const number = isOwn ? { start: before.start, end: before.end } : null;
+    const number = isOwn ? { start: before.start, end: before.end } : listNumber(title, previous, tagging);
     const from = Math.max(previous, headingStart(number ?? title, layout));
     return { ...sourced(title, withoutColon(title, layout.text)), role: 'heading', from, number, level };
   });
+}
+
+/** The number of the list entry that the title opens, if the title above is not in that entry. */
+function listNumber(title: Span, previous: number, { rules: { segmented } }: Tagging): Span | null {
+  const entries = listEntries(segmented);
+  const at = indexAfter(entries, title.start);
+  const entry = [entries[at], entries[at - 1]].find(
+    (each) => each && each.start >= previous && Math.abs(title.start - each.start - each.mark.end) <= maxMarkGap,
+  );
+  const number = entry && { start: entry.start + entry.mark.numberStart, end: entry.start + entry.mark.numberEnd };
+  return number && entry.list.length > 1 && number.end <= title.start ? number : null;
 }
 
 function headingStart({ start }: Span, { blocks }: Layout): number {

@@ -53,7 +53,8 @@ export function likelyOutcome({ values }: Candidate, passages: readonly Span[], 
   const { values: outcomes } = attributes.outcome;
   const stated = outcomeIn(segmented, passages)?.outcome;
   const odds = outcomes.map(
-    (outcome, i) => (values.outcome?.[i] ?? 0) * (outcome === stated ? thresholds.statedOutcome : 1),
+    (outcome, i) =>
+      (values.outcome?.[i] ?? 0) * (outcome === stated && outcome !== 'adopted' ? thresholds.statedOutcome : 1),
   );
   const total = odds.reduce((a, b) => a + b, 0);
   const share = (group: ReadonlySet<Outcome>): number =>

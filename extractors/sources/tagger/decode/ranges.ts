@@ -66,7 +66,7 @@ export function bestRanges(ranges: readonly LikelyRange[], sameFrom: number, sim
 }
 
 /** The probability of the spans that are the same fact, and a measure of how exactly the range meets them. */
-function creditOf(
+export function creditOf(
   range: Range,
   others: readonly LikelyRange[],
   sameFrom: number,

@@ -13,22 +13,23 @@ export interface Decoding {
   readonly minProbability: number;
 }
 
-const field: Decoding = { sameFrom: 0.6, rules: 0.25, trust: 0, minProbability: 0.3 };
+const field: Decoding = { sameFrom: 0.6, rules: 0.12, trust: 0, minProbability: 0.3 };
 const part: Decoding = { sameFrom: 0.6, rules: 0, trust: 0, minProbability: 0.5 };
+const passage: Decoding = { ...part, sameFrom: 0.3 };
 
 export const decoding: Readonly<Record<Role, Decoding>> = {
-  heading: { sameFrom: 0.6, rules: 0.15, trust: 0.55, minProbability: 0.45 },
+  heading: { sameFrom: 0.6, rules: 0.15, trust: 0.4, minProbability: 0.45 },
   itemNumber: { sameFrom: 0.9, rules: 0.3, trust: 0, minProbability: 0.3 },
   decision: { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.39 },
-  vote: { sameFrom: 0.1, rules: 0.2, trust: 0.5, minProbability: 0.4 },
-  attendee: { sameFrom: 0.6, rules: 0.1, trust: 0.25, minProbability: 0.45 },
+  vote: { sameFrom: 0.1, rules: 0.2, trust: 0.5, minProbability: 0.45 },
+  attendee: { sameFrom: 0.6, rules: 0.1, trust: 0.25, minProbability: 0.5 },
   attachment: { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.25 },
   closed: { sameFrom: 0.1, rules: 0, trust: 0, minProbability: 0.35 },
   organization: { ...field, minProbability: 0.18 },
   body: { ...field, minProbability: 0.18 },
   number: field,
-  // The rules know of rescheduled meetings and of weekdays, so their date stands.
-  date: { ...field, rules: 0.55, minProbability: 0.1 },
+  // The rules know of rescheduled meetings and of weekdays, so their date counts more.
+  date: { ...field, rules: 0.35, minProbability: 0.1 },
   startTime: field,
   endTime: field,
   location: field,
@@ -37,12 +38,16 @@ export const decoding: Readonly<Record<Role, Decoding>> = {
   abstain: part,
   mover: part,
   seconder: part,
+  // Without one, the assembler searches by itself, and is seldom wrong.
+  operative: { ...part, sameFrom: 0.75, minProbability: 0.8 },
+  recommendation: passage,
+  earlierDecision: passage,
 };
 
 /** The least weight of a verdict, by its rule or outcome. The rules are seldom wrong about these. */
 export const leastWeights: Readonly<Record<string, number>> = {
   'attachment-list': 0.6,
-  'attendance-list': 0.45,
+  'attendance-list': 0.5,
   'item-participant': 0.45,
   'office-holder': 0.45,
   substitution: 0.45,
@@ -58,7 +63,7 @@ export const leastWeights: Readonly<Record<string, number>> = {
  */
 const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { other: number }>>> = {
   level: { other: 0.5 },
-  outcome: { assumed: 0.3, adopted: 1.8, rejected: 9, withdrawn: 9, postponed: 5, unknown: 5, other: 2.5 },
+  outcome: { assumed: 1.2, adopted: 1.8, rejected: 9, withdrawn: 9, postponed: 5, unknown: 4, other: 1.5 },
   passage: { other: 0 },
   result: { pass: 1.5, fail: 9, tied: 9, other: 3 },
   status: { present: 0.5, unknown: 0, excused: 9, absent: 9, other: 5 },
@@ -89,11 +94,13 @@ export const thresholds = {
   /** The agreement with a verdict from which a candidate takes its edges. */
   snap: 0.9,
   /** The same for the text under a decision label or in a formal resolution. */
-  formalSnap: 0.75,
+  formalSnap: 0.5,
   /** The probability from which a passage continues the decision before it. */
   furtherPassage: 0.6,
-  /** Multiplies the odds of the outcome that the word lists find in the decision's text. */
-  statedOutcome: 3,
+  /** Multiplies the odds of an outcome that the word lists find in the text. Not of `adopted`, as in "agreed to defer". */
+  statedOutcome: 6,
+  /** The share of a decision or vote that lies in an earlier decision if it is only quoted. */
+  quoted: 0.6,
   /** A less likely outcome is unknown. */
   minOutcome: 0.4,
   /** So is an adoption or election, if the motion was dropped with a higher probability than this. */

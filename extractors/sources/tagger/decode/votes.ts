@@ -14,7 +14,7 @@ import { listMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
 import { bestValue, type Candidate } from './candidates.ts';
-import { accepted, sourced, type Tagging } from './choice.ts';
+import { accepted, sourced, type Tagging, unquoted } from './choice.ts';
 
 export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]): VoteAnnotation[] {
   const { segmented } = tagging.rules;
@@ -48,7 +48,7 @@ export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]
 /** "Moved by Ek, seconded by Holm. … Carried." may give two candidates. They are joined if the rules read one vote. */
 function withoutRepeats(tagging: Tagging, headings: readonly HeadingAnnotation[]): Candidate[] {
   const votes: Candidate[] = [];
-  for (const vote of accepted(tagging, 'vote')) {
+  for (const vote of unquoted(tagging, 'vote')) {
     if (isOnlyLabel(vote, tagging.rules.segmented)) continue;
     const last = votes.at(-1);
     if (

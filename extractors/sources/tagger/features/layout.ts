@@ -1,6 +1,8 @@
 // Describes each paragraph by its style, its place, and the paragraphs that resemble it.
 import { firstLine, type Layout, lastLine, right } from '../../../layout/model.ts';
+import type { Segmented } from '../../../segment/model.ts';
 import type { Paragraph } from '../tokens.ts';
+import { extentOf, type ListEntry, listEntries, parentsOf } from './lists.ts';
 import { magnitude, shapeOf } from './words.ts';
 
 export interface DescribedParagraph {
@@ -23,7 +25,8 @@ const indentStep = 6;
 /** Letters that two paragraphs share if one repeats the other, as a heading repeats its line of the agenda. */
 const repeatedLetters = 25;
 
-export function layoutFeatures(layout: Layout, paragraphs: readonly Paragraph[]): LayoutFeatures {
+export function layoutFeatures(segmented: Segmented, paragraphs: readonly Paragraph[]): LayoutFeatures {
+  const { layout } = segmented;
   const { text } = layout;
   const body = bodyStyle(layout);
   const opening = ({ start, end }: Paragraph, length: number): string =>
@@ -36,6 +39,9 @@ export function layoutFeatures(layout: Layout, paragraphs: readonly Paragraph[])
     shapeOf(/^\S{0,6}/u.exec(opening(paragraph, 6))?.[0] ?? '')
       .replaceAll(/0{1,9}/gu, '0')
       .replaceAll(/[Aa]{2,9}/gu, shapeOf('Xy'));
+  const entries = listEntries(segmented);
+  const [entryOf, parents] = [new Map(entries.map((entry) => [entry.block, entry])), parentsOf(entries)];
+  const fullWidth = paragraphs.map(widthOf).sort((a, b) => a - b)[Math.floor(0.9 * paragraphs.length)] || 1;
   const repeats = Map.groupBy(paragraphs, wording);
   const forms = new Map<string, Paragraph[]>();
   const described = paragraphs.map((paragraph, index) => {
@@ -48,6 +54,7 @@ export function layoutFeatures(layout: Layout, paragraphs: readonly Paragraph[])
   const featuresOf = ({ paragraph, index, rank, peers }: DescribedParagraph): string[] => {
     const same = repeats.get(wording(paragraph)) ?? [];
     const [own, next] = [numeral(paragraph), peers[rank + 1]];
+    const entry = entryOf.get(paragraph);
     const numbering = `${numeral(peers[rank - 1]) === own - 1},${numeral(next) === own + 1},${own === 1}`;
     return [
       ...styleOf(paragraph, layout, body),
@@ -55,6 +62,8 @@ export function layoutFeatures(layout: Layout, paragraphs: readonly Paragraph[])
       `marker=${markerOf(paragraph)}`,
       `ending=${shapeOf(text.charAt(paragraph.end - 1))}`,
       `length=${magnitude(paragraph.end - paragraph.start)}`,
+      `width=${Math.min(5, Math.round((5 * widthOf(paragraph)) / fullWidth))},${paragraph.lines.length > 1}`,
+      ...(entry ? listFeatures(entry, parents.has(entry), layout) : []),
       `position=${magnitude(index)}`,
       `tenth=${Math.floor((10 * index) / paragraphs.length)}`,
       `peers=${magnitude(peers.length)}`,
@@ -67,6 +76,23 @@ export function layoutFeatures(layout: Layout, paragraphs: readonly Paragraph[])
     ];
   };
   return { described, featuresOf };
+}
+
+function listFeatures(entry: ListEntry, isNested: boolean, { bodyEnd }: Layout): string[] {
+  const { list, rank, mark, index } = entry;
+  const { start, end } = extentOf(entry);
+  const isDense = list[rank - 1]?.index === index - 1 || list[rank + 1]?.index === index + 1;
+  return [
+    `list.numeral=${mark.numeral},${mark.value.length > 1},${mark.word !== ''}`,
+    `list.length=${magnitude(list.length)}`,
+    `list.share=${Math.round((5 * (end - start)) / bodyEnd)}`,
+    `list.place=${rank === 0},${rank === list.length - 1},${list[0]?.value === 1}`,
+    `list.nested=${isNested},${isDense}`,
+  ];
+}
+
+function widthOf({ lines }: Paragraph): number {
+  return lines.reduce((max, { box }) => Math.max(max, box[2]), 0);
 }
 
 interface BodyStyle {

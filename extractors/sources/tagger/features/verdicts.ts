@@ -1,4 +1,6 @@
 // Turns the verdicts of the rules into features of the text that they cover.
+import { findDates } from '../../../text/dates.ts';
+import type { Span } from '../../../text/span.ts';
 import { attributeNames } from '../labels.ts';
 import type { RuleFacts, Verdict } from '../verdicts.ts';
 import type { Marked } from './word-lists.ts';
@@ -27,6 +29,19 @@ export function verdictMarks({ segmented, items }: RuleFacts, verdicts: readonly
       ...history.flatMap(({ evidence }) => evidence.map(({ start, end }) => ({ start, end, features: ['history'] }))),
     ]),
   ];
+}
+
+/** Whether a date or a body in a sentence is this meeting's, which tells its own decision from an earlier one. */
+export function meetingMarks({ segmented, meeting }: RuleFacts, { start, end }: Span): Marked[] {
+  const text = segmented.folded.slice(start, end);
+  const dates = findDates(text, segmented.lexicon.calendar).map((date) => {
+    const order = date.iso && meeting.date ? Math.sign(date.iso.localeCompare(meeting.date, 'en')) : 'unknown';
+    return { start: start + date.start, end: start + date.end, features: ['dated', `dated=${order}`] };
+  });
+  const [body] = meeting.evidence.body ?? [];
+  const name = body ? segmented.folded.slice(body.start, body.end) : '';
+  const at = name === '' ? -1 : text.indexOf(name);
+  return at < 0 ? dates : [...dates, { start: start + at, end: start + at + name.length, features: ['ownBody'] }];
 }
 
 function marksOf(verdict: Verdict): Marked[] {

@@ -1,6 +1,6 @@
 """Fits starting values for the word features, so that words of like meaning start alike in all languages.
 
-The teacher is the input layer of a multilingual encoder. None of its weights are copied or shipped.
+The source is the input layer of a multilingual encoder. None of its weights are copied or shipped.
 """
 
 import argparse
@@ -16,19 +16,18 @@ from tokenizers import Tokenizer
 from torch import Tensor
 from torch.nn import functional
 
-from dataset import padded
+from dataset import load_examples, padded
 from model import EMBEDDING
-from train import load_examples
 
-TEACHER = "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2"
+ENCODER = "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2"
 STEPS, RIDGE = 60, 0.5
 
 
-def teacher_vectors(words: list[str]) -> Tensor:
-    tokenizer = Tokenizer.from_file(hf_hub_download(TEACHER, "tokenizer.json"))
+def encoder_vectors(words: list[str]) -> Tensor:
+    tokenizer = Tokenizer.from_file(hf_hub_download(ENCODER, "tokenizer.json"))
     tokenizer.padding = None
     compiled = tokenizer.compile()
-    with safe_open(hf_hub_download(TEACHER, "model.safetensors"), "pt") as file:
+    with safe_open(hf_hub_download(ENCODER, "model.safetensors"), "pt") as file:
         table = file.get_tensor("embeddings.word_embeddings.weight")
     pieces = padded([list(compiled.encode(word, add_special_tokens=False).ids) for word in words])
     return functional.normalize(functional.embedding_bag(pieces, table, mode="sum", padding_idx=0))
@@ -61,7 +60,7 @@ def ridge_regression(rows: Tensor, targets: Tensor, weights: Tensor, features: i
     return table
 
 
-def distil(work: Path) -> None:
+def fit(work: Path) -> None:
     if (work / "words.pt").exists():
         return
     vocabulary, _ = load_examples(work)
@@ -74,7 +73,7 @@ def distil(work: Path) -> None:
             features.update(zip(window["words"], window["bags"]["word"]["rows"], strict=True))
     rows = padded([[ids[each] for each in features[word] if each in ids] for word in counts])
     weights = torch.tensor([float(count) for count in counts.values()]).sqrt()[:, None]
-    targets = principal_components(teacher_vectors(list(counts)), weights)
+    targets = principal_components(encoder_vectors(list(counts)), weights)
     torch.save(ridge_regression(rows, targets, weights, len(vocabulary) + 1), work / "words.pt")
 
 
@@ -82,4 +81,4 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("work", type=Path)
     torch.set_num_threads(1)
-    distil(parser.parse_args().work)
+    fit(parser.parse_args().work)

@@ -1,0 +1,39 @@
+// Tags each document of a fold with the teacher that did not train on it.
+import type { Draft } from '../extractors/assemble/draft.ts';
+import { type Candidate, candidatesIn } from '../extractors/sources/tagger/decode/candidates.ts';
+import type { Labels } from '../extractors/sources/tagger/labels.ts';
+import { verdictsOf } from '../extractors/sources/tagger/verdicts.ts';
+import { windowsOf } from '../extractors/sources/tagger/windows.ts';
+import { extractRuleFacts } from '../pipeline/run/extract-pages.ts';
+import type { Network } from '../pipeline/tagger/network.ts';
+import type { TrainingDocument } from './data/corpus.ts';
+
+export interface HeldOut {
+  readonly document: TrainingDocument;
+  readonly fold: number;
+  readonly rules: Draft;
+  readonly candidates: readonly Candidate[];
+  readonly labels: Labels;
+  readonly isClosed: boolean;
+}
+
+/** `teachers` has one network per fold. */
+export async function tagHeldOut(
+  documents: readonly TrainingDocument[],
+  teachers: readonly Network[],
+): Promise<HeldOut[]> {
+  const tagged: HeldOut[] = [];
+  for (const document of documents) {
+    const { fold } = document;
+    const teacher = teachers[fold ?? -1];
+    if (fold === null || !teacher) continue;
+    const { document: pages, labelsIn, isClosed = false } = await document.load(0);
+    const rules = await extractRuleFacts(pages);
+    const verdicts = verdictsOf(rules);
+    const candidates: Candidate[] = [];
+    for (const window of windowsOf(rules))
+      candidates.push(...candidatesIn(await teacher.run(window), verdicts, rules.segmented.layout.text));
+    tagged.push({ document, fold, rules, candidates, labels: labelsIn(rules), isClosed });
+  }
+  return tagged;
+}

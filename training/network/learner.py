@@ -1,0 +1,90 @@
+"""A network with its feature embeddings, and how it learns from one window."""
+
+import random
+
+import torch
+from torch import Tensor, nn
+from torch.nn import functional
+
+from dataset import Document, Outputs, Window
+from losses import loss_of
+from model import EMBEDDING, Network
+
+DROPOUT = 0.22
+FEATURE_DROPOUT = 0.22
+WORD_DROPOUT = 0.15
+# The share of steps without the rules' verdicts, so that the network also learns to find what they miss.
+VERDICT_DROPOUT = 0.3
+WEIGHTS = {"real": 2.0, "invented": 1.0, "unlabelled": 1.0}
+EMBEDDING_RATE = 0.045
+
+
+class Embeddings(nn.Module):
+    """A table that is trained with row-wise Adagrad, which touches only the rows of the current window."""
+
+    table: Tensor
+    squares: Tensor
+
+    def __init__(self, features: int) -> None:
+        super().__init__()
+        self.register_buffer("table", 0.03 * torch.randn(features + 1, EMBEDDING))
+        self.register_buffer("squares", torch.full((features + 1,), 1e-7))
+        self.table[0] = 0
+
+    def sums(self, bags: list[Tensor]) -> list[Tensor]:
+        return [functional.embedding_bag(rows, self.table, mode="sum") for rows in bags]
+
+    def update(self, bags: list[Tensor], sums: list[Tensor], rate: float) -> None:
+        for rows, total in zip(bags, sums, strict=True):
+            assert total.grad is not None
+            row, column = rows.nonzero(as_tuple=True)
+            ids, place = rows[row, column].long().unique(return_inverse=True)
+            gradient = torch.zeros(len(ids), EMBEDDING).index_add_(0, place, total.grad.index_select(0, row))
+            squares = self.squares[ids] + gradient.square().mean(1)
+            self.squares[ids] = squares
+            self.table.index_add_(0, ids, gradient * (-rate / (squares.sqrt() + 3e-3))[:, None])
+
+
+class Learner(nn.Module):
+    def __init__(self, features: int, outputs: Outputs) -> None:
+        super().__init__()
+        self.outputs = outputs
+        self.embeddings = Embeddings(features)
+        # Added to invented minutes only, so that their habits, such as many lost motions, are not taken for the norm.
+        self.invented = nn.Parameter(0.2 * torch.randn(EMBEDDING))
+        self.network = Network(outputs.width, len(outputs.roles), DROPOUT)
+
+    def learn(self, window: Window, document: Document, pace: float) -> float:
+        """Adds the gradients of one window, and updates its embeddings."""
+        length = len(window.marks)
+        has_verdicts = not document.is_tuned and random.random() > VERDICT_DROPOUT
+        words = (torch.rand(length, 1) > WORD_DROPOUT) / (1 - WORD_DROPOUT)
+        kept = [words, torch.ones(1), torch.ones(1), torch.tensor(float(has_verdicts))]
+        bags = [rows * (torch.rand(rows.shape) > FEATURE_DROPOUT) for rows in window.rows]
+        sums = [(total / (1 - FEATURE_DROPOUT)).requires_grad_() for total in self.embeddings.sums(bags)]
+        inputs = [sums[0], sums[1], sums[2] + self.invented * float(document.origin == "invented"), sums[3]]
+        states = self.network.drop(self.network(inputs, [index.long() for index in window.index], window.form, kept))
+        loss = loss_of(self.network.scores(states), self.network.coverage(states), window, self.outputs)
+        loss = loss * WEIGHTS[document.origin] / (4 * length**0.5)
+        torch.autograd.backward(loss)
+        self.embeddings.update(bags, sums, EMBEDDING_RATE * min(1, 3 * pace))
+        return float(loss.detach())
+
+    @torch.no_grad()
+    def read(self, window: Window) -> Tensor:
+        """The state of each token. Call `eval` first."""
+        index = [each.long() for each in window.index]
+        states: Tensor = self.network(self.embeddings.sums(window.rows), index, window.form)
+        return states
+
+    @torch.no_grad()
+    def held_out_loss(self, documents: list[Document]) -> float:
+        """Per 1,000 tokens."""
+        self.eval()
+        total, tokens = 0.0, 0
+        for window in (window for document in documents for window in document.variants[0]):
+            states = self.read(window)
+            total += loss_of(self.network.scores(states), self.network.coverage(states), window, self.outputs).item()
+            tokens += len(window.marks)
+        self.train()
+        return 1000 * total / tokens

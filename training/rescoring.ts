@@ -1,0 +1,57 @@
+// Fits the trees that rescore candidates, on what the teachers predict for documents that they did not train on.
+import fs from 'node:fs/promises';
+import path from 'node:path';
+import { minSimilarity } from '../evaluation/wording.ts';
+import { overlap, spanDice } from '../extractors/annotations/spans.ts';
+import type { Candidate } from '../extractors/sources/tagger/decode/candidates.ts';
+import type { Labels } from '../extractors/sources/tagger/labels.ts';
+import { described, rescoredRoles, rescoreRole } from '../extractors/sources/tagger/rescore/rescore.ts';
+import { baseScore, type Forest, forest } from '../extractors/sources/tagger/rescore/trees.ts';
+import type { HeldOut } from './held-out.ts';
+import { runPython } from './python.ts';
+
+export interface Rescoring {
+  readonly forests: Readonly<Record<string, Forest>>;
+  /** Each is rescored by trees that did not see its fold. */
+  readonly heldOut: readonly HeldOut[];
+}
+
+const inventedWeight = 0.4;
+/** The candidates of one document are correlated, so those beyond this many count less. */
+const fullyCounted = 30;
+
+export async function fitRescoring(tagged: readonly HeldOut[], python: string, run: string): Promise<Rescoring> {
+  const forests: Record<string, Forest> = {};
+  const [rowsFile, forestsFile] = [path.join(run, 'rows.json'), path.join(run, 'forests.json')];
+  let heldOut = tagged;
+  for (const role of rescoredRoles) {
+    const rows = heldOut.flatMap((each) => {
+      const { fold, labels, document } = each;
+      const own = described(each, role);
+      const weight =
+        (document.origin === 'invented' ? inventedWeight : 1) * Math.min(1, Math.sqrt(fullyCounted / own.length));
+      return own.map(({ candidate, features }) => {
+        return { fold, weight, features, base: baseScore(candidate.probability), target: credit(candidate, labels) };
+      });
+    });
+    await fs.writeFile(rowsFile, JSON.stringify(rows));
+    await runPython(python, 'forests.py', rowsFile, forestsFile);
+    const fitted = forest.array().parse(JSON.parse(await fs.readFile(forestsFile, 'utf8')));
+    const whole = forest.parse(fitted.at(-1));
+    forests[role] = whole;
+    heldOut = heldOut.map((each) => ({
+      ...each,
+      ...rescoreRole(each, role, fitted[each.fold] ?? whole),
+      rules: each.rules,
+    }));
+  }
+  return { forests, heldOut };
+}
+
+/** As in scoring: 1 for the labelled text, and a part for text that is near enough to give the number or the outcome. */
+function credit(candidate: Candidate, { spans }: Labels): number {
+  const own = spans.filter((label) => label.role === candidate.role && overlap(label, candidate) > 0);
+  const similarity = Math.max(0, ...own.map((label) => spanDice(label, candidate)));
+  if (similarity >= minSimilarity.same) return 1;
+  return similarity >= minSimilarity.loose ? 0.7 : similarity > 0 ? 0.3 : 0;
+}
