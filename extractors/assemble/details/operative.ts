@@ -23,13 +23,15 @@ const maxNotingWords = 5;
 
 const undecided: ReadonlySet<Outcome> = new Set(['postponed', 'withdrawn', 'no-decision']);
 
-/** `marked` are the spans that the decision's source found. They replace the search, unless all are outside the item. */
+/** `marked` are the spans that the decision's source found. Within the item, they overrule the search. */
 export function operativeOf(place: Place, marked: readonly Span[] | undefined): DecisionPart[] {
   if (undecided.has(place.decision.outcome)) return [];
   // Another item may be closed to the public.
   const item = itemSpan(place.segment);
   const own = marked?.filter(({ start, end }) => item.start <= start && start < end && end <= item.end) ?? [];
-  if (own.length === 0 && marked?.length !== 0) return searched(place);
+  const found = marked?.length === 0 ? [] : searched(place);
+  // Where both have the same text, the search has also left out its lead-in and the points that were not agreed.
+  if (own.length === 0 || found.some(({ evidence }) => sharedLength(evidence, own) > 0)) return found;
   return own
     .filter((span) => sharedLength([span], place.passages) < span.end - span.start)
     .toSorted(byStart)

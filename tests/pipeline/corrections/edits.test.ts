@@ -103,7 +103,7 @@ it.each([
         .replace('Marlow', 'Mar1ow')
         .replace('12 March', '17 March')
         .replace('2 votes', '7 votes')
-        .replace('excluded', 'exxxuded'),
+        .replace('press and public be excluded', 'prxss and pxblxc be exxxuded'),
   },
 ])('a review keeps its facts when the extraction changes (%#)', async (conditions) => {
   const { original, correct, extract } = await openMeeting();

@@ -13,6 +13,8 @@ type Similarity = (a: Range, b: Range) => number;
 
 /** Less likely candidates are not even listed as rejected. */
 const minListed = 0.03;
+/** A span is chosen only if it has this share of the probability of the likeliest span for the same fact. */
+const minOwnShare = 0.25;
 /** Punctuation counts for this part of a word, so that it only breaks ties. */
 const punctuation = 0.01;
 
@@ -54,8 +56,10 @@ export function withVerdicts(
  * is credited with those that it resembles. The best is taken, and the search goes on beside it.
  */
 export function bestRanges(ranges: readonly LikelyRange[], sameFrom: number, similarity: Similarity): LikelyRange[] {
-  const credited = ranges.map((range) => {
-    const { probability, closeness } = creditOf(range, ranges, sameFrom, similarity);
+  const credited = ranges.flatMap((range) => {
+    const { probability, closeness, peak } = creditOf(range, ranges, sameFrom, similarity);
+    // A span that ends in mid-sentence could otherwise win by resembling both one sentence and two.
+    if (range.probability < minOwnShare * peak) return [];
     // Where any overlap is the same fact, a span over two facts would be credited with both.
     return { first: range.first, last: range.last, probability, gain: closeness + (sameFrom < 0.5 ? 0 : probability) };
   });
@@ -65,21 +69,21 @@ export function bestRanges(ranges: readonly LikelyRange[], sameFrom: number, sim
   return chosen.sort((a, b) => a.first - b.first);
 }
 
-/** The probability of the spans that are the same fact, and a measure of how exactly the range meets them. */
+/** The probability of the spans that are the same fact, that of the likeliest, and how exactly the range meets them. */
 export function creditOf(
   range: Range,
   others: readonly LikelyRange[],
   sameFrom: number,
   similarity: Similarity,
-): { probability: number; closeness: number } {
-  let [probability, closeness] = [0, 0];
+): { probability: number; peak: number; closeness: number } {
+  let [probability, peak, closeness] = [0, 0, 0];
   for (const other of others) {
     if (!touch(range, other)) continue;
     const share = similarity(range, other);
-    if (share >= sameFrom) probability += other.probability;
+    if (share >= sameFrom) [probability, peak] = [probability + other.probability, Math.max(peak, other.probability)];
     closeness += other.probability * share ** 4;
   }
-  return { probability: Math.min(1, probability), closeness };
+  return { probability: Math.min(1, probability), peak, closeness };
 }
 
 const touch = (a: Range, b: Range): boolean => a.first <= b.last && b.first <= a.last;
