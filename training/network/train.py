@@ -10,6 +10,7 @@ import random
 import time
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Any
 
 import torch
 from torch import Tensor, nn
@@ -83,7 +84,7 @@ def windows_of(plan: Plan) -> list[tuple[Window, Document]]:
 
 def train(work: Path, name: str, epochs: int, seed: int) -> None:
     checkpoint = work / f"{name}.pt"
-    state = torch.load(checkpoint) if checkpoint.exists() else {"epochs": 0}
+    state: dict[str, Any] = torch.load(checkpoint) if checkpoint.exists() else {"epochs": 0}
     if state["epochs"] >= epochs:
         return
     vocabulary, documents = load_examples(work)
