@@ -23,7 +23,7 @@ export function taggerAnnotations(tagging: Tagging): Annotation[] {
     ...headings,
     ...withOperative(decisionsOf(tagging, headings, votes), headings, tagging),
     ...votes,
-    ...attachmentsOf(tagging),
+    ...attachmentsOf(tagging, headings),
     ...accepted(tagging, 'closed').map(
       (each): Annotation => ({
         ...sourced(each),

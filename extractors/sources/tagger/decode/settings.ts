@@ -48,7 +48,7 @@ export const decoding: Readonly<Record<Role, Decoding>> = {
 export const leastWeights: Readonly<Record<string, number>> = {
   'attachment-list': 0.6,
   'attendance-list': 0.5,
-  'item-participant': 0.45,
+  'item-participant': 0.5,
   'office-holder': 0.45,
   substitution: 0.45,
   'counted-vote': 0.4,
@@ -101,6 +101,8 @@ export const thresholds = {
   statedOutcome: 6,
   /** The share of a decision or vote that lies in an earlier decision if it is only quoted. */
   quoted: 0.6,
+  /** In an item with a list of attachments, a name outside the list needs this probability. */
+  unlistedAttachment: 0.6,
   /** A less likely outcome is unknown. */
   minOutcome: 0.4,
   /** So is an adoption or election, if the motion was dropped with a higher probability than this. */

@@ -31,7 +31,16 @@ const { record, text } = await extractPagesWithoutTagger(pages);
 
 function candidate(role: Role, quote: string, probability: number, start = text.indexOf(quote)): Candidate {
   const outcome = attributes.outcome.values.map((value) => Number(value === 'adopted'));
-  return { role, start, end: start + quote.length, probability, agreement: 0, values: { outcome } };
+  return {
+    role,
+    start,
+    end: start + quote.length,
+    probability,
+    network: 0,
+    touched: 0,
+    agreement: 0,
+    values: { outcome },
+  };
 }
 
 const taken = candidate('decision', 'The course is the same.', 0.9);
