@@ -26,7 +26,7 @@ export function recordOf(facts: MinutesFacts, table?: CalibrationTable): Minutes
   return validate(facts, { sha256: '', name: '', size: 0 }, { pipelineVersion: '', configHash: '' }, table).record;
 }
 
-export function factsOf({ rules, candidates }: HeldOut): MinutesFacts {
+function factsOf({ rules, candidates }: HeldOut): MinutesFacts {
   return assemble(annotateFound({ rules, candidates, tagged: taggerAnnotations({ rules, candidates }) }));
 }
 
