@@ -16,6 +16,8 @@ import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Share of a recommendation's words that a decision repeats if it states the substance itself. */
 const restatedShare = 0.7;
+/** The same for a marked text, which includes its lead-in. */
+const markedRestatedShare = 0.6;
 /** Share of a marked text that its points must cover. Below it, the words before the points carry the meaning. */
 const listedShare = 0.8;
 /** Words of a sentence that only takes note. */
@@ -32,7 +34,7 @@ export function operativeOf(place: Place, marked: readonly Span[] | undefined): 
   const found = marked?.length === 0 ? [] : searched(place);
   // Where both have the same text, the search has also left out its lead-in and the points that were not agreed.
   if (own.length === 0 || found.some(({ evidence }) => sharedLength(evidence, own) > 0)) return found;
-  return own
+  const parts = own
     .filter((span) => sharedLength([span], place.passages) < span.end - span.start)
     .toSorted(byStart)
     .flatMap((span) => {
@@ -40,6 +42,7 @@ export function operativeOf(place: Place, marked: readonly Span[] | undefined): 
       const covered = sharedLength([hull(points.flatMap(({ evidence }) => evidence))], [span]);
       return covered >= listedShare * (span.end - span.start) ? points : [partAt(span, place)];
     });
+  return isRestated(parts, place, markedRestatedShare) ? [] : parts;
 }
 
 function searched(place: Place): DecisionPart[] {
@@ -88,8 +91,8 @@ function partAt(span: Span, place: Place): DecisionPart {
   return { text: sliceOf(place.segmented.layout.text, span), evidence: cite(place, span, 'operative') };
 }
 
-function isRestated(parts: readonly DecisionPart[], { decision }: Place): boolean {
+function isRestated(parts: readonly DecisionPart[], { decision }: Place, share = restatedShare): boolean {
   const own = new Set(textKey(decision.text).split(' '));
   const words = parts.flatMap(({ text }) => textKey(text).split(' '));
-  return words.filter((word) => own.has(word)).length >= restatedShare * words.length;
+  return words.filter((word) => own.has(word)).length >= share * words.length;
 }
