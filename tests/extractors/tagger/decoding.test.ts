@@ -158,3 +158,10 @@ it('gives the marked operative text to the decision of its own item', async () =
     items.map(({ decisions }) => decisions.flatMap(({ operative = [] }) => operative.map(({ text }) => text))),
   ).toEqual([['Slates would do.'], [], []]);
 });
+
+it('takes no sentence of a numbered item for a heading', async () => {
+  const [report, estimate] = ['The clerk read a letter on the leak.', 'The builder then sent his own estimate in.'];
+  const lines = ['!1. Roof', report, 'All hands rose.', estimate, '!2. Staff', 'Nothing new.'];
+  const { items } = await recordWith(lines, roof, ['heading', report], ['heading', estimate], staff);
+  expect(items.map(({ title }) => title)).toEqual(['Roof', 'Staff']);
+});

@@ -2,7 +2,8 @@
 import type { HeadingAnnotation } from '../../../annotations/annotation.ts';
 import { headingSpan, indexAfter } from '../../../annotations/spans.ts';
 import type { Layout } from '../../../layout/model.ts';
-import type { Span } from '../../../text/span.ts';
+import { wordCount } from '../../../text/characters.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
 import { listEntries } from '../features/lists.ts';
 import { attributes } from '../labels.ts';
 import { bestValue } from './candidates.ts';
@@ -12,6 +13,7 @@ import { accepted, snapped, sourced, type Tagging } from './choice.ts';
 const numberReach = 60;
 /** Characters between the marker of a list entry and its text. */
 const maxMarkGap = 2;
+const minSentenceWords = 6;
 /** Characters at the start of a paragraph that are taken for a bullet or the word for item. */
 const maxKeywordLength = 16;
 
@@ -22,7 +24,7 @@ export function headingsOf(tagging: Tagging): HeadingAnnotation[] {
   const titles = accepted(tagging, 'heading').filter(({ start, end }) =>
     /[\p{L}\p{N}]/u.test(layout.text.slice(start, end)),
   );
-  return titles.map((title, i): HeadingAnnotation => {
+  const headings = titles.map((title, i): HeadingAnnotation => {
     const level = Number(bestValue(attributes.level.values, title.values.level).value);
     const item = ruled.get(snapped(title)?.start ?? -1);
     const previous = titles[i - 1]?.end ?? 0;
@@ -34,6 +36,19 @@ export function headingsOf(tagging: Tagging): HeadingAnnotation[] {
     const from = Math.max(previous, headingStart(number ?? title, layout));
     return { ...sourced(title, withoutColon(title, layout.text)), role: 'heading', from, number, level };
   });
+  const lastNumbered = headings.findLastIndex(({ number }) => number);
+  const firstNumbered = headings.findIndex(({ number }) => number);
+  // In unnumbered minutes a sentence may open an item. Among numbered items it is the text of one.
+  return headings.filter((heading, i) => {
+    const previous = headings[i - 1];
+    if (heading.number || titles[i]?.agreement !== 0 || !isSentence(sliceOf(layout.text, heading))) return true;
+    const opensItem = previous?.number && heading.from - previous.end <= maxMarkGap;
+    return !opensItem && !(firstNumbered < i && i < lastNumbered);
+  });
+}
+
+function isSentence(title: string): boolean {
+  return wordCount(title) >= minSentenceWords && /[.!?]$/u.test(title);
 }
 
 /** The number of the list entry that the title opens, if the title above is not in that entry. */
