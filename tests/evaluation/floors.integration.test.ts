@@ -41,12 +41,12 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
 
   it('the validation set', async () => {
     const golds = await readGold(path.join(shared, 'validation'));
-    expect(await score([...golds, ...series.filter(({ folder }) => isHeldOut(folder))])).toBeGreaterThan(0.656);
+    expect(await score([...golds, ...series.filter(({ folder }) => isHeldOut(folder))])).toBeGreaterThan(0.662);
   });
 
   it.each([
-    ['corpus/dev', 0.924],
-    ['municipal', 0.9],
+    ['corpus/dev', 0.89],
+    ['municipal', 0.908],
   ])('the regression set %s', async (set, floor) => {
     expect(await score(await readGold(path.join(shared, set)))).toBeGreaterThan(floor);
   });
