@@ -3,6 +3,7 @@
 import { lexicons } from '../../extractors/languages/languages.ts';
 import { calendarOf, findDates } from '../../extractors/text/dates.ts';
 import { fold } from '../../extractors/text/folding.ts';
+import { findAllDates } from '../../extractors/text/old-dates.ts';
 import { inDayPart } from '../../extractors/text/old-times.ts';
 import { findTimes, parseTime } from '../../extractors/text/times.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
@@ -101,6 +102,9 @@ function meetingMisreadings(record: MinutesRecord, text: string): Misreading[] {
           fact,
           (read) =>
             findDates(fold(read), calendar).some((date) => date.month === month && date.day === day) ||
+            lexicons.some((lexicon) =>
+              findAllDates(fold(read), lexicon).some((date) => date.month === month && date.day === day),
+            ) ||
             inDigits(read, month, day),
         );
   });
