@@ -13,6 +13,10 @@ export interface SiteOptions {
   readonly locale?: SiteLocale | undefined;
   /** The public address of the site. Without it there is no sitemap. */
   readonly baseUrl?: string | undefined;
+  /** Links in the footer of every page: a web address or an e-mail address each. */
+  readonly contactUrl?: string | undefined;
+  readonly privacyUrl?: string | undefined;
+  readonly accessibilityUrl?: string | undefined;
   /** Also publishes the documents that are neither reviewed nor cleared. */
   readonly unreviewed?: boolean | undefined;
   /** Adds a page for each member. */

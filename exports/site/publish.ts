@@ -16,6 +16,7 @@ import { addDownloads } from './downloads.ts';
 import { openSiteFolder, type SiteFile } from './folder/site-folder.ts';
 import { logoStyle } from './logo.ts';
 import type { PublishReport, SiteOptions } from './options.ts';
+import { parseOwnerLinks } from './owner-links.ts';
 import { addListPages } from './pages/lists.ts';
 import { addMatterPages } from './pages/matter.ts';
 import { addForwardingPages, addMeetingPages } from './pages/meeting.ts';
@@ -41,6 +42,7 @@ export async function publishSite(run: Run, out: string, options: SiteOptions): 
 async function publish(run: Run, out: string, options: SiteOptions): Promise<PublishReport> {
   const criteria = { filter: parseFilter({ ...options, to: options.until }), unreviewed: options.unreviewed === true };
   const baseUrl = options.baseUrl === undefined ? null : parseBaseUrl(options.baseUrl);
+  const ownerLinks = parseOwnerLinks(options);
   const logo = options.logo === undefined ? '' : await logoStyle(options.logo);
   const pagefind = await findPagefind();
   checkApart(out, run.store.place);
@@ -58,7 +60,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     };
 
   const pdfs = await addPdfs(folder, db, run, options.pdf === false ? [] : archive.meetings, files);
-  const site = siteOf(archive, folder, options);
+  const site = siteOf(archive, folder, options, ownerLinks);
   const people = options.people ? await addPeoplePages(site) : new Map<string, string>();
   const matters = await addMatterPages(site);
   await addMeetingPages(site, { pdfPages: pdfs.pages, people }, run.startStep('pages', archive.meetings.length));

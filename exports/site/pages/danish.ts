@@ -18,6 +18,7 @@ export const danish: SiteText = {
   breadcrumb: 'Du er her',
   footer:
     'Teksten er maskinlæst fra referaterne. Lukkede punkter er udeladt, og █ står for tekst, der ikke er offentlig.',
+  ownerLinks: { contact: 'Kontakt', privacy: 'Privatlivspolitik', accessibility: 'Tilgængelighedserklæring' },
   bodies: 'Råd og udvalg',
   otherMeetings: 'Andre møder',
   latest: 'Seneste møder',

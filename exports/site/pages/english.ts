@@ -16,6 +16,7 @@ export const english = {
   mainMenu: 'Main menu',
   breadcrumb: 'You are here',
   footer: 'The text is read by machine from the minutes. Closed business is left out, and █ stands for withheld text.',
+  ownerLinks: { contact: 'Contact', privacy: 'Privacy policy', accessibility: 'Accessibility statement' },
   bodies: 'Councils and committees',
   otherMeetings: 'Other meetings',
   latest: 'Latest meetings',

@@ -38,6 +38,7 @@ export function page(site: Site, { path, title, heading, parents = [], head }: P
   const trail = [[paths.home, text.home] as const, ...parents].map(
     ([to, name]) => html`<li><a href="${root}${to}">${name}</a></li>`,
   );
+  const ownerLinks = site.ownerLinks.map(({ kind, href }) => html`<a href="${href}">${text.ownerLinks[kind]}</a>`);
   const document = html`<!doctype html>
 <html lang="${site.locale}">
 <head>
@@ -59,7 +60,7 @@ ${root !== '' && html`<nav class="trail" aria-label="${text.breadcrumb}"><ol>${t
 ${heading ?? html`<h1>${title}</h1>`}
 ${content}
 </main>
-<footer><p>${text.footer}</p></footer>
+<footer><p>${text.footer}</p>${ownerLinks.length > 0 && html`<p>${joined(ownerLinks)}</p>`}</footer>
 </body>
 </html>
 `;

@@ -5,6 +5,7 @@ import { isDay } from '../../akoma-ntoso/moments.ts';
 import type { Archive, Body, Meeting } from '../documents/archive.ts';
 import type { SiteFolder } from '../folder/site-folder.ts';
 import type { SiteLocale, SiteOptions } from '../options.ts';
+import type { OwnerLink } from '../owner-links.ts';
 import { itemAnchors, paths, undated } from '../paths.ts';
 import { keyOf, siteVersion } from '../version.ts';
 import { danish } from './danish.ts';
@@ -29,6 +30,7 @@ export interface Site {
   readonly text: SiteText;
   readonly hasLogo: boolean;
   readonly hasPeople: boolean;
+  readonly ownerLinks: readonly OwnerLink[];
   /** Changes with anything that is on every page. */
   readonly key: string;
   /** By organization and name. */
@@ -44,7 +46,12 @@ export interface Site {
   itemsOf(document: string): ListedItem[];
 }
 
-export function siteOf(archive: Archive, folder: SiteFolder, options: SiteOptions): Site {
+export function siteOf(
+  archive: Archive,
+  folder: SiteFolder,
+  options: SiteOptions,
+  ownerLinks: readonly OwnerLink[],
+): Site {
   const { meetings, db } = archive;
   const isDanish = 2 * meetings.filter(({ language }) => language === 'da').length > meetings.length;
   const locale = options.locale ?? (isDanish ? 'da' : 'en');
@@ -64,7 +71,7 @@ export function siteOf(archive: Archive, folder: SiteFolder, options: SiteOption
   const items = db.prepare('SELECT id, number, title, level, case_id FROM items WHERE meeting = ? ORDER BY position');
   const organizationOf = ({ name, organization }: Body): string | null =>
     hasSeveral && organization !== name ? organization : null;
-  const shared = { title, locale, hasLogo: options.logo !== undefined, hasPeople: options.people === true };
+  const shared = { title, locale, hasLogo: options.logo !== undefined, hasPeople: options.people === true, ownerLinks };
   return {
     ...shared,
     archive,

@@ -6,7 +6,7 @@ import { bodyKey, isSitePath, itemAnchors, paths } from '../../../exports/site/p
 import { parseBaseUrl, sitemaps } from '../../../exports/site/sitemap.ts';
 import { hashesBelow } from '../../apps/command.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
-import { freshSite, meeting, publish, storeWith } from './publishing.ts';
+import { filesOf, freshSite, meeting, publish, read, storeWith } from './publishing.ts';
 
 afterAll(removeFolders);
 afterEach(() => vi.unstubAllEnvs());
@@ -52,6 +52,39 @@ describe('errors', () => {
       expect(() => parseBaseUrl(url)).toThrow('base URL');
     },
   );
+});
+
+describe("the owner's links", () => {
+  it('are on every page, and go when a rerun lacks them', async () => {
+    const [store, out] = [await storeWith(first), emptyFolder()];
+    await publish(store, out, {
+      contactUrl: ' arkiv@example.org ',
+      privacyUrl: 'www.example.org/data?a=1&b="2"',
+      accessibilityUrl: 'https://example.org/tilgang',
+    });
+    const footers = () => [...new Set(filesOf(out).map((file) => read(out, file).split('<footer>')[1]))];
+    expect(footers()).toEqual([
+      expect.stringContaining(
+        '<a href="mailto:arkiv@example.org">Kontakt</a> · <a href="https://www.example.org/data?a=1&#38;b=%222%22">Privatlivspolitik</a> · <a href="https://example.org/tilgang">Tilgængelighedserklæring</a>',
+      ),
+    ]);
+    const { droppedOptions } = await publish(store, out, { contactUrl: '' });
+    expect(droppedOptions).toEqual(['accessibilityUrl', 'contactUrl', 'privacyUrl']);
+    expect(footers()).toEqual([expect.not.stringContaining('<a ')]);
+  });
+
+  it.each([
+    'javascript:alert(1)',
+    'data:text/html,a',
+    'C:\\privacy.html',
+    'privacy',
+    'mailto:',
+    'https://me:pw@example.org/',
+  ])('cannot be %s', async (privacyUrl) => {
+    await expect(publish(await storeWith(first), emptyFolder(), { privacyUrl })).rejects.toThrow(
+      'The privacy link must be',
+    );
+  });
 });
 
 describe('addresses', () => {

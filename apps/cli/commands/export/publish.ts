@@ -54,6 +54,9 @@ export function addPublish(program: Command): void {
       ).choices(siteLocales),
     )
     .option('--base-url <url>', 'public address of the site; needed for sitemap.xml')
+    .option('--contact-url <url>', 'web or e-mail address for a contact link in the footer')
+    .option('--privacy-url <url>', 'address of your privacy policy, for a link in the footer')
+    .option('--accessibility-url <url>', 'address of your accessibility statement, for a link in the footer')
     .option('--unreviewed', 'also publish unchecked documents, which may reveal closed business and personal data')
     .option('--people', 'add a page for each member, with attendance and votes')
     .option('--no-pdf', 'leave out the rebuilt PDFs')
