@@ -18,6 +18,9 @@ export interface ExportSummary {
   readonly passed: number;
   /** Number of entries in `withheld.ndjson`, for a public export. */
   readonly withheld?: number;
+  readonly onlyCleared?: boolean;
+  /** Documents of a public export that are not cleared for publication. With `onlyCleared` they are left out. */
+  readonly uncleared?: number;
   /** PDFs that were copied as they are, or not written. `problems.ndjson` gives the reasons. */
   readonly unchanged?: number;
   readonly skipped?: number;

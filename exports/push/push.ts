@@ -18,6 +18,8 @@ export interface PushOrder {
   readonly feed: ChangeFeed;
   readonly index: SearchIndex;
   readonly onlyPublic: boolean;
+  /** Only documents that are cleared for publication. */
+  readonly onlyCleared?: boolean;
   /** Deletes the index first. */
   readonly reset?: boolean;
   readonly batchBytes?: number;
@@ -28,6 +30,9 @@ export interface PushOrder {
 export interface PushSummary extends Delivered {
   readonly index: string;
   readonly public: boolean;
+  readonly onlyCleared: boolean;
+  /** Those of `documents` that have a public view but are not cleared. With `onlyCleared` they are left out. */
+  readonly uncleared: number;
   /** Documents that were new, changed or removed. */
   readonly documents: number;
   readonly cursor: string;
@@ -35,19 +40,25 @@ export interface PushSummary extends Delivered {
 
 /** Can be killed at any point: the next push repeats what was not confirmed, which is harmless. */
 export async function pushChanges(order: PushOrder): Promise<PushSummary> {
-  const { store, feed, index, onlyPublic, batchBytes = pushLimits.batchBytes } = order;
+  const { store, feed, index, onlyPublic, onlyCleared = false, batchBytes = pushLimits.batchBytes } = order;
   const head = await feed.head();
   if (order.reset) await index.drop();
-  const state = await resumeState(index, head, onlyPublic);
+  const state = await resumeState(index, head, { onlyPublic, onlyCleared });
   const changes = state.cursor === head ? [] : await pendingChanges(feed, state.cursor);
   const progress = order.startProgress?.(changes.length);
-  const updates = observed(updatesOf(store, changes, onlyPublic), progress, order.signal);
+  let uncleared = 0;
+  const updates = observed(updatesOf(store, changes, { onlyPublic, onlyCleared }), order.signal, (update) => {
+    if (update.uncleared) uncleared += 1;
+    progress?.add();
+  });
   const delivered = await deliver(index, batchesOf(updates, index.encode, batchBytes), state).finally(progress?.end);
   if (changes.length > 0) await index.refresh?.();
   const documents = new Set(changes.map(({ document }) => document)).size;
   return {
     index: index.name,
     public: onlyPublic,
+    onlyCleared,
+    uncleared,
     documents,
     ...delivered,
     cursor: changes.at(-1)?.cursor ?? state.cursor,
@@ -56,12 +67,12 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
 
 async function* observed(
   updates: AsyncIterable<Update>,
-  progress?: Progress,
-  signal?: AbortSignal,
+  signal: AbortSignal | undefined,
+  onUpdate: (update: Update) => void,
 ): AsyncIterable<Update> {
   for await (const update of updates) {
     signal?.throwIfAborted();
     yield update;
-    progress?.add();
+    onUpdate(update);
   }
 }

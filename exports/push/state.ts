@@ -14,10 +14,17 @@ const pushState = z.object({
   /** Of the rules that produced the search documents. */
   version: z.string(),
   public: z.boolean(),
+  cleared: z.literal(true).optional(),
   /** All changes up to this one are in the index. */
   cursor: z.string(),
 });
 export type PushState = z.infer<typeof pushState>;
+
+/** What an index may show. */
+export interface Audience {
+  readonly onlyPublic: boolean;
+  readonly onlyCleared: boolean;
+}
 
 const newerState = z.object({ format: z.number().gt(format) });
 
@@ -27,30 +34,39 @@ const partsOf = (cursor: string): { feed: string; number: number } => {
 };
 
 /** Prepares the index. `head` is the store's latest cursor. Throws `bad_args` if the index holds other data. */
-export async function resumeState(index: SearchIndex, head: string, onlyPublic: boolean): Promise<PushState> {
+export async function resumeState(index: SearchIndex, head: string, audience: Audience): Promise<PushState> {
+  const { onlyPublic, onlyCleared } = audience;
   const { identity, state } = await index.open();
   if (newerState.safeParse(state).success)
     throw new MinutebookError('upgrade_required', `A newer minutebook wrote the index ${index.name}.`);
   const { data } = pushState.safeParse(state);
   const saved = data?.identity === identity ? data : null;
-  const conflict = saved === null ? 'has documents that push did not write' : conflictOf(saved, head, onlyPublic);
+  const conflict = saved === null ? 'has documents that push did not write' : conflictOf(saved, head, audience);
   if (conflict !== null && (saved !== null || !(await index.isEmpty())))
     throw new MinutebookError(
       'bad_args',
       `The index ${index.name} ${conflict}. Choose another with --index, or delete and refill it with --reset.`,
     );
   const version = `${packageFile.version}-${catalogueVersion(true)}`;
-  if (saved?.version === version && saved.public === onlyPublic) return saved;
+  if (saved?.version === version && saved.public === onlyPublic && !!saved.cleared === onlyCleared) return saved;
   // Replaying the whole feed rewrites every item and deletes those that are now withheld.
-  const start: PushState = { format, identity, version, public: onlyPublic, cursor: `${partsOf(head).feed}-0` };
+  const start: PushState = {
+    format,
+    identity,
+    version,
+    public: onlyPublic,
+    ...(onlyCleared && { cleared: true }),
+    cursor: `${partsOf(head).feed}-0`,
+  };
   await index.configure();
   await index.saveState(start);
   return start;
 }
 
-function conflictOf(saved: PushState, head: string, onlyPublic: boolean): string | null {
+function conflictOf(saved: PushState, head: string, { onlyPublic, onlyCleared }: Audience): string | null {
   const [index, store] = [partsOf(saved.cursor), partsOf(head)];
   if (index.feed !== store.feed) return 'follows another store';
   if (index.number > store.number) return 'is ahead of this store, which may be an older copy';
+  if (saved.cleared && !onlyCleared) return 'has cleared documents only, and a push without --cleared would add others';
   return saved.public && !onlyPublic ? 'is public, and --all would add closed items to it' : null;
 }

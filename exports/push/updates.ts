@@ -1,5 +1,6 @@
 // Converts the change feed to upserts and deletions of search documents, in feed order.
 import { Readable } from 'node:stream';
+import { isCleared } from '../../pipeline/public/clearance.ts';
 import { readPublicView } from '../../pipeline/public/view.ts';
 import { documentState, readRecord, readVersion } from '../../pipeline/records/repository.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -8,6 +9,7 @@ import type { Change } from '../changes/entry.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { type SearchDocument, searchDocument, searchId } from '../search/item-document.ts';
 import { pushLimits } from './limits.ts';
+import type { Audience } from './state.ts';
 
 /** Without item hashes, which would take most of the memory. */
 export type PendingChange = Omit<Change, 'changed'>;
@@ -16,6 +18,8 @@ export interface Update {
   readonly cursor: string;
   readonly upserts: readonly SearchDocument[];
   readonly deletions: readonly string[];
+  /** The document has a public view, but is not cleared for publication. */
+  readonly uncleared?: boolean;
 }
 
 export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<PendingChange[]> {
@@ -26,17 +30,18 @@ export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<Pendin
  * Only the last change of a document sends items, so text that was since closed or removed never appears. Earlier
  * changes still send their deletions, because a push may resume after any of them.
  */
-export function updatesOf(store: Store, changes: readonly PendingChange[], onlyPublic: boolean): AsyncIterable<Update> {
+export function updatesOf(store: Store, changes: readonly PendingChange[], audience: Audience): AsyncIterable<Update> {
   const lastChanges = new Map(changes.map((change) => [change.document, change]));
   const updateOf = async (change: PendingChange): Promise<Update> => {
     const last = lastChanges.get(change.document) ?? change;
     // Items are numbered from 1, so deletions need no record.
     const items = new Set(Array.from({ length: last.items }, (_, index) => `i${index + 1}`));
-    const record = change === last ? await visibleRecord(store, change, onlyPublic) : null;
+    const { record, uncleared = false } = change === last ? await visible(store, change, audience) : { record: null };
     const withheld = change === last ? items.difference(new Set(record?.items.map(({ id }) => id))) : [];
     const gone = [...change.removed.filter((id) => !items.has(id)), ...withheld];
     return {
       cursor: change.cursor,
+      uncleared,
       upserts: record?.items.map((item) => searchDocument(record, item)) ?? [],
       deletions: gone.map((id) => searchId(change.document, id)),
     };
@@ -44,10 +49,16 @@ export function updatesOf(store: Store, changes: readonly PendingChange[], onlyP
   return Readable.from(changes).map(updateOf, { concurrency: pushLimits.concurrentReads });
 }
 
-async function visibleRecord(store: Store, change: PendingChange, onlyPublic: boolean): Promise<MinutesRecord | null> {
+async function visible(
+  store: Store,
+  change: PendingChange,
+  { onlyPublic, onlyCleared }: Audience,
+): Promise<{ record: MinutesRecord | null; uncleared?: boolean }> {
   const found = await recordOf(store, change);
-  if (found === null) return null;
-  return onlyPublic ? (await readPublicView(store, found.record, found.version)).record : found.record;
+  if (found === null || !onlyPublic) return { record: found?.record ?? null };
+  const { record } = await readPublicView(store, found.record, found.version);
+  const uncleared = record !== null && !isCleared(found.record);
+  return { record: uncleared && onlyCleared ? null : record, uncleared };
 }
 
 async function recordOf(

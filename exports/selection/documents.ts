@@ -1,6 +1,7 @@
 // Selects the documents of an export, one at a time.
 
 import { hash } from 'node:crypto';
+import { isCleared } from '../../pipeline/public/clearance.ts';
 import { type PublicView, readPublicView } from '../../pipeline/public/view.ts';
 import type { Withheld } from '../../pipeline/public/withheld.ts';
 import { currentRecords, type LoadedRecord, readRecord, readVersion } from '../../pipeline/records/repository.ts';
@@ -14,6 +15,8 @@ export interface Selection {
   readonly filter: Filter;
   /** Only what anyone may read. */
   readonly onlyPublic: boolean;
+  /** Only documents that are cleared for publication. */
+  readonly onlyCleared?: boolean;
   /** Cursor of the change feed; null for all documents. */
   readonly since: string | null;
 }
@@ -24,6 +27,8 @@ export interface Step {
   /** Id of a document that the filter excludes. */
   readonly passed?: string;
   readonly withheld?: readonly Withheld[];
+  /** The document has a public view, but is not cleared for publication. */
+  readonly uncleared?: boolean;
 }
 
 /** One step for each document: shown, gone, or passed over by the filter. In the order of ids. */
@@ -35,8 +40,8 @@ export async function* documentsOf(store: Store, selection: Selection): AsyncIte
       const found = await readRecord(store, ref);
       if (found === null || !matches(selection.filter, found.record)) yield { passed: id };
       else {
-        const { record, sha256, withheld } = await visible(store, found, version, selection);
-        yield { shown: record && { sha256, record, version, changed: null }, withheld };
+        const { record, sha256, ...rest } = await visible(store, found, version, selection);
+        yield { shown: record && { sha256, record, version, changed: null }, ...rest };
       }
     }
 }
@@ -67,11 +72,16 @@ async function* changedDocuments(store: Store, selection: Selection, since: stri
       yield { gone: { document, items: [...changed.union(removed)], whole: true } };
       continue;
     }
-    const { record, sha256, withheld } = await visible(store, found, version, selection);
+    const { record, sha256, ...rest } = await visible(store, found, version, selection);
     const left = new Set(record?.items.map(({ id }) => id));
     const items = [...found.record.items.map(({ id }) => id), ...removed].filter((id) => !left.has(id));
     const gone = record === null || items.length > 0 ? { document, items, whole: record === null } : null;
-    yield { gone, shown: record && { sha256, record, version, changed }, withheld };
+    // A clearance changes no item, but makes all of them new to the reader.
+    yield {
+      gone,
+      shown: record && { sha256, record, version, changed: selection.onlyCleared ? left : changed },
+      ...rest,
+    };
   }
 }
 
@@ -97,9 +107,11 @@ async function visible(
   store: Store,
   { record, sha256 }: LoadedRecord,
   version: string,
-  { onlyPublic }: Selection,
-): Promise<PublicView & { readonly sha256: string }> {
+  { onlyPublic, onlyCleared }: Selection,
+): Promise<PublicView & { readonly sha256: string; readonly uncleared?: boolean }> {
   if (!onlyPublic) return { record, sha256, withheld: [] };
   const view = await readPublicView(store, record, version);
-  return { ...view, sha256: hash('sha256', JSON.stringify(view.record)) };
+  const uncleared = view.record !== null && !isCleared(record);
+  if (uncleared && onlyCleared) return { record: null, sha256, withheld: [], uncleared };
+  return { ...view, sha256: hash('sha256', JSON.stringify(view.record)), uncleared };
 }

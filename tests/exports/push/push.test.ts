@@ -108,6 +108,20 @@ describe('push', () => {
     expect(engine.titles.size).toBe(1);
   });
 
+  it('counts uncleared documents, deletes them with --cleared, and then refuses to add them', async () => {
+    const review = { status: 'reviewed' as const, unanchored: [], openedItems: [], closedText: [], closedNames: [] };
+    const { engine, store, order } = await setUp(recordOf('a', [true, true]), { ...recordOf('b', [true]), review });
+    expect(await pushChanges(order)).toMatchObject({ upserted: 3, uncleared: 1, onlyCleared: false });
+    const cleared = { ...order, onlyCleared: true };
+    await pushChanges(cleared);
+    expect([...engine.titles.keys()]).toEqual([`${idOf('b')}_i1`]);
+    await keep(store, { ...recordOf('a', [true, true]), review }, '0.0.1-later');
+    await keep(store, { ...recordOf('b', [true]), review: { ...review, clearance: 'lapsed' } }, '0.0.1-later');
+    await pushChanges(cleared);
+    expect([...engine.titles.keys()]).toEqual([`${idOf('a')}_i1`, `${idOf('a')}_i2`]);
+    await expect(pushChanges(order)).rejects.toThrow(/without --cleared/);
+  });
+
   it('resends everything after an upgrade, and refuses another store or a newer state', async () => {
     const { engine, order } = await setUp(recordOf('a', [true]));
     await pushChanges(order);

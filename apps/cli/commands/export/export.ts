@@ -19,6 +19,7 @@ import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
 import { warnOfStaleFeed } from '../../stale-feed.ts';
 import { counted, notice, print, printable, printJson } from '../../terminal.ts';
+import { unclearedText } from './uncleared.ts';
 
 const exportOptions = z.object({
   store: z.string(),
@@ -35,6 +36,7 @@ const exportOptions = z.object({
   bagInfo: z.array(z.string()).optional(),
   newFields: z.boolean().default(false),
   public: z.boolean().default(false),
+  cleared: z.boolean().default(false),
   all: z.boolean().default(false),
 });
 type ExportOptions = z.infer<typeof exportOptions>;
@@ -65,6 +67,9 @@ export function addExport(program: Command): void {
       (field: string, fields: string[] = []) => [...fields, field],
     )
     .addOption(new Option('--public', 'only the public part of each record').conflicts('all'))
+    .addOption(
+      new Option('--cleared', 'like --public, and only documents that are cleared for publication').conflicts('all'),
+    )
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .action(exportRecords);
   addExamples(command, [
@@ -141,7 +146,8 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
 function selectionFrom(options: ExportOptions, publicByDefault: boolean): Selection {
   return {
     filter: parseFilter({ ...options, to: options.until }),
-    onlyPublic: options.public || (publicByDefault && !options.all),
+    onlyPublic: options.public || options.cleared || (publicByDefault && !options.all),
+    onlyCleared: options.cleared,
     since: options.since ?? null,
   };
 }
@@ -162,6 +168,7 @@ function summaryText(summary: ExportSummary, out: string, isIncremental: boolean
     removed > 0 ? `${counted(removed, 'document')} with deletions.` : '',
     passed > 0 ? `${counted(passed, 'document')} excluded by the filter.` : '',
     withheld ? `${counted(withheld, 'closed part')} withheld; withheld.ndjson gives the reasons.` : '',
+    unclearedText(summary),
     isIncremental ? `Next incremental export: --since ${cursor}` : '',
   ]
     .filter((line) => line !== '')

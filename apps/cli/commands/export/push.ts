@@ -16,6 +16,7 @@ import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print } from '../../terminal.ts';
+import { unclearedText } from './uncleared.ts';
 
 interface PushOptions {
   readonly store: string;
@@ -25,6 +26,7 @@ interface PushOptions {
   readonly interval: number;
   readonly follow?: true;
   readonly all?: true;
+  readonly cleared?: true;
   readonly reset?: true;
 }
 
@@ -46,6 +48,7 @@ export function addPush(program: Command): void {
     .option('--index <name>', 'name of the index', parseIndex, indexName)
     .option('--follow', 'keep running and send new changes')
     .option('--interval <seconds>', 'time between checks with --follow', parseInterval, 10)
+    .addOption(new Option('--cleared', 'only documents that are cleared for publication').conflicts('all'))
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .option('--reset', 'delete the index first')
     .action(push);
@@ -91,6 +94,7 @@ async function push(options: PushOptions, command: Command): Promise<void> {
     feed: openChangeFeed(store),
     index: openIndex(address, withBackoff(policy, onRetry)),
     onlyPublic: !options.all,
+    onlyCleared: options.cleared === true,
     reset: options.reset ?? false,
     signal,
     startProgress: (changes) => startCounting(changes, settings, signal),
@@ -111,6 +115,6 @@ function report(summary: PushSummary, { json, quiet }: Settings): void {
   if (json) print(JSON.stringify(summary));
   else if (!quiet)
     print(
-      `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}.`,
+      `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}. ${unclearedText(summary)}`.trimEnd(),
     );
 }

@@ -1,0 +1,11 @@
+// Says what `export` and `push` did with documents that nobody has cleared for publication.
+import { counted } from '../../terminal.ts';
+
+/** Empty if there were none. */
+export function unclearedText({ uncleared, onlyCleared }: { uncleared?: number; onlyCleared?: boolean }): string {
+  if (!uncleared) return '';
+  const documents = `${counted(uncleared, 'document')} that nobody has cleared for publication`;
+  return onlyCleared
+    ? `Left out ${documents}.`
+    : `This includes ${documents}. Add --cleared to leave such documents out.`;
+}
