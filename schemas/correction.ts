@@ -15,7 +15,7 @@ import {
   vote,
 } from './record.ts';
 
-export const correctionVersion = '1.1.0';
+export const correctionVersion = '1.2.0';
 
 const text = z.string().trim().min(1);
 const count = z.int().nonnegative().nullable();
@@ -129,7 +129,12 @@ export const edit = z.discriminatedUnion('op', [
   z.strictObject({ op: z.literal('remove-boundary'), edge }),
   z.strictObject({ op: z.literal('move-boundary'), edge, selection }).describe('to above the selected line'),
   z.strictObject({ op: z.literal('undo'), number: z.int().positive().optional().describe('default: the latest') }),
-  z.strictObject({ op: z.literal('review') }).describe('confirms all facts as they are'),
+  z
+    .strictObject({
+      op: z.literal('review'),
+      clear: z.boolean().optional().describe('also clears the document for publication; default: true'),
+    })
+    .describe('confirms all facts as they are'),
 ]);
 export type Edit = z.infer<typeof edit>;
 
@@ -193,12 +198,13 @@ const change = z.discriminatedUnion('op', [
     facts: z.array(target),
     closed: z.array(target),
     unpublished: unpublished.optional(),
+    clear: z.literal(false).optional().describe('the review is no clearance for publication'),
   }),
 ]);
 export type Change = z.infer<typeof change>;
 
 const signed = z.strictObject({
-  formatVersion: z.enum(['1.0.0', correctionVersion]),
+  formatVersion: z.enum(['1.0.0', '1.1.0', correctionVersion]),
   author: z.string(),
   time: z.string().describe('ISO 8601, UTC'),
 });

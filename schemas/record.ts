@@ -142,6 +142,7 @@ export const review = z.strictObject({
     .enum(['cleared', 'lapsed'])
     .optional()
     .describe('for publication; it lapses if text has become public since the document was cleared or reviewed'),
+  uncleared: z.literal(true).optional().describe('reviewed without being cleared for publication'),
 });
 export type Review = z.infer<typeof review>;
 

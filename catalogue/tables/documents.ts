@@ -48,7 +48,7 @@ export const documents = table({
     access: optional('text', 'supplied access condition'),
     restricted: optional('integer', '1 if that condition withholds the document from public output, else 0'),
     supplied: optional('text', "all supplied metadata as JSON; a free column is `supplied ->> '$.extra.Box'`"),
-    cleared: optional('integer', '1 if it is reviewed or cleared for publication'),
+    cleared: optional('integer', '1 if it is cleared for publication'),
   },
   indices: ['status', 'language', 'grade', 'file_id'],
 });

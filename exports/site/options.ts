@@ -17,7 +17,7 @@ export interface SiteOptions {
   readonly contactUrl?: string | undefined;
   readonly privacyUrl?: string | undefined;
   readonly accessibilityUrl?: string | undefined;
-  /** Also publishes the documents that are neither reviewed nor cleared. */
+  /** Also publishes the documents that are not cleared for publication. */
   readonly unreviewed?: boolean | undefined;
   /** Adds a page for each member. */
   readonly people?: boolean | undefined;
@@ -60,7 +60,7 @@ export interface PublishReport {
   /** False if there was nothing to publish and no earlier site to empty. */
   readonly written: boolean;
   readonly published: number;
-  /** Published documents that are neither reviewed nor cleared. */
+  /** Published documents that are not cleared for publication. */
   readonly unreviewed: number;
   /** Closed items and attachments of the published documents. */
   readonly withheld: number;

@@ -3,7 +3,7 @@ import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import type { LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 
 const advice: Readonly<Record<LeftOutReason, string>> = {
-  'not-cleared': 'Neither reviewed nor cleared for publication. Do that in `minutebook review`, or add --unreviewed.',
+  'not-cleared': 'Not cleared for publication. Clear it in `minutebook review`, or add --unreviewed.',
   'closed-document': 'Marked as closed, or restricted by its metadata.',
   'mask-unanchored': 'A masked passage is no longer found. Mask it again in `minutebook review`.',
   superseded: 'Another version of the meeting is published instead.',

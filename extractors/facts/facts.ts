@@ -79,6 +79,8 @@ export interface Publication {
   /** Suggested masks that a reviewer has dismissed. */
   readonly dismissed: Span[];
   readonly clearances: Clearance[];
+  /** Numbers of the reviews that are no clearance. */
+  readonly plainReviews: number[];
   /** Null unless the meeting is part of a volume. */
   readonly range: MeetingRange | null;
 }

@@ -22,7 +22,7 @@ const invalid = (message: string): MinutebookError => new MinutebookError('bad_a
 /** For all edits but undo and those of boundaries. Throws `bad_args`. */
 export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range: MeetingRange | null): Change[] {
   const whole = range ?? { from: startOfFile, to: null };
-  if (edits.length === 1 && edits[0]?.op === 'review') return [reviewOf(source, whole)];
+  if (edits.length === 1 && edits[0]?.op === 'review') return [reviewOf(source, whole, edits[0].clear)];
   if (edits.length === 1 && edits[0]?.op === 'clear')
     return [{ op: 'clear', ...whole, unpublished: unpublishedOf(source) }];
   if (edits.every(isMaskEdit)) return edits.map((edit) => maskChange(source, edit));
@@ -122,13 +122,13 @@ function checkValues(role: FactRole, values: FactValues = {}): void {
   if (issue) throw invalid(`${issue.message}.`);
 }
 
-function reviewOf(source: LaidOutRecord, range: MeetingRange): Change {
+function reviewOf(source: LaidOutRecord, range: MeetingRange, clears = true): Change {
   const facts = recordFacts(source.record).filter(({ values }) => Object.keys(values).length > 0);
   return {
     op: 'review',
     ...range,
     facts: facts.map((fact) => ({ ...factTarget(source, fact), values: fact.values })),
     closed: facts.filter(({ isClosed }) => isClosed).map((fact) => accessTarget(source, fact)),
-    unpublished: unpublishedOf(source),
+    ...(clears ? { unpublished: unpublishedOf(source) } : { clear: false }),
   };
 }

@@ -1,7 +1,7 @@
 // Decides whether a person has released a document for publication. The review app uses this module too.
 import type { MinutesRecord } from '../../schemas/record.ts';
 
-/** Reviewed or cleared, and nothing has become public since. The public view may still withhold it. */
+/** Cleared, by itself or by a review, and nothing has become public since. The public view may still withhold it. */
 export function isCleared({ review }: Pick<MinutesRecord, 'review'>): boolean {
-  return review?.clearance ? review.clearance === 'cleared' : review?.status === 'reviewed';
+  return review?.clearance ? review.clearance === 'cleared' : review?.status === 'reviewed' && !review.uncleared;
 }

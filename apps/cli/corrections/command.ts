@@ -54,7 +54,7 @@ const editCommands: readonly (readonly [
     ([quote], place) => ({ op: 'add-boundary', selection: { quote, ...place } }),
   ],
   ['remove-boundary <id>', 'join a meeting to the one before it', () => ({ op: 'remove-boundary', edge: 'start' })],
-  ['review <id>', 'confirm all facts of a document', () => ({ op: 'review' })],
+  ['review <id>', 'confirm all facts of a document, and clear it for publication', () => ({ op: 'review' })],
   [
     'undo <id> [number]',
     'undo a correction (default: the latest)',

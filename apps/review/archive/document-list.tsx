@@ -144,8 +144,7 @@ function DocumentRow({ row }: { readonly row: ListedDocument }): ReactNode {
         <div className="row">
           <TermBadge kind="grade" value={row.grade} />
           {row.review && row.review !== 'unreviewed' && <Badge tone="info">{t.reviews[row.review]}</Badge>}
-          {row.cleared && row.review !== 'reviewed' && <Badge tone="success">{t.cleared}</Badge>}
-          {!row.cleared && row.review === 'reviewed' && <Badge tone="warning">{t.notCleared}</Badge>}
+          {row.cleared && <Badge tone="success">{t.cleared}</Badge>}
           {row.status === 'partly-read' && <Badge tone="warning">{t.partlyRead}</Badge>}
           {row.restricted && <Badge tone="warning">{t.restricted}</Badge>}
           {row.supersededBy && <Badge>{t.superseded}</Badge>}

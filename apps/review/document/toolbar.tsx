@@ -40,9 +40,8 @@ export function Toolbar(): ReactNode {
         <Badge tone="danger">{closed}</Badge>
       )}
       {review?.lostMasks && <Badge tone="danger">{publishing.withheld}</Badge>}
-      {review?.clearance && (
-        <Badge tone={review.clearance === 'cleared' ? 'success' : 'warning'}>{publishing[review.clearance]}</Badge>
-      )}
+      {isCleared(record) && <Badge tone="success">{publishing.cleared}</Badge>}
+      {review?.clearance === 'lapsed' && <Badge tone="warning">{publishing.lapsed}</Badge>}
       {meetings.length > 1 && (
         <span>
           <CommandButton name="previousMeeting" symbol="←" />

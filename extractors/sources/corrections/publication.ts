@@ -18,11 +18,19 @@ export function withPublication(
   range: MeetingRange | null,
 ): Annotated {
   const { layout } = segmented;
-  const publication: Omit<Publication, 'range'> = { masks: [], quotes: [], lost: [], dismissed: [], clearances: [] };
+  const publication: Omit<Publication, 'range'> = {
+    masks: [],
+    quotes: [],
+    lost: [],
+    dismissed: [],
+    clearances: [],
+    plainReviews: [],
+  };
   const { masks, quotes, lost, dismissed, clearances } = publication;
   for (const { number, changes } of correctionLog(inputs).filter(({ undone }) => !undone))
     for (const change of changes) {
-      if (change.op === 'clear' || change.op === 'review') clearances.push(change);
+      if (change.op === 'review' && change.clear === false) publication.plainReviews.push(number);
+      else if (change.op === 'clear' || change.op === 'review') clearances.push(change);
       if (change.op === 'dismiss-mask')
         dismissed.push(...change.anchors.flatMap((each) => resolveAnchor(layout, each) ?? []));
       if (change.op !== 'mask') continue;
@@ -51,6 +59,7 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
     ...(masks.length + quotes.length > 0 && { masks: masks.toSorted(byStart), maskedQuotes: quotes }),
     ...(lost.length > 0 && { lostMasks: lost }),
     ...(clearance && { clearance }),
+    ...(!clearance && facts.publication.plainReviews.length > 0 && { uncleared: true }),
   };
   const issues = lost.map((number) =>
     issueOf(
@@ -67,11 +76,11 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
 function clearanceOf(
   record: MinutesRecord,
   { segmented: { layout }, corrections }: MinutesFacts,
-  { clearances, range }: Publication,
+  { clearances, plainReviews, range }: Publication,
 ): Review['clearance'] {
-  // A review that began in an earlier meeting still clears this one.
+  // A review that began in an earlier meeting still clears this one. Beside a plain review, the status tells nothing.
   const wasCleared = clearances.some(
-    ({ op, from }) => op === 'clear' || (range && comparePositions(from, range.from) < 0),
+    ({ op, from }) => op === 'clear' || plainReviews.length > 0 || (range && comparePositions(from, range.from) < 0),
   );
   const inForce = clearances.length > 0 ? clearancesInForce(layout, clearances) : null;
   if (inForce === null) return wasCleared ? 'lapsed' : undefined;

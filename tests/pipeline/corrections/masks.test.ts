@@ -169,6 +169,18 @@ describe('a clearance', () => {
     expect(isCleared((await correct({ op: 'open', fact: 'i3' })).record)).toBe(true);
   });
 
+  it('is not given by a review with `clear: false`, nor taken away by it', async () => {
+    const review = { op: 'review', clear: false } as const;
+    const { correct, undo } = await openMeeting();
+    const { record } = await correct(review);
+    expect([record.review?.status, isCleared(record)]).toEqual(['reviewed', false]);
+    expect(isCleared((await correct({ op: 'clear' })).record)).toBe(true);
+    expect(isCleared((await correct(review)).record)).toBe(true);
+    expect(isCleared((await undo(2)).record)).toBe(false);
+    await correct({ op: 'review' });
+    expect(isCleared((await correct(review)).record)).toBe(true);
+  });
+
   it.each(['clear', 'review'] as const)('by %s never publishes what was withheld', async (op) => {
     const { before, correct, read } = await openMeeting();
     expect(before.json).not.toContain('900 pounds');

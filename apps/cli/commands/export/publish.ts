@@ -40,7 +40,7 @@ export function addPublish(program: Command): void {
     .command('publish')
     .summary('write a public website with search, PDFs and downloads')
     .description(
-      'Writes a static website of the documents that are reviewed or cleared for publication, without closed business and masked text. It reports what it left out. ' +
+      'Writes a static website of the documents that are cleared for publication, without closed business and masked text. It reports what it left out. ' +
         'A rerun writes only what changed, and deletes what was removed or closed, but no file of yours. Options are not remembered: give the same ones each time.',
     )
     .addOption(storeOption())
@@ -67,7 +67,7 @@ export function addPublish(program: Command): void {
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .action(publish);
   addExamples(command, [
-    ['publish --out site/', 'publishes the reviewed and cleared documents of ./minutes-store'],
+    ['publish --out site/', 'publishes the cleared documents of ./minutes-store'],
     [
       'publish --out site/ --title "Klithede Kommune" --logo arms.svg --base-url https://example.org/minutes/',
       'adds a title, a logo and a sitemap',
@@ -114,7 +114,7 @@ function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions
     report.written
       ? `${counted(published, 'document')} published to ${out}: ${counted(files.written, 'file')} written, ${files.unchanged.toLocaleString('en')} unchanged, ${files.deleted.toLocaleString('en')} deleted.`
       : `No site was written, because ${leftOut.length > 0 ? 'no document can be published' : 'the store has no documents'}.`,
-    unreviewed > 0 && `Neither reviewed nor cleared: ${counted(unreviewed, 'published document')}.`,
+    unreviewed > 0 && `Not cleared for publication: ${counted(unreviewed, 'published document')}.`,
     withheld > 0 && `${counted(withheld, 'closed item or attachment', 'closed items and attachments')} withheld.`,
     reextracted > 0 &&
       `${counted(reextracted, 'outdated record')} extracted again for the site only. Run \`minutebook reextract --apply\` to update the store.`,

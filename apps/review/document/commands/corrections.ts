@@ -23,7 +23,7 @@ export function correctionCommands(workspace: Workspace): Commands {
     ...publishingCommands(workspace),
     finish: () => finishDocument(workspace, 'review'),
     undo: (state.undoable !== null || editor.isSaving) && (() => editor.save({ op: 'undo' })),
-    review: state.status !== 'reviewed' && (() => editor.save({ op: 'review' })),
+    review: state.status !== 'reviewed' && (() => editor.save({ op: 'review', clear: false })),
     joinPrevious:
       adjacentMeeting(workspace, -1) !== null && (() => editor.save({ op: 'remove-boundary', edge: 'start' })),
   };

@@ -21,7 +21,7 @@ export function finishDocument({ state, record, editor }: Workspace, op: Step): 
   };
   const isDone = op === 'review' ? state.status === 'reviewed' : isCleared(record);
   if (isDone && !editor.isSaving) void openNext();
-  else editor.save({ op }, openNext);
+  else editor.save(op === 'review' ? { op, clear: false } : { op }, openNext);
 }
 
 /** In the order, and with the filters, of the archive's list. After its end comes its start. */
