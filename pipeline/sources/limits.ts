@@ -15,6 +15,8 @@ export const sourceLimits = {
   imageMegapixels: 80,
   /** About 100,000 rows. */
   sheetBytes: 20 * mebibyte,
+  /** One ALTO, PAGE, hOCR or METS file. With word boxes, that is about 500 pages. */
+  transcriptionBytes: 32 * mebibyte,
   /** Seconds for one page of a scan, one ZIP entry or one sheet. */
   stallSeconds: 120,
   totalSeconds: 3_600,

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { fileKinds } from './file-kind.ts';
 
 export type Operation =
-  | { readonly kind: 'list' | 'sheet' | 'one-page' }
+  | { readonly kind: 'list' | 'sheet' | 'one-page' | 'transcription' }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
   | { readonly kind: 'wrap'; readonly output: string; readonly maxBytes: number; readonly images?: readonly Image[] };
 

@@ -9,13 +9,22 @@ console.log = () => {};
 
 const progress = (): void => sendLine({ kind: 'progress' });
 
-const subjects = { list: 'ZIP file', unzip: 'ZIP entry', wrap: 'scan', 'one-page': 'scan', sheet: 'workbook' } as const;
+const subjects = {
+  list: 'ZIP file',
+  unzip: 'ZIP entry',
+  wrap: 'scan',
+  'one-page': 'scan',
+  sheet: 'workbook',
+  transcription: 'transcription',
+} as const;
 
 async function run(request: ConverterRequest): Promise<unknown> {
   const file = Buffer.from(request.file, 'base64');
   if (request.kind === 'wrap') return (await import('./scan.ts')).wrapScan(file, request, progress);
   if (request.kind === 'one-page') return (await import('./one-page.ts')).hasOnePage(file);
   if (request.kind === 'sheet') return (await import('./workbook.ts')).readWorkbook(file);
+  if (request.kind === 'transcription')
+    return (await import('../../transcriptions/sandboxed/parse.ts')).readTranscription(file);
   const { listZip, unzipEntry } = await import('./zip.ts');
   return request.kind === 'unzip' ? unzipEntry(file, request) : listZip(file, progress);
 }

@@ -1,0 +1,116 @@
+// Reads ALTO 2 to 4: https://www.loc.gov/standards/alto/
+import type { Box } from '../../../schemas/pages.ts';
+import {
+  type Point,
+  type TranscribedLine,
+  type TranscribedRegion,
+  type Transcription,
+  transcribedPage,
+} from '../model.ts';
+import {
+  boxAround,
+  furnitureOf,
+  lineOf,
+  numberIn,
+  type Piece,
+  pointsIn,
+  producerOf,
+  regionOf,
+  sizeOf,
+} from './lines.ts';
+import { childrenOf, type Element, findAll, sortedBy, textOf } from './markup.ts';
+
+/** The tags and styles of a file, by id. */
+type Definitions = ReadonlyMap<string | undefined, Element>;
+
+const margins = new Map<string, TranscribedRegion['furniture']>([
+  ['TopMargin', 'running-line'],
+  ['BottomMargin', 'running-line'],
+  ['LeftMargin', 'margin'],
+  ['RightMargin', 'margin'],
+]);
+
+export function readAlto(root: Element): Transcription {
+  const [description] = childrenOf(root, 'Description');
+  const described = (name: string): string => textOf(findAll(description, name)[0]).trim();
+  const unit = transcribedPage.shape.unit.safeParse(described('MeasurementUnit') || 'pixel').data;
+  if (unit === undefined) throw new Error('its MeasurementUnit is not pixel, mm10 or inch1200');
+  const defined = [...childrenOf(root, 'Tags'), ...childrenOf(root, 'Styles')].flatMap((list) => childrenOf(list));
+  const definitions = new Map(defined.map((element) => [element.attributes.ID, element]));
+  const order = findAll(childrenOf(root, 'ReadingOrder')[0], 'ElementRef').flatMap(({ attributes }) =>
+    idsIn(attributes.REF),
+  );
+  const image = described('fileName');
+  const pages = findAll(root, 'Page');
+  return {
+    format: 'alto',
+    producer: producerOf(`${described('softwareName')} ${described('softwareVersion')}`),
+    pages: pages.map((page) => ({
+      ...(image && pages.length === 1 && { image }),
+      ...sizeOf(numberIn(page.attributes.WIDTH), numberIn(page.attributes.HEIGHT)),
+      unit,
+      regions: regionsOf(page, order, definitions),
+    })),
+  };
+}
+
+const idsIn = (references = ''): string[] => references.split(/\s/).filter((id) => id !== '');
+
+function regionsOf(page: Element, order: readonly string[], definitions: Definitions): TranscribedRegion[] {
+  const blocks = childrenOf(page).flatMap((space) => findAll(space, 'TextBlock').map((block) => ({ space, block })));
+  const ids = order.length > 0 ? order : chainOf(blocks.map(({ block }) => block));
+  const ranks = new Map<string | undefined, number>(ids.map((id, rank) => [id, rank]));
+  const rankOf = (element: Element | undefined): number | undefined => ranks.get(element?.attributes.ID);
+  return sortedBy(blocks, ({ block }) => rankOf(block) ?? rankOf(childrenOf(block, 'TextLine')[0])).flatMap(
+    ({ space, block }) => {
+      const labels = idsIn(block.attributes.TAGREFS).map((id) => definitions.get(id)?.attributes.LABEL);
+      const lines = sortedBy(childrenOf(block, 'TextLine'), rankOf).flatMap((line) => read(line, block, definitions));
+      return regionOf(lines, boxOf(block), labels.map(furnitureOf).find(Boolean) ?? margins.get(space.name));
+    },
+  );
+}
+
+/** The ids of the blocks in the order that IDNEXT gives. */
+function chainOf(blocks: readonly Element[]): string[] {
+  const next = new Map(blocks.map(({ attributes }) => [attributes.ID, attributes.IDNEXT]));
+  const followers = new Set(next.values());
+  const chain = new Set<string>();
+  for (const first of next.keys())
+    for (let id = followers.has(first) ? undefined : first; id && !chain.has(id); id = next.get(id)) chain.add(id);
+  return [...chain];
+}
+
+function read(line: Element, block: Element, definitions: Definitions): TranscribedLine[] {
+  const children = childrenOf(line).filter(({ name }) => name === 'String' || name === 'SP' || name === 'HYP');
+  const hasSpaces = children.some(({ name }) => name === 'SP');
+  const pieces: Piece[] = [];
+  let text = '';
+  for (const [index, child] of children.entries()) {
+    if (child.name !== 'String') continue;
+    const { CONTENT = '', SUBS_TYPE, STYLE } = child.attributes;
+    const isBroken = children[index + 1]?.name === 'HYP' || SUBS_TYPE === 'HypPart1';
+    const content = isBroken && !/[-¬=⸗\u00AD]$/u.test(CONTENT) ? `${CONTENT}-` : CONTENT;
+    const inherited = [child, line, block].flatMap(({ attributes }) => idsIn(attributes.STYLEREFS));
+    const style = STYLE ?? inherited.map((id) => definitions.get(id)).find(isTextStyle)?.attributes.FONTSTYLE ?? '';
+    pieces.push({ text: content, box: boxOf(child), bold: /bold/.test(style), struck: /strikethrough/.test(style) });
+    text += hasSpaces && children[index - 1]?.name === 'String' ? content : ` ${content}`;
+  }
+  const box = boxOf(line);
+  return lineOf(text, pieces, { box, baseline: baselineOf(line.attributes.BASELINE, box) });
+}
+
+const isTextStyle = (element: Element | undefined): boolean => element?.name === 'TextStyle';
+
+/** Before version 4.2 it is a single height. */
+function baselineOf(text: string | undefined, box: Box | undefined): Point[] {
+  const points = pointsIn(text);
+  const y = numberIn(text);
+  if (points.length > 1 || !box || y === undefined || y <= box[1] || y > box[1] + box[3]) return points;
+  return [box[0], box[0] + box[2]].map((x) => [x, y]);
+}
+
+function boxOf(element: Element): Box | undefined {
+  const [x, y, width, height] = ['HPOS', 'VPOS', 'WIDTH', 'HEIGHT'].map((name) => numberIn(element.attributes[name]));
+  if (x !== undefined && y !== undefined && width && height && width > 0 && height > 0) return [x, y, width, height];
+  return boxAround(pointsIn(childrenOf(childrenOf(element, 'Shape')[0], 'Polygon')[0]?.attributes.POINTS));
+}
