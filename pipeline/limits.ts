@@ -84,6 +84,9 @@ export interface OcrLimits {
   readonly lineBytes: number;
 }
 
+/** Without OCR, the same memory holds an image of this many times `imageMegapixels`: A3 at 600 dpi. */
+export const inspectionFactor = 2;
+
 /** The defaults, each with its reason. */
 export const ocrLimits: OcrLimits = {
   // A sheet of A3 at 600 dpi, in black and white, has 70; at 300 in colour 17. Larger ones are plans.

@@ -1,6 +1,7 @@
 // Corrections: the edits that a client sends, and the anchored form in which they are stored. See docs/corrections.md.
 import * as z from 'zod';
 import { anchor } from './anchor.ts';
+import { cleared } from './clearance.ts';
 import { issueCode } from './codes.ts';
 import { evidenceList } from './evidence.ts';
 import { meetingRange, position } from './input.ts';
@@ -125,6 +126,9 @@ export const edit = z.discriminatedUnion('op', [
     .describe('hides a passage in all public output'),
   z.strictObject({ op: z.literal('dismiss-mask'), selection }).describe('hides a suggested mask'),
   z.strictObject({ op: z.literal('clear') }).describe('clears the document for publication, without confirming facts'),
+  z
+    .strictObject({ op: z.literal('release'), page: z.int().positive() })
+    .describe('lets the public see a page that was not checked for blacked-out words'),
   z.strictObject({ op: z.literal('add-boundary'), selection }).describe('starts a meeting at the selected line'),
   z.strictObject({ op: z.literal('remove-boundary'), edge }),
   z.strictObject({ op: z.literal('move-boundary'), edge, selection }).describe('to above the selected line'),
@@ -148,7 +152,7 @@ export const correctionRequest = z.strictObject({
     .min(1)
     .max(1000)
     .describe(
-      'saved and undone together. Send undo, review, clear and boundary edits alone, and masks only with masks',
+      'saved and undone together. Send undo, review, clear and boundary edits alone, masks only with masks, and releases only with releases',
     ),
 });
 export type CorrectionRequest = z.infer<typeof correctionRequest>;
@@ -170,18 +174,11 @@ const mask = z.strictObject({
 });
 export type Mask = z.infer<typeof mask>;
 
-/** What the public could not see when a meeting was cleared or reviewed. */
-const unpublished = z.strictObject({
-  document: z.boolean().describe('true if the whole meeting was closed'),
-  passages: z.array(z.array(anchor)).describe('the two ends of each withheld passage'),
-  emptyPages: z.array(z.int().positive()).describe('pages on which no text was read'),
-});
-export type Unpublished = z.infer<typeof unpublished>;
-
 const change = z.discriminatedUnion('op', [
   mask,
   z.strictObject({ op: z.literal('dismiss-mask'), anchors: z.array(anchor) }),
-  meetingRange.extend({ op: z.literal('clear'), unpublished }),
+  meetingRange.extend({ op: z.literal('clear'), ...cleared }),
+  meetingRange.extend({ op: z.literal('release'), page: z.int().positive() }),
   target.extend({ op: z.enum(['add', 'set', 'delete', 'close', 'open']) }),
   z.strictObject({
     op: z.literal('dismiss'),
@@ -197,7 +194,7 @@ const change = z.discriminatedUnion('op', [
     to: position.nullable().describe('where it ended; null at the end of the file'),
     facts: z.array(target),
     closed: z.array(target),
-    unpublished: unpublished.optional(),
+    ...cleared,
     clear: z.literal(false).optional().describe('the review is no clearance for publication'),
   }),
 ]);

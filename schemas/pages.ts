@@ -102,6 +102,11 @@ export const layerFinding = z.enum([
 ]);
 export type LayerFinding = z.infer<typeof layerFinding>;
 
+export const uncheckedReason = z
+  .enum(['ocr-off', 'too-large', 'not-rendered', 'misaligned'])
+  .describe("why a scan's text layer was not checked for words that are blacked out in its image");
+export type UncheckedReason = z.infer<typeof uncheckedReason>;
+
 export const pageModel = z.strictObject({
   number: z.int().positive().describe('1-based'),
   width: z.number().describe('points, as displayed'),
@@ -112,6 +117,7 @@ export const pageModel = z.strictObject({
   layerFinding: layerFinding.optional().describe('omitted before the text layer is assessed, and for ordinary text'),
   ocrConfidence: z.number().min(0).max(1).nullable(),
   fraktur: z.literal(true).optional().describe('read with the Fraktur OCR model'),
+  unchecked: uncheckedReason.optional(),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),

@@ -5,7 +5,7 @@ import { issue } from './codes.ts';
 import { evidenceList } from './evidence.ts';
 import { attachment, item } from './item.ts';
 import { attendance, attendanceChange, meeting } from './meeting.ts';
-import { textSource } from './pages.ts';
+import { textSource, uncheckedReason } from './pages.ts';
 import { supplied } from './supplied.ts';
 
 export * from './decision.ts';
@@ -103,6 +103,7 @@ export const extraction = z.strictObject({
       textSource,
       textTrust: z.number().min(0).max(1),
       ocrConfidence: z.number().min(0).max(1).nullable(),
+      unchecked: uncheckedReason.optional(),
     }),
   ),
   textSha256: z.string().describe('of the canonical text, hex'),
@@ -143,6 +144,8 @@ export const review = z.strictObject({
     .optional()
     .describe('for publication; it lapses if text has become public since the document was cleared or reviewed'),
   uncleared: z.literal(true).optional().describe('reviewed without being cleared for publication'),
+  newText: evidenceList.optional().describe('the public words that a lapsed clearance does not cover'),
+  releasedPages: z.array(z.int().positive()).optional().describe('unchecked pages that a reviewer has released'),
 });
 export type Review = z.infer<typeof review>;
 

@@ -17,7 +17,7 @@ export const ocrOption = (): Option =>
   new Option(
     '--ocr <when>',
     'when to run OCR: auto (pages with a missing or bad text layer), force (every page), or never, ' +
-      'which can expose words that are blacked out in a scan',
+      'which withholds scans with a text layer from the public',
   )
     .choices(['auto', 'never', 'force'])
     .default('auto');

@@ -50,6 +50,8 @@ export interface ReportedDocument {
 
 export interface LeftOut {
   readonly reason: LeftOutReason;
+  /** Set on a second entry for `not-cleared`: these wait for the release of pages that were not checked. */
+  readonly unchecked?: true;
   readonly advice: string;
   readonly count: number;
   readonly documents: readonly ReportedDocument[];

@@ -2,8 +2,10 @@
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import type { LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 
-const advice: Readonly<Record<LeftOutReason, string>> = {
+const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
   'not-cleared': 'Not cleared for publication. Clear it in `minutebook review`, or add --unreviewed.',
+  unchecked:
+    'Scanned pages were not checked for blacked-out words. Run `minutebook reextract --apply` with OCR, or check and release them in `minutebook review`.',
   'closed-document': 'Marked as closed, or restricted by its metadata.',
   'mask-unanchored': 'A masked passage is no longer found. Mask it again in `minutebook review`.',
   superseded: 'Another version of the meeting is published instead.',
@@ -34,9 +36,10 @@ export function reportOn(
     unreviewed: published.filter(({ cleared }) => cleared === 0).length,
     withheld: published.reduce((sum, { withheld }) => sum + Number(withheld), 0),
     reextracted: published.filter(({ reextracted }) => reextracted === 1).length,
-    leftOut: (Object.keys(advice) as LeftOutReason[]).flatMap((reason) => {
+    leftOut: (Object.keys(advice) as (keyof typeof advice)[]).flatMap((reason) => {
       const documents = byReason.get(reason)?.map(reported);
-      return documents ? [{ reason, advice: advice[reason], count: documents.length, documents }] : [];
+      const cause = reason === 'unchecked' ? ({ reason: 'not-cleared', unchecked: true } as const) : { reason };
+      return documents ? [{ ...cause, advice: advice[reason], count: documents.length, documents }] : [];
     }),
     withoutPdf: published.filter(({ id }) => pdfErrors.has(String(id))).map(reported),
   };

@@ -2,18 +2,21 @@
 import type { Closure } from '../../schemas/closure.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { uncheckedPages } from './unchecked.ts';
 import type { Reason } from './withheld.ts';
 
 export function isClosedDocument({ supplied }: MinutesRecord, closures: readonly Closure[]): boolean {
   return supplied?.restricted === true || closures.some(({ scope }) => scope === 'document');
 }
 
-/** Returns a test for evidence that lies in closed text. Text belongs to the last heading before it. */
+/** Returns a test for evidence that lies in closed text or on an unchecked page. Text belongs to the last heading before it. */
 export function closedTextTest(
-  { items, review }: MinutesRecord,
+  record: MinutesRecord,
   closures: readonly Closure[],
   withheld: ReadonlyMap<string, Reason>,
 ): (place: Pick<Evidence, 'start' | 'end' | 'page'>) => boolean {
+  const { items, review } = record;
+  const unchecked = uncheckedPages(record);
   const headings = [...Map.groupBy(items, ({ evidence }) => evidence[0]?.start ?? Infinity)]
     .map(([start, group]) => ({
       start,
@@ -27,6 +30,7 @@ export function closedTextTest(
     headings.push({ start: last.end, page: last.page, closed: true });
   // Page furniture follows the body in the canonical text. That of an open page is open.
   return ({ start, end, page }) => {
+    if (unchecked.includes(page)) return true;
     if (review?.closedText.some((span) => span.start < end && start < span.end)) return true;
     const heading = headings.findLast((candidate) => candidate.start <= start);
     return heading?.closed === true && page >= heading.page;

@@ -81,6 +81,8 @@ export interface Publication {
   readonly clearances: Clearance[];
   /** Numbers of the reviews that are no clearance. */
   readonly plainReviews: number[];
+  /** Numbers of pages. */
+  readonly released: number[];
   /** Null unless the meeting is part of a volume. */
   readonly range: MeetingRange | null;
 }

@@ -26,6 +26,8 @@ export interface LayerWord {
 export interface InspectionResult {
   readonly erasedWords: readonly number[];
   readonly textPictures: readonly number[];
+  /** Much of the layer lies on bare paper, so its boxes do not say which words are blacked out. */
+  readonly misaligned?: boolean | undefined;
 }
 
 export interface JudgedPage {
@@ -117,5 +119,5 @@ export function inspected({ page, judgement }: JudgedPage, asked: Inspection, fo
   const words = page.words.map(
     (word): Word => (erased.has(word) ? { ...word, text: redactedText, hidden: 'redacted' } : word),
   );
-  return { page: { ...page, words }, judgement };
+  return { page: { ...page, words, ...(found.misaligned && { unchecked: 'misaligned' }) }, judgement };
 }

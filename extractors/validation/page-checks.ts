@@ -1,6 +1,6 @@
 // Pages → issues: what could not be read, what cannot be believed, what is hidden.
 import type { Issue } from '../../schemas/codes.ts';
-import type { DocumentInfo, HiddenReason, LayerFinding, PageModel } from '../../schemas/pages.ts';
+import type { DocumentInfo, HiddenReason, LayerFinding, PageModel, UncheckedReason } from '../../schemas/pages.ts';
 import { readWords } from '../judgement/scan-layer.ts';
 import type { Layout } from '../layout/model.ts';
 import { issueOf } from './issues.ts';
@@ -19,10 +19,21 @@ function issuesOfPage(page: PageModel, path: string): Issue[] {
     const message = `Page ${page.number} has redaction marks that were never applied. The marked text is left out, but the PDF still contains it: apply the redactions before you publish the file.`;
     issues.push(issueOf('HIDDEN_TEXT', 'warning', path, message));
   }
+  if (page.unchecked) {
+    const message = `Page ${page.number} is a scan that was not checked for blacked-out words, because ${uncheckedCauses[page.unchecked]}. It is withheld from the public unless a reviewer releases it.`;
+    issues.push(issueOf('HIDDEN_TEXT', 'warning', `${path}/unchecked`, message));
+  }
   if (page.ocrConfidence === null || page.ocrConfidence >= (page.fraktur ? t.lowFrakturOcr : t.lowOcr)) return issues;
   const message = `Page ${page.number}${page.fraktur ? ', in Fraktur,' : ''} was recognised with low confidence (${page.ocrConfidence.toFixed(2)}).`;
   return [...issues, issueOf('OCR_LOW_CONFIDENCE', 'warning', path, message)];
 }
+
+const uncheckedCauses: Readonly<Record<UncheckedReason, string>> = {
+  'ocr-off': 'OCR was turned off',
+  'too-large': 'its images exceed the limit ocr.imageMegapixels or ocr.pageImages',
+  'not-rendered': 'its image could not be rendered',
+  misaligned: 'its text layer does not line up with its image',
+};
 
 type Finding = Pick<Issue, 'code' | 'severity' | 'message'>;
 

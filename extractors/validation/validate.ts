@@ -104,15 +104,18 @@ function extractionFacts(
     ...(build.profile && { profile: build.profile }),
     ...(facts.model && { model: facts.model }),
     coverage,
-    pages: layout.pdfPages.map(({ number, width, height, rotation, textSource, textTrust, ocrConfidence }) => ({
-      number,
-      width,
-      height,
-      rotation,
-      textSource,
-      textTrust,
-      ocrConfidence,
-    })),
+    pages: layout.pdfPages.map(
+      ({ number, width, height, rotation, textSource, textTrust, ocrConfidence, unchecked }) => ({
+        number,
+        width,
+        height,
+        rotation,
+        textSource,
+        textTrust,
+        ocrConfidence,
+        ...(unchecked && { unchecked }),
+      }),
+    ),
     textSha256: createHash('sha256').update(layout.text).digest('hex'),
     signals: signalsOf(facts, unexplained),
     // `withEstimates` sets these two from the finished record.

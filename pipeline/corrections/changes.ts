@@ -5,6 +5,7 @@ import { valuesIn } from '../../extractors/assemble/field-values.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import { segment } from '../../extractors/segment/segment.ts';
 import { isMeetingField } from '../../extractors/sources/corrections/locate.ts';
+import { seenPages } from '../../extractors/sources/corrections/seen-words.ts';
 import { positionAt, startOfFile } from '../../extractors/split/position.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import { type Change, type Edit, type FactRole, type FactValues, valuesByRole } from '../../schemas/correction.ts';
@@ -12,7 +13,7 @@ import type { MeetingRange, Position } from '../../schemas/input.ts';
 import { MinutebookError } from '../errors.ts';
 import { displacedBy, peopleIn } from './attendees.ts';
 import { issueDismissal } from './dismissals.ts';
-import { isMaskEdit, maskChange, unpublishedOf } from './publication.ts';
+import { isMaskEdit, maskChange, releaseChange } from './publication.ts';
 import { findFact, type RecordFact, recordFacts } from './record-facts.ts';
 import { selectedSpan } from './selection.ts';
 import { accessTarget, anchorsOf, factTarget, type LaidOutRecord } from './targets.ts';
@@ -24,7 +25,8 @@ export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range
   const whole = range ?? { from: startOfFile, to: null };
   if (edits.length === 1 && edits[0]?.op === 'review') return [reviewOf(source, whole, edits[0].clear)];
   if (edits.length === 1 && edits[0]?.op === 'clear')
-    return [{ op: 'clear', ...whole, unpublished: unpublishedOf(source) }];
+    return [{ op: 'clear', ...whole, seen: seenPages(source.record, source.layout) }];
+  if (edits.every((edit) => edit.op === 'release')) return edits.map(({ page }) => releaseChange(source, page, whole));
   if (edits.every(isMaskEdit)) return edits.map((edit) => maskChange(source, edit));
   let segmented: Segmented | undefined;
   const lazySegmented = (): Segmented => {
@@ -129,6 +131,6 @@ function reviewOf(source: LaidOutRecord, range: MeetingRange, clears = true): Ch
     ...range,
     facts: facts.map((fact) => ({ ...factTarget(source, fact), values: fact.values })),
     closed: facts.filter(({ isClosed }) => isClosed).map((fact) => accessTarget(source, fact)),
-    ...(clears ? { unpublished: unpublishedOf(source) } : { clear: false }),
+    ...(clears ? { seen: seenPages(source.record, source.layout) } : { clear: false }),
   };
 }

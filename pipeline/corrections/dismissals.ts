@@ -12,6 +12,8 @@ export function issueDismissal({ record, layout }: LaidOutRecord, pointer: strin
       'bad_args',
       `The record has no issue ${JSON.stringify(pointer)}. Give a pointer such as /issues/0.`,
     );
+  if (issue.path.endsWith('/unchecked'))
+    throw new MinutebookError('bad_args', 'An unchecked page cannot be dismissed. Check it, and release it.');
   if (!isDismissible(issue))
     throw new MinutebookError('bad_args', `${issue.code} cannot be dismissed. It ends when its cause is corrected.`);
   const { spans, path } = placeOf(issue, record);

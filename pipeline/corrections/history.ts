@@ -36,6 +36,7 @@ export function lastUndoable(history: readonly CorrectionEntry[]): number | null
 function summaryOf(change: Change): Summary {
   if (change.op === 'undo') return change;
   if (change.op === 'review' || change.op === 'clear') return { op: change.op };
+  if (change.op === 'release') return { op: 'open', page: change.page };
   if (change.op === 'mask')
     return { op: 'mask', page: change.lines[0]?.anchor.page, quote: change.quote, everywhere: !!change.everywhere };
   const [anchor] = change.anchors;

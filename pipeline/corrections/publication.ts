@@ -1,16 +1,16 @@
-// Turns masks and clearances into anchored changes.
-import { isClosedDocument } from '../../extractors/access/closed-text.ts';
+// Turns masks and releases of pages into anchored changes.
+import { uncheckedPages } from '../../extractors/access/unchecked.ts';
 import { anchorOf } from '../../extractors/annotations/anchor.ts';
 import { overlap } from '../../extractors/annotations/spans.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
 import { occurrencesIn, wholeWords } from '../../extractors/masks/occurrences.ts';
-import { closedPassages, emptyPages } from '../../extractors/sources/corrections/clearance.ts';
 import { positionAt } from '../../extractors/split/position.ts';
 import { evidenceOf, type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { Change, Edit, Mask, Unpublished } from '../../schemas/correction.ts';
+import type { Change, Edit, Mask } from '../../schemas/correction.ts';
+import type { MeetingRange } from '../../schemas/input.ts';
 import { MinutebookError } from '../errors.ts';
 import { selectedSpan } from './selection.ts';
-import { anchorsOf, type LaidOutRecord, textTarget } from './targets.ts';
+import { anchorsOf, type LaidOutRecord } from './targets.ts';
 
 type MaskEdit = Extract<Edit, { op: 'mask' | 'dismiss-mask' }>;
 
@@ -43,10 +43,10 @@ function linesOf(layout: Layout, span: Span): Mask['lines'] {
   });
 }
 
-export function unpublishedOf({ record, layout }: LaidOutRecord): Unpublished {
-  return {
-    document: isClosedDocument(record, record.closures ?? []),
-    passages: closedPassages(record, layout).map((span) => textTarget(layout, span).anchors),
-    emptyPages: emptyPages(layout),
-  };
+/** Throws `bad_args` unless the page is waiting for its release. */
+export function releaseChange({ record }: LaidOutRecord, page: number, range: MeetingRange): Change {
+  const pages = uncheckedPages(record);
+  if (pages.includes(page)) return { op: 'release', ...range, page };
+  const others = pages.length > 0 ? `These pages are: ${pages.join(', ')}.` : 'No page of this meeting is.';
+  throw new MinutebookError('bad_args', `Page ${page} is not withheld as unchecked. ${others}`);
 }

@@ -147,7 +147,8 @@ function planUndo({ state: { corrections }, inputs, range }: CorrectedMeeting, n
 /** What a correction does, or what the correction that it undoes did. */
 function undoneOp(corrections: readonly CorrectionEntry[], { changes: [first] }: CorrectionEntry): string | undefined {
   const undone = first?.op === 'undo' && corrections.find(({ number }) => number === first.number);
-  return undone ? undoneOp(corrections, undone) : first?.op;
+  if (undone) return undoneOp(corrections, undone);
+  return first?.op === 'open' && first.role === undefined ? 'release' : first?.op;
 }
 
 /** The boundary is appended last, so that no record in between opens anything. */

@@ -49,6 +49,7 @@ export function routeCorrections(
 function partIn(change: Change, route: Route): Change[] {
   const { range, at, home } = route;
   if (change.op === 'undo' || change.op === 'mask') return [change];
+  if (change.op === 'release') return overlaps(change, range) ? [change] : [];
   if (change.op === 'clear' || change.op === 'review')
     return overlaps(change, range) ? [confirmedPart(change, route)] : [];
   if (change.op === 'close' || change.op === 'open') return reaches(change.anchors, route) ? [change] : [];
@@ -64,7 +65,7 @@ function confirmedPart(change: Extract<Change, { op: 'clear' | 'review' }>, rout
     ...change.unpublished,
     passages: change.unpublished.passages.filter((anchors) => reaches(anchors, route)),
   };
-  if (change.op === 'clear') return { ...change, unpublished: unpublished ?? change.unpublished };
+  if (change.op === 'clear') return { ...change, unpublished };
   const facts = change.facts.flatMap((fact) => {
     if (isMeetingField(fact.role)) return fieldOf(fact, change.from, route);
     return startsIn(fact.anchors, change.from, route) ? fact : [];

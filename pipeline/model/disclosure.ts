@@ -1,7 +1,7 @@
 // Decides what a model may see of a document. By default, what the public view withholds is not sent.
 
 import { closedTextTest, isClosedDocument } from '../../extractors/access/closed-text.ts';
-import { withheldItems } from '../../extractors/access/withheld.ts';
+import { isUncheckedDocument, unpublishedItems } from '../../extractors/access/unchecked.ts';
 import { overlap } from '../../extractors/annotations/spans.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import type { Disclosure } from '../../extractors/sources/model/blocks.ts';
@@ -19,9 +19,10 @@ export function disclosureOf(
   const { text, bodyEnd } = segmented.layout;
   if (sendConfidential) return { text, isWithheld: () => false };
   const { closures = [], items, review } = record;
-  if (isClosedDocument(record, closures) || review?.lostMasks?.length) return { text: '', isWithheld: () => true };
+  if (isClosedDocument(record, closures) || isUncheckedDocument(record) || review?.lostMasks?.length)
+    return { text: '', isWithheld: () => true };
 
-  const reasons = withheldItems(record, closures);
+  const reasons = unpublishedItems(record, closures);
   const isClosed = closedTextTest(record, closures, reasons);
   const closedItems = items.filter(({ id }) => reasons.has(id));
   const attachments = [record, ...items].flatMap((owner) =>

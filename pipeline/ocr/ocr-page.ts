@@ -32,7 +32,9 @@ export const ocrPage = z.strictObject({
   words: z.array(ocrWord).max(20_000).describe('line by line, each from left to right'),
   rules: z.array(rule).max(20_000),
   blank: z.boolean().optional().describe('if no word was found: whether the sheet shows nothing but specks'),
-  inspection: z.strictObject({ erasedWords: indices, textPictures: indices }).optional(),
+  inspection: z
+    .strictObject({ erasedWords: indices, textPictures: indices, misaligned: z.boolean().optional() })
+    .optional(),
 });
 export type OcrPage = z.infer<typeof ocrPage>;
 

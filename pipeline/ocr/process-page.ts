@@ -1,6 +1,6 @@
 // Handles one OCR request: renders the page, reads it and converts the result to points.
 import fs from 'node:fs';
-import type { OcrLimits } from '../limits.ts';
+import { inspectionFactor, type OcrLimits } from '../limits.ts';
 import type { Engine } from './engine/engine.ts';
 import { isBlankSheet } from './inspect/blank-sheet.ts';
 import { erasedWords } from './inspect/erased-words.ts';
@@ -21,9 +21,10 @@ const pdfCache = openPdfCache();
 
 /** Processes one page at a time. Rejects with a `PageImageError` when the page itself is the problem. */
 export async function processPage(
-  { path, page, images, languages, limits, words, erase = [], inspection }: OcrChildRequest,
+  { path, page, images, languages, limits: given, words, erase = [], inspection }: OcrChildRequest,
   engine: Engine,
 ): Promise<OcrPage> {
+  const limits = inspection ? { ...given, imageMegapixels: inspectionFactor * given.imageMegapixels } : given;
   const resolution = inspection ? inspecting.resolution : undefined;
   const drawn = await loadPageImage(await pdfCache.pdf(path, limits), page, images, limits, resolution);
   const placed = erased(drawn.placed, erase, rendering.eraseMargin);
@@ -33,7 +34,7 @@ export async function processPage(
     // With an image missing, every word would seem erased.
     if (drawn.damaged) return failedPage(page, [], 'malformed');
     const found = {
-      erasedWords: erasedWords(placed, inspection.layer),
+      ...erasedWords(placed, inspection.layer),
       textPictures: textPictures(placed, inspection),
     };
     return { ...failedPage(page, [], null), inspection: found };
@@ -85,7 +86,7 @@ function openPdfCache(): PdfCache {
     async pdf(path, limits) {
       try {
         const { size, mtimeMs } = fs.statSync(path);
-        const file = `${path} ${size} ${mtimeMs}`;
+        const file = `${path} ${size} ${mtimeMs} ${limits.imageMegapixels}`;
         if (held?.file !== file) {
           await held?.pdf.close();
           held = null;

@@ -2,6 +2,7 @@
 import { closuresOf } from '../../extractors/access/closures.ts';
 import { lexiconFor } from '../../extractors/access/phrases.ts';
 import { isOpening, signalOf } from '../../extractors/access/signals.ts';
+import { uncheckedPages } from '../../extractors/access/unchecked.ts';
 import { sentencesIn } from '../../extractors/text/sentences.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -21,6 +22,7 @@ export function publicTextOutsideItems(
 ): string | null {
   const { language, review } = record;
   if (view.withheld.length > 0 || closuresOf(record, text).length > 0) return null;
+  if (uncheckedPages(record).length > 0) return null;
   if (review !== undefined && review.closedText.length + review.closedNames.length > 0) return null;
   const sentences = lines.flatMap((line) => sentencesIn(text, line, lexiconFor(language)));
   const signals = sentences.flatMap((sentence) => signalOf(sliceOf(text, sentence), language, 'meta') ?? []);

@@ -2,7 +2,8 @@
 // After a change, raise `publicRules` in catalogue/version.ts so that public catalogues are rebuilt.
 import { closedTextTest, isClosedDocument } from '../../extractors/access/closed-text.ts';
 import { closuresOf } from '../../extractors/access/closures.ts';
-import { type Reason, withheldItems } from '../../extractors/access/withheld.ts';
+import { isUncheckedDocument, pagesOf, uncheckedPages, unpublishedItems } from '../../extractors/access/unchecked.ts';
+import type { Reason } from '../../extractors/access/withheld.ts';
 import type { Issue } from '../../schemas/codes.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Attachment, Decision, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
@@ -32,14 +33,16 @@ export async function readPublicView(store: Store, record: MinutesRecord, versio
 export function publicView(record: MinutesRecord, text: string | null = null): PublicView {
   const document = record.id;
   const closures = closuresOf(record, text);
-  const nothing = (reason: Reason): PublicView => ({
+  const nothing = (reason: Reason, pages: readonly number[] = []): PublicView => ({
     record: null,
-    withheld: [{ document, type: 'document', id: document, page: null, reason }],
+    withheld: [{ document, type: 'document', id: document, page: null, reason, ...because(pages) }],
   });
   if (isClosedDocument(record, closures)) return nothing('closed-document');
   const { masks, lostMasks } = record.review ?? {};
   if (lostMasks?.length || (masks?.length && text === null)) return nothing('mask-unanchored');
-  const reasons = withheldItems(record, closures);
+  const unchecked = uncheckedPages(record);
+  if (isUncheckedDocument(record)) return nothing('possibly-closed', unchecked);
+  const reasons = unpublishedItems(record, closures);
   const open = openParts(record, new Set(reasons.keys()), closedTextTest(record, closures, reasons));
   const withheldIds = idsIn(record).difference(idsIn(open));
   const mask = maskerFor(
@@ -55,17 +58,22 @@ export function publicView(record: MinutesRecord, text: string | null = null): P
         id,
         page: evidence[0]?.page ?? null,
         reason: 'closed-attachment',
+        ...because(unchecked.filter((page) => page === evidence[0]?.page)),
       }));
   const items = record.items.flatMap((item): Withheld[] => {
     const reason = reasons.get(item.id);
     return reason
-      ? [{ document, type: 'item', id: item.id, page: item.pageStart, reason }]
+      ? [{ document, type: 'item', id: item.id, page: item.pageStart, reason, ...because(pagesOf(item, unchecked)) }]
       : attachments(item.attachments);
   });
   return {
     record: allowedFields(masks ? withMasks(open, text ?? '', mask) : open, 'record', { mask, withheldIds }),
     withheld: [...items, ...attachments(record.attachments)],
   };
+}
+
+function because(pages: readonly number[]): Pick<Withheld, 'uncheckedPages'> {
+  return pages.length > 0 ? { uncheckedPages: pages } : {};
 }
 
 function idsIn({ items, attendance, attachments }: MinutesRecord): Set<string> {
@@ -81,7 +89,7 @@ function openParts(record: MinutesRecord, closedItems: ReadonlySet<string>, isCl
     ...record,
     // The hash of the full text would let a reader confirm guesses at a masked number.
     extraction: { ...record.extraction, textSha256: '0'.repeat(64) },
-    meeting: openMeeting(record.meeting, isClosed),
+    meeting: openMeeting(record.meeting, isClosed, uncheckedPages(record)),
     attendance,
     attendanceChanges: openFacts(record.attendanceChanges, isClosed).filter(({ item }) => !closedItems.has(item ?? '')),
     items: record.items.filter(({ id }) => !closedItems.has(id)).map((item) => openItem(item, closedPeople, isClosed)),
@@ -97,10 +105,12 @@ function openFacts<Fact extends { evidence?: Evidence[] | undefined }>(
   return facts.filter(({ evidence }) => !evidence?.some(isClosed));
 }
 
-function openMeeting(meeting: Meeting, isClosed: IsClosed): Meeting {
+function openMeeting(meeting: Meeting, isClosed: IsClosed, unchecked: readonly number[]): Meeting {
   const open = { ...meeting };
   for (const field of ['organization', 'body', 'number', 'location', 'title'] as const)
     if (meeting.evidence[field]?.some(isClosed)) open[field] = null;
+  for (const field of ['startTime', 'endTime', 'previousMeeting', 'nextMeeting', 'quorum'] as const)
+    if (meeting.evidence[field]?.some(({ page }) => unchecked.includes(page))) open[field] = null;
   return open;
 }
 

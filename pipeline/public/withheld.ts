@@ -8,4 +8,6 @@ export interface Withheld {
   readonly id: string;
   readonly page: number | null;
   readonly reason: Reason;
+  /** The pages for which it is withheld, because they were not checked for blacked-out words. */
+  readonly uncheckedPages?: readonly number[];
 }

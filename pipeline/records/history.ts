@@ -123,6 +123,11 @@ export async function readHistory(store: Store, id: string): Promise<History> {
   return parseHistory(await Array.fromAsync(store.list(keys.history(id, ''))));
 }
 
+/** With their base versions, lowest revision first. */
+export async function allManifests(store: Store, id: string): Promise<[string, ManifestRef][]> {
+  return (await Array.fromAsync(store.list(keys.history(id, '')))).flatMap(parseManifest);
+}
+
 /** Appends a request to the history that the caller has read, unless `version` is already the most recent one. */
 export async function appendRequest(
   store: Store,

@@ -88,6 +88,7 @@ function contextFor(document: ReadDocument): Context {
     configuration,
     signal: new AbortController().signal,
     read: async () => document,
+    isInspected: true,
     recognise: () => Promise.reject(new Error('OCR was requested although it is turned off.')),
     note: () => undefined,
   };

@@ -2,10 +2,11 @@
 
 import { type Inspection, inspected, inspectionOf, type JudgedPage } from '../../extractors/judgement/inspection.ts';
 import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/judgement.ts';
+import { scanLayer } from '../../extractors/judgement/scan-layer.ts';
 import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { MinutebookError } from '../errors.ts';
-import { ocrLimits as defaultLimits } from '../limits.ts';
+import { ocrLimits as defaultLimits, inspectionFactor } from '../limits.ts';
 import { cachedOrNew, cachedPage, isCacheable } from '../ocr/cache.ts';
 import { withFraktur } from '../ocr/fraktur.ts';
 import { languagesOf } from '../ocr/language-choice.ts';
@@ -23,7 +24,7 @@ export const recognise: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = 
   async run({ original, content }, context) {
     const numbers = pagesNeedingOcr(content, context.configuration);
     const { judged, found } = await processPages(original, content, numbers, context);
-    const document = merged(judged, found, context.configuration);
+    const document = merged(judged, found, context);
     if (document.pages.every(({ words }) => words.length === 0)) rejectUnread(found);
     return { original, content: document };
   },
@@ -64,8 +65,10 @@ function inspectionsOf(judged: JudgedDocument, configuration: Configuration): Ma
   if (configuration.ocr !== 'auto') return inspections;
   const tooLarge = pagesTooLarge(judged, configuration);
   for (const one of judgedPages(judged)) {
-    const inspection = tooLarge.has(one.page.number) ? null : inspectionOf(one, judged.document.pages);
-    if (inspection !== null) inspections.set(one.page.number, inspection);
+    const inspection = inspectionOf(one, judged.document.pages);
+    // A large picture is not searched for text, since OCR could not read it.
+    if (inspection !== null && (inspection.layer.length > 0 || !tooLarge.has(one.page.number)))
+      inspections.set(one.page.number, inspection);
   }
   return inspections;
 }
@@ -123,9 +126,33 @@ async function inspect(
   original: Original,
   context: Context,
 ): Promise<JudgedPage> {
-  const found = await cachedOrNew({ ...requestFor(one.page, original), languages: [], inspection }, original, context);
+  const { page } = one;
+  const maxPixels = maxPixelsOf(context.configuration);
+  if (exceeds(page, inspectionFactor * maxPixels)) return { ...one, page: markedUnchecked(page, 'limit') };
+  const recognise: Context['recognise'] = async (request, signal) => {
+    const result = await context.recognise(request, signal);
+    return result.failed === 'reader_memory' && exceeds(page, maxPixels) ? { ...result, failed: 'limit' } : result;
+  };
+  const request = { ...requestFor(page, original), languages: [], inspection };
+  // Earlier releases did not note whether a layer lines up with its image.
+  const found = await cachedOrNew(
+    request,
+    original,
+    { ...context, recognise },
+    inspection.layer.length > 0 ? '-layer' : '',
+  );
   if (found.inspection) return inspected(one, inspection, found.inspection);
-  return isCacheable(found) ? one : { ...one, page: { ...one.page, failed: found.failed } };
+  return {
+    ...one,
+    page: { ...markedUnchecked(page, found.failed), ...(!isCacheable(found) && { failed: found.failed }) },
+  };
+}
+
+/** Only the text layer of a scan can hold words that the page does not show. */
+function markedUnchecked(page: PageModel, cause: PageErrorCode | 'ocr-off' | null): PageModel {
+  if (scanLayer(page).length === 0) return page;
+  if (cause === 'ocr-off') return { ...page, unchecked: cause };
+  return { ...page, unchecked: cause === 'limit' ? 'too-large' : 'not-rendered' };
 }
 
 function requestFor(page: PageModel, { path }: Original, known: readonly Box[] = []): Omit<OcrRequest, 'languages'> {
@@ -168,23 +195,33 @@ async function ocrPages(
 }
 
 /** Pages with an image whose declared size exceeds the pixel limit. */
-function pagesTooLarge({ document }: JudgedDocument, { ocrLimits }: Configuration): ReadonlySet<number> {
-  const max = (ocrLimits?.imageMegapixels ?? defaultLimits.imageMegapixels) * 1e6;
-  const large = document.pages.filter(({ images }) =>
-    images.some((image) => image.pixelWidth * image.pixelHeight > max),
+function pagesTooLarge({ document }: JudgedDocument, configuration: Configuration): ReadonlySet<number> {
+  return new Set(
+    document.pages.filter((page) => exceeds(page, maxPixelsOf(configuration))).map(({ number }) => number),
   );
-  return new Set(large.map(({ number }) => number));
+}
+
+function maxPixelsOf({ ocrLimits }: Configuration): number {
+  return (ocrLimits?.imageMegapixels ?? defaultLimits.imageMegapixels) * 1e6;
+}
+
+function exceeds({ images }: PageModel, maxPixels: number): boolean {
+  return images.some((image) => image.pixelWidth * image.pixelHeight > maxPixels);
 }
 
 function merged(
   { document, judgements }: JudgedDocument,
   found: readonly OcrPage[],
-  { ocr }: Configuration,
+  { configuration: { ocr }, isInspected }: Context,
 ): ReadDocument {
   const byPage = new Map(found.map((page) => [page.page, page]));
   const judged = new Map(judgements.map((judgement) => [judgement.page, judgement]));
-  const pages = document.pages.map((page) =>
-    mergedPage(page, judged.get(page.number) ?? null, byPage.get(page.number) ?? null, ocr === 'force'),
-  );
+  const pages = document.pages.map((page) => {
+    if (ocr === 'never') return isInspected ? page : markedUnchecked(page, 'ocr-off');
+    const read = byPage.get(page.number) ?? null;
+    const result = mergedPage(page, judged.get(page.number) ?? null, read, ocr === 'force');
+    // Where OCR fails, the layer that it should have replaced is read.
+    return result.failed !== null && !result.unchecked ? markedUnchecked(result, read?.failed ?? null) : result;
+  });
   return { info: document.info, pages: pages.map(withTitlesCorrected) };
 }

@@ -9,6 +9,7 @@ import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
 import type { PageModel } from '../../schemas/pages.ts';
 import { MinutebookError } from '../errors.ts';
 import { carryOver } from '../inputs/carry-over.ts';
+import { withSeenWords } from '../inputs/earlier-clearances.ts';
 import { type PlannedMeeting, planMeetings } from '../inputs/plan.ts';
 import { readInputs } from '../inputs/repository.ts';
 import { hasCurrentProfile } from '../profiles/assignment.ts';
@@ -102,7 +103,8 @@ export function eachMeeting(
       if (meeting.id !== original.sha256) await linkMeeting(context.store, original.sha256, meeting.id);
       if (meeting.range !== null) enter(labelOf('lay out').name);
       const input = { original, content: content.layoutOf(meeting.range) };
-      const minutes = (await stages.run(input, { ...context, meeting }, enter)).content;
+      const inputs = await withSeenWords(context.store, original.sha256, meeting.inputs);
+      const minutes = (await stages.run(input, { ...context, meeting: { ...meeting, inputs } }, enter)).content;
       if (context.emitEarly && isReproducible && meetings.length > 0) {
         enter(emit.name);
         stored.push(await storeEarly(minutes, manifest, context));

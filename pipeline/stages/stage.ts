@@ -60,6 +60,8 @@ export interface Context extends DocumentOptions {
   readonly store: Store;
   readonly build: Build;
   readonly configuration: Configuration;
+  /** Set if `read` gives pages that have passed the OCR stage before. */
+  readonly isInspected?: boolean;
   /** Replaces the committed confidence weights while new ones are fitted. */
   readonly calibration?: CalibrationTable | undefined;
   /** Replaces the package's tagger while a new one is scored. */

@@ -47,6 +47,11 @@ const editCommands: readonly (readonly [
     'hide quoted text in all public output',
     (quotes, place, everywhere) => quotes.map((quote) => ({ op: 'mask', selection: { quote, ...place }, everywhere })),
   ],
+  [
+    'release <id> <page...>',
+    'let the public see scanned pages that were not checked for blacked-out words',
+    (pages) => pages.map((page) => ({ op: 'release', page: Number(page) })),
+  ],
   ['clear <id>', 'clear a document for publication, without confirming its facts', () => ({ op: 'clear' })],
   [
     'add-boundary <id> <quote>',

@@ -1,5 +1,6 @@
 // The parts of `minutebook corrections` that only read: lists, and the export of gold records.
 import type { Command } from 'commander';
+import { uncheckedPages } from '../../../extractors/access/unchecked.ts';
 import { goldOf } from '../../../pipeline/corrections/gold.ts';
 import { findMaskSuggestions } from '../../../pipeline/corrections/mask-suggestions.ts';
 import { recordFacts } from '../../../pipeline/corrections/record-facts.ts';
@@ -79,13 +80,19 @@ export async function listMaskSuggestions(document: string, command: Command): P
 }
 
 /** The review status, and what stands in the way of publication. */
-export function statusText({ review }: MinutesRecord): string {
-  const { status = 'unreviewed', clearance, lostMasks } = review ?? {};
+export function statusText(record: MinutesRecord): string {
+  const { status = 'unreviewed', clearance, lostMasks, newText = [] } = record.review ?? {};
   if (lostMasks)
     return `${status}, and withheld from the public: mask the text of correction ${lostMasks.join(', ')} again, then undo that correction`;
+  const pages = uncheckedPages(record);
+  const unchecked =
+    pages.length > 0
+      ? `. Withheld until \`corrections release\`, as not checked for blacked-out words: page ${pages.join(', ')}`
+      : '';
+  const where = newText.length > 0 ? ` on page ${[...new Set(newText.map(({ page }) => page))].join(', ')}` : '';
   if (clearance === 'lapsed')
-    return `${status}, and no longer cleared for publication because more text has become public`;
-  return clearance ? `${status}, and cleared for publication` : status;
+    return `${status}, and no longer cleared for publication because more text has become public${where}${unchecked}`;
+  return `${status}${clearance ? ', and cleared for publication' : ''}${unchecked}`;
 }
 
 /** Files are named by id, because the names at import need not be unique. The meetings of a volume share its PDF. */

@@ -27,7 +27,7 @@ export interface Content {
 
 export type Verdict = ReportedDocument &
   (
-    | { readonly reason: LeftOutReason }
+    | { readonly reason: LeftOutReason | 'unchecked' }
     | { readonly version: string; readonly cleared: boolean; readonly reviewed: boolean; readonly content: Content }
   );
 
@@ -40,6 +40,8 @@ export async function judge(store: Store, ref: RecordRef, { filter, unreviewed }
   const named = { id, name: record.file.name };
   if (!matches(filter, record)) return { ...named, reason: 'filtered' };
   const view = await readPublicView(store, record, version);
+  const { uncheckedPages } = view.withheld[0] ?? {};
+  if (view.record === null && uncheckedPages) return { ...named, reason: 'unchecked' };
   if (view.record === null)
     return { ...named, reason: view.withheld[0]?.reason === 'mask-unanchored' ? 'mask-unanchored' : 'closed-document' };
   const cleared = isCleared(record);

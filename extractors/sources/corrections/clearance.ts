@@ -1,5 +1,5 @@
 // Checks that a meeting shows the public no text that was withheld or missing when it was cleared for publication.
-import type { Unpublished } from '../../../schemas/correction.ts';
+import type { SeenPage, Unpublished } from '../../../schemas/clearance.ts';
 import type { MeetingRange } from '../../../schemas/input.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { closedTextTest, isClosedDocument } from '../../access/closed-text.ts';
@@ -12,18 +12,22 @@ import { isInRange, positionAt } from '../../split/position.ts';
 import type { Span } from '../../text/span.ts';
 import { resolveInMeeting } from './clipping.ts';
 
-/** A `clear` or a `review`. Older reviews do not say what was withheld. */
+/** A `clear` or a `review`. Those of earlier releases say what was withheld instead of what was seen, or neither. */
 export interface Clearance extends MeetingRange {
   readonly op: 'clear' | 'review';
+  readonly seen?: readonly SeenPage[] | undefined;
   readonly unpublished?: Unpublished | undefined;
 }
 
-/** For each part of the meeting, the latest clearance that covers it. Null if a part has none. */
-export function clearancesInForce(layout: Layout, clearances: readonly Clearance[]): Clearance[] | null {
+/** For each part of the meeting, the latest clearance that covers it, and whether every part has one. */
+export function clearancesInForce(
+  layout: Layout,
+  clearances: readonly Clearance[],
+): { inForce: Clearance[]; isComplete: boolean } {
   const positions = layout.blocks.map(({ start }) => positionAt(layout, start));
   const latest = positions.map((position) => clearances.findLast((range) => isInRange(position, range)));
-  if (latest.includes(undefined)) return null;
-  return positions.length === 0 ? clearances.slice(-1) : clearances.filter((each) => latest.includes(each));
+  const inForce = positions.length === 0 ? clearances.slice(-1) : clearances.filter((each) => latest.includes(each));
+  return { inForce, isComplete: !latest.includes(undefined) };
 }
 
 /** `opened` is the text that a reviewer has opened, which needs no second look. */
@@ -66,13 +70,4 @@ export function closedPassages(record: MinutesRecord, layout: Layout): Span[] {
       }
     }
   return passages;
-}
-
-export function emptyPages(layout: Layout): number[] {
-  const withText = new Set(layout.lines.map(({ page }) => pdfPageOf(layout, page)));
-  const last = layout.info.slice
-    ? (layout.pdfPages.at(-1)?.number ?? 0) + layout.info.slice.unreadPages
-    : layout.info.pageCount;
-  const first = layout.info.slice?.from.page ?? 1;
-  return Array.from({ length: last - first + 1 }, (_, i) => first + i).filter((page) => !withText.has(page));
 }

@@ -12,9 +12,12 @@ export interface Dismissal {
   readonly passages: readonly Span[];
 }
 
-/** Errors and lost corrections mean that the record is incomplete, whatever a reviewer thinks of them. */
+/**
+ * Errors and lost corrections mean that the record is incomplete, whatever a reviewer thinks of them. An
+ * unchecked page is released instead.
+ */
 export function isDismissible({ severity, path }: Issue): boolean {
-  return severity !== 'error' && path !== '/review';
+  return severity !== 'error' && path !== '/review' && !path.endsWith('/unchecked');
 }
 
 /** What identifies an issue in a later extraction: its text or that of its fact, or else a path that does not shift. */

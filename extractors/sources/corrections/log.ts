@@ -20,5 +20,5 @@ export function correctionLog(inputs: readonly DocumentInput[]): LoggedCorrectio
 
 /** These concern the public output alone, and leave the facts and the review status as they are. */
 export function isPublicationOp(op: string | undefined): boolean {
-  return op === 'mask' || op === 'dismiss-mask' || op === 'clear';
+  return op === 'mask' || op === 'dismiss-mask' || op === 'clear' || op === 'release';
 }

@@ -1,4 +1,5 @@
 // Applies the corrections that concern publication alone: masks and clearances. They change no fact.
+import type { Issue } from '../../../schemas/codes.ts';
 import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';
 import type { MinutesRecord, Review } from '../../../schemas/record.ts';
 import { resolveAnchor } from '../../annotations/anchor.ts';
@@ -11,6 +12,7 @@ import { issueOf } from '../../validation/issues.ts';
 import { clearancesInForce, staysUnpublished } from './clearance.ts';
 import { correctionLog } from './log.ts';
 import { locateMask } from './masks.ts';
+import { newlyPublic } from './seen-words.ts';
 
 export function withPublication(
   { input, segmented }: Draft,
@@ -24,6 +26,7 @@ export function withPublication(
     lost: [],
     dismissed: [],
     clearances: [],
+    released: [],
     plainReviews: [],
   };
   const { masks, quotes, lost, dismissed, clearances } = publication;
@@ -31,6 +34,7 @@ export function withPublication(
     for (const change of changes) {
       if (change.op === 'review' && change.clear === false) publication.plainReviews.push(number);
       else if (change.op === 'clear' || change.op === 'review') clearances.push(change);
+      if (change.op === 'release') publication.released.push(change.page);
       if (change.op === 'dismiss-mask')
         dismissed.push(...change.anchors.flatMap((each) => resolveAnchor(layout, each) ?? []));
       if (change.op !== 'mask') continue;
@@ -48,18 +52,20 @@ const unreviewed: Review = { status: 'unreviewed', unanchored: [], openedItems: 
 /** `record` is finished, with its closures and its review status. */
 export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
   if (!facts.publication) return record;
-  const { masks, quotes, lost, dismissed } = facts.publication;
+  const { masks, quotes, lost, dismissed, released } = facts.publication;
   const before = record.review ?? unreviewed;
   const dismissals = dismissed.map(({ start, end }) => ({ role: 'mask', start, end }));
-  const clearance = clearanceOf(record, facts, facts.publication);
+  const { pages } = record.extraction;
+  const releasedPages = pages.flatMap(({ number, unchecked }) =>
+    unchecked && released.includes(number) ? number : [],
+  );
   const review: Review = {
     ...before,
     unanchored: [...before.unanchored, ...lost],
     ...(dismissals.length > 0 && { dismissedSuggestions: [...(before.dismissedSuggestions ?? []), ...dismissals] }),
     ...(masks.length + quotes.length > 0 && { masks: masks.toSorted(byStart), maskedQuotes: quotes }),
     ...(lost.length > 0 && { lostMasks: lost }),
-    ...(clearance && { clearance }),
-    ...(!clearance && facts.publication.plainReviews.length > 0 && { uncleared: true }),
+    ...(releasedPages.length > 0 && { releasedPages }),
   };
   const issues = lost.map((number) =>
     issueOf(
@@ -69,7 +75,17 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
       `The text that correction ${number} masks is no longer found, so the document is withheld from the public. Mask the text again, then undo correction ${number}.`,
     ),
   );
-  return { ...record, review, issues: [...record.issues, ...issues] };
+  const paths = pages.flatMap(({ number }, i) => (released.includes(number) ? `/extraction/pages/${i}/unchecked` : []));
+  const own = record.issues.map(
+    (issue): Issue => (paths.includes(issue.path) ? { ...issue, severity: 'info', dismissed: true } : issue),
+  );
+  const clearance = clearanceOf({ ...record, review }, facts, facts.publication);
+  const isUncleared = !clearance.clearance && facts.publication.plainReviews.length > 0;
+  return {
+    ...record,
+    review: { ...review, ...clearance, ...(isUncleared && { uncleared: true }) },
+    issues: [...own, ...issues],
+  };
 }
 
 /** A review that still holds needs no entry, and an outdated one has its own issue. */
@@ -77,15 +93,22 @@ function clearanceOf(
   record: MinutesRecord,
   { segmented: { layout }, corrections }: MinutesFacts,
   { clearances, plainReviews, range }: Publication,
-): Review['clearance'] {
+): Pick<Review, 'clearance' | 'newText'> {
+  if (clearances.length === 0) return {};
   // A review that began in an earlier meeting still clears this one. Beside a plain review, the status tells nothing.
   const wasCleared = clearances.some(
     ({ op, from }) => op === 'clear' || plainReviews.length > 0 || (range && comparePositions(from, range.from) < 0),
   );
-  const inForce = clearances.length > 0 ? clearancesInForce(layout, clearances) : null;
-  if (inForce === null) return wasCleared ? 'lapsed' : undefined;
+  const { inForce, isComplete } = clearancesInForce(layout, clearances);
+  if (!isComplete && !wasCleared) return {};
   const opened = corrections?.access.filter(({ op }) => op === 'open') ?? [];
-  if (inForce.some(({ unpublished }) => unpublished && !staysUnpublished(unpublished, record, layout, opened, range)))
-    return 'lapsed';
-  return wasCleared ? 'cleared' : undefined;
+  const seen = inForce.flatMap((each) => each.seen ?? []);
+  const added = inForce.every((each) => each.seen) ? newlyPublic(seen, record, layout, opened) : [];
+  if (added.length > 0)
+    return { clearance: 'lapsed', newText: added.flatMap((span) => evidenceOf(layout, span, 'new-text')) };
+  const holds = inForce.every(
+    ({ unpublished }) => !unpublished || staysUnpublished(unpublished, record, layout, opened, range),
+  );
+  if (!isComplete || !holds) return { clearance: 'lapsed' };
+  return wasCleared ? { clearance: 'cleared' } : {};
 }

@@ -4,11 +4,16 @@ import { cropped, type GreyImage, turned, white } from '../preprocess/grey-image
 import { type PlacedImage, pixelsOfBox } from '../render/placed-image.ts';
 import { erasures as t } from './thresholds.ts';
 
-/** The indices of those words. */
-export function erasedWords(placed: PlacedImage, words: readonly LayerWord[]): number[] {
+export function erasedWords(
+  placed: PlacedImage,
+  words: readonly LayerWord[],
+): { erasedWords: number[]; misaligned?: true } {
   const states = words.map((word) => stateOf(placed, word));
-  const linesUp = states.filter((state) => state === 'bare').length <= t.maxBare * words.length;
-  return states.flatMap((state, index) => (state === 'blacked-out' || (state === 'bare' && linesUp) ? [index] : []));
+  const misaligned = states.filter((state) => state === 'bare').length > t.maxBare * words.length;
+  const erased = states.flatMap((state, index) =>
+    state === 'blacked-out' || (state === 'bare' && !misaligned) ? [index] : [],
+  );
+  return { erasedWords: erased, ...(misaligned && { misaligned }) };
 }
 
 function stateOf(placed: PlacedImage, { box, sideways, hasLetters }: LayerWord): 'printed' | 'blacked-out' | 'bare' {

@@ -24,6 +24,8 @@ export interface PublicMeeting {
   /** The PDF pages on which another meeting ends or begins. */
   readonly shared: { readonly first: number | null; readonly last: number | null };
   readonly hasOcr: boolean;
+  /** The pages that wait for a reviewer's release. */
+  readonly unchecked: readonly number[];
 }
 
 type Painted = Record<Exclude<keyof Redactions, 'erased'>, Quad[]>;
@@ -56,7 +58,7 @@ export async function* pagePlans(
     const isShared = number === shared.first || number === shared.last;
     const isForeign = isShared || lines.some((line) => kinds.get(line) === 'index');
     if (isForeign && lines.every((line) => kinds.has(line)) && layout.pdfPages.length > 1) continue;
-    if (isUnread(model, meeting)) {
+    if (isUnread(model, meeting) || meeting.unchecked.includes(number)) {
       const bands = [cornersOf([0, 0, width, height])];
       yield { page, lines: [], redactions: { windows: [], bands, erased: [], closed: [], masked: [] } };
       continue;

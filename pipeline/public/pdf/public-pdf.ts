@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { closeSync, openSync } from 'node:fs';
 import { copyFile, readFile } from 'node:fs/promises';
+import { uncheckedPages } from '../../../extractors/access/unchecked.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { MinutebookError } from '../../errors.ts';
@@ -101,6 +102,7 @@ async function readPublicMeeting(
       last: areas.find(({ after }) => after.length > 0)?.number ?? null,
     },
     hasOcr: (await optionsOfVersion(store, version)).ocr !== 'never',
+    unchecked: uncheckedPages(record),
   };
   return { meeting, shown };
 }

@@ -95,12 +95,13 @@ describe('a searchable scan', () => {
     [
       'light text on a dark bar',
       `0 g 50 592 400 22 re f 1 g ${linesAt(600, ['The appeal came from'])} ${linesAt(600, ['Zebrowski'], 200)} ${linesAt(600, ['of Alder Road.'], 260)} 0 g ${minutes}`,
+      false,
     ],
-    ['an image that does not line up with the layer', `1 0 0 1 0 -200 cm ${appeal}`],
-  ])('keeps its words with %s', async (_, drawing) => {
+    ['an image that does not line up with the layer', `1 0 0 1 0 -200 cm ${appeal}`, true],
+  ])('keeps its words with %s', async (_, drawing, isUnchecked) => {
     const { text, issues } = await read(withImage(`${wholePage} 3 Tr ${appeal}`, await rendered(drawing)));
     expect(text).toContain('Zebrowski');
-    expect(issues).not.toContain('warning HIDDEN_TEXT');
+    expect(issues.includes('warning HIDDEN_TEXT')).toBe(isUnchecked);
   });
 });
 
