@@ -1,5 +1,6 @@
 // The order of the stages. The CLI, library, workers, golden tests and evaluation all run this one list.
 
+import { readInputs } from './inputs/repository.ts';
 import { annotate } from './stages/annotate.ts';
 import { assemble } from './stages/assemble.ts';
 import { emit } from './stages/emit.ts';
@@ -14,6 +15,7 @@ import { eachMeeting, split } from './stages/split.ts';
 import { reusedForUpdates, startWith } from './stages/stage.ts';
 import { tag } from './stages/tag.ts';
 import { validate } from './stages/validate.ts';
+import { transcriptionKey } from './transcriptions/repository.ts';
 
 /** From a stored PDF to its pages, each with a judgement of its text layer. */
 export const reading = startWith(read).to(judge);
@@ -21,6 +23,9 @@ export const reading = startWith(read).to(judge);
 /** From a stored PDF to its pages, with OCR where they need it. */
 export const pageReading = reading.to(recognise);
 
+const laidOut = reusedForUpdates(pageReading.to(layout), async ({ sha256 }, { store }) =>
+  transcriptionKey(await readInputs(store, sha256)),
+);
 const rules = startWith(segment).to(extract);
 const facts = rules.to(tag).to(annotate).to(assemble);
 const meeting = facts.to(validate);
@@ -32,7 +37,7 @@ export const ruleExtraction = pageReading.to(layout).join(rules);
 export const factExtraction = pageReading.to(layout).join(facts);
 
 /** From a stored PDF to the record and canonical text of each meeting. */
-export const extraction = reusedForUpdates(pageReading.to(layout)).to(split).join(eachMeeting(meeting));
+export const extraction = laidOut.to(split).join(eachMeeting(meeting));
 
 /** From a file to its stored records. */
 export const pipeline = startWith(intake).join(extraction).to(emit);

@@ -16,7 +16,7 @@ export const meetingRange = z.strictObject({ from: position, to: position.nullab
 export type MeetingRange = z.infer<typeof meetingRange>;
 
 export const documentInput = z.strictObject({
-  kind: z.enum(['metadata', 'correction', 'boundary', 'model']),
+  kind: z.enum(['metadata', 'correction', 'boundary', 'model', 'transcription']),
   at: position.nullable().describe('a place in the meeting that it applies to; null for every meeting of the file'),
   data: z.unknown().describe('each kind has its own versioned schema'),
 });

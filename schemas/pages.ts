@@ -21,6 +21,7 @@ export const textStyle = z.strictObject({
   diagonal: z.literal(true).optional().describe('the baseline is parallel to no edge of the page'),
   watermark: z.literal(true).optional().describe('read by OCR from grey shapes behind the text'),
   struck: z.literal(true).optional().describe('a line is drawn through the text'),
+  furniture: z.enum(['page-number', 'running-line', 'margin']).optional().describe('as a transcription marks it'),
   footnoteMark: z.literal(true).optional().describe('a superscript that refers to a note'),
 });
 export type TextStyle = z.infer<typeof textStyle>;
@@ -36,6 +37,10 @@ export const word = z.strictObject({
     .describe('clockwise rotation on the displayed page, in degrees; omitted when upright'),
   hidden: hiddenReason.optional(),
   paragraph: z.int().positive().optional().describe('in a tagged PDF, the number of its paragraph on the page'),
+  region: z.int().nonnegative().optional().describe('in a transcription, the place of its region in the reading order'),
+  lineBox: boxSchema
+    .optional()
+    .describe('if its own box is only estimated: that of its line, on the PDF page even where the word is moved'),
   confidence: z.number().optional().describe('0..1, only for words read by OCR'),
 });
 export type Word = z.infer<typeof word>;
@@ -107,6 +112,13 @@ export const uncheckedReason = z
   .describe("why a scan's text layer was not checked for words that are blacked out in its image");
 export type UncheckedReason = z.infer<typeof uncheckedReason>;
 
+export const pageTranscription = z.strictObject({
+  name: z.string().describe('file name at import'),
+  sha256: z.string().describe('of that file, hex'),
+  format: z.enum(['alto', 'page', 'hocr']),
+  producer: z.string().nullable().describe('the software that the file names'),
+});
+
 export const pageModel = z.strictObject({
   number: z.int().positive().describe('1-based'),
   width: z.number().describe('points, as displayed'),
@@ -118,6 +130,9 @@ export const pageModel = z.strictObject({
   ocrConfidence: z.number().min(0).max(1).nullable(),
   fraktur: z.literal(true).optional().describe('read with the Fraktur OCR model'),
   unchecked: uncheckedReason.optional(),
+  transcription: pageTranscription.optional().describe('the source of its hidden text layer'),
+  hadLayer: z.literal(true).optional().describe('the transcription replaces a hidden layer of the PDF'),
+  ignoredTranscription: z.strictObject({ name: z.string(), cause: z.string() }).optional(),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),
@@ -157,6 +172,11 @@ export const documentInfo = z.strictObject({
   activeContent: z
     .array(z.string())
     .describe('active content that was found and never run, such as javascript, launch-action'),
+  transcriptionInput: z
+    .int()
+    .positive()
+    .optional()
+    .describe('the number of the stored input that the pages were given'),
   cutBy: z
     .enum(['characters', 'budgetSeconds'])
     .optional()

@@ -5,7 +5,7 @@ import { issue } from './codes.ts';
 import { evidenceList } from './evidence.ts';
 import { attachment, item } from './item.ts';
 import { attendance, attendanceChange, meeting } from './meeting.ts';
-import { textSource, uncheckedReason } from './pages.ts';
+import { pageTranscription, textSource, uncheckedReason } from './pages.ts';
 import { supplied } from './supplied.ts';
 
 export * from './decision.ts';
@@ -104,6 +104,7 @@ export const extraction = z.strictObject({
       textTrust: z.number().min(0).max(1),
       ocrConfidence: z.number().min(0).max(1).nullable(),
       unchecked: uncheckedReason.optional(),
+      transcription: pageTranscription.optional().describe('the file that the text of the page comes from'),
     }),
   ),
   textSha256: z.string().describe('of the canonical text, hex'),

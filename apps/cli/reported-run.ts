@@ -1,5 +1,6 @@
 // A run over many documents, as the commands show it: progress while it goes on, a report at its end, an exit code.
 
+import pc from 'picocolors';
 import { errorTable } from '../../pipeline/errors.ts';
 import type { FindingAid } from '../../pipeline/metadata/finding-aid.ts';
 import { profileOfOutcome, profileUsage, type Report, reportOn } from '../../pipeline/run/report.ts';
@@ -15,7 +16,7 @@ import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { listenForInterruption } from './interruption.ts';
 import { startProgress } from './progress.ts';
 import type { Settings } from './settings.ts';
-import { notice, print, printJson } from './terminal.ts';
+import { notice, oneLine, print, printJson } from './terminal.ts';
 import { failuresText, reportText, skippedText, unmatchedNotice } from './views/report-view.ts';
 
 export interface ReportedRun
@@ -61,6 +62,9 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   if (assist && !settings.json) showAssistReport(assist, settings);
   if (assist) modelCode = exitCodeOfAssist(assist);
   showWarnings(run.aid?.report());
+  for (const { source, summary } of end.outcomes)
+    for (const message of summary?.ignoredTranscriptions ?? [])
+      notice(`${pc.yellow('warning')} ${oneLine(source.path, 300)}: ${oneLine(message, 400)}`);
   if (run.report) {
     const store = run.store === null || end.stop !== null ? null : await openStore(run.store, { create: false });
     await writeReport(run.report.file, rowsOfRun(run.report.sources, end.outcomes), run.skipped, store);

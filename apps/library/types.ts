@@ -46,6 +46,8 @@ export interface ImportOptions extends ProcessingOptions {
   readonly split?: boolean;
   /** Makes the images of each folder one document, in natural order. */
   readonly joinPages?: boolean;
+  /** Default true: ALTO, PAGE XML and hOCR files are the text of the images or PDF that they belong to. */
+  readonly transcriptions?: boolean;
   /** Documents processed at the same time. Default: one per core. */
   readonly jobs?: number;
   /** Path of a CSV or XLSX sheet with a row per file. */
@@ -88,7 +90,7 @@ export interface ImportReport {
   /** In order of completion. */
   readonly documents: readonly ImportedDocument[];
   readonly skipped: readonly { readonly path: string; readonly reason: string }[];
-  /** Only with `joinPages`. */
+  /** Only with `joinPages`, or for transcribed folders. */
   readonly joined?: readonly {
     readonly path: string;
     readonly images: number;

@@ -18,6 +18,7 @@ import { checkBytes } from '../../pipeline/store/checked-pieces.ts';
 import { isCorruption } from '../../pipeline/store/faults.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import type { Store } from '../../pipeline/store/store.ts';
+import { entriesOf, isTranscription } from '../../pipeline/transcriptions/repository.ts';
 import type { Bag } from './bag.ts';
 import { type BaggedFile, type BaggedMeeting, describeMeeting } from './dublin-core.ts';
 
@@ -78,6 +79,14 @@ export function fileWriter(store: Store, bag: Bag): (file: DocumentState) => Pro
     );
     for (const { number, ...input } of inputs)
       await bag.add(`${folder}/input-${padded(number)}-${input.kind}.json`, json(input));
+    const transcribed = inputs.filter(isTranscription).flatMap(entriesOf);
+    for (const [digest, { name: own, format }] of new Map(transcribed.map((entry) => [entry.sha256, entry]))) {
+      const key = keys.transcriptionFile(id, digest);
+      const bytes = await store.get(key);
+      if (bytes === null) throw new MinutebookError('store_corrupt', `The transcription ${key} is missing.`);
+      const target = `${portableName(own)[0]}-${digest.slice(0, idDigits)}.${format === 'hocr' ? 'hocr' : 'xml'}`;
+      await bag.add(`${folder}/transcriptions/${target}`, checkBytes(bytes, { algorithm: 'sha256', digest }, key));
+    }
     if (failure !== null) await bag.add(`${folder}/failure.json`, json(failure));
     return {
       id,

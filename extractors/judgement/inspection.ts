@@ -20,6 +20,8 @@ export interface LayerWord {
   readonly sideways: boolean;
   /** False for punctuation and single characters, whose ink may lie outside the middle of the box. */
   readonly hasLetters: boolean;
+  /** Identifies its line, if its box is only estimated. */
+  readonly line?: string;
 }
 
 /** Indices into the lists of an `Inspection`. */
@@ -47,8 +49,13 @@ export function inspectionOf({ page, judgement }: JudgedPage, pages: readonly Pa
   return { layer: [], pictures, known };
 }
 
-function layerWord({ box, turned, text }: Word): LayerWord {
-  return { box, sideways: turned === 90 || turned === 270, hasLetters: /[\p{L}\p{N}]{2}/u.test(text) };
+function layerWord({ box, turned, text, lineBox }: Word): LayerWord {
+  return {
+    box,
+    sideways: turned === 90 || turned === 270,
+    hasLetters: /[\p{L}\p{N}]{2}/u.test(text),
+    ...(lineBox && { line: lineBox.join() }),
+  };
 }
 
 function visibleWords({ words }: PageModel): Word[] {

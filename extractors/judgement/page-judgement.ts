@@ -28,6 +28,8 @@ export function judgePage(page: PageModel, lexicon: Lexicon | null): PageJudgeme
 
 function verdictOn(page: PageModel, lexicon: Lexicon | null): Verdict {
   if (page.failed !== null) return { layer: 'absent', trust: 0, reason: 'failed', regions: [] };
+  // It may be short or oddly spelt, and OCR would not improve it.
+  if (page.transcription) return { layer: 'true', trust: t.hiddenTrust, reason: 'hidden-layer', regions: [] };
   const words = readWords(page);
   const pictures = picturesOf(page);
   if (words.length === 0) return withoutWords(page, pictures);

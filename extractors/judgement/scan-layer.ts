@@ -16,7 +16,7 @@ export function readWords(page: PageModel): readonly Word[] {
 /** The hidden words of a page that is a picture and carries them as its layer; none on any other page. */
 export function scanLayer(page: PageModel): readonly Word[] {
   const hidden = page.words.filter(({ hidden: reason }) => reason === 'invisible' || reason === 'covered');
-  if (hidden.length === 0) return [];
+  if (hidden.length === 0 || page.transcription) return hidden;
   const pictures = picturesOf(page);
   if (pictures.share < t.pagePicture) return [];
   const layer = hidden.filter(({ box }) => pictures.covers(box));

@@ -18,6 +18,7 @@ import { captionParts } from './margin-captions.ts';
 import { numbersItems } from './margin-notes.ts';
 import { hasMatterColumns } from './matter-columns.ts';
 import type { Furniture, FurnitureKind, Layout, Line, PageStamp } from './model.ts';
+import { orderedColumns } from './ordered-regions.ts';
 import type { PageRows } from './page-labels.ts';
 import { parallelText } from './parallel-text.ts';
 import { type PrintPart, printColumns } from './print-columns.ts';
@@ -77,6 +78,10 @@ function findBlocks(
   const parallel = parallelText(pages, uprightWords);
   const columns = parallel?.parts ?? printColumns(pages, uprightWords);
   const printed = new Map(columns.size > 0 ? columns : captionParts(pages, uprightWords));
+  for (const page of pages.filter(({ transcription, number }) => transcription && !printed.has(number))) {
+    const ordered = orderedColumns(uprightWords(page));
+    if (ordered.length > 0) printed.set(page.number, ordered);
+  }
   const wholeRows = pages.map((page) => rowsOf(page, uprightWords(page)));
   const transcribed = !parallel && isTranscription(pages, wholeRows);
   const twoColumns = new Set(transcribed ? pages.filter((_, i) => hasMatterColumns(wholeRows[i] ?? [])) : []);

@@ -23,6 +23,11 @@ function issuesOfPage(page: PageModel, path: string): Issue[] {
     const message = `Page ${page.number} is a scan that was not checked for blacked-out words, because ${uncheckedCauses[page.unchecked]}. It is withheld from the public unless a reviewer releases it.`;
     issues.push(issueOf('HIDDEN_TEXT', 'warning', `${path}/unchecked`, message));
   }
+  if (page.ignoredTranscription) {
+    const { name, cause } = page.ignoredTranscription;
+    const message = `The transcription ${name} does not fit page ${page.number} and was ignored: ${cause}.`;
+    issues.push(issueOf('TEXT_LAYER_SUSPECT', 'warning', `${path}/transcription`, message));
+  }
   if (page.ocrConfidence === null || page.ocrConfidence >= (page.fraktur ? t.lowFrakturOcr : t.lowOcr)) return issues;
   const message = `Page ${page.number}${page.fraktur ? ', in Fraktur,' : ''} was recognised with low confidence (${page.ocrConfidence.toFixed(2)}).`;
   return [...issues, issueOf('OCR_LOW_CONFIDENCE', 'warning', path, message)];
@@ -46,6 +51,7 @@ function pageFinding(page: PageModel): Finding | null {
       message: `Page ${page.number} could not be read (${page.failed}).`,
     };
   }
+  if (page.transcription) return null;
   const recognised = page.textSource === 'ocr' || page.textSource === 'mixed';
   return recognised ? recognisedFinding(page) : layerFinding(page);
 }

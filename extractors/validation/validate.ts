@@ -105,7 +105,7 @@ function extractionFacts(
     ...(facts.model && { model: facts.model }),
     coverage,
     pages: layout.pdfPages.map(
-      ({ number, width, height, rotation, textSource, textTrust, ocrConfidence, unchecked }) => ({
+      ({ number, width, height, rotation, textSource, textTrust, ocrConfidence, unchecked, transcription }) => ({
         number,
         width,
         height,
@@ -114,6 +114,7 @@ function extractionFacts(
         textTrust,
         ocrConfidence,
         ...(unchecked && { unchecked }),
+        ...(transcription && { transcription }),
       }),
     ),
     textSha256: createHash('sha256').update(layout.text).digest('hex'),

@@ -24,17 +24,21 @@ import { overlaps } from './routing.ts';
 export interface NewSplit {
   /** False if the file is to be one record. */
   readonly isSplit: boolean;
+  /** The number of the input that the text comes from. */
+  readonly transcriptionInput?: number | undefined;
   plan(inputs: readonly DocumentInput[]): ListedMeeting[];
   layoutOf(range: MeetingRange | null): Layout;
 }
 
 const wholeFile: MeetingRange = { from: startOfFile, to: null };
 
-/** Appends inputs if the current records are of another version and have other ranges. Repeating it appends nothing. */
+/** Appends inputs if the current records are of another version or transcription, and have other ranges. Repeating it appends nothing. */
 export async function carryOver(store: Store, fileId: string, version: string, split: NewSplit): Promise<void> {
   if (!(await hasRecord(store, fileId))) return;
   const file = await documentState(store, fileId);
-  if (file.record === null || baseVersion(file.record.version) === version) return;
+  if (file.record === null) return;
+  const hasNewText = (split.transcriptionInput ?? 0) > (file.history.manifests.get(version)?.revision ?? 0);
+  if (baseVersion(file.record.version) === version && !hasNewText) return;
   const earlier = await orCorruption(listedMeetings(store, file));
   const inputs = await readInputs(store, fileId);
   if (earlier instanceof Error || changed(earlier, split.plan(inputs)).length === 0) return;

@@ -13,6 +13,7 @@ import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { isReadOnly } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
+import { transcriptionKey } from '../transcriptions/repository.ts';
 import { openFetching } from '../workers/fetched-original.ts';
 import { inputsIn } from './plan.ts';
 import { readInputs } from './repository.ts';
@@ -37,16 +38,26 @@ export async function readMeeting(store: Store, id: string): Promise<StoredMeeti
   const { fileId, record } = document;
   if (record === null) throw new MinutebookError('bad_args', `Document ${id} has no record.`);
   const range = (await listedMeetings(store, document)).find((meeting) => meeting.id === id)?.range ?? null;
-  const pages = await cachedPages(store, document, await optionsOfVersion(store, record.version));
   const all = await readInputs(store, fileId);
+  const pages = await cachedPages(
+    store,
+    document,
+    await optionsOfVersion(store, record.version),
+    transcriptionKey(all),
+  );
   if (range === null) return { fileId, range, pages, inputs: inputsIn(range, all) };
   const slice = sliceDocument(pages, range);
   const inputs = inputsIn(range, routeCorrections(all, slice.info.slice?.origins ?? [])(range));
   return { fileId, range, pages: slice, inputs };
 }
 
-function cachedPages(store: Store, document: DocumentState, configuration: Configuration): Promise<ReadDocument> {
-  const key = JSON.stringify([document.fileId, configuration]);
+function cachedPages(
+  store: Store,
+  document: DocumentState,
+  configuration: Configuration,
+  transcription: string,
+): Promise<ReadDocument> {
+  const key = JSON.stringify([document.fileId, configuration, transcription]);
   const last = lastRead.get(store);
   if (last?.key === key) return last.pages;
   const pages = readPages(store, document, configuration);

@@ -1,4 +1,4 @@
-// The append-only sequence of a file's inputs: metadata, corrections, meeting boundaries and model answers.
+// The append-only sequence of a file's inputs: metadata, transcriptions, corrections, meeting boundaries and model answers.
 
 import { type DocumentInput, documentInput, type NewInput } from '../../schemas/input.ts';
 import { checkCorrection } from '../corrections/format.ts';
@@ -42,8 +42,9 @@ export async function appendInput(
 
 /** Copies one file's inputs to another, under the same numbers, by which inputs refer to each other. */
 export async function copyInputs(from: string, to: string, store: Store): Promise<void> {
-  for await (const { key } of store.list(keys.inputs(from))) {
-    const bytes = await store.get(key);
-    if (bytes !== null) await store.putIfAbsent(key.replace(from, to), bytes);
-  }
+  for (const prefix of [keys.transcriptions(from), keys.inputs(from)])
+    for await (const { key } of store.list(prefix)) {
+      const bytes = await store.get(key);
+      if (bytes !== null) await store.putIfAbsent(key.replace(from, to), bytes);
+    }
 }

@@ -1,4 +1,4 @@
-// Writes the searchable PDF of a stored meeting: its original with the words of OCR and bookmarks. See docs/exports.md#searchable-pdfs.
+// Writes the searchable PDF of a stored meeting: its original with the words of OCR or its transcription, and bookmarks. See docs/exports.md#searchable-pdfs.
 import { copyFile } from 'node:fs/promises';
 import * as z from 'zod';
 import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
@@ -56,18 +56,22 @@ function layerPages(layout: Layout, measure: (page: PageModel) => Promise<Skew>)
   return Array.fromAsync(layout.pdfPages, async (page): Promise<LayerPage> => {
     const { number, width, height, rotation, layerFinding } = page;
     const shape = { number, width, height, rotation };
-    if (!lacksText.has(layerFinding)) return { ...shape, lines: [], replacesLayer: false };
+    if (!lacksText.has(layerFinding) && !page.transcription) return { ...shape, lines: [], replacesLayer: false };
     const skew = await measure(page);
     const lines = (linesOn.get(number) ?? [])
       .map((line) =>
         textLineOf(
           layout,
           line,
-          line.words.filter(({ word }) => word.confidence !== undefined),
+          line.words.filter(({ word }) => word.confidence !== undefined || word.region !== undefined),
           skew,
         ),
       )
       .filter(({ words }) => words.length > 0);
-    return { ...shape, lines, replacesLayer: layerFinding === 'poor-layer' && lines.length > 0 };
+    return {
+      ...shape,
+      lines,
+      replacesLayer: (layerFinding === 'poor-layer' || page.hadLayer === true) && lines.length > 0,
+    };
   });
 }

@@ -32,7 +32,10 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
     omitted: 'signals profile model',
   },
   coverage: { copied: 'pages textPages ocrPages mixedPages blankPages failedPages characters charactersAssigned' },
-  pages: { copied: 'number width height rotation textSource textTrust ocrConfidence unchecked' },
+  pages: {
+    copied: 'number width height rotation textSource textTrust ocrConfidence unchecked',
+    omitted: 'transcription',
+  },
   meeting: {
     copied: 'classification date yearInferred startTime endTime previousMeeting nextMeeting typed confidence evidence',
     text: 'organization body number location title',

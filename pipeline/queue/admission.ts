@@ -15,8 +15,8 @@ import { type OpenSource, openSource } from '../sources/open.ts';
 import type { Source } from '../sources/source.ts';
 import { storePath } from '../sources/stored-path.ts';
 import { keepOriginal } from '../stages/intake.ts';
-import type { Original } from '../stages/stage.ts';
 import type { Store } from '../store/store.ts';
+import { pathsOf, supplyTranscription } from '../transcriptions/repository.ts';
 import type { BatchLogs } from './batch-logs.ts';
 import type { Priority } from './jobs.ts';
 import { labelOf, takeUpload } from './upload.ts';
@@ -28,7 +28,7 @@ export interface Receipt {
   readonly name: string;
   /** `queued`: it will be read. `known`: it has a record already. `failed`: it was tried before, and failed. */
   readonly status: 'queued' | 'known' | 'failed';
-  /** True if the store had these bytes before. */
+  /** True if the store had these bytes before, and they come with no new transcription. */
   readonly duplicate: boolean;
   /** The batch whose log holds its name. */
   readonly batch: string;
@@ -96,8 +96,8 @@ export function openAdmitter(intake: AdmitterOptions): Admitter {
     open: () => Promise<OpenSource>,
   ): Promise<Receipt> => {
     const log = await intake.logs.of(options.batch);
-    const { original, release } = await logRejection(path, log, open);
-    return admit(intake, original, path, options, log).finally(release);
+    const opened = await logRejection(path, log, open);
+    return admit(intake, opened, path, options, log).finally(opened.release);
   };
   const acceptSource: Admitter['acceptSource'] = (source, options) =>
     acceptWith(source.path, options, () => openSource(source, intake));
@@ -134,16 +134,26 @@ async function logRejection<T>(path: string, log: RunLog, work: () => Promise<T>
 /** The PDF and its name are stored before the job is queued, so a sweep can recover from a crash in between. */
 async function admit(
   { store, build, offer, enqueue }: AdmitterOptions,
-  original: Original,
+  { original, transcription }: OpenSource,
   path: string,
   { priority, supply }: AcceptOptions,
   log: RunLog,
 ): Promise<Receipt> {
   const { sha256: id, name, size, relative } = original;
   await supply?.(store, id);
+  const hasNewText = await supplyTranscription(store, id, transcription);
   if (relative && (await documentState(store, id)).record === null) await storePath(store, original);
-  const duplicate = !original.stored && (await keepOriginal(store, original)) === 'present';
-  log.write({ event: 'taken', id, name, path, relative, size, duplicateOf: null });
+  const duplicate = !original.stored && (await keepOriginal(store, original)) === 'present' && !hasNewText;
+  log.write({
+    event: 'taken',
+    id,
+    name,
+    path,
+    relative,
+    size,
+    duplicateOf: null,
+    transcriptions: pathsOf(transcription),
+  });
   await log.flush();
   if (offer) await offerToDocument(store, id, build.version, offer);
   const { status } = await requestImport(store, id, build.version);

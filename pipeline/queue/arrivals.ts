@@ -2,7 +2,7 @@
 import { MinutebookError } from '../errors.ts';
 import type { NamedFile } from '../metadata/matching.ts';
 import { isTransient } from '../run/result.ts';
-import { listingOf } from '../run/sources.ts';
+import { type ListingOptions, listingOf, pair } from '../run/sources.ts';
 import { kindByName } from '../sources/file-kind.ts';
 import type { Skipped, Source } from '../sources/source.ts';
 import { findInNamedZip } from '../sources/zip-sources.ts';
@@ -29,7 +29,7 @@ export const isStreamedZip = (arrival: Arrival): boolean => 'open' in arrival &&
 /** Saves the stream to a temporary file, because a ZIP file is read from its end. The file lasts until `use` is done. */
 export async function withStreamedZip(
   zip: Streamed,
-  { folder, maxBytes }: { readonly folder: string; readonly maxBytes: number },
+  { folder, maxBytes, ...options }: { readonly folder: string; readonly maxBytes: number } & ListingOptions,
   use: (sources: readonly Source[], skipped: readonly Skipped[]) => Promise<void>,
 ): Promise<void> {
   const source = { path: zip.path, relative: zip.relative, name: labelOf(zip.path), size: 0 };
@@ -38,7 +38,7 @@ export async function withStreamedZip(
   try {
     const saved = { ...source, file: Buffer.from(upload.original.path) };
     const { sources, skipped } = listingOf(
-      upload.kind === 'zip' ? await findInNamedZip(saved, folder) : [{ source: saved }],
+      upload.kind === 'zip' ? await pair(await findInNamedZip(saved, folder), options) : [{ source: saved }],
     );
     await use(sources, skipped);
   } finally {

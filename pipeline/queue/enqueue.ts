@@ -28,6 +28,7 @@ export interface Enqueuing {
   readonly aid?: FindingAid | undefined;
   /** Makes each folder of images one document. Only for paths on this machine. */
   readonly joinPages?: boolean | undefined;
+  readonly transcriptions?: boolean | undefined;
   readonly signal: AbortSignal;
   onAdmission(admission: Admission): void;
   onSkipped?(skipped: Skipped): void;
@@ -47,21 +48,30 @@ export async function enqueue(order: Enqueuing): Promise<void> {
   return admitAll(arrivals, order);
 }
 
-async function* joinedArrivalsOf({ paths, place, onSkipped, onListed }: Enqueuing): AsyncIterable<Arrival> {
+async function* joinedArrivalsOf({
+  paths,
+  place,
+  transcriptions,
+  onSkipped,
+  onListed,
+}: Enqueuing): AsyncIterable<Arrival> {
   if (paths.some(isS3Address))
     throw new MinutebookError('bad_args', '--join-pages needs files on this machine. Download the images first.');
-  const { sources, skipped } = await listSources(paths, isS3Address(place) ? null : place, { joinPages: true });
+  const { sources, skipped } = await listSources(paths, isS3Address(place) ? null : place, {
+    joinPages: true,
+    transcriptions,
+  });
   for (const one of skipped) onSkipped?.(one);
   await onListed?.(sources);
   yield* sources;
 }
 
-async function* arrivalsOf({ paths, place, onSkipped, onListed }: Enqueuing): AsyncIterable<Arrival> {
+async function* arrivalsOf({ paths, place, transcriptions, onSkipped, onListed }: Enqueuing): AsyncIterable<Arrival> {
   const scans: Source[] = [];
   for (const path of paths) {
     const finds = isS3Address(path)
       ? eachInBucket(path, place)
-      : eachSource([path], isS3Address(place) ? null : place, paths.length > 1);
+      : eachSource([path], isS3Address(place) ? null : place, paths.length > 1, { transcriptions });
     for await (const find of finds) {
       if ('source' in find) yield find.source;
       else onSkipped?.(find.skipped);
@@ -105,11 +115,15 @@ async function admit(file: Arrival, order: Enqueuing, turn: Turn): Promise<void>
   if ('open' in file && isStreamedZip(file)) {
     await turn.start;
     const folder = order.paths.join() === file.path ? '' : file.relative;
-    return withStreamedZip(file, { folder, maxBytes: Infinity }, (sources, skipped) => {
-      for (const one of skipped) order.onSkipped?.(one);
-      aid?.match(sources);
-      return admitAll(sources, order);
-    });
+    return withStreamedZip(
+      file,
+      { folder, maxBytes: Infinity, transcriptions: order.transcriptions },
+      (sources, skipped) => {
+        for (const one of skipped) order.onSkipped?.(one);
+        aid?.match(sources);
+        return admitAll(sources, order);
+      },
+    );
   }
   const supply = (store: Store, id: string): Promise<boolean> =>
     turn.start.then(() => supplyAtIntake(store, aid, file, id)).finally(turn.end);

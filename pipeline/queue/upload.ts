@@ -9,9 +9,12 @@ import { type FileKind, headBytes, kindOf } from '../sources/file-kind.ts';
 import type { Original } from '../stages/stage.ts';
 import { storeFault } from '../store/faults.ts';
 
+/** Any content passes as `markup`; it is checked when it is parsed. */
+type UploadKind = FileKind | 'markup';
+
 export interface Upload {
   readonly original: Original;
-  readonly kind: FileKind;
+  readonly kind: UploadKind;
   /** Removes the file. */
   release(): Promise<void>;
 }
@@ -28,10 +31,10 @@ export async function takeUpload(
   body: AsyncIterable<Uint8Array>,
   name: string,
   maxBytes: number,
-  other: FileKind = 'scan',
+  other: UploadKind = 'scan',
 ): Promise<Upload> {
-  const detect = (head: Buffer): FileKind => {
-    if (kindOf(name, head) === other) return other;
+  const detect = (head: Buffer): UploadKind => {
+    if (other === 'markup' || kindOf(name, head) === other) return other;
     if (head.includes('%PDF')) return 'pdf';
     throw notPdf(head.length);
   };
@@ -57,7 +60,7 @@ async function write(
   file: string,
   body: AsyncIterable<Uint8Array>,
   maxBytes: number,
-  detect: (head: Buffer) => FileKind,
+  detect: (head: Buffer) => UploadKind,
 ) {
   const hash = createHash('sha256');
   let size = 0;

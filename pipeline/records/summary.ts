@@ -14,6 +14,8 @@ export const summary = z.strictObject({
   warnings: z.int().nonnegative(),
   /** Codes of these issues, each once, errors first. */
   codes: z.array(issueCode),
+  /** Why a transcription was not used, for the first few. */
+  ignoredTranscriptions: z.array(z.string()).optional(),
   profile: appliedProfile.optional(),
   /** Only for a file that was split. The other fields then cover all its meetings. */
   meetings: z.int().positive().optional(),
@@ -22,6 +24,11 @@ export type Summary = z.infer<typeof summary>;
 
 /** Issues that mean the content of a page is missing from the record. A blank page among others is only `info`. */
 const pagesMissing: ReadonlySet<IssueCode> = new Set(['PAGE_FAILED', 'PAGE_WITHOUT_TEXT']);
+
+const maxMessages = 5;
+
+const ignored = (messages: readonly string[]): Pick<Summary, 'ignoredTranscriptions'> =>
+  messages.length > 0 ? { ignoredTranscriptions: [...new Set(messages)].slice(0, maxMessages) } : {};
 
 export function summarise(record: MinutesRecord): Summary {
   const errors = record.issues.filter((issue) => issue.severity === 'error');
@@ -42,6 +49,7 @@ export function summarise(record: MinutesRecord): Summary {
     errors: errors.length,
     warnings: warnings.length,
     codes: [...new Set([...errors, ...warnings].map((issue) => issue.code))],
+    ...ignored(warnings.filter(({ path }) => path?.endsWith('/transcription')).map(({ message }) => message)),
     ...(profile && { profile }),
   };
 }
@@ -57,6 +65,7 @@ export function summariseFile(records: readonly MinutesRecord[], later: readonly
     errors: all.errors + one.errors,
     warnings: all.warnings + one.warnings,
     codes: [...new Set([...all.codes, ...one.codes])],
+    ...ignored([all, one].flatMap(({ ignoredTranscriptions = [] }) => ignoredTranscriptions)),
     meetings: records.length + later.length,
   }));
 }

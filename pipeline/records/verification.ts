@@ -8,6 +8,7 @@ import { isIntact } from '../stages/intake.ts';
 import { orCorruption } from '../store/faults.ts';
 import { keys, partsOfKey } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
+import { damagedObjects } from '../transcriptions/repository.ts';
 import { readMeetings } from './manifest.ts';
 import { quarantine, quarantineRecord } from './quarantine.ts';
 import { type DocumentState, listDocuments, type RecordRef, readRecord, readText } from './repository.ts';
@@ -83,6 +84,11 @@ async function* checkFile(store: Store, file: DocumentState, options: VerifyOpti
   const inputs = history.revision > 0 && (await orCorruption(readInputs(store, id)));
   const advice = 'Restore it from a backup: corrections and metadata cannot be recreated.';
   if (inputs instanceof Error) yield { key: keys.history(id, ''), fault: inputs.message, advice };
+  else if (inputs)
+    for await (const key of damagedObjects(store, id, inputs)) {
+      if (options.repair) await quarantine(store, key);
+      yield { key, fault: 'The transcription is missing or damaged.', advice: advise('import it again', options) };
+    }
 }
 
 async function checkRecord(store: Store, ref: RecordRef, { journalHash }: VerifyOptions): Promise<Checked | null> {

@@ -15,6 +15,7 @@ import { type OpenSource, openSource } from '../sources/open.ts';
 import type { Original } from '../stages/stage.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
+import { inlineInputs, pathsOf, supplyTranscription } from '../transcriptions/repository.ts';
 import { type Fault, faultOf, isTransient, type Task } from './result.ts';
 import type { RunLog } from './run-log.ts';
 import type { Skipped, Source } from './sources.ts';
@@ -57,10 +58,11 @@ export interface Intake {
 export async function* eachFile(sources: readonly Source[], intake: Intake, aid?: FindingAid): AsyncIterable<Entry> {
   aid?.match(sources);
   for (const source of sources)
-    yield entryOf(source, intake, async (original) => {
+    yield entryOf(source, intake, async ({ original, transcription }) => {
       const description = aid?.describe(source, source.path);
       const input = description && nextInput([], description);
-      const inputs = input && { inputs: [{ ...input, number: 1 }] };
+      const all = [...(input ? [input] : []), ...inlineInputs(transcription)];
+      const inputs = all.length > 0 && { inputs: all.map((one, index) => ({ ...one, number: index + 1 })) };
       return { source, task: { original, attemptsBefore: 0, deliver: true, ...inputs } };
     });
 }
@@ -76,7 +78,7 @@ export async function* eachNewContent(
   aid?.match(sources);
   const first = new Map<string, Source>();
   for (const source of sources)
-    yield entryOf(source, intake, async (original) => {
+    yield entryOf(source, intake, async ({ original, transcription }) => {
       const { sha256: id, name, size } = original;
       const { relative, ...unlocated } = original;
       const earlier = first.get(id);
@@ -89,11 +91,13 @@ export async function* eachNewContent(
         relative,
         size,
         duplicateOf: earlier?.path ?? null,
+        transcriptions: pathsOf(transcription),
       });
       const hasNewMetadata = await supplyAtIntake(intake.store, aid, source, id);
+      const hasNewText = await supplyTranscription(intake.store, id, transcription);
       if (!earlier) return importEntry(source, original, intake);
       // The task of the first copy may have read its inputs already.
-      if (hasNewMetadata) return importEntry(source, { ...unlocated, name: earlier.name }, intake);
+      if (hasNewMetadata || hasNewText) return importEntry(source, { ...unlocated, name: earlier.name }, intake);
       return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };
     });
 }
@@ -135,11 +139,11 @@ function entryFor(source: Source, original: Original, requested: Requested): Ent
 const blank = { fault: null, failedBefore: false, duplicateOf: null, summary: null } as const;
 
 /** Opens the source. Its temporary files are kept only if `decide` gives a task. */
-async function entryOf(source: Source, intake: Intake, decide: (original: Original) => Promise<Entry>): Promise<Entry> {
+async function entryOf(source: Source, intake: Intake, decide: (opened: OpenSource) => Promise<Entry>): Promise<Entry> {
   let opened: OpenSource | undefined;
   try {
     opened = await openSource(source, intake);
-    const entry = await decide(opened.original);
+    const entry = await decide(opened);
     if ('task' in entry) return { ...entry, release: opened.release };
     await opened.release();
     return entry;

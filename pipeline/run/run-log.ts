@@ -30,6 +30,8 @@ const taken = z.strictObject({
   size: z.int(),
   /** An earlier file of this run with the same bytes. */
   duplicateOf: z.string().nullable(),
+  /** The paths of the transcriptions that came with it. */
+  transcriptions: z.array(z.string()).optional(),
 });
 
 const done = z.strictObject({

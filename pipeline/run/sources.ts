@@ -12,6 +12,8 @@ import { joinPages } from '../sources/page-folders.ts';
 import type { Find, Skipped, Source } from '../sources/source.ts';
 import { findInNamedZip, findInZip } from '../sources/zip-sources.ts';
 import { errnoOf } from '../store/faults.ts';
+import { isTranscriptionFile, markupExtension, markupHeadBytes, textFolder } from '../transcriptions/detect.ts';
+import { withTranscriptions } from '../transcriptions/pairing.ts';
 
 export type { Skipped, Source };
 
@@ -19,6 +21,12 @@ export interface Listing {
   /** In the order in which they were named, folders sorted by name. */
   readonly sources: readonly Source[];
   readonly skipped: readonly Skipped[];
+}
+
+export interface ListingOptions {
+  readonly joinPages?: boolean | undefined;
+  /** False ignores them. */
+  readonly transcriptions?: boolean | undefined;
 }
 
 /** Real paths of the files and folders so far, so that links lead nowhere twice. */
@@ -37,9 +45,9 @@ interface Place {
 export async function listSources(
   paths: readonly string[],
   except: string | null,
-  options: { readonly joinPages?: boolean | undefined } = {},
+  options: ListingOptions = {},
 ): Promise<Listing> {
-  const finds = await Array.fromAsync(eachSource(paths, except));
+  const finds = await Array.fromAsync(eachSource(paths, except, paths.length > 1, options));
   return listingOf(options.joinPages ? joinPages(finds) : finds);
 }
 
@@ -55,12 +63,15 @@ export async function* eachSource(
   paths: readonly string[],
   except: string | null,
   prefixed: boolean = paths.length > 1,
+  options: ListingOptions = {},
 ): AsyncIterable<Find> {
   const visited: Visited = new Set(except === null ? [] : [await realpath(except, 'latin1')]);
-  for (const given of paths) {
+  // A transcription that is named as well is found beside its image first.
+  const isMarkup = (given: string): number => Number(options.transcriptions !== false && markupExtension.test(given));
+  for (const given of paths.toSorted((one, other) => isMarkup(one) - isMarkup(other))) {
     const places = await placesOf(given);
     if (places.length === 0) throw new MinutebookError('bad_args', `There is no file or folder ${given}.`);
-    for (const place of places) yield* inNamed(visited, place, prefixed);
+    for (const place of places) yield* inNamed(visited, place, prefixed, options);
   }
 }
 
@@ -74,39 +85,91 @@ async function placesOf(given: string): Promise<Place[]> {
     .filter(({ bytes }) => path.basename(bytes.toString()) === path.basename(given));
 }
 
-async function* inNamed(visited: Visited, place: Place, prefixed: boolean): AsyncIterable<Find> {
+async function* inNamed(
+  visited: Visited,
+  place: Place,
+  prefixed: boolean,
+  options: ListingOptions,
+): AsyncIterable<Find> {
   const stats = await visit(visited, place);
   if (typeof stats === 'string') return yield skip(place, stats);
   const name = path.basename(path.resolve(place.path));
-  if (stats.isDirectory()) return yield* inFolder(visited, place, prefixed ? name : '');
+  if (stats.isDirectory()) return yield* inFolder(visited, place, prefixed ? name : '', options);
   const source = sourceAt(place, name, stats, (await orNull(detectKind(place))) ?? 'pdf');
-  if (source.kind === 'zip') yield* await findInNamedZip(source, prefixed ? name : '');
-  else yield { source };
+  if (source.kind === 'zip') yield* await pair(await findInNamedZip(source, prefixed ? name : ''), options);
+  else if (options.transcriptions === false || markupExtension.test(name)) yield { source };
+  else yield* await pair([{ source }, ...(await namesakesOf(visited, place))], options);
 }
 
-async function* inFolder(visited: Visited, folder: Place, relative: string): AsyncIterable<Find> {
+export async function pair(finds: Find[], { transcriptions }: ListingOptions): Promise<Find[]> {
+  return transcriptions === false ? finds : withTranscriptions(finds);
+}
+
+/** The transcriptions that have the name of a file. Its folder is not listed, since a wildcard names every file in it. */
+async function namesakesOf(visited: Visited, place: Place): Promise<Find[]> {
+  const { dir, name } = path.parse(place.path);
+  const names = ['.xml', '.alto.xml', '.page.xml', '.alto', '.hocr', '.html'].map((extension) => name + extension);
+  const finds: Find[] = [];
+  for (const relative of [...names, `page/${name}.xml`, `alto/${name}.xml`]) {
+    const file = path.join(dir, relative);
+    const namesake = { path: file, bytes: Buffer.from(file) };
+    if (await orNull(isMarkupAt(namesake)))
+      finds.push(...(await Array.fromAsync(inChild(visited, namesake, relative, {}))));
+  }
+  return finds.filter((find) => 'markup' in find);
+}
+
+async function* inFolder(
+  visited: Visited,
+  folder: Place,
+  relative: string,
+  options: ListingOptions,
+): AsyncIterable<Find> {
   const children = await childrenOf(folder);
   if (children === null) return yield skip(folder, 'cannot be opened');
-  for (const child of children) yield* inChild(visited, child, path.posix.join(relative, path.basename(child.path)));
+  async function* inChildren(own: ListingOptions): AsyncIterable<Find> {
+    for (const child of children ?? [])
+      yield* inChild(visited, child, path.posix.join(relative, path.basename(child.path)), own);
+  }
+  // Pairing needs the whole folder with its subfolders. Other folders are streamed.
+  const mayBeExport = children.some(
+    (child) => markupExtension.test(child.path) || textFolder.test(path.basename(child.path)),
+  );
+  if (!mayBeExport || options.transcriptions === false) return yield* inChildren(options);
+  yield* await pair(await Array.fromAsync(inChildren({ transcriptions: false })), options);
 }
 
-async function* inChild(visited: Visited, place: Place, relative: string): AsyncIterable<Find> {
+async function* inChild(
+  visited: Visited,
+  place: Place,
+  relative: string,
+  options: ListingOptions,
+): AsyncIterable<Find> {
   const stats = isHidden(path.basename(place.path)) ? 'hidden' : await visit(visited, place);
   if (typeof stats === 'string') return yield skip(place, stats);
-  if (stats.isDirectory()) return yield* inFolder(visited, place, relative);
+  if (stats.isDirectory()) return yield* inFolder(visited, place, relative, options);
   const kind = await detectKind(place).catch(() => kindByName(place.path) ?? ('cannot be opened' as const));
+  if (kind === null && (await orNull(isMarkupAt(place))))
+    return yield { ...skip(place, 'not a PDF by its name'), markup: sourceAt(place, relative, stats) };
   if (kind === null || kind === 'cannot be opened') {
     // It may still be named directly, or have a link that ends in .pdf.
     visited.delete(await realpath(place.bytes, 'latin1'));
     return yield skip(place, kind ?? 'not a PDF by its name');
   }
   const source = sourceAt(place, relative, stats, kind);
-  if (kind === 'zip') yield* await findInZip(source, relative);
+  if (kind === 'zip') yield* await pair(await findInZip(source, relative), options);
   else yield { source };
 }
 
-function sourceAt({ path: file, bytes }: Place, relative: string, { size }: Stats, kind: FileKind): Source {
-  return { path: file, name: path.basename(file), relative, size, kind, ...(!isUtf8(bytes) && { file: bytes }) };
+function sourceAt({ path: file, bytes }: Place, relative: string, { size }: Stats, kind?: FileKind): Source {
+  return {
+    path: file,
+    name: path.basename(file),
+    relative,
+    size,
+    ...(kind && { kind }),
+    ...(!isUtf8(bytes) && { file: bytes }),
+  };
 }
 
 async function detectKind(place: Place): Promise<FileKind | null> {
@@ -116,7 +179,14 @@ async function detectKind(place: Place): Promise<FileKind | null> {
   return kindOf(place.path, buffer.subarray(0, bytesRead));
 }
 
-function skip(place: Place, reason: Skipped['reason']): Find {
+async function isMarkupAt(place: Place): Promise<boolean> {
+  if (!markupExtension.test(place.path) || !(await stat(place.bytes)).isFile()) return false;
+  await using handle = await open(place.bytes);
+  const { buffer, bytesRead } = await handle.read(Buffer.alloc(markupHeadBytes));
+  return isTranscriptionFile(place.path, buffer.subarray(0, bytesRead));
+}
+
+function skip(place: Place, reason: Skipped['reason']): { skipped: Skipped } {
   return { skipped: { path: place.path, reason } };
 }
 

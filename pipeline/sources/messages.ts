@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { fileKinds } from './file-kind.ts';
 
 export type Operation =
-  | { readonly kind: 'list' | 'sheet' | 'one-page' | 'transcription' }
+  | { readonly kind: 'list' | 'sheet' | 'one-page' | 'page-count' | 'transcription' }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
   | { readonly kind: 'wrap'; readonly output: string; readonly maxBytes: number; readonly images?: readonly Image[] };
 
@@ -24,7 +24,7 @@ export const zipEntry = z.object({
   path: z.string(),
   entry: z.array(z.int()),
   size: z.number(),
-  kind: z.enum([...fileKinds, 'hidden', 'not a file', 'not a PDF by its name']),
+  kind: z.enum([...fileKinds, 'markup', 'hidden', 'not a file', 'not a PDF by its name']),
   problem: problem.optional(),
 });
 export type ZipEntry = z.infer<typeof zipEntry>;

@@ -1,6 +1,5 @@
 // Turns a source into a PDF on this machine: unpacks it from its ZIP file, and wraps it if it is a scan.
 import { hash } from 'node:crypto';
-import { copyFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
@@ -8,13 +7,17 @@ import { identify } from '../stages/intake.ts';
 import type { Original } from '../stages/stage.ts';
 import { errnoOf } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
+import { openTranscription } from '../transcriptions/open.ts';
+import type { NewPage } from '../transcriptions/repository.ts';
 import { noteConversion, storedPdf } from './conversions.ts';
 import { acquireConverter, type Converter } from './converter.ts';
+import { localFile } from './local-file.ts';
 import type { Image } from './messages.ts';
 import { pageError, type Source } from './source.ts';
 
 export interface OpenSource {
   readonly original: Original;
+  readonly transcription?: readonly NewPage[];
   /** Removes its temporary files. Call it exactly once. */
   release(): Promise<void>;
 }
@@ -33,15 +36,16 @@ export async function openSource(source: Source, target: Target): Promise<OpenSo
   const { path, name, relative, kind, file, problem } = source;
   if (problem) throw new MinutebookError(problem.code, problem.message);
   const located = relative !== name && { relative: relative.normalize('NFC') };
-  if (file === undefined && kind !== 'scan')
+  if (file === undefined && !source.transcriptions && kind !== 'scan')
     return { original: { ...(await identify(path, name, target.maxBytes)), ...located }, release: async () => {} };
   const converter = await acquireConverter();
   try {
-    const given = source.pages
+    const given: Scan = source.pages
       ? await identifyPages(source, converter, target)
       : await identify(await localFile(source, converter, target), name, target.maxBytes);
     const original = kind === 'scan' ? await pdfOfScan(given, converter, target) : given;
-    return { original: { ...original, ...located }, release: converter.release };
+    const transcription = await openTranscription(source, given.images, converter);
+    return { original: { ...original, ...located }, transcription, release: converter.release };
   } catch (error) {
     await converter.release();
     if (error instanceof MinutebookError || errnoOf(error) === null) throw error;
@@ -67,18 +71,6 @@ async function identifyPages({ name, pages = [], size }: Source, converter: Conv
   const { path = '', sha256 = '' } = images[0] ?? {};
   if (images.length === 1) return { path, name, sha256, size };
   return { path, name, sha256: hash('sha256', images.map((image) => image.sha256).join('\n')), size, images };
-}
-
-export async function localFile(
-  { path, file, entry }: Source,
-  converter: Converter,
-  { maxBytes }: Target,
-): Promise<string> {
-  if (file === undefined) return path;
-  const output = converter.temporaryFile();
-  if (entry === undefined) await copyFile(file, output);
-  else await converter.run(file, { kind: 'unzip', entry, output, maxBytes }, z.undefined());
-  return output;
 }
 
 async function pdfOfScan(scan: Scan, converter: Converter, target: Target): Promise<Original> {

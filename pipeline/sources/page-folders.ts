@@ -5,7 +5,7 @@ import { MinutebookError } from '../errors.ts';
 import { errnoOf } from '../store/faults.ts';
 import { acquireConverter } from './converter.ts';
 import { kindByName } from './file-kind.ts';
-import { localFile } from './open.ts';
+import { localFile } from './local-file.ts';
 import { gapsIn, inNaturalOrder, stemOf } from './page-order.ts';
 import type { Find, Source } from './source.ts';
 
@@ -23,8 +23,9 @@ export interface JoinedFolder {
 const maxProbes = 10;
 
 /** An image that could not be listed still belongs to its folder, which must not be joined without it. */
-const isImage = ({ kind, problem, name }: Source): boolean => (problem ? kindByName(name) : kind) === 'scan';
-const folderOf = (source: Source): string => path.dirname(source.path);
+export const isImage = ({ kind, problem, name, pages }: Source): boolean =>
+  !pages && (problem ? kindByName(name) : kind) === 'scan';
+export const folderOf = (source: Source): string => path.dirname(source.path);
 const sourcesIn = (finds: readonly Find[]): Source[] => finds.flatMap((find) => ('source' in find ? find.source : []));
 
 /** Each folder takes the place of its first image. */
@@ -38,22 +39,33 @@ export function joinPages(finds: readonly Find[]): Find[] {
 }
 
 function joined(first: Source, images: readonly Source[]): Find[] {
-  // Archives keep a JPEG copy beside each master.
+  const pages = pagesAmong(images);
+  const copies = new Set(images).difference(new Set(pages));
+  return [
+    { source: joinedSource(first, pages) },
+    ...Array.from(copies, ({ path }): Find => ({ skipped: { path, reason: 'same page in another format' } })),
+  ];
+}
+
+/** Archives keep a JPEG copy beside each master. */
+export function bestCopyFirst(one: Source, other: Source): number {
   const isCopy = ({ name }: Source): number =>
     Number(!/\.tiff?$/i.test(name)) + Number(/\.(?:jpe?g|jfif)$/i.test(name));
-  const formats = [...Map.groupBy(inNaturalOrder(images), ({ name }) => stemOf(name)).values()].map((same) =>
-    same.sort((one, other) => isCopy(one) - isCopy(other)),
-  );
-  const pages = formats.flatMap((same) => same.slice(0, 1));
-  const name = path.basename(path.resolve(folderOf(first)));
-  const relative = first.relative.includes('/') ? path.posix.dirname(first.relative) : name;
+  return isCopy(one) - isCopy(other);
+}
+
+/** In natural order, and each in one format. */
+export function pagesAmong(images: readonly Source[]): Source[] {
+  const formats = Map.groupBy(inNaturalOrder(images), ({ name }) => stemOf(name));
+  return [...formats.values()].flatMap((same) => same.sort(bestCopyFirst).slice(0, 1));
+}
+
+/** It is named after the folder that holds `file`. */
+export function joinedSource(file: Source, pages: readonly Source[]): Source {
+  const name = path.basename(path.resolve(folderOf(file)));
+  const relative = file.relative.includes('/') ? path.posix.dirname(file.relative) : name;
   const size = pages.reduce((sum, page) => sum + page.size, 0);
-  return [
-    { source: { path: folderOf(first), name, relative, size, kind: 'scan', pages } },
-    ...formats
-      .flatMap((same) => same.slice(1))
-      .map((copy): Find => ({ skipped: { path: copy.path, reason: 'same page in another format' } })),
-  ];
+  return { path: folderOf(file), name, relative, size, kind: 'scan', pages };
 }
 
 export function joinedFolders(sources: readonly Source[]): JoinedFolder[] {
@@ -61,8 +73,10 @@ export function joinedFolders(sources: readonly Source[]): JoinedFolder[] {
     sources.filter(({ kind }) => kind === 'pdf'),
     folderOf,
   );
-  return sources.flatMap(({ path: folder, pages }) =>
-    pages ? { path: folder, images: pages.length, gaps: gapsOf(pages), pdfs: pdfs.get(folder)?.length ?? 0 } : [],
+  return sources.flatMap(({ path: folder, pages, gaps }) =>
+    pages
+      ? { path: folder, images: pages.length, gaps: gaps ?? gapsOf(pages), pdfs: pdfs.get(folder)?.length ?? 0 }
+      : [],
   );
 }
 

@@ -19,6 +19,7 @@ export async function rejectedFiles(store: Store): Promise<RejectedFile[]> {
       rejected.set(file.path, file);
     }
     if (event.event !== 'taken') continue;
+    for (const path of event.transcriptions ?? []) imported.set(path, event.time);
     // A file also clears the folders and ZIP files that it is in.
     for (const { index } of event.path.matchAll(/[/\\]|$/g)) imported.set(event.path.slice(0, index), event.time);
   }

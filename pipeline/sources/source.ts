@@ -22,8 +22,22 @@ export interface Source {
   readonly entry?: readonly number[];
   /** For a folder that is joined into one document: its images, in order. */
   readonly pages?: readonly Source[];
+  /** The pages that its METS file lists and that have no image. */
+  readonly gaps?: readonly string[];
+  readonly transcriptions?: readonly TranscriptionLink[] | undefined;
   /** Set if listing already showed that it cannot be read. */
   readonly problem?: { readonly code: ErrorCode; readonly message: string } | undefined;
+}
+
+/** A page of a transcription that is the text of a page of a source. */
+export interface TranscriptionLink {
+  readonly file: Source;
+  /** Among the pages of the file, from 0. */
+  readonly index: number;
+  /** Among those of the source, from 1. */
+  readonly page: number;
+  /** How many the source is expected to have. */
+  readonly pageCount: number;
 }
 
 /** The keys appear in JSON reports and must not change. */
@@ -42,7 +56,8 @@ export interface Skipped {
   readonly reason: keyof typeof skipReasons;
 }
 
-export type Find = { readonly source: Source } | { readonly skipped: Skipped };
+/** `markup` is set for a transcription or a METS file, which is skipped unless it is paired with its images. */
+export type Find = { readonly source: Source } | { readonly skipped: Skipped; readonly markup?: Source };
 
 /** A folder fails as a whole, because a document that silently lacks a page could lack a decision. */
 export function pageError({ code, message }: NonNullable<Source['problem']>, name: string): MinutebookError {

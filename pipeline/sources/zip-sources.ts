@@ -15,8 +15,10 @@ export async function findInZip(zip: Source, folder: string): Promise<Find[]> {
     return entries.map(({ kind, ...entry }): Find => {
       const inner = pathSegments(entry.path).join('/') || 'unnamed';
       const place = `${zip.path}/${inner}`;
-      if (kind !== 'pdf' && kind !== 'scan' && kind !== 'zip') return { skipped: { path: place, reason: kind } };
       const names = { path: place, name: path.posix.basename(inner), relative: path.posix.join(folder, inner) };
+      if (kind === 'markup')
+        return { skipped: { path: place, reason: 'not a PDF by its name' }, markup: { ...entry, ...names, file } };
+      if (kind !== 'pdf' && kind !== 'scan' && kind !== 'zip') return { skipped: { path: place, reason: kind } };
       return { source: { ...entry, ...names, kind, file } };
     });
   } catch (error) {

@@ -5,6 +5,7 @@ import { recoverGlyphs } from '../glyphs/recovery.ts';
 import { gzipped, readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
+import { withTranscription } from '../transcriptions/apply.ts';
 import type { Carried, Context, Original, Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
 
@@ -20,7 +21,8 @@ export const read: Stage<Original, Carried<ReadDocument>> = {
     const key = keys.pages(original.sha256, context.build.readVersion);
     const kept = await readCache(key, cachedDocument, context);
     const document = kept ?? (await readAndKeep(original, key, context));
-    return { original, content: await recoverGlyphs(document, original, context) };
+    const recovered = await recoverGlyphs(document, original, context);
+    return { original, content: await withTranscription(recovered, original.sha256, context) };
   },
 };
 

@@ -21,6 +21,7 @@ import { type Summary, summarise } from '../records/summary.ts';
 import { inputsOfVersion } from '../records/versions.ts';
 import { discardIfRemoved } from '../removal/objects.ts';
 import { withStoredPath } from '../sources/stored-path.ts';
+import { isTranscription } from '../transcriptions/repository.ts';
 import { type Extracted, emit, emitMeeting } from './emit.ts';
 import { isWhole } from './read.ts';
 import { type Carried, type Context, type Pipeline, pipelineOf, type Stage } from './stage.ts';
@@ -45,8 +46,14 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
     const plan = (all: readonly DocumentInput[]): PlannedMeeting[] =>
       planMeetings(original.sha256, detected, all, layout);
     const isStored = context.inputs === undefined && context.split === undefined && only === undefined;
-    if (isStored) await carryOver(store, original.sha256, context.build.version, { isSplit, plan, layoutOf: slices });
-    const inputs = context.inputs ?? (await readInputs(store, original.sha256));
+    if (isStored)
+      await carryOver(store, original.sha256, context.build.version, {
+        isSplit,
+        plan,
+        layoutOf: slices,
+        transcriptionInput: layout.info.transcriptionInput,
+      });
+    const inputs = context.inputs ?? asRead(await readInputs(store, original.sha256), layout);
     const planned = plan(inputs);
     const listed = planned.map(({ id, range, digest }) => ({ id, range, digest }));
     const isVolume = planned.length > 1;
@@ -64,6 +71,12 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
     return { original: await withStoredPath(store, original), content };
   },
 };
+
+/** A transcription that arrived after the pages were read is left, with all later inputs, for the next run. */
+function asRead(inputs: DocumentInput[], { info }: Layout): DocumentInput[] {
+  const newer = inputs.findIndex((input) => isTranscription(input) && input.number > (info.transcriptionInput ?? 0));
+  return newer < 0 ? inputs : inputs.slice(0, newer);
+}
 
 /** Running headers and columns are found per meeting, as in a separate file. The layout of the volume is not kept. */
 function sliceLayouts({ info, pdfPages }: Layout): Split['layoutOf'] {

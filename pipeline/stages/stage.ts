@@ -121,11 +121,13 @@ export function pure<Input, Output>(
 /** Keeps the last output of a `changedOnly` run, so that a series of corrections reads and lays out its volume once. */
 export function reusedForUpdates<Content>(
   stages: Pipeline<Original, Carried<Content>>,
+  /** Identifies what else the output depends on. */
+  variantOf: (original: Original, context: Context) => Promise<string>,
 ): Pipeline<Original, Carried<Content>> {
   let last: { readonly key: string; readonly content: Content } | null = null;
   return pipelineOf(stages.stages, async (original, context, enter) => {
     if (!context.changedOnly) return stages.run(original, context, enter);
-    const key = `${original.sha256} ${context.build.version}`;
+    const key = `${original.sha256} ${context.build.version} ${await variantOf(original, context)}`;
     if (last?.key !== key) last = null;
     last ??= { key, content: (await stages.run(original, context, enter)).content };
     return { original, content: last.content };

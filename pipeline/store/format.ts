@@ -8,19 +8,26 @@ import type { Store } from './store.ts';
  * format 3 inputs and volumes.
  */
 const storeFormat = 3;
+/** A store gets this format with its first transcription. Until then, earlier releases can use it. */
+const latestFormat = 4;
+
+const markAs = (store: Store, format: number): Promise<unknown> =>
+  store.putIfAbsent(`format/${format}.json`, Buffer.from(`${JSON.stringify({ format })}\n`));
+
+export const markTranscriptions = (store: Store): Promise<unknown> => markAs(store, latestFormat);
 
 /** Throws `upgrade_required` for a newer format. With `mark`, labels an older store as current unless it is read-only. */
 export async function checkFormat(store: Store, { mark }: { readonly mark: boolean }): Promise<void> {
   const markers = await Array.fromAsync(store.list('format/'));
   const found = Math.max(1, ...markers.map(({ key }) => Number(/^format\/(\d{1,9})\.json$/.exec(key)?.[1] ?? 1)));
-  if (found > storeFormat)
+  if (found > latestFormat)
     throw new MinutebookError(
       'upgrade_required',
-      `The store ${store.place} has format ${found}, but this minutebook supports up to format ${storeFormat}.`,
+      `The store ${store.place} has format ${found}, but this minutebook supports up to format ${latestFormat}.`,
     );
-  if (!mark || found === storeFormat) return;
+  if (!mark || found >= storeFormat) return;
   try {
-    await store.putIfAbsent(`format/${storeFormat}.json`, Buffer.from(`${JSON.stringify({ format: storeFormat })}\n`));
+    await markAs(store, storeFormat);
   } catch (error) {
     if (!isReadOnly(error)) throw error;
   }

@@ -13,6 +13,11 @@ const mostParts = 5;
 export const keys = {
   original: (id: string) => `originals/${id}.pdf`,
   sourcePath: (id: string) => `sources/${id}/path.json`,
+  /** The common prefix of the next two. */
+  transcriptions: (id: string) => `sources/${id}/transcription.`,
+  /** An ALTO, PAGE or hOCR file as it was imported. */
+  transcriptionFile: (id: string, sha256: string) => `sources/${id}/transcription.${sha256}.xml`,
+  transcribedPage: (id: string, hash: string) => `sources/${id}/transcription.${hash}.json.gz`,
   /** Empty. Maps the hash of a scan to the id of its PDF, followed by the version of the decoders. */
   scan: (sha256: string, id: string) => `scans/${sha256}/${id}`,
   pages: (id: string, readVersion: string) => `pages/${id}/${readVersion}.json.gz`,

@@ -1,9 +1,11 @@
 // Loads the text layers of stored meetings, and keeps the most recently used ones in memory.
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import { readMeeting } from '../inputs/meeting-pages.ts';
+import { readInputs } from '../inputs/repository.ts';
 import { documentState, listedMeetings } from '../records/repository.ts';
 import { baseVersion } from '../records/versions.ts';
 import type { Store } from '../store/store.ts';
+import { transcriptionKey } from '../transcriptions/repository.ts';
 import { type TextLayer, textLayerOf } from './text-layer.ts';
 
 /** One for each of a few concurrent reviewers. */
@@ -12,12 +14,19 @@ const maxCachedLayers = 8;
 /** The reader resolves to null for a document without a record. */
 export function textLayerReader(store: Store): (id: string) => Promise<TextLayer | null> {
   const cache = new Map<string, Promise<TextLayer>>();
+  let last = { version: '', transcription: '' };
   return async (id) => {
     const document = await documentState(store, id);
     if (document.record === null) return null;
     const meeting = (await listedMeetings(store, document)).find((listed) => listed.id === id);
+    const version = `${id} ${document.record.version}`;
+    const known =
+      last.version === version
+        ? last
+        : { version, transcription: transcriptionKey(await readInputs(store, document.fileId)) };
+    last = known;
     // Corrections and profiles change the record's version, but not the text.
-    const key = JSON.stringify([id, baseVersion(document.record.version), meeting?.range]);
+    const key = JSON.stringify([id, baseVersion(document.record.version), meeting?.range, known.transcription]);
     const layer =
       cache.get(key) ?? readMeeting(store, id).then(({ pages, range }) => textLayerOf(layOut(pages), range));
     cache.delete(key);

@@ -1,6 +1,6 @@
 // What ALTO, PAGE XML and hOCR have in common: pages of regions, lines and words, in the units of their file.
 import * as z from 'zod';
-import { boxSchema } from '../../schemas/pages.ts';
+import { boxSchema, pageTranscription, textStyle } from '../../schemas/pages.ts';
 
 const point = z.tuple([z.number(), z.number()]);
 export type Point = z.infer<typeof point>;
@@ -25,7 +25,7 @@ export type TranscribedLine = z.infer<typeof transcribedLine>;
 const transcribedRegion = z.strictObject({
   box: boxSchema.optional(),
   /** Omitted for the body text. */
-  furniture: z.enum(['page-number', 'running-line', 'margin']).optional(),
+  furniture: textStyle.shape.furniture,
   lines: z.array(transcribedLine).min(1),
 });
 export type TranscribedRegion = z.infer<typeof transcribedRegion>;
@@ -44,7 +44,7 @@ export const transcribedPage = z.strictObject({
 export type TranscribedPage = z.infer<typeof transcribedPage>;
 
 export const transcription = z.strictObject({
-  format: z.enum(['alto', 'page', 'hocr']),
+  format: pageTranscription.shape.format,
   /** The software that the file names. */
   producer: z.string().nullable(),
   pages: z.array(transcribedPage),

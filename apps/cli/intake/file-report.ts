@@ -22,6 +22,7 @@ export interface FileRow {
   readonly summary?: Summary | null;
   /** The images of a joined folder. */
   readonly pages?: readonly Pick<Source, 'path'>[] | undefined;
+  readonly gaps?: readonly string[] | undefined;
 }
 
 const columns = ['path', 'status', 'id', 'code', 'reason', 'meetings', 'pages', 'items', 'grade', 'issues'];
@@ -48,7 +49,7 @@ export function rowsOfRun(sources: readonly Source[], outcomes: readonly Outcome
   return sources.map((source) => {
     const outcome = bySource.get(source);
     const duplicate = outcome?.duplicateOf && { fault: { message: `identical to ${outcome.duplicateOf.path}` } };
-    return { path: source.path, pages: source.pages, status: 'stopped', ...outcome, ...duplicate };
+    return { path: source.path, pages: source.pages, gaps: source.gaps, status: 'stopped', ...outcome, ...duplicate };
   });
 }
 
@@ -81,8 +82,7 @@ async function withStoredResult(row: FileRow, store: Store): Promise<FileRow> {
   return { ...row, summary, status: row.status === 'queued' ? summary.status : row.status };
 }
 
-function lineOf({ path, status, id, fault, summary, pages = [] }: FileRow): string {
-  const gaps = gapsOf(pages);
+function lineOf({ path, status, id, fault, summary, pages = [], gaps = gapsOf(pages) }: FileRow): string {
   const result = summary
     ? [summary.meetings ?? 1, summary.pages, summary.items, summary.grade, summary.codes.join(' ') || null]
     : [];

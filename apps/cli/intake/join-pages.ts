@@ -8,10 +8,14 @@ import { counted, notice, oneLine } from '../terminal.ts';
 
 export interface JoinOptions {
   readonly joinPages?: true;
+  readonly transcriptions?: boolean;
 }
 
 export const joinPagesOption = (): Option =>
   new Option('--join-pages', 'make the images of each folder one document, in natural order (2 before 10)');
+
+export const noTranscriptionsOption = (): Option =>
+  new Option('--no-transcriptions', 'ignore the ALTO, PAGE XML, hOCR and METS files that come with images and PDFs');
 
 export const gapsText = (gaps: readonly string[]): string => `the numbering of its images skips ${gaps.join(', ')}`;
 

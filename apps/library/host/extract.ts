@@ -9,6 +9,7 @@ import { readLimits } from '../../../pipeline/limits.ts';
 import { type ProfileOffer, profileHash } from '../../../pipeline/profiles/offer.ts';
 import { listSources, type Source } from '../../../pipeline/run/sources.ts';
 import { openSource } from '../../../pipeline/sources/open.ts';
+import { inlineInputs } from '../../../pipeline/transcriptions/repository.ts';
 import { openWorkerPool, type WorkerPool } from '../../../pipeline/workers/pool.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { CallContext } from '../protocol.ts';
@@ -35,10 +36,11 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
     const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
     const opened = await openSource(await onlySource(file), { maxBytes });
     const original = { ...opened.original, name: options.name ?? opened.original.name };
+    const [text] = inlineInputs(opened.transcription);
     const shared = poolFor(configuration, offer);
     shared.users += 1;
     const { delivered, fault } = await shared.pool
-      .run({ original, attemptsBefore: 0, deliver: true }, signal)
+      .run({ original, attemptsBefore: 0, deliver: true, ...(text && { inputs: [{ ...text, number: 1 }] }) }, signal)
       .finally(opened.release);
     shared.users -= 1;
     if (delivered !== null) return JSON.parse(delivered.json);
@@ -50,6 +52,9 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
 /** A ZIP file is accepted if it holds one document. */
 async function onlySource(file: string): Promise<Source> {
   const [source, ...others] = (await listSources([file], null)).sources;
+  // The transcription beside a file is unreadable.
+  const problem = source?.path === file ? others[0]?.problem : undefined;
+  if (problem) throw new MinutebookError(problem.code, `${others[0]?.name}: ${problem.message}`);
   const isInFile = source?.path === file || source?.file?.toString() === file;
   if (source && isInFile && others.length === 0) return source;
   throw new MinutebookError('bad_args', `${file} is not a single document. Use \`archive.import\` for several.`);

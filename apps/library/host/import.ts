@@ -57,7 +57,7 @@ export async function importPaths(input: unknown, { signal, onProgress }: CallCo
     ...(hadProfiles && { unmatched: profileUsage(outcomes.map(profileOfOutcome)).unmatched }),
     documents,
     skipped,
-    ...(options.joinPages && { joined: joinedFolders(sources) }),
+    ...((options.joinPages || sources.some(({ pages }) => pages)) && { joined: joinedFolders(sources) }),
     ...(aid && { metadata: aid.report() }),
   };
 }

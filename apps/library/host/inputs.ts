@@ -36,6 +36,7 @@ export const inputs = {
     paths: z.array(z.string()),
     options: processing.extend({
       split: z.boolean().optional(),
+      transcriptions: z.boolean().optional(),
       joinPages: z.boolean().optional(),
       jobs: z.int().min(1).max(1024).optional(),
       metadata: text,

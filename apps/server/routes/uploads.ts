@@ -24,10 +24,13 @@ import { uploadAnswer, type Verdict } from '../messages.ts';
 import { openPace, type Pace } from '../pace.ts';
 import { problemFor, sendTrouble } from '../problems.ts';
 import type { Room } from '../room.ts';
+import { type HeldFile, holdFile, supplyHeld } from './loose-transcriptions.ts';
 import { metadataParts, paced, readMetadataPart } from './metadata.ts';
 
 const files = metadataParts.extend({
-  files: z.array(z.string()).describe('PDFs, scans or ZIP files, each with its name or relative path'),
+  files: z
+    .array(z.string())
+    .describe('PDFs, scans, their transcriptions or ZIP files, each with its name or relative path'),
 });
 
 const maxPathLength = 1_000;
@@ -73,6 +76,7 @@ interface Upload {
   readonly accepted: StoredFile[];
   readonly duplicates: number[];
   readonly skipped: Skipped[];
+  readonly held: HeldFile[];
   aid?: FindingAid | undefined;
 }
 
@@ -89,8 +93,11 @@ async function takeAll(request: FastifyRequest, context: ServerContext): Promise
     accepted: [],
     duplicates: [],
     skipped: [],
+    held: [],
   };
-  await takeParts(paced(parts, upload.pace), upload).finally(() => intake.closeBatch(batch));
+  await takeParts(paced(parts, upload.pace), upload).finally(() =>
+    Promise.all([intake.closeBatch(batch), ...upload.held.map(({ release }) => release())]),
+  );
   const { documents, duplicates, skipped, aid } = upload;
   return {
     batch,
@@ -115,6 +122,7 @@ async function takeParts(parts: AsyncIterable<Multipart>, upload: Upload): Promi
     }
   }
   if (isLate) await supplyLate(options, upload);
+  if (upload.held.length > 0) await supplyHeld(upload.context, upload.held, upload.accepted, upload.documents);
 }
 
 /** Files that came before their metadata may have a record already. */
@@ -134,6 +142,7 @@ async function takeFile({ filename, file }: MultipartFile, upload: Upload): Prom
   const zip = { folder: path.includes('/') ? path : '', maxBytes: context.limits.uploadBytes };
   if (isStreamedZip(arrival))
     await withStreamedZip(arrival, zip, (sources, skipped) => acceptAll(sources, skipped, upload));
+  else if (/\.(?:xml|alto|hocr)$/i.test(path)) await holdFile(arrival, upload.held, upload.documents);
   else await acceptAll([arrival], [], upload);
   const fault = pace.fault();
   if (fault !== null) throw fault;

@@ -2,6 +2,7 @@
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { lineOf } from '../lines.ts';
 import type { Block, Furniture, Line } from '../model.ts';
+import { rowsOf } from '../rows.ts';
 import { commentsOn } from './comments.ts';
 import { footnoteLines } from './footnotes.ts';
 import { watermarksOf } from './watermarks.ts';
@@ -12,6 +13,7 @@ export function overlaysOf(pages: readonly PageModel[], wordsOn: (page: PageMode
   return pages.map((page, i) => {
     const stamps = (watermarks[i] ?? []).map((words): Furniture => ({ kind: 'watermark', line: lineOf(page, words) }));
     stamps.push(...tableRules(page, wordsOn(page)), ...commentsOn(page, wordsOn(page), stamps));
+    stamps.push(...markedFurniture(page, wordsOn(page), wordsIn(stamps)));
     if (!page.styles.some(({ footnoteMark }) => footnoteMark)) return stamps;
     const stamped = wordsIn(stamps);
     const { marks = [], text = [] } = Object.groupBy(
@@ -20,6 +22,16 @@ export function overlaysOf(pages: readonly PageModel[], wordsOn: (page: PageMode
     );
     const lines = [...marks.map((mark) => lineOf(page, [mark])), ...footnoteLines(page, text, marks)];
     return [...stamps, ...lines.map((line): Furniture => ({ kind: 'footnote', line }))];
+  });
+}
+
+/** The page numbers, running lines and marginalia that a transcription marks as such. */
+function markedFurniture(page: PageModel, words: readonly Word[], taken: ReadonlySet<Word>): Furniture[] {
+  if (!page.transcription) return [];
+  const marked = words.filter((word) => page.styles[word.style]?.furniture && !word.turned && !taken.has(word));
+  return [...Map.groupBy(marked, ({ region }) => region).values()].flatMap((own) => {
+    const kind = page.styles[own[0]?.style ?? -1]?.furniture ?? 'margin';
+    return rowsOf(page, own).flatMap(({ lines }) => lines.map((line) => ({ kind, line })));
   });
 }
 

@@ -10,9 +10,13 @@ export function erasedWords(
 ): { erasedWords: number[]; misaligned?: true } {
   const states = words.map((word) => stateOf(placed, word));
   const misaligned = states.filter((state) => state === 'bare').length > t.maxBare * words.length;
-  const erased = states.flatMap((state, index) =>
-    state === 'blacked-out' || (state === 'bare' && !misaligned) ? [index] : [],
-  );
+  // An estimated box may lie on another word of its line, or in a gap, so such a line is judged as a whole.
+  const units = Map.groupBy(words.keys(), (index) => words[index]?.line ?? index);
+  const erased = [...units.values()].flatMap((unit) => {
+    const lettered = unit.filter((index) => words[index]?.hasLetters);
+    const isBare = lettered.length > 0 && lettered.every((index) => states[index] === 'bare');
+    return unit.some((index) => states[index] === 'blacked-out') || (isBare && !misaligned) ? unit : [];
+  });
   return { erasedWords: erased, ...(misaligned && { misaligned }) };
 }
 

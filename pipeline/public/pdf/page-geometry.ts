@@ -41,6 +41,14 @@ export function geometryOf(layout: Layout, page: number, skew: Skew): PageGeomet
   };
 }
 
+/** The whole lines of those words whose own boxes are only estimated. */
+export function lineQuads(words: readonly PlacedWord[]): Quad[] {
+  const boxes = new Map(
+    words.flatMap(({ word: { lineBox } }) => (lineBox ? [[lineBox.join(), lineBox] as const] : [])),
+  );
+  return Array.from(boxes.values(), ([x, y, width, height]) => cornersOf([x, y, x + width, y + height]));
+}
+
 export function cornersOf([left, top, right, bottom]: Bounds): Quad {
   return [
     [left, top],

@@ -7,7 +7,7 @@ import { type Bounds, intersection } from '../../pdf/matrix.ts';
 import { type Skew, type TextLine, textLineOf } from '../../pdf-output/invisible-text.ts';
 import type { PageShape, Quad, Redactions } from '../../pdf-output/messages.ts';
 import type { OpenLines } from './open-lines.ts';
-import { cornersOf, geometryOf } from './page-geometry.ts';
+import { cornersOf, geometryOf, lineQuads } from './page-geometry.ts';
 import { runsOf, windowMargin, windowsOf } from './windows.ts';
 
 export interface PagePlan {
@@ -117,6 +117,7 @@ function planPart(
   const { layout, open, masked } = meeting;
   const geometry = geometryOf(layout, number, skew);
   const { quadOf, quadsAround } = geometry;
+  const painted = (words: readonly PlacedWord[]): Quad[] => [...quadsAround(words, paintMargin), ...lineQuads(words)];
   const isOpen = (line: Line): boolean => open.lines.has(line);
   const isMasked = ({ start, end }: PlacedWord): boolean => masked.slice(start, end).includes('█');
   const body = lines.filter((line) => !kinds.has(line));
@@ -136,8 +137,8 @@ function planPart(
       ...apart.flatMap(({ words }) => quadsAround(words, windowMargin)),
     ],
     bands: bands.map((bounds) => quadOf(bounds, isOcr)),
-    closed: printed.filter((line) => !isOpen(line)).flatMap(({ words }) => quadsAround(words, paintMargin)),
-    masked: maskedRuns.flatMap((words) => quadsAround(words, paintMargin)),
+    closed: printed.filter((line) => !isOpen(line)).flatMap(({ words }) => painted(words)),
+    masked: maskedRuns.flatMap(painted),
     lines: lines
       .filter((line) => isOpen(line) && !unsearchable.has(kinds.get(line)))
       .map((line) =>

@@ -14,6 +14,7 @@ const subjects = {
   unzip: 'ZIP entry',
   wrap: 'scan',
   'one-page': 'scan',
+  'page-count': 'scan',
   sheet: 'workbook',
   transcription: 'transcription',
 } as const;
@@ -22,6 +23,7 @@ async function run(request: ConverterRequest): Promise<unknown> {
   const file = Buffer.from(request.file, 'base64');
   if (request.kind === 'wrap') return (await import('./scan.ts')).wrapScan(file, request, progress);
   if (request.kind === 'one-page') return (await import('./one-page.ts')).hasOnePage(file);
+  if (request.kind === 'page-count') return (await import('./tiff.ts')).pageCount(file);
   if (request.kind === 'sheet') return (await import('./workbook.ts')).readWorkbook(file);
   if (request.kind === 'transcription')
     return (await import('../../transcriptions/sandboxed/parse.ts')).readTranscription(file);

@@ -1,5 +1,7 @@
 // Decodes the pages of a TIFF file, and reads EXIF data, which has the same structure.
+import { readFileSync } from 'node:fs';
 import UTIF, { type IFD } from 'utif2';
+import { imageFormat } from '../file-kind.ts';
 import {
   checkPixels,
   type EncodedImage,
@@ -57,9 +59,19 @@ export function* tiffPages(file: Buffer): Iterable<PageImage> {
   // UTIF copies the whole file for each page unless it gets an ArrayBuffer.
   const isWhole = file.buffer.byteLength === file.length;
   const bytes = isWhole && file.buffer instanceof ArrayBuffer ? file.buffer : new Uint8Array(file).buffer;
+  for (const page of pagesOf(file)) yield { ...decodePage(bytes, { ...page }), ...placementOf(page) };
+}
+
+function pagesOf(file: Buffer): IFD[] {
   const all = directoriesOf(file);
   const pages = all.filter((directory) => (tag(directory, 'subfileType') & thumbnailOrMask) === 0);
-  for (const page of pages.length > 0 ? pages : all) yield { ...decodePage(bytes, { ...page }), ...placementOf(page) };
+  return pages.length > 0 ? pages : all;
+}
+
+/** Of a scan in any format. */
+export function pageCount(path: Buffer): number {
+  const file = readFileSync(path);
+  return imageFormat(file) === 'tif' ? pagesOf(file).length : 1;
 }
 
 /** Damaged EXIF data is ignored. */

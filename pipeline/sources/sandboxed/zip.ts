@@ -7,6 +7,7 @@ import { crc32 } from 'node:zlib';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
 import { MinutebookError } from '../../errors.ts';
 import { isHidden } from '../../local-paths.ts';
+import { isTranscriptionFile } from '../../transcriptions/detect.ts';
 import { decodeText } from '../encoding.ts';
 import { kindByName, kindOf } from '../file-kind.ts';
 import { sourceLimits as limits } from '../limits.ts';
@@ -81,9 +82,12 @@ async function kindOfEntry({ reader }: Zip, entry: Entry, name: string): Promise
   if (pathSegments(name).some(isHidden)) return 'hidden';
   if (entry.externalFileAttributes >>> 28 === unixSymbolicLink) return 'not a file';
   if (kindByName(name) === 'pdf') return 'pdf';
-  for await (const head of contentOf(reader, entry)) return kindOf(name, head) ?? 'not a PDF by its name';
-  return kindByName(name) ?? 'not a PDF by its name';
+  for await (const head of contentOf(reader, entry)) return kindOf(name, head) ?? otherKind(name, head);
+  return kindByName(name) ?? otherKind(name, Buffer.alloc(0));
 }
+
+const otherKind = (name: string, head: Buffer): ZipEntry['kind'] =>
+  isTranscriptionFile(name, head) ? 'markup' : 'not a PDF by its name';
 
 /** The ZIP files around the last entry, outermost first. They stay open, since the next entry is usually beside it. */
 const opened: { readonly key: string; readonly zip: Zip }[] = [];

@@ -19,7 +19,7 @@ import type { Skipped, Source } from '../../../../pipeline/run/sources.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import { addExamples } from '../../examples.ts';
 import { checkReportFile, type FileRow, reportOption, writeReport } from '../../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption } from '../../intake/join-pages.ts';
+import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption } from '../../intake/join-pages.ts';
 import {
   dateOrderOption,
   metadataOption,
@@ -61,6 +61,7 @@ export function addEnqueue(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(joinPagesOption())
+    .addOption(noTranscriptionsOption())
     .addOption(metadataOption())
     .addOption(pathPatternOption())
     .addOption(dateOrderOption())
@@ -139,7 +140,7 @@ const lineEvery = 1_000;
 
 async function admitAll(
   paths: string[],
-  { priority, report, joinPages }: EnqueueOptions,
+  { priority, report, joinPages, transcriptions }: EnqueueOptions,
   admitter: Admitter,
 ): Promise<Tally> {
   const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, exitCode: 0, skipped: [], files: [] };
@@ -156,7 +157,20 @@ async function admitAll(
   const onSkipped = (skipped: Skipped): void => void tally.skipped.push(skipped);
   const onListed = (sources: readonly Source[]): Promise<unknown> => announceFolders(sources, settings);
   const { signal } = interruption;
-  await enqueue({ intake, batch, paths, priority, place, signal, aid, joinPages, onAdmission, onSkipped, onListed });
+  await enqueue({
+    intake,
+    batch,
+    paths,
+    priority,
+    place,
+    signal,
+    aid,
+    joinPages,
+    transcriptions,
+    onAdmission,
+    onSkipped,
+    onListed,
+  });
   tally.metadata = aid?.report();
   showWarnings(tally.metadata);
   return tally;

@@ -11,7 +11,7 @@ import { addModelOptions, budgetOption, type ModelOptions, optionalModel } from 
 import { assistImported } from '../../assist/other-commands.ts';
 import { addExamples } from '../../examples.ts';
 import { reportOption } from '../../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption } from '../../intake/join-pages.ts';
+import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption } from '../../intake/join-pages.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
@@ -45,6 +45,7 @@ export function addImport(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(joinPagesOption())
+    .addOption(noTranscriptionsOption())
     .addOption(metadataOption())
     .addOption(pathPatternOption())
     .addOption(dateOrderOption())
@@ -71,6 +72,7 @@ export function addImport(program: Command): void {
       'applies a finding aid and lists the result of each file',
     ],
     ['import scans/ --join-pages', 'makes each folder of page images one document or volume'],
+    ['import export/', 'imports images with their ALTO, PAGE XML or hOCR as one document or volume, without OCR'],
     ['import minutes/ --json --quiet > report.json', 'saves the report as JSON'],
   ]);
 }

@@ -15,11 +15,13 @@ export function useFileDrop(onFiles: (files: readonly File[]) => void): boolean 
       if (event.type === 'dragleave') setDepth((current) => Math.max(0, current - 1));
       if (event.type !== 'drop') return;
       setDepth(0);
+      const loose: File[] = [];
       for (const item of event.dataTransfer.items) {
         const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
         if (entry?.isDirectory) void filesIn(entry).then(onFiles);
-        else if (file) onFiles([file]);
+        else if (file) loose.push(file);
       }
+      onFiles(loose);
     };
     const unmounted = new AbortController();
     for (const type of ['dragenter', 'dragover', 'dragleave', 'drop'] as const)

@@ -4,6 +4,7 @@ import { useSyncExternalStore } from 'react';
 import type * as z from 'zod';
 import type { documentStanding } from '../../../server/messages.ts';
 import { ApiError, api, type ProblemDetails } from '../../frame/api.ts';
+import { packedIfTranscribed } from './export-zip.ts';
 import { sendFile } from './send-file.ts';
 
 export interface Upload {
@@ -57,6 +58,10 @@ export function clearFinished(): void {
 }
 
 export function uploadFiles(files: readonly File[]): void {
+  void packedIfTranscribed(files).then(addFiles);
+}
+
+function addFiles(files: readonly File[]): void {
   const added = files.map((file) => ({ file, upload: newUpload(file.name) }));
   publish([...uploads, ...added.map(({ upload }) => upload)]);
   for (const { file, upload } of added) void sending.add(() => send(upload, file));

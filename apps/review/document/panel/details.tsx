@@ -18,6 +18,9 @@ export function Details(): ReactNode {
   const languages = new Intl.DisplayNames(useLanguage().language, { type: 'language' });
   const { record } = useWorkspace();
   const { id, file, extraction, language, supplied = {} } = record;
+  const transcriptions = extraction.pages.flatMap(({ transcription: own }) =>
+    own ? `${own.name} (${own.producer ?? own.format})` : [],
+  );
   const canRead = useCan('read');
   const url = supplied.sourceUrl ?? '';
   const source = /^https?:\/\//i.test(url) ? (
@@ -47,6 +50,7 @@ export function Details(): ReactNode {
           [t.file, file.path ?? file.name],
           [t.pages, file.part ? `${file.part.firstPage}–${file.part.lastPage}` : file.pageCount],
           [t.ocrPages, extraction.coverage.ocrPages + extraction.coverage.mixedPages],
+          [t.transcription, [...new Set(transcriptions)].join(', ')],
           [t.language, language !== 'und' && languages.of(language)],
           [t.quality, extraction.quality !== undefined && format.percent(extraction.quality)],
           [sources.profile, extraction.profile?.name],

@@ -1,0 +1,50 @@
+// Reads the transcriptions of a source, and numbers their pages as those of its PDF.
+import * as z from 'zod';
+import { MinutebookError } from '../errors.ts';
+import type { Converter } from '../sources/converter.ts';
+import { sourceLimits } from '../sources/limits.ts';
+import type { Image } from '../sources/messages.ts';
+import type { Source, TranscriptionLink } from '../sources/source.ts';
+import { identify } from '../stages/intake.ts';
+import { parseFile } from './outlines.ts';
+import { type NewPage, packed } from './repository.ts';
+
+/** `images` are the local files of a joined folder. */
+export async function openTranscription(
+  source: Source,
+  images: readonly Image[] | undefined,
+  converter: Converter,
+): Promise<NewPage[]> {
+  const parts = source.pages ?? [source];
+  if (parts.every(({ transcriptions }) => !transcriptions)) return [];
+  const links: (Omit<TranscriptionLink, 'pageCount'> & { pageCount?: number })[] = [];
+  let before = 0;
+  for (const [index, { transcriptions = [] }] of parts.entries()) {
+    const count = await pagesIn(images?.[index], converter);
+    for (const link of transcriptions) {
+      const { pageCount: _, ...placed } = link;
+      if (images === undefined) links.push(link);
+      else if (link.page <= count) links.push({ ...placed, page: before + link.page });
+    }
+    before += count;
+  }
+  const pages: NewPage[] = [];
+  for (const [file, own] of Map.groupBy(links, (link) => link.file)) {
+    const { path, content } = await parseFile(file, converter);
+    if (content.format === 'mets') throw new MinutebookError('bad_args', `${file.name} changed during the import.`);
+    const { sha256 } = await identify(path, file.name, sourceLimits.transcriptionBytes);
+    const { format, producer } = content;
+    for (const { file: _, index, ...place } of own) {
+      const page = content.pages[index];
+      if (page === undefined) continue;
+      const entry = { ...place, name: file.name.normalize('NFC'), sha256, format, producer };
+      pages.push({ ...packed(entry, page), file: path, path: file.path });
+    }
+  }
+  return pages;
+}
+
+function pagesIn(image: Image | undefined, converter: Converter): Promise<number> | number {
+  if (image === undefined || /\.(?:jpe?g|png)$/i.test(image.name)) return 1;
+  return converter.run(image.path, { kind: 'page-count' }, z.int().positive());
+}

@@ -1,0 +1,121 @@
+// Stores a transcription as an input of its file. The input lists the pages; their text and their files are objects of their own.
+import { hash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import * as z from 'zod';
+import type { DocumentInput } from '../../schemas/input.ts';
+import { pageTranscription } from '../../schemas/pages.ts';
+import { MinutebookError } from '../errors.ts';
+import { appendInput } from '../inputs/repository.ts';
+import { orCorruption } from '../store/faults.ts';
+import { markTranscriptions } from '../store/format.ts';
+import { keys } from '../store/keys.ts';
+import type { Store } from '../store/store.ts';
+import { type TranscribedPage, transcribedPage } from './model.ts';
+
+const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
+
+const pageEntry = pageTranscription.extend({
+  sha256,
+  page: z.int().positive(),
+  /** The pages that the PDF must have, if they were matched by their order. */
+  pageCount: z.int().positive().optional(),
+  /** The hash of the parsed page. */
+  content: sha256,
+  /** In a run without a store: the parsed page itself, in base64. */
+  inline: z.string().optional(),
+});
+export type PageEntry = z.infer<typeof pageEntry>;
+
+const transcriptionInput = z.strictObject({ formatVersion: z.literal(1), pages: z.array(pageEntry) });
+
+export interface NewPage {
+  readonly entry: PageEntry;
+  readonly bytes: Buffer;
+  /** Where its file can be read. */
+  readonly file: string;
+  /** That file's place for messages and logs. */
+  readonly path: string;
+}
+
+export function packed(entry: Omit<PageEntry, 'content'>, page: TranscribedPage): Pick<NewPage, 'entry' | 'bytes'> {
+  const json = JSON.stringify(page);
+  return { entry: { ...entry, content: hash('sha256', json) }, bytes: gzipSync(json, { level: 1 }) };
+}
+
+/** For the run log. */
+export function pathsOf(pages: readonly NewPage[] = []): string[] | undefined {
+  return pages.length > 0 ? [...new Set(pages.map(({ path }) => path))] : undefined;
+}
+
+export const isTranscription = ({ kind }: DocumentInput): boolean => kind === 'transcription';
+
+export function entriesOf(input: DocumentInput | undefined): PageEntry[] {
+  if (input === undefined) return [];
+  const parsed = transcriptionInput.safeParse(input.data);
+  if (parsed.success) return parsed.data.pages;
+  throw new MinutebookError(
+    'store_corrupt',
+    `Input ${input.number} is not a transcription that this version can read.`,
+  );
+}
+
+/** Identifies the transcription in force; empty if there is none. */
+export function transcriptionKey(inputs: readonly DocumentInput[]): string {
+  const input = inputs.findLast(isTranscription);
+  return input ? hash('sha256', JSON.stringify(input)) : '';
+}
+
+/** Pages that are not among the new ones keep their earlier transcription. True if anything changed. */
+export async function supplyTranscription(store: Store, id: string, pages: readonly NewPage[] = []): Promise<boolean> {
+  if (pages.length === 0) return false;
+  await markTranscriptions(store);
+  for (const { entry, bytes, file } of pages) {
+    await store.putIfAbsent(keys.transcriptionFile(id, entry.sha256), () => readFile(file));
+    await store.putIfAbsent(keys.transcribedPage(id, entry.content), bytes);
+  }
+  const appended = await appendInput(store, id, (inputs) => {
+    const earlier = entriesOf(inputs.findLast(isTranscription));
+    const byPage = new Map([...earlier, ...pages.map(({ entry }) => entry)].map((entry) => [entry.page, entry]));
+    const merged = [...byPage.values()].sort((one, other) => one.page - other.page);
+    if (isDeepStrictEqual(merged, earlier)) return null;
+    return { kind: 'transcription', at: null, data: { formatVersion: 1, pages: merged } };
+  });
+  return appended !== null;
+}
+
+/** For a run without a store. */
+export function inlineInputs(pages: readonly NewPage[] = []): Omit<DocumentInput, 'number'>[] {
+  const entries = pages.map(({ entry, bytes }) => ({ ...entry, inline: bytes.toString('base64') }));
+  return entries.length > 0 ? [{ kind: 'transcription', at: null, data: { formatVersion: 1, pages: entries } }] : [];
+}
+
+/** Throws `store_corrupt` if it is missing or damaged. */
+export async function readTranscribedPage(store: Store, id: string, entry: PageEntry): Promise<TranscribedPage> {
+  const key = keys.transcribedPage(id, entry.content);
+  const bytes = entry.inline === undefined ? await store.get(key) : Buffer.from(entry.inline, 'base64');
+  try {
+    const json = gunzipSync(bytes ?? '').toString();
+    if (hash('sha256', json) === entry.content) return transcribedPage.parse(JSON.parse(json));
+  } catch {
+    // Reported below, like a wrong hash.
+  }
+  throw new MinutebookError('store_corrupt', `The transcription of page ${entry.page} is missing or damaged: ${key}.`);
+}
+
+/** The keys of the objects that the transcription in force needs, and that are missing or damaged. */
+export async function* damagedObjects(
+  store: Store,
+  id: string,
+  inputs: readonly DocumentInput[],
+): AsyncIterable<string> {
+  const entries = entriesOf(inputs.findLast(isTranscription));
+  for (const entry of entries)
+    if ((await orCorruption(readTranscribedPage(store, id, entry))) instanceof Error)
+      yield keys.transcribedPage(id, entry.content);
+  for (const digest of new Set(entries.map((entry) => entry.sha256))) {
+    const bytes = await orCorruption(store.get(keys.transcriptionFile(id, digest)));
+    if (!(bytes instanceof Uint8Array) || hash('sha256', bytes) !== digest) yield keys.transcriptionFile(id, digest);
+  }
+}

@@ -1,0 +1,136 @@
+// Which transcription belongs to which page, and which images become one document.
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { zipSync } from 'fflate';
+import { afterAll, expect, it } from 'vitest';
+import { alto, type Files, hocr, pageXml, writeFiles } from '../../../fixtures/transcribed/formats.ts';
+import { type ListingOptions, listSources, type Source } from '../../../pipeline/run/sources.ts';
+
+const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-pairing-'));
+afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
+
+const text = {
+  lines: [{ box: [9, 9, 9, 9], baseline: 16, words: [{ text: 'a', box: [9, 9, 9, 9] }] }],
+} satisfies Parameters<typeof alto>[0];
+const [page, image, pdf] = [pageXml(text, 'other.jpg'), 'image', '%PDF-1.4'];
+
+function described({ name, pages, transcriptions = [], problem, gaps = [] }: Source): string {
+  if (problem) return `${name}: ${problem.message}`;
+  if (pages) return `${name}[${pages.map(described).join(' ')}]${gaps.join()}`;
+  return [name, ...transcriptions.map(({ file, index }) => `${file.relative}#${index}`)].join('<');
+}
+
+async function listed(files: Files, named = ['.'], options: ListingOptions = {}) {
+  const folder = writeFiles(path.join(fs.mkdtempSync(path.join(scratch, 'f-')), 'book'), files);
+  const { sources, skipped } = await listSources(
+    named.map((name) => path.join(folder, name)),
+    null,
+    options,
+  );
+  return [...sources.map(described), ...skipped.map((one) => `${path.basename(one.path)} skipped`)];
+}
+
+const mets = (pages: string[][]) =>
+  `<mets><fileSec>${pages
+    .flat()
+    .map((href) => `<file ID="${href}"><FLocat href="${href}"/></file>`)
+    .join('')}</fileSec>
+  <structMap><div>${pages.map((own) => `<div>${own.map((id) => `<fptr FILEID="${id}"/>`).join('')}</div>`).join('')}</div></structMap></mets>`;
+
+it('joins a folder in natural order, prefers PAGE with text, and keeps pages without a transcription', async () => {
+  const files = { '10.jpg': image, '2.jpg': image, '3.jpg': image, 'metadata.xml': '<doc/>' };
+  const texts = {
+    'page/10.xml': page,
+    'alto/10.xml': alto(text),
+    'page/2.xml': pageXml({ lines: [] }, ''),
+    'alto/2.xml': alto(text),
+  };
+  expect(await listed({ ...files, ...texts })).toEqual([
+    'book[2.jpg<alto/2.xml#0 3.jpg 10.jpg<page/10.xml#0]',
+    '10.xml skipped',
+    'metadata.xml skipped',
+    '2.xml skipped',
+  ]);
+});
+
+it('follows a METS file, names its missing pages, and adds the images that it omits', async () => {
+  const order = mets([
+    ['img/b%20b.jpg', 'text/x.xml'],
+    ['img/gone.jpg'],
+    ['file://img/a.jpg', 'https://example.org/y.xml'],
+  ]);
+  const files = {
+    'mets.xml': order,
+    'img/a.jpg': image,
+    'img/b b.jpg': image,
+    'img/c.jpg': image,
+    'text/x.xml': page,
+    'text/y.xml': page,
+  };
+  expect(await listed(files)).toEqual(['book[b b.jpg<text/x.xml#0 a.jpg<text/y.xml#0 c.jpg]2']);
+});
+
+it.each<[string, Files, string[]]>([
+  [
+    'a sibling folder',
+    { 'tif/1.tif': image, 'tif/2.tif': image, 'ALTO/1.alto.xml': alto(text) },
+    ['tif[1.tif<ALTO/1.alto.xml#0 2.tif]'],
+  ],
+  ['the image that it names', { 'Other.JPG': image, 'text.xml': page }, ['Other.JPG<text.xml#0']],
+  [
+    'one file for all images',
+    { '1.png': image, '2.png': image, 'all.hocr': hocr([text, text]) },
+    ['book[1.png<all.hocr#0 2.png<all.hocr#1]'],
+  ],
+  [
+    'the pages of the only PDF',
+    { 'a.pdf': pdf, 'alto/10.xml': alto(text), 'alto/9.xml': alto(text) },
+    ['a.pdf<alto/9.xml#0<alto/10.xml#0'],
+  ],
+  [
+    'PDFs, which stay apart',
+    { 'a.pdf': pdf, 'a.html': hocr([text, text]), 'b.pdf': pdf, 'b.xml': '<doc>' },
+    ['a.pdf<a.html#0<a.html#1', 'b.pdf', 'b.xml skipped'],
+  ],
+  [
+    'TIFF files of several pages, which stay apart',
+    { 'a.tif': image, 'a.hocr': hocr([text, text]), 'b.tif': image },
+    ['a.tif<a.hocr#0<a.hocr#1', 'b.tif'],
+  ],
+])('matches %s', async (_, files, expected) => {
+  expect(await listed(files)).toEqual(expected);
+});
+
+it('reads an export in a ZIP file, and keeps two exports apart', async () => {
+  const own = { '1.jpg': Buffer.from(image), '2.jpg': Buffer.from(image), page: { '1.xml': Buffer.from(page) } };
+  expect(await listed({ 'all.zip': zipSync({ a: own, b: own }) }, ['all.zip'])).toEqual([
+    'a[1.jpg<a/page/1.xml#0 2.jpg]',
+    'b[1.jpg<b/page/1.xml#0 2.jpg]',
+  ]);
+});
+
+it('finds the transcription of a file that is named directly, once', async () => {
+  const files = { 'a.pdf': pdf, 'a.hocr': hocr([text]) };
+  expect(await listed(files, ['a.hocr', 'a.pdf'])).toEqual(['a.pdf<a.hocr#0', 'a.hocr skipped']);
+});
+
+it('reports a damaged, oversized or stray transcription, and still joins the folder', async () => {
+  const texts = {
+    'page/1.xml': page.replace('</TextLine>', ''),
+    'page/2.xml': ' '.repeat(33 * 2 ** 20),
+    'page/3.xml': page,
+  };
+  expect(await listed({ '1.jpg': image, '2.jpg': image, ...texts })).toEqual([
+    'book[1.jpg 2.jpg]',
+    expect.stringMatching(/^1\.xml: .*not well-formed XML \(line 5/),
+    expect.stringMatching(/^2\.xml: .*larger than 32 MB/),
+    expect.stringMatching(/^3\.xml: .*belongs to no image/),
+  ]);
+});
+
+it('ignores transcriptions when asked to', async () => {
+  const files = { '1.jpg': image, '2.jpg': image, '1.xml': page };
+  expect(await listed(files, ['.'], { transcriptions: false })).toEqual(['1.jpg', '2.jpg', '1.xml skipped']);
+  expect(await listed(files, ['.'], { joinPages: true })).toEqual(['book[1.jpg<1.xml#0 2.jpg]']);
+});
