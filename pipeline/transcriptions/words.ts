@@ -15,6 +15,7 @@ const wordGap = 0.3;
 const minLineDistance = 0.6;
 /** Lines above that a line is compared with. */
 const nearLines = 20;
+const maxPageNumberLength = 10;
 /** The number of an item often stands in the margin, and belongs to the text. */
 const itemNumber = /^(?:§|N[or]\.?|[Aa]d\.?)? ?\d{1,3} ?[a-z]?[.)]{0,2}$/u;
 
@@ -66,7 +67,7 @@ export function wordsOf(
     const larger = tallest > 0 ? Math.min(pitchOf(line) / pitch, tallestOf(line) / tallest) : 1;
     const size = Math.round(2 * bodySize * (larger >= largeFactor && textOf(line).length > 3 ? larger : 1)) / 2;
     const stated = hasFurniture ? regions[region]?.furniture : undefined;
-    const furniture = stated === 'margin' && itemNumber.test(textOf(line)) ? undefined : stated;
+    const furniture = checkedFurniture(stated, textOf(line));
     const frame = turned % 180 ? { width: page.height, height: page.width } : page;
     const boxes = wordBoxes ?? estimatedBoxes(line, size);
     return line.words.map(({ text, bold = false, struck }, index): Word => {
@@ -93,6 +94,12 @@ export function wordsOf(
     });
   });
   return { words, styles };
+}
+
+/** A page number is always public, so a longer text never counts as one. */
+function checkedFurniture(stated: TextStyle['furniture'], text: string): TextStyle['furniture'] {
+  if (stated === 'page-number' && text.length > maxPageNumberLength) return 'margin';
+  return stated === 'margin' && itemNumber.test(text) ? undefined : stated;
 }
 
 const rounded = ([x, y, width, height]: Box): Box => [round(x), round(y), round(width), round(height)];

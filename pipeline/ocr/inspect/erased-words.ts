@@ -8,7 +8,8 @@ export function erasedWords(
   placed: PlacedImage,
   words: readonly LayerWord[],
 ): { erasedWords: number[]; misaligned?: true } {
-  const states = words.map((word) => stateOf(placed, word));
+  const maxDark = Math.min(t.dark, t.darkOfPaper * paperOf(placed.image));
+  const states = words.map((word) => stateOf(placed, word, maxDark));
   const misaligned = states.filter((state) => state === 'bare').length > t.maxBare * words.length;
   // An estimated box may lie on another word of its line, or in a gap, so such a line is judged as a whole.
   const units = Map.groupBy(words.keys(), (index) => words[index]?.line ?? index);
@@ -20,7 +21,18 @@ export function erasedWords(
   return { erasedWords: erased, ...(misaligned && { misaligned }) };
 }
 
-function stateOf(placed: PlacedImage, { box, sideways, hasLetters }: LayerWord): 'printed' | 'blacked-out' | 'bare' {
+/** The grey of the lightest parts, which are paper however much is blacked out. */
+function paperOf({ pixels }: GreyImage): number {
+  const length = Math.ceil(pixels.length / t.sampleStep);
+  const sample = Uint8Array.from({ length }, (_, index) => pixels[index * t.sampleStep] ?? white).sort();
+  return sample[Math.floor(t.paperQuantile * sample.length)] ?? white;
+}
+
+function stateOf(
+  placed: PlacedImage,
+  { box, sideways, hasLetters }: LayerWord,
+  maxDark: number,
+): 'printed' | 'blacked-out' | 'bare' {
   const [left, top, right, bottom] = pixelsOfBox(placed, box);
   if (right <= left || bottom <= top) return 'printed';
   const height = sideways ? right - left : bottom - top;
@@ -33,25 +45,25 @@ function stateOf(placed: PlacedImage, { box, sideways, hasLetters }: LayerWord):
     ? turned(cropped(placed.image, [left, from, right, to], 0), 270)
     : cropped(placed.image, [from, top, to, bottom], 0);
   const band = cropped(strip, [0, Math.floor(t.band[0] * height), strip.width, Math.ceil(t.band[1] * height)], 0);
-  const covered = darkLength(band, start - from, end - from, reach);
+  const covered = darkLength(band, start - from, end - from, reach, maxDark);
   if (covered >= Math.min(t.share * (end - start), t.length * height)) return 'blacked-out';
   return hasLetters && isUniform(cropped(band, [start - from, 0, end - from, band.height], 0)) ? 'bare' : 'printed';
 }
 
 /** How many columns from `start` to `end` lie in dark runs of at least `minRun` columns. */
-function darkLength(band: GreyImage, start: number, end: number, minRun: number): number {
+function darkLength(band: GreyImage, start: number, end: number, minRun: number, maxDark: number): number {
   let [length, runStart] = [0, 0];
   for (let x = 0; x <= band.width; x += 1) {
-    if (x < band.width && isSolid(band, x)) continue;
+    if (x < band.width && isSolid(band, x, maxDark)) continue;
     if (x - runStart >= minRun) length += Math.max(0, Math.min(x, end) - Math.max(runStart, start));
     runStart = x + 1;
   }
   return length;
 }
 
-function isSolid({ width, height, pixels }: GreyImage, x: number): boolean {
+function isSolid({ width, height, pixels }: GreyImage, x: number, maxDark: number): boolean {
   let dark = 0;
-  for (let y = 0; y < height; y += 1) if ((pixels[y * width + x] ?? white) <= t.dark) dark += 1;
+  for (let y = 0; y < height; y += 1) if ((pixels[y * width + x] ?? white) <= maxDark) dark += 1;
   return dark >= t.solid * height;
 }
 

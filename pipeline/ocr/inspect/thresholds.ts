@@ -12,6 +12,11 @@ export const erasures = {
   band: [0.35, 0.7],
   /** Of 255: toner and marker ink are darker, shaded table cells lighter. */
   dark: 100,
+  /** In a dim photograph the paper itself is that dark, so ink must also be below this share of the paper's grey. */
+  darkOfPaper: 0.5,
+  /** The paper's grey is this quantile of every so many pixels. */
+  paperQuantile: 0.95,
+  sampleStep: 101,
   /** Share of the band's height that is dark in a blacked-out column; the rest is scanner noise. */
   solid: 0.9,
   /** A dark run is a box from this length on. Stems, and the gaps in light text on dark, are shorter. */
