@@ -26,7 +26,7 @@ describe.each(['alone', 'cluster'])('%s', (mode) => {
   afterAll(async () => {
     if (worker?.kill()) await end(worker);
     await site.close();
-    await redis?.stop();
+    await redis?.kill();
   });
 
   const upload = async (some: Files) => {
