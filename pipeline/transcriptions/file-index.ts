@@ -9,7 +9,7 @@ import { markupExtension, textFolder } from './detect.ts';
 const folded = (text: string): string => text.normalize('NFC').toLowerCase();
 
 /** The same for `1.tif`, `1.xml`, `1.alto.xml`, `1.tif.xml` and `C:\scans\1.JPG`. */
-export function keyOf(address: string): string {
+function keyOf(address: string): string {
   const name = (pathSegments(address).at(-1) ?? '').replace(markupExtension, '');
   return folded(stemOf(name.replace(/[._](?:alto|page|hocr)$|\.pdf$/i, '')));
 }

@@ -38,6 +38,7 @@ describe('outside pipeline/records', () => {
       'pipeline/sources/stored-path.ts',
       'pipeline/stages/intake.ts',
       'pipeline/store/cache.ts',
+      'pipeline/transcriptions/repository.ts',
       'pipeline/workers/fetched-original.ts',
     ]);
   });
