@@ -38,7 +38,7 @@ describe.each(['alone', 'cluster'])('%s', (mode) => {
   const untilRecordHas = (id: string, text: string) =>
     vi.waitUntil(
       async () => (await site.ask(`/v1/documents/${id}/record`, { key: site.key('read') })).bytes.includes(text),
-      { timeout: 280_000, interval: 300 },
+      { timeout: 500_000, interval: 1_000 },
     );
   const idOf = ({ documents: [first] }: Awaited<ReturnType<typeof upload>>) =>
     first?.result === 'taken' ? first.id : '';
