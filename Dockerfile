@@ -37,6 +37,7 @@ COPY package.json ./
 COPY bin ./bin
 COPY models ./models
 COPY fixtures/golden ./fixtures/golden
+COPY fixtures/minute-book/export ./fixtures/minute-book/export
 VOLUME /scratch
 USER node
 EXPOSE 8080

@@ -104,6 +104,8 @@ export const layerFinding = z.enum([
   'poor-layer',
   /** A hidden layer over or under a scan that reads well. */
   'hidden-layer',
+  /** It repeats the scan before it in type, and its words have been dropped. */
+  'typed-copy',
 ]);
 export type LayerFinding = z.infer<typeof layerFinding>;
 
@@ -133,6 +135,7 @@ export const pageModel = z.strictObject({
   transcription: pageTranscription.optional().describe('the source of its hidden text layer'),
   hadLayer: z.literal(true).optional().describe('the transcription replaces a hidden layer of the PDF'),
   ignoredTranscription: z.strictObject({ name: z.string(), cause: z.string() }).optional(),
+  hasTypedCopy: z.literal(true).optional().describe('a scan whose text the next page repeats'),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),

@@ -13,7 +13,7 @@ export function targetsOf(
   // A ZIP file from another system may have names that Windows does not allow.
   const allowed = (name: string): string => (platform === 'win32' ? name.split('/').map(windowsName).join('/') : name);
   const plain = sources.map(
-    (source) => [source, allowed(source.relative).replace(/\.(?:pdf|tiff?|jpe?g|png)$/i, '')] as const,
+    (source) => [source, allowed(source.relative).replace(/\.(?:pdf|tiff?|jpe?g|png|jp[2fx]|j2[ck])$/i, '')] as const,
   );
   const free = new Set(plain.map(([, name]) => folded(name)));
   const used = new Set<string>();

@@ -1,6 +1,7 @@
 // Decides what only the pixels of a page can tell, and applies the answer. Looking at them costs far less than OCR.
 import type { Box, PageImage, PageModel, Word } from '../../schemas/pages.ts';
 import { redactedText } from '../../schemas/redacted-text.ts';
+import { isStretched, wholeLines } from './estimated-boxes.ts';
 import type { PageJudgement } from './page-judgement.ts';
 import { centreIn, isInBody, picturesOf } from './pictures.ts';
 import { scanLayer } from './scan-layer.ts';
@@ -18,7 +19,7 @@ export interface Inspection {
 export interface LayerWord {
   readonly box: Box;
   readonly sideways: boolean;
-  /** False for punctuation and single characters, whose ink may lie outside the middle of the box. */
+  /** False for punctuation, single characters and short words with estimated boxes, whose ink may lie outside the middle of the box. */
   readonly hasLetters: boolean;
   /** Identifies its line, if its box is only estimated. */
   readonly line?: string;
@@ -40,7 +41,7 @@ export interface JudgedPage {
 /** Null if there is nothing to look for. `pages` are all pages of the document. */
 export function inspectionOf({ page, judgement }: JudgedPage, pages: readonly PageModel[]): Inspection | null {
   if (page.images.length === 0 || page.failed !== null || judgement.regions.length > 0) return null;
-  if (judgement.reason === 'hidden-layer') return { layer: scanLayer(page).map(layerWord), pictures: [], known: [] };
+  if (judgement.reason === 'hidden-layer') return { layer: layerWords(page), pictures: [], known: [] };
   const words = visibleWords(page);
   const pictures = picturesToInspect(page, words, pages);
   if (pictures.length === 0) return null;
@@ -49,13 +50,14 @@ export function inspectionOf({ page, judgement }: JudgedPage, pages: readonly Pa
   return { layer: [], pictures, known };
 }
 
-function layerWord({ box, turned, text, lineBox }: Word): LayerWord {
-  return {
+function layerWords(page: PageModel): LayerWord[] {
+  const minLength = isStretched(page) ? t.estimatedLength : 0;
+  return scanLayer(page).map(({ box, turned, text, lineBox }) => ({
     box,
     sideways: turned === 90 || turned === 270,
-    hasLetters: /[\p{L}\p{N}]{2}/u.test(text),
+    hasLetters: text.length >= minLength && /[\p{L}\p{N}]{2}/u.test(text),
     ...(lineBox && { line: lineBox.join() }),
-  };
+  }));
 }
 
 function visibleWords({ words }: PageModel): Word[] {
@@ -122,7 +124,9 @@ export function inspected({ page, judgement }: JudgedPage, asked: Inspection, fo
     return { page: { ...page, layerFinding: reason }, judgement: { ...judgement, layer: 'partial', reason, regions } };
   }
   const layer = scanLayer(page);
-  const erased = new Set(found.erasedWords.map((index) => layer[index]));
+  const exact = new Set(found.erasedWords.map((index) => layer[index]));
+  const drawnOver = page.words.filter(({ hidden }) => hidden === 'redacted');
+  const erased = isStretched(page) ? wholeLines(page.words, new Set([...exact, ...drawnOver])) : exact;
   const words = page.words.map(
     (word): Word => (erased.has(word) ? { ...word, text: redactedText, hidden: 'redacted' } : word),
   );

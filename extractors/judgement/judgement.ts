@@ -6,6 +6,7 @@ import { detectLanguage } from '../segment/document/language.ts';
 import { fold } from '../text/folding.ts';
 import { mayBeStampedScan } from './inspection.ts';
 import { judgePage, type PageJudgement } from './page-judgement.ts';
+import { withoutTypedCopies } from './typed-copies.ts';
 
 export type { PageJudgement } from './page-judgement.ts';
 
@@ -19,7 +20,8 @@ export interface JudgedDocument {
 }
 
 /** Judges every page. Pure: the same pages give the same judgements. */
-export function judgePages(document: ReadDocument): JudgedDocument {
+export function judgePages(read: ReadDocument): JudgedDocument {
+  const document = { ...read, pages: withoutTypedCopies(read.pages) };
   const known = languageOf(document.pages);
   const judgements = document.pages.map((page) => judgePage(page, languageOf([page]) ?? known));
   const pages = document.pages.map((page, index) => marked(page, judgements[index]));

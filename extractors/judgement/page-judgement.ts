@@ -28,6 +28,7 @@ export function judgePage(page: PageModel, lexicon: Lexicon | null): PageJudgeme
 
 function verdictOn(page: PageModel, lexicon: Lexicon | null): Verdict {
   if (page.failed !== null) return { layer: 'absent', trust: 0, reason: 'failed', regions: [] };
+  if (page.layerFinding === 'typed-copy') return { layer: 'true', trust: 1, reason: 'typed-copy', regions: [] };
   // It may be short or oddly spelt, and OCR would not improve it.
   if (page.transcription) return { layer: 'true', trust: t.hiddenTrust, reason: 'hidden-layer', regions: [] };
   const words = readWords(page);
@@ -117,6 +118,9 @@ function damageOf(page: PageModel, words: readonly Word[], { unlikely }: Wording
 }
 
 function verdictOnLayer(page: PageModel, layer: readonly Word[], wording: Wording): Verdict {
+  // A transcription may be short or oddly spelt, and OCR would not improve it.
+  if (page.hasTypedCopy && page.textTrust >= t.knownShare)
+    return { layer: 'true', trust: hundredths(t.hiddenTrust * page.textTrust), reason: 'hidden-layer', regions: [] };
   const damage = layerDamage(wording);
   const poor = { layer: 'false', trust: hundredths(t.falseTrust * (1 - damage)), regions: [whole(page)] } as const;
   if (layer.length < t.layerWords) return { ...poor, reason: 'little-text' };

@@ -75,4 +75,18 @@ export const judgementThresholds = {
   hiddenTrust: 0.9,
   /** Trust in a layer that is judged wrong, at best: it is below the mark from which a layer is called suspect. */
   falseTrust: 0.5,
+  /** The share of their words that a scan and its typed copy have in common. */
+  copyShare: 0.8,
+  /** In heights of a word's box: wider letters were stretched, and a wider gap separates two lines. */
+  stretchedLetter: 0.8,
+  estimatedGap: 3,
+  /** Characters: the estimated box of a shorter word can lie in the gap between two handwritten ones. */
+  estimatedLength: 6,
+  /** Handwriting takes this share of the distance between its lines, but at most so many heights of its layer. */
+  writtenSize: 0.75,
+  maxGrowth: 2.5,
+  /** Share of a word's box that lies above its baseline. */
+  ascent: 0.8,
+  /** In font sizes: how far the strokes of handwriting reach beyond the boxes of its line. */
+  lineMargin: 0.25,
 } as const;

@@ -3,13 +3,11 @@
 import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
 import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
-import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout, Line } from '../layout/model.ts';
 import { detectLanguage, ownLanguageEnd } from '../segment/document/language.ts';
 import { fold } from '../text/folding.ts';
 import { withModernSpelling } from '../text/old-spelling.ts';
 import { splitThresholds as t } from './thresholds.ts';
-import { transcriptPages } from './transcript-pages.ts';
 
 export interface TextRow {
   /** From left to right. */
@@ -41,7 +39,6 @@ export function rowTextOf(layout: Layout): RowText {
 }
 
 function readRows(layout: Layout): RowText {
-  const copies = transcriptPages(layout.pdfPages);
   const { text, blocks, furniture } = layout;
   const lexicon =
     detectLanguage(fold(text.slice(0, Math.min(ownLanguageEnd(layout), t.languageSample))), lexicons)?.lexicon ??
@@ -49,9 +46,7 @@ function readRows(layout: Layout): RowText {
   const running = furniture.filter(({ kind, line }) =>
     kind === 'margin' ? line.box[3] < 2 * line.size : kind === 'running-line' || kind === 'page-number',
   );
-  const all = [...blocks.flatMap(({ lines }) => lines), ...running.map(({ line }) => line)].filter(
-    ({ page }) => !copies.has(pdfPageOf(layout, page)),
-  );
+  const all = [...blocks.flatMap(({ lines }) => lines), ...running.map(({ line }) => line)];
   all.sort((a, b) => a.page - b.page || a.baseline - b.baseline);
   const thousands = Object.entries(lexicon.language.general.numberWords).filter(([, value]) => value === 1000);
   const runningLines = new Set(running.map(({ line }) => line));

@@ -47,8 +47,6 @@ export const splitThresholds = {
   nearMeetings: 4,
   /** From this probability, a date outweighs the order of the meetings and another date from the tagger. */
   sureDateProbability: 0.8,
-  /** The share of their words that a scan and its typed copy have in common. */
-  transcriptShare: 0.8,
   /** Characters of text from which the language is detected. */
   languageSample: 20_000,
   /** The evidence that a header needs: see signals.ts. */

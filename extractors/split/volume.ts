@@ -8,7 +8,6 @@ import { startOfFile } from './position.ts';
 import { rowTextOf, type TextRow } from './rows.ts';
 import { stampReader } from './shared-pages.ts';
 import { splitThresholds as t } from './thresholds.ts';
-import { transcriptPages } from './transcript-pages.ts';
 
 export interface Volume {
   readonly byPage: ReadonlyMap<number, readonly PageOrigin[]>;
@@ -26,14 +25,9 @@ export function volumeOf({ info, pages }: ReadDocument): Volume {
   const frontRows = frontText.rows.slice(0, frontMatterEnd(frontText));
   const byPage = Map.groupBy(frontRows, ({ lines }) => lines[0].page);
   const coverLines = front.lines.filter(({ page }) => byPage.has(page) && isCover(frontText, byPage.get(page) ?? []));
-  const copies = transcriptPages(pages);
   return {
     byPage: Map.groupBy(origins, ({ page }) => page),
-    indexPages: [
-      ...pagesOf(front, frontRows),
-      ...pagesOf(back, backText.rows.slice(backMatterStart(backText))),
-      ...origins.filter(({ page }) => copies.has(page)),
-    ],
+    indexPages: [...pagesOf(front, frontRows), ...pagesOf(back, backText.rows.slice(backMatterStart(backText)))],
     cover: coverLines.map(({ text }) => text),
     stampsOn: stampReader(pages, layoutOf),
   };

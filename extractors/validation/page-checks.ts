@@ -77,6 +77,13 @@ function recognisedFinding(page: PageModel): Finding | null {
 function layerFinding(page: PageModel): Finding | null {
   const at = `Page ${page.number}`;
   const finding = page.layerFinding;
+  if (finding === 'typed-copy')
+    return {
+      code: 'TEXT_EXCLUDED',
+      severity: 'info',
+      message: `${at} is a typed copy of the scan before it, which is read instead.`,
+    };
+  if (finding === 'hidden-layer' && page.hasTypedCopy) return null;
   if (finding === 'text-picture')
     return {
       code: 'PAGE_WITHOUT_TEXT',

@@ -29,6 +29,7 @@ export interface Enqueuing {
   /** Makes each folder of images one document. Only for paths on this machine. */
   readonly joinPages?: boolean | undefined;
   readonly transcriptions?: boolean | undefined;
+  readonly textFiles?: boolean | undefined;
   readonly signal: AbortSignal;
   onAdmission(admission: Admission): void;
   onSkipped?(skipped: Skipped): void;
@@ -52,6 +53,7 @@ async function* joinedArrivalsOf({
   paths,
   place,
   transcriptions,
+  textFiles,
   onSkipped,
   onListed,
 }: Enqueuing): AsyncIterable<Arrival> {
@@ -60,18 +62,19 @@ async function* joinedArrivalsOf({
   const { sources, skipped } = await listSources(paths, isS3Address(place) ? null : place, {
     joinPages: true,
     transcriptions,
+    textFiles,
   });
   for (const one of skipped) onSkipped?.(one);
   await onListed?.(sources);
   yield* sources;
 }
 
-async function* arrivalsOf({ paths, place, transcriptions, onSkipped, onListed }: Enqueuing): AsyncIterable<Arrival> {
+async function* arrivalsOf({ paths, place, transcriptions, textFiles, onSkipped, onListed }: Enqueuing): AsyncIterable<Arrival> {
   const scans: Source[] = [];
   for (const path of paths) {
     const finds = isS3Address(path)
       ? eachInBucket(path, place)
-      : eachSource([path], isS3Address(place) ? null : place, paths.length > 1, { transcriptions });
+      : eachSource([path], isS3Address(place) ? null : place, paths.length > 1, { transcriptions, textFiles });
     for await (const find of finds) {
       if ('source' in find) yield find.source;
       else onSkipped?.(find.skipped);

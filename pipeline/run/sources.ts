@@ -7,9 +7,10 @@ import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { isHidden } from '../local-paths.ts';
 import { decodeText } from '../sources/encoding.ts';
-import { type FileKind, headBytes, kindByName, kindOf } from '../sources/file-kind.ts';
+import { type FileKind, headBytes, isPlainText, kindByName, kindOf } from '../sources/file-kind.ts';
 import { joinPages } from '../sources/page-folders.ts';
 import type { Find, Skipped, Source } from '../sources/source.ts';
+import { asText, joinTexts } from '../sources/text-files.ts';
 import { findInNamedZip, findInZip } from '../sources/zip-sources.ts';
 import { errnoOf } from '../store/faults.ts';
 import { isTranscriptionFile, markupExtension, markupHeadBytes, textFolder } from '../transcriptions/detect.ts';
@@ -25,6 +26,8 @@ export interface Listing {
 
 export interface ListingOptions {
   readonly joinPages?: boolean | undefined;
+  /** Also takes the text files in folders and ZIP files. */
+  readonly textFiles?: boolean | undefined;
   /** False ignores them. */
   readonly transcriptions?: boolean | undefined;
 }
@@ -48,7 +51,7 @@ export async function listSources(
   options: ListingOptions = {},
 ): Promise<Listing> {
   const finds = await Array.fromAsync(eachSource(paths, except, paths.length > 1, options));
-  return listingOf(options.joinPages ? joinPages(finds) : finds);
+  return listingOf(options.joinPages ? joinTexts(joinPages(finds)) : finds);
 }
 
 export function listingOf(finds: readonly Find[]): Listing {
@@ -71,7 +74,8 @@ export async function* eachSource(
   for (const given of paths.toSorted((one, other) => isMarkup(one) - isMarkup(other))) {
     const places = await placesOf(given);
     if (places.length === 0) throw new MinutebookError('bad_args', `There is no file or folder ${given}.`);
-    for (const place of places) yield* inNamed(visited, place, prefixed, options);
+    for (const place of places)
+      for await (const find of inNamed(visited, place, prefixed, options)) yield options.textFiles ? asText(find) : find;
   }
 }
 
@@ -95,9 +99,10 @@ async function* inNamed(
   if (typeof stats === 'string') return yield skip(place, stats);
   const name = path.basename(path.resolve(place.path));
   if (stats.isDirectory()) return yield* inFolder(visited, place, prefixed ? name : '', options);
-  const source = sourceAt(place, name, stats, (await orNull(detectKind(place))) ?? 'pdf');
-  if (source.kind === 'zip') yield* await pair(await findInNamedZip(source, prefixed ? name : ''), options);
-  else if (options.transcriptions === false || markupExtension.test(name)) yield { source };
+  const isText = isPlainText(name) || (options.transcriptions !== false && (await orNull(isMarkupAt(place))));
+  const source = sourceAt(place, name, stats, (await orNull(detectKind(place))) ?? (isText ? 'text' : 'pdf'));
+  if (source.kind === 'zip') yield* await pair(await findInNamedZip(source, prefixed ? name : '', options), options);
+  else if (options.transcriptions === false || isText || markupExtension.test(name)) yield { source };
   else yield* await pair([{ source }, ...(await namesakesOf(visited, place))], options);
 }
 
@@ -154,14 +159,15 @@ async function* inChild(
   if (kind === null || kind === 'cannot be opened') {
     // It may still be named directly, or have a link that ends in .pdf.
     visited.delete(await realpath(place.bytes, 'latin1'));
-    return yield skip(place, kind ?? 'not a PDF by its name');
+    const text = kind === null && isPlainText(place.path) && { text: sourceAt(place, relative, stats) };
+    return yield { ...skip(place, kind ?? 'not a PDF by its name'), ...text };
   }
   const source = sourceAt(place, relative, stats, kind);
   if (kind === 'zip') yield* await pair(await findInZip(source, relative), options);
   else yield { source };
 }
 
-function sourceAt({ path: file, bytes }: Place, relative: string, { size }: Stats, kind?: FileKind): Source {
+function sourceAt({ path: file, bytes }: Place, relative: string, { size }: Stats, kind?: Source['kind']): Source {
   return {
     path: file,
     name: path.basename(file),

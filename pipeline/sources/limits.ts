@@ -11,6 +11,8 @@ export const sourceLimits = {
   zipRatio: 100,
   /** A ZIP file may unpack to this much whatever its ratio. */
   zipFreeBytes: 256 * mebibyte,
+  /** One text file: about 3,000 pages. */
+  textBytes: 8 * mebibyte,
   /** A3 at 600 dpi has 70. */
   imageMegapixels: 80,
   /** About 100,000 rows. */

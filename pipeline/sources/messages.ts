@@ -5,9 +5,16 @@ import { fileKinds } from './file-kind.ts';
 export type Operation =
   | { readonly kind: 'list' | 'sheet' | 'one-page' | 'page-count' | 'transcription' }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
-  | { readonly kind: 'wrap'; readonly output: string; readonly maxBytes: number; readonly images?: readonly Image[] };
+  | ({ readonly kind: 'typeset'; readonly name: string } & Conversion)
+  | ({ readonly kind: 'wrap' } & Conversion);
 
-/** One of several images that are wrapped together, instead of `file`. */
+interface Conversion {
+  readonly output: string;
+  readonly maxBytes: number;
+  readonly images?: readonly Image[];
+}
+
+/** One of several images or texts that are converted together, instead of `file`. */
 export interface Image {
   readonly path: string;
   /** For error messages. */
@@ -24,7 +31,7 @@ export const zipEntry = z.object({
   path: z.string(),
   entry: z.array(z.int()),
   size: z.number(),
-  kind: z.enum([...fileKinds, 'markup', 'hidden', 'not a file', 'not a PDF by its name']),
+  kind: z.enum([...fileKinds, 'markup', 'text', 'hidden', 'not a file', 'not a PDF by its name']),
   problem: problem.optional(),
 });
 export type ZipEntry = z.infer<typeof zipEntry>;

@@ -1,4 +1,4 @@
-// Turns a source into a PDF on this machine: unpacks it from its ZIP file, and wraps it if it is a scan.
+// Turns a source into a PDF on this machine: unpacks it from its ZIP file, wraps a scan and typesets a text.
 import { hash } from 'node:crypto';
 import { resolve } from 'node:path';
 import * as z from 'zod';
@@ -36,14 +36,14 @@ export async function openSource(source: Source, target: Target): Promise<OpenSo
   const { path, name, relative, kind, file, problem } = source;
   if (problem) throw new MinutebookError(problem.code, problem.message);
   const located = relative !== name && { relative: relative.normalize('NFC') };
-  if (file === undefined && !source.transcriptions && kind !== 'scan')
+  if (file === undefined && !source.transcriptions && kind !== 'scan' && kind !== 'text')
     return { original: { ...(await identify(path, name, target.maxBytes)), ...located }, release: async () => {} };
   const converter = await acquireConverter();
   try {
     const given: Scan = source.pages
       ? await identifyPages(source, converter, target)
       : await identify(await localFile(source, converter, target), name, target.maxBytes);
-    const original = kind === 'scan' ? await pdfOfScan(given, converter, target) : given;
+    const original = kind === 'scan' || kind === 'text' ? await pdfOf(given, kind, converter, target) : given;
     const transcription = await openTranscription(source, given.images, converter);
     return { original: { ...original, ...located }, transcription, release: converter.release };
   } catch (error) {
@@ -73,14 +73,15 @@ async function identifyPages({ name, pages = [], size }: Source, converter: Conv
   return { path, name, sha256: hash('sha256', images.map((image) => image.sha256).join('\n')), size, images };
 }
 
-async function pdfOfScan(scan: Scan, converter: Converter, target: Target): Promise<Original> {
+async function pdfOf(scan: Scan, kind: 'scan' | 'text', converter: Converter, target: Target): Promise<Original> {
   const { store, maxBytes } = target;
   const known = store && (await storedPdf(scan, store));
   if (known) return known;
   const output = converter.temporaryFile();
+  const operation = kind === 'text' ? ({ kind: 'typeset', name: scan.name } as const) : ({ kind: 'wrap' } as const);
   await converter.run(
     scan.path,
-    { kind: 'wrap', output, maxBytes, ...(scan.images && { images: scan.images }) },
+    { ...operation, output, maxBytes, ...(scan.images && { images: scan.images }) },
     z.undefined(),
   );
   const pdf = await identify(output, scan.name, maxBytes);

@@ -1,11 +1,12 @@
 // Orders the images of a folder by their names, and finds gaps in their numbering.
+import { imageExtension } from './file-kind.ts';
 
 /** Larger numbers are times or ids, unless most of them rise by one. Cameras count to 9999. */
 const maxCounter = 9_999;
 /** Numbers are padded to this many digits, so that text order is numeric order. */
 const sortDigits = 20;
 
-export const stemOf = (name: string): string => name.replace(/\.(?:tiff?|jpe?g|jfif|png)$/i, '');
+export const stemOf = (name: string): string => name.replace(imageExtension, '');
 
 /** Text and numbers in turn, starting with text. Case, spaces, `_` and `-` do not count. */
 function tokensOf(name: string): string[] {

@@ -14,8 +14,8 @@ export interface Source {
   readonly relative: string;
   /** In bytes. */
   readonly size: number;
-  /** Defaults to `pdf`. */
-  readonly kind?: FileKind;
+  /** Defaults to `pdf`. A `text` is typeset. */
+  readonly kind?: FileKind | 'text';
   /** The file on disk, if that is not `path`: a ZIP file, or a name that is not UTF-8. */
   readonly file?: Buffer;
   /** Its index in the ZIP file, and then in each nested one. */
@@ -57,7 +57,10 @@ export interface Skipped {
 }
 
 /** `markup` is set for a transcription or a METS file, which is skipped unless it is paired with its images. */
-export type Find = { readonly source: Source } | { readonly skipped: Skipped; readonly markup?: Source };
+export type Find = ({ readonly source: Source } | { readonly skipped: Skipped; readonly markup?: Source }) & {
+  /** The file, if it could be imported as text without images. */
+  readonly text?: Source;
+};
 
 /** A folder fails as a whole, because a document that silently lacks a page could lack a decision. */
 export function pageError({ code, message }: NonNullable<Source['problem']>, name: string): MinutebookError {

@@ -16,8 +16,8 @@ export async function findInZip(zip: Source, folder: string): Promise<Find[]> {
       const inner = pathSegments(entry.path).join('/') || 'unnamed';
       const place = `${zip.path}/${inner}`;
       const names = { path: place, name: path.posix.basename(inner), relative: path.posix.join(folder, inner) };
-      if (kind === 'markup')
-        return { skipped: { path: place, reason: 'not a PDF by its name' }, markup: { ...entry, ...names, file } };
+      if (kind === 'markup' || kind === 'text')
+        return { skipped: { path: place, reason: 'not a PDF by its name' }, [kind]: { ...entry, ...names, file } };
       if (kind !== 'pdf' && kind !== 'scan' && kind !== 'zip') return { skipped: { path: place, reason: kind } };
       return { source: { ...entry, ...names, kind, file } };
     });
@@ -30,9 +30,9 @@ export async function findInZip(zip: Source, folder: string): Promise<Find[]> {
 }
 
 /** For a ZIP file that was named or uploaded directly: it fails if it holds no document. */
-export async function findInNamedZip(zip: Source, folder: string): Promise<Find[]> {
+export async function findInNamedZip(zip: Source, folder: string, { textFiles }: { readonly textFiles?: boolean | undefined } = {}): Promise<Find[]> {
   const finds = await findInZip(zip, folder);
-  if (finds.some((find) => 'source' in find)) return finds;
+  if (finds.some((find) => 'source' in find || (textFiles && (find.text ?? find.markup)))) return finds;
   return [
     ...finds.filter((find) => 'skipped' in find && find.skipped.path !== zip.path),
     { source: { ...zip, problem: { code: 'not_pdf', message: 'The ZIP file contains no PDF or scan.' } } },

@@ -1,8 +1,10 @@
 // The OCR stage: runs OCR on the pages that need it, caches each page, and merges the results with the text layers.
 
+import { withEstimatedBoxes } from '../../extractors/judgement/estimated-boxes.ts';
 import { type Inspection, inspected, inspectionOf, type JudgedPage } from '../../extractors/judgement/inspection.ts';
 import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/judgement.ts';
 import { scanLayer } from '../../extractors/judgement/scan-layer.ts';
+import { withoutTypedCopies } from '../../extractors/judgement/typed-copies.ts';
 import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { MinutebookError } from '../errors.ts';
@@ -55,7 +57,8 @@ export function pagesNeedingOcr(judged: JudgedDocument, configuration: Configura
 function pagesToRead({ judgements, document }: JudgedDocument, { ocr }: Configuration): number[] {
   if (ocr === 'never') return [];
   const readable = new Set(document.pages.filter(({ failed }) => failed === null).map(({ number }) => number));
-  const wanted = (judgement: PageJudgement): boolean => ocr === 'force' || judgement.regions.length > 0;
+  const wanted = ({ reason, regions }: PageJudgement): boolean =>
+    (ocr === 'force' && reason !== 'typed-copy') || regions.length > 0;
   return judgements.filter((judgement) => wanted(judgement) && readable.has(judgement.page)).map(({ page }) => page);
 }
 
@@ -223,5 +226,5 @@ function merged(
     // Where OCR fails, the layer that it should have replaced is read.
     return result.failed !== null && !result.unchecked ? markedUnchecked(result, read?.failed ?? null) : result;
   });
-  return { info: document.info, pages: pages.map(withTitlesCorrected) };
+  return { info: document.info, pages: withoutTypedCopies(pages.map(withTitlesCorrected).map(withEstimatedBoxes)) };
 }

@@ -45,6 +45,6 @@ export async function openTranscription(
 }
 
 function pagesIn(image: Image | undefined, converter: Converter): Promise<number> | number {
-  if (image === undefined || /\.(?:jpe?g|png)$/i.test(image.name)) return 1;
+  if (image === undefined || /\.(?:jpe?g|png|jp[2fx]|j2[ck])$/i.test(image.name)) return 1;
   return converter.run(image.path, { kind: 'page-count' }, z.int().positive());
 }

@@ -21,7 +21,7 @@ interface Volume {
 const formatOrder: readonly Outline['format'][] = ['page', 'alto', 'hocr'];
 
 const noImage =
-  'The transcription belongs to no image or PDF. Give it the name of its image, and put it beside that or in page/ or alto/.';
+  'The transcription belongs to no image or PDF. Give it the name of its image, and put it beside that or in page/ or alto/. If it has no image, add --text-files.';
 
 /** A transcription that is unreadable or has no image becomes a source with a `problem`. */
 export async function withTranscriptions(finds: readonly Find[], { join = true } = {}): Promise<Find[]> {
@@ -41,7 +41,7 @@ export async function withTranscriptions(finds: readonly Find[], { join = true }
   for (const [{ file }, found] of matches) {
     if (used.has(file)) replaced.set(file, []);
     else if (found.length > 0) replaced.set(file, [copy(file)]);
-    else replaced.set(file, [{ source: { ...file, problem: { code: 'not_pdf', message: noImage } } }]);
+    else replaced.set(file, [{ source: { ...file, problem: { code: 'not_pdf', message: noImage } }, text: file }]);
   }
   const linked = (source: Source): Source => ({
     ...source,
@@ -59,7 +59,7 @@ export async function withTranscriptions(finds: readonly Find[], { join = true }
   }
   return finds.flatMap((find) => {
     const source = 'source' in find ? find.source : find.markup;
-    return (source && replaced.get(source)) ?? ('source' in find ? find : { skipped: find.skipped });
+    return (source && replaced.get(source)) ?? ('source' in find || find.text ? find : { skipped: find.skipped });
   });
 }
 

@@ -38,6 +38,7 @@ export const inputs = {
       split: z.boolean().optional(),
       transcriptions: z.boolean().optional(),
       joinPages: z.boolean().optional(),
+      textFiles: z.boolean().optional(),
       jobs: z.int().min(1).max(1024).optional(),
       metadata: text,
       pathPattern: text,

@@ -3,7 +3,8 @@ import { defineMessages, useMessages } from '../frame/language.tsx';
 
 const advice = defineMessages({
   en: {
-    not_pdf: 'Check that it is a complete PDF, TIFF, JPEG, PNG or ZIP file. Save other formats as PDF first.',
+    not_pdf:
+      'Check that it is a complete PDF, TIFF, JPEG, JPEG 2000, PNG or ZIP file. Save other formats as PDF first.',
     encrypted: 'Save a copy without a password and upload that.',
     malformed: 'Open the file in a PDF viewer, save a new copy and upload that.',
     unsupported: 'Print the file to an ordinary PDF and upload that.',
@@ -18,7 +19,8 @@ const advice = defineMessages({
     unreachable: 'The file could not be sent. Check that minutebook is still running, then retry.',
   },
   da: {
-    not_pdf: 'Kontrollér, at det er en hel PDF-, TIFF-, JPEG-, PNG- eller ZIP-fil. Gem andre formater som PDF først.',
+    not_pdf:
+      'Kontrollér, at det er en hel PDF-, TIFF-, JPEG-, JPEG 2000-, PNG- eller ZIP-fil. Gem andre formater som PDF først.',
     encrypted: 'Filen er låst. Gem en kopi uden adgangskode, og upload den.',
     malformed: 'Filen er beskadiget. Åbn den i en PDF-læser, gem en ny kopi, og upload den.',
     unsupported: 'Udskriv filen til en almindelig PDF, og upload den.',

@@ -51,6 +51,7 @@ export async function* pagePlans(
   const hiddenOn = Map.groupBy(layout.hidden, ({ page }) => page);
   const logicalPages = Map.groupBy(layout.pages, ({ number }) => pdfPageOf(layout, number));
   for (const model of layout.pdfPages) {
+    if (model.layerFinding === 'typed-copy') continue;
     const { number, width, height, rotation } = model;
     const page = { number, width, height, rotation };
     const logical = (logicalPages.get(number) ?? []).map((part) => part.number);

@@ -13,6 +13,7 @@ const subjects = {
   list: 'ZIP file',
   unzip: 'ZIP entry',
   wrap: 'scan',
+  typeset: 'text',
   'one-page': 'scan',
   'page-count': 'scan',
   sheet: 'workbook',
@@ -21,6 +22,7 @@ const subjects = {
 
 async function run(request: ConverterRequest): Promise<unknown> {
   const file = Buffer.from(request.file, 'base64');
+  if (request.kind === 'typeset') return (await import('./typeset.ts')).typeset(file, request, progress);
   if (request.kind === 'wrap') return (await import('./scan.ts')).wrapScan(file, request, progress);
   if (request.kind === 'one-page') return (await import('./one-page.ts')).hasOnePage(file);
   if (request.kind === 'page-count') return (await import('./tiff.ts')).pageCount(file);

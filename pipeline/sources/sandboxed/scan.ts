@@ -6,7 +6,9 @@ import { type PdfFile, startPdf } from '../../pdf-output/objects.ts';
 import { imageFormat } from '../file-kind.ts';
 import type { Operation } from '../messages.ts';
 import { pageError } from '../source.ts';
+import { type Attachment, attachmentEntries, attachSource } from './attachments.ts';
 import { jpegPage } from './jpeg.ts';
+import { jpeg2000Page } from './jpeg-2000.ts';
 import type { PageImage } from './page-image.ts';
 import { pngPage } from './png.ts';
 import { checkSize, problemOf } from './problems.ts';
@@ -14,8 +16,10 @@ import { tiffPages } from './tiff.ts';
 
 interface AddedScan {
   readonly pages: readonly string[];
-  readonly attachment?: { readonly name: string; readonly reference: string };
+  readonly attachment?: Attachment;
 }
+
+const singlePages = { jpg: jpegPage, jp2: jpeg2000Page, png: pngPage } as const;
 
 /** By orientation: the matrix that maps the image onto the upright unit square. */
 const upright = '1 0 0 1 0 0';
@@ -47,33 +51,27 @@ export function wrapScan(file: Buffer, request: Extract<Operation, { kind: 'wrap
       }
     }) ?? [addScan(pdf, file, null, progress)];
     const attached = scans.flatMap(({ attachment }) => attachment ?? []);
-    const references = attached.map(({ reference }) => reference).join(' ');
-    const names = attached.map(({ name, reference }) => `${name} ${reference}`).join(' ');
     pdf.finish(
       scans.flatMap(({ pages }) => pages),
-      attached.length > 0 ? `/AF [${references}] /Names << /EmbeddedFiles << /Names [${names}] >> >>` : '',
+      attachmentEntries(attached),
     );
   } finally {
     closeSync(descriptor);
   }
 }
 
-/** `number` is its place among joined images. A joined JPEG is not attached, because its page has the same bytes. */
+/** `number` is its place among joined images. A joined JPEG or JPEG 2000 is not attached: its page has the same bytes. */
 function addScan(pdf: PdfFile, file: Buffer | string, number: number | null, progress: () => void): AddedScan {
   const source = readFileSync(file);
   const format = imageFormat(source);
-  if (format === null) throw new Error('it is not a JPEG, PNG or standard TIFF file');
-  const images = format === 'tif' ? tiffPages(source) : [format === 'jpg' ? jpegPage(source) : pngPage(source)];
+  if (format === null) throw new Error('it is not a JPEG, JPEG 2000, PNG or standard TIFF file');
+  const images = format === 'tif' ? tiffPages(source) : [singlePages[format](source)];
   const pages = Array.from(images, (image) => {
     progress();
     return addPage(pdf, image);
   });
-  if (number !== null && format === 'jpg') return { pages };
-  // Padded, because the names of attachments must be sorted.
-  const name = `(source${number === null ? '' : `-${String(number).padStart(6, '0')}`}.${format})`;
-  const embedded = pdf.add('/Type /EmbeddedFile', source);
-  const reference = pdf.add(`/Type /Filespec /F ${name} /UF ${name} /AFRelationship /Source /EF << /F ${embedded} >>`);
-  return { pages, attachment: { name, reference } };
+  if (number !== null && (format === 'jpg' || format === 'jp2')) return { pages };
+  return { pages, attachment: attachSource(pdf, source, format, number) };
 }
 
 function addPage(pdf: PdfFile, image: PageImage): string {

@@ -9,7 +9,7 @@ import { MinutebookError } from '../../errors.ts';
 import { isHidden } from '../../local-paths.ts';
 import { isTranscriptionFile } from '../../transcriptions/detect.ts';
 import { decodeText } from '../encoding.ts';
-import { kindByName, kindOf } from '../file-kind.ts';
+import { isPlainText, kindByName, kindOf } from '../file-kind.ts';
 import { sourceLimits as limits } from '../limits.ts';
 import type { Operation, ZipEntry } from '../messages.ts';
 import { pathSegments } from '../source.ts';
@@ -87,7 +87,7 @@ async function kindOfEntry({ reader }: Zip, entry: Entry, name: string): Promise
 }
 
 const otherKind = (name: string, head: Buffer): ZipEntry['kind'] =>
-  isTranscriptionFile(name, head) ? 'markup' : 'not a PDF by its name';
+  isTranscriptionFile(name, head) ? 'markup' : isPlainText(name) ? 'text' : 'not a PDF by its name';
 
 /** The ZIP files around the last entry, outermost first. They stay open, since the next entry is usually beside it. */
 const opened: { readonly key: string; readonly zip: Zip }[] = [];

@@ -19,7 +19,7 @@ import type { Skipped, Source } from '../../../../pipeline/run/sources.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import { addExamples } from '../../examples.ts';
 import { checkReportFile, type FileRow, reportOption, writeReport } from '../../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption } from '../../intake/join-pages.ts';
+import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption, textFilesOption } from '../../intake/join-pages.ts';
 import {
   dateOrderOption,
   metadataOption,
@@ -62,6 +62,7 @@ export function addEnqueue(program: Command): void {
     .addOption(storeOption())
     .addOption(joinPagesOption())
     .addOption(noTranscriptionsOption())
+    .addOption(textFilesOption())
     .addOption(metadataOption())
     .addOption(pathPatternOption())
     .addOption(dateOrderOption())
@@ -140,7 +141,7 @@ const lineEvery = 1_000;
 
 async function admitAll(
   paths: string[],
-  { priority, report, joinPages, transcriptions }: EnqueueOptions,
+  { priority, report, joinPages, transcriptions, textFiles }: EnqueueOptions,
   admitter: Admitter,
 ): Promise<Tally> {
   const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, exitCode: 0, skipped: [], files: [] };
@@ -167,6 +168,7 @@ async function admitAll(
     aid,
     joinPages,
     transcriptions,
+    textFiles,
     onAdmission,
     onSkipped,
     onListed,

@@ -14,7 +14,7 @@ import { addExamples } from '../../examples.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
-import { sampleFiles } from '../../samples.ts';
+import { sampleBook, sampleFiles } from '../../samples.ts';
 import { portFrom, untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, print, printable, printJson } from '../../terminal.ts';
@@ -90,6 +90,7 @@ async function uploadSamples({ address, key }: ReviewServer): Promise<void> {
   const body = new FormData();
   for (const file of await sampleFiles())
     body.append('files', await openAsBlob(file), `${path.basename(path.dirname(file))}.pdf`);
+  body.append('files', await sampleBook());
   const response = await fetch(`${address}/v1/documents`, {
     method: 'POST',
     body,

@@ -11,7 +11,7 @@ import { addModelOptions, type ModelOptions, optionalModel } from '../../assist/
 import { toFolder, toStandardOutput } from '../../delivery.ts';
 import { addExamples } from '../../examples.ts';
 import { reportOption } from '../../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption } from '../../intake/join-pages.ts';
+import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption, textFilesOption } from '../../intake/join-pages.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
@@ -41,7 +41,7 @@ export function addExtract(program: Command): void {
     )
     .argument(
       '<pdf|folder...>',
-      'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)',
+      'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), text files, ZIP files or folders (searched recursively)',
       withWildcards,
     )
     .option('--out <dir>', 'output folder')
@@ -53,6 +53,7 @@ export function addExtract(program: Command): void {
     .option('--split', 'write one record per meeting: as JSON lines, or as NAME.json, NAME.meeting-2.json and so on')
     .addOption(joinPagesOption())
     .addOption(noTranscriptionsOption())
+    .addOption(textFilesOption())
     .addOption(metadataOption())
     .addOption(pathPatternOption())
     .addOption(dateOrderOption())

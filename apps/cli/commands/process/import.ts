@@ -11,7 +11,7 @@ import { addModelOptions, budgetOption, type ModelOptions, optionalModel } from 
 import { assistImported } from '../../assist/other-commands.ts';
 import { addExamples } from '../../examples.ts';
 import { reportOption } from '../../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption } from '../../intake/join-pages.ts';
+import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption, textFilesOption } from '../../intake/join-pages.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
@@ -40,12 +40,13 @@ export function addImport(program: Command): void {
     )
     .argument(
       '<pdf|folder...>',
-      'PDFs, scans (TIFF, JPEG, PNG), ZIP files or folders (searched recursively)',
+      'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), text files, ZIP files or folders (searched recursively)',
       withWildcards,
     )
     .addOption(storeOption())
     .addOption(joinPagesOption())
     .addOption(noTranscriptionsOption())
+    .addOption(textFilesOption())
     .addOption(metadataOption())
     .addOption(pathPatternOption())
     .addOption(dateOrderOption())

@@ -21,7 +21,7 @@ export function UploadButton(): ReactNode {
         type="file"
         hidden
         multiple
-        accept=".pdf,.zip,.tif,.tiff,.jpg,.jpeg,.png,.xml,.alto,.hocr"
+        accept=".pdf,.zip,.tif,.tiff,.jpg,.jpeg,.png,.jp2,.jpf,.jpx,.j2k,.j2c,.xml,.alto,.hocr"
         onChange={({ target }) => {
           uploadFiles([...(target.files ?? [])]);
           target.value = '';

@@ -34,7 +34,7 @@ export const issueAdvice: Readonly<Partial<Record<IssueCode, string>>> = {
   HIDDEN_TEXT: 'Siden har ord, som en læser ikke kan se. De er udeladt.',
   TEXT_STRUCK: 'Siden har overstregede ord. De er udeladt.',
   TEXT_EXCLUDED:
-    'Kommentarer i margenen, en spalte på et andet sprog eller et vedlagt referat har ikke givet oplysninger.',
+    'Kommentarer i margenen, en spalte på et andet sprog, en afskrift eller et vedlagt referat har ikke givet oplysninger.',
   TEXT_LOST: 'Nogle af sidens ord er ikke kommet med i teksten.',
   CORRECTION_UNANCHORED:
     'En rettelse passer ikke længere til teksten. Lav den igen, og fortryd den gamle under Historik.',

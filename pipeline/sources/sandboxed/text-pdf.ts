@@ -1,0 +1,106 @@
+// Writes lines of text as a PDF, with the files that they come from as attachments.
+// The hash of the output is the document's id. So the font is Courier, which needs neither a font file nor metrics.
+import { closeSync, openSync } from 'node:fs';
+import { glyph, startFont } from '../../pdf-output/glyphless-font.ts';
+import { addCompressed, numbers, startPdf } from '../../pdf-output/objects.ts';
+import { attachmentEntries, attachSource } from './attachments.ts';
+import { checkSize } from './problems.ts';
+
+/** In points, from the top left. */
+export interface TextPage {
+  readonly width: number;
+  readonly height: number;
+  readonly lines: readonly TypedLine[];
+}
+
+export interface TypedLine {
+  /** From `printable`. */
+  readonly text: string;
+  readonly x: number;
+  readonly baseline: number;
+  readonly struck?: true | undefined;
+}
+
+export interface TextFile {
+  readonly bytes: Buffer;
+  readonly extension: 'txt' | 'xml' | 'hocr';
+  readonly pages: readonly TextPage[];
+}
+
+/** In points: the smallest page, and its type. */
+export const a4 = { width: 595, height: 842, margin: 57, size: 10, leading: 13 } as const;
+
+/** The width of every character, in font sizes. */
+export const pitch = 0.6;
+
+/** The characters of codes 128 to 159 in WinAnsiEncoding. Its other codes are those of Unicode. */
+const winAnsi = '€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–—˜™š›œ žŸ';
+const inFont = (character: string): boolean => /^[ -~¡-ÿ]$/.test(character) || winAnsi.includes(character);
+
+/** A page with a larger share of its letters as boxes would be of no use to a reader. */
+const maxMissingLetters = 0.2;
+
+/** Composes accents, and replaces or drops characters that only affect the layout. Tabs stay. */
+export function printable(line: string): string {
+  return line
+    .normalize('NFC')
+    .replace(/[\uFB00-\uFB06]/g, (ligature) => ligature.normalize('NFKC'))
+    .replace(/[\u2010\u2011\u2212]|\u00AD$/g, '-')
+    .replace(/[\u00A0\u2000-\u200A\u202F\u205F\u3000]/g, ' ')
+    .replace(/(?!\t)[\p{Cc}\u00AD\u200B-\u200F\u202A-\u202E\u2060-\u2069\uFEFF]/gu, '');
+}
+
+export function writeTextPdf(
+  files: readonly TextFile[],
+  { output, maxBytes }: { readonly output: string; readonly maxBytes: number },
+): void {
+  const pages = files.flatMap((file) => file.pages);
+  checkLetters(pages);
+  const descriptor = openSync(output, 'w');
+  try {
+    const pdf = startPdf(descriptor, { onSize: (size) => checkSize(size, maxBytes, 'PDF of the text') });
+    const courier = pdf.add('/Type /Font /Subtype /Type1 /BaseFont /Courier /Encoding /WinAnsiEncoding');
+    const boxes = startFont(pdf);
+    const resources = `/Resources << /Font << /Text ${courier} /Box ${boxes.reference} >> >>`;
+    const references = pages.map(({ width, height, lines }) => {
+      const operators = lines.map((line) => operatorsOf(line, height, boxes.encode));
+      const strokes = lines.filter(({ struck }) => struck).map((line) => strikethrough(line, height));
+      const contents = addCompressed(pdf, ['0.4 w BT', ...operators, 'ET', ...strokes].join('\n'));
+      const size = numbers([width, height]);
+      return pdf.add(`/Type /Page /Parent ${pdf.tree} /MediaBox [0 0 ${size}] /Contents ${contents} ${resources}`);
+    });
+    boxes.finish();
+    const attached = files.map(({ bytes, extension }, index) =>
+      attachSource(pdf, bytes, extension, files.length > 1 ? index + 1 : null),
+    );
+    pdf.finish(references, attachmentEntries(attached));
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+function checkLetters(pages: readonly TextPage[]): void {
+  let [all, missing] = [0, 0];
+  for (const { text } of pages.flatMap(({ lines }) => lines))
+    for (const [letter] of text.matchAll(/[\p{L}\p{N}]/gu)) {
+      all += 1;
+      if (!inFont(letter)) missing += 1;
+    }
+  if (all === 0) throw new Error('it has no text');
+  if (missing > maxMissingLetters * all) throw new Error('it is not in the Latin alphabet. Save it as PDF');
+}
+
+function strikethrough({ text, x, baseline }: TypedLine, height: number): string {
+  const y = height - baseline + a4.size / 4;
+  return `${numbers([x, y])} m ${numbers([x + [...text].length * pitch * a4.size, y])} l S`;
+}
+
+/** A character that Courier lacks is drawn as an empty box, which still reads as that character. */
+function operatorsOf({ text, x, baseline }: TypedLine, height: number, boxOf: (text: string) => string): string {
+  const shown = Array.from(text, (character) => {
+    if (!inFont(character))
+      return `> Tj /Box 1 Tf 1 Tr ${(100_000 * pitch) / glyph.width} Tz ${boxOf(character)} Tj /Text 1 Tf 0 Tr 100 Tz <`;
+    return (character > 'ÿ' ? 128 + winAnsi.indexOf(character) : character.charCodeAt(0)).toString(16);
+  });
+  return `/Text 1 Tf ${numbers([a4.size, 0, 0, a4.size, x, height - baseline])} Tm <${shown.join('')}> Tj`;
+}

@@ -1,0 +1,37 @@
+// Typesets a text file, or transcriptions that have no images, as a PDF.
+import { readFileSync, statSync } from 'node:fs';
+import { MinutebookError } from '../../errors.ts';
+import { readTranscription } from '../../transcriptions/sandboxed/parse.ts';
+import { isPlainText } from '../file-kind.ts';
+import { sourceLimits } from '../limits.ts';
+import type { Operation } from '../messages.ts';
+import { plainTextPages } from './plain-text.ts';
+import { problemOf } from './problems.ts';
+import { type TextFile, writeTextPdf } from './text-pdf.ts';
+import { transcribedTextPage } from './transcribed-text.ts';
+
+export function typeset(file: Buffer, request: Extract<Operation, { kind: 'typeset' }>, progress: () => void): void {
+  const files = request.images?.map(({ path, name }) => {
+    progress();
+    try {
+      return readText(Buffer.from(path), name);
+    } catch (error) {
+      const { code, message } = problemOf(error, 'text');
+      throw new MinutebookError(code, `${name.slice(0, 100)}: ${message} The folder was not joined.`);
+    }
+  });
+  writeTextPdf(files ?? [readText(file, request.name)], request);
+}
+
+function readText(file: Buffer, name: string): TextFile {
+  if (isPlainText(name)) {
+    if (statSync(file).size > sourceLimits.textBytes)
+      throw new MinutebookError('limit', `The text is larger than ${sourceLimits.textBytes / 2 ** 20} MiB. Split it.`);
+    const bytes = readFileSync(file);
+    return { bytes, extension: 'txt', pages: plainTextPages(bytes) };
+  }
+  const transcription = readTranscription(file);
+  if (transcription === null || transcription.format === 'mets') throw new Error('it is not ALTO, PAGE XML or hOCR');
+  const extension = transcription.format === 'hocr' ? 'hocr' : 'xml';
+  return { bytes: readFileSync(file), extension, pages: transcription.pages.map(transcribedTextPage) };
+}
