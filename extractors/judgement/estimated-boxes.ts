@@ -37,13 +37,15 @@ export function withEstimatedBoxes(page: PageModel): PageModel {
   const written = t.writtenSize * median(steps.filter((step) => step > height));
   const size = Math.round(Math.max(height, Math.min(written, t.maxGrowth * height)));
   const own = new Set([...layer, ...page.words.filter(({ hidden }) => hidden === 'redacted')]);
-  const boxOf = ({ box, baseline, turned }: Word): Box => (turned ? box : [box[0], baseline - t.ascent * size, box[2], size]);
+  const boxOf = ({ box, baseline, turned }: Word): Box =>
+    turned ? box : [box[0], baseline - t.ascent * size, box[2], size];
   const resized = new Map<Word, Word>();
   for (const line of linesOf(page.words.filter((word) => own.has(word)))) {
     const [x, y, width, tall] = around(line.map(boxOf)) ?? [0, 0, 0, 0];
     const margin = t.lineMargin * size;
     const lineBox: Box = [x - margin, y - margin, width + 2 * margin, tall + 2 * margin];
-    for (const word of line) resized.set(word, { ...word, box: boxOf(word), lineBox, style: word.style + page.styles.length });
+    for (const word of line)
+      resized.set(word, { ...word, box: boxOf(word), lineBox, style: word.style + page.styles.length });
   }
   return {
     ...page,

@@ -69,7 +69,14 @@ async function* joinedArrivalsOf({
   yield* sources;
 }
 
-async function* arrivalsOf({ paths, place, transcriptions, textFiles, onSkipped, onListed }: Enqueuing): AsyncIterable<Arrival> {
+async function* arrivalsOf({
+  paths,
+  place,
+  transcriptions,
+  textFiles,
+  onSkipped,
+  onListed,
+}: Enqueuing): AsyncIterable<Arrival> {
   const scans: Source[] = [];
   for (const path of paths) {
     const finds = isS3Address(path)

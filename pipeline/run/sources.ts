@@ -75,7 +75,8 @@ export async function* eachSource(
     const places = await placesOf(given);
     if (places.length === 0) throw new MinutebookError('bad_args', `There is no file or folder ${given}.`);
     for (const place of places)
-      for await (const find of inNamed(visited, place, prefixed, options)) yield options.textFiles ? asText(find) : find;
+      for await (const find of inNamed(visited, place, prefixed, options))
+        yield options.textFiles ? asText(find) : find;
   }
 }
 

@@ -30,7 +30,11 @@ export async function findInZip(zip: Source, folder: string): Promise<Find[]> {
 }
 
 /** For a ZIP file that was named or uploaded directly: it fails if it holds no document. */
-export async function findInNamedZip(zip: Source, folder: string, { textFiles }: { readonly textFiles?: boolean | undefined } = {}): Promise<Find[]> {
+export async function findInNamedZip(
+  zip: Source,
+  folder: string,
+  { textFiles }: { readonly textFiles?: boolean | undefined } = {},
+): Promise<Find[]> {
   const finds = await findInZip(zip, folder);
   if (finds.some((find) => 'source' in find || (textFiles && (find.text ?? find.markup)))) return finds;
   return [

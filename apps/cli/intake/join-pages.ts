@@ -16,7 +16,10 @@ export const joinPagesOption = (): Option =>
   new Option('--join-pages', 'make the images of each folder one document, in natural order (2 before 10)');
 
 export const textFilesOption = (): Option =>
-  new Option('--text-files', 'also take the .txt files in folders and ZIP files, and transcriptions that have no image');
+  new Option(
+    '--text-files',
+    'also take the .txt files in folders and ZIP files, and transcriptions that have no image',
+  );
 
 export const noTranscriptionsOption = (): Option =>
   new Option('--no-transcriptions', 'ignore the ALTO, PAGE XML, hOCR and METS files that come with images and PDFs');

@@ -113,8 +113,14 @@ describe('a transcription without images', () => {
     `<alto><Layout><Page WIDTH="2000" HEIGHT="3000"><PrintSpace><TextBlock>${lines}</TextBlock></PrintSpace></Page></Layout></alto>`;
 
   it('gives the facts of a minute book, joined from its PAGE files', async () => {
-    const files = ['0001.xml', '0002.xml', '0003.xml'].map((name) => [name, fs.readFileSync(path.join(book, 'export/page', name))]);
-    const { sources } = await listSources([folderWith(Object.fromEntries(files))], null, { textFiles: true, joinPages: true });
+    const files = ['0001.xml', '0002.xml', '0003.xml'].map((name) => [
+      name,
+      fs.readFileSync(path.join(book, 'export/page', name)),
+    ]);
+    const { sources } = await listSources([folderWith(Object.fromEntries(files))], null, {
+      textFiles: true,
+      joinPages: true,
+    });
     expect(sources).toHaveLength(1);
     await expectBook(await open(sources[0]));
   });
@@ -129,10 +135,16 @@ describe('a transcription without images', () => {
     ];
     const { id, document } = await named(alto(lines.join('')), 'page.xml');
     const { blocks, furniture } = layOut(document);
-    const rows = Map.groupBy(blocks.flatMap((block) => block.lines), ({ baseline }) => baseline);
-    expect([...rows.values()].map((row) => row.map(({ text }) => text).join(' '))).toEqual(['Grus til Vejen 40 Kr.', 'Lys i Skolen 75 Kr.']);
+    const rows = Map.groupBy(
+      blocks.flatMap((block) => block.lines),
+      ({ baseline }) => baseline,
+    );
+    expect([...rows.values()].map((row) => row.map(({ text }) => text).join(' '))).toEqual([
+      'Grus til Vejen 40 Kr.',
+      'Lys i Skolen 75 Kr.',
+    ]);
     expect(furniture).toMatchObject([{ kind: 'struck', line: { text: 'Afslaaet' } }]);
-    expect(id.slice(0, 12)).toBe('XMLHASH');
+    expect(id.slice(0, 12)).toBe('446628202fbe');
   });
 
   it('is read from hOCR', async () => {
@@ -150,10 +162,16 @@ describe('a transcription without images', () => {
 
   it.each(['folder', 'ZIP file'])('is taken from a %s only when asked for, like a text file', async (container) => {
     const page = Buffer.from(alto(altoLine(1, 1, 'Møde')));
-    const files = { 'a/notes.txt': Buffer.from('Noter'), 'b/1.xml': page, 'c/7.xml': page, 'c/7.jp2': image('grey.jp2') };
+    const files = {
+      'a/notes.txt': Buffer.from('Noter'),
+      'b/1.xml': page,
+      'c/7.xml': page,
+      'c/7.jp2': image('grey.jp2'),
+    };
     const given = container === 'folder' ? folderWith(files) : `${folderWith({ 'in.zip': zipSync(files) })}/in.zip`;
     const listed = async (textFiles: boolean) => (await listSources([given], null, { textFiles })).sources;
-    const kinds = (sources: readonly Source[]) => sources.map(({ name, kind, problem }) => `${name} ${problem?.code ?? kind}`);
+    const kinds = (sources: readonly Source[]) =>
+      sources.map(({ name, kind, problem }) => `${name} ${problem?.code ?? kind}`);
     expect(kinds(await listed(false))).toEqual(['1.xml not_pdf', '7.jp2 scan']);
     const sources = await listed(true);
     expect(kinds(sources)).toEqual(['notes.txt text', '1.xml text', '7.jp2 scan']);

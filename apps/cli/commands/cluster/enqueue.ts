@@ -19,7 +19,13 @@ import type { Skipped, Source } from '../../../../pipeline/run/sources.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import { addExamples } from '../../examples.ts';
 import { checkReportFile, type FileRow, reportOption, writeReport } from '../../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption, textFilesOption } from '../../intake/join-pages.ts';
+import {
+  announceFolders,
+  type JoinOptions,
+  joinPagesOption,
+  noTranscriptionsOption,
+  textFilesOption,
+} from '../../intake/join-pages.ts';
 import {
   dateOrderOption,
   metadataOption,

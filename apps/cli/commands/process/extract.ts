@@ -11,7 +11,13 @@ import { addModelOptions, type ModelOptions, optionalModel } from '../../assist/
 import { toFolder, toStandardOutput } from '../../delivery.ts';
 import { addExamples } from '../../examples.ts';
 import { reportOption } from '../../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption, textFilesOption } from '../../intake/join-pages.ts';
+import {
+  announceFolders,
+  type JoinOptions,
+  joinPagesOption,
+  noTranscriptionsOption,
+  textFilesOption,
+} from '../../intake/join-pages.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';

@@ -11,7 +11,13 @@ import { addModelOptions, budgetOption, type ModelOptions, optionalModel } from 
 import { assistImported } from '../../assist/other-commands.ts';
 import { addExamples } from '../../examples.ts';
 import { reportOption } from '../../intake/file-report.ts';
-import { announceFolders, type JoinOptions, joinPagesOption, noTranscriptionsOption, textFilesOption } from '../../intake/join-pages.ts';
+import {
+  announceFolders,
+  type JoinOptions,
+  joinPagesOption,
+  noTranscriptionsOption,
+  textFilesOption,
+} from '../../intake/join-pages.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
