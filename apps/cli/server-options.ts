@@ -1,9 +1,12 @@
 // What the commands `serve` and `review` share.
 
-import { InvalidArgumentError } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
 import { stopSignals } from '../../pipeline/stop-signals.ts';
 
 const maxPort = 65_535;
+
+export const siteOption = (): Option =>
+  new Option('--site <dir>', 'folder in which the Publish page builds the website (default: a temporary one)');
 
 export function portFrom(text: string): number {
   const port = Number(text);

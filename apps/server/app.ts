@@ -51,6 +51,8 @@ export interface ServerContext {
   /** Also reports the change to the catalogue. */
   readonly rebuilder: Rebuilder;
   readonly model?: ModelSettings | undefined;
+  /** `site` is the absolute path of the folder for the website, if the operator gave one. */
+  readonly publishing?: { readonly site: string | undefined; readonly jobs: number };
   readonly feed: ChangeFeed;
   readonly news: News;
   /** Null without --take-from. */

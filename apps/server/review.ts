@@ -3,7 +3,10 @@ import { temporaryKey } from './access-keys.ts';
 import { type Serving, type ServingOptions, serve } from './serving.ts';
 
 export interface ReviewOptions
-  extends Pick<ServingOptions, 'store' | 'jobs' | 'configuration' | 'catalogue' | 'model' | 'port' | 'portFallback'> {
+  extends Pick<
+    ServingOptions,
+    'store' | 'jobs' | 'configuration' | 'catalogue' | 'site' | 'model' | 'port' | 'portFallback'
+  > {
   readonly author: string;
 }
 

@@ -16,6 +16,9 @@ import { documentPath } from './messages.ts';
 import { openMetrics } from './metrics.ts';
 import { addOpenApi } from './openapi.ts';
 import { answerError } from './problems.ts';
+import { addBuildRoutes } from './publishing/build-routes.ts';
+import { Builds } from './publishing/builds.ts';
+import { addPublicationRoutes } from './publishing/documents.ts';
 import { Refusal } from './refusals.ts';
 import { openRoom } from './room.ts';
 import { addAssistRoutes } from './routes/assist.ts';
@@ -72,6 +75,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
   app.addHook('onRequest', async (_request, reply) => void reply.headers(headers));
   if (loopbackOnly) app.addHook('onRequest', requireLoopbackHost);
   const metrics = openMetrics(context);
+  const builds = new Builds(context);
   const room = openRoom(context.intake, limits);
   app.addHook('onResponse', async (request, reply) => {
     const { url = 'none' } = request.routeOptions;
@@ -97,13 +101,15 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addDocuments(inner, context);
     addMetadataRoutes(inner, context);
     addPages(inner, context.store);
-    addRemoval(inner, context);
+    addRemoval(inner, context, builds);
     addCorrections(inner, context);
     addArchiveRoutes(inner, context);
     addSearchRoutes(inner, context);
     addLinkRoutes(inner, context);
     addAssistRoutes(inner, context);
     addTeaching(inner, context);
+    addPublicationRoutes(inner, context);
+    await addBuildRoutes(inner, context, builds);
     addBatches(inner, context);
     addChangeRoute(inner, context);
     addMetricsRoute(inner.withTypeProvider(), metrics);

@@ -1,5 +1,6 @@
 // Starts the HTTP server on a store and an optional queue, and shuts it down gracefully.
 
+import path from 'node:path';
 import { openChangeFeed } from '../../exports/changes/feed.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
@@ -39,6 +40,8 @@ export interface ServingOptions {
   readonly loopbackOnly?: boolean;
   /** The catalogue file, if not the default. */
   readonly catalogue?: string | undefined;
+  /** The folder in which the app builds the website. Default: a temporary one. */
+  readonly site?: string | undefined;
   /** `s3://bucket/prefix` for S3 event notifications and presigned uploads. */
   readonly takeFrom: string | null;
   readonly publicEndpoint: URL | null;
@@ -77,6 +80,7 @@ export async function serve(options: ServingOptions): Promise<Serving> {
     configuration: options.configuration,
     keys: options.keys,
     model: options.model,
+    publishing: { site: options.site && path.resolve(options.site), jobs: options.jobs },
     feed,
     news,
     bucket,

@@ -7,6 +7,10 @@ import { type Condition, textConditions } from './text-filter.ts';
 export const grade = z.enum(['excellent', 'good', 'fair', 'poor']);
 const review = z.enum(['unreviewed', 'corrected', 'reviewed']);
 
+export const publicationStatus = z.enum(['waiting', 'public', 'withheld']);
+export type PublicationStatus = z.infer<typeof publicationStatus>;
+const publicationOf = "CASE WHEN d.withheld THEN 'withheld' WHEN d.cleared THEN 'public' ELSE 'waiting' END";
+
 export const documentsQuery = z.strictObject({
   q: typedText.optional().describe('words in the file path, shelf mark, body, organization or date'),
   body: typedText.optional().describe('id of a body, or `none`'),
@@ -17,6 +21,9 @@ export const documentsQuery = z.strictObject({
   grade: grade.optional(),
   review: review.optional(),
   cleared: z.enum(['true', 'false']).optional().describe('for publication, by itself or by a review'),
+  publication: publicationStatus
+    .optional()
+    .describe('`waiting` lacks a clearance; `withheld` is not public even with one'),
   order: z.enum(['newest', 'oldest']).default('newest').describe('undated documents count as the oldest'),
   cursor: z
     .string()
@@ -91,8 +98,15 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): Docum
   return { documents, next: last ? `${last.date ?? ''}_${last.id}` : null };
 }
 
+export function countPublication(db: DatabaseSync): Record<PublicationStatus, number> {
+  const rows = db
+    .prepare(`SELECT ${publicationOf} AS name, count(*) AS n FROM documents d JOIN meetings USING (id) GROUP BY 1`)
+    .all();
+  return { waiting: 0, public: 0, withheld: 0, ...Object.fromEntries(rows.map(({ name, n }) => [name, n])) };
+}
+
 function conditionsOf(
-  { body, year, grade, review, cleared, order, cursor }: DocumentsQuery,
+  { body, year, grade, review, cleared, publication, order, cursor }: DocumentsQuery,
   { date, id }: Scan,
 ): Condition[] {
   const conditions: Condition[] = [];
@@ -107,5 +121,6 @@ function conditionsOf(
   if (grade) conditions.push(['d.grade = ?', grade]);
   if (review) conditions.push(['d.review = ?', review]);
   if (cleared) conditions.push(['d.cleared = ?', cleared === 'true' ? 1 : 0]);
+  if (publication) conditions.push([`${publicationOf} = ?`, publication]);
   return conditions;
 }

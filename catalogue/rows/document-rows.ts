@@ -1,5 +1,6 @@
 // Builds the document, failure and issue rows.
 import { isCleared } from '../../pipeline/public/clearance.ts';
+import { isWithheld } from '../../pipeline/public/view.ts';
 import { summarise } from '../../pipeline/records/summary.ts';
 import type { Failure } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -42,6 +43,7 @@ const unknown = {
   restricted: null,
   supplied: null,
   cleared: null,
+  withheld: null,
 } as const;
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
@@ -87,6 +89,7 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     restricted: supplied?.restricted ? 1 : 0,
     supplied: supplied ? JSON.stringify(supplied) : null,
     cleared: isCleared(record) ? 1 : 0,
+    withheld: isWithheld(record) ? 1 : 0,
   };
 }
 

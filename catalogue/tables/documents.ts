@@ -49,6 +49,7 @@ export const documents = table({
     restricted: optional('integer', '1 if that condition withholds the document from public output, else 0'),
     supplied: optional('text', "all supplied metadata as JSON; a free column is `supplied ->> '$.extra.Box'`"),
     cleared: optional('integer', '1 if it is cleared for publication'),
+    withheld: optional('integer', '1 if the public gets nothing of it, even if it is cleared, else 0'),
   },
   indices: ['status', 'language', 'grade', 'file_id'],
 });

@@ -54,3 +54,6 @@ export const bodyLists = ['organization', 'person', 'meeting', 'paper'] as const
 export function listPath(record: MinutesRecord, list: (typeof bodyLists)[number]): string {
   return `lists/${bodyId(record)}/${list}`;
 }
+
+/** The default base URL, which no server can have (RFC 2606). */
+export const unknownAddress = 'https://minutebook.invalid/oparl/';

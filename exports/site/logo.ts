@@ -4,7 +4,7 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
 
 /** Every visitor loads it before the first page appears. */
-const maxKilobytes = 500;
+export const maxLogoKilobytes = 500;
 
 /** Rejects with `bad_args` unless the file is a complete PNG, JPEG or SVG image. */
 export async function logoStyle(file: string): Promise<string> {
@@ -14,14 +14,16 @@ export async function logoStyle(file: string): Promise<string> {
   };
   const status = await stat(file).catch(unreadable);
   if (!status.isFile()) throw invalid('is not a file');
-  if (status.size > maxKilobytes * 1000) throw invalid(`is larger than ${maxKilobytes} kB. Save a smaller copy`);
+  if (status.size > maxLogoKilobytes * 1000)
+    throw invalid(`is larger than ${maxLogoKilobytes} kB. Save a smaller copy`);
   const bytes = await readFile(file).catch(unreadable);
-  const type = mediaTypeOf(bytes);
+  const type = logoTypeOf(bytes);
   if (type === null) throw invalid('is not a complete PNG, JPEG or SVG image. Save it in one of these formats');
   return `.logo {\n  content: url("data:${type};base64,${bytes.toString('base64')}");\n}\n`;
 }
 
-function mediaTypeOf(bytes: Buffer): string | null {
+/** Null unless it is a complete image. */
+export function logoTypeOf(bytes: Buffer): string | null {
   const text = bytes.toString('latin1');
   if (text.startsWith('\x89PNG\r\n') && text.includes('IEND')) return 'image/png';
   if (text.startsWith('\xff\xd8\xff') && text.lastIndexOf('\xff\xd9') > text.lastIndexOf('\xff\xda'))

@@ -47,7 +47,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const pagefind = await findPagefind();
   checkApart(out, run.store.place);
   using folder = openSiteFolder(out, run.signal);
-  using db = openCache(run.store, folder.root);
+  using db = openCache(run.store, folder.root, run.catalogue);
   const files = await listFiles(run);
   await updateCache(db, run, files, criteria);
   const archive = readArchive(db);

@@ -23,6 +23,7 @@ export const programs = {
   tagger: 'pipeline/tagger/thread.ts',
   'pdf-reader': 'pipeline/pdf/child.ts',
   learner: 'apps/server/teaching/child.ts',
+  publisher: 'apps/server/publishing/child.ts',
   ocr: 'pipeline/ocr/child.ts',
   converter: 'pipeline/sources/sandboxed/child.ts',
   'pdf-writer': 'pipeline/pdf-output/sandboxed/child.ts',

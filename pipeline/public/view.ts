@@ -29,6 +29,11 @@ export async function readPublicView(store: Store, record: MinutesRecord, versio
   return publicView(record, text instanceof Uint8Array ? Buffer.from(text).toString() : null);
 }
 
+/** True if the public view withholds the whole document. It is much quicker than taking that view. */
+export function isWithheld(record: MinutesRecord): boolean {
+  return isClosedDocument(record, closuresOf(record, null)) || !!record.review?.lostMasks?.length;
+}
+
 /** A record with masks needs its canonical `text`, and is withheld without it. */
 export function publicView(record: MinutesRecord, text: string | null = null): PublicView {
   const document = record.id;

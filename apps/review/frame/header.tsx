@@ -25,6 +25,7 @@ export function Header(): ReactNode {
         <NavLink href="/people" label={t.people} />
         <NavLink href="/open-matters" label={t.openMatters} />
         {canReview && <NavLink href="/teach" label={t.teach} />}
+        {canReview && <NavLink href="/publish" label={t.publish} />}
       </nav>
       <CatalogueMonitor />
       {!canReview && !scopes.includes('write') && <Badge>{scopes.includes('read') ? t.readOnly : t.publicView}</Badge>}

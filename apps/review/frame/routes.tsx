@@ -7,6 +7,7 @@ import { OpenMattersPage } from '../cases/open-matters-page.tsx';
 import { DocumentPage } from '../document/document-page.tsx';
 import { PeopleList } from '../people/people-list.tsx';
 import { PersonPage } from '../people/person-page.tsx';
+import { PublishPage } from '../publish/publish-page.tsx';
 import { SearchPage } from '../search/search-page.tsx';
 import { TeachPage } from '../teach/page.tsx';
 import { EmptyState } from '../ui/states.tsx';
@@ -24,6 +25,7 @@ export function Routes(): ReactNode {
       <Route path="/case" component={CasePage} />
       <Route path="/open-matters" component={OpenMattersPage} />
       <Route path="/teach" component={TeachPage} />
+      <Route path="/publish" component={PublishPage} />
       <Route path="/documents/:id" component={DocumentPage} />
       <Route>
         <EmptyState title={t.notFound}>

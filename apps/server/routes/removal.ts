@@ -5,6 +5,7 @@ import { planRemoval, removalPlan } from '../../../pipeline/removal/plan.ts';
 import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
 import { documentPath } from '../messages.ts';
+import type { Builds } from '../publishing/builds.ts';
 import { Refusal } from '../refusals.ts';
 
 const flag = z.enum(['true', 'false']).default('false');
@@ -16,7 +17,7 @@ const removalQuery = z.strictObject({
   keepProfiles: flag.describe('keep the profiles that were learned from it'),
 });
 
-export function addRemoval(app: App, { store, catalogue }: ServerContext): void {
+export function addRemoval(app: App, { store, catalogue }: ServerContext, builds: Builds): void {
   app.delete(
     '/v1/documents/:id',
     {
@@ -34,6 +35,7 @@ export function addRemoval(app: App, { store, catalogue }: ServerContext): void 
       const dryRun = query.dryRun === 'true';
       const options = { wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true' };
       if (!dryRun) await removeFiles(store, [plan], { ...options, catalogue: catalogue.file() });
+      if (!dryRun) await builds.discard();
       return reply.code(200).send({ ...plan, dryRun });
     },
   );

@@ -7,7 +7,18 @@ import type { FastifyInstance } from 'fastify';
 import { reviewAppFolder } from '../../../pipeline/config/installation.ts';
 import { Refusal } from '../refusals.ts';
 
-const pages = ['/', '/documents/:id', '/search', '/people', '/person', '/case', '/open-matters', '/teach', '/teach/*'];
+const pages = [
+  '/',
+  '/documents/:id',
+  '/search',
+  '/people',
+  '/person',
+  '/case',
+  '/open-matters',
+  '/publish',
+  '/teach',
+  '/teach/*',
+];
 
 /** pdf.js needs a worker, WebAssembly for its image decoders, and the fonts and images that it takes from a PDF. */
 const policy = [

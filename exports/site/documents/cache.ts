@@ -23,10 +23,10 @@ const cacheFile = (catalogue: string, site: string): string =>
   `${catalogue.replace(/\.sqlite$/, '')}.site-${site}.sqlite`;
 
 /** It lies beside the store's catalogue. Where that cannot be written, it lasts for this run only. */
-export function openCache(store: Store, siteRoot: string): DatabaseSync {
+export function openCache(store: Store, siteRoot: string, catalogue: string | null = null): DatabaseSync {
   let file = '';
   try {
-    file = cacheFile(catalogueFileOf(store, null), digestOf(siteRoot));
+    file = cacheFile(catalogueFileOf(store, catalogue), digestOf(siteRoot));
   } catch {
     // To SQLite, the empty name is a temporary file.
   }

@@ -14,6 +14,8 @@ export interface Run {
   /** What the store was opened with. */
   readonly address: string;
   readonly jobs: number;
+  /** The cache of the site lies beside this file. Default: the store's catalogue. */
+  readonly catalogue?: string | undefined;
   readonly signal: AbortSignal;
   /** Announces a step, and returns a function to call after each of its `total` units. */
   startStep(step: 'read' | 'pdf' | 'pages' | 'search', total: number): () => void;

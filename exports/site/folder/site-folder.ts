@@ -34,6 +34,13 @@ export interface SiteFolder extends Disposable {
 }
 
 const stateFolder = '.minutebook';
+const manifestName = 'manifest.ndjson';
+
+/** The paths of the generated files, without those that the user has added. */
+export function siteFiles(out: string): string[] {
+  const { outputs = [] } = readManifest(path.join(out, stateFolder, manifestName)) ?? {};
+  return outputs.flatMap(({ files }) => files.map(([name]) => name)).sort();
+}
 
 /** Locks the folder until it is disposed. Throws `conflict` if another run has it. */
 export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
@@ -46,11 +53,7 @@ export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
     if (statusOf(`${stateFolder}/${name}`)?.isSymbolicLink()) throw inTheWay(root, `${stateFolder}/${name}`);
     return path.join(root, stateFolder, name);
   };
-  const [manifestFile, journalFile, staging] = [
-    statePath('manifest.ndjson'),
-    statePath('journal'),
-    statePath('staging'),
-  ];
+  const [manifestFile, journalFile, staging] = [statePath(manifestName), statePath('journal'), statePath('staging')];
   fs.mkdirSync(path.join(root, stateFolder), { recursive: true });
   using opened = new DisposableStack();
   opened.use(lockFolder(statePath('lock'), out));

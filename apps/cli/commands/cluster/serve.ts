@@ -9,13 +9,14 @@ import { addExamples } from '../../examples.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
-import { portFrom, untilStopped } from '../../server-options.ts';
+import { portFrom, siteOption, untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, print, printJson } from '../../terminal.ts';
 
 interface ServeOptions extends OcrOptions, ModelOptions {
   readonly store: string;
   readonly catalogue?: string;
+  readonly site?: string;
   readonly host: string;
   readonly port: number;
   readonly keys?: string;
@@ -39,6 +40,7 @@ export function addServe(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(catalogueOption())
+    .addOption(siteOption())
     .addOption(noSplitOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
@@ -84,6 +86,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     store: options.store,
     redis: (await configuredServices()).redis,
     catalogue: options.catalogue,
+    site: options.site,
     jobs,
     configuration: configurationOf(options),
     model: optionalModel(options),

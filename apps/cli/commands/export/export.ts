@@ -7,6 +7,7 @@ import { parseBagField } from '../../../../exports/bagit/bag-info.ts';
 import { offsetFormat } from '../../../../exports/date-time.ts';
 import { checkSelection, type ExportSummary, exportStore } from '../../../../exports/export.ts';
 import { exportFormats } from '../../../../exports/formats.ts';
+import { unknownAddress } from '../../../../exports/oparl/addresses.ts';
 import { mayHaveOlderIndex } from '../../../../exports/opensearch/older-index.ts';
 import { countDocuments, type Selection } from '../../../../exports/selection/documents.ts';
 import { keepHeapSmall } from '../../../../exports/small-heap.ts';
@@ -80,9 +81,6 @@ export function addExport(program: Command): void {
     ['export --to bagit --out bag/ --bag-info "Source-Organization=City Archive"', 'writes a deposit package'],
   ]);
 }
-
-/** A name that no server will ever have (RFC 2606): who publishes OParl objects says where. */
-const unknownAddress = 'https://minutebook.invalid/oparl/';
 
 function timeZoneFrom(text: string): string {
   try {

@@ -15,13 +15,14 @@ import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { sampleBook, sampleFiles } from '../../samples.ts';
-import { portFrom, untilStopped } from '../../server-options.ts';
+import { portFrom, siteOption, untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, print, printable, printJson } from '../../terminal.ts';
 
 interface ReviewOptions extends OcrOptions, ModelOptions {
   readonly store: string;
   readonly catalogue?: string;
+  readonly site?: string;
   readonly port?: number;
   readonly author?: string;
   readonly demo?: true;
@@ -42,8 +43,11 @@ export function addReview(program: Command): void {
     .option('--port <n>', `port to listen on (default: ${defaultPort}, or any free port if that is in use)`, portFrom)
     .option('--no-open', 'do not open a browser')
     .option('--author <name>', 'name to save corrections under (default: your user name)')
-    .addOption(new Option('--demo', 'open the sample minutes in a temporary store').conflicts(['store', 'catalogue']))
+    .addOption(
+      new Option('--demo', 'open the sample minutes in a temporary store').conflicts(['store', 'catalogue', 'site']),
+    )
     .addOption(catalogueOption())
+    .addOption(siteOption())
     .addOption(noSplitOption())
     .addOption(ocrOption())
     .addOption(ocrEngineOption())
@@ -66,6 +70,7 @@ async function run(options: ReviewOptions, command: Command): Promise<void> {
   const server = await serveReview({
     store: demo?.path ?? options.store,
     catalogue: options.catalogue,
+    site: options.site,
     configuration: configurationOf(options),
     model: optionalModel(options),
     jobs,

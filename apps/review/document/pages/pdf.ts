@@ -1,5 +1,5 @@
 // Opens an original with pdf.js. Only its canvas renderer is used, so a PDF's scripts, forms and links stay inert.
-import type { PDFDocumentProxy } from 'pdfjs-dist';
+import type { getDocument, PDFDocumentProxy } from 'pdfjs-dist';
 import workerUrl from 'pdfjs-dist/legacy/build/pdf.worker.min.mjs?url';
 import { useEffect, useState } from 'react';
 import type { FileFacts } from '../../../../schemas/record.ts';
@@ -15,11 +15,11 @@ const maxImagePixels = 150e6;
 let opened: { readonly id: string; readonly pdf: Promise<PDFDocumentProxy>; readonly abort: AbortController } | null =
   null;
 
+// The legacy build also runs in browsers that are a few years old.
+const loadPdfjs = () => import('pdfjs-dist/legacy/build/pdf.mjs');
+
 async function load(id: string, size: number, abort: AbortController): Promise<PDFDocumentProxy> {
-  // The legacy build also runs in browsers that are a few years old.
-  const { getDocument, GlobalWorkerOptions, PDFDataRangeTransport } = await import('pdfjs-dist/legacy/build/pdf.mjs');
-  abort.signal.throwIfAborted();
-  GlobalWorkerOptions.workerSrc = workerUrl;
+  const { PDFDataRangeTransport } = await loadPdfjs();
   const url = `/v1/documents/${id}/original`;
   const range = new PDFDataRangeTransport(size, null);
   range.requestDataRange = (begin, end) => {
@@ -27,8 +27,18 @@ async function load(id: string, size: number, abort: AbortController): Promise<P
       .then(async (response) => range.onDataRange(begin, new Uint8Array(await response.arrayBuffer())))
       .catch((error: unknown) => abort.abort(error));
   };
-  const task = getDocument({
-    ...(size > maxWholeBytes ? { range, disableStream: true, disableAutoFetch: true } : { url }),
+  return openPdf(size > maxWholeBytes ? { range, disableStream: true, disableAutoFetch: true } : { url }, abort.signal);
+}
+
+export async function openPdf(
+  source: Parameters<typeof getDocument>[0],
+  signal: AbortSignal,
+): Promise<PDFDocumentProxy> {
+  const pdfjs = await loadPdfjs();
+  signal.throwIfAborted();
+  pdfjs.GlobalWorkerOptions.workerSrc = workerUrl;
+  const task = pdfjs.getDocument({
+    ...source,
     cMapUrl: '/pdfjs/cmaps/',
     iccUrl: '/pdfjs/iccs/',
     standardFontDataUrl: '/pdfjs/standard_fonts/',
@@ -37,7 +47,7 @@ async function load(id: string, size: number, abort: AbortController): Promise<P
     maxImageSize: maxImagePixels,
     verbosity: 0,
   });
-  abort.signal.addEventListener('abort', () => void task.destroy().catch(() => undefined));
+  signal.addEventListener('abort', () => void task.destroy().catch(() => undefined));
   return task.promise;
 }
 

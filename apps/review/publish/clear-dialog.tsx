@@ -1,0 +1,105 @@
+// Clears several documents for publication, or withdraws their clearances, after a confirmation.
+import { useMutation } from '@tanstack/react-query';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { Link } from 'wouter';
+import { isCleared } from '../../../pipeline/public/clearance.ts';
+import type { CorrectionState, Edit, MaskSuggestionList } from '../../../schemas/correction.ts';
+import { api } from '../frame/api.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
+import { ProgressBar } from '../teach/progress.tsx';
+import { Button } from '../ui/button.tsx';
+import { Dialog } from '../ui/dialog.tsx';
+import { messages } from './messages.ts';
+
+export interface Selected {
+  readonly id: string;
+  readonly name: string;
+  /** As it was listed. A document that has changed since is not cleared. */
+  readonly revision?: string | undefined;
+}
+
+interface ClearProps {
+  readonly op: 'clear' | 'withdraw';
+  readonly documents: readonly Selected[];
+  onClose(hasRun: boolean): void;
+}
+
+export function ClearDialog({ op, documents, onClose }: ClearProps): ReactNode {
+  const t = useMessages(messages);
+  const [isCareful, setCareful] = useState(true);
+  const [results, setResults] = useState<readonly (Selected & { readonly obstacle: string | null })[]>([]);
+  const isOpen = useRef(false);
+  useEffect(() => {
+    isOpen.current = true;
+    return () => {
+      isOpen.current = false;
+    };
+  }, []);
+  const { mutate, isIdle, isPending } = useMutation({
+    async mutationFn() {
+      for (const selected of documents) {
+        if (!isOpen.current) return;
+        const obstacle = await (op === 'clear' ? clear(selected, isCareful) : withdraw(selected)).catch(
+          (error: Error) => error.message,
+        );
+        setResults((earlier) => [...earlier, { ...selected, obstacle }]);
+      }
+    },
+  });
+  const left = results.filter(({ obstacle }) => obstacle !== null);
+  return (
+    <Dialog title={t[op].action(documents.length)} onClose={() => onClose(!isIdle)}>
+      <div className="manage stack">
+        {isIdle && <p>{t[op].warning}</p>}
+        {isIdle && op === 'clear' && (
+          <label className="check">
+            <input type="checkbox" checked={isCareful} onChange={() => setCareful(!isCareful)} />
+            {t.careful}
+          </label>
+        )}
+        {isPending && <ProgressBar label={t.saving} progress={{ done: results.length, total: documents.length }} />}
+        {!isIdle && !isPending && <p role="status">{t[op].done(results.length - left.length, documents.length)}</p>}
+        {left.map(({ id, name, obstacle }) => (
+          <p key={id} className="notice warning">
+            <Link href={links.document(id)}>{name}</Link>: {t.obstacles[obstacle ?? ''] ?? obstacle}
+          </p>
+        ))}
+        <div className="row">
+          <Button autoFocus onClick={() => onClose(!isIdle)}>
+            {isIdle || isPending ? t.cancel : t.done}
+          </Button>
+          {isIdle && (
+            <Button variant="primary" onClick={() => mutate()}>
+              {t[op].action(documents.length)}
+            </Button>
+          )}
+        </div>
+      </div>
+    </Dialog>
+  );
+}
+
+/** Without a body, it only reads. */
+const corrections = (id: string, body?: { revision: string; edits: Edit[] }): Promise<CorrectionState> =>
+  api(`/v1/documents/${id}/corrections`, { body });
+
+/** Resolves to the reason why it was left as it is, or null. */
+async function clear({ id, revision }: Selected, isCareful: boolean): Promise<string | null> {
+  const state = await corrections(id);
+  if (isCleared(state.record)) return null;
+  if (isCareful && state.record.review?.clearance === 'lapsed') return 'lapsed';
+  const list = isCareful ? await api<MaskSuggestionList>(`/v1/documents/${id}/mask-suggestions`) : null;
+  if (list?.suggestions.length) return 'suggestions';
+  await corrections(id, { revision: revision ?? state.revision, edits: [{ op: 'clear' }] });
+  return null;
+}
+
+/** A review that also cleared is left alone, because undoing it would lose its confirmed facts. */
+async function withdraw({ id }: Selected): Promise<string | null> {
+  let state = await corrections(id);
+  const clearances = state.corrections.filter((each) => each.state !== 'undone' && each.changes[0]?.op === 'clear');
+  for (const { number } of clearances)
+    state = await corrections(id, { revision: state.revision, edits: [{ op: 'undo', number }] });
+  return isCleared(state.record) ? 'reviewed' : null;
+}

@@ -1,0 +1,149 @@
+// Lists the documents by what the public gets of them, and lets the user select some to clear or withdraw.
+import { useMutation } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import { Link } from 'wouter';
+import type { DocumentPage } from '../../../catalogue/browse/documents.ts';
+import type { PublicationPage } from '../../server/publishing/documents.ts';
+import { api } from '../frame/api.ts';
+import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
+import { useFilters } from '../frame/filters.ts';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links, withQuery } from '../frame/links.ts';
+import { Failure } from '../manage/notices.tsx';
+import { Button } from '../ui/button.tsx';
+import { FilterField } from '../ui/filter-field.tsx';
+import { PagedList } from '../ui/paged-list.tsx';
+import { ClearDialog, type Selected } from './clear-dialog.tsx';
+import { messages } from './messages.ts';
+import { PdfPreview } from './pdf-preview.tsx';
+
+type Row = PublicationPage['documents'][number];
+const statuses = ['waiting', 'public', 'withheld'] as const;
+
+export function Documents(): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const { values, set } = useFilters(['show', 'q']);
+  const publication = statuses.find((status) => status === values.show) ?? 'waiting';
+  const counts = useCatalogue<PublicationPage>('/v1/publication', { limit: '1' }).data?.counts;
+  return (
+    <section className="card stack">
+      <h2>{t.choose}</h2>
+      <div className="row">
+        {statuses.map((status) => (
+          <Button key={status} aria-pressed={status === publication} onClick={() => set({ show: status })}>
+            {t.statuses[status]} <strong>{counts && format.number(counts[status])}</strong>
+          </Button>
+        ))}
+        <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
+      </div>
+      <p className="muted">{t.hints[publication]}</p>
+      <List key={`${publication} ${values.q}`} publication={publication} q={values.q} />
+    </section>
+  );
+}
+
+function List(filters: { readonly publication: (typeof statuses)[number]; readonly q: string }): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const query = useCataloguePages('/v1/publication', filters, (page: PublicationPage) => page.documents);
+  const [selected, setSelected] = useState<readonly Selected[]>([]);
+  const [isConfirming, setConfirming] = useState(false);
+  const [previewed, setPreviewed] = useState<Row | null>(null);
+  const selectAll = useMutation({ mutationFn: () => wholeList(filters, query.data ?? []), onSuccess: setSelected });
+  const isSelectable = filters.publication !== 'withheld';
+  const op = filters.publication === 'public' ? 'withdraw' : 'clear';
+  const toggle = (row: Row, isOn: boolean): void =>
+    setSelected(isOn ? [...selected, row] : selected.filter(({ id }) => id !== row.id));
+  const rowOf = (row: Row): ReactNode => (
+    <li key={row.id}>
+      {isSelectable && (
+        <input
+          type="checkbox"
+          aria-label={row.name}
+          checked={selected.some(({ id }) => id === row.id)}
+          onChange={(event) => toggle(row, event.target.checked)}
+        />
+      )}
+      <div>
+        <Link href={links.document(row.id)}>
+          {[row.body ?? row.name, row.date && format.date(row.date)].filter(Boolean).join(' · ')}
+        </Link>{' '}
+        <small className="muted">{row.name}</small>
+        <Details row={row} />
+      </div>
+      {isSelectable && (
+        <Button small onClick={() => setPreviewed(row)}>
+          {t.preview}
+        </Button>
+      )}
+    </li>
+  );
+  const onClose = (hasRun: boolean): void => {
+    setConfirming(false);
+    if (hasRun) setSelected([]);
+  };
+  return (
+    <>
+      {isSelectable && !!query.data?.length && (
+        <div className="row">
+          <Button
+            disabled={selectAll.isPending}
+            onClick={() => (selected.length > 0 ? setSelected([]) : selectAll.mutate())}
+          >
+            {selected.length > 0 ? t.selectNone : t.selectAll}
+          </Button>
+          <Button
+            variant={op === 'clear' ? 'primary' : 'danger'}
+            disabled={selected.length === 0}
+            onClick={() => setConfirming(true)}
+          >
+            {t[op].action(selected.length)}…
+          </Button>
+        </div>
+      )}
+      <Failure error={selectAll.error} />
+      <PagedList query={query} empty={<p className="state">{t.empty}</p>}>
+        {(rows) => <ul className="plain-list publish-list">{rows.map(rowOf)}</ul>}
+      </PagedList>
+      {isConfirming && <ClearDialog op={op} documents={selected} onClose={onClose} />}
+      {previewed && <PdfPreview id={previewed.id} name={previewed.name} onClose={() => setPreviewed(null)} />}
+    </>
+  );
+}
+
+function Details({ row: { items, withheld, masks, newText, supersededBy, error } }: { readonly row: Row }): ReactNode {
+  const t = useMessages(messages);
+  if (error) return <p className="notice danger">{error}</p>;
+  const open = items - withheld.filter(({ type }) => type === 'item').length;
+  const causes = Map.groupBy(withheld, ({ reason, words }) => reason + words);
+  const summary = [items > 0 ? t.items(open, items) : t.noItems, masks && t.masks(masks), supersededBy && t.superseded];
+  return (
+    <>
+      {withheld[0]?.type !== 'document' && <p className="muted">{summary.filter(Boolean).join(' · ')}</p>}
+      {newText !== undefined && (
+        <p className="notice warning">
+          {t.lapsed} {newText && <q>{newText}</q>}
+        </p>
+      )}
+      {Array.from(causes, ([cause, parts]) => (
+        <p key={cause} className="publish-withheld">
+          {parts[0]?.title && <strong>{parts.map(({ title }) => title).join('; ')}: </strong>}
+          {t.reasons[parts[0]?.reason ?? '']} {parts[0]?.words && <q className="muted">{parts[0].words}</q>}
+        </p>
+      ))}
+    </>
+  );
+}
+
+/** Includes the pages that are not loaded. Rows that are shown keep the revision that the user has seen. */
+async function wholeList(filters: Record<string, string>, shown: readonly Row[]): Promise<Selected[]> {
+  const all: Selected[] = [];
+  for (let cursor: string | null = ''; cursor !== null; ) {
+    const page: DocumentPage = await api(withQuery('/v1/documents', { ...filters, cursor, limit: '100' }));
+    all.push(...page.documents.map((row) => shown.find(({ id }) => id === row.id) ?? row));
+    cursor = page.next;
+  }
+  return all;
+}

@@ -1,0 +1,22 @@
+// The Publish page: what is public, the website, and exports.
+import './publish.css';
+import type { ReactNode } from 'react';
+import { useMessages } from '../frame/language.tsx';
+import { useTitle } from '../frame/title.ts';
+import { Builds } from './builds.tsx';
+import { Documents } from './documents.tsx';
+import { messages } from './messages.ts';
+
+export function PublishPage(): ReactNode {
+  const t = useMessages(messages);
+  useTitle(t.title);
+  return (
+    <div className="page stack">
+      <h1>{t.title}</h1>
+      <div className="publish">
+        <Documents />
+        <Builds />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,99 @@
+// Routes that build the website or an export, preview the site, and download either as a ZIP file.
+import { createReadStream, type ReadStream } from 'node:fs';
+import path from 'node:path';
+import type { Readable } from 'node:stream';
+import fastifyStatic from '@fastify/static';
+import { ZipFile } from 'yazl';
+import * as z from 'zod';
+import { content, otherwise } from '../answers.ts';
+import type { App, PlainApp, ServerContext } from '../app.ts';
+import { Refusal } from '../refusals.ts';
+import type { Builds } from './builds.ts';
+import { buildRequest, buildStatus } from './schemas.ts';
+import { readSettings, saveSettings, siteSettings } from './settings.ts';
+
+const config = { scope: 'review' } as const;
+const params = z.object({ id: z.uuid() });
+const buildList = z.object({
+  builds: z.array(buildStatus),
+  siteFolder: z.string().nullable().describe('as given with --site; null if the site is built in a temporary folder'),
+});
+export type BuildList = z.infer<typeof buildList>;
+
+export async function addBuildRoutes(app: App, { store, publishing }: ServerContext, builds: Builds): Promise<void> {
+  app.addHook('onClose', () => builds.discard());
+  app.get(
+    '/v1/site-settings',
+    {
+      config,
+      schema: { summary: 'The settings of the latest website', response: { 200: siteSettings, ...otherwise } },
+    },
+    () => readSettings(store),
+  );
+  app.get(
+    '/v1/builds',
+    { config, schema: { summary: 'The latest website and export', response: { 200: buildList, ...otherwise } } },
+    async () => ({ builds: await builds.list(), siteFolder: publishing?.site ?? null }),
+  );
+  const started = { 202: buildStatus, ...otherwise };
+  app.post(
+    '/v1/builds',
+    { config, schema: { summary: 'Start to build the website or an export', body: buildRequest, response: started } },
+    async ({ body }, reply) => {
+      if (body.kind === 'site') await saveSettings(store, body.settings);
+      return reply.code(202).send(await builds.start(body));
+    },
+  );
+  app.delete(
+    '/v1/builds/:id',
+    { config, schema: { summary: 'Stop a build', params, response: { 204: z.undefined(), ...otherwise } } },
+    async (request, reply) => {
+      await builds.cancel(request.params.id);
+      return reply.code(204).send();
+    },
+  );
+  await app.register((plain: PlainApp) => addResultRoutes(plain, builds));
+}
+
+async function addResultRoutes(app: PlainApp, builds: Builds): Promise<void> {
+  await app.register(fastifyStatic, { serve: false, cacheControl: false, dotfiles: 'allow' });
+  const response = { 200: content('application/zip', z.string(), 'The files.'), ...otherwise };
+  app.get(
+    '/v1/builds/:id/download',
+    { config, schema: { summary: 'The result of a build as a ZIP file', params, response } },
+    (request, reply) => {
+      const { status, out, paths } = builds.get(params.parse(request.params).id);
+      if (paths.size === 0) throw new Refusal('not_found', 'This build has no result.');
+      const name = `minutebook-${status.format ?? 'site'}${status.all ? '-internal' : ''}.zip`;
+      return reply
+        .type('application/zip')
+        .header('content-disposition', `attachment; filename="${name}"`)
+        .send(zipOf(out, paths));
+    },
+  );
+  app.get<{ Params: { id: string; '*': string } }>(
+    '/v1/builds/:id/site/*',
+    { config, schema: { hide: true } },
+    ({ params: { id, '*': file } }, reply) => {
+      const { status, out, paths } = builds.get(id);
+      if (status.kind !== 'site' || !paths.has(file)) throw new Refusal('not_found', 'The site has no such file.');
+      // Each page states its own policy.
+      return reply.header('content-security-policy', "frame-ancestors 'none'").sendFile(file, out);
+    },
+  );
+}
+
+/** Has one file open at a time, and closes it if the download is cancelled. */
+function zipOf(folder: string, paths: Iterable<string>): Readable {
+  const zip = new ZipFile();
+  let file: ReadStream | undefined;
+  const output = (zip.outputStream as Readable).on('close', () => file?.destroy());
+  for (const name of paths)
+    zip.addReadStreamLazy(name, { compress: !name.endsWith('.pdf') }, (use) => {
+      if (output.destroyed) return;
+      file = createReadStream(path.join(folder, name)).on('error', (error) => output.destroy(error));
+      use(null, file);
+    });
+  zip.end();
+  return output;
+}

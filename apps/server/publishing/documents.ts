@@ -1,0 +1,122 @@
+// Routes that list documents by what the public gets of them, and preview a public PDF.
+import PQueue from 'p-queue';
+import * as z from 'zod';
+import {
+  countPublication,
+  documentPage,
+  documentsQuery,
+  listDocumentPage,
+  publicationStatus,
+} from '../../../catalogue/browse/documents.ts';
+import { readCorrections } from '../../../pipeline/corrections/state.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { openPublicPdfs } from '../../../pipeline/public/pdf/public-pdf.ts';
+import { readPublicView } from '../../../pipeline/public/view.ts';
+import { readText } from '../../../pipeline/records/repository.ts';
+import type { Store } from '../../../pipeline/store/store.ts';
+import type { Evidence } from '../../../schemas/evidence.ts';
+import { content, otherwise } from '../answers.ts';
+import type { App, PlainApp, ServerContext } from '../app.ts';
+import { documentPath } from '../messages.ts';
+import { requireRecord } from '../routes/corrections.ts';
+
+const config = { scope: 'read' } as const;
+const maxQuote = 200;
+
+const withheldPart = z.object({
+  type: z.string(),
+  id: z.string(),
+  title: z.string().describe('of an item or attachment'),
+  reason: z.string().describe('as in withheld.ndjson, or `restricted`, or `unchecked` for a scan that awaits release'),
+  words: z.string().describe('the wording that closes it, if any'),
+});
+const details = z.object({
+  revision: z.string().optional().describe('to clear the document as it is listed'),
+  withheld: z.array(withheldPart),
+  masks: z.int().optional(),
+  newText: z.string().optional().describe('set if a clearance has lapsed: the start of what it does not cover'),
+  error: z.string().optional().describe('why the record could not be read'),
+});
+const publicationPage = documentPage.extend({
+  documents: z.array(documentPage.shape.documents.element.extend(details.shape)),
+  counts: z.record(publicationStatus, z.int()).describe('in the whole archive'),
+});
+export type PublicationPage = z.infer<typeof publicationPage>;
+
+export function addPublicationRoutes(app: App, context: ServerContext): void {
+  const { store, catalogue, closing } = context;
+  const summary = 'List documents with what is withheld from the public, and why';
+  app.get(
+    '/v1/publication',
+    { config, schema: { summary, querystring: documentsQuery, response: { 200: publicationPage, ...otherwise } } },
+    async ({ query }) => {
+      const page = await catalogue.read(false, (db) => ({
+        ...listDocumentPage(db, query),
+        counts: countPublication(db),
+      }));
+      const documents = await Array.fromAsync(page.documents, async (row) => ({
+        ...row,
+        ...(await detailsOf(store, row.id).catch(unreadable)),
+      }));
+      return { ...page, documents };
+    },
+  );
+  const previews = new PQueue({ concurrency: 1 });
+  const response = { 200: content('application/pdf', z.string(), 'The PDF.'), ...otherwise };
+  (app.withTypeProvider() as PlainApp).get(
+    '/v1/documents/:id/public-pdf',
+    {
+      config,
+      schema: { summary: 'The PDF that the public gets once the document is cleared', params: documentPath, response },
+    },
+    async (request, reply) => {
+      const { id } = documentPath.parse(request.params);
+      await requireRecord(context, id);
+      const left = new AbortController();
+      reply.raw.on('close', () => left.abort(new MinutebookError('conflict', 'The preview was closed.')));
+      const signal = AbortSignal.any([closing, left.signal]);
+      const { bytes } = await previews.add(async () => {
+        signal.throwIfAborted();
+        const { state, document } = await readCorrections(store, id);
+        const pdfs = await openPublicPdfs(store, { signal });
+        return pdfs.build(state.record, document.record?.version ?? '').finally(pdfs.close);
+      });
+      return reply.type('application/pdf').send(bytes);
+    },
+  );
+}
+
+async function detailsOf(store: Store, id: string): Promise<z.infer<typeof details>> {
+  const {
+    state: { record, revision },
+    document,
+  } = await readCorrections(store, id);
+  const { review, closures = [], items } = record;
+  const version = document.record?.version ?? '';
+  const { withheld } = await readPublicView(store, record, version);
+  const hasLapsed = review?.clearance === 'lapsed';
+  const text = hasLapsed || closures.length > 0 ? Buffer.from(await readText(store, record, version)).toString() : '';
+  const quote = (places: readonly Evidence[] = []): string =>
+    places
+      .map(({ start, end }) => text.slice(start, end))
+      .join(' ')
+      .slice(0, maxQuote);
+  const titles = new Map([
+    ...items.map((item) => [item.id, `${item.number ?? ''} ${item.title}`.trim()] as const),
+    ...[record, ...items].flatMap(({ attachments }) => attachments.map((each) => [each.id, each.name] as const)),
+  ]);
+  const parts = withheld.map((part) => {
+    const closure = closures.find(({ scope, items: closed, suspectedItems }) =>
+      part.reason === 'closed-document' ? scope === 'document' : [...closed, ...suspectedItems].includes(part.id),
+    );
+    const reason = record.supplied?.restricted ? 'restricted' : part.reason;
+    return { type: part.type, id: part.id, title: titles.get(part.id) ?? '', reason, words: quote(closure?.evidence) };
+  });
+  return { revision, withheld: parts, masks: review?.masks?.length ?? 0, ...(hasLapsed && { newText: '' }) };
+}
+
+/** One damaged or just removed record must not hide the others. */
+function unreadable(error: unknown): z.infer<typeof details> {
+  if (error instanceof MinutebookError && error.row.retry !== 'backoff') return { withheld: [], error: error.message };
+  throw error;
+}

@@ -1,0 +1,29 @@
+// The request and the status of a build: a website or an export that the server writes.
+import * as z from 'zod';
+import { exportFormats } from '../../../exports/formats.ts';
+import { siteSettings } from './settings.ts';
+
+const exportRequest = z.strictObject({
+  kind: z.literal('export'),
+  format: z.enum(exportFormats.map(({ name }) => name)),
+  all: z.boolean().optional().describe('everything, closed business included; default: what is cleared and public'),
+});
+
+export const buildRequest = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('site'), settings: siteSettings }),
+  exportRequest,
+]);
+export type BuildRequest = z.infer<typeof buildRequest>;
+
+export const buildStatus = exportRequest.partial().extend({
+  id: z.string(),
+  kind: z.enum(['site', 'export']),
+  state: z.enum(['running', 'done', 'failed']),
+  progress: z.object({ step: z.enum(['read', 'pdf', 'pages', 'search']), done: z.int(), total: z.int() }).optional(),
+  documents: z.int().optional().describe('in the result'),
+  files: z.int().optional().describe('in the result; 0 if no site was written, because nothing is cleared'),
+  leftOut: z.array(z.object({ reason: z.string(), count: z.int() })).optional(),
+  problems: z.array(z.string()).describe('why the build failed, or which documents had an error'),
+  outdated: z.boolean().describe('true if a record was changed or removed since the build started'),
+});
+export type BuildStatus = z.infer<typeof buildStatus>;

@@ -1,0 +1,102 @@
+// The routes of the Publish page: who may use them, and where they write.
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it, vi } from 'vitest';
+import { temporaryKey } from '../../../apps/server/access-keys.ts';
+import { serve } from '../../../apps/server/serving.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { upload } from './document/driver.ts';
+import { textPdf } from './document/pdfs.ts';
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-'));
+const site = path.join(folder, '.www', 'minutes');
+const keys = {
+  owner: temporaryKey(['review', 'write', 'admin'], 'Edith'),
+  reader: temporaryKey(['read', 'write'], 'Reader'),
+  visitor: temporaryKey(['public'], 'Visitor'),
+};
+const { address, close } = await serve({
+  store: path.join(folder, 'store'),
+  site,
+  keys: Object.values(keys).map(({ accessKey }) => accessKey),
+  configuration: { ...defaultConfiguration, tagger: false },
+  redis: null,
+  jobs: 1,
+  host: '127.0.0.1',
+  port: 0,
+  takeFrom: null,
+  publicEndpoint: null,
+  logLevel: 'silent',
+});
+afterAll(() => close().then(() => fs.rmSync(folder, { recursive: true })));
+
+const ask = (url: string, method = 'GET', body?: object, key = keys.owner.key) =>
+  fetch(address + url, {
+    method,
+    headers: { authorization: `Bearer ${key}`, ...(body && { 'content-type': 'application/json' }) },
+    body: body ? JSON.stringify(body) : null,
+  });
+const json = async (...args: Parameters<typeof ask>) => (await ask(...args)).json();
+const lines = [
+  '!Minutes of the Board',
+  'Date: 14 May 2024',
+  '',
+  '!1. Jetty',
+  'The board resolved to repair the jetty.',
+];
+const id = await upload({ address, key: keys.owner.key }, await textPdf([lines]));
+const siteBuild = { kind: 'site', settings: { pdf: false } };
+
+it.each([
+  ['GET', '/v1/publication', 200],
+  ['GET', `/v1/documents/${id}/public-pdf`, 200],
+  ['GET', '/v1/site-settings', 403],
+  ['GET', '/v1/builds', 403],
+  ['POST', '/v1/builds', 403],
+  ['DELETE', '/v1/builds/any', 403],
+  ['GET', '/v1/builds/any/download', 403],
+  ['GET', '/v1/builds/any/site/index.html', 403],
+])('%s %s needs a key with its scope', async (method, url, forReader) => {
+  const users = ['unknown', keys.visitor.key, keys.reader.key];
+  const statuses = await Array.fromAsync(users, async (key) => (await ask(url, method, undefined, key)).status);
+  expect(statuses).toEqual([401, 403, forReader]);
+});
+
+it.each([
+  { ...siteBuild, out: path.join(folder, 'elsewhere') },
+  { kind: 'export', format: 'csv', out: path.join(folder, 'elsewhere') },
+  { kind: 'export', format: '../csv' },
+  { kind: 'site', settings: { logo: path.join(folder, 'logo.png') } },
+  { kind: 'site', settings: { logo: btoa('not an image') } },
+  { kind: 'site', settings: { unreviewed: true } },
+  { kind: 'site', settings: { baseUrl: 'minutes' } },
+])('refuses the build %#', async (body) => {
+  expect(await json('/v1/builds', 'POST', body)).toMatchObject({ code: 'bad_args' });
+  expect(await json('/v1/site-settings')).toEqual({});
+});
+
+it('stops a build', async () => {
+  const build = await json('/v1/builds', 'POST', { kind: 'export', format: 'csv' });
+  expect((await ask(`/v1/builds/${build.id}`, 'DELETE')).status).toBe(204);
+  expect(await json('/v1/builds')).toEqual({ builds: [], siteFolder: site });
+});
+
+it("builds in the operator's folder, serves only the site's files, and forgets the build at a removal", async () => {
+  const { revision } = await json(`/v1/documents/${id}/corrections`);
+  await ask(`/v1/documents/${id}/corrections`, 'POST', { revision, edits: [{ op: 'review' }] });
+  const build = await json('/v1/builds', 'POST', siteBuild);
+  await vi.waitUntil(async () => (await json('/v1/builds')).builds[0].state !== 'running', {
+    timeout: 300_000,
+    interval: 250,
+  });
+  expect((await json('/v1/builds')).builds).toMatchObject([{ state: 'done', documents: 1, outdated: false }]);
+  fs.writeFileSync(path.join(site, 'notes.txt'), 'private');
+  const file = (name: string) => ask(`/v1/builds/${build.id}/site/${name}`);
+  expect(await (await file('index.html')).text()).toBe(fs.readFileSync(path.join(site, 'index.html'), 'utf8'));
+  for (const name of ['notes.txt', '.minutebook/manifest.ndjson', '..%2Fminutes%2Fnotes.txt'])
+    expect((await file(name)).status).toBe(404);
+  expect(await (await ask(`/v1/builds/${build.id}/download`)).text()).not.toContain('notes.txt');
+  await ask(`/v1/documents/${id}`, 'DELETE');
+  expect((await file('index.html')).status).toBe(404);
+});
