@@ -31,7 +31,11 @@ export async function readPublicView(store: Store, record: MinutesRecord, versio
 
 /** True if the public view withholds the whole document. It is much quicker than taking that view. */
 export function isWithheld(record: MinutesRecord): boolean {
-  return isClosedDocument(record, closuresOf(record, null)) || !!record.review?.lostMasks?.length;
+  return (
+    isClosedDocument(record, closuresOf(record, null)) ||
+    !!record.review?.lostMasks?.length ||
+    isUncheckedDocument(record)
+  );
 }
 
 /** A record with masks needs its canonical `text`, and is withheld without it. */

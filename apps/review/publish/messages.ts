@@ -106,6 +106,7 @@ export const messages = defineMessages({
     leftOut: 'Left out:',
     leftOutReasons: byCode({
       'not-cleared': 'not cleared',
+      unchecked: 'with unchecked scans',
       'closed-document': 'closed',
       'mask-unanchored': 'with a lost mask',
       superseded: 'replaced by a later version',
@@ -216,6 +217,7 @@ export const messages = defineMessages({
     leftOut: 'Udeladt:',
     leftOutReasons: {
       'not-cleared': 'uden frigivelse',
+      unchecked: 'med ukontrollerede scanninger',
       'closed-document': 'lukket',
       'mask-unanchored': 'med en mistet maskering',
       superseded: 'erstattet af en senere version',

@@ -35,7 +35,10 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
   const reported = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)];
   return {
     documents: report.published,
-    leftOut: report.leftOut.map(({ reason, count }) => ({ reason, count })),
+    leftOut: report.leftOut.map(({ reason, unchecked, count }) => ({
+      reason: unchecked ? 'unchecked' : reason,
+      count,
+    })),
     problems: reported.flatMap(({ name, message }) => (message ? `${name}: ${message}` : [])),
     paths: siteFiles(out),
   };

@@ -56,7 +56,7 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
       }));
       const documents = await Array.fromAsync(page.documents, async (row) => ({
         ...row,
-        ...(await detailsOf(store, row.id).catch(unreadable)),
+        ...(await publicationDetails(store, row.id).catch(unreadable)),
       }));
       return { ...page, documents };
     },
@@ -86,7 +86,7 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
   );
 }
 
-async function detailsOf(store: Store, id: string): Promise<z.infer<typeof details>> {
+export async function publicationDetails(store: Store, id: string): Promise<z.infer<typeof details>> {
   const {
     state: { record, revision },
     document,
@@ -109,10 +109,19 @@ async function detailsOf(store: Store, id: string): Promise<z.infer<typeof detai
     const closure = closures.find(({ scope, items: closed, suspectedItems }) =>
       part.reason === 'closed-document' ? scope === 'document' : [...closed, ...suspectedItems].includes(part.id),
     );
-    const reason = record.supplied?.restricted ? 'restricted' : part.reason;
+    const reason = record.supplied?.restricted
+      ? 'restricted'
+      : part.uncheckedPages && !closure
+        ? 'unchecked'
+        : part.reason;
     return { type: part.type, id: part.id, title: titles.get(part.id) ?? '', reason, words: quote(closure?.evidence) };
   });
-  return { revision, withheld: parts, masks: review?.masks?.length ?? 0, ...(hasLapsed && { newText: '' }) };
+  return {
+    revision,
+    withheld: parts,
+    masks: review?.masks?.length ?? 0,
+    ...(hasLapsed && { newText: quote(review.newText) }),
+  };
 }
 
 /** One damaged or just removed record must not hide the others. */

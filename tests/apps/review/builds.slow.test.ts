@@ -46,6 +46,8 @@ const lines = [
   'The board resolved to repair the jetty.',
 ];
 const id = await upload({ address, key: keys.owner.key }, await textPdf([lines]));
+// Lists answer 503 during the first build of the catalogue.
+await vi.waitUntil(async () => (await ask('/v1/documents')).ok, { timeout: 300_000, interval: 250 });
 const siteBuild = { kind: 'site', settings: { pdf: false } };
 
 it.each([

@@ -153,10 +153,7 @@ it('builds a website that can be previewed, downloaded and hosted', async () => 
   expect(await visitor.page.getByRole('link', { name: 'Contact' }).getAttribute('href')).toBe(
     'mailto:archive@example.org',
   );
-  await visitor.page
-    .getByRole('link', { name: /14 May 2024/ })
-    .first()
-    .click();
+  await visitor.page.locator('li', { hasText: '14 May 2024' }).getByRole('link').first().click();
   await visitor.page.getByRole('heading', { name: 'Repair of the jetty' }).waitFor();
 });
 
