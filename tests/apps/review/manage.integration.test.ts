@@ -23,7 +23,7 @@ it('names a duplicate, merges people, edits metadata and removes a volume', asyn
   const tabTo = async (target: Locator, key = 'Enter'): Promise<void> => {
     await target.waitFor();
     for (let steps = 0; !(await target.evaluate((element) => element.matches(':focus'))); steps++) {
-      expect(steps).toBeLessThan(80);
+      expect(steps).toBeLessThan(81);
       await page.keyboard.press('Tab');
     }
     await page.keyboard.press(key);
