@@ -10,6 +10,7 @@ import { linesIn, type Span } from '../../../extractors/text/span.ts';
 import type { Item, MinutesRecord } from '../../../schemas/record.ts';
 import { publicTextOutsideItems } from '../outside-items.ts';
 import type { PublicView } from '../view.ts';
+import { contentsLines } from './contents-lines.ts';
 
 export interface OpenLines {
   /** Something is closed, so whatever has no words may be closed too. */
@@ -41,7 +42,9 @@ export function openLinesOf(record: MinutesRecord, view: PublicView, open: Minut
   if (publicTextOutsideItems(record, view, layout.text, outside) !== null)
     return { hasClosed: false, lines: new Set(candidates), items };
   const closed = closedLines(record, open, layout);
-  const body = new Set([...items.keys(), ...headerLines(open, layout)]).difference(closed);
+  const withheld = record.items.filter(({ id }) => !open.items.some((item) => item.id === id));
+  const contents = contentsLines(layout, open, withheld).filter((line) => isHarmless(line, open));
+  const body = new Set([...items.keys(), ...headerLines(open, layout), ...contents]).difference(closed);
   const furniture = openFurniture(layout, body, closed).filter((line) => isHarmless(line, record));
   return { hasClosed: true, lines: new Set([...body, ...furniture]), items };
 }
@@ -77,7 +80,7 @@ function closedLines(record: MinutesRecord, open: MinutesRecord, layout: Layout)
   return new Set([...lines, ...dropped.flatMap(({ evidence }) => evidence.flatMap((span) => linesIn(layout, span)))]);
 }
 
-/** Lines with public facts of the meeting, the labels before them, and agenda entries that repeat an open title. */
+/** Lines with public facts of the meeting, and the labels before them. */
 function headerLines(open: MinutesRecord, layout: Layout): Line[] {
   const { meeting, attendance, attendanceChanges, attachments } = open;
   const cleared = new Set(Object.entries(meeting).flatMap(([field, value]) => (value === null ? field : [])));
@@ -92,7 +95,6 @@ function headerLines(open: MinutesRecord, layout: Layout): Line[] {
     .flatMap((person) => person.evidence.flatMap((span) => linesIn(layout, span)))
     .filter(({ words }) => words.every(({ word }) => known.has(lettersOf(word.text))));
   const facts = new Set([...evidence.flatMap((span) => linesIn(layout, span)), ...mentions]);
-  const titles = new Set(open.items.map(({ title }) => lettersOf(title)).filter(Boolean));
   const body = layout.blocks.flatMap(({ lines }) => lines);
   return body.filter((line, index) => {
     const isFact = (offset: number): boolean => facts.has(body[index + offset] ?? line);
@@ -100,7 +102,7 @@ function headerLines(open: MinutesRecord, layout: Layout): Line[] {
     // Without a colon, a short line after a hidden one may be the end of an agenda entry.
     const isLabel =
       isShort && (line.text.endsWith(':') ? isFact(1) || isFact(2) : isFact(1) && (index === 0 || isFact(-1)));
-    return (facts.has(line) || isLabel || titles.has(lettersOf(line.text))) && isHarmless(line, open);
+    return (facts.has(line) || isLabel) && isHarmless(line, open);
   });
 }
 

@@ -23,7 +23,7 @@ import { openLinesOf } from './open-lines.ts';
 import { type PublicMeeting, pagePlans } from './page-plans.ts';
 
 /** Raise it whenever the same record may give another PDF. */
-export const publicPdfVersion = '3';
+export const publicPdfVersion = '4';
 
 export interface PublicPdf {
   readonly bytes: Uint8Array;
