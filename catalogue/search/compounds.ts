@@ -59,6 +59,39 @@ export function compoundFinder(db: DatabaseSync): FindCompounds {
   };
 }
 
+/**
+ * The reverse, for an index that is built before the query is known. Given a folded word, returns the later `parts` that a
+ * word of any length may begin, and the `endings` that only a long word may begin, because their start is a guess.
+ */
+export function partFinder(
+  vocabulary: ReadonlySet<string>,
+  language: string,
+): (word: string) => { parts: string[]; endings: string[] } {
+  const { compoundRest, compoundLetters, unknownPart, derivationCertain } = searchLimits;
+  const [joining, frequent] = [linkingElements[language] ?? [], frequentPartsOf(language)];
+  const isWord = (part: string): boolean => part.length >= compoundRest && (frequent.has(part) || vocabulary.has(part));
+  const stem = memoised((word) => stemOf(word, language));
+  return (word) => {
+    const [parts, endings]: [string[], string[]] = [[], []];
+    if (joining.length === 0 || /\d/.test(word)) return { parts, endings };
+    for (let at = compoundRest; at <= word.length - compoundRest; at++) {
+      const [head, tail] = [word.slice(0, at), word.slice(at)];
+      if (tail.length >= compoundLetters) endings.push(tail);
+      if (frequent.has(stem(tail))) parts.push(stem(tail));
+      if (endsAsPart(head, { joining, isWord })) {
+        const short = tail.slice(0, compoundRest);
+        if (tail.length >= compoundLetters) parts.push(tail);
+        if (frequent.has(short) && beginsWith(tail, { word: short, core: short, joining, isWord })) parts.push(short);
+      } else if (at >= unknownPart)
+        for (const suffix of suffixesOf(language)) {
+          const end = tail.indexOf(suffix, derivationCertain - suffix.length);
+          if (end > 0) parts.push(tail.slice(0, end));
+        }
+    }
+    return { parts, endings };
+  };
+}
+
 interface Parts {
   /** The word with each derivational suffix. */
   readonly derived: readonly string[];
@@ -111,12 +144,15 @@ function isLastPart(head: string, { word, joining, isFrequent }: Parts): boolean
 }
 
 /** `spildevands`: a word with an optional linking element. */
-function endsAsPart(head: string, { joining, isWord }: Parts): boolean {
+function endsAsPart(head: string, { joining, isWord }: Pick<Parts, 'joining' | 'isWord'>): boolean {
   return joining.some((joint) => head.endsWith(joint) && isWord(head.slice(0, head.length - joint.length)));
 }
 
 /** `kloakeringsplan`: the word, a linking element and another word. */
-function beginsWith(tail: string, { word, core, joining, isWord }: Parts): boolean {
+function beginsWith(
+  tail: string,
+  { word, core, joining, isWord }: Pick<Parts, 'word' | 'core' | 'joining' | 'isWord'>,
+): boolean {
   return [word, core].some((form) =>
     joining.some((joint) => tail.startsWith(form + joint) && isWord(tail.slice(form.length + joint.length))),
   );

@@ -80,6 +80,19 @@ const tokenWithSpaces = tokenPattern(`${groupSeparators} `);
 
 const patternOf = (language: string): RegExp => (spaceGrouping.has(language) ? tokenWithSpaces : tokenWithoutSpaces);
 
+/** The tokens and foldings as plain data, for the search page of a site. */
+export const foldingRules: object = {
+  token: tokenWithoutSpaces.source,
+  typedToken: tokenWithSpaces.source,
+  spaceGrouping: [...spaceGrouping],
+  longestWord,
+  foldings: Object.fromEntries(
+    Object.entries({ ...byLanguage, und: plain, spelledOut: { ...plain, letters: spelledOut } }).map(
+      ([name, { letters, digraphs }]) => [name, { letters: { ...everywhere, ...letters }, digraphs }],
+    ),
+  ),
+};
+
 const separator = new RegExp(`[${groupSeparators} ]`, 'g');
 const ungrouped = (token: string): string => token.replace(separator, '');
 

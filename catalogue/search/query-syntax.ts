@@ -60,7 +60,7 @@ const isOperator = ({ text, quoted, excluded }: Piece): boolean => !quoted && !e
 
 const missingOperand = (operator: string): MinutebookError => syntaxError(`${operator} needs a word on each side.`);
 
-const piecePattern =
+export const piecePattern: RegExp =
   /(-|NOT\s{1,9})?(?:["“”„«»]([^"“”„«»]*)["“”„«»]|([1-9]\d{0,2}(?:\s\d{3}){1,5}(?:[.,]\d{1,2})?(?!\S)|[^\s"“”„«»]+))/g;
 
 /** Splits at spaces outside quotes and numbers. */

@@ -15,6 +15,11 @@ const stemmerOf = memoised((language): ((word: string) => string) =>
   names.has(language) ? load(`@orama/stemmers/${names.get(language)}`).stemmer : (word) => word,
 );
 
+/** The URL of a language's stemmer as a module that browsers can load. */
+export function stemmerModule(language: string): URL | null {
+  return names.has(language) ? new URL(import.meta.resolve(`@orama/stemmers/${names.get(language)}`)) : null;
+}
+
 export function stopWordsOf(language: string): readonly string[] {
   return names.has(language) ? load(`@orama/stopwords/${names.get(language)}`).stopwords : [];
 }

@@ -66,7 +66,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   await addMeetingPages(site, { pdfPages: pdfs.pages, people }, run.startStep('pages', archive.meetings.length));
   await addListPages(site, matters);
   await addDownloads(site);
-  await addSearchIndex(site, run, pagefind);
+  await addSearchIndex(site, run, pagefind, pdfs.pages);
   folder.add('assets', [searchPage(site), ...assets(logo)]);
   const pages = folder.paths().filter((file) => file.endsWith('.html'));
   if (baseUrl !== null) folder.add('sitemap', sitemaps(baseUrl, pages));
@@ -88,6 +88,7 @@ function assets(logo: string): SiteFile[] {
   return [
     [paths.style, read(paths.style) + logo],
     [paths.script, read(paths.script)],
+    [paths.queryScript, read(paths.queryScript)],
   ];
 }
 

@@ -4,14 +4,18 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { promisify } from 'node:util';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { wordsOf } from '../../catalogue/search/folding.ts';
+import { stemmerModule } from '../../catalogue/search/stems.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { Meeting } from './documents/archive.ts';
-import type { Content } from './documents/selection.ts';
 import type { Run } from './documents/sources.ts';
 import type { SiteFile } from './folder/site-folder.ts';
 import { html } from './pages/html.ts';
 import type { Site } from './pages/site.ts';
-import { itemAnchors, paths, shortId } from './paths.ts';
+import { paths } from './paths.ts';
+import { type Entry, entriesOf } from './search-entries.ts';
+import { extraTermFinder } from './search-terms.ts';
 import { keyOf, siteVersion } from './version.ts';
 
 /** Characters of a shard. Pagefind needs about 90 bytes of memory for each, and every shard costs a reader requests. */
@@ -41,19 +45,28 @@ export async function findPagefind(): Promise<string> {
   }
 }
 
-export async function addSearchIndex(site: Site, { signal, startStep }: Run, pagefind: string): Promise<void> {
+/** `pdfs` has the ids of the meetings that are published with a PDF. */
+export async function addSearchIndex(
+  site: Site,
+  { signal, startStep }: Run,
+  pagefind: string,
+  pdfs: ReadonlyMap<string, unknown>,
+): Promise<void> {
   const { folder, archive } = site;
   const maxSize = Math.min(shardSize.max, Math.max(shardSize.min, sizeOf(archive.meetings) * maxShare));
-  // Pagefind stems one language per index.
   const byLanguage = Map.groupBy(archive.meetings, ({ language }) => /^[a-z]{2,3}/.exec(language)?.[0] ?? 'und');
   const shards = [...byLanguage].flatMap(([language, all]) =>
     split(all, maxSize, 0).map((meetings) => {
-      const key = keyOf(siteVersion, ...meetings.map(({ digest, body }) => [digest, body.key]));
+      const key = keyOf(
+        siteVersion,
+        site.locale,
+        ...meetings.map(({ id, digest, body }) => [digest, body, pdfs.has(id)]),
+      );
       return { language, meetings, name: `${language}-${key}` };
     }),
   );
   const list = Object.groupBy(shards.map(({ name }) => name).sort(), (name) => name.split('-')[0] ?? '');
-  folder.add('shards', [[paths.shardList, JSON.stringify(list)]]);
+  folder.add('shards', [[paths.shardList, JSON.stringify(list)], ...[...byLanguage.keys()].map(stemmerFile)]);
   const scriptKey = keyOf('pagefind', siteVersion);
   let hasScript = shards.length === 0 || folder.keep(scriptKey) !== null;
   const missing = shards.filter(({ name }, index) => (index === 0 && !hasScript) || folder.keep(name) === null);
@@ -62,21 +75,29 @@ export async function addSearchIndex(site: Site, { signal, startStep }: Run, pag
     const work = path.join(folder.staging, name);
     const [input, output] = [path.join(work, 'in'), path.join(work, 'out')];
     fs.mkdirSync(input, { recursive: true });
-    for (const meeting of meetings) {
-      for (const [file, entry] of entriesOf(meeting, archive.contentOf(meeting)))
-        fs.writeFileSync(path.join(input, file), entry);
+    const entries = meetings.flatMap((meeting) => {
       advance();
-    }
-    const options = ['--force-language', language, '--max-fragments', String(maxFragments), '--silent'];
+      return entriesOf(site, meeting, pdfs.has(meeting.id));
+    });
+    writeTerms(input, entries, language);
+    // Pagefind stems no words of an unknown language.
+    const options = ['--force-language', 'und', '--max-fragments', String(maxFragments), '--silent'];
     // It reads settings from its working folder and environment, so both are empty.
     await run(pagefind, ['--site', 'in', '--output-path', 'out', ...options], { cwd: work, env: {}, signal }).catch(
       failed,
     );
-    folder.add(name, indexFiles(output, name));
+    folder.add(name, indexFiles(output, name, entries));
     if (!hasScript) folder.add(scriptKey, [['search/pagefind.js', fs.readFileSync(path.join(output, 'pagefind.js'))]]);
     hasScript = true;
     fs.rmSync(work, { recursive: true });
   }
+}
+
+function stemmerFile(language: string): SiteFile {
+  const url = stemmerModule(language);
+  const source =
+    url && `// From @orama/stemmers (Apache-2.0), made with Snowball (BSD-3-Clause).\n${fs.readFileSync(url)}`;
+  return [paths.stemmer(language), source ?? 'export const stemmer = (word) => word;\n'];
 }
 
 const sizeOf = (meetings: readonly Meeting[]): number => meetings.reduce((sum, { size }) => sum + size, 0);
@@ -88,32 +109,41 @@ function split(meetings: readonly Meeting[], maxSize: number, bit: number): (rea
   return [...halves.values()].flatMap((half) => split(half, maxSize, bit + 1));
 }
 
-/** One entry for each item. The file name is the meeting's short id and the item's anchor. */
-function entriesOf({ id, body, year, date, reviewed }: Meeting, { record, text }: Content): [string, string][] {
-  const anchors = itemAnchors(record.items);
-  const entry = (anchor: string, title: string, texts: (string | null)[], outcomes: string[]): [string, string] => {
-    const filters = [['body', body.key], ['year', year], ...outcomes.map((outcome) => ['outcome', outcome])];
-    const meta = Object.entries({ date: date ?? '', reviewed: reviewed ? '1' : '' }).filter(([, value]) => value);
-    const page = html`<html><body><h1>${title}</h1>${texts.map((part) => part && html`<p>${part}</p>`)}
-${filters.map(([name, value]) => html`<i data-pagefind-filter="${name}:${value}"></i>`)}
-${meta.map(([name, value]) => html`<i data-pagefind-meta="${name}:${value}"></i>`)}</body></html>`;
-    return [`${shortId(id)}${anchor}.html`, page.html];
-  };
-  const { organization, body: printed, title } = record.meeting;
-  if (record.items.length === 0) return [entry('', title ?? printed ?? organization ?? shortId(id), [...text], [])];
-  return record.items.map(({ id, title, caseNumber, sections, decisions, attachments }) => {
-    const printed = sections.map((section) => section.text).filter((part) => part !== caseNumber);
-    const all = printed.join(' ').replaceAll(/\s+/g, ' ');
-    const others = [...decisions.map((decision) => decision.text), ...attachments.map(({ name }) => name), caseNumber];
-    const texts = [...printed, ...others.filter((other) => !all.includes(other?.replaceAll(/\s+/g, ' ') ?? ''))];
-    return entry(anchors.get(id) ?? '', title, texts, [...new Set(decisions.map(({ outcome }) => outcome))]);
-  });
+/** Writes one page of terms for each entry. */
+function writeTerms(folder: string, entries: readonly Entry[], language: string): void {
+  const words = entries.map(({ title, text }) => [wordsOf(title, language), wordsOf(text, language)] as const);
+  const extraTermsOf = extraTermFinder(new Set(words.flat(2)), language);
+  for (const [index, { file, filters }] of entries.entries()) {
+    const [title = [], text = []] = words[index] ?? [];
+    const page = html`<html><body><h1>${title.join(' ')}</h1><p>${text.join(' ')}</p><p>${extraTermsOf([...title, ...text]).join(' ')}</p>
+${filters.map(([name, value]) => html`<i data-pagefind-filter="${name}:${value}"></i>`)}</body></html>`;
+    fs.writeFileSync(path.join(folder, file), page.html);
+  }
 }
 
 /** Leaves out Pagefind's scripts and styles, which every shard would repeat. */
-function* indexFiles(folder: string, shard: string): Iterable<SiteFile> {
-  for (const file of fs.globSync('**/*.{json,pagefind,pf_*}', { cwd: folder }).sort())
-    yield [`search/${shard}/${file.split(path.sep).join('/')}`, fs.readFileSync(path.join(folder, file))];
+function* indexFiles(folder: string, shard: string, entries: readonly Entry[]): Iterable<SiteFile> {
+  const byUrl = new Map(entries.map((entry) => [`/${entry.file}`, entry]));
+  for (const file of fs.globSync('**/*.{json,pagefind,pf_*}', { cwd: folder }).sort()) {
+    const bytes = fs.readFileSync(path.join(folder, file));
+    const content = file.endsWith('.pf_fragment') ? withPrintedText(bytes, byUrl) : bytes;
+    yield [`search/${shard}/${file.split(path.sep).join('/')}`, content];
+  }
+}
+
+/** What precedes the JSON in a fragment file, which holds one entry or several by their hash. */
+const signature = 'pagefind_dcd';
+
+/** Pagefind keeps the terms for showing a result. They are replaced with the text as printed. */
+function withPrintedText(bytes: Uint8Array, entries: ReadonlyMap<string, Entry>): Uint8Array {
+  const json = JSON.parse(gunzipSync(bytes).toString().slice(signature.length));
+  for (const fragment of 'url' in json ? [json] : Object.values(json)) {
+    const { title, text, meta } = entries.get(fragment.url) ?? {};
+    Object.assign(fragment, { content: text, meta: { ...meta, title } });
+  }
+  const zipped = gzipSync(signature + JSON.stringify(json));
+  // This byte of the header names the operating system, and the site must be the same on all.
+  return zipped.fill(0xff, 9, 10);
 }
 
 /** Each system's error numbers for a full disk and an exhausted quota. */

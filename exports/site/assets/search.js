@@ -3,47 +3,59 @@ const [form, statusLine, list, more, fallback] = ['search', 'status', 'results',
   document.getElementById(id),
 );
 const text = JSON.parse(form.dataset.text);
+const rules = JSON.parse(form.dataset.rules);
 const dates = new Intl.DateTimeFormat(text.dateLocale, { dateStyle: 'long', timeZone: 'UTC' });
 const pageLength = 20;
 const typingPause = 300;
 
 let indexes;
 let hits = [];
+/** The query of these hits, and the module that reads it. */
+let query, engine;
 /** Counts searches, so that a slow one cannot replace the results of a later one. */
 let latest = 0;
+/** Rejects once a file of the index has failed to load. */
+let failure;
+
+/** Pagefind takes a missing or damaged file for one without matches, or waits for it forever, so its requests are checked. */
+const plainFetch = window.fetch;
+window.fetch = async (url, options) => {
+  const { reject } = failure;
+  try {
+    const response = await plainFetch(url, options);
+    if (!response.ok) throw new Error(`${response.status} for ${url}`);
+    if (String(url).includes('.json')) return Response.json(await response.json());
+    const bytes = await response.blob();
+    // Some hosts send the files as compressed responses, which the browser has unpacked.
+    if ((await bytes.slice(0, 8).text()) === 'pagefind') return new Response(bytes);
+    return new Response(await new Response(bytes.stream().pipeThrough(new DecompressionStream('gzip'))).blob());
+  } catch (error) {
+    reject(error);
+    throw error;
+  }
+};
+
+/** Browsers remember a failed import, so each attempt has its own address. */
+let failures = 0;
+const urlOf = (path) => new URL(path, location.href).href;
+const load = (path) => import(urlOf(`${path}?${failures}`));
 
 async function loadIndexes() {
   const shards = await (await fetch('search/shards.json', { cache: 'no-cache' })).json();
-  const urlOf = (path) => new URL(`search/${path}`, location.href).href;
-  return Promise.all(
-    Object.entries(shards).map(async ([language, [first, ...others]]) => {
-      // One copy of the module holds one stemmer, so each language imports its own.
-      const { createInstance } = await import(urlOf(`pagefind.js?${language}`));
-      const options = { baseUrl: '/', metaCacheTag: '1', excerptEllipsis: '…' };
-      const index = createInstance({ ...options, basePath: urlOf(`${first}/`), noWorker: true });
-      // This rejects if the first shard is missing, where a merge would wait forever.
-      await index.preload('');
-      await Promise.all(others.map((shard) => index.mergeIndex(urlOf(`${shard}/`), options)));
-      return { language, index };
-    }),
-  );
-}
-
-/**
- * In a shard that lacks a word, Pagefind ignores it, or matches the longest word that it starts with: "C" for "council".
- * So each word is also searched alone. A match of that kind is not exact, and stays when the word gets a nonsense ending.
- */
-async function strictSearch(index, query, filters) {
-  const find = async (term) => (await index.search(term, { filters })).results;
-  const matches = async (term) => new Map((await find(term)).map(({ id, words }) => [id, words.join()]));
-  let results = await find(query);
-  const words = query === null || /^\s*".+"\s*$/.test(query) ? [] : query.replaceAll('"', '').split(/\s+/);
-  for (const word of words.filter((word) => /[\p{L}\d]/u.test(word))) {
-    if (results.length === 0) break;
-    const [alone, exact, shorter] = [await matches(word), await matches(`"${word}"`), await matches(`${word}qxq`)];
-    results = results.filter(({ id }) => exact.has(id) || (alone.has(id) && alone.get(id) !== shorter.get(id)));
+  engine = await load('assets/query.js');
+  const loaded = [];
+  for (const [language, [first, ...others]] of Object.entries(shards)) {
+    const [{ createInstance }, { stemmer }] = await Promise.all([
+      load('search/pagefind.js'),
+      load(`search/stemmer-${language}.js`),
+    ]);
+    const options = { baseUrl: '/', metaCacheTag: '1' };
+    const index = createInstance({ ...options, basePath: urlOf(`search/${first}/`), noWorker: true });
+    await index.preload('');
+    await Promise.all(others.map((shard) => index.mergeIndex(urlOf(`search/${shard}/`), options)));
+    loaded.push({ language, index, stemOf: (word) => (/\p{N}/u.test(word) ? word : stemmer(word)) });
   }
-  return results;
+  return loaded;
 }
 
 function element(name, properties, ...children) {
@@ -54,10 +66,25 @@ function element(name, properties, ...children) {
 
 const labelOf = (filter, value) => [...form.elements[filter].options].find((option) => option.value === value)?.text;
 
-function resultOf({ raw_url, meta, excerpt, plain_excerpt, filters }, language) {
+/** The words around the first match, with the matches in mark elements. */
+function excerptOf(content, source) {
+  const tokens = engine.markedTokens(content, query, source, rules);
+  const { snippetBefore, snippetWords } = rules.limits;
+  const first = Math.max(0, tokens.findIndex(({ isMatch }) => isMatch) - snippetBefore);
+  const rest = tokens[first + snippetWords];
+  let from = first > 0 ? tokens[first].start : 0;
+  const parts = [first > 0 ? '… ' : ''];
+  for (const { start, end } of tokens.slice(first, first + snippetWords).filter(({ isMatch }) => isMatch)) {
+    parts.push(content.slice(from, start), element('mark', {}, content.slice(start, end)));
+    from = end;
+  }
+  return [...parts, content.slice(from, rest?.start), rest ? '…' : ''];
+}
+
+function resultOf({ raw_url, meta, content, filters }, source) {
   const [, meeting, anchor] = /([0-9a-f]{16})(.*)\.html$/.exec(raw_url);
-  const lang = language === 'und' ? '' : language;
-  const day = new Date(meta.date);
+  const lang = source.language === 'und' ? '' : source.language;
+  const day = new Date(meta.date ?? NaN);
   const date = Number.isNaN(day.getTime()) ? (meta.date ?? text.undated) : dates.format(day);
   const badges = (filters.outcome ?? []).flatMap((outcome) => {
     const label = labelOf('outcome', outcome);
@@ -65,31 +92,21 @@ function resultOf({ raw_url, meta, excerpt, plain_excerpt, filters }, language) 
   });
   if (badges.length > 0)
     badges.push(element('span', { className: 'source' }, meta.reviewed ? text.reviewed : text.machineRead));
-  // Pagefind escapes the angle brackets of the text, and puts matches in mark elements.
-  const titleLength = plain_excerpt.startsWith(meta.title) ? meta.title.split(' ').length : 0;
-  const words = excerpt
-    .split(' ')
-    .slice(titleLength)
-    .join(' ')
-    .split(/<\/?mark>/)
-    .map((part, index) => {
-      const plain = part.replaceAll('&lt;', '<').replaceAll('&gt;', '>');
-      return index % 2 === 1 ? element('mark', {}, plain) : plain;
-    });
   return element(
     'li',
     {},
-    element('a', { href: `meetings/${meeting}.html${anchor && `#${anchor}`}`, lang }, meta.title ?? '…'),
+    element('a', { href: `meetings/${meeting}.html${anchor && `#${anchor}`}`, lang }, meta.title || '…'),
     element('small', {}, `${labelOf('body', filters.body[0]) ?? ''} · ${date} `, ...badges),
-    element('p', { lang }, ...words),
+    element('p', { lang }, ...excerptOf(content, source)),
   );
 }
 
 async function showMore() {
   const search = latest;
   const next = hits.splice(0, pageLength);
-  const results = await Promise.all(next.map(async ({ hit, language }) => resultOf(await hit.data(), language)));
+  const data = await Promise.all(next.map(({ hit }) => hit.data()));
   if (search !== latest) return;
+  const results = data.map((entry, at) => resultOf(entry, next[at].source));
   list.append(...results);
   more.hidden = hits.length === 0;
   return results[0];
@@ -104,13 +121,22 @@ async function search() {
   more.hidden = fallback.hidden = true;
   list.replaceChildren();
   if (given.length === 0) return;
-  indexes ??= loadIndexes();
-  const found = await Promise.all(
-    (await indexes).map(async ({ language, index }) =>
-      (await strictSearch(index, q, filters)).map((hit) => ({ hit, language })),
-    ),
+  if (indexes === undefined) {
+    failure = Promise.withResolvers();
+    indexes = loadIndexes();
+  }
+  const checked = (promise) => Promise.race([failure.promise, promise]);
+  const sources = await checked(indexes);
+  const parsed = engine.parseQuery(q ?? '', rules);
+  const find = async (source) =>
+    q === null
+      ? (await source.index.search(null, { filters: { ...filters, listed: '1' } })).results
+      : engine.hitsOf(parsed, source, filters, rules);
+  const found = await checked(
+    Promise.all(sources.map(async (source) => (await find(source)).map((hit) => ({ hit, source })))),
   );
   if (current !== latest) return;
+  query = parsed;
   hits = found.flat().sort((one, other) => other.hit.score - one.hit.score);
   const count = hits.length;
   await showMore();
@@ -119,9 +145,12 @@ async function search() {
     [text.noResults, text.oneResult][count] ?? text.results.replace('{}', count.toLocaleString(text.dateLocale));
 }
 
-function showFallback() {
+function showFailure() {
   indexes = undefined;
-  statusLine.textContent = '';
+  latest++;
+  failures++;
+  statusLine.textContent = text.searchFailed;
+  more.hidden = true;
   fallback.hidden = false;
 }
 
@@ -129,10 +158,11 @@ if (location.protocol !== 'file:') {
   let timer;
   const start = (pause) => {
     clearTimeout(timer);
-    timer = setTimeout(() => search().catch(showFallback), pause);
+    timer = setTimeout(() => search().catch(showFailure), pause);
   };
   for (const [name, value] of new URLSearchParams(location.search))
     if (['q', 'body', 'year', 'outcome'].includes(name)) form.elements[name].value = value;
+  fallback.querySelector('.lead').remove();
   form.hidden = false;
   fallback.hidden = true;
   form.addEventListener('input', () => start(typingPause));
@@ -140,6 +170,6 @@ if (location.protocol !== 'file:') {
     event.preventDefault();
     start(0);
   });
-  more.addEventListener('click', () => showMore().then((first) => first?.querySelector('a').focus(), showFallback));
+  more.addEventListener('click', () => showMore().then((first) => first?.querySelector('a').focus(), showFailure));
   start(0);
 }

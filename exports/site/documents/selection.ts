@@ -1,5 +1,5 @@
 // Decides whether a document is published, and takes its public view.
-import { linesOutsideItems } from '../../../catalogue/rows/passage-rows.ts';
+import { linesOutsideItems, passageRows } from '../../../catalogue/rows/passage-rows.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { publicTextOutsideItems } from '../../../pipeline/public/outside-items.ts';
 import { type PublicView, readPublicView } from '../../../pipeline/public/view.ts';
@@ -23,6 +23,9 @@ export interface Content {
   readonly withheldAttachments: number;
   /** The paragraphs of a document in which no items were found. */
   readonly text: readonly string[];
+  /** For search: the public text before the first item, and the rest of that outside the items. */
+  readonly header: readonly string[];
+  readonly appendices: readonly string[];
 }
 
 export type Verdict = ReportedDocument &
@@ -50,7 +53,7 @@ export async function judge(store: Store, ref: RecordRef, { filter, unreviewed }
     record: withoutUncheckedText(view.record, record),
     withheldItems: view.withheld.flatMap(({ type, id }) => (type === 'item' ? [id] : [])),
     withheldAttachments: view.withheld.filter(({ type }) => type === 'attachment').length,
-    text: record.items.length === 0 ? await paragraphsOf(store, record, version, view) : [],
+    ...(await textOutsideItems(store, record, version, view)),
   };
   return { ...named, version, cleared, reviewed: record.review?.status === 'reviewed', content };
 }
@@ -64,11 +67,26 @@ function withoutUncheckedText(view: MinutesRecord, { review }: MinutesRecord): M
   return record;
 }
 
-async function paragraphsOf(store: Store, record: MinutesRecord, version: string, view: PublicView): Promise<string[]> {
+async function textOutsideItems(
+  store: Store,
+  record: MinutesRecord,
+  version: string,
+  view: PublicView,
+): Promise<Pick<Content, 'text' | 'header' | 'appendices'>> {
+  const none = { text: [], header: [], appendices: [] };
   const bytes = await orCorruption(readText(store, record, version));
-  if (bytes instanceof Error) return [];
+  if (bytes instanceof Error) return none;
   const text = Buffer.from(bytes).toString();
   const lines = linesOutsideItems(record, text);
   const masked = publicTextOutsideItems(record, view, text, lines);
-  return masked === null ? [] : lines.map(({ start, end }) => masked.slice(start, end));
+  if (masked === null) return none;
+  if (record.items.length === 0) return { ...none, text: lines.map(({ start, end }) => masked.slice(start, end)) };
+  const firstItem = Math.min(...record.items.map(({ evidence }) => evidence[0]?.start ?? 0));
+  const passages = (isHeader: boolean): string[] =>
+    passageRows(
+      record,
+      masked,
+      lines.filter(({ start }) => start < firstItem === isHeader),
+    ).map((row) => row.text);
+  return { text: [], header: passages(true), appendices: passages(false) };
 }

@@ -20,7 +20,9 @@ export function joined(parts: readonly Part[], separator = ' · '): Html {
 function render(part: Part): string {
   if (part === null || part === undefined || part === false) return '';
   if (typeof part === 'object') return 'html' in part ? part.html : part.map(render).join('');
-  return String(part)
-    .replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`)
-    .replaceAll(/(?![\t\n])\p{Cc}|[\u202A-\u202E\u2066-\u2069]/gu, '');
+  return printable(String(part)).replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
+
+/** Without control characters and overrides of the text's direction. */
+export const printable = (text: string): string =>
+  text.replaceAll(/(?![\t\n])\p{Cc}|[\u202A-\u202E\u2066-\u2069]/gu, '');

@@ -1,6 +1,7 @@
 // The search page. It lists the bodies to browse until `assets/search.js` has loaded the index.
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';
+import { searchRules } from '../search-terms.ts';
 import { type Html, html } from './html.ts';
 import { page } from './layout.ts';
 import { bodyList } from './lists.ts';
@@ -11,9 +12,19 @@ export function searchPage(site: Site): SiteFile {
   const filter = (name: 'body' | 'year' | 'outcome', options: readonly (readonly string[])[]): Html =>
     html`<div><label for="${name}">${text[name]}</label><select id="${name}" name="${name}"><option value="">${text.all}</option>
 ${options.map(([value, label]) => html`<option value="${value}">${label}</option>`)}</select></div>\n`;
-  const { dateLocale, searching, noResults, oneResult, results, machineRead, reviewed, undated } = text;
-  const forScript = { dateLocale, searching, noResults, oneResult, results, machineRead, reviewed, undated };
-  const content = html`<form id="search" role="search" data-text="${JSON.stringify(forScript)}" hidden>
+  const { dateLocale, searching, noResults, oneResult, results, machineRead, reviewed, undated, searchFailed } = text;
+  const forScript = {
+    dateLocale,
+    searching,
+    noResults,
+    oneResult,
+    results,
+    machineRead,
+    reviewed,
+    undated,
+    searchFailed,
+  };
+  const content = html`<form id="search" role="search" data-text="${JSON.stringify(forScript)}" data-rules="${JSON.stringify(searchRules)}" hidden>
 <div class="query"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></div>
 <div class="filters">${[
     filter(

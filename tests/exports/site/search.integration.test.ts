@@ -1,0 +1,156 @@
+// Compares the site's search in Chromium with the catalogue's.
+import fs from 'node:fs';
+import path from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { search } from '../../../catalogue/search/search.ts';
+import { openArchive } from '../../../index.ts';
+import { launchBrowser, openTab, type Tab } from '../../apps/review/browser.ts';
+import { reading, updated } from '../../catalogue/archive.ts';
+import { decision, item, person, section, storeOf } from '../../catalogue/invented.ts';
+import { emptyFolder, removeFolders } from '../exporting.ts';
+import { closedItem, header, minutesPdf, openItems } from '../pdf/documents.ts';
+import { imported } from '../pdf/reading.ts';
+import { everyText, filesOf, meeting, publish, storeWith } from './publishing.ts';
+import { hostSite, type WebHost } from './web-host.ts';
+
+/** A language, a text, the queries that find it, and those that do not. */
+const cases: [string, string, string[], string[]][] = [
+  ['da', 'Der gives 1.250.000,00 kr. til Århus', ['1250000', '1.250.000 kr.', '1 250 000', 'Aarhus'], ['250.000']],
+  ['da', 'Sag 05.04.00-P20-3-23 om Soenderbaek', ['05.04.00', 'P20-3', 'Sønderbæk', '05.04.0*'], ['05.04.01']],
+  ['da', 'Separatkloakering af Strandvejen', ['kloak', 'kloakeringen', 'vej', 'kloak -vej'], ['kloak -strandvej']],
+  [
+    'da',
+    'Transporten koster 75 000',
+    ['75.000', 'sport OR transport', '"transporten koster"'],
+    ['sport', '"transport"'],
+  ],
+  ['de', 'Die Erikenbrücke in der Müllerstraße', ['Bruecke', 'Muellerstrasse', 'Straßen'], ['Brüder']],
+  ['en', 'The policies cost £48,200 (25/01234/LBC)', ['£48,200', '48200', '25/01234', 'policy', 'polici*'], ['482']],
+  ['es', 'Subvención de 3.400,50 € al niño', ['subvencion', '3.400,50€', 'niños'], ['3.401']],
+  ['fi', 'Uimahallin peruskorjaukseen 62 000 euroa', ['halli', '62000', 'uimahalli'], ['koulu']],
+  [
+    'fr',
+    'Le cœur de l’école d’Orvain : 9\u202f800 €',
+    ['école', "l'ecole", 'Orvain', 'coeur', '9 800 €'],
+    ["l'Orvain"],
+  ],
+  ['nl', 'Het fietspad bij de rioolvervanging in ’s-Gravendam', ['pad', 'vervanging', 'Gravendam'], ['brug']],
+  ['no', 'Ny svømmehall på Blåfjell', ['hall', 'Blaafjell', 'svoemmehall'], ['Grønnfjell']],
+  ['pt', 'Aprovação das obras, R$ 7.300,00', ['aprovacao', 'obra', 'R$ 7.300,00'], ['7.301']],
+  ['sv', 'Gatubelysningen i Västerö, dnr KS 2024/117', ['belysning', 'Vaesteroe', '2024/117'], ['2024/11']],
+];
+
+const records = [...Map.groupBy(cases, ([language]) => language)].map(([language, own]) =>
+  meeting(language, {
+    language,
+    body: `Body ${language}`,
+    attendance: [person(1, language === 'de' ? 'Jörg Weißhaupt' : 'Anna Holm')],
+    items: own.map((one, index) => item(index + 1, `Case ${cases.indexOf(one)}`, { sections: [section(one[1])] })),
+  }),
+);
+const operative = [{ text: 'at taget tækkes', evidence: [] }];
+records.push(
+  meeting('roof', {
+    items: [item(1, 'Roof', { caseNumber: 'EMN-2025-004', decisions: [decision(1, 'Ja.', { operative })] })],
+  }),
+);
+
+const out = emptyFolder();
+let browser: Browser;
+let host: WebHost;
+let tab: Tab;
+let catalogue: string;
+
+beforeAll(async () => {
+  await publish(await storeWith(...records), out, { locale: 'en' });
+  catalogue = (await updated(await storeOf(...records), path.join(emptyFolder(), 'catalogue.sqlite'))).file;
+  [browser, host] = await Promise.all([launchBrowser(), hostSite(out)]);
+  tab = await openTab(browser, `${host.url}search.html`);
+});
+afterAll(async () => {
+  await tab?.[Symbol.asyncDispose]();
+  await browser?.close();
+  await host?.[Symbol.asyncDispose]();
+  removeFolders();
+});
+
+async function found(page: Page, query: string): Promise<string[]> {
+  await page.evaluate(
+    `q.value = ${JSON.stringify(query)}; document.getElementById('status').textContent = ''; q.form.requestSubmit()`,
+  );
+  await page.locator('#status', { hasText: /result|failed/ }).waitFor();
+  return page.locator('#results a').allTextContents();
+}
+
+it.each(cases)('finds in %s "%s" what the catalogue finds', async (_, text, wanted, others) => {
+  const title = `Case ${cases.findIndex((one) => one[1] === text)}`;
+  for (const query of [...wanted, ...others]) {
+    const { hits } = reading(catalogue, (db) => search(db, query, {}, 50));
+    const isInCatalogue = hits.some((hit) => hit.title.text === title);
+    const isOnSite = (await found(tab.page, query)).includes(title);
+    expect.soft([isInCatalogue, isOnSite], query).toEqual([wanted.includes(query), wanted.includes(query)]);
+  }
+});
+
+it('finds attendees, operative text and parts of case numbers', async () => {
+  expect(await found(tab.page, 'Joerg Weisshaupt')).toEqual(['Body de, 4 March 2024']);
+  expect(await found(tab.page, 'taekkes')).toEqual(['Roof']);
+  expect(await found(tab.page, '2025-004')).toEqual(['Roof']);
+});
+
+it('shows the text as printed, with the matches marked', async () => {
+  await found(tab.page, 'Aarhus 1250000');
+  expect(await tab.page.locator('#results p').textContent()).toBe('Der gives 1.250.000,00 kr. til Århus');
+  expect(await tab.page.locator('#results mark').allTextContents()).toEqual(['1.250.000', 'Århus']);
+});
+
+it.each(['"', '€', '-kloak', 'OR', '*'])('has no results for %s', async (query) => {
+  await found(tab.page, query);
+  expect(await tab.page.locator('#status').textContent()).toMatch(/^No results/);
+});
+
+describe('an index file', () => {
+  const damages = {
+    missing: (file: string) => fs.rmSync(file),
+    'cut off': (file: string) => fs.truncateSync(file, 40),
+    'an error page': (file: string) => fs.writeFileSync(file, '<html>Not found</html>'),
+  };
+  it.each<[string, keyof typeof damages]>([
+    ['no-*/index/*', 'missing'],
+    ['no-*/index/*', 'cut off'],
+    ['no-*/filter/*', 'an error page'],
+    ['no-*/fragment/*', 'missing'],
+    ['no-*/*.pf_meta', 'missing'],
+    ['stemmer-no.js', 'missing'],
+    ['shards.json', 'an error page'],
+  ])('%s that is %s is an error, until it is back', async (pattern, damage) => {
+    const files = filesOf(out, `search/${pattern}`).map((file) => path.join(out, file));
+    const originals = new Map(files.map((file) => [file, fs.readFileSync(file)]));
+    files.forEach(damages[damage]);
+    await using own = await openTab(browser, `${host.url}search.html?year=2024&q=Blaafjell`);
+    const status = await own.page.locator('#status', { hasText: /result|failed/ }).textContent();
+    for (const [file, bytes] of originals) fs.writeFileSync(file, bytes);
+    expect(status).toMatch(/^Search failed/);
+    expect(await own.page.locator('#fallback').isVisible()).toBe(true);
+    expect(await found(own.page, 'Blaafjell')).toHaveLength(1);
+  });
+});
+
+it('indexes the header of open minutes, and no term of masked or closed text', async () => {
+  const store = await imported({
+    'open.pdf': minutesPdf([[...header('4 March 2024'), 'Copy to Zylberknoll and Wrenfold', ...openItems('pump')]]),
+    'closed.pdf': minutesPdf([[...header('6 May 2024'), 'Copy to Quorvax', ...openItems('well'), ...closedItem]]),
+  });
+  const archive = await openArchive(store.place);
+  onTestFinished(archive.close);
+  const [{ id } = {}] = await archive.query("SELECT id FROM documents WHERE name = 'open.pdf'");
+  for (const quote of ['Zylberknoll', 'Basil Millrace'])
+    await archive.correct(String(id), [{ op: 'mask', selection: { quote, occurrence: 1 }, everywhere: true }]);
+  const site = emptyFolder();
+  await publish(store, site, { unreviewed: true, until: '2024-03' });
+  expect(everyText(site)).toContain('wrenfold');
+  expect(everyText(site).match(/zylb|knoll|millrac/i)?.[0]).toBeUndefined();
+  await publish(store, site, { unreviewed: true });
+  expect(everyText(site).match(/quorv|orvax|grievanc/i)?.[0]).toBeUndefined();
+});
