@@ -12,6 +12,8 @@ export interface AttendanceYear {
   readonly year: string | null;
   readonly meetings: number;
   readonly present: number;
+  /** Further meetings, whose entry is doubtful and unreviewed. */
+  readonly doubtful: number;
 }
 
 export interface CastBallot {
@@ -113,7 +115,9 @@ function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
     `SELECT p.*, b.organization, b.name AS body FROM people p LEFT JOIN bodies b ON b.id = p.body_id WHERE p.id = ?`,
   );
   const elsewhere = db.prepare('SELECT id FROM people WHERE across = ? AND id <> ? ORDER BY id');
-  const years = db.prepare('SELECT year, meetings, present FROM attendance_rate WHERE person = ? ORDER BY year');
+  const years = db.prepare(
+    'SELECT year, meetings, present, doubtful FROM attendance_rate WHERE person = ? ORDER BY year',
+  );
   const links = db.prepare(
     `SELECT person_reason AS reason, count(*) AS count FROM attendance WHERE person = ? GROUP BY 1 ORDER BY 2 DESC, 1`,
   );
@@ -137,10 +141,11 @@ function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
       firstDate: textOrNull(row.first_date),
       lastDate: textOrNull(row.last_date),
       elsewhere: elsewhere.all(textOrNull(row.across), id).map((other) => String(other.id)),
-      attendance: years.all(id).map(({ year, meetings, present }) => ({
+      attendance: years.all(id).map(({ year, meetings, present, doubtful }) => ({
         year: textOrNull(year),
         meetings: Number(meetings),
         present: Number(present),
+        doubtful: Number(doubtful),
       })),
       links: links.all(id).map(({ reason, count }) => ({ reason: String(reason), count: Number(count) })),
       ballots: ballots.all(id).map(ballotOf),

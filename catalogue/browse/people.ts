@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { currentId, peopleNamed } from '../person-account.ts';
 import { office, personDissent } from '../person-record.ts';
+import { isCertainAttendance } from '../tables/views.ts';
 import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
 
 export const peopleQuery = z.strictObject({
@@ -31,9 +32,23 @@ export const personDetails = listedPerson.extend({
   candidates: z.array(z.object({ id: z.string(), name: z.string() })).describe('who an ambiguous name may be'),
   offices: z.array(office).describe('oldest first'),
   dissent: z.array(personDissent).describe('oldest first'),
-  attendance: z.array(z.object({ year: optionalText, meetings: z.int(), present: z.int() })),
+  attendance: z.array(
+    z.object({
+      year: optionalText,
+      meetings: z.int(),
+      present: z.int(),
+      doubtful: z.int().describe('further meetings, whose entry is doubtful and unreviewed'),
+    }),
+  ),
   meetings: z.array(
-    z.object({ document: z.string(), fact: z.string(), date: optionalText, role: z.string(), status: z.string() }),
+    z.object({
+      document: z.string(),
+      fact: z.string(),
+      date: optionalText,
+      role: z.string(),
+      status: z.string(),
+      doubtful: z.coerce.boolean(),
+    }),
   ),
   ballots: z.array(
     z.object({
@@ -73,7 +88,8 @@ export function personById(db: DatabaseSync, typed: string): PersonDetails | nul
   if (account === undefined) return null;
   const body = db.prepare('SELECT p.id, b.name AS body FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.id = ?');
   const meetings = db.prepare(
-    `SELECT m.id AS document, '/attendance/' || (a.position - 1) AS fact, m.date, a.role, a.status
+    `SELECT m.id AS document, '/attendance/' || (a.position - 1) AS fact, m.date, a.role, a.status,
+      NOT ${isCertainAttendance} AS doubtful
       FROM attendance a JOIN meetings m ON m.id = a.meeting WHERE a.person = ? AND m.preferred ORDER BY m.date DESC, a.id`,
   );
   const ballots = db.prepare(

@@ -1,4 +1,5 @@
 // Defines the SQL views for common queries.
+import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
 import { decided, deferred, ineffective, pending, sqlList } from '../outcomes.ts';
 
 export interface View {
@@ -31,7 +32,10 @@ const heldMeetings =
   "FROM meetings l JOIN documents ld ON ld.id = l.id WHERE l.body_id = m.body_id AND ld.kind <> 'agenda'";
 
 const meetingCount = 'count(DISTINCT m.meeting_key)';
-const attended = `${meetingCount} FILTER (WHERE a.status IN ('present', 'partial', 'remote'))`;
+/** False for an attendance entry `a` that is doubtful. Review and correction give an entry confidence 1. */
+export const isCertainAttendance: string = `coalesce(a.confidence, 1) >= ${lowConfidence}`;
+const certain = `${meetingCount} FILTER (WHERE ${isCertainAttendance})`;
+const attended = `${meetingCount} FILTER (WHERE ${isCertainAttendance} AND a.status IN ('present', 'partial', 'remote'))`;
 
 const facetColumns = {
   keyword: 'keywords',
@@ -87,10 +91,10 @@ export const views: readonly View[] = [
   },
   {
     name: 'attendance_rate',
-    note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present.',
+    note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present. Unreviewed entries with a confidence below 0.7 are counted only in `doubtful`, and `percent` is null if there are no others.',
     sql: `SELECT p.id AS person, p.name, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
-      ${meetingCount} AS meetings, ${attended} AS present,
-      round(100.0 * ${attended} / ${meetingCount}, 1) AS percent, p.ambiguous
+      ${certain} AS meetings, ${attended} AS present,
+      round(100.0 * ${attended} / ${certain}, 1) AS percent, p.ambiguous, ${meetingCount} - ${certain} AS doubtful
       FROM attendance a JOIN people p ON p.id = a.person LEFT JOIN bodies b ON b.id = p.body_id
       JOIN meetings m ON m.id = a.meeting AND m.preferred
       WHERE a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' GROUP BY p.id, year`,

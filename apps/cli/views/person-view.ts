@@ -79,9 +79,12 @@ function dissentText({ dissent }: PersonAccount): string {
 
 function attendanceText({ attendance }: PersonAccount): string {
   if (attendance.length === 0) return '';
-  const lines = attendance.map(({ year, meetings, present }) => {
+  const lines = attendance.map(({ year, meetings, present, doubtful }) => {
+    const label = `    ${(year ?? 'no date').padEnd(8)}`;
+    const apart = doubtful > 0 ? pc.yellow(`  ${doubtful} doubtful, not counted`) : '';
+    if (meetings === 0) return label + apart;
     const bar = barText(present, meetings, barWidth).padEnd(barWidth);
-    return `    ${(year ?? 'no date').padEnd(8)}${`${present} of ${meetings}`.padStart(10)}  ${pc.green(bar)} ${Math.round((100 * present) / meetings)} %`;
+    return `${label}${`${present} of ${meetings}`.padStart(10)}  ${pc.green(bar)} ${Math.round((100 * present) / meetings)} %${apart}`;
   });
   return [`  ${pc.dim('there')}`, ...lines].join('\n');
 }

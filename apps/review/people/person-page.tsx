@@ -108,7 +108,8 @@ function Attendance({ attendance, meetings }: PersonDetails): ReactNode {
           <details key={year} className="person-year" open={index === 0}>
             <summary>
               <strong>{year ?? t.noDate}</strong>
-              {rate && (
+              {rate && rate.doubtful > 0 && <Badge tone="warning">{t.notCounted(rate.doubtful)}</Badge>}
+              {rate && rate.meetings > 0 && (
                 <span className="person-rate">
                   {t.present(rate.present, rate.meetings)}
                   <progress aria-hidden value={rate.present} max={rate.meetings} />
@@ -117,13 +118,14 @@ function Attendance({ attendance, meetings }: PersonDetails): ReactNode {
             </summary>
             <table className="table">
               <tbody>
-                {entries.map(({ document, fact, date, role, status }) => (
+                {entries.map(({ document, fact, date, role, status, doubtful }) => (
                   <tr key={document + fact}>
                     <td>
                       <Link href={links.document(document, fact)}>{date ? format.date(date) : t.noDate}</Link>
                     </td>
                     <td className="muted">{role !== 'unknown' && term('role', role)}</td>
                     <td className="numeric">
+                      {doubtful && <Badge tone="warning">{t.doubtful}</Badge>}{' '}
                       <TermBadge kind="attendance" value={status} />
                     </td>
                   </tr>

@@ -3,7 +3,7 @@ import type { Evidence } from '../../../schemas/evidence.ts';
 import type { Attachment, BallotOption, Decision, Item, Section, Vote } from '../../../schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
 import { type Html, html, joined, type Part } from './html.ts';
-import { langOf, outcomeBadges, paragraphs, sourceLabel } from './layout.ts';
+import { langOf, operativeText, outcomeBadges, paragraphs, sourceLabel } from './layout.ts';
 import type { Site } from './site.ts';
 
 export interface ItemLinks {
@@ -31,8 +31,13 @@ export function itemSection(site: Site, meeting: Meeting, item: Item, { anchor, 
       site,
       own.map(({ outcome }) => outcome),
     );
+    const operatives = own.map(({ operative = [], outcome }) => {
+      const points = operative.map((part) => part.text);
+      const isInBox = points.every((point) => compact(lines.join('')).includes(compact(point)));
+      return !isInBox && operativeText(site, meeting, points, own.length > 1 && outcomeBadges(site, [outcome]));
+    });
     return html`<div class="decision"><div class="label">${title || html`<strong>${text.decision}</strong>`} ${badges} ${sourceLabel(site, meeting)}</div>
-<div class="text" ${lang}>${paragraphs(lines)}</div>${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
+<div class="text" ${lang}>${paragraphs(lines)}</div>${operatives}${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
   };
   const sections = item.sections
     .filter((section) => !isShownElsewhere(section, item))

@@ -116,6 +116,13 @@ export function outcomeBadges({ text }: Site, outcomes: readonly Outcome[]): Htm
   );
 }
 
+/** The recommendation or motion that a decision only refers to. */
+export function operativeText({ text }: Site, meeting: Meeting, points: readonly string[], badge: Part = null): Part {
+  if (points.length === 0) return null;
+  return html`<div class="operative"><p class="label"><strong>${text.operative}</strong> ${badge}</p>
+<div class="text" ${langOf(meeting)}>${paragraphs(points)}</div></div>`;
+}
+
 /** One paragraph for each line. Bullets hang. */
 export function paragraphs(lines: readonly string[]): Html[] {
   return lines

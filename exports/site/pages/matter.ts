@@ -6,7 +6,7 @@ import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';
 import { keyOf } from '../version.ts';
 import { html, joined } from './html.ts';
-import { bodyLabel, kindLabel, langOf, outcomeBadges, page, paragraphs, sourceLabel } from './layout.ts';
+import { bodyLabel, kindLabel, langOf, operativeText, outcomeBadges, page, paragraphs, sourceLabel } from './layout.ts';
 import type { Site } from './site.ts';
 
 export interface Matter {
@@ -74,7 +74,7 @@ function matterRenderer(
         (
           row,
         ) => html`<div class="decision"><p class="label"><strong>${text.decision}</strong> ${outcomeBadges(site, [row.outcome as Outcome])} ${sourceLabel(site, meeting)}</p>
-<div class="text" ${langOf(meeting)}>${paragraphs(`${row.operative ?? ''}\n${row.text}`.split('\n'))}</div></div>`,
+<div class="text" ${langOf(meeting)}>${paragraphs(String(row.text).split('\n'))}</div>${operativeText(site, meeting, textOrNull(row.operative)?.split('\n') ?? [])}</div>`,
       );
       return html`<li><h2>${site.date(meeting.date)} · ${bodyLabel(site, meeting)}${kindLabel(site, meeting)}</h2>
 <p><a href="../${item?.link}" ${langOf(meeting)}>${joined([item?.number, item?.title], ' ')}</a></p>${decisions}</li>\n`;

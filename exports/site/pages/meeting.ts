@@ -1,5 +1,6 @@
 // The page and the JSON file of each meeting.
 import { textOrNull } from '../../../catalogue/links/values.ts';
+import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
 import type { AttendanceStatus, Item, MinutesRecord } from '../../../schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
@@ -29,7 +30,9 @@ export async function addMeetingPages(site: Site, targets: Targets, advance: () 
   const cases = archive.db.prepare(
     'SELECT id, case_id FROM items WHERE meeting = ? AND case_id NOT NULL ORDER BY position',
   );
-  const people = archive.db.prepare('SELECT id, person FROM attendance WHERE meeting = ? ORDER BY position');
+  const people = archive.db.prepare(
+    `SELECT id, person FROM attendance a WHERE meeting = ? AND ${isCertainAttendance} ORDER BY position`,
+  );
   for (const meeting of archive.meetings) {
     const { id, digest, body } = meeting;
     const entries = [

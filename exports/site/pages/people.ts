@@ -1,6 +1,8 @@
 // The optional pages of members: their attendance and named votes. Staff, guests and ambiguous names get none.
+// Doubtful attendance is left out.
 import type { SQLOutputValue } from 'node:sqlite';
 import { textOrNull } from '../../../catalogue/links/values.ts';
+import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
 import type { AttendanceStatus, BallotOption } from '../../../schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
@@ -14,7 +16,8 @@ type Row = Record<string, SQLOutputValue>;
 
 const members = `SELECT p.id, p.name, p.across, p.parties ->> 0 AS party FROM people p
   WHERE NOT p.ambiguous AND p.body_id NOT NULL AND EXISTS (SELECT 1 FROM attendance a JOIN meetings m ON m.id = a.meeting
-    WHERE a.person = p.id AND m.preferred AND a.role NOT IN ('staff', 'guest', 'secretary', 'keeper-of-minutes'))
+    WHERE a.person = p.id AND m.preferred AND ${isCertainAttendance}
+    AND a.role NOT IN ('staff', 'guest', 'secretary', 'keeper-of-minutes'))
   AND NOT instr(p.names, '█') ORDER BY p.id`;
 
 const ofPeople = (column: string): string => `${column} IN (SELECT value FROM json_each(?))`;
@@ -24,7 +27,7 @@ export async function addPeoplePages(site: Site): Promise<ReadonlyMap<string, st
   const { archive, folder, text } = site;
   const attendanceOf = archive.db.prepare(
     `SELECT a.meeting, a.status FROM attendance a JOIN meetings m ON m.id = a.meeting JOIN documents d ON d.id = m.id
-      WHERE ${ofPeople('a.person')} AND d.kind <> 'agenda' ORDER BY m.date DESC, m.id, a.position`,
+      WHERE ${ofPeople('a.person')} AND d.kind <> 'agenda' AND ${isCertainAttendance} ORDER BY m.date DESC, m.id, a.position`,
   );
   const ballotsOf = archive.db.prepare(
     `SELECT i.meeting, v.item, v.motion, b."option" FROM ballots b JOIN votes v ON v.id = b.vote JOIN items i ON i.id = v.item

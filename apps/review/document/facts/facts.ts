@@ -1,5 +1,6 @@
 // Flattens a record into one list of facts and issues, in the order in which they are shown.
 import { valuesOf } from '../../../../extractors/assemble/typed-values.ts';
+import { lowConfidence } from '../../../../extractors/confidence/low-confidence.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
 import type { FactRole, FactValues, MaskSuggestion, Suggestion } from '../../../../schemas/correction.ts';
@@ -50,9 +51,6 @@ export interface Fact extends Entry {
   readonly key: string;
   readonly group: Group;
 }
-
-/** Below this, more than three in ten facts are wrong. */
-const lowConfidence = 0.7;
 
 const passageCodes: readonly IssueCode[] = ['DECISION_UNEXPLAINED', 'VOTE_UNEXPLAINED', 'TEXT_UNASSIGNED'];
 
