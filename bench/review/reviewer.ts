@@ -1,7 +1,7 @@
 // A scripted reviewer who knows the gold record, works from top to bottom and takes the cheapest way to each change.
 //
 //   to a fact       J or K per row, or N per doubt; Esc first if the focus is in the text
-//   select text     F, the first letters, Enter per earlier match and Esc; or T and an arrow per line and word.
+//   select text     F, the first letters, an arrow per earlier match and Enter; or T and an arrow per line and word.
 //                   Then . or P if that gives the text, or else Shift and an arrow per line or word.
 //   add, delete     one key; neighbouring names are added with one selection
 //   set values      E, Tab per field, one key per value, Enter

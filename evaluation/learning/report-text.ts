@@ -1,11 +1,18 @@
 // Formats the results of learning as tables.
 import { f1, overallGroups } from '../tally.ts';
-import type { Learned } from './learn.ts';
+import type { Learned, ScorePair } from './learn.ts';
 import type { LearningReport, SeriesScores } from './series.ts';
 
 const percent = (share: number | null): string => (share === null ? '-' : (100 * share).toFixed(1));
 const row = (head: string, ...cells: (string | number)[]): string =>
   head.padEnd(22) + cells.map((cell) => String(cell).padStart(9)).join('');
+
+/** Null unless the profile scores worse than none. */
+export function adviceAgainst(score: ScorePair | null | undefined): string | null {
+  const { rules = null, profile = null } = score ?? {};
+  if (rules === null || profile === null || profile >= rules) return null;
+  return 'This profile scores worse than none, so using it is not recommended. Add examples, or leave out one that is unlike the others.';
+}
 
 export function leaveOneOutLines({ leaveOneOut, profile }: Learned): string[] {
   const fallback: readonly string[] = profile.useRules ?? [];

@@ -1,4 +1,5 @@
 // `minutebook learn --store`: learns from reviewed documents, previews the effect, and applies it or rolls it back.
+import { adviceAgainst } from '../../../evaluation/learning/report-text.ts';
 import { type Learner, openLearner } from '../../../evaluation/teaching/learner.ts';
 import { rebuildAll } from '../../../evaluation/teaching/rebuild.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
@@ -44,6 +45,8 @@ export async function learnInStore(options: StoreLearnOptions, settings: Setting
     if (profiles.some(({ hash }) => hash === preview.hash)) continue;
     profiles.push(preview);
     if (!settings.json) print(previewText(preview));
+    const advice = adviceAgainst(preview.score);
+    if (advice !== null) notice(`"${oneLine(preview.name)}": ${advice}`);
     if (options.apply) await replaceProfile(store, profile, preview.replaces);
   }
   const affected = options.apply && (await Array.fromAsync(profiles, ({ name }) => learner.affected(name)));

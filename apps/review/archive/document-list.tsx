@@ -1,5 +1,5 @@
 // The table of documents, with its filters.
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { DocumentPage, ListedDocument } from '../../../catalogue/browse/documents.ts';
 import type { Overview } from '../../../catalogue/browse/overview.ts';
@@ -7,7 +7,6 @@ import { useCataloguePages } from '../frame/catalogue.ts';
 import type { Filters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
-import { lastList } from '../frame/last-list.ts';
 import { links } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { Badge } from '../ui/badge.tsx';
@@ -29,9 +28,6 @@ interface ListProps {
 export function DocumentList({ overview, filters }: ListProps): ReactNode {
   const t = useMessages(messages);
   const query = useCataloguePages('/v1/documents', filters.values, (page: DocumentPage) => page.documents);
-  useEffect(() => {
-    lastList.filters = filters.values;
-  });
   const isAscending = filters.values.order === 'oldest';
   return (
     <section className="card stack" aria-label={t.documents}>

@@ -13,6 +13,8 @@ interface CursorState {
   /** The first of these facts that still exists is selected. */
   readonly keys: readonly (string | undefined)[];
   readonly selection: Selection | null;
+  /** Doubts, as the keys of their facts. Those of the selected one count as marked until the cursor moves. */
+  readonly doubts?: readonly (readonly string[])[];
 }
 
 export interface Cursor {
@@ -24,8 +26,8 @@ export interface Cursor {
   /** A new object for each request to scroll. */
   readonly target: ScrollTarget | null;
   selectFact(fact: Fact | undefined, options?: { scroll: boolean }): void;
-  /** Selects the first fact. If a pending edit removes it, the next one takes its place. */
-  selectFirst(facts: readonly Fact[]): void;
+  /** Selects all facts of the first doubt. If a pending edit removes them, the next one takes its place. */
+  selectDoubt(doubts: readonly (readonly Fact[])[]): void;
   mark(facts: readonly Fact[]): void;
   selectText(selection: Selection, options?: { scroll: boolean }): void;
   /** Selects the result of an edit, unless the user has selected something else in the meantime. */
@@ -56,6 +58,7 @@ export function useCursor({ id, extraction }: MinutesRecord, facts: readonly Fac
   }
   const byKey = useMemo(() => new Map<string | undefined, Fact>(facts.map((each) => [each.key, each])), [facts]);
   const fact = byKey.get(state.keys.find((key) => byKey.has(key)));
+  const doubt = state.doubts?.find((keys) => keys.length > 1 && keys.some((key) => key === fact?.key));
   const span = state.selection && spanOf(state.selection);
   const link = linkTo(id, { fact, span });
   useEffect(() => {
@@ -66,8 +69,11 @@ export function useCursor({ id, extraction }: MinutesRecord, facts: readonly Fac
   }, [id, link]);
   return {
     fact,
-    marked: facts.filter(({ key }) => marks.has(key)),
-    mark: (next) => setMarks(new Set(next.map(({ key }) => key))),
+    marked: facts.filter(({ key }) => (marks.size > 0 ? marks.has(key) : doubt?.includes(key))),
+    mark(next) {
+      setMarks(new Set(next.map(({ key }) => key)));
+      if (doubt) setState({ keys: state.keys, selection: null });
+    },
     selection: state.selection,
     span,
     target,
@@ -76,9 +82,11 @@ export function useCursor({ id, extraction }: MinutesRecord, facts: readonly Fac
       setState({ keys: [next?.key], selection: null });
       if (scroll && next?.evidence[0]) scrollTo({ ...next.evidence[0] });
     },
-    selectFirst(next) {
-      setState({ keys: next.map(({ key }) => key), selection: null });
-      if (next[0]?.evidence[0]) scrollTo({ ...next[0].evidence[0] });
+    selectDoubt(next) {
+      const doubts = next.map((list) => list.map(({ key }) => key));
+      const place = next[0]?.[0]?.evidence[0];
+      setState({ keys: doubts.flat(), selection: null, doubts });
+      if (place) scrollTo({ ...place });
     },
     selectText(selection, { scroll } = { scroll: true }) {
       setState({ keys: [], selection });

@@ -7,7 +7,8 @@ import type { FileMeetings } from '../../../schemas/text-layer.ts';
 import { useCan } from '../frame/session.ts';
 import { type Cursor, useCursor } from './cursor.ts';
 import { type Editor, useEditor } from './editing/editor.ts';
-import { type Fact, factsOf, needsCheck } from './facts/facts.ts';
+import { type Doubts, doubtsOf, ranked } from './facts/doubts.ts';
+import { type Fact, factsOf } from './facts/facts.ts';
 import { withGaps } from './facts/gaps.ts';
 import { withMasks } from './facts/masks.ts';
 import { type PageView, usePageView } from './pages/page-view.ts';
@@ -19,6 +20,7 @@ export interface Workspace {
   readonly state: CorrectionState;
   readonly record: MinutesRecord;
   readonly facts: readonly Fact[];
+  readonly doubts: Doubts;
   /** Those in the current tab. */
   readonly listed: readonly Fact[];
   /** The items that the public view withholds, by id. */
@@ -62,6 +64,7 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
       : found.filter(({ group, text }) => group !== 'meeting' || text !== '');
     return withMasks(listed, state, contacts ?? []);
   }, [state, suggestions, contacts, canReview]);
+  const doubts = useMemo(() => doubtsOf(facts), [facts]);
   const cursor = useCursor(record, facts);
   const [tab, setTab] = useState<Tab>('facts');
   const [editing, setEditing] = useState<string | null>(null);
@@ -69,14 +72,18 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
   const [isPreviewOpen, setPreviewOpen] = useState(false);
   const [copiedLink, setCopiedLink] = useState<string | null>(null);
   if (editing !== null && editing !== cursor.fact?.key) setEditing(null);
+  // A list of attachments is one row until it is selected.
+  const isToCheck = (fact: Fact): boolean => {
+    const [first] = doubts.get(fact) ?? [];
+    const isUnfolded = first !== undefined && first === doubts.get(cursor.fact)?.[0];
+    return fact === first || isUnfolded || fact === cursor.fact || cursor.marked.includes(fact);
+  };
   return {
     state,
     record,
     facts,
-    listed:
-      tab === 'check'
-        ? facts.filter((fact) => needsCheck(fact) || fact === cursor.fact || cursor.marked.includes(fact))
-        : facts,
+    doubts,
+    listed: tab === 'check' ? ranked(facts.filter(isToCheck)) : facts,
     withheld: useMemo(() => withheldItems(record, record.closures ?? []), [record]),
     meetings: useMeetings(record).data?.meetings ?? [],
     cursor,

@@ -4,6 +4,7 @@ import { type ReactNode, Suspense, useEffect } from 'react';
 import { useLocation } from 'wouter';
 import { ErrorBoundary, ErrorState, Loading } from '../ui/states.tsx';
 import { Header } from './header.tsx';
+import { rememberList } from './last-list.ts';
 import { Routes } from './routes.tsx';
 import { loadSession, SessionContext } from './session.ts';
 import { SignIn } from './sign-in.tsx';
@@ -28,7 +29,7 @@ export function App(): ReactNode {
   return (
     <SessionContext value={session}>
       <Header />
-      <main id="content" tabIndex={-1}>
+      <main id="content" tabIndex={-1} onClickCapture={rememberList}>
         <ErrorBoundary key={path}>
           <Suspense fallback={<Loading />}>
             <Routes />

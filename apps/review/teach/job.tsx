@@ -42,6 +42,8 @@ export function Job({ id }: { readonly id: string }): ReactNode {
   if (!job) return <Loading />;
   const { state, progress, preview } = job;
   const open = state === 'ready' ? choice : undefined;
+  const { rules = null, profile = null } = preview?.score ?? {};
+  const isWorse = rules !== null && profile !== null && profile < rules && !choice.isChanged;
   const failure = apply.error ?? choice.error ?? (job.error && new Error(job.error));
   return (
     <>
@@ -49,15 +51,15 @@ export function Job({ id }: { readonly id: string }): ReactNode {
         <Summary preview={preview}>
           {state === 'ready' && (
             <>
-              <Link className="button" href="/teach">
+              <Link className={isWorse ? 'button primary' : 'button'} href="/teach">
                 {t.discard}
               </Link>
               <Button
-                variant="primary"
+                variant={isWorse ? 'default' : 'primary'}
                 disabled={apply.isPending || choice.isPending}
                 onClick={() => (choice.isChanged ? choice.learnAgain() : apply.mutate())}
               >
-                {choice.isChanged ? t.updatePreview : t.apply(preview.affected)}
+                {choice.isChanged ? t.updatePreview : isWorse ? t.applyAnyway : t.apply(preview.affected)}
               </Button>
             </>
           )}
@@ -66,6 +68,11 @@ export function Job({ id }: { readonly id: string }): ReactNode {
       )}
       {failure && <ErrorState error={failure} />}
       {isRunning(state) && <ProgressBar label={t.states[state]} progress={progress} />}
+      {state === 'ready' && isWorse && (
+        <p role="alert" className="notice warning">
+          {t.worse}
+        </p>
+      )}
       {state === 'ready' && (
         <p role="status" className="notice info">
           {choice.isChanged ? t.previewOutdated : t.states.ready}

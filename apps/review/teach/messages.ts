@@ -36,6 +36,9 @@ export const messages = defineMessages({
     score: 'accuracy without and with learning, on reviewed documents that were left out in turn',
     noScore: 'Review one more document to measure the gain.',
     apply: (count: number) => (count === 0 ? 'Apply to future documents' : `Apply to ${documents(count)}`),
+    applyAnyway: 'Apply anyway',
+    worse:
+      'Applying this is not recommended: it reads the reviewed documents worse than no learning does. Review more documents of this template, or leave out one that is unlike the others.',
     discard: 'Discard',
     states: {
       learning: 'Learning from the reviewed documents…',
@@ -95,6 +98,9 @@ export const messages = defineMessages({
     score: 'nøjagtighed uden og med oplæring, målt på gennemgåede dokumenter, der blev udeladt på skift',
     noScore: 'Gennemgå et dokument mere for at måle gevinsten.',
     apply: (count) => (count === 0 ? 'Anvend på nye dokumenter' : `Anvend på ${dokumenter(count)}`),
+    applyAnyway: 'Anvend alligevel',
+    worse:
+      'Det frarådes at anvende oplæringen, for den læser de gennemgåede dokumenter dårligere end ingen oplæring. Gennemgå flere dokumenter med skabelonen, eller udelad et, der ikke ligner de andre.',
     discard: 'Kassér',
     states: {
       learning: 'Lærer af de gennemgåede dokumenter…',

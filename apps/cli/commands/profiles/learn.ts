@@ -5,7 +5,7 @@ import { type Command, Option } from 'commander';
 import { type GoldDocument, readGold } from '../../../../evaluation/gold-set.ts';
 import { alignedCounts, type Example, exampleOf, maxExamples } from '../../../../evaluation/learning/example.ts';
 import { learnProfile } from '../../../../evaluation/learning/learn.ts';
-import { leaveOneOutLines } from '../../../../evaluation/learning/report-text.ts';
+import { adviceAgainst, leaveOneOutLines } from '../../../../evaluation/learning/report-text.ts';
 import type { PagesOf } from '../../../../evaluation/learning/series.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
 import { checkProfile, readProfile } from '../../../../pipeline/profiles/file.ts';
@@ -103,13 +103,15 @@ async function learn(options: LearnOptions, settings: Settings): Promise<void> {
   const learned = learnProfile(examples, start);
   await save(learned.profile, options.out);
   const { profile, leaveOneOut } = learned;
+  const advice = adviceAgainst(leaveOneOut?.overall);
   if (settings.json)
     printJson({ file: options.out, name, examples: examples.length, leaveOneOut, useRules: profile.useRules });
   else {
     print(`Learned "${oneLine(name)}" from ${counted(examples.length, 'example')}.\n`);
     for (const line of leaveOneOutLines(learned)) print(line);
-    print(`\nUse it with: minutebook import FOLDER --profile ${options.out}`);
+    if (advice === null) print(`\nUse it with: minutebook import FOLDER --profile ${options.out}`);
   }
+  if (advice !== null) notice(advice);
 }
 
 function defaultName([first]: readonly GoldDocument[], folder: string): string {

@@ -3,13 +3,14 @@ import { isDismissible } from '../../../../extractors/sources/corrections/dismis
 import type { Edit, FactValues } from '../../../../schemas/correction.ts';
 import { selectedFacts, toggled } from '../cursor.ts';
 import { choicesOf } from '../facts/choices.ts';
-import { type Fact, factsOf, needsCheck, passageOf } from '../facts/facts.ts';
+import { type Fact, factsOf, passageOf } from '../facts/facts.ts';
 import { overlaps } from '../pages/geometry.ts';
 import type { Workspace } from '../workspace.ts';
 import type { Commands } from './keys.ts';
+import { moveOn } from './navigation.ts';
 
 export function checkCommands(workspace: Workspace): Commands {
-  const { cursor, editor, listed, tab } = workspace;
+  const { cursor, editor, listed, tab, facts, doubts } = workspace;
   const selected = selectedFacts(cursor);
   const current = cursor.fact ?? selected.at(-1);
   if (!current || cursor.span) return {};
@@ -18,11 +19,7 @@ export function checkCommands(workspace: Workspace): Commands {
     const masks = edits.filter(({ op }) => op === 'mask' || op === 'dismiss-mask');
     if (edits.length > masks.length) editor.save(edits.filter((edit) => !masks.includes(edit)));
     for (const edit of masks) editor.save(edit);
-    cursor.mark([]);
-    const from = listed.indexOf(current) + Number(selected.includes(current));
-    cursor.selectFirst(listed.slice(from).filter((fact) => needsCheck(fact) && !selected.includes(fact)));
-    if (tab !== 'check') workspace.setTab('facts');
-    workspace.listRef.current?.focus();
+    moveOn(workspace);
   };
   const dismissals = selected.flatMap(dismissalOf);
   const isAlike = ({ kind, issue, suggestion, contact }: Fact): boolean =>
@@ -33,7 +30,11 @@ export function checkCommands(workspace: Workspace): Commands {
     accept: settle(selected.flatMap(acceptanceOf)),
     dismiss: dismissals.length === selected.length && settle(dismissals),
     mark: () => cursor.mark(toggled(cursor.marked, current)),
-    markAll: () => cursor.mark([...cursor.marked, ...listed.filter(isAlike)]),
+    markAll: () =>
+      cursor.mark([
+        ...cursor.marked,
+        ...(tab === 'check' ? facts.filter((fact) => doubts.has(fact)) : listed).filter(isAlike),
+      ]),
     unmark: cursor.marked.length > 0 && (() => cursor.mark([])),
     ...choiceCommands(workspace, selected),
   };

@@ -9,7 +9,7 @@ import type { Workspace } from '../workspace.ts';
 import { checkCommands, dismissalOf } from './checking.ts';
 import { finishDocument } from './finishing.ts';
 import type { Commands } from './keys.ts';
-import { adjacentMeeting } from './navigation.ts';
+import { adjacentMeeting, moveOn } from './navigation.ts';
 import { publishingCommands } from './publishing.ts';
 
 const roles: readonly FactRole[] = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields];
@@ -84,10 +84,15 @@ function factCommands(workspace: Workspace): Commands {
   }
   const stored = selected.filter(({ values, suggestion }) => values && !suggestion);
   const isAll = (test: (fact: Fact) => unknown): boolean => stored.length === selected.length && stored.every(test);
-  const save = (op: 'delete' | 'merge' | 'close' | 'open') => (): void => {
-    const others = op === 'delete' ? selected.filter(({ contact }) => !contact).flatMap(dismissalOf) : [];
+  const editsOf = (op: 'delete' | 'merge' | 'close' | 'open'): Edit[] =>
+    stored.map(({ pointer }) => ({ op, fact: pointer }));
+  const remove = (): void => {
+    editor.save([...editsOf('delete'), ...selected.filter(({ contact }) => !contact).flatMap(dismissalOf)]);
+    moveOn(workspace);
+  };
+  const save = (op: 'merge' | 'close' | 'open') => (): void => {
     cursor.mark([]);
-    editor.save([...stored.map(({ pointer }): Edit => ({ op, fact: pointer })), ...others], ({ record }) => {
+    editor.save(editsOf(op), ({ record }) => {
       const remaining = new Set(factsOf(record).map(({ key }) => key));
       const isKept = (fact: Fact): boolean =>
         remaining.has(fact.key) || (!!fact.suggestion && !selected.includes(fact));
@@ -99,12 +104,13 @@ function factCommands(workspace: Workspace): Commands {
   const isClosed = (fact: Fact): boolean | undefined =>
     fact.kind === 'heading' ? reasonOf(fact) !== undefined : fact.isClosed;
   const edit = (): void => {
+    cursor.mark(cursor.marked);
     cursor.selectFact(first, { scroll: false });
     setEditing(first.key);
   };
   return {
     edit: isAll(({ kind }) => kind === first.kind) && Object.keys(formValues(stored)).length > 0 && edit,
-    delete: stored.some(({ text, group }) => text !== '' || group !== 'meeting') && save('delete'),
+    delete: stored.some(({ text, group }) => text !== '' || group !== 'meeting') && remove,
     merge: isAll(({ kind, pointer }) => kind === 'heading' && pointer !== '/items/0') && save('merge'),
     close:
       isAll((fact) => isClosed(fact) !== undefined) &&

@@ -1,8 +1,10 @@
-// Marks a document as reviewed or cleared, and opens the next one that is not.
+// Marks a document as reviewed or cleared, and opens the next one of its list that is not.
 import { navigate } from 'wouter/use-browser-location';
 import type { DocumentPage } from '../../../../catalogue/browse/documents.ts';
 import { isCleared } from '../../../../pipeline/public/clearance.ts';
+import type { CorrectionState } from '../../../../schemas/correction.ts';
 import type { MinutesRecord } from '../../../../schemas/record.ts';
+import { filterNames } from '../../archive/document-list.tsx';
 import { api } from '../../frame/api.ts';
 import { lastList } from '../../frame/last-list.ts';
 import { links, withQuery } from '../../frame/links.ts';
@@ -12,21 +14,36 @@ import type { Workspace } from '../workspace.ts';
 const finishedBy = { review: new Set<string>(), clear: new Set<string>() };
 type Step = keyof typeof finishedBy;
 
+const isDone = ({ status, record }: CorrectionState, op: Step): boolean =>
+  op === 'review' ? status === 'reviewed' : isCleared(record);
+
 export function finishDocument({ state, record, editor }: Workspace, op: Step): void {
   const openNext = async (): Promise<void> => {
     finishedBy[op].add(record.id);
-    // The archive page reports it if the list cannot be loaded.
-    const next = await nextDocument(record, op).catch(() => undefined);
-    if (location.pathname.endsWith(record.id)) navigate(next ? links.document(next) : withQuery('/', lastList.filters));
+    const { url, ids } = lastList();
+    // The page of the list reports it if that cannot be loaded.
+    const next = await (ids ? nextListed(record, op, ids) : nextInArchive(record, op, url)).catch(() => undefined);
+    if (location.pathname.endsWith(record.id)) navigate(next ? links.document(next) : url);
   };
-  const isDone = op === 'review' ? state.status === 'reviewed' : isCleared(record);
-  if (isDone && !editor.isSaving) void openNext();
+  if (isDone(state, op) && !editor.isSaving) void openNext();
   else editor.save(op === 'review' ? { op, clear: false } : { op }, openNext);
 }
 
+/** After the end of the list comes its start. A document that has been removed is skipped. */
+async function nextListed({ id }: MinutesRecord, op: Step, ids: readonly string[]): Promise<string | undefined> {
+  const at = ids.indexOf(id) + 1;
+  for (const other of [...ids.slice(at), ...ids.slice(0, at)].filter((each) => each !== id)) {
+    const state = await api<CorrectionState>(`/v1/documents/${other}/corrections`).catch(() => null);
+    if (state !== null && !isDone(state, op)) return other;
+  }
+  return undefined;
+}
+
 /** In the order, and with the filters, of the archive's list. After its end comes its start. */
-async function nextDocument({ id, meeting }: MinutesRecord, op: Step): Promise<string | undefined> {
-  const { filters } = lastList;
+async function nextInArchive({ id, meeting }: MinutesRecord, op: Step, url: string): Promise<string | undefined> {
+  const { searchParams } = new URL(url, location.href);
+  const filters = Object.fromEntries(filterNames.map((name) => [name, searchParams.get(name)]));
+  if (op === 'clear' && filters.cleared === 'true') return undefined;
   const statuses = ['unreviewed', 'corrected'].filter((status) => !filters.review || status === filters.review);
   const queries = op === 'review' ? statuses.map((review) => ({ review })) : [{ cleared: 'false' }];
   const finished = finishedBy[op];

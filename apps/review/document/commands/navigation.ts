@@ -1,6 +1,8 @@
 // The commands that move around a document without changing it.
 import { navigate } from 'wouter/use-browser-location';
-import { type Fact, isPassage, needsCheck } from '../facts/facts.ts';
+import { selectedFacts } from '../cursor.ts';
+import { doubtsFrom } from '../facts/doubts.ts';
+import { type Fact, isPassage } from '../facts/facts.ts';
 import { linkTo } from '../links.ts';
 import { type Direction, spanOf, type Unit, unitAt } from '../pages/selection.ts';
 import { startingSelection } from '../pages/text-keys.ts';
@@ -16,8 +18,8 @@ export function navigationCommands(workspace: Workspace): Commands {
   return {
     nextFact: () => stepFact(workspace, 1),
     previousFact: () => stepFact(workspace, -1),
-    nextCheck: () => stepFact(workspace, 1, needsCheck),
-    previousCheck: () => stepFact(workspace, -1, needsCheck),
+    nextCheck: () => stepDoubt(workspace, 1),
+    previousCheck: () => stepDoubt(workspace, -1),
     nextMeeting: next !== null && (() => navigate(next)),
     previousMeeting: previous !== null && (() => navigate(previous)),
     // Without HTTPS there is no clipboard, but the address bar has the same link.
@@ -59,15 +61,50 @@ export function pageCommands(workspace: Workspace): Commands {
   };
 }
 
-export function stepFact(workspace: Workspace, direction: Direction, isWanted = (_: Fact): boolean => true): void {
-  const { listed, cursor, tab } = workspace;
+export function stepFact(workspace: Workspace, direction: Direction): void {
+  const { listed, cursor } = workspace;
   const from = cursor.fact ?? factBeforeSelection(workspace);
   const index = from ? listed.indexOf(from) : -1;
   const candidates = direction > 0 ? listed.slice(index + 1) : listed.slice(0, index + (cursor.fact ? 0 : 1)).reverse();
-  const next = candidates.find(isWanted);
-  if (next) cursor.selectFact(next);
-  if (tab !== 'check') workspace.setTab('facts');
-  workspace.listRef.current?.focus();
+  if (candidates[0]) selectRow(workspace, candidates[0]);
+  showList(workspace);
+}
+
+/** In the tab of doubts, the row of a folded list stands for all of it. */
+export function selectRow({ tab, doubts, cursor }: Workspace, fact: Fact): void {
+  const list = doubts.get(fact);
+  if (tab === 'check' && list && list !== doubts.get(cursor.fact)) cursor.selectDoubt([list]);
+  else cursor.selectFact(fact);
+}
+
+/** After the last doubt comes the first. */
+function stepDoubt(workspace: Workspace, direction: Direction): void {
+  const { facts, doubts, cursor } = workspace;
+  const [next] = [cursor.fact, undefined]
+    .flatMap((from) => doubtsFrom(facts, doubts, from, direction))
+    .filter((list) => list !== doubts.get(cursor.fact));
+  if (next) cursor.selectDoubt([next]);
+  showList(workspace);
+}
+
+/** After the selection was settled. It does not start over, because earlier doubts may be settled but not yet saved. */
+export function moveOn(workspace: Workspace): void {
+  const { facts, doubts, cursor } = workspace;
+  const selected = selectedFacts(cursor);
+  const current = cursor.fact ?? selected.at(-1);
+  // Someone who settles the attachments of a list one by one goes on with the next of them.
+  const own = current ? (doubts.get(current) ?? []) : [];
+  const rest = own.slice(current && own.indexOf(current)).map((fact) => [fact]);
+  const lists = [...rest, ...doubtsFrom(facts, doubts, current, 1).filter((list) => list !== own)];
+  const open = lists.map((list) => list.filter((fact) => !selected.includes(fact)));
+  cursor.mark([]);
+  cursor.selectDoubt(open.filter((list) => list.length > 0));
+  showList(workspace);
+}
+
+function showList({ tab, setTab, listRef }: Workspace): void {
+  if (tab !== 'check') setTab('facts');
+  listRef.current?.focus();
 }
 
 function factBeforeSelection({ listed, cursor: { span } }: Workspace): Fact | undefined {

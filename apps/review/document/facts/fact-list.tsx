@@ -12,20 +12,22 @@ import {
 } from 'react';
 import { useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
+import { Badge } from '../../ui/badge.tsx';
 import { CommandContext } from '../commands/commands.ts';
-import { stepFact } from '../commands/navigation.ts';
+import { selectRow, stepFact } from '../commands/navigation.ts';
 import { selectedFacts, toggled } from '../cursor.ts';
 import { factMessages } from '../messages/facts.ts';
 import { messages } from '../messages/page.ts';
 import { useWorkspace } from '../workspace.ts';
+import { rankOf } from './doubts.ts';
 import { FactRow } from './fact-row.tsx';
 import { type Fact, isPassage, passageOf } from './facts.ts';
 
 export function FactList(): ReactNode {
   const t = useMessages(messages);
-  const { groups } = useMessages(factMessages);
+  const { groups, ranks, inList } = useMessages(factMessages);
   const workspace = useWorkspace();
-  const { listed, cursor, listRef, withheld, view, tab, editing } = workspace;
+  const { listed, cursor, listRef, withheld, view, tab, editing, doubts } = workspace;
   const { edit } = use(CommandContext);
   const canMark = useCan('review');
   const selected = cursor.fact ? listed.indexOf(cursor.fact) : -1;
@@ -64,7 +66,7 @@ export function FactList(): ReactNode {
     if (canMark && shiftKey && selected >= 0) markUpTo(index);
     else {
       cursor.mark(canMark && (ctrlKey || metaKey) ? toggled(selectedFacts(cursor), fact) : []);
-      cursor.selectFact(fact);
+      selectRow(workspace, fact);
     }
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -75,6 +77,8 @@ export function FactList(): ReactNode {
     else return;
     event.preventDefault();
   };
+  const headingOf = (fact?: Fact): string | undefined =>
+    fact && (tab === 'check' ? ranks[rankOf(fact)] : groups[fact.group]);
   return (
     <div
       ref={listRef}
@@ -92,10 +96,11 @@ export function FactList(): ReactNode {
           const isQuoted = isPassage(fact) || fact.kind === 'vote' || fact.group === 'issues' || fact.group === 'notes';
           // Without the rows around it, an issue must say what it is about.
           const passage = isQuoted || (fact.issue && tab === 'check') ? passageOf(fact) : null;
+          const list = (tab === 'check' && doubts.get(fact)) || [];
           const reason = withheld.get(fact.item?.id ?? '');
           return (
             <div key={fact.key} ref={virtualizer.measureElement} data-index={index} style={{ top: start }}>
-              {fact.group !== listed[index - 1]?.group && <div className="fact-group">{groups[fact.group]}</div>}
+              {headingOf(fact) !== headingOf(listed[index - 1]) && <div className="fact-group">{headingOf(fact)}</div>}
               {/* biome-ignore lint/a11y/useFocusableInteractive lint/a11y/useKeyWithClickEvents: the list has the focus and the keys */}
               <div
                 id={fact.key}
@@ -114,6 +119,7 @@ export function FactList(): ReactNode {
                   reason={reason}
                   quote={passage ? view.text?.text.slice(passage.start, passage.end) : undefined}
                 />
+                {list.length > 1 && list[0] === fact && <Badge>{inList(list.length)}</Badge>}
               </div>
             </div>
           );

@@ -111,6 +111,7 @@ export const shortcutMessages = defineMessages({
     marking: [['Extend: hold Shift', '↑', '↓']],
     choosing: [['Set outcome, status or level', '1–9']],
     selecting: [
+      ['In the find box: next or previous match', '↓', '↑'],
       ['By word', '←', '→'],
       ['By line', '↑', '↓'],
       ['By paragraph', 'Alt+↑', 'Alt+↓'],
@@ -135,6 +136,7 @@ export const shortcutMessages = defineMessages({
     marking: [['Udvid: hold Shift', '↑', '↓']],
     choosing: [['Sæt udfald, status eller niveau', '1–9']],
     selecting: [
+      ['I søgefeltet: næste eller forrige fund', '↓', '↑'],
       ['Ord for ord', '←', '→'],
       ['Linje for linje', '↑', '↓'],
       ['Afsnit for afsnit', 'Alt+↑', 'Alt+↓'],

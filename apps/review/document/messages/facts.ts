@@ -35,6 +35,16 @@ export const factMessages = defineMessages({
       masks: 'Masks for the public view',
       notes: 'Notes',
     },
+    ranks: {
+      document: 'Privacy and the whole document',
+      meeting: 'Date and body',
+      items: 'Items',
+      decisions: 'Decisions and votes',
+      attendance: 'Attendance',
+      details: 'Details',
+      attachments: 'Attachments',
+    },
+    inList: (count: number): string => `List of ${count}`,
     fields: {
       title: 'Title',
       number: 'Number',
@@ -136,6 +146,16 @@ export const factMessages = defineMessages({
       masks: 'Maskeringer i den offentlige visning',
       notes: 'Bemærkninger',
     },
+    ranks: {
+      document: 'Persondata og hele dokumentet',
+      meeting: 'Dato og organ',
+      items: 'Punkter',
+      decisions: 'Beslutninger og afstemninger',
+      attendance: 'Deltagere',
+      details: 'Detaljer',
+      attachments: 'Bilag',
+    },
+    inList: (count) => `Liste med ${count}`,
     fields: {
       title: 'Titel',
       number: 'Nummer',

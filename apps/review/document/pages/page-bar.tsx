@@ -1,5 +1,5 @@
 // The bar above the pages: page number, zoom, and finding text.
-import { type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { Badge } from '../../ui/badge.tsx';
@@ -66,17 +66,25 @@ function Find(): ReactNode {
   const matches = useMemo(() => occurrences(text, phrase), [text, phrase]);
   const offset = cursor.span?.start ?? -1;
   const position = matches.findIndex(({ start }) => start === offset) + 1;
+  /** Whether a match was chosen since the box got the focus. If not, Enter goes to the next one. */
+  const hasChosen = useRef(false);
   const search = (next: string): void => {
+    hasChosen.current = true;
     setPhrase(next);
     const [first] = occurrences(text, next);
     if (first) cursor.selectText(selectionOf(first));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape') view.scrollRef.current?.focus();
-    if (event.key !== 'Enter') return;
-    const next = event.shiftKey
-      ? (matches.findLast(({ start }) => start < offset) ?? matches.at(-1))
-      : (matches.find(({ start }) => start > offset) ?? matches[0]);
+    const { key, shiftKey } = event;
+    if (key === 'Escape' || (key === 'Enter' && matches.length > 0)) view.scrollRef.current?.focus();
+    if (!['Enter', 'ArrowDown', 'ArrowUp'].includes(key)) return;
+    event.preventDefault();
+    if (key === 'Enter' && !shiftKey && hasChosen.current) return;
+    hasChosen.current = true;
+    const next =
+      shiftKey || key === 'ArrowUp'
+        ? (matches.findLast(({ start }) => start < offset) ?? matches.at(-1))
+        : (matches.find(({ start }) => start > offset) ?? matches[0]);
     if (next) cursor.selectText(selectionOf(next));
   };
   return (
@@ -93,6 +101,9 @@ function Find(): ReactNode {
         value={phrase}
         onChange={({ target }) => search(target.value)}
         onKeyDown={onKeyDown}
+        onFocus={() => {
+          hasChosen.current = false;
+        }}
       />
     </span>
   );

@@ -9,7 +9,8 @@ import { commandsIn } from '../commands/keys.ts';
 import { selectedFacts } from '../cursor.ts';
 import { FactForm } from '../editing/fact-form.tsx';
 import { choicesOf } from '../facts/choices.ts';
-import { type Fact, type FactKind, isPassage, needsCheck, sourceOf } from '../facts/facts.ts';
+import { doubtCount } from '../facts/doubts.ts';
+import { type Fact, type FactKind, isPassage, sourceOf } from '../facts/facts.ts';
 import { fieldsOf, useValueNames } from '../facts/value-names.ts';
 import { linkTo } from '../links.ts';
 import { factMessages } from '../messages/facts.ts';
@@ -33,7 +34,7 @@ export function Inspector(): ReactNode {
 
 function Selected(): ReactNode {
   const t = useMessages(messages);
-  const { cursor, editing, view, facts } = useWorkspace();
+  const { cursor, editing, view, doubts } = useWorkspace();
   const { span, marked } = cursor;
   const selected = selectedFacts(cursor);
   const [fact] = selected;
@@ -76,11 +77,10 @@ function Selected(): ReactNode {
         />
       </>
     );
-  const doubts = facts.filter(needsCheck).length;
   return (
     <>
       <p className="muted">
-        {canReview && <strong>{t.doubts(doubts)} </strong>}
+        {canReview && <strong>{t.doubts(doubtCount(doubts))} </strong>}
         {canRead ? t.readHint : t.publicHint} {canReview && t.reviewHint}
       </p>
       <CommandRow names={['nextFact', 'nextCheck', 'selectText', 'preview', 'clearNext']} />

@@ -7,8 +7,8 @@ import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/states.tsx';
 import { isConflict } from '../editing/editor.ts';
+import { doubtCount } from '../facts/doubts.ts';
 import { FactList } from '../facts/fact-list.tsx';
-import { needsCheck } from '../facts/facts.ts';
 import { messages } from '../messages/page.ts';
 import { publishingMessages } from '../messages/publishing.ts';
 import { type Tab, useWorkspace } from '../workspace.ts';
@@ -39,9 +39,9 @@ export function Panel(): ReactNode {
 
 function Tabs(): ReactNode {
   const t = useMessages(messages);
-  const { tab, setTab, facts, state } = useWorkspace();
+  const { tab, setTab, doubts, state } = useWorkspace();
   const tabs: Tab[] = useCan('read') ? ['facts', 'check', 'history', 'details'] : ['facts', 'details'];
-  const counts = { facts: 0, check: facts.filter(needsCheck).length, history: state.corrections.length, details: 0 };
+  const counts = { facts: 0, check: doubtCount(doubts), history: state.corrections.length, details: 0 };
   const onKeyDown = ({ key }: KeyboardEvent): void => {
     if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
     const next = tabs.at((tabs.indexOf(tab) + (key === 'ArrowLeft' ? -1 : 1)) % tabs.length) ?? tab;

@@ -142,7 +142,10 @@ describe('correcting', () => {
     const id = await show(textPdf([clubMinutes(2022)]), '?fact=/attendance/0');
     const typed = Promise.withResolvers<void>();
     await page.route(/corrections$/, (route) => typed.promise.then(() => route.continue()), { times: 1 });
-    await press(page, 'x', 'x', 'j', 'x');
+    for (const name of ['Alma Quill', 'Alma Quill', 'Bruno Marlow']) {
+      await page.locator('.fact.kind-attendee', { hasText: name }).click();
+      await press(page, 'x');
+    }
     await selectText(page, 'Dexter Oakes');
     await press(page, 'a', 'e', 'r');
     typed.resolve();
