@@ -18,7 +18,7 @@ import { type Entry, entriesOf } from './search-entries.ts';
 import { extraTermFinder } from './search-terms.ts';
 import { keyOf, siteVersion } from './version.ts';
 
-/** Characters of a shard. Pagefind needs about 90 bytes of memory for each, and every shard costs a reader requests. */
+/** Characters of a shard. Pagefind's memory grows with them, and every shard costs a reader requests. */
 const shardSize = { min: 500_000, max: 1_500_000 };
 /** Between these sizes, a shard has at most this share of the text, so that a rerun indexes little. */
 const maxShare = 1 / 12;

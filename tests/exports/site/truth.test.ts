@@ -1,11 +1,13 @@
 // What a site says about decisions and people, and what it leaves unsaid.
 import { afterAll, expect, it } from 'vitest';
 import { peopleNamed } from '../../../catalogue/person-account.ts';
+import { currentVersion } from '../../../exports/site/documents/sources.ts';
 import { paths } from '../../../exports/site/paths.ts';
+import { keys } from '../../../pipeline/store/keys.ts';
 import { catalogueOf, reading } from '../../catalogue/archive.ts';
-import { decision, item, person, section } from '../../catalogue/invented.ts';
+import { decision, item, on, person, section, sha256 } from '../../catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
-import { filesOf, meeting, publish, read, storeWith } from './publishing.ts';
+import { everyText, filesOf, meeting, publish, read, review, storeWith } from './publishing.ts';
 
 afterAll(removeFolders);
 
@@ -58,3 +60,28 @@ it('counts doubtful attendance apart', async () => {
     ]);
   });
 });
+
+it.each([
+  ['open', true, /skovbryn/, /zylber|knold|tillægsbevilling|bevilling/i],
+  ['closed', false, /pumpe/, /zylber|knold|skovbryn|kvorvaks|bevilling/i],
+])(
+  'with the last item %s, indexes no term of masked or withheld text, or of an appendix without a PDF',
+  async (name, isOpen, shown, hidden) => {
+    const text = 'Kopi til Zylberknolden og Skovbrynet\nNy pumpe\nKvorvaksklagen\nTillægsbevilling';
+    const at = (words: string) => on(1, text.indexOf(words), text.indexOf(words) + words.length);
+    const masks = at('Zylberknolden').map(({ start, end }) => ({ start, end, correction: 1 }));
+    const record = meeting(name, {
+      items: [
+        item(1, 'Ny pumpe', { evidence: at('Ny pumpe') }),
+        item(2, 'Kvorvaksklagen', { evidence: at('Kvorvaksklagen'), public: isOpen }),
+      ],
+      more: { review: review({ masks }) },
+    });
+    record.extraction = { ...record.extraction, textSha256: sha256(text) };
+    const [store, out] = [await storeWith(record), emptyFolder()];
+    await store.putIfAbsent(keys.text(record.id, currentVersion), Buffer.from(text));
+    await publish(store, out, { unreviewed: true });
+    expect(everyText(out).match(shown)).not.toBeNull();
+    expect(everyText(out).match(hidden)?.[0]).toBeUndefined();
+  },
+);
