@@ -11,7 +11,7 @@ function hidden(language: string, rows: string[][], open: string[], closed: stri
   const texts = rows.flatMap((cells, row) =>
     cells.flatMap((cell, at) => (cell ? column([cell], lefts[at] ?? 0, 200 + 18 * row) : [])),
   );
-  const layout = layOut(placedDocument({ texts }).pages);
+  const layout = layOut(placedDocument({ texts }));
   const itemsOf = (titles: string[]) => titles.map((title, at) => item(at + 1, title, { number: String(at + 1) }));
   const record = inventedRecord({ name: 'a', language, items: itemsOf(open) });
   const shown = contentsLines(layout, record, itemsOf(closed));

@@ -12,7 +12,7 @@ import type { Item, MinutesRecord } from '../../../schemas/record.ts';
 /** Lines of one title, and lines between a heading and the first open entry. */
 const maxLines = 8;
 /** Letters of a title that is cut off. A shorter beginning may be that of another matter. */
-const minCutLetters = 24;
+const minCutLetters = 20;
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/\p{L}+|\p{N}+/gu) ?? [];
 const isNumber = (word = ''): boolean => /^\p{N}/u.test(word);
