@@ -71,7 +71,7 @@ async function tabTo(name: string): Promise<void> {
 it('explains an issue in Danish', async () => {
   await using tab = await openTab(browser, server.url, { locale: 'da' });
   await openDocument(tab.page, older);
-  await press(tab.page, 'n');
+  await tab.page.locator('.fact', { hasText: 'Ingen deltagere' }).click();
   expect(await tab.page.locator('.inspector').textContent()).toContain('Ingen er nævnt som til stede');
   expect(await tab.page.locator('main [lang=en]').count()).toBe(0);
   await inspect('danish', tab.page);
@@ -83,7 +83,8 @@ it('settles every doubt, corrects several facts and a decision’s details, and 
   await press(page, 'Shift+Tab', 'ArrowRight');
   expect(await page.locator('.grade-summary').textContent()).toMatch(/estimated \d+%.*Not found: attendees.*missed: 2/);
   await press(page, 'n');
-  await expectSelected(/No attendees found/);
+  await expectSelected(/An item number is skipped/);
+  await stepTo('n', /No attendees found/);
   await inspect('to-check');
 
   await selectText(page, 'Alma Quill, Bruno Marlow and Cora Tennant');
@@ -110,6 +111,7 @@ it('settles every doubt, corrects several facts and a decision’s details, and 
   await correct(page, 'x');
   await expectSelected(/Green light.*Suggested/);
   await correct(page, 'y');
+  await press(page, 'n');
   await stepTo('n', /An item number is skipped/);
   await correct(page, 'x');
 
