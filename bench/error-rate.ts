@@ -35,6 +35,10 @@ function middleOf({ box }: BoxedWord): number {
 /** Least number of characters to insert, delete or exchange, per character of `printed`. Blanks and breaks count once. */
 export function characterErrorRate(printed: string, recognised: string): number {
   const [from, to] = [letters(printed), letters(recognised)];
+  return editDistance(from, to) / Math.max(1, from.length);
+}
+
+export function editDistance(from: readonly string[], to: readonly string[]): number {
   let costs = Array.from({ length: to.length + 1 }, (_, index) => index);
   from.forEach((letter, row) => {
     const next = [row + 1];
@@ -44,7 +48,7 @@ export function characterErrorRate(printed: string, recognised: string): number 
     }
     costs = next;
   });
-  return (costs[to.length] ?? 0) / Math.max(1, from.length);
+  return costs[to.length] ?? 0;
 }
 
 /** Dashes and quotation marks have many forms, of which no recogniser knows the printed one. */

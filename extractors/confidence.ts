@@ -3,6 +3,7 @@ import * as z from 'zod';
 import type { MinutesRecord } from '../schemas/record.ts';
 import committed from './confidence/calibration.json' with { type: 'json' };
 import { type Features, featuresIn } from './confidence/features.ts';
+import { isSupplied } from './confidence/ocr.ts';
 
 /** The groups of facts whose confidence is calibrated apart. */
 export const factGroups = ['meeting', 'attendance', 'items', 'decisions', 'votes', 'attachments'] as const;
@@ -71,14 +72,15 @@ export function withConfidence(record: MinutesRecord, table: CalibrationTable = 
   const of = <Fact extends { confidence: number }>(group: FactGroup, facts: readonly Fact[]): Fact[] =>
     facts.map((fact) => ({ ...fact, confidence: calibrated(group, features.of(fact), table) }));
   const fields = Object.keys(record.meeting.confidence);
-  const isSupplied = (field: string): boolean =>
-    record.supplied !== undefined && Reflect.get(record.supplied, field) === Reflect.get(record.meeting, field);
   return {
     ...record,
     meeting: {
       ...record.meeting,
       confidence: Object.fromEntries(
-        fields.map((field) => [field, isSupplied(field) ? 1 : calibrated('meeting', features.ofField(field), table)]),
+        fields.map((field) => [
+          field,
+          isSupplied(record, field) ? 1 : calibrated('meeting', features.ofField(field), table),
+        ]),
       ),
     },
     attendance: of('attendance', record.attendance),

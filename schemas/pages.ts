@@ -136,6 +136,7 @@ export const pageModel = z.strictObject({
   hadLayer: z.literal(true).optional().describe('the transcription replaces a hidden layer of the PDF'),
   ignoredTranscription: z.strictObject({ name: z.string(), cause: z.string() }).optional(),
   hasTypedCopy: z.literal(true).optional().describe('a scan whose text the next page repeats'),
+  handwritten: z.literal(true).optional().describe('OCR found handwriting, which it cannot read'),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),

@@ -49,6 +49,10 @@ export const coverage = z.strictObject({
   mixedPages: z.int().nonnegative().describe('pages read from both'),
   blankPages: z.int().nonnegative().describe('blank pages'),
   failedPages: z.array(z.int().positive()).describe('1-based numbers of pages that could not be read'),
+  handwrittenPages: z
+    .array(z.int().positive())
+    .optional()
+    .describe('1-based numbers of pages of handwriting without a transcription; omitted if there are none'),
   characters: z
     .int()
     .nonnegative()

@@ -11,6 +11,7 @@ import type { Span } from '../text/span.ts';
 export function coverageOf(facts: MinutesFacts): Coverage {
   const { layout } = facts.segmented;
   const bySource = (source: string) => layout.pdfPages.filter((page) => page.textSource === source).length;
+  const handwrittenPages = layout.pdfPages.filter((page) => page.handwritten).map((page) => page.number);
   return {
     pages: layout.pdfPages.length,
     textPages: bySource('text-layer'),
@@ -18,6 +19,7 @@ export function coverageOf(facts: MinutesFacts): Coverage {
     mixedPages: bySource('mixed'),
     blankPages: layout.pdfPages.filter((page) => page.textSource === 'none' && page.failed === null).length,
     failedPages: layout.pdfPages.filter((page) => page.failed !== null).map((page) => page.number),
+    ...(handwrittenPages.length > 0 && { handwrittenPages }),
     characters: inkIn(layout, [{ start: 0, end: layout.bodyEnd }]),
     charactersAssigned: inkIn(layout, merged(assignedSpans(facts), layout.bodyEnd)),
   };

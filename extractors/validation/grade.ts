@@ -1,8 +1,10 @@
 // Estimates the quality of a record and derives its grade. See docs/record.md.
 import type { IssueCode } from '../../schemas/codes.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';
+import { withOcrConfidence } from '../confidence/ocr.ts';
 import { type Missed, qualityFeatures } from '../confidence/quality.ts';
-import { type CalibrationTable, calibrated, withConfidence } from '../confidence.ts';
+import { type CalibrationTable, calibrated, identityTable, withConfidence } from '../confidence.ts';
+import type { Layout } from '../layout/model.ts';
 
 /** The lowest quality of each grade. `excellent` lies one typical estimation error above `good`. */
 const minQuality = { excellent: 0.85, good: 0.7, fair: 0.5 } as const;
@@ -20,8 +22,15 @@ export function gradeOf(quality: number): Grade {
 }
 
 /** Replaces the raw scores of a record with confidences, and sets its quality and grade. */
-export function withEstimates(raw: MinutesRecord, table: CalibrationTable, missed?: Missed): MinutesRecord {
-  const record = withConfidence(raw, table);
+export function withEstimates(
+  raw: MinutesRecord,
+  table: CalibrationTable,
+  missed?: Missed,
+  layout?: Layout,
+): MinutesRecord {
+  const fitted = withConfidence(raw, table);
+  // The identity table must return the raw scores.
+  const record = layout && table !== identityTable ? withOcrConfidence(fitted, layout) : fitted;
   const quality = Number(
     Math.min(calibrated('quality', qualityFeatures(record, missed), table), qualityCeiling(record)).toFixed(3),
   );

@@ -28,6 +28,7 @@ function issuesOfPage(page: PageModel, path: string): Issue[] {
     const message = `The transcription ${name} does not fit page ${page.number} and was ignored: ${cause}.`;
     issues.push(issueOf('TEXT_LAYER_SUSPECT', 'warning', `${path}/transcription`, message));
   }
+  if (page.handwritten) return issues;
   if (page.ocrConfidence === null || page.ocrConfidence >= (page.fraktur ? t.lowFrakturOcr : t.lowOcr)) return issues;
   const message = `Page ${page.number}${page.fraktur ? ', in Fraktur,' : ''} was recognised with low confidence (${page.ocrConfidence.toFixed(2)}).`;
   return [...issues, issueOf('OCR_LOW_CONFIDENCE', 'warning', path, message)];
@@ -50,6 +51,10 @@ function pageFinding(page: PageModel): Finding | null {
       severity: 'error',
       message: `Page ${page.number} could not be read (${page.failed}).`,
     };
+  }
+  if (page.handwritten) {
+    const message = `Page ${page.number} seems to be handwritten, and OCR cannot read handwriting. Transcribe it, for example with Transkribus or eScriptorium, and import the scan with its ALTO, PAGE XML or hOCR file.`;
+    return { code: 'PAGE_WITHOUT_TEXT', severity: 'error', message };
   }
   if (page.transcription) return null;
   const recognised = page.textSource === 'ocr' || page.textSource === 'mixed';

@@ -5,6 +5,8 @@ export const validationThresholds = {
   suspectTrust: 0.8,
   /** Below this OCR confidence words are often wrong. */
   lowOcr: 0.7,
+  /** Below this OCR confidence, more than one number in ten is wrong. */
+  lowOcrValue: 0.85,
   /** In Fraktur, letters of names are confused at a far higher confidence. */
   lowFrakturOcr: 0.93,
   /** Items without a decision are pointed out where at least this share of the others has one. */

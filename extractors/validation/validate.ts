@@ -14,6 +14,7 @@ import { coverageOf } from './coverage.ts';
 import { evidenceIssues } from './evidence-checks.ts';
 import { withEstimates } from './grade.ts';
 import { issueOf } from './issues.ts';
+import { unsureValueIssues } from './ocr-checks.ts';
 import { pageIssues } from './page-checks.ts';
 import { peopleIssues } from './people-checks.ts';
 import { personalNumberIssues } from './personal-numbers.ts';
@@ -32,11 +33,13 @@ export function validate(
   const { layout, language } = facts.segmented;
   const coverage = coverageOf(facts);
   const unexplained = unexplainedWording(facts);
+  // What OCR makes of handwriting says nothing about the kind or language of a document.
+  const isLegible = layout.pdfPages.some(({ words, handwritten }) => words.length > 0 && !handwritten);
   const issues = [
     ...pageIssues(layout, layout.info),
     ...wordIssues(layout),
     ...evidenceIssues(facts),
-    ...senseIssues(facts, coverage.characters > 0),
+    ...senseIssues(facts, coverage.characters > 0 && isLegible),
     ...peopleIssues(facts.items, facts.attendance),
     ...personalNumberIssues(facts.segmented),
     ...unexplainedIssues(facts, unexplained),
@@ -60,8 +63,9 @@ export function validate(
     attachments: facts.attachments,
     issues,
   };
+  if (facts.corrections?.status !== 'reviewed') record.issues.push(...unsureValueIssues(record, layout));
   const closed = withInheritedClosures(withClosures(record, facts), facts);
-  const estimated = withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed);
+  const estimated = withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed, layout);
   return { record: withPublicationStatus(withReview(estimated, facts), facts), text: layout.text };
 }
 

@@ -4,13 +4,14 @@ import type { PageModel } from '../../schemas/pages.ts';
 import type { Context, Original } from '../stages/stage.ts';
 import { gzipped, readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
-import { type OcrPage, ocrPage } from './ocr-page.ts';
+import { meanConfidence, type OcrPage, ocrPage } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
+import { restoring } from './restore-thresholds.ts';
 import { rendering } from './thresholds.ts';
 
 /**
- * Earlier releases read a fax unscaled and did not note a blank sheet. Only such pages get new cache keys, so that an
- * upgrade does not repeat the OCR of a whole archive.
+ * Earlier releases read a fax unscaled, did not note a blank sheet or handwriting, and read a poor page only once. Only
+ * such pages get new cache keys, so that an upgrade does not repeat the OCR of a whole archive.
  */
 export async function cachedPage(
   page: PageModel,
@@ -20,7 +21,9 @@ export async function cachedPage(
 ): Promise<OcrPage> {
   const found = await cachedOrNew(request, original, context, hasOblongPixels(page) ? '-square' : '');
   const mayBeBlank = found.failed === null && found.words.length === 0 && found.blank === undefined;
-  return mayBeBlank ? cachedOrNew(request, original, context, '-empty') : found;
+  if (mayBeBlank) return cachedOrNew(request, original, context, '-empty');
+  const isPoor = found.failed === null && found.words.length > 0 && meanConfidence(found.words) < restoring.outdated;
+  return isPoor && found.handwritten === undefined ? cachedOrNew(request, original, context, '-poor') : found;
 }
 
 function hasOblongPixels({ images, rotation }: PageModel): boolean {

@@ -4,7 +4,7 @@
 //
 // The Fraktur model is German and has no æ, ø or å. Given both models at once, Tesseract often keeps the worse word.
 import { settingsByCode } from '../../languages/compiled/settings.ts';
-import type { OcrPage, OcrWord } from './ocr-page.ts';
+import { meanConfidence, type OcrPage, type OcrWord } from './ocr-page.ts';
 import { fraktur as t } from './thresholds.ts';
 
 /** Letters that the Fraktur model cannot produce. */
@@ -66,10 +66,4 @@ function betterOf(word: OcrWord, roman: OcrWord | undefined): OcrWord {
 function overlaps({ box: a, baseline }: OcrWord, { box: b, baseline: other }: OcrWord): boolean {
   const shared = Math.min(a[0] + a[2], b[0] + b[2]) - Math.max(a[0], b[0]);
   return Math.abs(baseline - other) < Math.max(a[3], b[3]) / 2 && shared > Math.min(a[2], b[2]) / 2;
-}
-
-/** Weighted by word length. */
-function meanConfidence(words: readonly OcrWord[]): number {
-  const letters = words.reduce((sum, { text }) => sum + text.length, 0);
-  return words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0) / Math.max(1, letters);
 }

@@ -32,6 +32,7 @@ export const ocrPage = z.strictObject({
   words: z.array(ocrWord).max(20_000).describe('line by line, each from left to right'),
   rules: z.array(rule).max(20_000),
   blank: z.boolean().optional().describe('if no word was found: whether the sheet shows nothing but specks'),
+  handwritten: z.boolean().optional().describe('only if the confidence is low; earlier releases did not check'),
   inspection: z
     .strictObject({ erasedWords: indices, textPictures: indices, misaligned: z.boolean().optional() })
     .optional(),
@@ -41,4 +42,10 @@ export type OcrPage = z.infer<typeof ocrPage>;
 /** A result without words: OCR failed, or with null, was not asked for. */
 export function failedPage(page: number, languages: OcrPage['languages'], failed: PageErrorCode | null): OcrPage {
   return { page, languages, failed, turn: 0, skew: 0, resolution: 0, styles: [], words: [], rules: [] };
+}
+
+/** Weighted by word length. */
+export function meanConfidence(words: readonly Pick<OcrWord, 'text' | 'confidence'>[]): number {
+  const letters = words.reduce((sum, { text }) => sum + text.length, 0);
+  return words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0) / Math.max(1, letters);
 }

@@ -51,6 +51,7 @@ export async function processPage(
     resolution: Math.round(resolutionOf(drawn.placed)),
     ...text,
     ...(text.words.length === 0 ? { blank: isBlankSheet(placed) } : {}),
+    ...(reading.handwritten !== undefined && { handwritten: reading.handwritten }),
     rules: rulesInImage(reading.ink, reading.placed),
   };
 }

@@ -2,23 +2,35 @@
 
 import type { Engine } from './engine/engine.ts';
 import type { HocrLine, HocrWord, PixelBounds } from './engine/hocr.ts';
+import { isHandwriting } from './inspect/handwriting.ts';
 import type { OcrLanguage } from './languages.ts';
 import { withBullets } from './postprocess/bullets.ts';
 import { faintLines } from './postprocess/faint-text.ts';
 import { withMissedText } from './postprocess/missed-text.ts';
 import { withoutFootnoteMarks } from './postprocess/superscripts.ts';
+import { voted } from './postprocess/voting.ts';
 import { readWatermark } from './postprocess/watermark.ts';
 import { tightenBounds } from './postprocess/word-bounds.ts';
 import { normaliseBackground } from './preprocess/background.ts';
 import { type Blob, blobsOf } from './preprocess/blobs.ts';
+import { straightLine, type Warp } from './preprocess/dewarp.ts';
 import { cropped, deskewed, type GreyImage, type QuarterTurn, turned } from './preprocess/grey-image.ts';
 import { type Ink, inkOf } from './preprocess/ink.ts';
 import { hasInvertedText } from './preprocess/inverted-text.ts';
 import { type Leader, leadersOf, withoutLeaders } from './preprocess/leaders.ts';
-import { detectRotation, isSideways, mayBeUpsideDown, type Reading, slopesOf } from './preprocess/orientation.ts';
+import {
+  confidenceOf,
+  detectRotation,
+  isSideways,
+  mayBeUpsideDown,
+  type Reading,
+  slopesOf,
+} from './preprocess/orientation.ts';
+import { restored } from './preprocess/restore.ts';
 import { removeShading } from './preprocess/shading.ts';
 import { deskewedSpread } from './preprocess/spread-skew.ts';
 import { type PlacedImage, resolutionOf, scaledInPlace, turnedWithPage } from './render/placed-image.ts';
+import { restoring } from './restore-thresholds.ts';
 import { leaders as leaderThresholds, rendering } from './thresholds.ts';
 
 /** A row of dots with the number it leads to. */
@@ -36,7 +48,14 @@ export interface PageReading {
   readonly turn: QuarterTurn;
   /** Degrees. */
   readonly skew: number;
+  /** Set if curved lines were straightened. Word boxes must then be moved back to where the page shows them. */
+  readonly warp?: Warp | null;
+  /** Set if OCR was unsure of the page. */
+  readonly handwritten?: boolean;
 }
+
+/** `straight` is the image that was read, with its leaders. */
+type FirstReading = PageReading & { readonly straight: GreyImage };
 
 /** Each step is here because it was measured to help; `bench/ocr.ts` measures them all. */
 export async function readImage(
@@ -45,9 +64,36 @@ export async function readImage(
   languages: readonly OcrLanguage[],
 ): Promise<PageReading> {
   const clean = cleaned(asDrawn);
-  const resolution = resolutionOf(clean);
-  const reading = { engine, resolution, languages };
-  const slopes = slopesOf(clean.image, resolution);
+  const first = await readOriented(clean, { engine, resolution: resolutionOf(clean), languages });
+  return confidenceOf(first.lines) < restoring.doubtful ? readAgain(first, engine, languages) : first;
+}
+
+/** Reads the page twice more if it has faults that can be removed, and lets the three readings vote. */
+async function readAgain(first: FirstReading, engine: Engine, languages: readonly OcrLanguage[]): Promise<PageReading> {
+  const resolution = resolutionOf(first.placed);
+  const blobs = blobsOf(first.ink);
+  const confidence = confidenceOf(first.lines);
+  const handwritten = isHandwriting(blobs, resolution, confidence);
+  const images = handwritten || confidence < restoring.hopeless ? null : restored(first.straight, blobs, resolution);
+  if (images === null) return { ...first, handwritten };
+  const { sharp, soft, warp } = images;
+  const second = await readStraight({ ...first.placed, image: sharp }, { engine, resolution, languages });
+  const third = await engine.read(withoutLeaders(soft, second.leaders), resolution, languages);
+  const others = [third, first.lines.map((line) => (warp ? straightLine(line, warp) : line))];
+  const lines = voted(second.lines, others);
+  const isBetter = sureLetters(lines) > sureLetters(first.lines);
+  return isBetter ? { ...first, ...second, lines, warp, handwritten } : { ...first, handwritten };
+}
+
+/** Unlike the mean confidence, this falls if text is lost. */
+function sureLetters(lines: readonly HocrLine[]): number {
+  return lines
+    .flatMap(({ words }) => words)
+    .reduce((sum, { text, confidence }) => sum + confidence * text.replaceAll(/[^\p{L}\p{N}]/gu, '').length, 0);
+}
+
+async function readOriented(clean: PlacedImage, reading: Reading): Promise<FirstReading> {
+  const slopes = slopesOf(clean.image, reading.resolution);
   if (isSideways(slopes)) {
     const turn = (await detectRotation(turned(clean.image, 90), reading)) === 0 ? 90 : 270;
     return readUpright(turnedWithPage(clean, turn), turn, slopes.down.degrees, reading);
@@ -69,16 +115,31 @@ async function readUpright(
   turn: QuarterTurn,
   skew: number,
   { engine, languages }: Reading,
-): Promise<PageReading> {
+): Promise<FirstReading> {
   const resolution = resolutionOf(upright);
   const level =
     deskewedSpread(upright.image, resolution) ?? (skew === 0 ? upright.image : deskewed(upright.image, skew));
   const { image: straight, watermark } = removeShading(level, resolution);
+  const reading = { engine, resolution, languages };
+  return {
+    ...(await readStraight({ ...upright, image: straight }, reading)),
+    watermark: watermark ? await readWatermark(watermark, straight.width / watermark.width, reading) : [],
+    straight,
+    turn,
+    skew,
+  };
+}
+
+async function readStraight(
+  page: PlacedImage,
+  reading: Reading,
+): Promise<Pick<PageReading, 'placed' | 'ink' | 'lines' | 'leaders'>> {
+  const { engine, resolution, languages } = reading;
+  const straight = page.image;
   const ink = inkOf(straight);
   const blobs = blobsOf(ink);
   const leaders = leadersOf(blobs, resolution);
-  const placed = { ...upright, image: withoutLeaders(straight, leaders) };
-  const reading = { engine, resolution, languages };
+  const placed = { ...page, image: withoutLeaders(straight, leaders) };
   const invertedText = hasInvertedText(ink, blobs, resolution);
   const first = tightenBounds(await engine.read(placed.image, resolution, languages, { invertedText }), ink);
   const targets: HocrWord[][] = [];
@@ -96,9 +157,6 @@ async function readUpright(
     ink,
     lines,
     leaders: leaders.map((leader, index) => ({ ...leader, number: targets[index] ?? [] })),
-    watermark: watermark ? await readWatermark(watermark, straight.width / watermark.width, reading) : [],
-    turn,
-    skew,
   };
 }
 

@@ -31,7 +31,9 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
     nested: 'coverage pages',
     omitted: 'signals profile model',
   },
-  coverage: { copied: 'pages textPages ocrPages mixedPages blankPages failedPages characters charactersAssigned' },
+  coverage: {
+    copied: 'pages textPages ocrPages mixedPages blankPages failedPages handwrittenPages characters charactersAssigned',
+  },
   pages: {
     copied: 'number width height rotation textSource textTrust ocrConfidence unchecked',
     omitted: 'transcription',

@@ -8,6 +8,8 @@ export const summary = z.strictObject({
   status: z.enum(['read', 'partly-read']),
   grade,
   pages: z.int().nonnegative(),
+  /** Numbers of the pages of handwriting without a transcription, if there are any. */
+  handwrittenPages: z.array(z.int().positive()).optional(),
   items: z.int().nonnegative(),
   /** Issues with severity `error`, and with `warning`. */
   errors: z.int().nonnegative(),
@@ -45,6 +47,7 @@ export function summarise(record: MinutesRecord): Summary {
     status: partly ? 'partly-read' : 'read',
     grade: record.extraction.grade,
     pages: coverage.pages,
+    ...handwritten(coverage.handwrittenPages),
     items: record.items.length,
     errors: errors.length,
     warnings: warnings.length,
@@ -54,6 +57,11 @@ export function summarise(record: MinutesRecord): Summary {
   };
 }
 
+/** Two meetings can share a page. */
+function handwritten(pages: readonly number[] = [], more: readonly number[] = []): Pick<Summary, 'handwrittenPages'> {
+  return pages.length + more.length > 0 ? { handwrittenPages: [...new Set([...pages, ...more])] } : {};
+}
+
 /** For the records of one file: their totals and their lowest grade. `later` summarises those that follow them. */
 export function summariseFile(records: readonly MinutesRecord[], later: readonly Summary[] = []): Summary {
   return [...records.map(summarise), ...later].reduce((all, one) => ({
@@ -61,6 +69,7 @@ export function summariseFile(records: readonly MinutesRecord[], later: readonly
     status: one.status === 'read' ? all.status : one.status,
     grade: grade.options.indexOf(one.grade) > grade.options.indexOf(all.grade) ? one.grade : all.grade,
     pages: records[0]?.file.pageCount ?? 0,
+    ...handwritten(all.handwrittenPages, one.handwrittenPages),
     items: all.items + one.items,
     errors: all.errors + one.errors,
     warnings: all.warnings + one.warnings,

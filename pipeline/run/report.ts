@@ -30,6 +30,8 @@ export interface Quality {
   readonly read: number;
   readonly partlyRead: number;
   readonly pages: number;
+  /** Pages of handwriting without a transcription; omitted if there are none. */
+  readonly handwrittenPages?: number;
   readonly grades: Readonly<Record<Grade, number>>;
   /** Worst first; those that are read whole, with a good grade and without errors never stand here. */
   readonly lookFirst: readonly NamedSummary[];
@@ -94,10 +96,12 @@ export function profileUsage(names: readonly (string | null | undefined)[]): Pro
 /** Counts and the worst-first list of documents that have a record. */
 export function qualityOf(documents: readonly NamedSummary[]): Quality {
   const having = (grade: Grade) => documents.filter(({ summary }) => summary.grade === grade).length;
+  const handwrittenPages = documents.reduce((sum, { summary }) => sum + (summary.handwrittenPages?.length ?? 0), 0);
   return {
     read: documents.filter(({ summary }) => summary.status === 'read').length,
     partlyRead: documents.filter(({ summary }) => summary.status === 'partly-read').length,
     pages: documents.reduce((pages, { summary }) => pages + summary.pages, 0),
+    ...(handwrittenPages > 0 && { handwrittenPages }),
     grades: { poor: having('poor'), fair: having('fair'), good: having('good'), excellent: having('excellent') },
     lookFirst: documents.filter(deservesALook).sort(worstFirst).slice(0, mostNamed),
   };

@@ -21,6 +21,7 @@ export function reportText(report: Report, skipped: readonly Skipped[], seconds:
   const lines = [
     row('read', report.read, pc.green, `${counted(report.pages, 'page')} in ${spanOf(seconds)}`),
     row('partly read', report.partlyRead, pc.yellow, 'some pages have no text or failed'),
+    handwrittenText(report),
     row('split', report.volumes?.files ?? 0, pc.green, `into ${counted(report.volumes?.meetings ?? 0, 'meeting')}`),
     row('failed', report.failed, pc.red, ''),
     row('known', report.known, pc.dim, 'already in the store'),
@@ -54,6 +55,11 @@ export function usageText({ used, unmatched }: ProfileUsage): string {
 
 export function unmatchedNotice(documents: number): string {
   return pc.yellow(`${counted(documents, 'document')} matched no profile. Add --force-profile to apply one anyway.`);
+}
+
+export function handwrittenText({ handwrittenPages: pages = 0 }: Quality): string {
+  const remark = `${pages === 1 ? 'page' : 'pages'} that OCR cannot read; import a transcription (ALTO, PAGE XML or hOCR)`;
+  return row('handwritten', pages, pc.yellow, remark);
 }
 
 export function gradesText({ grades }: Quality): string {

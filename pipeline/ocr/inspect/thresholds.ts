@@ -66,3 +66,20 @@ export const blankSheets = {
   /** Square points that the bounds of larger pieces may take together: a page number, but not a word by hand. */
   maxArea: 150,
 } as const;
+
+/** Handwriting. Lengths are in inches. */
+export const handwriting = {
+  /** OCR reads handwriting with a confidence of 0.2 to 0.5, and a poor typescript with 0.8. */
+  confidence: 0.6,
+  speck: 0.04,
+  /** Joined letters: longer than a printed one, and shorter than a ruled line. */
+  word: { min: 0.25, max: 2.5 },
+  /** Share of its box that a pen stroke fills at most. */
+  fill: 0.33,
+  /** Share of the ink in such strokes: 0.35 to 0.55 in a minute book, and 0.04 in a typescript. */
+  inkShare: 0.2,
+  /** `minWords` strokes are `oblong` times as long as high, and `oneWay` times as many as run across them. */
+  oblong: 1.5,
+  minWords: 8,
+  oneWay: 4,
+} as const;

@@ -3,6 +3,7 @@ import type { TextStyle } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
 import type { HocrLine, HocrWord } from '../engine/hocr.ts';
 import type { OcrWord } from '../ocr-page.ts';
+import { curvedBounds } from '../preprocess/dewarp.ts';
 import type { PageReading, ReadLeader } from '../read-image.ts';
 import { boxOfPixels, type PlacedImage, pointOf } from '../render/placed-image.ts';
 import { noise } from '../thresholds.ts';
@@ -15,7 +16,7 @@ export interface PageWords {
   readonly styles: TextStyle[];
 }
 
-export function wordsInPoints({ lines, leaders, placed, watermark }: PageReading): PageWords {
+export function wordsInPoints({ lines, leaders, placed, watermark, warp }: PageReading): PageWords {
   const sure = confidentWords(lines);
   const print = lines.map((line) => withoutSpecks(line, sure)).filter(({ words }) => words.length > 0);
   const whole = withLeaders(print.map(fixConfusables), leaders);
@@ -32,7 +33,7 @@ export function wordsInPoints({ lines, leaders, placed, watermark }: PageReading
       );
       return {
         text: text.replaceAll('ſ', 's'),
-        box: boxOfPixels(placed, ...bounds),
+        box: boxOfPixels(placed, ...(warp ? curvedBounds(bounds, warp) : bounds)),
         baseline: rounded(level),
         style,
         confidence,

@@ -34,6 +34,7 @@ export function mergedPage(
     ocrConfidence: confidenceOf(added),
     ...(found.blank && words.length === 0 ? { layerFinding: 'blank' } : {}),
     ...(found.languages.includes('frk') ? { fraktur: true } : {}),
+    ...(found.handwritten && visible.length <= added.length ? { handwritten: true } : {}),
     styles: [...layer.styles, ...found.styles],
     words,
     rules: [...layer.rules, ...found.rules.filter((rule) => !layer.rules.some((drawn) => isSameRule(drawn, rule)))],

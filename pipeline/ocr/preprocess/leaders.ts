@@ -1,6 +1,7 @@
 // Finds and erases the dot leaders between a title and its page number, which confuse Tesseract.
 
 import type { PixelBounds } from '../engine/hocr.ts';
+import { dashes } from '../restore-thresholds.ts';
 import { leaders as t } from '../thresholds.ts';
 import { type Blob, boundsAround } from './blobs.ts';
 import { type GreyImage, white } from './grey-image.ts';
@@ -23,6 +24,16 @@ export function leadersOf(blobs: readonly Blob[], resolution: number): readonly 
   return levelsOf(dots)
     .flatMap(rowsOfDots)
     .map((row) => leaderOf(row, letters, resolution));
+}
+
+/** Rows of typewritten dashes, which Tesseract merges with the words beside them. */
+export function dashRowsOf(blobs: readonly Blob[], resolution: number): PixelBounds[] {
+  const isDash = ({ left, top, right, bottom }: Blob): boolean =>
+    right - left >= Math.max(dashes.width.min * resolution, 2 * (bottom - top)) &&
+    right - left <= dashes.width.max * resolution &&
+    bottom - top <= dashes.thickness * resolution;
+  const found = blobs.filter(isDash).toSorted((one, other) => one.left - other.left);
+  return levelsOf(found).flatMap(rowsOfDots).map(boundsAround);
 }
 
 /** The image without them and the numbers after them: numbers alone in a column are treated as noise. */

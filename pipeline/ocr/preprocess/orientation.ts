@@ -3,6 +3,7 @@
 import type { Engine } from '../engine/engine.ts';
 import type { HocrLine } from '../engine/hocr.ts';
 import type { OcrLanguage } from '../languages.ts';
+import { meanConfidence } from '../ocr-page.ts';
 import { skews, orientation as t } from '../thresholds.ts';
 import { blobsOf } from './blobs.ts';
 import { type GreyImage, turned } from './grey-image.ts';
@@ -81,10 +82,8 @@ function inkInRows({ width, height, pixels }: Ink): Uint32Array {
 }
 
 /** Mean over the letters, 0..1. */
-function confidenceOf(lines: readonly HocrLine[]): number {
-  const words = lines.flatMap((line) => line.words);
-  const weighted = words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0);
-  return weighted / Math.max(1, lettersOf(lines));
+export function confidenceOf(lines: readonly HocrLine[]): number {
+  return meanConfidence(lines.flatMap((line) => line.words));
 }
 
 function lettersOf(lines: readonly HocrLine[]): number {

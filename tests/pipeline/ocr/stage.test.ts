@@ -155,6 +155,24 @@ describe('recognition', () => {
     expect(requests).toHaveLength(1);
   });
 
+  it.each([
+    [0.95, undefined, 0],
+    [0.5, false, 0],
+    [0.5, undefined, 1],
+  ])(
+    'that is cached with confidence %d and handwritten %s is repeated %d times',
+    async (confidence, handwritten, times) => {
+      const context = contextWith({ ...defaultConfiguration, ocrLanguages: ['dan'] });
+      const page = await context.recognise({ path: '', page: 1, images: 1, languages: ['dan'] }, context.signal);
+      const words = page.words.map((word) => ({ ...word, confidence }));
+      const key = `ocr/${original.sha256}/${context.build.ocrVersion}-dan/1.json.gz`;
+      await store.putIfAbsent(key, gzipped({ ...page, words, handwritten }));
+      requests = [];
+      for (const _ of [1, 2]) await run(judgedDocument(1, [1]), context);
+      expect(requests).toHaveLength(times);
+    },
+  );
+
   it.each(['malformed', 'limit', 'reader_timeout', 'reader_crash'] as const)(
     'that fails with %s on every page fails the document',
     async (code) => {

@@ -3,9 +3,10 @@ import type { IssueCode } from '../../../../schemas/codes.ts';
 
 export const issueAdvice: Readonly<Partial<Record<IssueCode, string>>> = {
   PAGE_FAILED: 'Mindst én side kunne ikke læses, så dens oplysninger mangler.',
-  PAGE_WITHOUT_TEXT: 'Der blev ikke fundet tekst på siden. Er den scannet, skal den læses med OCR.',
+  PAGE_WITHOUT_TEXT:
+    'Der blev ikke fundet tekst på siden. Er den scannet, skal den læses med OCR. Håndskrift kræver en transskription (ALTO, PAGE XML eller hOCR).',
   TEXT_LAYER_SUSPECT: 'Teksten i PDF-filen svarer måske ikke til det, siden viser. Kontrollér navne og tal.',
-  OCR_LOW_CONFIDENCE: 'Tekstgenkendelsen er usikker på denne side. Kontrollér navne og tal.',
+  OCR_LOW_CONFIDENCE: 'Tekstgenkendelsen er usikker her. Kontrollér navne og tal.',
   NOT_MINUTES: 'Dokumentet ligner ikke et mødereferat.',
   NO_ITEMS: 'Der blev ikke fundet nogen punkter. Markér en overskrift på siden, og tryk H.',
   NO_ATTENDANCE: 'Ingen er nævnt som til stede eller fraværende. Markér navnene på siden, og tryk A.',
