@@ -20,8 +20,8 @@ describe.each(['alone', 'cluster'])('%s', (mode) => {
   beforeAll(async () => {
     redis = mode === 'cluster' ? await startRedis() : null;
     site = await openSite({ redis });
-    if (redis)
-      worker = start(['work', '--store', site.store, '--redis', redis.url.href, '--ocr', 'never', '--jobs', '1']);
+    const work = ['work', '--store', site.store, '--ocr', 'never', '--jobs', '1'];
+    if (redis) worker = start(work, undefined, redis.environment);
   });
   afterAll(async () => {
     if (worker?.kill()) await end(worker);
