@@ -19,6 +19,8 @@ import { taggedSignal } from './tagged-signals.ts';
 const titlePrefix = 30;
 const entryNumber = /^(?:[\p{L}§]{1,12}\.? ?)?(\d{1,4}(?:[./]\d{1,4})?)[.):]?(?: |$)/u;
 
+const pageNumber = /(?:\t|[ .]{3,200})\d{1,4}$/u;
+
 export function scanHeader(source: Source, findings: Findings): void {
   const lines = Array.from(source.text.slice(0, source.header.end).matchAll(/[^\n]{1,2000}/gu), (match) => ({
     start: match.index,
@@ -40,13 +42,35 @@ export function scanHeader(source: Source, findings: Findings): void {
     if (index === first) beforeAgenda = findings.active;
     const number = entryNumber.exec(line.folded)?.[1];
     const numbered = source.record.items.filter((item) => item.number === number);
-    if (index < first || index > last) scanHeaderLine(source, line, findings);
+    if (index > last && last >= 0 && isEmptyGroup(source, line, titled.flat(), findings))
+      findings.add('part', line, [], itemsAfter(source, titled.flat()));
+    else if (index < first || index > last) scanHeaderLine(source, line, findings);
     else scanAgendaLine(source, line, numbered.length === 1 ? numbered : (titled[index] ?? []), findings);
     if (index !== last) continue;
     // The agenda's groups end with it. A closure of the whole document goes on.
     findings.active = beforeAgenda?.scope === 'document' ? beforeAgenda : null;
     findings.inOpenPart = false;
   }
+}
+
+/**
+ * True if a line below the agenda is a closed heading of it without entries: it has a page
+ * number, or the minutes go on with the items that the agenda lists as open.
+ */
+function isEmptyGroup({ record, text }: Source, span: Span, listed: readonly Item[], findings: Findings): boolean {
+  const line = text.slice(span.start, span.end);
+  const heading = line.replace(pageNumber, '');
+  const signal = signalOf(heading, record.language, 'title');
+  if (signal?.kind !== 'closed-part' || !signal.bare || findings.active !== null) return false;
+  const [first] = record.items;
+  if (!first || !listed.includes(first) || 2 * new Set(listed).size <= record.items.length) return false;
+  return heading !== line || findings.open.has(first.id);
+}
+
+/** The agenda may leave out the titles of closed items. */
+function itemsAfter({ record: { items } }: Source, listed: readonly Item[]): string[] {
+  const last = items.findLastIndex((item) => listed.includes(item));
+  return items.slice(last + 1).flatMap(({ id, parent }) => (parent === null ? id : []));
 }
 
 function scanHeaderLine(source: Source, line: Span, findings: Findings): void {

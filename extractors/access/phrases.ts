@@ -49,6 +49,7 @@ export function triggerPhrases(code: string): PhraseMatcher<PhraseKind> {
     );
     return [
       ...triggers.map(rowOf),
+      ['mentions', rowOf('restrictions')[1]],
       ['markers', [...new Set(markers)]],
       ['ambiguous', languages.flatMap(({ access }) => access.ambiguous)],
       ['openMarkers', languages.flatMap(({ items }) => items.open)],

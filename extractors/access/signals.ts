@@ -51,7 +51,7 @@ export function signalOf(text: string, language: string, position: Position): Si
   const folded = fold(printed);
   const found = findPhrases(triggerPhrases(language), folded);
   if (found.length === 0) return null;
-  const exceptions = findPhrases(accessPhrases('exceptions'), folded);
+  const exceptions = (['exceptions', 'denials'] as const).flatMap((kind) => findPhrases(accessPhrases(kind), folded));
   const matches = found.filter((match) => !exceptions.some((exception) => containsEnd(exception, match)));
   const sentence = { printed, folded, matches };
   if (isAnsweredOpen(sentence)) return null;

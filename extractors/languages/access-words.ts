@@ -18,6 +18,8 @@ export const accessWords = z.strictObject({
   openParts: phrases,
   /** Phrases that indicate closed business wherever they appear: "behind closed doors". */
   mentions: phrases,
+  /** Mentions that an item is kept from readers or guests: "omitted from the circulated copy". No feature of the tagger. */
+  restrictions: phrases,
   /** Statements that the body withdraws to talk in private. They close later items only if they end their own. */
   recesses: phrases,
   /** Words in such a statement that show that the body came back. */
@@ -36,6 +38,8 @@ export const accessWords = z.strictObject({
   thisItem: phrases,
   /** Phrases that contain one of the above but close nothing: "no closed session". */
   exceptions: phrases,
+  /** Further exceptions, which are no feature of the tagger: "no items were confidential". */
+  denials: phrases,
   /** Words before the numbers of items. */
   itemWords: phrases,
   /** Words between the ends of a range of numbers. */

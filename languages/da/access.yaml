@@ -1,4 +1,7 @@
 # Danish: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '(*udgave*|*version*|*eksemplar*|(referatet|protokollen) (på|til|der|som)|offentlige referat*|hjemmesiden*)'
+  matter: '(punktet|sagen|drøftelsen|afsnit*|beslutningen|forhandlingen|samtalen|behandlingen)'
 ambiguous: ['hemmelig[t]', tavshedspligt, lukket, lukkede, closed]
 itemMarkers: [(lukket|fortroligt) *punkt, (lukket|fortrolig) *sag]
 markers: ['ikke offentlig[t]', 'ikke-offentlig[t]', 'strengt fortrolig[t]', 'hemmelig[t]', tavshedspligt]
@@ -21,6 +24,20 @@ mentions: ['(kun til intern[t] brug|ikke til (udsendelse|videreformidling))',
   '(undt|undtaget)[.] [fra] (off|offentl*|aktinds*)', ikke (off|offentl).,
   '(offl|ofl|offentlighedslov*|offentlighedsl)[.] (§|§§) (23|24|27|30|31|32|33|35)',
   '(fvl|forvaltningslov*)[.] (§|§§) 27', (tavshedsbelagte|fortrolige) oplysninger … (udeladt|fjernet|gengives ikke)]
+restrictions: [
+  '<matter> … (udeladt|udelades|fjernet|fjernes|slettet|slettes|taget ud|tages ud|ikke med) (i|af|fra|før) … <copy>',
+  '(udeladt|udelades|fjernet|fjernes|klippes ud|klippet ud|sløret|ikke med) (i|af|fra) [den|det] [offentlige|udsendte|omdelte] (*udgave*|*version*)',
+  '<matter> (fjernes|slettes|udelades|tages ud)[,] (før|inden)',
+  '(refereres|gengives) [den|det] [derfor] ikke (her|i referatet)',
+  '(*personsag|personalesag)[,|:] … (refereres|gengives) ikke', må ikke refereres, '\(offentliggøres ikke\)',
+  '<matter> … offentliggøres først', holdes (ude af|uden for) (referatet|noterne|protokollen),
+  (særskilt*|hemmelig*|interne|internt) (protokol*|protocol*|referat|tillæg|notat|bog) … (kun|alene|ikke),
+  (i|til) (den|bestyrelsens) (hemmelige|interne) (protokol*|protocol*), kun i bestyrelsens (eget|egen|interne),
+  '<matter> … (ikke|ej) (videregives|omtales|bringes videre)', må ikke (bringes videre|omtales uden for),
+  '<matter> … er (intern|internt) og', under tavshedspligt, (pålagt|pålagde|pålægges) … tavshedspligt om,
+  (skete|foregik) i fortrolighed, uden for offentlighed*, uden tilhøreres, punktet (lukkes|lukkedes),
+  tilhørerpladsen (rømmedes|ryddedes|blev ryddet), (bad|bedt) … (gæsterne|tilhørerne|pressen) … (forlade|gå udenfor),
+  (bliver|blev) mellem os]
 recesses: [
   trak sig tilbage … (drøft*|rådfør*|konferer*|voter*|behandl*) … (i enrum|fortroligt|i fortrolighed|advokat*),
   (pause|afbrudt|suspenderet) … (i enrum|fortrolig* (drøftelse*|samtale*|rådslagning))]
@@ -43,6 +60,8 @@ following: [(følgende|efterfølgende|resterende|øvrige|næste|disse|nedenståe
 thisItem: [dette punkt, denne sag, 'punktet[s]', 'sagen[s]']
 exceptions: [fortrolig* med, ingen (lukkede|fortrolige) (punkter|sager), 'ikke [behandlet] for lukkede døre',
   ingen (sager|punkter) (til|på|for) (lukket|lukkede) (møde|dagsorden|døre)]
+denials: [ingen (sager|punkter) (til|på|for) lukket behandling, 'lukket (dagsorden|møde|referat)[:] ingen',
+  (ønske|forslag*|begæring*) om … (lukket punkt|lukkede døre) (blev ikke fulgt|faldt|blev forkastet|blev afvist)]
 itemWords: [punkt*, pkt., pkt, sag, sagerne, dagsordenspunkt*]
 rangeWords: [til]
 idLabels: [cpr*, c.p.r, personnummer*, personnumre*, personnr, person-nr, pasnummer, pasnr, kørekortnummer]

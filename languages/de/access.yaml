@@ -1,4 +1,6 @@
 # German: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '(*fassung|*version|aushang|ausfertigung)'
 ambiguous: [nö, intern, geheim]
 itemMarkers: [(nichtöffentlicher|nicht öffentlicher|vertraulicher) (tagesordnungspunkt|top|punkt)]
 markers: [streng vertraulich, verschlusssache, nur für den dienstgebrauch]
@@ -15,6 +17,14 @@ mentions: [nur (für den|zum) internen gebrauch, (*punkt|beschluss|top) wird nic
   (unterliegt|unterliegen) der (geheimhaltung|verschwiegenheit*|amtsverschwiegenheit),
   dem (steuergeheimnis|sozialgeheimnis|amtsgeheimnis),
   (§ 35 abs. 1 (satz|s.) 2 gemo|§ 48 abs. 2 go|art. 52 abs. 2 go|§ 64 nkomvg)]
+restrictions: [
+  (*punkt|abschnitt|top|passage) … <copy> … (nicht enthalten|entfernt|gestrichen|geschwärzt|weggelassen|ausgelassen),
+  '<copy> … (*punkt|abschnitt|passage) (entfernt|gestrichen|geschwärzt|weggelassen)', nur in der internen <copy>,
+  nicht für den aushang, stillschweigen (zu wahren|vereinbart),
+  (gesonderte*|separate*|interne*) (niederschrift|*protokoll) … nur,
+  (inhalt|einzelheiten|beratung) … hier nicht (wiedergegeben|protokolliert),
+  'nur [für] [den] [geschäftsführende*] vorstand[,] nicht', '\(schweigepflicht',
+  gäste (verließen|verlassen) (für|zu) diese*]
 recesses: [(zieht|zog|ziehen|zogen) sich … (vertrauliche*|interne*|geheime*) (beratung*|besprechung*|aussprache),
   (zieht|zog|ziehen|zogen) sich … (vertraulich|intern|*anwalt|*anwältin) … (beraten|besprechen|zurück),
   (unterbrochen|unterbricht|unterbrechung) … (vertrauliche* (beratung*|besprechung*)|vertraulich … (beraten|besprechen))]
@@ -34,6 +44,8 @@ following: [(folgende*|nachfolgende*|weiteren|übrigen|restliche*|nächste*) …
   fortgesetzt]
 thisItem: [(diesen|diesem|dieser|dieses) (*punkt*|top)]
 exceptions: ['bekanntgabe … (nichtöffentlich*|nicht öffentlich*) [sitzung]', 'keine nichtöffentliche* [sitzung]']
+denials: [nichtöffentliche* (teil|sitzung) (fand|findet) nicht statt,
+  punkte für … nichtöffentliche* (teil|sitzung) (liegen|lagen) nicht vor]
 itemWords: [top, tops, tagesordnungspunkt*, punkt*]
 rangeWords: [bis]
 idLabels: [steuer-id*, steuerid*, identifikationsn*, idnr, id-nr, sozialversicherungsn*, rentenversicherungsn*,

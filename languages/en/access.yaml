@@ -1,4 +1,7 @@
 # English: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '[the|this] (public|published|circulated|posted|website|online|noticeboard|members''|open) (copy|copies|version|minutes|notes|record)'
+  omitted: '(omitted|removed|redacted|withheld|excluded|deleted|left out|left off|kept out|kept off|not recorded|not included|not reproduced)'
 ambiguous: [in private, nonpublic, closed, exempt, restricted, private]
 itemMarkers: [(confidential|exempt|closed|restricted|private) (item|matter|minute)]
 markers: [strictly confidential, (private|privileged) (and|&) confidential, non-public, nonpublic, not public,
@@ -35,6 +38,20 @@ mentions: [(internal use only|not for (circulation|distribution)), withheld from
   'ilcs 120/2[ ]\(c\)',
   '(rcw 42.30.110|ors 192.660|rsa 91-a:3|mcl 15.268|551.071|551.072|551.074|2.2-3711|143-318.11|38-431.03|13d.05|610.021)',
   '(121.22[ ]\(g\)|19.85[ ]\(1\)|24-6-402[ ]\(4\)|239[ ]\(2\)|100a[ ]\(4\))', paragraph* … of schedule 12a]
+restrictions: ['<omitted> [from|of|in] <copy>',
+  (item|minute|section|discussion|details|names) … <omitted> (from|of|in) (the|this) (copy|version),
+  leave … (off|out of) <copy>, '\[redacted',
+  '(notes|details|discussion) (are|is|will) not [be] (published|circulated|made public)',
+  (board|committee|trustees|directors)(-| )only (session|item|notes|minute*|discussion),
+  (board|committee|trustees|directors) eyes only, '\((board|committee|trustees|directors|voting members) only',
+  '(section|item|minute|part) is for [the] (board|committee|trustees|directors) only', members-only session,
+  separate (minute|minutes|record|note) … (only|confidential*),
+  (confidential|private) (annex|appendix|addendum) to (the|these) minutes,
+  (notes|minutes|details) … in the private (repo*|minute*|file|folder),
+  (observers|guests|visitors|strangers|reporters|non-members) … (asked|directed|required|requested) to (leave|withdraw),
+  (asked|directed) to withdraw for this item, (press|public|reporters) (having withdrawn|shut out|not admitted),
+  gallery was cleared, closed the meeting … to (evaluate|discuss|consider), (talked|spoke) … in private,
+  private to the (board|committee|council), (agreed|resolved) … (be kept|remain) confidential]
 recesses: [
   (recess*|adjourn*|retire*|withdrew|withdraw*|left|went) … (confer*|consult*|deliberat*|discuss*|meet|consider*|speak|talk) … (privately|in private|confidentially|in confidence),
   (recess*|adjourn*|retire*|withdrew|withdraw*) … (private|confidential|closed|privileged) (conference|consultation|discussion|deliberation*|caucus|briefing),
@@ -73,6 +90,10 @@ exceptions: ['(member|# members) of the public [then] withdrew', '(hearing|nomin
   '(closed|executive) session [was] not (held|needed|required)', '(closed|executive) session (:|-) none',
   '(approve|approved|approval of) … (closed|executive) session [meeting] minutes',
   (approve|approved|approval of) … minutes of … (closed|executive) session, '54957.(1|2|5|7|9|95)']
+denials: ['no (item|items|business|matters) (was|were) [deemed|considered] (confidential|exempt)',
+  'no (item|items|business) (required|requiring) the exclusion of the [press and] (press|public)',
+  '(unnecessary|not necessary|no need) to exclude the [press and] (public|press)',
+  nothing … require … (closed|executive) session, 'review of (closed|executive) [session] minutes']
 itemWords: [item, items]
 rangeWords: [to, through]
 idLabels: ['soc[.] sec', n.i, 'nat[.] ins', s.s, itin, ssn*, s.s.n, ss (no|number),

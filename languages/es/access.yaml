@@ -1,4 +1,6 @@
 # Spanish: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '(copia|versión)'
 ambiguous: [reservado, reservada, secreto]
 itemMarkers: [(punto|asunto) (reservado|confidencial|secreto)]
 markers: [estrictamente confidencial, no pública]
@@ -12,6 +14,11 @@ mentions: [(solo|sólo) para uso interno, (punto|acuerdo) no se publica*, (sesi�
   (deliber*|debat*|trat*|consult*|discut*|reún*|reun*) … (en privado|reservadamente|confidencialmente|de (forma|manera) (reservada|confidencial|privada)),
   (exent*|excluid*) de (publicidad|publicación), '(debate|deliberación) [y votación] (secret*|reservad*)',
   '(art|artículo)[.] 18.1 de la (constitución|ce)', (clasificad*|declarad*) como (reservad*|confidencial*)]
+restrictions: [
+  (punto|contenido|texto|apartado) … (omite|omitido|suprime|suprimido|eliminado|excluido) (en|de) la <copy>,
+  se (omite|suprime) … (en|de) la <copy>, acta (separada|aparte) … (exclusivo|restringido|solo|sólo),
+  no se (reproduce|transcribe) el (contenido|debate), (trata|trató|tratado) en forma reservada,
+  (invitados|asistentes) que abandonen la sala]
 recesses: [(se retira*|se retiró) … (en privado|reservadamente|confidencial*|abogad*|letrad*),
   (receso|suspende|suspendió|cuarto intermedio) … (en privado|reservadamente|confidencialmente)]
 returns: [regres*, reanud*, vuelve*, volvió, volvieron]
@@ -25,6 +32,7 @@ hypothetical: [no se, cuando, antes]
 following: [(siguiente*|restantes|demás) (punto*|asunto*), (punto*|asunto*) (siguiente*|restantes), 'resto de[l]']
 thisItem: [este (punto|asunto)]
 exceptions: [no hubo sesión (secreta|reservada)]
+denials: [(mantener|mantengan|dejar|dejen) (la puerta cerrada|las puertas cerradas)]
 itemWords: [punto, puntos]
 rangeWords: [a, al]
 idLabels: [dni, d.n.i, n.i.e, nie, nif, n.i.f, 'documento [nacional] de identidad', cédula, curp, pasaporte,

@@ -1,4 +1,6 @@
 # Finnish: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '(*versiosta|*kappaleesta|julkisesta pöytäkirjasta)'
 ambiguous: [suljettu]
 itemMarkers: [(salainen|salassa pidettävä|luottamuksellinen) (asia|pykälä)]
 markers: [ei julkaista]
@@ -11,6 +13,9 @@ mentions: [vain sisäiseen käyttöön, kokous (oli|on) suljettu, ilman yleisö�
   '(julkl|julkisuusla*) [§] 24', (asia|pykälä|päätös) (on salainen|on luottamuksellinen|ei ole julkinen),
   (neuvot*|keskustel*|käsitel*|käsitteli*) … luottamuksellisesti, '(sal|salassa)[.] pid', ei julk.,
   '(julkl|julkisuusl*|julk.l|julk. l)[.] [621/1999|\(621/1999\)] [§] 24', julkisuudesta … 24 §, salassapitoperuste*]
+restrictions: [(kohta|pykälä|asia) … (poistettu|poistetaan|jätetty pois|jätetään pois) … <copy>,
+  (käsittely|asiakirjat) (ei|eivät) (ole|ollut|olleet) julkis*, käsittely ei (ole|ollut) julkinen,
+  erillinen pöytäkirja … vain, asiassa vaitiolovelvollisuus]
 recesses: [vetäytyi* … (luottamuksellis*|yksityisesti|keskenään|asianajaja*),
   (keskeytettiin|keskeytti|tauko|tauon) … luottamuksellis* (neuvottel*|keskustel*)]
 returns: [palasi*, jatkui, jatkettiin]
@@ -23,6 +28,7 @@ hypothetical: [ei, jos, ennen]
 following: [(seuraav*|loput) … (asia*|asio*|pykäl*), loppuosa*, loppukokou*]
 thisItem: [(tämä|tämän) (asia*|pykälä*)]
 exceptions: [salainen (*äänestys|*vaali), ei salassa pidettäviä]
+denials: ['(ei|eikä) [siinä|siihen|asiakirjoihin] (ole|sisälly) salassa pidettäv*']
 itemWords: [pykälä*, asia, asiat, kohta, kohdat]
 rangeWords: []
 idLabels: [henkilötunnu*, hetu, sotu, sosiaaliturvatunnu*, passin numero]

@@ -1,4 +1,6 @@
 # French: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '(version|copie|exemplaire) (affichée|diffusée|publiée|publique|envoyée|transmise|diffusé|affiché)'
 ambiguous: [privé]
 itemMarkers: [point confidentiel, (affaire|délibération) confidentielle]
 markers: [strictement confidentiel, diffusion restreinte, non publique]
@@ -10,6 +12,11 @@ mentions: [usage interne uniquement, (point|délibération) (n'est|ne sera) pas 
   séance (non publique|privée|secrète), (est|sont|reste|titre) confidentiel*, ne pas (publier|diffuser),
   (délib*|discut*|examin*|trait*|entretien*|entretenu*|concert*|consult*) … (en privé|confidentiellement|(de manière|de façon) confidentielle|sans public),
   non (communicable*|publiable*), couvert* par le secret, '(l.|l)[ ]311-6']
+restrictions: [(ne figure pas|n'apparaît pas|retiré*|supprimé*|omis*|occulté*) (dans|de) (la|l'|cette) <copy>,
+  (passage|point) non (publié|diffusé), hors (pv|procès-verbal|compte rendu),
+  (séance|formation) restreinte … (ne|non|pas), (procès-verbal|compte rendu) (séparé|distinct) … (réservé|seuls),
+  (détail|débat|discussion) n'est pas (reproduit*|retranscrit*), ne pas afficher, reste entre nous,
+  pas de notes publiques, public est prié de (quitter|sortir)]
 recesses: [(se retire*|se sont retiré*|s'est retiré*) … (en privé|confidentiel*|avocat*|en aparté),
   (suspend*|suspension) … (en privé|confidentiellement|entretien confidentiel|en aparté)]
 returns: [revient, revenu*, reprend*, repris*, retour]
@@ -25,6 +32,7 @@ hypothetical: [pas, sera, avant, lorsque]
 following: [(point|points|questions|affaires) (suivant*|restant*), (reste|suite) de]
 thisItem: [ce point, cette (question|affaire|délibération)]
 exceptions: [(pas de|aucun) huis clos]
+denials: [aucune demande de (huis clos|huis-clos)]
 itemWords: [point, points]
 rangeWords: [à]
 idLabels: [(numéro|n°|no) de sécurité sociale, 'sécurité sociale :', sécurité sociale n°, nir, niss, n° ss,

@@ -1,4 +1,7 @@
 # Dutch: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '(*versie|*exemplaar|(publieke|openbare) (verslag|notulen))'
+  matter: '(punt|agendapunt|deel|passage|bespreking)'
 ambiguous: [besloten, geheim]
 itemMarkers: [(besloten|vertrouwelijk|geheim) (agendapunt|punt)]
 markers: [strikt vertrouwelijk, geheimhouding]
@@ -13,6 +16,13 @@ mentions: [(alleen|uitsluitend) voor intern gebruik, (*punt|besluit) wordt niet 
   (vertrouwelijk|besloten) (overleg|beraad), 'buiten aanwezigheid van [het] publiek', niet openb.,
   '(art|artikel)[.] (5.1|5.2) … (woo|wet open overheid)', '(art|artikel)[.] 10 … wob',
   '(art|artikel)[.] (25|55|86|87) … (gemeentewet|gemw)', geheim (op grond van|o.g.v|ogv|ex art*)]
+restrictions: [
+  '<matter> … (weggelaten|verwijderd|geschrapt|weggelakt|niet opgenomen) (uit|in) (de|het) [openbare|publieke] <copy>',
+  niet (in|voor) het (verslag voor de leden|publieke verslag|openbare verslag),
+  '<matter> … (alleen|enkel|uitsluitend) voor het bestuur', (apart|afzonderlijk) verslag … (alleen|enkel|uitsluitend),
+  niet in het openbaar (behandeld|besproken), '<matter> hier niet (weergegeven|opgenomen)',
+  in besloten kring (besproken|behandeld), dit deel is besloten, comité-generaal, blijft binnen (het bestuur|de kern),
+  niet verspreiden buiten]
 recesses: [(trekt|trok|trekken|trokken) zich … terug … (vertrouwelijk*|besloten|advocaat),
   (schorst|schorste|geschorst|schorsing) … (vertrouwelijk*|besloten) … (overleg*|beraad*)]
 returns: [keert terug, keerde terug, hervat*, heropen*]
@@ -27,6 +37,7 @@ hypothetical: [niet, indien, zal, voordat]
 following: [(volgende|overige|resterende) … *punt*, rest van, voortgezet, verder]
 thisItem: [dit (punt|agendapunt)]
 exceptions: [geen besloten (zitting|vergadering|deel|gedeelte)]
+denials: [geen (punten|agendapunten) achter gesloten deuren]
 itemWords: [punt, punten, agendapunt*]
 rangeWords: [tot, t/m]
 idLabels: [bsn*, burgerservicen*, sofinummer, sofi-nummer, rijksregistern*, insz, paspoortn*]

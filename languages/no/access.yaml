@@ -1,4 +1,7 @@
 # Norwegian: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '(*versjon*|*utgave*|*utgåv*|referatet|offentlige (referatet|protokollen))'
+  matter: '(saken|saka|punktet|avsnittet|drøftingen|vedtaket)'
 ambiguous: [lukket, lukka, gradert]
 itemMarkers: [(lukket|lukka|fortrolig) sak, b-sak]
 markers: [konfidensielt, taushetsbelagt, skjermet sak]
@@ -18,6 +21,12 @@ mentions: ['(kun|bare) (til|for) intern[t] bruk', (saken|saka|vedtaket) (publise
   '(kommunelov*|koml|kl)[.] § 11-5 (andre|annet|tredje|2.|3.)',
   (drøft*|behandl*|handsam*|diskuter*|konferer*|rådfør*) … (i enerom|konfidensielt|uten (publikum|tilhørere)|utan (publikum|tilhøyrarar)),
   (taushetsbelagte|teiepliktige) opplysning*]
+restrictions: [
+  '<matter> … (tatt ut|tas ut|utelatt|utelates|fjernet|fjernes|sladdet|sladda) (av|i|fra|frå) [den|det] [offentlige] <copy>',
+  '(sladdet|sladda|sladdes) i [den|det] <copy>', '(unntatt|unnateke) [fra|frå] [det|den] <copy>',
+  (bare|berre|kun) for styret og, (egen|eigen|eget|separat) (protokoll|referat) … (bare|berre|kun),
+  '(gjengis|refereres) ikke [<matter>] her', (taushetsplikt|teieplikt) om (denne|dette),
+  (tilhørerne|gjestene|publikum) ble bedt om å forlate]
 recesses: [
   trakk seg tilbake … (drøft*|rådslå*|rådfør*|konferer*|behandl*|diskuter*) … (i enerom|fortrolig|konfidensielt|internt|advokat*),
   (pause|avbrutt|avbrote) … (i enerom|fortrolig* (drøft*|samtale*|rådslag*))]
@@ -35,6 +44,8 @@ hypothetical: [ikke, ikkje, dersom, skal]
 following: [(følgende|følgjande|neste|resterende|øvrige) … sak*, resten av, deretter]
 thisItem: [denne (saken|saka|sak), 'saken[s]', saka]
 exceptions: [ingen saker unntatt offentlighet]
+denials: ['ingen saker (er|var|ble) [behandlet] (for lukkede dører|unntatt offentlighet)',
+  ikk(e|je) (krav|behov|grunnlag) (om|for) å lukke møtet, takket for … og lukket møtet]
 itemWords: [sak, sakene, saker, ps]
 rangeWords: [til]
 idLabels: [fødselsn*, fødsels-nr, fnr, f.nr, d-nummer, pers.nr, passnummer]

@@ -1,4 +1,6 @@
 # Portuguese: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '(cópia|versão)'
 ambiguous: [reservado, reservada]
 itemMarkers: [(ponto|assunto) (reservado|confidencial|sigiloso)]
 markers: [sigiloso, sigilosa, não público]
@@ -14,6 +16,9 @@ mentions: [apenas para uso interno, (ponto|deliberação) não (é|será) public
   (deliber*|debat*|trat*|consult*|discut*|reuni*|conferenci*) … (em privado|reservadamente|confidencialmente|de forma (reservada|confidencial|sigilosa)),
   (isent*|excluíd*) de (publicidade|publicação|divulgação), segredo de justiça,
   (abrangid*|cobert*|protegid*) (por|pelo) (sigilo|segredo), classificad* como (reservad*|confidencia*|sigilos*)]
+restrictions: [(ponto|trecho|texto|teor) … (omitido|suprimido|retirado|excluído) (da|na) <copy>,
+  (matéria|ponto|assunto|ata|documento) … acesso restrito, (sujeit*|tratad*) (a|sob) (sigilo|segredo),
+  teor … não é (reproduzido|transcrito|divulgado), pedido ao público que (saísse|abandonasse)]
 recesses: [(retirou-se|retiraram-se|se retirou) … (em privado|reservadamente|confidencia*|advogad*),
   (suspensa|suspendeu|interrompida|intervalo) … (em privado|reservadamente|confidencialmente)]
 returns: [regress*, retom*, retorn*, voltou, voltaram]
@@ -29,6 +34,7 @@ following: [(seguinte*|restantes|demais) (ponto*|assunto*), (ponto*|assunto*) (s
   (resto|restante) da]
 thisItem: [(este|deste|neste) (ponto|assunto)]
 exceptions: [não houve sessão (secreta|reservada)]
+denials: [(manter|mantenham|deixar) (a porta fechada|as portas fechadas)]
 itemWords: [ponto, pontos]
 rangeWords: [a, ao]
 idLabels: [cpf, c.p.f, nif, rg, contribuinte, cartão (de|do) cidadão, bilhete de identidade,

@@ -1,4 +1,7 @@
 # Swedish: closed business and personal data. Keys: extractors/languages/access-words.ts.
+parts:
+  copy: '(*version*|*exemplar*|offentliga protokollet)'
+  matter: '(punkten|punkter|paragrafen|ärendet|avsnittet|diskussionen|överläggningen)'
 ambiguous: ['hemlig[t]', stängt, slutet]
 itemMarkers: [sekretessärende, (sekretessbelagt|slutet|stängt) ärende]
 markers: [konfidentiell, 'hemlig[t]', ej offentligt]
@@ -14,6 +17,15 @@ mentions: [endast för internt bruk, (paragrafen|ärendet|beslutet) (publiceras|
   '# kap[.] # [a|b] (§|§§) [i] (osl|offentlighets- och sekretesslag*)',
   '(osl|offentlighets- och sekretesslagen) (# kap|#:#)', '(sekr|sekretess)[.] (enl|jml)',
   sekretess(markerad|markerat|skyddad|skyddat), undanta* från (offentlighet*|publicering)]
+restrictions: [
+  '<matter> … (stryks|struken|borttagen|borttaget|tas bort|utelämnas|utelämnad|maskad|maskerad) (i|ur|från) [den|det] <copy>',
+  '(tas inte med|redovisas inte|finns inte med) i [den|det] <copy>', stryks före publicering,
+  '<matter> … publiceras (inte|ej)', '<matter> (återges|refereras) (inte|ej)', (återges|refereras) inte <matter>,
+  (separat|särskilt|särskild) (protokoll|anteckning) … (bara|endast|enbart),
+  (bara|endast|enbart) i (styrelsens interna|originalprotokollet), '(bara|endast) för styrelsen,',
+  omfattas av tystnadsplikt, tystnadsplikt i (detta|denna), '*sekretess råder', (sluten|enskild) överläggning,
+  (togs|behandlades) i enrum, stannar (mellan oss|inom styrelsen|inom föreningen), åhörare … ombads lämna,
+  (hålls|är) hemligt fram till]
 recesses: [
   drog sig tillbaka … (överlägg*|överlade|samråd*|diskuter*|rådgör*) … (enskilt|i enrum|konfidentiellt|advokat*|jurist*),
   (ajourner*|paus) … (enskild* överläggning*|i enrum|överlägga enskilt)]
@@ -29,6 +41,7 @@ hypothetical: [inte, ej, ska, innan]
 following: [(följande|återstående|resterande|nästa|övriga) … (ärende*|punkt*|paragraf*), resten av, därefter]
 thisItem: [detta ärende, denna (punkt|paragraf), 'ärendet[s]']
 exceptions: [inga (sekretessärenden|sekretessbelagda ärenden)]
+denials: [inga ärenden behandlades (inom|bakom) (stängda|lyckta) dörrar]
 itemWords: [ärende, ärendena, punkt*]
 rangeWords: [till]
 idLabels: [personnum*, personnr, pnr, p-nr, samordningsnum*, personbeteckning*]
