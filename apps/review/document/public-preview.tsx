@@ -9,12 +9,13 @@ import { Dialog } from '../ui/dialog.tsx';
 import { QueryState } from '../ui/states.tsx';
 import { commandLabels } from './messages/commands.ts';
 import { factMessages } from './messages/facts.ts';
+import { privacyMessages } from './messages/privacy.ts';
 import { publishingMessages } from './messages/publishing.ts';
 import { useWorkspace } from './workspace.ts';
 
 interface Preview {
   readonly record: MinutesRecord | null;
-  readonly withheld: readonly { readonly reason: string }[];
+  readonly withheld: readonly { readonly reason: string; readonly uncheckedPages?: readonly number[] }[];
 }
 
 export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
@@ -26,6 +27,12 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
     queryFn: ({ signal }) => api<Preview>(`/v1/documents/${id}/public-view`, { signal }),
     gcTime: 0,
   });
+  const { unchecked } = useMessages(privacyMessages);
+  const reasonOf = ([first]: Preview['withheld']): string => {
+    const [page, ...more] = first?.uncheckedPages ?? [];
+    if (page !== undefined) return unchecked(page, more.length);
+    return first?.reason === 'mask-unanchored' ? t.lostHint : t.closedDocument;
+  };
   return (
     <Dialog title={preview} wide onClose={onClose}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
@@ -38,9 +45,7 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
                 <Minutes record={record} />
               </>
             ) : (
-              <p className="notice warning">
-                {withheld[0]?.reason === 'mask-unanchored' ? t.lostHint : t.closedDocument}
-              </p>
+              <p className="notice warning">{reasonOf(withheld)}</p>
             )
           }
         </QueryState>

@@ -7,6 +7,7 @@ import { Badge } from '../../ui/badge.tsx';
 import { TermBadge } from '../../ui/term.tsx';
 import { factMessages } from '../messages/facts.ts';
 import { issueTitles } from '../messages/issues.ts';
+import { privacyMessages } from '../messages/privacy.ts';
 import { publishingMessages } from '../messages/publishing.ts';
 import { type Fact, isUncertain, needsCheck, sourceOf } from './facts.ts';
 import { decisionLists, useValueNames } from './value-names.ts';
@@ -22,13 +23,15 @@ interface FactRowProps {
 export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode => {
   const t = useMessages(factMessages);
   const titles = useMessages(issueTitles);
+  const { uncheckedTitle } = useMessages(privacyMessages);
   const format = useFormat();
   const { nameOf, textOf } = useValueNames();
   const { kind, issue, values = {}, confidence = 1 } = fact;
+  const title = issue?.path.endsWith('/unchecked') ? uncheckedTitle : issue && titles[issue.code];
   if (issue)
     return (
       <span className={`fact-text fact-issue ${needsCheck(fact) ? issue.severity : 'note'}`}>
-        <strong>{titles[issue.code] ?? issue.message}</strong> {issue.dismissed && `(${t.dismissed}) `}
+        <strong>{title ?? issue.message}</strong> {issue.dismissed && `(${t.dismissed}) `}
         {quote}
       </span>
     );

@@ -39,6 +39,7 @@ export function PageOverlay({
   const lines = words?.textSha256 === record.extraction.textSha256 ? words.lines : noLines;
   const marks = useMemo(() => marksOn(page.number, facts, lines), [page.number, facts, lines]);
   const shown = marks.filter(({ fact }) => !fact.issue || (isPassage(fact) && !fact.issue.dismissed));
+  const newText = record.review?.newText?.filter((entry) => entry.page === page.number) ?? [];
   const padding = page.ocrConfidence === null ? paddings.text : paddings.ocr;
   const frame = useRef<SVGGElement>(null);
   const pointOf = ({ clientX, clientY }: { clientX: number; clientY: number }): Point =>
@@ -100,6 +101,7 @@ export function PageOverlay({
             className={`mark kind-${fact.kind} ${isUncertain(fact) ? 'uncertain' : ''} ${fact.suggestion || fact.contact ? 'suggested' : ''}`}
           />
         ))}
+        <Boxes padding={padding} className="new-text" boxes={newText.map(({ box }) => box)} />
         {cursor.span ? (
           <Boxes padding={padding} className="text-selection" boxes={lineBoxes(lines, cursor.span)} />
         ) : (

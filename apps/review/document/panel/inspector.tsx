@@ -16,8 +16,10 @@ import { linkTo } from '../links.ts';
 import { factMessages } from '../messages/facts.ts';
 import { issueAdvice } from '../messages/issue-advice.ts';
 import { messages } from '../messages/page.ts';
+import { privacyMessages } from '../messages/privacy.ts';
 import { publishingMessages } from '../messages/publishing.ts';
 import { useWorkspace } from '../workspace.ts';
+import { ClosureCause } from './privacy.tsx';
 
 export function Inspector(): ReactNode {
   const t = useMessages(messages);
@@ -100,7 +102,9 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const { pages } = useWorkspace().record.extraction;
   const page = evidence[0]?.page ?? pages[Number(issue?.path.split('/extraction/pages/')[1])]?.number;
   // The record's message is in English.
-  const advice = issue && language === 'da' ? issueAdvice[issue.code] : undefined;
+  const { unchecked } = useMessages(privacyMessages);
+  const danish = issue?.path.endsWith('/unchecked') ? unchecked(page ?? 0, 0) : issue && issueAdvice[issue.code];
+  const advice = language === 'da' ? danish : undefined;
   const source = sourceOf(fact);
   const entered = fieldsOf(values).flatMap((field) => (typed.includes(field) ? t.fields[field] : []));
   const origin = [
@@ -130,7 +134,7 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
             {(fact.contact && suggestionHint) || describe(details) || fact.text || (fact.isMissing && t.missingHint)}
           </p>
         )}
-        {kind === 'heading' && fact.item?.closedReason && <q>{fact.item.closedReason}</q>}
+        {kind === 'heading' && fact.item && <ClosureCause item={fact.item} />}
         {!canRead &&
           kind === 'heading' &&
           fact.item?.sections.map(({ heading, text, evidence: [first] }) => (

@@ -16,6 +16,7 @@ import { Details } from './details.tsx';
 import { GradeSummary } from './grade.tsx';
 import { History } from './history.tsx';
 import { Inspector } from './inspector.tsx';
+import { PrivacyNotices } from './privacy.tsx';
 
 export function Panel(): ReactNode {
   const t = useMessages(messages);
@@ -71,8 +72,8 @@ function Tabs(): ReactNode {
 function Notices(): ReactNode {
   const t = useMessages(messages);
   const { editor, state, tab, setTab } = useWorkspace();
-  const { lostHint, lapsedHint } = useMessages(publishingMessages);
-  const { lostMasks = [], clearance } = state.record.review ?? {};
+  const { lostHint } = useMessages(publishingMessages);
+  const { lostMasks = [] } = state.record.review ?? {};
   const unanchored = state.corrections.filter((entry) => entry.state === 'unanchored').length - lostMasks.length;
   const reasonFor = (error: Error): string => {
     if (isConflict(error)) return t.conflict;
@@ -81,7 +82,7 @@ function Notices(): ReactNode {
   return (
     <>
       {lostMasks.length > 0 && <p className="notice danger">{lostHint}</p>}
-      {clearance === 'lapsed' && <p className="notice warning">{lapsedHint}</p>}
+      <PrivacyNotices />
       {unanchored > 0 && tab !== 'history' && (
         <div className="notice warning">
           <p>{t.unanchored(unanchored)}</p>

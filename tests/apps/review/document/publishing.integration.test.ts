@@ -1,5 +1,7 @@
 // Prepares documents for publication from the keyboard: masks, suggested masks, the public view and clearance.
 import { expect, it } from 'vitest';
+import { content, onePage } from '../../../../fixtures/hostile/raw-pdf.ts';
+import { linesAt, wholePage } from '../../../pipeline/ocr/pictured.ts';
 import { axeFindings } from '../browser.ts';
 import { correct, highlightedText, openDocument, pagesShown, press, recordOf, selectText, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';
@@ -75,4 +77,41 @@ it('clears documents one after another, and shows it in the archive', async () =
     .poll(() => page.locator('.archive-table .badge', { hasText: 'Cleared' }).count(), { timeout: 60_000 })
     .toBe(2);
   expect(await axeFindings(page)).toEqual([]);
+});
+
+it('shows the words that close an item', async () => {
+  const lines = [...minutes(2020), '', '!3. Salary of the coach', 'This item was taken in closed session.'];
+  await openDocument(page, await upload(server, await textPdf([lines]), 'board-2020.pdf'));
+  await page.locator('.fact.kind-heading', { hasText: 'Salary of the coach' }).click();
+  await page
+    .locator('.closure-cause')
+    .getByRole('button', { name: 'This item was taken in closed session.' })
+    .waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+it('releases an unchecked page, and shows what is new since the clearance', async () => {
+  const layer = linesAt(
+    700,
+    minutes(2019).map((line) => line.replace('!', '')),
+  );
+  const image = {
+    entries: '/Subtype /Image /ColorSpace /DeviceGray /Width 600 /Height 850 /BitsPerComponent 8 /Filter /DCTDecode',
+    data: Buffer.from('damaged'),
+  };
+  const scan = onePage(content(`${wholePage} 3 Tr ${layer}`), [image], { resources: '/XObject << /Im 6 0 R >>' });
+  const scanned = await upload(server, scan, 'board-2019.pdf');
+  await openDocument(page, scanned);
+  await correct(page, 'g');
+  await page.getByText('Text that would become public').click();
+  const passage = page.locator('.passages').getByRole('button', { name: /Dexter Oakes of Heron Lane/ });
+  await passage.waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Release page 1' }).click();
+  const notice = page.locator('.notice', { hasText: 'The clearance has lapsed' });
+  await notice.getByRole('button', { name: /Dexter Oakes of Heron Lane/ }).waitFor();
+  expect(await page.locator('.new-text rect').count()).toBeGreaterThan(5);
+  await notice.getByRole('button', { name: /^Clear/ }).click();
+  await notice.waitFor({ state: 'detached' });
+  expect((await recordOf(server, scanned)).review).toMatchObject({ clearance: 'cleared', releasedPages: [1] });
 });

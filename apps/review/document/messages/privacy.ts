@@ -1,0 +1,45 @@
+// Messages about unchecked pages, text that is new since a clearance, and the causes of closures.
+import { defineMessages } from '../../frame/language.tsx';
+
+export const privacyMessages = defineMessages({
+  en: {
+    unchecked: (page: number, more: number) =>
+      `Page ${page}${more > 0 ? ` and ${more} more are` : ' is'} withheld, as not checked for blacked-out words.`,
+    uncheckedTitle: 'Not checked for blacked-out words',
+    causes: {
+      'ocr-off': 'OCR was turned off.',
+      'too-large': 'The image is too large.',
+      'not-rendered': 'The image could not be rendered.',
+      misaligned: 'The text does not line up with the image.',
+    },
+    uncheckedHint: 'Compare the text with the page, and mask what is blacked out before you release it.',
+    layer: 'Text that would become public',
+    release: (page: number) => `Release page ${page}`,
+    newText: 'The clearance has lapsed, because these words have become public since. Check them, and clear it again.',
+    restricted: 'Its metadata restricts it.',
+    closedBy: 'Withheld because of these words:',
+    keptClosed: 'Withheld by a correction, or together with a neighbouring item.',
+    closedParent: 'Withheld because it is part of a closed item.',
+    outOfSequence: 'Withheld because it may continue the closed item before it.',
+  },
+  da: {
+    unchecked: (page, more) =>
+      `Side ${page}${more > 0 ? ` og ${more} til` : ''} er tilbageholdt og ikke kontrolleret for overstregede ord.`,
+    uncheckedTitle: 'Ikke kontrolleret for overstregede ord',
+    causes: {
+      'ocr-off': 'OCR var slået fra.',
+      'too-large': 'Billedet er for stort.',
+      'not-rendered': 'Billedet kunne ikke vises.',
+      misaligned: 'Teksten ligger ikke, hvor billedet viser den.',
+    },
+    uncheckedHint: 'Sammenhold teksten med siden, og maskér det overstregede, før du frigiver den.',
+    layer: 'Tekst, der bliver offentlig',
+    release: (page) => `Frigiv side ${page}`,
+    newText: 'Frigivelsen er bortfaldet, fordi disse ord siden er blevet offentlige. Kontrollér dem, og frigiv igen.',
+    restricted: 'Det er klausuleret i sine metadata.',
+    closedBy: 'Tilbageholdt på grund af disse ord:',
+    keptClosed: 'Tilbageholdt af en rettelse eller sammen med et nabopunkt.',
+    closedParent: 'Tilbageholdt, fordi det er en del af et lukket punkt.',
+    outOfSequence: 'Tilbageholdt, fordi det kan være en fortsættelse af det lukkede punkt før det.',
+  },
+});

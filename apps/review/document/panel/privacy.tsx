@@ -1,0 +1,117 @@
+// Says why text is withheld or must be seen again: unchecked pages, words that are new since a clearance, and closures.
+import type { ReactNode } from 'react';
+import { isClosedDocument } from '../../../../extractors/access/closed-text.ts';
+import { pagesOf, uncheckedPages } from '../../../../extractors/access/unchecked.ts';
+import type { Span } from '../../../../extractors/text/span.ts';
+import type { Item } from '../../../../schemas/record.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { useCan } from '../../frame/session.ts';
+import { Button } from '../../ui/button.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
+import { messages } from '../messages/page.ts';
+import { privacyMessages } from '../messages/privacy.ts';
+import { publishingMessages } from '../messages/publishing.ts';
+import { selectionOf } from '../pages/selection.ts';
+import { useWorkspace } from '../workspace.ts';
+
+export function PrivacyNotices(): ReactNode {
+  const t = useMessages(privacyMessages);
+  const { lapsedHint, closedDocument } = useMessages(publishingMessages);
+  const { record } = useWorkspace();
+  const { closures = [], review } = record;
+  if (!useCan('read')) return null;
+  return (
+    <>
+      <UncheckedPages />
+      {isClosedDocument(record, closures) && (
+        <div className="notice privacy">
+          <p>
+            {closedDocument} {record.supplied?.restricted && t.restricted}
+          </p>
+          <Passages spans={closures.flatMap(({ scope, evidence }) => (scope === 'document' ? evidence : []))} />
+        </div>
+      )}
+      {review?.clearance === 'lapsed' && (
+        <div className="notice warning privacy">
+          <p>{review.newText ? t.newText : lapsedHint}</p>
+          <Passages spans={review.newText ?? []} />
+          <CommandButton name="clear" small />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** One page at a time, because each must be looked at. */
+function UncheckedPages(): ReactNode {
+  const t = useMessages(privacyMessages);
+  const { show } = useMessages(messages);
+  const { record, editor, cursor, view } = useWorkspace();
+  const canReview = useCan('review');
+  const pages = uncheckedPages(record);
+  const page = pages.includes(view.currentPage) ? view.currentPage : pages[0];
+  const cause = record.extraction.pages.find(({ number }) => number === page)?.unchecked;
+  if (page === undefined || cause === undefined) return null;
+  const lines = view.index.data?.pages.find(({ number }) => number === page)?.lines ?? [];
+  return (
+    <div className="notice warning privacy">
+      <p>
+        <strong>{t.unchecked(page, pages.length - 1)}</strong> {t.causes[cause]} {t.uncheckedHint}
+      </p>
+      <details key={page}>
+        <summary>{t.layer}</summary>
+        <Passages spans={lines.map(([start, end]) => ({ start, end }))} />
+      </details>
+      <div className="row">
+        <Button small onClick={() => cursor.scrollTo({ page })}>
+          {show}
+        </Button>
+        {canReview && (
+          <Button small onClick={() => editor.save({ op: 'release', page })}>
+            {t.release(page)}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** The words that withhold an item, or else the reason. */
+export function ClosureCause({ item }: { readonly item: Item }): ReactNode {
+  const t = useMessages(privacyMessages);
+  const { record, withheld } = useWorkspace();
+  const reason = withheld.get(item.id);
+  const [page] = pagesOf(item, uncheckedPages(record));
+  if (reason === undefined) return page !== undefined && <p>{t.unchecked(page, 0)}</p>;
+  const own = (record.closures ?? []).filter(({ items, suspectedItems }) =>
+    [...items, ...suspectedItems].includes(item.id),
+  );
+  const spans = own.flatMap(({ evidence }) => evidence);
+  const otherwise = own.length > 0 ? t.keptClosed : reason === 'closed-parent' ? t.closedParent : t.outOfSequence;
+  if (spans.length === 0) return item.closedReason ? <q>{item.closedReason}</q> : <p>{otherwise}</p>;
+  return (
+    <div className="closure-cause">
+      <strong>{t.closedBy}</strong>
+      <Passages spans={spans} />
+    </div>
+  );
+}
+
+/** Each selects its text on the page, where it can be masked. */
+function Passages({ spans }: { readonly spans: readonly Span[] }): ReactNode {
+  const { cursor, view } = useWorkspace();
+  const text = view.text?.text;
+  const distinct = new Map(spans.map(({ start, end }) => [start, { start, end }]));
+  if (text === undefined || distinct.size === 0) return null;
+  return (
+    <ul className="passages plain-list">
+      {Array.from(distinct.values(), (span) => (
+        <li key={span.start}>
+          <button type="button" onClick={() => cursor.selectText(selectionOf(span))}>
+            {text.slice(span.start, span.end)}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
