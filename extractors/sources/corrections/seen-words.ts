@@ -10,6 +10,8 @@ import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
 import type { Span } from '../../text/span.ts';
 import { addedWords, type TextWord, wordsIn } from '../../text/word-changes.ts';
+import { labelledNumbersIn } from '../../validation/labelled-numbers.ts';
+import { personalNumbersIn } from '../../validation/personal-number-forms.ts';
 
 /** `outside`: in no item or fact of a document that withholds something. Public output shows little of such text. */
 const exposure = { public: 0, outside: 1, closed: 2 } as const;
@@ -83,7 +85,8 @@ function exposedWords(record: MinutesRecord, layout: Layout, header: Evidence[][
   const hasClosed = wasClosed || closures.length + withheld.size + unchecked.length + files.length > 0;
   const body = items.flatMap((item) => [item, ...item.sections].flatMap(({ evidence }) => evidence));
   const factsAt = overlapIndex([hull(body.filter(({ end }) => end <= layout.bodyEnd)), ...header.flat()]);
-  const masksAt = overlapIndex(review?.masks ?? []);
+  const numbers = [...personalNumbersIn(layout.text, record.language), ...labelledNumbersIn(layout.text)];
+  const masksAt = overlapIndex([...(review?.masks ?? []), ...numbers]);
   const lines = layout.lines.map(({ words }) => hull(words));
   return wordsIn(layout.text).flatMap((word) => {
     const page = pdfPageOf(layout, layout.lines[indexAfter(lines, word.start)]?.page ?? 1);

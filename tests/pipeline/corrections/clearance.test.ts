@@ -121,6 +121,12 @@ describe.each(['clear', 'review'] as const)('a clearance by %s', (op) => {
     expect((await undo(1)).newText).toEqual(['Dexter Oakes']);
   });
 
+  it('lapses when an identity number loses its label', async () => {
+    const { correct, read } = await openMeeting({ replace: ['A resident', 'SSN 777 77 7777'] });
+    await correct({ op });
+    expect((await read({ replace: ['A resident', '777 77 7777'] })).newText).toEqual(['777 77 7777']);
+  });
+
   it('covers an item that a reviewer opens only with the words that it had', async () => {
     const { correct, read } = await openMeeting();
     await correct({ op });

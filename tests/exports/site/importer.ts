@@ -1,0 +1,52 @@
+// Imports and corrects PDFs in this process, with real reader and OCR processes and any options.
+import { hash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { afterAll } from 'vitest';
+import { describeBuild } from '../../../pipeline/config/build.ts';
+import type { Configuration } from '../../../pipeline/config/configuration.ts';
+import { saveCorrection } from '../../../pipeline/corrections/save.ts';
+import { storeOptions } from '../../../pipeline/inputs/stored-options.ts';
+import { openOcrPool } from '../../../pipeline/ocr/pool.ts';
+import { openReaderPool } from '../../../pipeline/pdf/pool.ts';
+import { pipeline } from '../../../pipeline/pipeline.ts';
+import { appendRequest } from '../../../pipeline/records/history.ts';
+import { documentState } from '../../../pipeline/records/repository.ts';
+import type { Context } from '../../../pipeline/stages/stage.ts';
+import type { Store } from '../../../pipeline/store/store.ts';
+import type { Edit } from '../../../schemas/correction.ts';
+import { emptyFolder } from '../exporting.ts';
+
+export async function openImporter() {
+  const [readers, ocr] = [await openReaderPool({ size: 1 }), await openOcrPool({ size: 1 })];
+  afterAll(() => Promise.all([readers.close(), ocr.close()]));
+  // Each page is read once, whichever store asks for it.
+  const results = new Map<string, ReturnType<Context['recognise']>>();
+  const recognise: Context['recognise'] = (request) => {
+    const key = JSON.stringify({ ...request, path: path.basename(request.path) });
+    results.set(key, results.get(key) ?? ocr.recognise(request));
+    return results.get(key) ?? ocr.recognise(request);
+  };
+  return (store: Store, pdf: Uint8Array) => {
+    const id = hash('sha256', pdf);
+    const original = { path: path.join(emptyFolder(), id), name: 'minutes.pdf', sha256: id, size: pdf.length };
+    fs.writeFileSync(original.path, pdf);
+    let options: Partial<Configuration> = {};
+    const extract = async (next = options) => {
+      options = next;
+      const configuration: Configuration = { ocr: 'auto', limits: {}, ocrLanguages: ['eng'], ...options };
+      const build = describeBuild(pipeline.stages, configuration);
+      await storeOptions(store, build, configuration);
+      await appendRequest(store, await documentState(store, id), build.version);
+      const signal = new AbortController().signal;
+      const note = () => undefined;
+      const context = { store, build, configuration, signal, read: readers.read, recognise, note };
+      const [first] = (await pipeline.run(original, context, note)).meetings;
+      if (!first) throw new Error('The extraction gave no meeting.');
+      return first;
+    };
+    const rebuilder = { rebuild: async () => void (await extract()) };
+    const correct = (...edits: Edit[]) => saveCorrection({ store, rebuilder }, id, { author: 'Zelda', edits });
+    return { id, extract, correct };
+  };
+}
