@@ -57,7 +57,14 @@ export function scanHeader(source: Source, findings: Findings): void {
  * True if a line below the agenda is a closed heading of it without entries: it has a page
  * number, or the minutes go on with the items that the agenda lists as open.
  */
-function isEmptyGroup({ record, text }: Source, span: Span, listed: readonly Item[], findings: Findings): boolean {
+function isEmptyGroup(
+  { record, text, header }: Source,
+  span: Span,
+  listed: readonly Item[],
+  findings: Findings,
+): boolean {
+  // Further lines may be closed titles without numbers.
+  if (/\p{L}/u.test(text.slice(span.end, header.end))) return false;
   const line = text.slice(span.start, span.end);
   const heading = line.replace(pageNumber, '');
   const signal = signalOf(heading, record.language, 'title');

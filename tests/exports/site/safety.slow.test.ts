@@ -53,7 +53,8 @@ function enlarged({ width, height, pixels }: GreyImage, factor: number): Uint8Ar
   for (const [at, grey] of pixels.entries())
     for (let i = 0; grey < 128 && i < factor * factor; i++) {
       const [x, y] = [(at % width) * factor + (i % factor), Math.floor(at / width) * factor + Math.floor(i / factor)];
-      bits[y * rowBytes + (x >> 3)] &= ~(128 >> (x & 7));
+      const byte = y * rowBytes + (x >> 3);
+      bits[byte] = (bits[byte] ?? 0) & ~(128 >> (x & 7));
     }
   const size = `/Width ${width * factor} /Height ${height * factor}`;
   return scanOf(`/DeviceGray ${size} /BitsPerComponent 1 /Filter /FlateDecode`, deflateSync(bits));
