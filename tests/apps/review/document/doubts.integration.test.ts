@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { CorrectionState } from '../../../../schemas/correction.ts';
 import { axeFindings } from '../browser.ts';
-import { correct, highlightedText, openDocument, pagesShown, press, recordOf, upload } from './driver.ts';
+import { correct, openDocument, pagesShown, press, recordOf, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';
 import { startSession } from './session.ts';
 
@@ -89,7 +89,7 @@ it('leaves the find box with Enter, so that the next key is a command', async ()
   await press(page, 'f');
   await page.keyboard.insertText('The board resolved');
   await press(page, 'ArrowDown', 'Enter', '.');
-  await expect.poll(() => highlightedText(page), poll).toContain('buy a new cup');
+  await expect.poll(() => page.locator('.inspector q').textContent(), poll).toContain('buy a new cup');
   expect(await page.getByLabel('Find in document').inputValue()).toBe('The board resolved');
   await press(page, 'f');
   await page.keyboard.insertText('of the');
