@@ -63,7 +63,7 @@ describe.each<S3Vendor>(['minio', 'seaweedfs'])('S3 on %s', (vendor) => {
           answer.resume().on('end', () => response.destroy());
         else answer.pipe(response.writeHead(answer.statusCode ?? 500, answer.headers));
       });
-      request.pipe(forwarded);
+      request.pipe(forwarded.on('error', () => response.destroy()));
     });
     await once(proxy.listen(0, '127.0.0.1'), 'listening');
     onTestFinished(() => proxy.close().closeAllConnections());
