@@ -1,7 +1,9 @@
 // Splits a document into the tokens and sentences that the tagger reads.
+
 import type { TextStyle } from '../../../schemas/pages.ts';
 import { type Block, type FurnitureKind, type Layout, type Line, right } from '../../layout/model.ts';
 import type { Segmented } from '../../segment/model.ts';
+import { wordCount } from '../../text/characters.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import type { Span } from '../../text/span.ts';
 
@@ -86,4 +88,11 @@ function tokensIn(paragraph: Paragraph, { text, pages }: Layout): Token[] {
     end = start + match[0].length;
     return [{ start, end, line, gap, style: pages[line.page - 1]?.styles[word.style] }];
   });
+}
+
+const minSentenceWords = 6;
+
+/** Running text, as opposed to a title or a label. */
+export function isSentence(text: string): boolean {
+  return wordCount(text) >= minSentenceWords && /[.!?]$/u.test(text);
 }

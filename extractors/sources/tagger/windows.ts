@@ -1,12 +1,13 @@
 // Cuts a document into overlapping windows of features, so that memory does not grow with its length.
 import { indexAfter, overlapIndex } from '../../annotations/spans.ts';
-import type { Span } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 import { type Bag, type BagName, bagOf } from './features/bags.ts';
+import { eraOf } from './features/era.ts';
 import { type DescribedParagraph, layoutFeatures } from './features/layout.ts';
 import { meetingMarks, verdictMarks } from './features/verdicts.ts';
 import { listMatches, type Marked } from './features/word-lists.ts';
 import { capitalShare, magnitude, tokenFeatures, wordFeatures, wordKey } from './features/words.ts';
-import { paragraphsOf, type Sentence, sentencesOf, type Token } from './tokens.ts';
+import { isSentence, paragraphsOf, type Sentence, sentencesOf, type Token } from './tokens.ts';
 import { type RuleFacts, verdictsOf } from './verdicts.ts';
 
 export interface Window {
@@ -32,6 +33,7 @@ export function* windowsOf(rules: RuleFacts): Generator<Window> {
   const { segmented } = rules;
   const { described, featuresOf } = layoutFeatures(segmented, paragraphsOf(segmented.layout));
   const verdicts = verdictsOf(rules);
+  const era = eraOf(rules);
   const marksAt = overlapIndex(verdictMarks(rules, verdicts));
   const headingsAt = overlapIndex(verdicts.filter(({ role }) => role === 'heading'));
   const headingShares = new Map<string, string>();
@@ -66,6 +68,8 @@ export function* windowsOf(rules: RuleFacts): Generator<Window> {
       ...featuresOf(each.owner),
       ...sentenceFeatures(each),
       `language=${segmented.language}`,
+      `era=${era}`,
+      `era=${era},${isSentence(sliceOf(segmented.layout.text, each))}`,
       capitals,
     ]);
     const forms = own.map(({ owner, start }) => `${owner.form} ${start === owner.paragraph.start}`);

@@ -2,10 +2,10 @@
 import type { HeadingAnnotation } from '../../../annotations/annotation.ts';
 import { headingSpan, indexAfter } from '../../../annotations/spans.ts';
 import type { Layout } from '../../../layout/model.ts';
-import { wordCount } from '../../../text/characters.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { listEntries } from '../features/lists.ts';
 import { attributes } from '../labels.ts';
+import { isSentence } from '../tokens.ts';
 import { bestValue } from './candidates.ts';
 import { accepted, snapped, sourced, type Tagging } from './choice.ts';
 
@@ -13,7 +13,6 @@ import { accepted, snapped, sourced, type Tagging } from './choice.ts';
 const numberReach = 60;
 /** Characters between the marker of a list entry and its text. */
 const maxMarkGap = 2;
-const minSentenceWords = 6;
 /** Characters at the start of a paragraph that are taken for a bullet or the word for item. */
 const maxKeywordLength = 16;
 
@@ -45,10 +44,6 @@ export function headingsOf(tagging: Tagging): HeadingAnnotation[] {
     const opensItem = previous?.number && heading.from - previous.end <= maxMarkGap;
     return !opensItem && !(firstNumbered < i && i < lastNumbered);
   });
-}
-
-function isSentence(title: string): boolean {
-  return wordCount(title) >= minSentenceWords && /[.!?]$/u.test(title);
 }
 
 /** The number of the list entry that the title opens, if the title above is not in that entry. */

@@ -6,6 +6,7 @@ import type { Segmented } from '../../../segment/model.ts';
 import { type Span, trimmed } from '../../../text/span.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import { extentOf, type ListEntry, listEntries, parentsOf } from '../features/lists.ts';
+import { isSentence } from '../tokens.ts';
 import { mean, none, ownFeatures, type Surroundings } from './surroundings.ts';
 
 /** A candidate from this probability is taken as the end of the item before it. */
@@ -58,6 +59,7 @@ export function headingFeatures(around: Surroundings): Features[] {
     return {
       ...ownFeatures(heading, around),
       ...(inList.get(heading)?.features ?? unlisted),
+      isSentence: Number(isSentence(layout.text.slice(start, end))),
       subItem: heading.values.level?.[1] ?? 0,
       number: around.count('itemNumber', { start: Math.max(above.start, start - 12), end: start }),
       inDecision: around.cover('decision', heading),

@@ -4,12 +4,14 @@ import type { Features } from '../../../confidence/features.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import type { Tagging } from '../decode/choice.ts';
+import { eraOf } from '../features/era.ts';
 import type { Role } from '../labels.ts';
 
 /** The value of a feature that does not apply, such as the probability of the entry before a list's first. */
 export const none = -1;
 
 export interface Surroundings extends Tagging {
+  readonly isOld: boolean;
   /** In printed order. */
   of(role: Role): readonly Candidate[];
   /** The probability that a character of the span lies in a span of the role, on average. */
@@ -25,6 +27,7 @@ export function surroundingsOf(tagging: Tagging): Surroundings {
     spansIn(of(role), span).reduce((sum, each) => sum + each.probability * share(each), 0);
   return {
     ...tagging,
+    isOld: eraOf(tagging.rules) === 'old',
     of,
     cover: (role, span) => total(role, span, (each) => overlap(each, span) / Math.max(1, span.end - span.start)),
     count: (role, span) => total(role, span, () => 1),
@@ -35,7 +38,7 @@ export function mean(values: readonly number[]): number {
   return values.length === 0 ? none : values.reduce((a, b) => a + b, 0) / values.length;
 }
 
-export function ownFeatures(candidate: Candidate, { rules, cover }: Surroundings): Features {
+export function ownFeatures(candidate: Candidate, { rules, cover, isOld }: Surroundings): Features {
   const { start, end, probability, network, touched, agreement, verdict } = candidate;
   const { blocks } = rules.segmented.layout;
   const [first, last] = [blocks[indexAfter(blocks, start)], blocks[indexAfter(blocks, end - 1)]];
@@ -45,6 +48,7 @@ export function ownFeatures(candidate: Candidate, { rules, cover }: Surroundings
     touched,
     agreement,
     ruleConfidence: verdict && agreement > 0 ? verdict.confidence : none,
+    isOld: Number(isOld),
     length: end - start,
     textBefore: start - (first?.start ?? 0),
     textAfter: (last?.end ?? end) - end,
