@@ -8,7 +8,7 @@ import { engineVersion } from '../ocr/engine/version.ts';
 const versions = {
   intake: '1',
   read: `6 pdfjs ${pdfjs.version}`,
-  judge: '2',
+  judge: '3',
   recognise: `6 ${engineVersion}`,
   'lay out': '11',
   split: '3',
