@@ -2,6 +2,7 @@
 
 import { readEdits } from '../catalogue/links/edits/repository.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
+import { requireAppliedMasks } from '../pipeline/masks/repository.ts';
 import { outputFault } from '../pipeline/store/faults.ts';
 import type { Store } from '../pipeline/store/store.ts';
 import { openChangeFeed } from './changes/feed.ts';
@@ -34,6 +35,7 @@ export type { ExportSummary };
 export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   const { store, format, selection, signal } = order;
   checkSelection(format, selection);
+  if (selection.onlyPublic) await requireAppliedMasks(store);
   // Taken first: what changes while the export runs is in the next one again, so nothing is missed.
   const cursor = await openChangeFeed(store, order.onStaleFeed).head();
   const folder = await openOutFolder(order.out);

@@ -171,6 +171,7 @@ const mask = z.strictObject({
   quote: z.string(),
   lines: z.array(z.strictObject({ at: position, anchor })).describe('the selection; each line must be found again'),
   everywhere: z.array(anchor).optional().describe('the lines of the other occurrences that the author saw masked'),
+  archive: z.string().optional().describe('the id of the archive mask that this is a copy of'),
 });
 export type Mask = z.infer<typeof mask>;
 
@@ -246,6 +247,7 @@ const correctionEntry = z.strictObject({
       page: z.int().positive().optional(),
       quote: z.string().optional(),
       everywhere: z.boolean().optional().describe('of a mask'),
+      archive: z.string().optional().describe('the id of an archive mask'),
       values: values.optional(),
       number: z.int().positive().optional().describe('the correction that is undone'),
     }),

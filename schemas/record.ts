@@ -4,6 +4,7 @@ import { closure } from './closure.ts';
 import { issue } from './codes.ts';
 import { evidenceList } from './evidence.ts';
 import { attachment, item } from './item.ts';
+import { doubtfulMatch } from './masks.ts';
 import { attendance, attendanceChange, meeting } from './meeting.ts';
 import { pageTranscription, textSource, uncheckedReason } from './pages.ts';
 import { supplied } from './supplied.ts';
@@ -140,6 +141,7 @@ export const review = z.strictObject({
     .array(z.string())
     .optional()
     .describe('masked wherever they occur, also in values that are not printed'),
+  doubtfulMatches: z.array(doubtfulMatch).optional().describe('places that a mask may apply to, in printed order'),
   lostMasks: z
     .array(z.int().positive())
     .optional()

@@ -28,6 +28,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   'Templates and profiles:': {
     templates: async () => (await import('./commands/profiles/templates.ts')).addTemplates,
     corrections: async () => (await import('./corrections/command.ts')).addCorrections,
+    masks: async () => (await import('./masks/command.ts')).addMasks,
     learn: async () => (await import('./commands/profiles/learn.ts')).addLearn,
     profiles: async () => (await import('./commands/profiles/profiles.ts')).addProfilesCommand,
   },

@@ -27,6 +27,7 @@ import { addBucketNotices } from './routes/bucket-notices.ts';
 import { addChangeRoute } from './routes/changes.ts';
 import { addCorrections } from './routes/corrections.ts';
 import { addDocuments } from './routes/documents.ts';
+import { addMaskRoutes } from './routes/masks.ts';
 import { addMetadataRoutes } from './routes/metadata.ts';
 import { addHealth, addMetricsRoute } from './routes/operation.ts';
 import { addPages } from './routes/pages.ts';
@@ -103,6 +104,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addPages(inner, context.store);
     addRemoval(inner, context, builds);
     addCorrections(inner, context);
+    addMaskRoutes(inner, context);
     addArchiveRoutes(inner, context);
     addSearchRoutes(inner, context);
     addLinkRoutes(inner, context);

@@ -1,5 +1,7 @@
 // Exports a deposit package: a bag with the originals and all that the store knows about them.
+
 import { documentAnchor, type LinkEdit } from '../../catalogue/links/edits/repository.ts';
+import { readArchiveMasks } from '../../pipeline/masks/repository.ts';
 import { documentState, listDocuments } from '../../pipeline/records/repository.ts';
 import { rejectedFiles } from '../../pipeline/sources/rejected.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -77,6 +79,9 @@ async function openDeposit(
         await bag.add(`data/metadata/schemas/${name}.schema.json`, json(schema));
       const edits = isFiltered ? links.filter(concernsBag) : links;
       if (edits.length > 0) await bag.add('data/metadata/link-edits.json', json(edits));
+      // A selection must not name people from other files. Its own masks are among the corrections.
+      const masks = isFiltered ? [] : await readArchiveMasks(store);
+      if (masks.length > 0) await bag.add('data/metadata/archive-masks.json', json(masks));
       await bag.add('data/metadata/metadata.csv', csv.lines());
       // The other meetings of a selected volume are in the bag too.
       const passed = Math.max(0, selected.passed + selected.documents - counts.documents);

@@ -43,5 +43,7 @@ data/metadata/schemas/
 data/metadata/profiles/, options/, link-edits.json
     If there are any: the template profiles and import options of the records,
     and the merges, splits and renames of bodies and people.
+data/metadata/archive-masks.json
+    If there are any: the names that are hidden from the public in all files.
 `;
 }

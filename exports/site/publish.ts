@@ -7,6 +7,7 @@ import { parseFilter } from '../../catalogue/filter.ts';
 import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { isInside } from '../../pipeline/local-paths.ts';
+import { requireAppliedMasks } from '../../pipeline/masks/repository.ts';
 import { outputFault } from '../../pipeline/store/faults.ts';
 import { readArchive } from './documents/archive.ts';
 import { openCache } from './documents/cache.ts';
@@ -40,6 +41,7 @@ export async function publishSite(run: Run, out: string, options: SiteOptions): 
 }
 
 async function publish(run: Run, out: string, options: SiteOptions): Promise<PublishReport> {
+  await requireAppliedMasks(run.store);
   const criteria = { filter: parseFilter({ ...options, to: options.until }), unreviewed: options.unreviewed === true };
   const baseUrl = options.baseUrl === undefined ? null : parseBaseUrl(options.baseUrl);
   const ownerLinks = parseOwnerLinks(options);

@@ -74,6 +74,7 @@ export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'
 export interface Publication {
   readonly masks: NonNullable<Review['masks']>;
   readonly quotes: string[];
+  readonly doubts: NonNullable<Review['doubtfulMatches']>;
   /** Numbers of corrections. */
   readonly lost: number[];
   /** Suggested masks that a reviewer has dismissed. */

@@ -52,5 +52,11 @@ export const accessWords = z.strictObject({
   phoneCountries: phrases,
   /** Genitive endings of names besides "s". After a slash comes the ending that it replaces: "sen/nen". */
   genitives: phrases,
+  /** Case endings of names, without diacritics. They are added to the name and to each of its stems. */
+  caseEndings: phrases.exactOptional(),
+  /** The endings of those stems, written like `genitives`. */
+  stemEndings: phrases.exactOptional(),
+  /** Changes of the consonants before the last vowel of a stem, written like `genitives`. */
+  gradations: phrases.exactOptional(),
 });
 export type AccessWords = Readonly<z.infer<typeof accessWords>>;

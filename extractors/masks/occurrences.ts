@@ -1,6 +1,6 @@
-// Finds the other places where a masked passage occurs.
+// Finds the letters of a masked passage in a text, despite spacing and OCR errors.
 import { lexiconFor } from '../access/phrases.ts';
-import { type Token, tokenize } from '../annotations/quotes.ts';
+import { type Token, textKey, tokenize } from '../annotations/quotes.ts';
 import { byStart, overlap } from '../annotations/spans.ts';
 import type { Span } from '../text/span.ts';
 
@@ -23,18 +23,19 @@ export function wholeWords(text: string, { start, end }: Span): Span {
 }
 
 /**
- * Whole words only, in printed order. Case, accents, spacing, punctuation, hyphenation and a genitive ending are
- * ignored, and so are letters that OCR confuses. A long quote may differ in a few more.
+ * Whole words only. Case, accents, spacing, punctuation, hyphenation and a genitive ending are ignored. A match that is
+ * not exact has letters that OCR confuses, or a few other ones if the quote is long.
  */
-export function occurrencesIn(text: string, quotes: readonly string[], language: string): Span[] {
-  if (quotes.length === 0) return [];
-  const letters = lettersOf(text);
-  const found = quotes.flatMap((quote) => {
-    const matches = formsOf(quote, language).flatMap((form) => matchesOf(form, letters));
-    const exact = matches.filter(({ edits }) => edits === 0);
-    return matches.filter((match) => match.edits === 0 || !exact.some((other) => overlap(other, match) > 0));
-  });
-  return merged(found);
+export function occurrencesIn(letters: Letters, quote: string, language: string): (Span & { isExact: boolean })[] {
+  const matches = formsOf(quote, language).flatMap((form) => matchesOf(form, letters));
+  const closest = (isExact: boolean): Span[] =>
+    merged(
+      matches.filter(
+        (match) =>
+          match.isExact === isExact && !matches.some((other) => other.edits < match.edits && overlap(other, match) > 0),
+      ),
+    );
+  return [true, false].flatMap((isExact) => closest(isExact).map((span) => ({ ...span, isExact })));
 }
 
 /** Joins the spans that overlap. */
@@ -49,15 +50,17 @@ export function merged(spans: readonly Span[]): Span[] {
 }
 
 /** The words of a text without anything between them. */
-interface Letters {
+export interface Letters {
   readonly text: string;
   readonly joined: string;
+  /** `joined` with one character for each group of look-alikes. */
+  readonly blurred: string;
   readonly words: readonly (Token & { readonly at: number })[];
   /** The index of the word that ends at an offset of `joined`. */
   readonly endings: ReadonlyMap<number, number>;
 }
 
-function lettersOf(text: string): Letters {
+export function lettersOf(text: string): Letters {
   let joined = '';
   const endings = new Map<number, number>();
   const words = tokenize(text).map((token, i) => {
@@ -66,7 +69,7 @@ function lettersOf(text: string): Letters {
     endings.set(joined.length, i);
     return { ...token, at };
   });
-  return { text, joined, words, endings };
+  return { text, joined, blurred: blurred(joined), words, endings };
 }
 
 /** The words of a quote as selected, in and out of the genitive, and with the surname first. */
@@ -85,13 +88,17 @@ function formsOf(quote: string, language: string): string[][] {
   return [words, ...[...new Set(inflected)].map((form) => [...others, form]), ...(isName ? [reordered] : [])];
 }
 
-function matchesOf(form: readonly string[], letters: Letters): (Span & { edits: number })[] {
+function matchesOf(form: readonly string[], letters: Letters): (Span & { edits: number; isExact: boolean })[] {
   const { text, joined, words, endings } = letters;
   const quote = form.map(unligated).join('');
   const letterCount = form.join('').replaceAll(/\d/gu, '').length;
   const allowed = Math.min(maxEdits, Math.floor(letterCount / lettersPerEdit));
   const isLong = form.join('').length >= minDivisibleLength;
   const same = isLong && letterCount >= minDivisibleLength ? isAlike : Object.is;
+  // Each edit spoils one piece of the quote at most.
+  const cut = (piece: number): number => Math.floor((piece * quote.length) / (allowed + 1));
+  const pieces = Array.from({ length: allowed + 1 }, (_, i) => blurred(quote.slice(cut(i), cut(i + 1))));
+  if (!pieces.some((piece) => letters.blurred.includes(piece))) return [];
   return words.flatMap(({ at, start }, first) => {
     for (const { length, edits } of alignments(quote, joined, at, allowed, same)) {
       const last = endings.get(at + length) ?? -1;
@@ -100,7 +107,8 @@ function matchesOf(form: readonly string[], letters: Letters): (Span & { edits: 
       const printed = text.slice(start, end);
       const parts = tokenize(printed.replaceAll(/[-\u00AD]\s{0,3}(?=\p{Ll})/gu, '')).length;
       if (!isLong && parts > form.length) continue;
-      if (edits === 0 || !isOtherNumber(quote, joined.slice(at, at + length))) return { start, end, edits };
+      const isExact = textKey(printed).replaceAll(' ', '') === form.join('');
+      if (edits === 0 || !isOtherNumber(quote, joined.slice(at, at + length))) return { start, end, edits, isExact };
     }
     return [];
   });
@@ -111,6 +119,10 @@ const unligated = (word: string): string => word.replaceAll('m', 'rn');
 
 /** Groups of characters that OCR confuses. */
 const lookAlikes = ['o0ø', 'i1l', 's5'];
+
+function blurred(text: string): string {
+  return text.replaceAll(/[0ø1l5]/gu, (letter) => lookAlikes.find((group) => group.includes(letter))?.[0] ?? letter);
+}
 
 function isAlike(one: string, other: string): boolean {
   return one === other || (other !== '' && lookAlikes.some((group) => group.includes(one) && group.includes(other)));

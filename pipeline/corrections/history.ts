@@ -28,17 +28,22 @@ export function correctionHistory(
   return [...ofFacts, ...boundaryHistory(inputs, range)].sort((a, b) => a.number - b.number);
 }
 
-/** The latest correction that is in force. Repeated undoing walks back through the history. */
+/** The latest correction that is in force. Repeated undoing walks back through the history, past archive masks. */
 export function lastUndoable(history: readonly CorrectionEntry[]): number | null {
-  return history.findLast(({ state, changes }) => state !== 'undone' && changes[0]?.op !== 'undo')?.number ?? null;
+  return (
+    history.findLast(({ state, changes: [first] }) => state !== 'undone' && first?.op !== 'undo' && !first?.archive)
+      ?.number ?? null
+  );
 }
 
 function summaryOf(change: Change): Summary {
   if (change.op === 'undo') return change;
   if (change.op === 'review' || change.op === 'clear') return { op: change.op };
   if (change.op === 'release') return { op: 'open', page: change.page };
-  if (change.op === 'mask')
-    return { op: 'mask', page: change.lines[0]?.anchor.page, quote: change.quote, everywhere: !!change.everywhere };
+  if (change.op === 'mask') {
+    const { lines, quote, everywhere, archive } = change;
+    return { op: 'mask', page: lines[0]?.anchor.page, quote, everywhere: !!everywhere, ...(archive && { archive }) };
+  }
   const [anchor] = change.anchors;
   const printed = anchor && { page: anchor.page, quote: anchor.quote };
   if (change.op === 'dismiss-mask') return { op: change.op, ...printed };

@@ -1,15 +1,16 @@
 // Turns masks and releases of pages into anchored changes.
 import { uncheckedPages } from '../../extractors/access/unchecked.ts';
 import { anchorOf } from '../../extractors/annotations/anchor.ts';
-import { overlap } from '../../extractors/annotations/spans.ts';
+import { overlap, sameSpan } from '../../extractors/annotations/spans.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
-import { occurrencesIn, wholeWords } from '../../extractors/masks/occurrences.ts';
+import { merged, wholeWords } from '../../extractors/masks/occurrences.ts';
+import { matchesOnPages } from '../../extractors/masks/page-matches.ts';
 import { positionAt } from '../../extractors/split/position.ts';
 import { evidenceOf, type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { Change, Edit, Mask } from '../../schemas/correction.ts';
 import type { MeetingRange } from '../../schemas/input.ts';
 import { MinutebookError } from '../errors.ts';
-import { selectedSpan } from './selection.ts';
+import { quotedSpans, selectedSpan } from './selection.ts';
 import { anchorsOf, type LaidOutRecord } from './targets.ts';
 
 type MaskEdit = Extract<Edit, { op: 'mask' | 'dismiss-mask' }>;
@@ -21,18 +22,28 @@ export function isMaskEdit(edit: Edit): edit is MaskEdit {
 /** Throws `bad_args` if the selection has no word. */
 export function maskChange({ layout, record }: LaidOutRecord, edit: MaskEdit): Change {
   const { selection } = edit;
-  // Masking a quote everywhere needs no particular occurrence.
-  const first = edit.op === 'mask' && edit.everywhere && 'quote' in selection;
-  const selected = selectedSpan(layout, first ? { ...selection, occurrence: selection.occurrence ?? 1 } : selection);
-  if (edit.op === 'dismiss-mask') return { op: edit.op, anchors: anchorsOf(layout, [selected]) };
+  if (edit.op === 'dismiss-mask') return { op: edit.op, anchors: anchorsOf(layout, [selectedSpan(layout, selection)]) };
+  const hiddenBy = (quote: string, isNamed: boolean): Span[] =>
+    merged(matchesOnPages(layout, quote, record.language, isNamed).filter(({ isHidden }) => isHidden));
+  const anchors = (spans: readonly Span[]): Mask['everywhere'] =>
+    spans.flatMap((span) => linesOf(layout, span)).map(({ anchor }) => anchor);
+  // Masking a quote everywhere needs no particular occurrence. "Anne Holm" does not select "Marianne Holm".
+  const isAnywhere = edit.everywhere && 'quote' in selection && selection.occurrence === undefined;
+  const whole = isAnywhere
+    ? quotedSpans(layout, selection).find((span) => sameSpan(span, wholeWords(layout.text, span)))
+    : undefined;
+  // A name may be printed in other forms alone.
+  const forms = isAnywhere && !whole && selection.page === undefined ? hiddenBy(selection.quote, false) : [];
+  if (isAnywhere && forms.length > 0)
+    return { op: 'mask', quote: selection.quote, lines: [], everywhere: anchors(forms) };
+  const selected = whole ?? selectedSpan(layout, isAnywhere ? { ...selection, occurrence: 1 } : selection);
   const span = wholeWords(layout.text, selected);
   const quote = sliceOf(layout.text, span);
   if (!/[\p{L}\p{N}]/u.test(quote))
     throw new MinutebookError('bad_args', 'Select at least one word or number to mask.');
   const mask: Mask = { op: 'mask', quote, lines: linesOf(layout, span) };
   if (!edit.everywhere) return mask;
-  const others = occurrencesIn(layout.text, [quote], record.language).filter((other) => overlap(other, span) === 0);
-  return { ...mask, everywhere: others.flatMap((other) => linesOf(layout, other)).map(({ anchor }) => anchor) };
+  return { ...mask, everywhere: anchors(hiddenBy(quote, true).filter((other) => overlap(other, span) === 0)) };
 }
 
 /** Line by line, so that a mask outlasts another reading order, or a meeting boundary that divides it. */

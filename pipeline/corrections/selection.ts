@@ -15,11 +15,7 @@ export function selectedSpan(layout: Layout, selection: TextSelection): Span {
     );
   }
   const { quote, page, occurrence } = selection;
-  const pattern = new RegExp(quote.normalize('NFC').split(/\s+/u).map(RegExp.escape).join(String.raw`\s+`), 'giu');
-  const matches = Array.from(layout.text.matchAll(pattern), ({ 0: text, index }) => ({
-    start: index,
-    end: index + text.length,
-  })).filter((span) => page === undefined || anchorOf(layout, span)?.page === page);
+  const matches = quotedSpans(layout, selection);
   const match = matches[(occurrence ?? 1) - 1];
   if (match && (occurrence !== undefined || matches.length === 1)) return match;
   const place = page === undefined ? 'in this meeting' : `on page ${page}`;
@@ -29,4 +25,12 @@ export function selectedSpan(layout: Layout, selection: TextSelection): Span {
       ? `${JSON.stringify(quote)} is not printed ${place}. Copy the words from the document's text.`
       : `${JSON.stringify(quote)} is printed ${matches.length} time(s) ${place}. Quote more, or give its page or occurrence.`,
   );
+}
+
+export function quotedSpans(layout: Layout, { quote, page }: Extract<TextSelection, { quote: string }>): Span[] {
+  const pattern = new RegExp(quote.normalize('NFC').split(/\s+/u).map(RegExp.escape).join(String.raw`\s+`), 'giu');
+  return Array.from(layout.text.matchAll(pattern), ({ 0: text, index }) => ({
+    start: index,
+    end: index + text.length,
+  })).filter((span) => page === undefined || anchorOf(layout, span)?.page === page);
 }

@@ -1,4 +1,5 @@
 // Reads a metadata sheet into rows that each describe a file.
+
 import type { Supplied } from '../../schemas/supplied.ts';
 import { MinutebookError } from '../errors.ts';
 import { sourceLimits } from '../sources/limits.ts';
@@ -7,6 +8,7 @@ import { errnoOf } from '../store/faults.ts';
 import { type DateOrder, dateOrderOf } from './dates.ts';
 import { findHeader, readTables } from './table.ts';
 import { type Cell, cellFor, cleanText, valuesOf, type Warn } from './values.ts';
+import { isAccessHeader } from './vocabulary.ts';
 
 export interface SheetFile {
   readonly name: string;
@@ -51,10 +53,18 @@ export async function sheetBytes({ name, open }: SheetFile): Promise<Buffer> {
   return Buffer.concat(chunks);
 }
 
-function rowsOf({ name, rows: raw }: Worksheet, given: DateOrder | undefined, warn: Warn): SheetRow[] {
+function rowsOf({ name, rows: raw, wide = [] }: Worksheet, given: DateOrder | undefined, warn: Warn): SheetRow[] {
   const rows = raw.map((row) => row.map(cleanText));
   const start = findHeader(raw);
   const header = rows[start] ?? [];
+  // A restriction also counts if it is merged with the cell to its left. A caption across a whole row names no file.
+  const accessColumns = header.flatMap((label, i) => (isAccessHeader(label) ? i : []));
+  for (const { row, from, to } of wide)
+    for (const column of accessColumns) {
+      const cells = rows[row];
+      if (cells && row > start && from < column && column <= to && cells.slice(0, from).some(Boolean))
+        cells[column] = cells[from] ?? '';
+    }
   const labels = header.map((label, i) =>
     label && header.indexOf(label) === i ? label : `${label} (column ${i + 1})`.trim(),
   );

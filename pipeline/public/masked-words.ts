@@ -1,8 +1,10 @@
 // Traces the words of a value back to the canonical text, to tell a masked occurrence from the same word elsewhere.
-import { type Token, tokenize } from '../../extractors/annotations/quotes.ts';
+import { type Token, textKey, tokenize } from '../../extractors/annotations/quotes.ts';
 import { spansIn } from '../../extractors/annotations/spans.ts';
-import { merged, occurrencesIn } from '../../extractors/masks/occurrences.ts';
-import type { Span } from '../../extractors/text/span.ts';
+import { matchesIn, searchable } from '../../extractors/masks/matches.ts';
+import { merged } from '../../extractors/masks/occurrences.ts';
+import { contracted, nameWordsIn } from '../../extractors/masks/spellings.ts';
+import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 
 /** Where a value was read. */
@@ -76,7 +78,24 @@ export class MaskedWords {
     const spans = words.flatMap(({ start, end }, i) =>
       masked[i] ? { start, end: (masked[i + 1] && words[i + 1]?.start) || end } : [],
     );
-    return [...spans, ...occurrencesIn(value, this.#quotes, this.#language)];
+    return [...spans, ...this.#quotedIn(value)];
+  }
+
+  /** A doubtful match that is printed follows the decision on its place. Nobody is asked about one that is not. */
+  #quotedIn(value: string): Span[] {
+    if (this.#quotes.length === 0) return [];
+    const source = searchable(value);
+    return this.#quotes
+      .flatMap((quote) => matchesIn(source, quote, this.#language))
+      .filter((match) => !match.reason || !(match.isRemote || this.#isPrinted(sliceOf(value, match), match.isHidden)));
+  }
+
+  /** Unless `inOrder`, the words may be apart, since a list of attendees may print the surname first. */
+  #isPrinted(words: string, inOrder: boolean): boolean {
+    const keys = textKey(words).split(' ');
+    if (!inOrder) return keys.every((key) => this.#places.has(key));
+    const places = this.#places.get(keys[0] ?? '') ?? [];
+    return places.some(({ index }) => keys.every((key, i) => this.#tokens[index + i]?.key === key));
   }
 
   /** Whether a file name or an address has masked words, which it may run together, encode or transliterate. */
@@ -126,11 +145,7 @@ export class MaskedWords {
 
 /** "Søren Ågård", "soeren-aagaard" and "SorenAgard" become the same. */
 function squashed(text: string): string {
-  return tokenize(text)
-    .map(({ key }) => key)
-    .join('')
-    .replaceAll(/ø|oe/gu, 'o')
-    .replaceAll(/æ|ae|aa/gu, 'a')
-    .replaceAll('ue', 'u')
-    .replaceAll('ß', 'ss');
+  return nameWordsIn(text)
+    .map(({ key }) => contracted(key))
+    .join('');
 }

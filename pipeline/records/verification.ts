@@ -2,6 +2,7 @@
 
 import { MinutebookError } from '../errors.ts';
 import { readInputs } from '../inputs/repository.ts';
+import { readArchiveMasks } from '../masks/repository.ts';
 import { lastRevision, readRevision, readStoredProfile } from '../profiles/repository.ts';
 import { unfinishedRemovals } from '../removal/plan.ts';
 import { isIntact } from '../stages/intake.ts';
@@ -57,6 +58,9 @@ export async function* verifyStore(store: Store, options: VerifyOptions = {}): A
       advice: `Run \`minutebook remove ${file}\` again.`,
     };
   yield* checkProfiles(store);
+  const masks = await orCorruption(readArchiveMasks(store));
+  if (masks instanceof Error)
+    yield { key: 'masks/', fault: masks.message, advice: 'Imports fail until it is repaired.' };
   yield* strayFiles(store);
 }
 

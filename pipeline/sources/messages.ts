@@ -36,7 +36,12 @@ export const zipEntry = z.object({
 });
 export type ZipEntry = z.infer<typeof zipEntry>;
 
-export const worksheet = z.object({ name: z.string(), rows: z.array(z.array(z.string())) });
+export const worksheet = z.object({
+  name: z.string(),
+  rows: z.array(z.array(z.string())),
+  /** Cells that are merged over several columns. Only the first of them has the value. */
+  wide: z.array(z.object({ row: z.int(), from: z.int(), to: z.int() })).optional(),
+});
 export type Worksheet = z.infer<typeof worksheet>;
 
 export const converterMessage = z.discriminatedUnion('kind', [

@@ -12,6 +12,7 @@ import { carryOver } from '../inputs/carry-over.ts';
 import { withSeenWords } from '../inputs/earlier-clearances.ts';
 import { type PlannedMeeting, planMeetings } from '../inputs/plan.ts';
 import { readInputs } from '../inputs/repository.ts';
+import { copyArchiveMasks } from '../masks/copies.ts';
 import { hasCurrentProfile } from '../profiles/assignment.ts';
 import { currentProfiles } from '../profiles/repository.ts';
 import { linkMeeting } from '../records/history.ts';
@@ -53,6 +54,7 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
         layoutOf: slices,
         transcriptionInput: layout.info.transcriptionInput,
       });
+    if (isStored) await copyArchiveMasks(store, original.sha256, original.name, layout);
     const inputs = context.inputs ?? asRead(await readInputs(store, original.sha256), layout);
     const planned = plan(inputs);
     const listed = planned.map(({ id, range, digest }) => ({ id, range, digest }));

@@ -8,13 +8,14 @@ import type { Store } from './store.ts';
  * format 3 inputs and volumes.
  */
 const storeFormat = 3;
-/** A store gets this format with its first transcription. Until then, earlier releases can use it. */
+/** A store gets this format with its first transcription or archive mask. Until then, earlier releases can use it. */
 const latestFormat = 4;
 
 const markAs = (store: Store, format: number): Promise<unknown> =>
   store.putIfAbsent(`format/${format}.json`, Buffer.from(`${JSON.stringify({ format })}\n`));
 
 export const markTranscriptions = (store: Store): Promise<unknown> => markAs(store, latestFormat);
+export const markArchiveMasks = (store: Store): Promise<unknown> => markAs(store, latestFormat);
 
 /** Throws `upgrade_required` for a newer format. With `mark`, labels an older store as current unless it is read-only. */
 export async function checkFormat(store: Store, { mark }: { readonly mark: boolean }): Promise<void> {

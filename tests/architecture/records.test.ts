@@ -31,6 +31,7 @@ describe('outside pipeline/records', () => {
       'exports/changes/journal.ts',
       'pipeline/inputs/repository.ts',
       'pipeline/inputs/stored-options.ts',
+      'pipeline/masks/repository.ts',
       'pipeline/model/repository.ts',
       'pipeline/pdf-output/writer.ts',
       'pipeline/profiles/repository.ts',

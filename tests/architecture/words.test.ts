@@ -12,7 +12,7 @@ const fileWords = ['pdf', 'htm', 'doc', 'xls', 'ppt', 'jp', 'mp', 'pages', 'key'
 /** Letters that are written in two ways, and the code of BCP 47 for a language that could not be told. */
 const letterPairs = ['aa', 'ae', 'oe', 'ue', 'ss'];
 /** Names of features, and letters that OCR confuses, that happen to be words too. */
-const coincidences = ['action', 'dated', 'has', 'in', 'ft', 'rn'];
+const coincidences = ['action', 'dated', 'has', 'in', 'ft', 'rn', 'mobile'];
 const unknownLanguage = 'und';
 const plain = (text: string): string => text.normalize('NFC').toLowerCase();
 const wordsIn = (text: string): string[] => plain(text).match(/\p{L}{2,}/gu) ?? [];

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { openRoster } from '../../exports/popolo/roster.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
-import { occurrencesIn } from '../../extractors/masks/occurrences.ts';
+import { lettersOf, occurrencesIn } from '../../extractors/masks/occurrences.ts';
 import { goldenFolder } from '../../fixtures/golden.ts';
 import { openReaderPool } from '../../pipeline/pdf/pool.ts';
 import { publicView } from '../../pipeline/public/view.ts';
@@ -21,7 +21,9 @@ const readers = await openReaderPool({ size: 1 });
 const { text } = layOut(await readers.read(file('source.pdf')).finally(() => readers.close()));
 const [one = '', other = '', third = ''] = golden.attendance.map(({ name }) => name.split(' ').at(-1));
 const maskedQuotes = [one, other];
-const masks = occurrencesIn(text, maskedQuotes, 'en');
+const masks = maskedQuotes.flatMap((quote) =>
+  occurrencesIn(lettersOf(text), quote, 'en').map(({ start, end }) => ({ start, end })),
+);
 const review = { status: 'unreviewed', unanchored: [], openedItems: [], closedText: [], closedNames: [] };
 const record = minutesRecord.parse({ ...golden, review: { ...review, masks, maskedQuotes } });
 

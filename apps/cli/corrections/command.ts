@@ -1,7 +1,9 @@
 // `minutebook corrections`: lists, makes and undoes corrections, and exports reviewed documents.
+
 import type { Command } from 'commander';
 import { correctOnce } from '../../../pipeline/corrections/local.ts';
 import { addExamples } from '../examples.ts';
+import { doubtsHint } from '../masks/doubts.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
@@ -80,7 +82,7 @@ export function addCorrections(program: Command): void {
     .option('--revision <revision>', 'fail with a conflict unless the document still has this revision')
     .option('--page <number>', 'the page of a quote', Number)
     .option('--occurrence <number>', 'which occurrence of a quote, from 1', Number)
-    .option('--everywhere', 'mask a quote wherever it occurs in the file');
+    .option('--everywhere', 'mask a quote wherever it occurs in the file; `masks add` covers the archive');
   command
     .command('list [id]')
     .description("list corrected documents, or one document's corrections")
@@ -126,5 +128,7 @@ async function save(id: string, edits: unknown, command: Command): Promise<void>
   for (const entry of state.corrections.slice(-1)) print(correctionText(entry));
   const places = record.review?.masks?.filter(({ correction }) => correction === state.corrections.at(-1)?.number);
   if (places?.length) print(`Masked in ${counted(places.length, 'place')} of this meeting.`);
+  const doubts = places?.length ? record.review?.doubtfulMatches : undefined;
+  if (doubts) print(doubtsHint(doubts.length));
   print(`Saved. Document ${state.id.slice(0, shownDigits)} is ${statusText(record)}.`);
 }

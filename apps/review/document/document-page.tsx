@@ -1,4 +1,5 @@
 // The document page: the PDF beside its facts.
+import { ArchiveMasks } from './archive-masks.tsx';
 import './document.css';
 import './pages/pages.css';
 import './facts/facts.css';
@@ -50,6 +51,9 @@ function LoadedDocument({ state }: { readonly state: CorrectionState }): ReactNo
             </div>
           )}
           <Panel />
+          {workspace.archiveMask !== null && (
+            <ArchiveMasks name={workspace.archiveMask} onClose={() => workspace.setArchiveMask(null)} />
+          )}
           {workspace.isPreviewOpen && <PublicPreview onClose={() => workspace.setPreviewOpen(false)} />}
           {workspace.isHelpOpen && <Shortcuts onClose={() => workspace.setHelpOpen(false)} />}
         </div>

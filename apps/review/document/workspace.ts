@@ -40,6 +40,9 @@ export interface Workspace {
   setHelpOpen(isOpen: boolean): void;
   readonly isPreviewOpen: boolean;
   setPreviewOpen(isOpen: boolean): void;
+  /** The name in the dialog of archive masks, or null if that is closed. */
+  readonly archiveMask: string | null;
+  setArchiveMask(name: string | null): void;
   readonly copiedLink: string | null;
   setCopiedLink(link: string): void;
 }
@@ -70,6 +73,7 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
   const [editing, setEditing] = useState<string | null>(null);
   const [isHelpOpen, setHelpOpen] = useState(false);
   const [isPreviewOpen, setPreviewOpen] = useState(false);
+  const [archiveMask, setArchiveMask] = useState<string | null>(null);
   const [copiedLink, setCopiedLink] = useState<string | null>(null);
   if (editing !== null && editing !== cursor.fact?.key) setEditing(null);
   // A list of attachments is one row until it is selected.
@@ -98,6 +102,8 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
     setHelpOpen,
     isPreviewOpen,
     setPreviewOpen,
+    archiveMask,
+    setArchiveMask,
     copiedLink,
     setCopiedLink,
   };

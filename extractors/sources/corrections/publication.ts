@@ -2,7 +2,6 @@
 import type { Issue } from '../../../schemas/codes.ts';
 import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';
 import type { MinutesRecord, Review } from '../../../schemas/record.ts';
-import { resolveAnchor } from '../../annotations/anchor.ts';
 import { byStart } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import type { MinutesFacts, Publication } from '../../facts/facts.ts';
@@ -11,7 +10,7 @@ import { evidenceOf } from '../../text/span.ts';
 import { issueOf } from '../../validation/issues.ts';
 import { clearancesInForce, staysUnpublished } from './clearance.ts';
 import { correctionLog } from './log.ts';
-import { locateMask } from './masks.ts';
+import { masksOf } from './masks.ts';
 import { newlyPublic } from './seen-words.ts';
 
 export function withPublication(
@@ -19,29 +18,19 @@ export function withPublication(
   inputs: readonly DocumentInput[],
   range: MeetingRange | null,
 ): Annotated {
-  const { layout } = segmented;
+  const log = correctionLog(inputs).filter(({ undone }) => !undone);
   const publication: Omit<Publication, 'range'> = {
-    masks: [],
-    quotes: [],
-    lost: [],
-    dismissed: [],
+    ...masksOf(segmented, log, range),
     clearances: [],
     released: [],
     plainReviews: [],
   };
-  const { masks, quotes, lost, dismissed, clearances } = publication;
-  for (const { number, changes } of correctionLog(inputs).filter(({ undone }) => !undone))
+  const { clearances } = publication;
+  for (const { number, changes } of log)
     for (const change of changes) {
       if (change.op === 'review' && change.clear === false) publication.plainReviews.push(number);
       else if (change.op === 'clear' || change.op === 'review') clearances.push(change);
       if (change.op === 'release') publication.released.push(change.page);
-      if (change.op === 'dismiss-mask')
-        dismissed.push(...change.anchors.flatMap((each) => resolveAnchor(layout, each) ?? []));
-      if (change.op !== 'mask') continue;
-      const { spans, isLost } = locateMask(segmented, change, range);
-      masks.push(...spans.map((span) => ({ ...span, correction: number, evidence: evidenceOf(layout, span, 'mask') })));
-      if (change.everywhere && !quotes.includes(change.quote)) quotes.push(change.quote);
-      if (isLost && !lost.includes(number)) lost.push(number);
     }
   const isEmpty = Object.values(publication).every((list) => list.length === 0);
   return isEmpty ? input : { ...input, notes: { ...input.notes, publication: { ...publication, range } } };
@@ -52,7 +41,7 @@ const unreviewed: Review = { status: 'unreviewed', unanchored: [], openedItems: 
 /** `record` is finished, with its closures and its review status. */
 export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
   if (!facts.publication) return record;
-  const { masks, quotes, lost, dismissed, released } = facts.publication;
+  const { masks, quotes, doubts, lost, dismissed, released } = facts.publication;
   const before = record.review ?? unreviewed;
   const dismissals = dismissed.map(({ start, end }) => ({ role: 'mask', start, end }));
   const { pages } = record.extraction;
@@ -64,6 +53,7 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
     unanchored: [...before.unanchored, ...lost],
     ...(dismissals.length > 0 && { dismissedSuggestions: [...(before.dismissedSuggestions ?? []), ...dismissals] }),
     ...(masks.length + quotes.length > 0 && { masks: masks.toSorted(byStart), maskedQuotes: quotes }),
+    ...(doubts.length > 0 && { doubtfulMatches: doubts }),
     ...(lost.length > 0 && { lostMasks: lost }),
     ...(releasedPages.length > 0 && { releasedPages }),
   };

@@ -43,8 +43,6 @@ function shown(pattern: string, value: number, epoch: number): string | null {
 
 /** The number format of each cell style. */
 function patternsOf(styles: string): (string | undefined)[] {
-  const tags = (name: string, xml: string): string[] =>
-    xml.match(new RegExp(String.raw`<(?:\w{1,20}:)?${name} (?:[^>"]|"[^"]{0,1000}"){0,1000}>`, 'g')) ?? [];
   const own = new Map(
     tags('numFmt', styles).map((tag) => [attribute(tag, 'numFmtId'), attribute(tag, 'formatCode')] as const),
   );
@@ -54,9 +52,13 @@ function patternsOf(styles: string): (string | undefined)[] {
   });
 }
 
+export function tags(name: string, xml: string): string[] {
+  return xml.match(new RegExp(String.raw`<(?:\w{1,20}:)?${name} (?:[^>"]|"[^"]{0,1000}"){0,1000}>`, 'g')) ?? [];
+}
+
 const entities: Readonly<Record<string, string>> = { quot: '"', apos: "'", lt: '<', gt: '>', amp: '&' };
 
-function attribute(tag: string, name: string): string | undefined {
+export function attribute(tag: string, name: string): string | undefined {
   const value = tag.split(` ${name}="`)[1]?.split('"')[0];
   return value?.replace(/&(\w{2,4});/g, (whole, entity: string) => entities[entity] ?? whole);
 }

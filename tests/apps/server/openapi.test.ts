@@ -65,6 +65,8 @@ describe('the OpenAPI document', () => {
       '/v1/learning/{id}',
       '/v1/learning/{id}/apply',
       '/v1/links/{subject}',
+      '/v1/masks',
+      '/v1/masks/{id}',
       '/v1/metadata',
       '/v1/model',
       '/v1/other-versions',

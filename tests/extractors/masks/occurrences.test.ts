@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
-import { occurrencesIn, wholeWords } from '../../../extractors/masks/occurrences.ts';
+import { matchesIn, searchable } from '../../../extractors/masks/matches.ts';
+import { merged, wholeWords } from '../../../extractors/masks/occurrences.ts';
 
 const found = (quote: string, text: string, language = 'da') =>
-  occurrencesIn(text, [quote], language).map(({ start, end }) => text.slice(start, end));
+  merged(matchesIn(searchable(text), quote, language)).map(({ start, end }) => text.slice(start, end));
 
 it.each([
   ['Ida Brink', 'IDA BRINK'],

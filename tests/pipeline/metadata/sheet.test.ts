@@ -17,6 +17,7 @@ function workbook(
   date: [string | number, number] = [14, 43599],
   box: [string | number, number] = [0, 7],
   is1904 = false,
+  sheet?: string,
 ) {
   const formats = [date, box].map(([code], i) => ({ code, id: typeof code === 'number' ? code : 164 + i }));
   const codes = formats.flatMap(({ code, id }) =>
@@ -30,7 +31,8 @@ function workbook(
     'workbook.xml': `<workbook xmlns:r="${relations}"><workbookPr date1904="${is1904}"/><sheets><sheet name="A" sheetId="1" r:id="a"/></sheets></workbook>`,
     '_rels/workbook.xml.rels': `<Relationships><Relationship Id="a" Type="${relations}/worksheet" Target="worksheets/sheet1.xml"/><Relationship Id="b" Type="${relations}/styles" Target="styles.xml"/></Relationships>`,
     'styles.xml': `<styleSheet><numFmts>${codes.join('')}</numFmts><cellXfs>${formats.map(({ id }) => `<xf numFmtId="${id}"/>`).join('')}</cellXfs></styleSheet>`,
-    'worksheets/sheet1.xml': `<worksheet><sheetData><row r="2">${header}</row><row r="3">${row}</row></sheetData></worksheet>`,
+    'worksheets/sheet1.xml':
+      sheet ?? `<worksheet><sheetData><row r="2">${header}</row><row r="3">${row}</row></sheetData></worksheet>`,
   };
   return zipSync(Object.fromEntries(Object.entries(files).map(([name, xml]) => [`xl/${name}`, Buffer.from(xml)])));
 }
@@ -140,4 +142,33 @@ it.each([
   ['Accession number', '12', undefined],
 ])('%s: %s → restricted %s', (header, value, restricted) => {
   expect(strictValues([[header, value]]).restricted).toBe(restricted);
+});
+
+/** The table starts at B2. */
+function merged(rows: string[][], ...ranges: string[]) {
+  const cell = (at: string, value: string) => value && `<c r="${at}" t="inlineStr"><is><t>${value}</t></is></c>`;
+  const data = rows.map(
+    (row, r) => `<row r="${r + 2}">${row.map((value, c) => cell(`${'BCDE'[c]}${r + 2}`, value)).join('')}</row>`,
+  );
+  const merges = ranges.map((range) => `<mergeCell ref="${range}"/>`).join('');
+  const sheet = `<worksheet><sheetData>${data.join('')}</sheetData><mergeCells>${merges}</mergeCells></worksheet>`;
+  return workbook(undefined, undefined, false, sheet);
+}
+
+it('applies a merged cell to all its rows', async () => {
+  const table = [['Delivery 7'], ['file', 'body', 'access'], ['a', 'Board', 'closed'], ['b'], ['c'], ['d', 'Club']];
+  const { rows, warnings } = await read(merged(table, 'B2:D2', 'C4:C6', 'D4:D5'));
+  expect(warnings).toEqual([]);
+  expect(rows.map(({ file, body, restricted }) => [file, body, restricted ?? false])).toEqual([
+    ['a', 'Board', true],
+    ['b', 'Board', true],
+    ['c', 'Board', false],
+    ['d', 'Club', false],
+  ]);
+});
+
+it('applies a restriction that is merged with its neighbour, to the end of the sheet', async () => {
+  const table = [['file', 'Note', 'access'], ['a'], ['b', 'closed'], ['c']];
+  const { rows } = await read(merged(table, 'C4:D1048576'));
+  expect(rows.map(({ restricted }) => restricted ?? false)).toEqual([false, true, true]);
 });

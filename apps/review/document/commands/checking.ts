@@ -1,4 +1,5 @@
 // The commands that settle doubts with one key, and those that mark several facts.
+import { hull } from '../../../../extractors/annotations/spans.ts';
 import { isDismissible } from '../../../../extractors/sources/corrections/dismissals.ts';
 import type { Edit, FactValues } from '../../../../schemas/correction.ts';
 import { selectedFacts, toggled } from '../cursor.ts';
@@ -44,6 +45,7 @@ export function checkCommands(workspace: Workspace): Commands {
 function acceptanceOf(fact: Fact): Edit[] {
   const { issue, suggestion, values, confidence, pointer } = fact;
   if (fact.contact) return [{ op: 'mask', selection: fact.contact.selection, everywhere: true }];
+  if (fact.doubtfulMatch) return [{ op: 'mask', selection: hull([fact.doubtfulMatch]) }];
   if (suggestion) return [editOf(fact, {})];
   if (!issue) return values && confidence !== 1 ? [{ op: 'accept', fact: pointer }] : [];
   const role = issue.code === 'VOTE_UNEXPLAINED' ? 'vote' : issue.code === 'DECISION_UNEXPLAINED' && 'decision';
@@ -51,7 +53,8 @@ function acceptanceOf(fact: Fact): Edit[] {
   return role && selection ? [{ op: 'add', role, selection }] : dismissalOf(fact);
 }
 
-export function dismissalOf({ issue, suggestion, contact, pointer }: Fact): Edit[] {
+export function dismissalOf({ issue, suggestion, contact, doubtfulMatch, pointer }: Fact): Edit[] {
+  if (doubtfulMatch) return [{ op: 'dismiss-mask', selection: hull([doubtfulMatch]) }];
   if (contact) return [{ op: 'dismiss-mask', selection: contact.selection }];
   if (suggestion) return [{ op: 'dismiss-suggestion', role: suggestion.role, selection: suggestion.selection }];
   return issue && !issue.dismissed && isDismissible(issue) ? [{ op: 'dismiss', issue: pointer }] : [];

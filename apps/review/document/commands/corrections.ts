@@ -87,7 +87,7 @@ function factCommands(workspace: Workspace): Commands {
   const editsOf = (op: 'delete' | 'merge' | 'close' | 'open'): Edit[] =>
     stored.map(({ pointer }) => ({ op, fact: pointer }));
   const remove = (): void => {
-    editor.save([...editsOf('delete'), ...selected.filter(({ contact }) => !contact).flatMap(dismissalOf)]);
+    editor.save([...editsOf('delete'), ...selected.filter(({ kind }) => kind !== 'mask').flatMap(dismissalOf)]);
     moveOn(workspace);
   };
   const save = (op: 'merge' | 'close' | 'open') => (): void => {

@@ -49,6 +49,7 @@ export const keyGroups = {
   publish: {
     mask: ['Z'],
     maskEverywhere: ['Shift+Z'],
+    maskArchive: ['Q'],
     unmask: ['X', 'Delete'],
     preview: ['W'],
     clear: ['G'],

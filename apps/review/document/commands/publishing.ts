@@ -19,6 +19,11 @@ export function publishingCommands(workspace: Workspace): Commands {
         if (workspace.tab !== 'check') workspace.setTab('facts');
         cursor.follow({ key: `mask-${corrections.at(-1)?.number}` });
       }));
+  const name = cursor.span
+    ? (view.text?.text.slice(cursor.span.start, cursor.span.end) ?? '')
+    : only?.kind === 'mask' || only?.kind === 'attendee'
+      ? only.text
+      : '';
   const numbers = selected.flatMap((fact) => fact.mask?.number ?? []);
   const unmask = (): void => {
     cursor.mark([]);
@@ -27,6 +32,7 @@ export function publishingCommands(workspace: Workspace): Commands {
   return {
     mask: mask(false),
     maskEverywhere: mask(true),
+    maskArchive: () => workspace.setArchiveMask(name.replaceAll(/\s+/gu, ' ')),
     unmask: numbers.length > 0 && numbers.length === selected.length && unmask,
     clear: !isCleared(record) && (() => editor.save({ op: 'clear' })),
     clearNext: () => finishDocument(workspace, 'clear'),

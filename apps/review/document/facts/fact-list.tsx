@@ -109,7 +109,7 @@ export function FactList(): ReactNode {
                 aria-checked={cursor.marked.length > 0 ? cursor.marked.includes(fact) : undefined}
                 aria-posinset={index + 1}
                 aria-setsize={listed.length}
-                className={`fact kind-${fact.kind} ${reason ? 'withheld' : ''} ${fact.suggestion || fact.contact ? 'suggested' : ''}`}
+                className={`fact kind-${fact.kind} ${reason ? 'withheld' : ''} ${fact.suggestion || fact.contact || fact.doubtfulMatch ? 'suggested' : ''}`}
                 style={{ paddingLeft: 16 * Math.min(4, fact.item?.level ?? 1) }}
                 onClick={(event) => onClick(event, fact, index)}
                 onDoubleClick={edit || undefined}

@@ -1,4 +1,5 @@
 // The content of one row in the list of facts.
+
 import { memo, type ReactNode } from 'react';
 import type { Reason } from '../../../../extractors/access/withheld.ts';
 import { useFormat } from '../../frame/format.ts';
@@ -7,6 +8,7 @@ import { Badge } from '../../ui/badge.tsx';
 import { TermBadge } from '../../ui/term.tsx';
 import { factMessages } from '../messages/facts.ts';
 import { issueTitles } from '../messages/issues.ts';
+import { doubtMessages } from '../messages/masks.ts';
 import { privacyMessages } from '../messages/privacy.ts';
 import { publishingMessages } from '../messages/publishing.ts';
 import { type Fact, isUncertain, needsCheck, sourceOf } from './facts.ts';
@@ -78,10 +80,15 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
   );
 });
 
-function MaskRow({ fact: { text, mask, contact } }: Pick<FactRowProps, 'fact'>): ReactNode {
+function MaskRow({ fact: { text, mask, contact, doubtfulMatch } }: Pick<FactRowProps, 'fact'>): ReactNode {
   const t = useMessages(publishingMessages);
   const { kinds, suggested } = useMessages(factMessages);
-  const extent = mask?.everywhere ? t.everywhere(mask.places) : t.once;
+  const doubts = useMessages(doubtMessages);
+  const extent = doubtfulMatch
+    ? doubts.question(doubtfulMatch.quote)
+    : mask?.everywhere
+      ? t.everywhere(mask.places)
+      : t.once;
   return (
     <>
       <span className="fact-label">{kinds.mask}</span>
@@ -89,6 +96,8 @@ function MaskRow({ fact: { text, mask, contact } }: Pick<FactRowProps, 'fact'>):
         {text} <small className="muted">{contact ? t[contact.kind] : extent}</small>
       </span>
       {contact && <Badge tone="info">{suggested}</Badge>}
+      {doubtfulMatch && <Badge tone="warning">{doubtfulMatch.hidden ? doubts.hidden : doubts.shown}</Badge>}
+      {mask?.isArchive && <Badge tone="neutral">{doubts.archive}</Badge>}
       {mask?.isLost && <Badge tone="danger">{t.lost}</Badge>}
     </>
   );

@@ -1,10 +1,12 @@
 // Flattens a record into one list of facts and issues, in the order in which they are shown.
+
 import { valuesOf } from '../../../../extractors/assemble/typed-values.ts';
 import { lowConfidence } from '../../../../extractors/confidence/low-confidence.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
 import type { FactRole, FactValues, MaskSuggestion, Suggestion } from '../../../../schemas/correction.ts';
 import type { Evidence } from '../../../../schemas/evidence.ts';
+import type { DoubtfulMatch } from '../../../../schemas/masks.ts';
 import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
 
 export const meetingFields = ['organization', 'body', 'date', 'startTime', 'endTime', 'location', 'number'] as const;
@@ -37,9 +39,11 @@ interface Entry {
   /** Not in the record yet. */
   readonly suggestion?: Suggestion;
   /** `number` is that of its correction. */
-  readonly mask?: { number: number; places: number; everywhere: boolean; isLost: boolean };
+  readonly mask?: { number: number; places: number; everywhere: boolean; isLost: boolean; isArchive: boolean };
   /** A suggested mask. */
   readonly contact?: MaskSuggestion;
+  /** A place that a mask may apply to. */
+  readonly doubtfulMatch?: DoubtfulMatch;
   /** An empty meeting field that nearly all minutes state. */
   readonly isMissing?: boolean;
   /** The office or title of an attendee, as printed. */

@@ -1,4 +1,4 @@
-// Adds the masks of a document, and the suggested ones, to its list of facts.
+// Adds the masks of a document, the suggested ones and the doubtful matches to its list of facts.
 import type { CorrectionState, MaskSuggestion } from '../../../../schemas/correction.ts';
 import { type Fact, startOf } from './facts.ts';
 
@@ -8,14 +8,20 @@ export function withMasks(
   { record, corrections }: CorrectionState,
   suggestions: readonly MaskSuggestion[],
 ): readonly Fact[] {
-  const { masks = [], lostMasks = [], dismissedSuggestions = [] } = record.review ?? {};
+  const { masks = [], lostMasks = [], dismissedSuggestions = [], doubtfulMatches = [] } = record.review ?? {};
   const row = (key: string) => ({ key, pointer: `/${key}`, kind: 'mask', group: 'masks' }) as const;
   const saved = corrections.flatMap(({ number, changes }): Fact[] => {
     const places = masks.filter(({ correction }) => correction === number);
     const isLost = lostMasks.includes(number);
     if (places.length === 0 && !isLost) return [];
     const text = changes.flatMap(({ op, quote }) => (op === 'mask' && quote) || []).join(' · ');
-    const mask = { number, isLost, places: places.length, everywhere: changes.some(({ everywhere }) => everywhere) };
+    const mask = {
+      number,
+      isLost,
+      places: places.length,
+      everywhere: changes.some(({ everywhere }) => everywhere),
+      isArchive: changes.some(({ archive }) => archive),
+    };
     return [{ ...row(`mask-${number}`), text, evidence: places.flatMap(({ evidence = [] }) => evidence), mask }];
   });
   // The list of suggestions is loaded again after each mask. Until then, leave out what is settled.
@@ -30,7 +36,15 @@ export function withMasks(
         contact,
       }),
     );
-  const rows = [...saved, ...suggested].sort((a, b) => startOf(a) - startOf(b));
+  const doubtful = doubtfulMatches.map(
+    (match): Fact => ({
+      ...row(`doubtful-${match.start}`),
+      text: match.text,
+      evidence: match.evidence,
+      doubtfulMatch: match,
+    }),
+  );
+  const rows = [...saved, ...suggested, ...doubtful].sort((a, b) => startOf(a) - startOf(b));
   const notes = facts.findIndex(({ group }) => group === 'notes');
   return facts.toSpliced(notes < 0 ? facts.length : notes, 0, ...rows);
 }

@@ -98,7 +98,7 @@ export function PageOverlay({
             padding={padding}
             key={fact.key}
             boxes={boxes}
-            className={`mark kind-${fact.kind} ${isUncertain(fact) ? 'uncertain' : ''} ${fact.suggestion || fact.contact ? 'suggested' : ''}`}
+            className={`mark kind-${fact.kind} ${isUncertain(fact) ? 'uncertain' : ''} ${fact.suggestion || fact.contact || fact.doubtfulMatch ? 'suggested' : ''}`}
           />
         ))}
         <Boxes padding={padding} className="new-text" boxes={newText.map(({ box }) => box)} />

@@ -1,4 +1,5 @@
 // The box below the facts: what is selected, where it comes from, and what can be done with it.
+
 import { type ReactNode, use } from 'react';
 import { useFormat } from '../../frame/format.ts';
 import { useLanguage, useMessages } from '../../frame/language.tsx';
@@ -15,6 +16,7 @@ import { fieldsOf, useValueNames } from '../facts/value-names.ts';
 import { linkTo } from '../links.ts';
 import { factMessages } from '../messages/facts.ts';
 import { issueAdvice } from '../messages/issue-advice.ts';
+import { doubtMessages } from '../messages/masks.ts';
 import { messages } from '../messages/page.ts';
 import { privacyMessages } from '../messages/privacy.ts';
 import { publishingMessages } from '../messages/publishing.ts';
@@ -47,7 +49,7 @@ function Selected(): ReactNode {
         <p className="truncate" aria-live="polite">
           <q>{view.text.text.slice(span.start, span.end)}</q>
         </p>
-        <CommandRow names={[...commandsIn('add'), 'mask', 'maskEverywhere']} />
+        <CommandRow names={[...commandsIn('add'), 'mask', 'maskEverywhere', 'maskArchive']} />
         <CommandRow
           quiet
           names={[...commandsIn('fields'), 'split', 'newMeeting', 'moveStart', 'moveEnd', 'copyLink']}
@@ -73,6 +75,7 @@ function Selected(): ReactNode {
             'close',
             'open',
             'unmask',
+            ...(fact.mask ? ['maskArchive' as const] : []),
             ...(fact.kind === 'mask' ? ['preview' as const] : []),
             marked.length > 0 ? 'unmark' : 'copyLink',
           ]}
@@ -94,6 +97,7 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const t = useMessages(factMessages);
   const { onPage } = useMessages(messages);
   const { suggestionHint } = useMessages(publishingMessages);
+  const { hint } = useMessages(doubtMessages);
   const format = useFormat();
   const { describe } = useValueNames();
   const { kind, evidence, issue, suggestion, confidence = suggestion?.probability, values = {}, typed = [] } = fact;
@@ -131,7 +135,11 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
           <p lang={advice ? language : 'en'}>{advice ?? issue.message}</p>
         ) : (
           <p>
-            {(fact.contact && suggestionHint) || describe(details) || fact.text || (fact.isMissing && t.missingHint)}
+            {(fact.contact && suggestionHint) ||
+              (fact.doubtfulMatch && hint) ||
+              describe(details) ||
+              fact.text ||
+              (fact.isMissing && t.missingHint)}
           </p>
         )}
         {kind === 'heading' && fact.item && <ClosureCause item={fact.item} />}

@@ -16,7 +16,7 @@ const minutes = (year: number) => [
   'Present: Alma Quill, Bruno Marlow, Cora Tennant',
   '',
   '!1. Repair of the jetty',
-  'Dexter Oakes of Heron Lane fell on the planks, and wrote from d.oakes@example.org.',
+  'Dexter Oakes of Heron Lane fell on the planks, and wrote from heron7@example.org.',
   'The office of the club has phone 020 7946 0958.',
   '',
   'The board resolved to pay for the coat of Dexter Oakes.',
@@ -47,14 +47,14 @@ it('masks a selection once or everywhere, and settles the suggestions', async ()
   await correct(page, 'z');
   await rows.filter({ hasText: 'here only' }).and(page.locator('[aria-selected="true"]')).waitFor();
   await press(page, 'n');
-  await expect.poll(() => highlightedText(page)).toBe('d.oakes@example.org.');
+  await expect.poll(() => highlightedText(page)).toBe('heron7@example.org.');
   expect(await axeFindings(page)).toEqual([]);
   await correct(page, 'y');
   await correct(page, 'x');
   await expect.poll(() => rows.count()).toBe(3);
   expect(await page.locator('.mark.kind-mask rect').count()).toBe(4);
   const text = await publicText();
-  expect(text).not.toMatch(/oakes|Lane fell/i);
+  expect(text).not.toMatch(/oakes|heron7|Lane fell/i);
   expect(text).toMatch(/020 7946 0958.*starts at Heron Lane/s);
 });
 

@@ -1,0 +1,109 @@
+// `minutebook masks`: masks names in the whole archive, and decides doubtful matches.
+import type { Command } from 'commander';
+import { localAuthor } from '../../../pipeline/corrections/local.ts';
+import type { Archive } from '../../../pipeline/corrections/save.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { openRebuilder } from '../../../pipeline/inputs/rebuild.ts';
+import { addArchiveMask, removeArchiveMask } from '../../../pipeline/masks/archive.ts';
+import { readArchiveMasks } from '../../../pipeline/masks/repository.ts';
+import type { ArchiveMaskUpdate } from '../../../schemas/masks.ts';
+import { storeOf } from '../corrections/reports.ts';
+import { addExamples } from '../examples.ts';
+import { storeOption } from '../options.ts';
+import { settingsOf } from '../settings.ts';
+import { counted, oneLine, print, printJson } from '../terminal.ts';
+import { tableText } from '../views/table-view.ts';
+import { decide, doubtsHint, listDoubts } from './doubts.ts';
+
+export function addMasks(program: Command): void {
+  const command = program
+    .command('masks')
+    .summary('mask a person in the whole archive')
+    .description(
+      'Masks names in all public output, later imports included, and decides the doubtful matches of any mask. See docs/publishing.md#masks.',
+    )
+    .addOption(storeOption())
+    .option('--author <name>', 'name to save changes under (default: your user name)');
+  command
+    .command('list')
+    .description('list the masks of the whole archive')
+    .action(() => list(command));
+  command
+    .command('add <name...>')
+    .description('mask each name in every document, now and later')
+    .action((names: string[]) => update(command, names, addArchiveMask, addedText));
+  command
+    .command('apply')
+    .description('finish masks that were interrupted')
+    .action(async () => {
+      const names = (await readArchiveMasks(await storeOf(command))).flatMap((mask) =>
+        mask.applied ? [] : mask.quote,
+      );
+      await update(command, names, addArchiveMask, addedText);
+    });
+  command
+    .command('remove <name...>')
+    .description('remove archive masks, by name or id')
+    .action((names: string[]) => update(command, names, removeArchiveMask, () => 'is no longer masked.'));
+  command
+    .command('doubts [id]')
+    .description('list the doubtful matches in one document, or in all')
+    .action((id: string | undefined) => listDoubts(id, command));
+  command
+    .command('accept <id> <place...>')
+    .description('mask doubtful matches')
+    .action((id: string, places: string[]) => decide('mask', id, places, command));
+  command
+    .command('reject <id> <place...>')
+    .description('leave doubtful matches public')
+    .action((id: string, places: string[]) => decide('dismiss-mask', id, places, command));
+  addExamples(command, [
+    ['masks add "Alma Quill"', 'hides the name in every document'],
+    ['masks doubts', 'shows the places that may name someone else'],
+    ['masks reject 47fd6b 812', 'says that one of them does'],
+  ]);
+}
+
+async function list(command: Command): Promise<void> {
+  const masks = await readArchiveMasks(await storeOf(command));
+  if (settingsOf(command).json) return printJson(masks);
+  if (masks.length === 0) return print('No name is masked in the whole archive.');
+  const rows = masks.map(({ id, quote, author, time, applied }) => [
+    id,
+    quote,
+    author,
+    time.slice(0, 10),
+    applied ? 'applied' : 'unfinished',
+  ]);
+  print(tableText(['id', 'name', 'author', 'date', 'status'], rows));
+}
+
+function addedText({ documents }: ArchiveMaskUpdate): string {
+  const places = documents.reduce((sum, each) => sum + each.places, 0);
+  const doubts = documents.reduce((sum, each) => sum + each.doubts, 0);
+  const meetings = documents.filter((each) => each.places > 0).length;
+  return `is masked in ${counted(places, 'place')} of ${counted(meetings, 'meeting')}, and in later imports. ${doubtsHint(doubts)}`;
+}
+
+async function update(
+  command: Command,
+  names: readonly string[],
+  change: (archive: Archive, name: string, author: string) => Promise<ArchiveMaskUpdate>,
+  describe: (update: ArchiveMaskUpdate) => string,
+): Promise<void> {
+  const store = await storeOf(command);
+  const rebuilder = openRebuilder({ store, address: store.place });
+  const author = localAuthor(command.opts().author);
+  const updates = await Array.fromAsync(names, (name) => change({ store, rebuilder }, name, author)).finally(
+    rebuilder.close,
+  );
+  const failed = updates.flatMap((each) => each.failed);
+  if (settingsOf(command).json) printJson(updates);
+  else if (failed.length === 0)
+    print(updates.map((each) => oneLine(`${each.mask.quote} ${describe(each)}`).trim()).join('\n') || 'Nothing to do.');
+  if (failed.length > 0)
+    throw new MinutebookError(
+      'conflict',
+      `Some files keep their old record. Repair or remove them, and repeat the command. ${failed.map(({ id, message }) => `${id}: ${message}`).join(' ')}`,
+    );
+}

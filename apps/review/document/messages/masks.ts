@@ -1,0 +1,46 @@
+// Messages about doubtful matches and the masks of the whole archive.
+import { defineMessages } from '../../frame/language.tsx';
+
+export const doubtMessages = defineMessages({
+  en: {
+    question: (quote: string) => `is this ${quote}?`,
+    hidden: 'Hidden for now',
+    shown: 'Public for now',
+    hint: 'Accept to mask this place. Dismiss to leave it public.',
+    archive: 'whole archive',
+  },
+  da: {
+    question: (quote) => `er det ${quote}?`,
+    hidden: 'Foreløbig skjult',
+    shown: 'Foreløbig offentlig',
+    hint: 'Godkend for at maskere dette sted. Afvis for at lade det være offentligt.',
+    archive: 'hele arkivet',
+  },
+});
+
+export const archiveMaskMessages = defineMessages({
+  en: {
+    title: 'Mask in the whole archive',
+    intro: 'Hides the name from the public in every document, also in those that are imported later.',
+    name: 'Name',
+    add: 'Mask',
+    remove: 'Remove',
+    working: 'Updating the documents…',
+    unfinished: 'unfinished: mask it again',
+    added: (count: number) => `Meetings with the name: ${count}. Publish again to update a website.`,
+    found: (places: number, doubts: number) => `masked: ${places}, to decide: ${doubts}`,
+    failed: (id: string) => `File ${id} was not updated.`,
+  },
+  da: {
+    title: 'Maskér i hele arkivet',
+    intro: 'Skjuler navnet for offentligheden i alle dokumenter, også dem, der importeres senere.',
+    name: 'Navn',
+    add: 'Maskér',
+    remove: 'Fjern',
+    working: 'Opdaterer dokumenterne…',
+    unfinished: 'ikke færdig: maskér det igen',
+    added: (count) => `Møder med navnet: ${count}. Udgiv igen for at opdatere et websted.`,
+    found: (places, doubts) => `maskeret: ${places}, til afgørelse: ${doubts}`,
+    failed: (id) => `Filen ${id} blev ikke opdateret.`,
+  },
+});

@@ -1,0 +1,35 @@
+// Routes to list, add and remove the masks of the whole archive.
+import * as z from 'zod';
+import { addArchiveMask, removeArchiveMask } from '../../../pipeline/masks/archive.ts';
+import { readArchiveMasks } from '../../../pipeline/masks/repository.ts';
+import { archiveMask, archiveMaskUpdate } from '../../../schemas/masks.ts';
+import { otherwise } from '../answers.ts';
+import type { App, ServerContext } from '../app.ts';
+import { authorOf } from '../auth/hook.ts';
+
+export function addMaskRoutes(app: App, context: ServerContext): void {
+  const config = { scope: 'review' } as const;
+  const response = { 200: archiveMaskUpdate, ...otherwise };
+  const list = { 200: z.strictObject({ masks: z.array(archiveMask) }), ...otherwise };
+  app.get('/v1/masks', { config, schema: { summary: 'The masks of the whole archive', response: list } }, async () => ({
+    masks: await readArchiveMasks(context.store),
+  }));
+  app.post(
+    '/v1/masks',
+    {
+      config,
+      schema: {
+        summary: 'Mask a name in the whole archive, later imports included',
+        description: 'Responds once the records are current. Repeat the request if it lists files that failed.',
+        body: z.strictObject({ quote: z.string().max(1000) }),
+        response,
+      },
+    },
+    (request) => addArchiveMask(context, request.body.quote, authorOf(request)),
+  );
+  app.delete(
+    '/v1/masks/:id',
+    { config, schema: { summary: 'Remove an archive mask', params: archiveMask.pick({ id: true }), response } },
+    (request) => removeArchiveMask(context, request.params.id, authorOf(request)),
+  );
+}

@@ -1,0 +1,33 @@
+// Doubtful matches of masks, and the masks that apply to a whole archive. See docs/publishing.md#masks.
+import * as z from 'zod';
+import { evidenceList } from './evidence.ts';
+
+export const doubtfulMatch = z.strictObject({
+  start: z.int(),
+  end: z.int(),
+  text: z.string().describe('as printed'),
+  quote: z.string().describe('of the mask'),
+  reason: z.enum(['similar-spelling', 'other-form', 'partial-name', 'email']),
+  hidden: z.boolean().describe('from the public, until a `mask` or `dismiss-mask` edit of this span decides'),
+  evidence: evidenceList,
+});
+export type DoubtfulMatch = z.infer<typeof doubtfulMatch>;
+
+export const archiveMask = z.strictObject({
+  id: z.string().regex(/^[0-9a-f]{12}$/),
+  quote: z.string(),
+  author: z.string(),
+  time: z.string().describe('ISO 8601, UTC'),
+  applied: z.boolean().describe('false until it has reached every stored document; add it again to finish'),
+});
+export type ArchiveMask = z.infer<typeof archiveMask>;
+
+/** The result of adding or removing an archive mask. */
+export const archiveMaskUpdate = z.strictObject({
+  mask: archiveMask,
+  documents: z
+    .array(z.strictObject({ id: z.string(), name: z.string(), places: z.int(), doubts: z.int() }))
+    .describe('the meetings in which it hides text or has doubtful matches'),
+  failed: z.array(z.strictObject({ id: z.string(), message: z.string() })).describe('files that keep their old record'),
+});
+export type ArchiveMaskUpdate = z.infer<typeof archiveMaskUpdate>;

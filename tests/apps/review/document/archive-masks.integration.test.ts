@@ -1,0 +1,48 @@
+// Masks a person in the whole archive, and decides the doubtful matches from the keyboard.
+import { expect, it } from 'vitest';
+import { axeFindings } from '../browser.ts';
+import { correct, openDocument, recordOf, selectText, upload } from './driver.ts';
+import { textPdf } from './pdfs.ts';
+import { startSession } from './session.ts';
+
+const { server, page } = await startSession();
+
+const minutes = (year: number, ...lines: string[]) => [
+  '!Larkmere Rowing Club',
+  '!Minutes of the Board Meeting',
+  `Date: 14 May ${year}`,
+  'Present: Alma Quill, Bruno Marlow, Cora Tennant',
+  '',
+  '!1. Repair of the jetty',
+  ...lines,
+];
+const first = await upload(server, await textPdf([minutes(2022, 'Cornelia Burnett fell on the planks.')]), 'a.pdf');
+const second = await upload(
+  server,
+  await textPdf([minutes(2023, 'The coat of Cornelia J. Burnett was found by Cornelia Barnett.')]),
+  'b.pdf',
+);
+
+it('masks the selected name in every document', async () => {
+  await openDocument(page, first);
+  await selectText(page, 'Cornelia Burnett');
+  await page.keyboard.press('q');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'Mask', exact: true }).click();
+  await dialog.getByText('Meetings with the name: 2').waitFor();
+  await page.locator('.fact.kind-mask', { hasText: 'whole archive' }).waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  await dialog.getByRole('link', { name: 'b.pdf' }).click();
+});
+
+it('asks about each doubtful match', async () => {
+  const rows = page.locator('.fact.kind-mask.suggested');
+  await rows.filter({ hasText: 'Public for now' }).click();
+  expect(await axeFindings(page)).toEqual([]);
+  await correct(page, 'x');
+  await rows.filter({ hasText: 'Hidden for now' }).click();
+  await correct(page, 'y');
+  const { review } = await recordOf(server, second);
+  expect(review?.doubtfulMatches).toBeUndefined();
+  expect(new Set(review?.masks?.map(({ start, end }) => end - start))).toEqual(new Set(['Cornelia J. Burnett'.length]));
+});
