@@ -66,7 +66,7 @@ const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { 
   outcome: { assumed: 1.2, adopted: 1.8, rejected: 9, withdrawn: 9, postponed: 5, unknown: 4, other: 1.5 },
   passage: { other: 0 },
   result: { pass: 1.5, fail: 9, tied: 9, other: 3 },
-  status: { present: 0.5, unknown: 0, excused: 9, absent: 9, other: 5 },
+  status: { present: 3, unknown: 0, excused: 9, absent: 9, other: 5 },
   office: { member: 1.5, unknown: 1.5, other: 5 },
   scope: { other: 0 },
 };
