@@ -104,9 +104,9 @@ function hiddenAreas(
 const grown = ([x, y, width, height]: Box, by: number): Bounds => [x - by, y - by, x + width + by, y + height + by];
 
 /** Nothing is known of what such a page says. An image beyond the limit is not rendered, and may have covered text. */
-function isUnread({ failed, layerFinding, images }: PageModel, { hasOcr }: PublicMeeting): boolean {
+function isUnread({ failed, handwritten, layerFinding, images }: PageModel, { hasOcr }: PublicMeeting): boolean {
   const isTooLarge = images.some((image) => image.pixelWidth * image.pixelHeight > ocrLimits.imageMegapixels * 1e6);
-  return failed !== null || isTooLarge || !(hasOcr || readable.has(layerFinding));
+  return failed !== null || handwritten === true || isTooLarge || !(hasOcr || readable.has(layerFinding));
 }
 
 function planPart(

@@ -1,6 +1,9 @@
 // What a record says about words that OCR was unsure of, and about handwriting.
 import { describe, expect, it } from 'vitest';
 import { reportText } from '../../../apps/cli/views/report-view.ts';
+import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { identity } from '../../../pipeline/pdf/matrix.ts';
+import { pagePlans } from '../../../pipeline/public/pdf/page-plans.ts';
 import { summarise, summariseFile } from '../../../pipeline/records/summary.ts';
 import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import { qualityOf, reportOn } from '../../../pipeline/run/report.ts';
@@ -61,6 +64,15 @@ describe('a page of handwriting', () => {
     expect(issues[0]).toMatchObject({ code: 'PAGE_WITHOUT_TEXT', severity: 'error', message });
     for (const code of ['NOT_MINUTES', 'LANGUAGE_UNSUPPORTED', 'OCR_LOW_CONFIDENCE'])
       expect(issues.map((issue) => issue.code)).not.toContain(code);
+  });
+
+  it('is grey in the public PDF, as no mask or closure can be found on it', async () => {
+    const layout = layOut(withHandwriting(lines));
+    const open = { lines: new Set(layout.lines), items: new Map(), hasClosed: false };
+    const shared = { first: null, last: null };
+    const meeting = { layout, open, masked: layout.text, shared, hasOcr: true, unchecked: [] };
+    const plans = await Array.fromAsync(pagePlans(meeting, async () => () => identity));
+    expect(plans.map(({ redactions }) => redactions.windows)).toEqual([null, []]);
   });
 
   it('is counted in the import summary, once if two meetings share it', async () => {

@@ -33,7 +33,7 @@ const [first = '', second = '', third = ''] = await Array.fromAsync([2023, 2022,
 await page.route(`**/${first}/corrections`, async (route) => {
   const json: CorrectionState = await (await route.fetch()).json();
   const { attendance, items } = json.record;
-  const doubtful: unknown[] = [
+  const doubtful: { confidence: number }[] = [
     ...attendance.filter(({ name }) => name === 'Alma Quill'),
     ...items.flatMap(({ attachments }) => attachments),
     ...(items[1]?.decisions ?? []),
