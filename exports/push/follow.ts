@@ -10,7 +10,10 @@ export interface FollowOptions {
   onRetry(message: string): void;
 }
 
-/** Waits through an outage of the store. Rejects when the order's signal is aborted, or on a permanent error. */
+/**
+ * Waits through an outage of the store, and while an archive mask is being added. Rejects when the order's signal is
+ * aborted, or on a permanent error.
+ */
 export async function followChanges(order: PushOrder, options: FollowOptions): Promise<never> {
   options.onPush(await pushChanges(order));
   for (;;) {
@@ -19,7 +22,8 @@ export async function followChanges(order: PushOrder, options: FollowOptions): P
       const summary = await pushChanges({ ...order, reset: false });
       if (summary.documents > 0) options.onPush(summary);
     } catch (error) {
-      if (!(error instanceof MinutebookError) || error.row.retry !== 'backoff') throw error;
+      if (!(error instanceof MinutebookError) || (error.row.retry !== 'backoff' && error.code !== 'conflict'))
+        throw error;
       options.onRetry(error.message);
     }
   }

@@ -1,4 +1,5 @@
 // Brings a search index up to date with a store. See docs/exports.md#search-engines.
+import { requireAppliedMasks } from '../../pipeline/masks/repository.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { batchesOf } from './batches.ts';
@@ -41,6 +42,7 @@ export interface PushSummary extends Delivered {
 /** Can be killed at any point: the next push repeats what was not confirmed, which is harmless. */
 export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const { store, feed, index, onlyPublic, onlyCleared = false, batchBytes = pushLimits.batchBytes } = order;
+  if (onlyPublic) await requireAppliedMasks(store);
   const head = await feed.head();
   if (order.reset) await index.drop();
   const state = await resumeState(index, head, { onlyPublic, onlyCleared });

@@ -7,6 +7,7 @@ import { pushChanges } from '../../../exports/push/push.ts';
 import { withBackoff } from '../../../exports/push/retry.ts';
 import type { SearchIndex } from '../../../exports/push/search-index.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { markApplied, putArchiveMask } from '../../../pipeline/masks/repository.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { startMock } from '../../servers/mock.ts';
 import { idOf, inventedRecord, item, keep, storeOf, version } from '../invented.ts';
@@ -120,6 +121,34 @@ describe('push', () => {
     await pushChanges(cleared);
     expect([...engine.titles.keys()]).toEqual([`${idOf('a')}_i1`, `${idOf('a')}_i2`]);
     await expect(pushChanges(order)).rejects.toThrow(/without --cleared/);
+  });
+
+  it('sends nothing public until an archive mask has reached every document', async () => {
+    const { engine, store, order } = await setUp(recordOf('a', [true]));
+    const mask = await putArchiveMask(store, 'Anna Holm', 'Edith');
+    await expect(pushChanges(order)).rejects.toThrow(/masks apply/);
+    expect(engine.titles.size).toBe(0);
+    await markApplied(store, mask);
+    expect(await pushChanges(order)).toMatchObject({ upserted: 1 });
+  });
+
+  it('keeps following while an archive mask is being added', async () => {
+    const { store, order } = await setUp(recordOf('a', [true]));
+    const stop = new AbortController();
+    let waitsFor = '';
+    const following = followChanges(
+      { ...order, signal: stop.signal },
+      {
+        intervalMilliseconds: 1,
+        onPush: () => void putArchiveMask(store, 'Anna Holm', 'Edith'),
+        onRetry(message) {
+          waitsFor = message;
+          stop.abort();
+        },
+      },
+    );
+    await expect(following).rejects.toMatchObject({ name: 'AbortError' });
+    expect(waitsFor).toContain('masks apply');
   });
 
   it('resends everything after an upgrade, and refuses another store or a newer state', async () => {
