@@ -170,7 +170,9 @@ function openIssue(issue: Issue, record: MinutesRecord, open: MinutesRecord): Is
   const [, list, index, below = ''] = entryPath.exec(issue.path) ?? [];
   if (list !== 'items' && list !== 'attendance') {
     if (!headerPath.test(issue.path)) return [];
-    return open.items.length === record.items.length ? [issue] : [{ ...issue, message: 'Details are withheld.' }];
+    // The file name of a transcription is not public.
+    const isOpen = open.items.length === record.items.length && !issue.path.endsWith('/transcription');
+    return isOpen ? [issue] : [{ ...issue, message: 'Details are withheld.' }];
   }
   const moved = open[list].findIndex(({ id }) => id === record[list][Number(index)]?.id);
   return moved < 0 ? [] : [{ ...issue, path: `/${list}/${moved}${below}` }];
