@@ -7,7 +7,7 @@ import { parseStored } from '../store/json.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 
-const inputKey = (fileId: string, number: number): string => `${keys.inputs(fileId)}${padded(number)}.json`;
+export const inputKey = (fileId: string, number: number): string => `${keys.inputs(fileId)}${padded(number)}.json`;
 
 /** Oldest first. Throws `store_corrupt` if one is damaged. */
 export async function readInputs(store: Store, fileId: string): Promise<DocumentInput[]> {

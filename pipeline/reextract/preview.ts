@@ -3,6 +3,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { MinutebookError } from '../errors.ts';
+import { withSeenWords } from '../inputs/earlier-clearances.ts';
+import { inputKey, readInputs } from '../inputs/repository.ts';
 import { lastRevision, readRevision } from '../profiles/repository.ts';
 import { appendPin, parseHistory, readHistory } from '../records/history.ts';
 import { deleteFile } from '../removal/objects.ts';
@@ -16,7 +19,7 @@ export interface Preview {
   /** Address of its store. */
   readonly place: string;
   readonly store: Store;
-  /** Copies a document's PDF, profile pin, inputs, cached pages and cached OCR from the real store. */
+  /** Copies a document's PDF, profile pin, inputs, transcriptions, cached pages and cached OCR from the real store. */
   fetch(id: string): Promise<void>;
   /** Copies new cache entries to the real store, unless it is read-only, and deletes the document here. */
   release(id: string): Promise<void>;
@@ -32,6 +35,7 @@ export async function openPreview(store: Store): Promise<Preview> {
   const close = (): Promise<void> => rm(place, { recursive: true, force: true });
   try {
     await copyProfiles(store, preview);
+    for await (const { key } of store.list('masks/')) await copy(store, preview, key);
   } catch (error) {
     await close();
     throw error;
@@ -43,7 +47,9 @@ export async function openPreview(store: Store): Promise<Preview> {
       await copy(store, preview, keys.original(id));
       const { pin } = await readHistory(store, id);
       if (pin !== null) await appendPin(preview, { id, history: parseHistory([]) }, pin.kind, pin.profile);
-      for await (const { key } of store.list(keys.inputs(id))) await copy(store, preview, key);
+      await copyCompletedClearances(store, preview, id);
+      for (const prefix of [keys.inputs(id), keys.transcriptions(id)])
+        for await (const { key } of store.list(prefix)) await copy(store, preview, key);
       for (const folder of cacheFolders)
         for await (const { key } of store.list(`${folder}/${id}/`)) await copy(store, preview, key);
     },
@@ -63,6 +69,18 @@ async function copyProfiles(from: Store, to: Store): Promise<void> {
   const revision = await lastRevision(from);
   await copy(from, to, keys.profileRevision(revision));
   for (const { hash } of await readRevision(from, revision)) await copy(from, to, keys.profile(hash));
+}
+
+/** The words that an earlier release's clearance covers come from old records, which a preview lacks. */
+async function copyCompletedClearances(from: Store, to: Store, id: string): Promise<void> {
+  const inputs = await readInputs(from, id).catch((error: unknown) => {
+    // The extraction of this document reports it, and the others go on.
+    if (error instanceof MinutebookError && ['store_corrupt', 'upgrade_required'].includes(error.code)) return [];
+    throw error;
+  });
+  for (const [index, { number, ...input }] of (await withSeenWords(from, id, inputs)).entries())
+    if (input.data !== inputs[index]?.data)
+      await to.putIfAbsent(inputKey(id, number), Buffer.from(`${JSON.stringify(input)}\n`));
 }
 
 /** Skips objects that already exist. */

@@ -10,6 +10,7 @@ import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { appendInput } from '../../../pipeline/inputs/repository.ts';
 import type { GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { openPreview } from '../../../pipeline/reextract/preview.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import { linesAt, rendered, wholePage, withImage } from '../../pipeline/ocr/pictured.ts';
 import { emptyFolder } from '../exporting.ts';
@@ -135,6 +136,11 @@ describe.each([
     if (stored) await appendInput(store, id, () => ({ kind: 'correction', at: whole.from, data }));
     else await correct({ op: 'clear' });
     expect(isCleared((await extract()).record)).toBe(true);
+    // `publish` extracts outdated records again in such a store.
+    const preview = await openPreview(store);
+    await preview.fetch(id);
+    const previewed = await add(preview.store, pdf).extract({}).finally(preview.close);
+    expect(isCleared(previewed.record)).toBe(false);
     const { record, text } = await extract({});
     expect(isCleared(record)).toBe(false);
     expect(record.review?.newText?.map(({ start, end }) => text.slice(start, end)).join(' ')).toContain(name);
