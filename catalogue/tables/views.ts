@@ -91,13 +91,13 @@ export const views: readonly View[] = [
   },
   {
     name: 'attendance_rate',
-    note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present. Unreviewed entries with a confidence below 0.7 are counted only in `doubtful`, and `percent` is null if there are no others.',
+    note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present. Unreviewed entries with a confidence below 0.7 are counted only in `doubtful`, and a year with no others has no row.',
     sql: `SELECT p.id AS person, p.name, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
       ${certain} AS meetings, ${attended} AS present,
       round(100.0 * ${attended} / ${certain}, 1) AS percent, p.ambiguous, ${meetingCount} - ${certain} AS doubtful
       FROM attendance a JOIN people p ON p.id = a.person LEFT JOIN bodies b ON b.id = p.body_id
       JOIN meetings m ON m.id = a.meeting AND m.preferred
-      WHERE a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' GROUP BY p.id, year`,
+      WHERE a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' GROUP BY p.id, year HAVING ${certain} > 0`,
   },
   {
     name: 'voting_record',

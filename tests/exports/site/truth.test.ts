@@ -51,10 +51,7 @@ it('counts doubtful attendance apart', async () => {
   reading(await catalogueOf(...meetings), (db) => {
     expect(
       db.prepare('SELECT name, meetings, present, percent, doubtful FROM attendance_rate ORDER BY 1').all(),
-    ).toEqual([
-      { name: 'Anna Holm', meetings: 1, present: 1, percent: 100, doubtful: 2 },
-      { name: 'Grøn Pulje', meetings: 0, present: 0, percent: null, doubtful: 1 },
-    ]);
+    ).toEqual([{ name: 'Anna Holm', meetings: 1, present: 1, percent: 100, doubtful: 2 }]);
     expect(peopleNamed(db, 'Holm').people[0]?.attendance).toEqual([
       { year: '2024', meetings: 1, present: 1, doubtful: 2 },
     ]);
