@@ -127,7 +127,7 @@ it('says what it learned, leaves documents out until told otherwise, and lists n
   expect([added + changed, removed]).toEqual([5, 0]);
   await runJob(`/v1/learning/${id}/apply`);
   expect(await scoreOf(2)).toBeGreaterThan(0.85);
-  await correct(guild[3], { op: 'close', fact: 'i1' });
+  await correct(guild[3], { op: 'set', fact: 'location', values: { value: 'Loft' } });
   expect((await correct(guild[3], { op: 'undo' })).record.items).toEqual(before.record.items);
 
   expect((await learn()).preview).toMatchObject({ hash: preview?.hash, lessons: [], documents: [], unchanged: 1 });
@@ -180,8 +180,8 @@ it('adds, moves, removes and restores a boundary without opening closed text', a
 it('corrects through the library', async () => {
   const archive = await openArchive(site.store);
   const { id, revision } = await archive.corrections(guild[3] ?? '');
-  const edits: Edit[] = [{ op: 'close', fact: 'i1' }];
-  expect((await archive.correct(id, edits, { revision })).record.items[0]?.public).toBe(false);
+  const edits: Edit[] = [{ op: 'set', fact: 'location', values: { value: 'Quay' } }];
+  expect((await archive.correct(id, edits, { revision })).record.meeting.location).toBe('Quay');
   await expect(archive.correct(id, edits, { revision })).rejects.toMatchObject({ code: 'conflict' });
   await archive.close();
 });
