@@ -31,7 +31,8 @@ export async function openTranscription(
   const pages: NewPage[] = [];
   for (const [file, own] of Map.groupBy(links, (link) => link.file)) {
     const { path, content } = await parseFile(file, converter);
-    if (content.format === 'mets') throw new MinutebookError('bad_args', `${file.name} changed during the import.`);
+    if (content === null || content.format === 'mets')
+      throw new MinutebookError('bad_args', `${file.name} changed during the import.`);
     const { sha256 } = await identify(path, file.name, sourceLimits.transcriptionBytes);
     const { format, producer } = content;
     for (const { file: _, index, ...place } of own) {

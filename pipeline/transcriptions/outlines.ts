@@ -6,6 +6,7 @@ import { sourceLimits } from '../sources/limits.ts';
 import { localFile } from '../sources/local-file.ts';
 import type { Source } from '../sources/source.ts';
 import { errnoOf } from '../store/faults.ts';
+import { transcriptionExtension } from './detect.ts';
 import { type Mets, mets, type Transcription, transcription } from './model.ts';
 
 export interface Outline {
@@ -22,11 +23,11 @@ export interface Outlines {
 
 const parsed = z.union([transcription, mets]).nullable();
 
-/** `path` lasts until the converter is released. Rejects with a MinutebookError. */
+/** `path` lasts until the converter is released. `content` is null for other XML or HTML. Rejects with a MinutebookError. */
 export async function parseFile(
   file: Source,
   converter: Converter,
-): Promise<{ path: string; content: Transcription | Mets }> {
+): Promise<{ path: string; content: Transcription | Mets | null }> {
   const maxBytes = sourceLimits.transcriptionBytes;
   if (file.size > maxBytes)
     throw new MinutebookError(
@@ -36,7 +37,8 @@ export async function parseFile(
   try {
     const path = await localFile(file, converter, { maxBytes });
     const content = await converter.run(path, { kind: 'transcription' }, parsed);
-    if (content === null) throw new MinutebookError('not_pdf', 'The file is not ALTO, PAGE XML, hOCR or METS.');
+    if (content === null && transcriptionExtension.test(file.name))
+      throw new MinutebookError('not_pdf', 'The file is not ALTO, PAGE XML, hOCR or METS.');
     return { path, content };
   } catch (error) {
     if (errnoOf(error) === null || error instanceof MinutebookError) throw error;
@@ -50,6 +52,7 @@ export async function outlinesOf(files: readonly Source[]): Promise<Outlines> {
     const converter = await acquireConverter();
     try {
       const { content } = await parseFile(file, converter);
+      if (content === null) continue;
       if (content.format === 'mets') outlines.orders.push({ ...content, file });
       else {
         const pages = content.pages.map(({ image, regions }) => ({ image, hasText: regions.length > 0 }));

@@ -129,6 +129,17 @@ it('reports a damaged, oversized or stray transcription, and still joins the fol
   ]);
 });
 
+it('skips other XML and HTML that only has the place or a word of a transcription', async () => {
+  const others = { '1.html': '<html><a href="/ocr-system">Scans</a></html>', 'page/2.xml': '<rss/>' };
+  expect(await listed({ '1.jpg': image, '2.jpg': image, ...others, '3.alto': '<rss/>' })).toEqual([
+    '1.jpg',
+    '2.jpg',
+    expect.stringMatching(/^3\.alto: .*not ALTO/),
+    '1.html skipped',
+    '2.xml skipped',
+  ]);
+});
+
 it('ignores transcriptions when asked to', async () => {
   const files = { '1.jpg': image, '2.jpg': image, '1.xml': page };
   expect(await listed(files, ['.'], { transcriptions: false })).toEqual(['1.jpg', '2.jpg', '1.xml skipped']);
