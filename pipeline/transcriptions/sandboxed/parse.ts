@@ -11,10 +11,22 @@ import { readPageXml } from './page-xml.ts';
 
 const readers = { alto: readAlto, PcGts: readPageXml, mets: readMets } as const;
 
+/** A comment may mention tags. */
+function firstTag(text: string): string {
+  let commentEnd = 0;
+  for (const { 1: name, index } of text.matchAll(/<(?:!--|([a-z][\w:]{0,40}))/gi)) {
+    if (index < commentEnd) continue;
+    if (name) return name;
+    commentEnd = text.indexOf('-->', index);
+    if (commentEnd < 0) break;
+  }
+  return '';
+}
+
 /** Null for any other XML or HTML. Throws an error that gives the cause if the file is damaged. */
 export function parseTranscription(bytes: Buffer): Transcription | Mets | null {
   const text = decodeMarkup(bytes);
-  if (/^(?:html|head|body|div)$/i.test(/<([a-z][\w:]{0,40})/i.exec(text)?.[1] ?? '')) {
+  if (/^(?:html|head|body|div)$/i.test(firstTag(text))) {
     if (!text.includes('ocr_page')) return null;
     const hocr = readHocr(parseMarkup(text, 'html'));
     return hocr.pages.length > 0 ? hocr : null;

@@ -188,6 +188,12 @@ describe('any format', () => {
     expect(() => parse(text)).toThrow(cause);
   });
 
+  it('is detected after a comment that mentions tags', () => {
+    expect(textsOf(`<!-- one <div> per page -->${page(region('Om'))}`)).toEqual(['Om']);
+    const line = '<span class="ocr_line" title="bbox 1 1 9 9">Om</span>';
+    expect(textsOf(`<!-- by <editor> -->${hocr(line)}`)).toEqual(['Om']);
+  });
+
   it('is told from other XML and HTML', () => {
     for (const text of ['<trpDocMetadata/>', '<html><p>Referat</html>'])
       expect(parseTranscription(Buffer.from(text))).toBeNull();
