@@ -61,11 +61,20 @@ function unicodeOf(element: Element): string {
   return textOf(childrenOf(main, 'Unicode')[0]) || textOf(childrenOf(main, 'PlainText')[0]);
 }
 
-function regionsIn(parent: Element, ranks: ReadonlyMap<string | undefined, number>): TranscribedRegion[] {
-  const regions = childrenOf(parent).filter(({ name }) => name.endsWith('Region') || name === 'TableCell');
-  const rankOf = (region: Element): number | undefined =>
-    ranks.size > 0 ? ranks.get(region.attributes.id) : indexOf(region);
-  return sortedBy(regions, rankOf).flatMap((region) => {
+const subregionsOf = (parent: Element): Element[] =>
+  childrenOf(parent).filter(({ name }) => name.endsWith('Region') || name === 'TableCell');
+
+type Ranks = ReadonlyMap<string | undefined, number>;
+
+/** A reading order may list the cells of a table and not the table. */
+function rankIn(ranks: Ranks, region: Element): number | undefined {
+  const nested = (): number[] => subregionsOf(region).flatMap((part) => rankIn(ranks, part) ?? []);
+  return ranks.get(region.attributes.id) ?? nested().sort((one, other) => one - other)[0];
+}
+
+function regionsIn(parent: Element, ranks: Ranks): TranscribedRegion[] {
+  const rankOf = (region: Element): number | undefined => (ranks.size > 0 ? rankIn(ranks, region) : indexOf(region));
+  return sortedBy(subregionsOf(parent), rankOf).flatMap((region) => {
     const nested = regionsIn(region, ranks);
     const lines = sortedBy(childrenOf(region, 'TextLine'), indexOf).flatMap(read);
     const unplaced = lines.length + nested.length > 0 ? [] : unicodeOf(region).split('\n');

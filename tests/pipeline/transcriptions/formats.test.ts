@@ -85,6 +85,13 @@ describe('PAGE XML', () => {
     expect(textsOf(page(order + regions))).toEqual(['a', 'b', 'c', 'd']);
   });
 
+  it('keeps a table in its place if the reading order lists only its cells', () => {
+    const order = ['a', 'b', 'c'].map((id, index) => `<RegionRefIndexed index="${index}" regionRef="${id}"/>`).join('');
+    const regions = `${region('c', 'id="c"')}<TableRegion id="t">${region('b', 'id="b"')}</TableRegion>${region('a', 'id="a"')}`;
+    const file = page(`<ReadingOrder><OrderedGroup>${order}</OrderedGroup></ReadingOrder>${regions}`);
+    expect(textsOf(file)).toEqual(['a', 'b', 'c']);
+  });
+
   it('uses word boxes only while the words spell the line', () => {
     const word = (text: string, x: number) => `<Word><Coords points="${x},0 ${x + 10},9"/>${unicode(text)}</Word>`;
     const line = (text: string) =>
