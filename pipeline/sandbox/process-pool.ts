@@ -24,7 +24,7 @@ interface Slot<Process> {
 }
 
 /** An idle server gives its memory back after this long; a restart costs under a second. */
-const idleTimeoutMillis = 5 * 60_000;
+const defaultIdleMillis = 5 * 60_000;
 
 /** The longest timer Node supports. Tasks have time limits of their own, so waiting needs none. */
 const acquireTimeoutMillis = 2 ** 31 - 1;
@@ -33,6 +33,7 @@ const acquireTimeoutMillis = 2 ** 31 - 1;
 export function openProcessPool<Process extends PooledProcess>(
   size: number,
   start: () => Process,
+  idleTimeoutMillis: number = defaultIdleMillis,
 ): ProcessPool<Process> {
   const running = new Set<Process>();
   const closing = new AbortController();

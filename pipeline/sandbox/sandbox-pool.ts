@@ -25,9 +25,16 @@ export interface SandboxPoolOptions extends Omit<SupervisedProgram, 'folder' | '
   readonly size: number;
   /** Prefix of the temporary folder, the only place that the processes may write to. */
   readonly folderPrefix: string;
+  /** A process ends after so long without a request. The folder stays. */
+  readonly idleMilliseconds?: number;
 }
 
-export async function openSandboxPool({ size, folderPrefix, ...program }: SandboxPoolOptions): Promise<SandboxPool> {
+export async function openSandboxPool({
+  size,
+  folderPrefix,
+  idleMilliseconds,
+  ...program
+}: SandboxPoolOptions): Promise<SandboxPool> {
   const sandbox = await describeSandbox();
   let folder: string | null = null;
   const ownFolder = (): string => {
@@ -35,7 +42,11 @@ export async function openSandboxPool({ size, folderPrefix, ...program }: Sandbo
     folder ??= realPath(mkdtempSync(path.join(os.tmpdir(), folderPrefix)));
     return folder;
   };
-  const pool = openProcessPool(size, () => startSupervised({ ...program, sandbox, folder: ownFolder() }));
+  const pool = openProcessPool(
+    size,
+    () => startSupervised({ ...program, sandbox, folder: ownFolder() }),
+    idleMilliseconds,
+  );
   const closing = new AbortController();
   const removeFolder = (): void => {
     // Windows keeps a working folder locked for a moment after its process is killed.

@@ -38,6 +38,8 @@ export async function acquireConverter(): Promise<Converter> {
     limits,
     output: { lineBytes: limits.outputBytes, outputBytes: 2 * limits.outputBytes },
     maxRequests: 1_000,
+    // The pool stays open while a converted file is processed, which may take hours.
+    idleMilliseconds: 5_000,
     outOfMemoryShare: 0.25,
   });
   const pool = await shared;
