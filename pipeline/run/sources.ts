@@ -54,6 +54,12 @@ export async function listSources(
   return listingOf(options.joinPages ? joinTexts(joinPages(finds)) : finds);
 }
 
+/** Without the unreadable transcriptions beside the file, which must not keep it from being read. */
+export async function sourcesOfFile(file: string): Promise<readonly Source[]> {
+  const { sources } = await listSources([file], null);
+  return sources[0]?.path === file ? sources.filter(({ problem }, i) => i === 0 || !problem) : sources;
+}
+
 export function listingOf(finds: readonly Find[]): Listing {
   return {
     sources: finds.flatMap((find) => ('source' in find ? [find.source] : [])),

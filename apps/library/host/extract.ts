@@ -7,7 +7,7 @@ import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { readLimits } from '../../../pipeline/limits.ts';
 import { type ProfileOffer, profileHash } from '../../../pipeline/profiles/offer.ts';
-import { listSources, type Source } from '../../../pipeline/run/sources.ts';
+import { type Source, sourcesOfFile } from '../../../pipeline/run/sources.ts';
 import { openSource } from '../../../pipeline/sources/open.ts';
 import { inlineInputs } from '../../../pipeline/transcriptions/repository.ts';
 import { openWorkerPool, type WorkerPool } from '../../../pipeline/workers/pool.ts';
@@ -51,10 +51,7 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
 
 /** A ZIP file is accepted if it holds one document. */
 async function onlySource(file: string): Promise<Source> {
-  const [source, ...others] = (await listSources([file], null)).sources;
-  // The transcription beside a file is unreadable.
-  const problem = source?.path === file ? others[0]?.problem : undefined;
-  if (problem) throw new MinutebookError(problem.code, `${others[0]?.name}: ${problem.message}`);
+  const [source, ...others] = await sourcesOfFile(file);
   const isInFile = source?.path === file || source?.file?.toString() === file;
   if (source && isInFile && others.length === 0) return source;
   throw new MinutebookError('bad_args', `${file} is not a single document. Use \`archive.import\` for several.`);

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { zipSync } from 'fflate';
 import { afterAll, expect, it } from 'vitest';
 import { alto, type Files, hocr, pageXml, writeFiles } from '../../../fixtures/transcribed/formats.ts';
-import { type ListingOptions, listSources, type Source } from '../../../pipeline/run/sources.ts';
+import { type ListingOptions, listSources, type Source, sourcesOfFile } from '../../../pipeline/run/sources.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-pairing-'));
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
@@ -127,6 +127,13 @@ it('reports a damaged, oversized or stray transcription, and still joins the fol
     expect.stringMatching(/^2\.xml: .*larger than 32 MB/),
     expect.stringMatching(/^3\.xml: .*belongs to no image/),
   ]);
+});
+
+it('reads one named PDF although its transcription is damaged', async () => {
+  const files = { 'a.pdf': pdf, 'a.xml': page.replace('</TextLine>', '') };
+  const file = path.join(writeFiles(fs.mkdtempSync(path.join(scratch, 'f-')), files), 'a.pdf');
+  expect((await listSources([file], null)).sources).toHaveLength(2);
+  expect((await sourcesOfFile(file)).map(described)).toEqual(['a.pdf']);
 });
 
 it('skips other XML and HTML that only has the place or a word of a transcription', async () => {

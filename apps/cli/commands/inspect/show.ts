@@ -10,7 +10,7 @@ import { findResult } from '../../../../pipeline/records/repository.ts';
 import { eachFile } from '../../../../pipeline/run/entries.ts';
 import type { Result } from '../../../../pipeline/run/result.ts';
 import { runDocuments } from '../../../../pipeline/run/run.ts';
-import { listSources } from '../../../../pipeline/run/sources.ts';
+import { sourcesOfFile } from '../../../../pipeline/run/sources.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import { errnoOf, isCorruption } from '../../../../pipeline/store/faults.ts';
 import type { Failure } from '../../../../schemas/failure.ts';
@@ -103,7 +103,7 @@ async function fromJson(file: string): Promise<Found> {
 async function fromPdf(file: string, configuration: Configuration, offer: ProfileOffer | undefined): Promise<Found> {
   const results: Result[] = [];
   const interruption = listenForInterruption();
-  const { sources } = await listSources([file], null);
+  const sources = await sourcesOfFile(file);
   if (sources.length > 1)
     throw new MinutebookError('bad_args', `${file} holds ${sources.length} documents. Use \`extract\` or \`import\`.`);
   const { outcomes, stop } = await runDocuments({
