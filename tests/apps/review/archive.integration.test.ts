@@ -136,7 +136,8 @@ describe('under serve', () => {
     expect(await text('public', '/v1/search.csv')).toContain('Playground');
     expect(await json('public', '/v1/search/facets?q=secret*')).toMatchObject({ total: 0, keyword: [] });
     expect(await json('read', '/v1/overview')).toMatchObject({ documents: 10 });
-    expect(await json('public', '/v1/overview')).toMatchObject({ documents: 9, waiting: 0 });
+    // One document is closed, and one is a searchable scan that cannot be checked without OCR.
+    expect(await json('public', '/v1/overview')).toMatchObject({ documents: 8, waiting: 0 });
     const closed = [
       '/v1/failures',
       ...['original', 'text', 'corrections'].map((part) => `/v1/documents/${results[0].document}/${part}`),
@@ -165,7 +166,7 @@ describe('under serve', () => {
     await expectAccessible(page, 'This key is not valid');
     await page.getByLabel('API key').fill(site.key('public'));
     await page.keyboard.press('Enter');
-    await page.getByText('9 documents').waitFor();
+    await page.getByText('8 documents').waitFor();
     expect(await page.textContent('body')).not.toMatch(/Upload|Teach|Merge/);
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByLabel('API key').waitFor();
