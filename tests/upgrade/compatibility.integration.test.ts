@@ -105,6 +105,7 @@ describe('data from a newer release', () => {
       person: ['A'],
       profiles: ['list'],
       corrections: ['list'],
+      masks: ['list'],
       push: ['--to', 'opensearch', '--url', `http://127.0.0.1:${await freePort()}`],
       export: ['--to', 'csv', '--out', path.join(newFolder(), 'export')],
       publish: ['--out', path.join(newFolder(), 'site')],
