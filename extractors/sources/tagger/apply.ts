@@ -24,5 +24,7 @@ function reportsMeeting(annotations: readonly Annotation[], kind: 'agenda' | 'ot
   // An agenda names members and officers too, so there the names show no attendance.
   const isAttended = kind === 'other' && merge(annotations, 'attendee').some(({ status }) => status === 'present');
   const decidesOften = decisions > 1 && decisions >= minDecidedShare * merge(annotations, 'heading').length;
-  return decidesOften || merge(annotations, 'vote').length > 0 || (decisions > 0 && isAttended);
+  // A vote by itself may be a sheet of results.
+  const votes = merge(annotations, 'vote').length > 0 && (kind === 'agenda' || decisions > 0 || isAttended);
+  return decidesOften || votes || (decisions > 0 && isAttended);
 }
