@@ -1,4 +1,4 @@
-// The option that joins folders of images, and what the commands say about such folders.
+// The options that choose how images, texts and transcriptions become documents, and the notices about joined folders.
 import { Option } from 'commander';
 import pc from 'picocolors';
 import { folderOfPages, type JoinedFolder, joinedFolders } from '../../../pipeline/sources/page-folders.ts';

@@ -27,7 +27,7 @@ afterAll(() => Promise.all([readers.close(), pool.close()]));
 
 const lines = [
   'The Vestry met in the school and',
-  'agreed to mend the wall of the',
+  'agreed to wash the wall of the',
   'pound before the winter came.',
   'Relief was granted to Zebrowski',
   'Nothing else was brought forward.',
@@ -87,7 +87,7 @@ async function read(pairs: readonly Pair[], ocr: Configuration['ocr'] = 'auto') 
 it('reads every word once, from the scan', async () => {
   const { layout, text, issues, ocrPages } = await read([{}]);
   expect(text).toBe(lines.join(' '));
-  expect(layout.text).toContain('school and agreed to mend');
+  expect(layout.text).toContain('school and agreed to wash');
   expect(new Set(layout.lines.map(({ page }) => page))).toEqual(new Set([1]));
   expect([issues, ocrPages]).toEqual([['info TEXT_EXCLUDED'], []]);
 });

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import type { Annotation } from '../../../extractors/annotations/annotation.ts';
+import { assemble } from '../../../extractors/assemble/assemble.ts';
+import { withTagged } from '../../../extractors/sources/tagger/apply.ts';
+import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
+import { documentOf } from '../typeset.ts';
+
+it('takes a vote for a sign of minutes only beside a decision', async () => {
+  const rules = await extractRuleFacts(documentOf(['!Newsletter', '', 'A new pier it is.', '', 'Hands: 61 and 13.']));
+  const at = (quote: string) => {
+    const start = rules.segmented.layout.text.indexOf(quote);
+    return { start, end: start + quote.length, source: 'tagger', confidence: 0.9 } as const;
+  };
+  const vote: Annotation = { ...at('Hands: 61 and 13.'), role: 'vote', result: 'pass', parts: {} };
+  const decision: Annotation = { ...at('A new pier it is.'), role: 'decision', outcome: 'adopted' };
+  expect(assemble(withTagged(rules, [vote])).kind).toBe('other');
+  expect(assemble(withTagged(rules, [decision, vote])).kind).toBe('minutes');
+});
