@@ -5,7 +5,18 @@ import path from 'node:path';
 
 /** Everything that a build reads, apart from the dependencies, which the lock file stands for. */
 export const sources: readonly string[] = [
-  ...['apps', 'catalogue', 'evaluation', 'exports', 'extractors', 'languages', 'models', 'pipeline', 'schemas'],
+  ...[
+    'apps',
+    'catalogue',
+    'evaluation',
+    'exports',
+    'extractors',
+    'languages',
+    'models',
+    'pipeline',
+    'schemas',
+    'teaching',
+  ],
   ...['scripts', 'index.ts', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'],
 ];
 

@@ -7,7 +7,7 @@ import { samePerson } from '../../evaluation/person.ts';
 import { minSimilarity, similarityFrom } from '../../evaluation/wording.ts';
 import { factSpan, sharedLength } from '../../extractors/annotations/spans.ts';
 import type { Draft } from '../../extractors/assemble/draft.ts';
-import { outcomeIn } from '../../extractors/facts/decisions/fields/outcome.ts';
+import { outcomeIn } from '../../extractors/parse/decisions/outcome.ts';
 import { headingAt } from '../../extractors/sources/corrections/headings.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { FactValues } from '../../schemas/correction.ts';

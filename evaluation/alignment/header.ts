@@ -8,8 +8,8 @@ import {
 } from '../../extractors/annotations/annotation.ts';
 import { findQuote, tokensOf } from '../../extractors/annotations/quotes.ts';
 import { factSpan } from '../../extractors/annotations/spans.ts';
-import { currentValue, isTextField, valuesIn } from '../../extractors/assemble/field-values.ts';
-import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
+import { currentValue, isTextField, valuesIn } from '../../extractors/parse/meeting/field-values.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { GoldMeeting, GoldPerson } from '../../schemas/gold.ts';
 import { pairUp } from '../pairing.ts';

@@ -2,7 +2,7 @@
 import type { AttachmentAnnotation, DecisionAnnotation } from '../../extractors/annotations/annotation.ts';
 import { findQuote, type Token, tokensOf, withPunctuation } from '../../extractors/annotations/quotes.ts';
 import { factSpan, hull, overlap, spansIn } from '../../extractors/annotations/spans.ts';
-import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { GoldAttachment } from '../../schemas/gold.ts';
 import { minSimilarity, tokenF1 } from '../wording.ts';

@@ -2,10 +2,10 @@
 import { countedOptions, type VoteAnnotation, type VotePart } from '../../extractors/annotations/annotation.ts';
 import { findQuote, type Token, tokensOf } from '../../extractors/annotations/quotes.ts';
 import { factSpan, hull, overlap, spansIn } from '../../extractors/annotations/spans.ts';
+import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
 import { voteDistance } from '../../extractors/assemble/placement.ts';
-import { countAt } from '../../extractors/assemble/vote-text.ts';
-import { statementsIn } from '../../extractors/facts/decisions/statements/text-statements.ts';
-import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import { statementsIn } from '../../extractors/parse/statements/text-statements.ts';
+import { countAt } from '../../extractors/parse/votes/vote-text.ts';
 import { sentencesIn } from '../../extractors/text/sentences.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { GoldVote } from '../../schemas/gold.ts';

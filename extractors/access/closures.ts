@@ -1,7 +1,7 @@
 // Determines which items of a record are closed to the public, and why.
 import type { Closure } from '../../schemas/closure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
-import type { MinutesFacts } from '../facts/facts.ts';
+import type { MinutesFacts } from '../assemble/facts.ts';
 import type { FurnitureKind, Layout } from '../layout/model.ts';
 import { evidenceOf } from '../text/span.ts';
 import { type Finding, Findings } from './findings.ts';

@@ -2,7 +2,7 @@
 import type { Closure } from '../../schemas/closure.ts';
 import type { Attachment, MinutesRecord, Review } from '../../schemas/record.ts';
 import { itemSpan, overlap } from '../annotations/spans.ts';
-import type { AccessChange, AppliedCorrections, EarlierAccess, MinutesFacts } from '../facts/facts.ts';
+import type { AccessChange, AppliedCorrections, EarlierAccess, MinutesFacts } from '../assemble/facts.ts';
 import type { Span } from '../text/span.ts';
 
 /** `record` was made from `facts` and has its closures. Adds `review`. */

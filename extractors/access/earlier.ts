@@ -1,6 +1,6 @@
 // Notes what is closed in a draft as spans of its text, so that it stays closed whatever a higher source changes.
 import { itemSpan } from '../annotations/spans.ts';
-import type { EarlierAccess, MinutesFacts } from '../facts/facts.ts';
+import type { EarlierAccess, MinutesFacts } from '../assemble/facts.ts';
 import type { Span } from '../text/span.ts';
 import { withClosures } from './closures.ts';
 import { withInheritedClosures } from './inherited.ts';

@@ -2,7 +2,7 @@
 import type { Closure } from '../../schemas/closure.ts';
 import type { Item } from '../../schemas/record.ts';
 import { itemSpan, overlapIndex } from '../annotations/spans.ts';
-import type { MinutesFacts, PlacedClosure } from '../facts/facts.ts';
+import type { MinutesFacts, PlacedClosure } from '../assemble/facts.ts';
 import type { Span } from '../text/span.ts';
 import { withheldItems } from './withheld.ts';
 

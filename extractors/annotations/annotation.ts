@@ -11,7 +11,7 @@ import type {
   Outcome,
   Vote,
 } from '../../schemas/record.ts';
-import type { NamedVote } from '../facts/votes/ballots.ts';
+import type { NamedVote } from '../parse/votes/ballots.ts';
 import type { ItemHeading } from '../segment/items.ts';
 import type { Span } from '../text/span.ts';
 

@@ -2,13 +2,12 @@
 import type { Attendance, Vote } from '../../schemas/record.ts';
 import type { FactAnnotation } from '../annotations/annotation.ts';
 import { itemSpan, overlap } from '../annotations/spans.ts';
-import { withParticipants, withPresence } from '../facts/presence.ts';
-import { withConsentVotes } from '../facts/votes/consent.ts';
 import type { ItemSegment } from '../segment/model.ts';
 import { buildAttachments } from './attachments.ts';
 import { buildAttendance, type People } from './attendance.ts';
 import { buildFacts } from './build.ts';
 import { buildChanges } from './changes.ts';
+import { withConsentVotes } from './consent.ts';
 import { decisionBuilder } from './decisions.ts';
 import { withDetails } from './details/details.ts';
 import type { Annotated, Draft, Scope } from './draft.ts';
@@ -16,6 +15,7 @@ import { buildItems } from './items.ts';
 import { buildMeeting } from './meeting.ts';
 import { outlineOf } from './outline.ts';
 import { type ItemFacts, placeFacts } from './placement.ts';
+import { withParticipants, withPresence } from './presence.ts';
 import { voteBuilder } from './votes.ts';
 
 const drafts = new WeakMap<Annotated, Draft>();

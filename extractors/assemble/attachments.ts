@@ -2,10 +2,10 @@
 import type { Attachment } from '../../schemas/record.ts';
 import { type Annotation, type AttachmentAnnotation, ruleOf } from '../annotations/annotation.ts';
 import { sharedLength } from '../annotations/spans.ts';
-import { appendicesOf, attachmentFor } from '../facts/attachments/appended-pages.ts';
-import { type AttachmentEntry, attachmentEntry } from '../facts/attachments/attachment-entry.ts';
-import { attachmentOf } from '../facts/attachments/attachments.ts';
+import { appendicesOf, attachmentFor } from '../parse/attachments/appended-pages.ts';
+import { type AttachmentEntry, attachmentEntry } from '../parse/attachments/entry.ts';
 import type { Segmented } from '../segment/model.ts';
+import { attachmentOf } from '../sources/rules/attachments/attachments.ts';
 import { evidenceOf, type Span } from '../text/span.ts';
 import { type Built, buildFacts, type Known } from './build.ts';
 import { valuesOf } from './typed-values.ts';

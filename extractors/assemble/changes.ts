@@ -1,13 +1,13 @@
 // Links arrivals, departures, recusals and participants to the assembled people and items.
 import type { AttendanceChange } from '../../schemas/record.ts';
 import { factSpan, itemIndexAt, itemSpan, offsetIn, overlap } from '../annotations/spans.ts';
-import { changeOf, itemsNamed } from '../facts/attendance/sentences/changes.ts';
-import { participationOf } from '../facts/attendance/sentences/participants.ts';
-import type { MinutesFacts } from '../facts/facts.ts';
+import { changeOf, itemsNamed } from '../parse/people/changes.ts';
+import { participationOf } from '../parse/people/participants.ts';
 import type { Segmented } from '../segment/model.ts';
 import { spanKey } from '../text/span.ts';
 import type { People } from './attendance.ts';
 import type { RuleReading } from './draft.ts';
+import type { MinutesFacts } from './facts.ts';
 
 export function buildChanges(
   reading: RuleReading,

@@ -2,9 +2,9 @@
 import type { Decision } from '../../schemas/record.ts';
 import { type DecisionAnnotation, ruleOf } from '../annotations/annotation.ts';
 import { factSpan, spanDice } from '../annotations/spans.ts';
-import { numberIn } from '../facts/decisions/fields/numbers.ts';
-import { outcomeIn } from '../facts/decisions/fields/outcome.ts';
-import { partsIn } from '../facts/decisions/fields/parts.ts';
+import { numberIn } from '../parse/decisions/numbers.ts';
+import { outcomeIn } from '../parse/decisions/outcome.ts';
+import { partsIn } from '../parse/decisions/parts.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';
 import type { Builder, Known } from './build.ts';
 import { isLostElection } from './details/lost-election.ts';

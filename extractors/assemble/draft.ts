@@ -1,10 +1,10 @@
 // The input and the output of the assembler.
 import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
-import type { AttendanceFacts } from '../facts/attendance/attendance.ts';
-import type { FactContext } from '../facts/context.ts';
-import type { MinutesFacts, SourceNotes } from '../facts/facts.ts';
-import type { MeetingFacts } from '../facts/meeting/meeting.ts';
+import type { FactContext } from '../parse/context.ts';
 import type { Segmented } from '../segment/model.ts';
+import type { AttendanceFacts } from '../sources/rules/attendance/attendance.ts';
+import type { MeetingFacts } from '../sources/rules/meeting/meeting.ts';
+import type { MinutesFacts, SourceNotes } from './facts.ts';
 
 /** What the rules read of the whole document, apart from their annotations. Ids are those of their own facts. */
 export interface RuleReading extends MeetingFacts, AttendanceFacts, Pick<MinutesFacts, 'approvalStatus'> {

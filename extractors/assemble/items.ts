@@ -2,8 +2,8 @@
 import type { Item } from '../../schemas/record.ts';
 import { type HeadingAnnotation, ruleOf } from '../annotations/annotation.ts';
 import { itemSpan, overlap } from '../annotations/spans.ts';
-import { handlingOf } from '../facts/handling/handling.ts';
-import { itemMetaOf } from '../facts/handling/item-meta.ts';
+import { handlingOf } from '../parse/items/handling.ts';
+import { itemMetaOf } from '../parse/items/item-meta.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../segment/model.ts';
 import { pageAt } from '../segment/segment.ts';
 import { evidenceOf, pageEvidenceOf, type Span, sliceOf } from '../text/span.ts';

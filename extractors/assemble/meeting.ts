@@ -2,15 +2,15 @@
 import type { Evidence } from '../../schemas/evidence.ts';
 import { annotationSources, type FieldAnnotation, meetingFields, ruleOf } from '../annotations/annotation.ts';
 import { sameSpan, sharedLength } from '../annotations/spans.ts';
-import type { Verdict } from '../facts/meeting/claims.ts';
-import type { MeetingFacts, MeetingHead } from '../facts/meeting/meeting.ts';
-import { yearInferred } from '../facts/meeting/meeting-date.ts';
-import { inOneHalfOfDay } from '../facts/meeting/meeting-times.ts';
+import { isTextField, valueAround, valuesIn } from '../parse/meeting/field-values.ts';
 import type { Segmented } from '../segment/model.ts';
+import type { Verdict } from '../sources/rules/meeting/claims.ts';
+import type { MeetingFacts, MeetingHead } from '../sources/rules/meeting/meeting.ts';
+import { yearInferred } from '../sources/rules/meeting/meeting-date.ts';
+import { inOneHalfOfDay } from '../sources/rules/meeting/meeting-times.ts';
 import { evidenceOf } from '../text/span.ts';
 import { withLineages } from './build.ts';
 import type { Annotated, RuleReading } from './draft.ts';
-import { isTextField, valueAround, valuesIn } from './field-values.ts';
 
 interface Field {
   readonly annotation: FieldAnnotation;

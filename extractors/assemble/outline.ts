@@ -1,14 +1,14 @@
 // Builds the outline of a document, with the sections of its items, from heading annotations.
 import { type HeadingAnnotation, type ParsedHeading, ruleOf } from '../annotations/annotation.ts';
 import { indexAfter, overlap, sameSpan } from '../annotations/spans.ts';
-import { withEnclosureLines } from '../facts/attachments/enclosure-lines.ts';
-import { itemOver, withStrayItems } from '../facts/unheaded-decisions.ts';
 import { documentKindOf } from '../segment/document/kind.ts';
 import { tailStart } from '../segment/document/tail.ts';
 import { bodyDays } from '../segment/headings/body-dates.ts';
 import { itemsUnder } from '../segment/items.ts';
 import type { ItemSegment, Segmented } from '../segment/model.ts';
+import { withEnclosureLines } from '../segment/sections/enclosure-lines.ts';
 import { columnRoles } from '../segment/tables/column-roles.ts';
+import { itemOver, withStrayItems } from '../sources/rules/decisions/unheaded-decisions.ts';
 import { sliceOf } from '../text/span.ts';
 import { withLineages } from './build.ts';
 import type { Annotated, RuleReading } from './draft.ts';

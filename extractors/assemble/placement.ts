@@ -2,10 +2,10 @@
 import type { Attachment, Decision, Item, Vote } from '../../schemas/record.ts';
 import type { FactAnnotation } from '../annotations/annotation.ts';
 import { factSpan, firstOffset, itemIndexAt, lastHeadingAt } from '../annotations/spans.ts';
-import { factsOfParents } from '../facts/parent-facts.ts';
 import type { Segmented } from '../segment/model.ts';
 import { type Span, startOf } from '../text/span.ts';
 import type { Built } from './build.ts';
+import { factsOfParents } from './parent-facts.ts';
 
 type ItemRole = 'decision' | 'vote' | 'attachment';
 

@@ -4,15 +4,15 @@ import type { Evidence } from '../../schemas/evidence.ts';
 import type { Ballot, Vote } from '../../schemas/record.ts';
 import { countedOptions, type VoteAnnotation } from '../annotations/annotation.ts';
 import { byStart, disjoint, factSpan, firstOffset, itemIndexAt, sameSpan, sharedLength } from '../annotations/spans.ts';
-import { decisionsOf } from '../facts/decisions/decisions.ts';
-import type { MinutesFacts } from '../facts/facts.ts';
-import { reconciled } from '../facts/votes/votes.ts';
+import { type ParsedVote, voteInText } from '../parse/votes/vote-text.ts';
+import { reconciled } from '../parse/votes/votes.ts';
 import type { ItemSegment } from '../segment/model.ts';
+import { decisionsOf } from '../sources/rules/decisions/decisions.ts';
 import type { Span } from '../text/span.ts';
 import type { Builder, Known } from './build.ts';
 import type { Scope } from './draft.ts';
+import type { MinutesFacts } from './facts.ts';
 import { valuesOf } from './typed-values.ts';
-import { type ParsedVote, voteInText } from './vote-text.ts';
 
 /** `relinked` updates the person ids of a vote of the rules. `isUnread` tests for an item in which they found nothing. */
 export function voteBuilder(

@@ -3,7 +3,7 @@ import type { FactRole, FactValues, Suggestion } from '../../schemas/correction.
 import { meetingFields } from '../annotations/annotation.ts';
 import { textKey } from '../annotations/quotes.ts';
 import { byStart, overlapIndex } from '../annotations/spans.ts';
-import { valueAround } from '../assemble/field-values.ts';
+import { valueAround } from '../parse/meeting/field-values.ts';
 import type { Found } from '../sources/sources.ts';
 import { bestValue, type Candidate } from '../sources/tagger/decode/candidates.ts';
 import { snapped } from '../sources/tagger/decode/choice.ts';

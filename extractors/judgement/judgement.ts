@@ -1,8 +1,8 @@
 // A read document into one judgement a page: whether its text layer can be read, or the page must be recognised.
 import type { PageModel, ReadDocument } from '../../schemas/pages.ts';
+import { detectLanguage } from '../languages/detection.ts';
 import { lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
-import { detectLanguage } from '../segment/document/language.ts';
 import { fold } from '../text/folding.ts';
 import { mayBeStampedScan } from './inspection.ts';
 import { judgePage, type PageJudgement } from './page-judgement.ts';

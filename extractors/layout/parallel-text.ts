@@ -3,9 +3,9 @@
 //   2. Forslag om tagterrasse      2. Proposal for a roof terrace
 //   Forslaget blev forkastet.      The proposal was rejected.
 import type { PageModel, Word } from '../../schemas/pages.ts';
+import { detectLanguage } from '../languages/detection.ts';
 import { lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
-import { detectLanguage } from '../segment/document/language.ts';
 import { fold } from '../text/folding.ts';
 import { sizeOf } from './lines.ts';
 import { type Furniture, right } from './model.ts';

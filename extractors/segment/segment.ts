@@ -1,5 +1,6 @@
 // The laid-out document → head, items with their sections, tail.
 import type { DocumentKind } from '../../schemas/record.ts';
+import { detectLanguage, ownLanguageEnd } from '../languages/detection.ts';
 import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
@@ -7,13 +8,12 @@ import { type Block, firstLine, type Layout } from '../layout/model.ts';
 import { laterMeetings } from '../split/boundaries.ts';
 import { spacePartCount } from '../text/characters.ts';
 import { fold } from '../text/folding.ts';
+import { fixOcrErrors } from '../text/ocr-correction.ts';
 import { withModernSpelling } from '../text/old-spelling.ts';
 import { announcedCandidates } from './document/agenda-entries.ts';
 import { withoutEnclosedMinutes } from './document/agenda-packet.ts';
 import { appendedFrom } from './document/appendices.ts';
 import { documentKindOf } from './document/kind.ts';
-import { detectLanguage, ownLanguageEnd } from './document/language.ts';
-import { fixOcrErrors } from './document/ocr-correction.ts';
 import { tailStart } from './document/tail.ts';
 import { bodyDays } from './headings/body-dates.ts';
 import { candidatesOf } from './headings/candidates.ts';

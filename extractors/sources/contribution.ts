@@ -9,7 +9,7 @@ import {
 } from '../annotations/annotation.ts';
 import { factSpan, headingSpan, hull, overlap } from '../annotations/spans.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
-import type { SourceNotes } from '../facts/facts.ts';
+import type { SourceNotes } from '../assemble/facts.ts';
 import { type Span, spanKey } from '../text/span.ts';
 import { withoutRepeats } from './mentions.ts';
 import { strayHeadings } from './stray-headings.ts';

@@ -3,11 +3,11 @@ import { resolveAnchor } from '../annotations/anchor.ts';
 import { sharedLength } from '../annotations/spans.ts';
 import type { Annotated } from '../assemble/draft.ts';
 import { type BuiltMeeting, buildMeeting } from '../assemble/meeting.ts';
-import { yearInferred } from '../facts/meeting/meeting-date.ts';
 import type { Segmented } from '../segment/model.ts';
 import type { VolumeDate } from '../split/dates.ts';
 import { splitThresholds as t } from '../split/thresholds.ts';
 import { evidenceOf, type Span } from '../text/span.ts';
+import { yearInferred } from './rules/meeting/meeting-date.ts';
 
 /** Before calibration. An inferred year is wrong where the volume has a gap or is out of order. */
 const maxInferredConfidence = 0.8;

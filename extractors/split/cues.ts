@@ -1,8 +1,9 @@
 // What a row says about the start or the end of a meeting.
-import { labelOf } from '../facts/attendance/chunks/labels.ts';
-import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
-import { slashedDates } from '../facts/meeting/printed-dates.ts';
+
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
+import { meetingMatchers } from '../parse/meeting/matchers.ts';
+import { slashedDates } from '../parse/meeting/printed-dates.ts';
+import { labelOf } from '../parse/people/labels.ts';
 import { numberMark } from '../segment/numbering/marks.ts';
 import { spacePartCount } from '../text/characters.ts';
 import { findDates, type PrintedDate } from '../text/dates.ts';

@@ -4,7 +4,7 @@
 //
 //   Sognerådsmøde den 11. februar 1952.    ← title
 //   1. Andragendet blev bevilget.
-import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
+import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { hasPhrase } from '../text/phrases/matcher.ts';
 import { datesIn, isClosing, isProse, isTitle, itemNumber, mentions, titleNoun } from './cues.ts';
 import { type Header, keyOf } from './headers.ts';

@@ -5,7 +5,7 @@
 //   4 May 1987, Village Hall
 //   Present: …                       ← last row
 //   1. Apologies
-import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
+import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { hasPhrase } from '../text/phrases/matcher.ts';
 import {
   datesIn,

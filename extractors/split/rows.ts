@@ -1,10 +1,11 @@
 // The printed rows of a file from top to bottom. They include running headers, because in a volume the title of every
 // meeting looks like one.
-import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
+
+import { detectLanguage, ownLanguageEnd } from '../languages/detection.ts';
 import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import type { Layout, Line } from '../layout/model.ts';
-import { detectLanguage, ownLanguageEnd } from '../segment/document/language.ts';
+import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { fold } from '../text/folding.ts';
 import { withModernSpelling } from '../text/old-spelling.ts';
 import { splitThresholds as t } from './thresholds.ts';

@@ -1,5 +1,5 @@
 // The evidence that a header starts a meeting.
-import { meetingMatchers } from '../facts/meeting/meeting-lexicon.ts';
+import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { hasPhrase } from '../text/phrases/matcher.ts';
 import { fieldCount, isAttendance, isClosing, isProse, itemNumber, mentions, printedPageNumber } from './cues.ts';
 import { type Header, isItemHeading, keyOf } from './headers.ts';

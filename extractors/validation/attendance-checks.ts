@@ -1,6 +1,6 @@
 // Reports entries of an attendance list that were not read as a person.
 import type { Issue } from '../../schemas/codes.ts';
-import type { MinutesFacts } from '../facts/facts.ts';
+import type { MinutesFacts } from '../assemble/facts.ts';
 import { mayBeName } from '../text/names/name-gaps.ts';
 import { listParts } from '../text/names/names.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';

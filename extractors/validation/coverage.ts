@@ -2,7 +2,7 @@
 
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Coverage } from '../../schemas/record.ts';
-import type { MinutesFacts } from '../facts/facts.ts';
+import type { MinutesFacts } from '../assemble/facts.ts';
 import type { Layout } from '../layout/model.ts';
 import { nonSpaceCount } from '../text/characters.ts';
 import type { Span } from '../text/span.ts';

@@ -2,10 +2,10 @@
 
 import type { Issue } from '../../schemas/codes.ts';
 import type { Decision, Item, Outcome, Vote } from '../../schemas/record.ts';
-import { decisionMatchers } from '../facts/decisions/phrase-matchers.ts';
-import { rulingIn } from '../facts/decisions/statements/rulings.ts';
-import { lacksSubject } from '../facts/decisions/statements/subjectless.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
+import { decisionMatchers } from '../parse/decisions/matchers.ts';
+import { rulingIn } from '../parse/decisions/rulings.ts';
+import { lacksSubject } from '../parse/decisions/subjectless.ts';
 import { fold } from '../text/folding.ts';
 import { firstPhrase } from '../text/phrases/matcher.ts';
 import { issueOf } from './issues.ts';

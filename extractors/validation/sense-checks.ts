@@ -2,7 +2,7 @@
 
 import type { Issue } from '../../schemas/codes.ts';
 import type { Item } from '../../schemas/record.ts';
-import type { MinutesFacts } from '../facts/facts.ts';
+import type { MinutesFacts } from '../assemble/facts.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { titleOverlap } from '../segment/document/agenda-entries.ts';
 import { laterMeetings, suspectedMeetings } from '../split/boundaries.ts';

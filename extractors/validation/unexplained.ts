@@ -3,10 +3,10 @@
 //   The roll call vote was then taken.      ← and no vote was found nearby
 import type { Issue } from '../../schemas/codes.ts';
 import type { SectionRole } from '../../schemas/record.ts';
+import type { MinutesFacts } from '../assemble/facts.ts';
 import { hasDecisionLabel } from '../confidence/features.ts';
-import { decisionMatchers, matchesExcept } from '../facts/decisions/phrase-matchers.ts';
-import type { MinutesFacts } from '../facts/facts.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
+import { decisionMatchers, matchesExcept } from '../parse/decisions/matchers.ts';
 import { hasPhrase, phraseMatcher } from '../text/phrases/matcher.ts';
 import { wordKeys } from '../text/phrases/word-keys.ts';
 import { sentencesIn } from '../text/sentences.ts';

@@ -1,7 +1,7 @@
 // Checks edits against the current record and turns them into anchored changes.
 import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
 import { sharedLength } from '../../extractors/annotations/spans.ts';
-import { valuesIn } from '../../extractors/assemble/field-values.ts';
+import { valuesIn } from '../../extractors/parse/meeting/field-values.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import { segment } from '../../extractors/segment/segment.ts';
 import { isMeetingField } from '../../extractors/sources/corrections/locate.ts';

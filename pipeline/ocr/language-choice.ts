@@ -1,7 +1,7 @@
 // Chooses the OCR languages of a document.
 import type { JudgedDocument } from '../../extractors/judgement/judgement.ts';
+import { detectLanguage } from '../../extractors/languages/detection.ts';
 import { lexicons } from '../../extractors/languages/languages.ts';
-import { detectLanguage } from '../../extractors/segment/document/language.ts';
 import { fold } from '../../extractors/text/folding.ts';
 import type { Context } from '../stages/stage.ts';
 import { frakturLanguages, isFraktur, mayBeFraktur } from './fraktur.ts';

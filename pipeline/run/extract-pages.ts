@@ -1,8 +1,8 @@
 // Runs the pipeline in this process on pages that are already read, without OCR or a store. For evaluation and tests.
 
 import type { Draft } from '../../extractors/assemble/draft.ts';
+import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
-import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Minutes, Original } from '../../extractors/record-build.ts';
 import type { Found } from '../../extractors/sources/sources.ts';
 import type { DocumentInput } from '../../schemas/input.ts';

@@ -1,6 +1,6 @@
 // Stage: merges the annotations of all sources and builds the facts.
 import { assemble as assembleFacts } from '../../extractors/assemble/assemble.ts';
-import type { MinutesFacts } from '../../extractors/facts/facts.ts';
+import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
 import type { AnnotatedMeeting } from './annotate.ts';
 import { type PureStage, pure } from './stage.ts';
 import { labelOf } from './versions.ts';

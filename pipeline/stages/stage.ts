@@ -1,8 +1,8 @@
 // Defines a stage, and chains stages into a pipeline in which each takes the output of the one before.
 
 import type { Annotated } from '../../extractors/assemble/draft.ts';
+import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
-import type { MinutesFacts } from '../../extractors/facts/facts.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import type { Found } from '../../extractors/sources/sources.ts';
 import type { DocumentInput, NewInput } from '../../schemas/input.ts';

@@ -13,7 +13,8 @@ const below: Record<string, readonly string[]> = {
   catalogue: ['schemas', 'extractors', 'pipeline'],
   exports: ['schemas', 'extractors', 'pipeline', 'catalogue'],
   evaluation: ['schemas', 'extractors', 'pipeline'],
-  apps: ['schemas', 'extractors', 'pipeline', 'catalogue', 'exports', 'evaluation'],
+  teaching: ['schemas', 'extractors', 'pipeline', 'evaluation'],
+  apps: ['schemas', 'extractors', 'pipeline', 'catalogue', 'exports', 'evaluation', 'teaching'],
 };
 
 /** Modules from elsewhere that a room without files, sockets and clock may use: hashing and comparing words reach nothing. */
@@ -125,7 +126,7 @@ describe('the plan of the house', () => {
 describe('the check itself', () => {
   it('sees an import that points up, also of a type or for later', () => {
     const file = sourceFile(
-      'extractors/facts/wrong.ts',
+      'extractors/parse/wrong.ts',
       `import type { A } from '../../pipeline/a.ts'; export { b } from '../../apps/b.ts'; import('../../fixtures/c.ts');`,
     );
     expect(wrongWay(file)).toHaveLength(3);

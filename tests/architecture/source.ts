@@ -33,6 +33,7 @@ const rooms = [
   'catalogue',
   'exports',
   'evaluation',
+  'teaching',
   'apps',
   'fixtures',
   'tests',

@@ -5,7 +5,6 @@ import { alignGold, assembleAligned } from '../../evaluation/alignment/align.ts'
 import { compareRecord } from '../../evaluation/comparison.ts';
 import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
 import { isHeldOut } from '../../evaluation/held-out.ts';
-import { evaluateLearning, learnSeries, seriesOf, totalOf } from '../../evaluation/learning/series.ts';
 import { openPageReader, type PageReader } from '../../evaluation/read-pages.ts';
 import { evaluate } from '../../evaluation/report.ts';
 import { overall, sum, type Tallies } from '../../evaluation/tally.ts';
@@ -17,6 +16,7 @@ import { sliceDocument } from '../../extractors/split/slice.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { extractPages, extractRuleFacts } from '../../pipeline/run/extract-pages.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
+import { evaluateLearning, learnSeries, seriesOf, totalOf } from '../../teaching/series.ts';
 import { shared, whereShared } from '../shared.ts';
 
 describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipped where ../shared is absent)', () => {

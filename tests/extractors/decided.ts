@@ -1,11 +1,11 @@
 // Paragraphs of an item's text → the decisions and votes read from them.
 
-import type { FactContext } from '../../extractors/facts/context.ts';
-import { type DecisionFacts, decisionsOf } from '../../extractors/facts/decisions/decisions.ts';
 import { lexicons } from '../../extractors/languages/languages.ts';
 import type { Lexicon } from '../../extractors/languages/lexicon.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
+import type { FactContext } from '../../extractors/parse/context.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../extractors/segment/model.ts';
+import { type DecisionFacts, decisionsOf } from '../../extractors/sources/rules/decisions/decisions.ts';
 import { fold } from '../../extractors/text/folding.ts';
 import { documentOf } from './typeset.ts';
 

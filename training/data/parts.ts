@@ -2,7 +2,7 @@
 import { countedOptions } from '../../extractors/annotations/annotation.ts';
 import { tokenize, tokensOf } from '../../extractors/annotations/quotes.ts';
 import { hull, indexAfter, spansIn } from '../../extractors/annotations/spans.ts';
-import { countAt } from '../../extractors/assemble/vote-text.ts';
+import { countAt } from '../../extractors/parse/votes/vote-text.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import type { Label } from '../../extractors/sources/tagger/labels.ts';
 import type { Span } from '../../extractors/text/span.ts';

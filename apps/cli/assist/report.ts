@@ -1,11 +1,11 @@
 // The report of an `assist` run: its counts, its text and its exit code.
 
-import type { Taught } from '../../../evaluation/teaching/from-model.ts';
 import { errorTable } from '../../../pipeline/errors.ts';
 import type { Assisted } from '../../../pipeline/model/assist.ts';
 import type { Usage } from '../../../pipeline/model/budget.ts';
 import type { AssistStop } from '../../../pipeline/model/run.ts';
 import { assistStatus } from '../../../schemas/model.ts';
+import type { Taught } from '../../../teaching/store/from-model.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine, print } from '../terminal.ts';
 

@@ -1,7 +1,8 @@
 // `assist --teach`: the model reads a few minutes per template, and the profiles learned from them read the others.
-import { openModelTeaching } from '../../../evaluation/teaching/from-model.ts';
-import { rebuildAll } from '../../../evaluation/teaching/rebuild.ts';
+
 import { openRebuilder } from '../../../pipeline/inputs/rebuild.ts';
+import { openModelTeaching } from '../../../teaching/store/from-model.ts';
+import { rebuildAll } from '../../../teaching/store/rebuild.ts';
 import { startCounting } from '../counting.ts';
 import { type AssistReport, addResult } from './report.ts';
 import { type RunContext, type RunOptions, runAssist } from './run.ts';

@@ -3,8 +3,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { extractGold } from '../../../evaluation/extraction.ts';
 import { type GoldDocument, type RecordFinder, readGold, recordsIn } from '../../../evaluation/gold-set.ts';
-import { learningLines } from '../../../evaluation/learning/report-text.ts';
-import { evaluateLearning, type Series, seriesOf } from '../../../evaluation/learning/series.ts';
 import { type LeaveOutReport, leaveOut } from '../../../evaluation/leave-out.ts';
 import { type DocumentReport, type EvaluationReport, evaluate } from '../../../evaluation/report.ts';
 import { leaveOutLines, missLines, reportLines } from '../../../evaluation/report-text.ts';
@@ -14,6 +12,8 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Outcome } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome } from '../../../pipeline/run/report.ts';
 import type { Result } from '../../../pipeline/run/result.ts';
+import { learningLines } from '../../../teaching/learning/report-text.ts';
+import { evaluateLearning, type Series, seriesOf } from '../../../teaching/series.ts';
 import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
 import { showModelIssues } from '../assist/other-commands.ts';
 import { addExamples } from '../examples.ts';

@@ -1,7 +1,8 @@
 // Entry point of the learner process. It answers one call at a time, and exits with the server.
-import { type OnProgress, openLearner } from '../../../evaluation/teaching/learner.ts';
+
 import { faultOf } from '../../../pipeline/run/result.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
+import { type OnProgress, openLearner } from '../../../teaching/store/learner.ts';
 import type { Call, Reply } from './learner-process.ts';
 
 const learner = openLearner(await openStore(process.argv[2] ?? '', { create: false }));

@@ -2,10 +2,10 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { on } from 'node:events';
 import PQueue from 'p-queue';
-import type { Learner, LearningRequest, OnProgress } from '../../../evaluation/teaching/learner.ts';
 import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Progress } from '../../../schemas/teaching.ts';
+import type { Learner, LearningRequest, OnProgress } from '../../../teaching/store/learner.ts';
 
 export type Call =
   | { readonly method: 'queue'; readonly input: number }

@@ -1,7 +1,7 @@
 // Finds the amounts of a text, and gives each the kind of the nearest word that has one.
 import type { AmountKind } from '../../../schemas/record.ts';
-import { type Money, moneyIn } from '../../facts/decisions/fields/amounts.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
+import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
 import { fold } from '../../text/folding.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import type { Span } from '../../text/span.ts';

@@ -3,8 +3,8 @@
 //   Til Biblioteket bevilgedes for 1944 450 Kr
 //    "  Skolen          "       "   "   250
 import { hull } from '../../annotations/spans.ts';
-import { moneyIn } from '../../facts/decisions/fields/amounts.ts';
-import { parseNumber } from '../../facts/decisions/fields/printed-numbers.ts';
+import { moneyIn } from '../../parse/amounts/amounts.ts';
+import { parseNumber } from '../../parse/amounts/printed-numbers.ts';
 import type { FoundAmount } from './amount-kinds.ts';
 import type { Place } from './place.ts';
 import { cuesIn, detailWords } from './words.ts';

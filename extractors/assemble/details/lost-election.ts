@@ -2,7 +2,7 @@
 //
 //   Ek was nominated as Treasurer. Ek was not elected.        Holm fik ikke stemmer nok til at blive valgt.
 import { hull, sharedLength } from '../../annotations/spans.ts';
-import { isTitle } from '../../facts/votes/names.ts';
+import { isTitle } from '../../parse/votes/names.ts';
 import { fold } from '../../text/folding.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { Scope } from '../draft.ts';

@@ -1,7 +1,6 @@
 // Finds the names of people and parties in running text: runs of capitalised words, without titles and common words.
 
 import { hull, sharedLength } from '../../annotations/spans.ts';
-import { isTitle } from '../../facts/votes/names.ts';
 import {
   ambiguousGivenNames,
   commonParticles,
@@ -12,6 +11,7 @@ import {
 } from '../../languages/international.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { vocabularyOf } from '../../languages/vocabulary.ts';
+import { isTitle } from '../../parse/votes/names.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { isOldText } from '../../text/old-spelling.ts';
 import { wholeIn } from '../../text/phrases/matcher.ts';

@@ -1,5 +1,5 @@
 // Finds the offices of an election, and pairs them with the names of its sentence.
-import { officesIn as rolesOf } from '../../facts/attendance/offices/roles.ts';
+import { officesIn as rolesOf } from '../../parse/people/roles.ts';
 import type { Span } from '../../text/span.ts';
 import type { Scope } from '../draft.ts';
 import type { Name } from './names.ts';

@@ -5,8 +5,8 @@
 import type { DecisionPart, Outcome } from '../../../schemas/record.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { byStart, hull, itemSpan, sharedLength } from '../../annotations/spans.ts';
-import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
-import { decisionMatchers } from '../../facts/decisions/phrase-matchers.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { cite, isCarried, type Place, sentencesOf, surroundings, wordsIn } from './place.ts';
 import { namedPoints, pointsOf, splitIntoPoints } from './points.ts';

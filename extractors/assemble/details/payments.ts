@@ -5,8 +5,8 @@
 //   Resolved that the payments be approved.
 
 import { hull } from '../../annotations/spans.ts';
-import { type Money, moneyIn } from '../../facts/decisions/fields/amounts.ts';
-import { parseNumber } from '../../facts/decisions/fields/printed-numbers.ts';
+import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
+import { parseNumber } from '../../parse/amounts/printed-numbers.ts';
 import type { Span } from '../../text/span.ts';
 import type { FoundAmount } from './amount-kinds.ts';
 import { isCarried, type Place, paragraphsOf, surroundings, wordsIn } from './place.ts';

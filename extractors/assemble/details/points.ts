@@ -3,8 +3,8 @@
 //   Points 1 and 3 approved. Point 2 postponed.        Approved, but point 2 is withdrawn.
 import type { DecisionPart, Outcome } from '../../../schemas/record.ts';
 import { hull } from '../../annotations/spans.ts';
-import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
-import { partsIn } from '../../facts/decisions/fields/parts.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { partsIn } from '../../parse/decisions/parts.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { cite, isCarried, type Place, paragraphsOf, wordsIn } from './place.ts';
 import { decidingParts } from './reference.ts';

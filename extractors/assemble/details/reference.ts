@@ -1,8 +1,8 @@
 // Tells whether a decision states its substance, or only refers to it.
 import { sharedLength } from '../../annotations/spans.ts';
-import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
-import { decisionMatchers } from '../../facts/decisions/phrase-matchers.ts';
-import { voteMatchers } from '../../facts/votes/phrase-matchers.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { PhraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { type Place, sentencesOf, wordsIn } from './place.ts';

@@ -2,7 +2,7 @@
 //
 //   Resolved to ask the Council for £9,000.        Det indstilles til Byrådet, at
 //                                                  1. der gives en bevilling på 2 mio. kr.
-import { decisionMatchers } from '../../facts/decisions/phrase-matchers.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { fold } from '../../text/folding.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { isCarried, type Place, paragraphsOf, sentencesOf } from './place.ts';

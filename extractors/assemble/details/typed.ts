@@ -4,7 +4,7 @@ import type { Evidence } from '../../../schemas/evidence.ts';
 import type { Amount, DecisionPart, Dissent, ElectedPerson } from '../../../schemas/record.ts';
 import { findQuote, tokenize, withPunctuation } from '../../annotations/quotes.ts';
 import { firstOffset, itemSpan } from '../../annotations/spans.ts';
-import { moneyIn } from '../../facts/decisions/fields/amounts.ts';
+import { moneyIn } from '../../parse/amounts/amounts.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { cite, type Place, personIdOf } from './place.ts';

@@ -5,7 +5,7 @@ import type { MeetingRange } from '../../../schemas/input.ts';
 import { resolveAnchor, wordsAt } from '../../annotations/anchor.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { byStart, disjoint, hull, overlap } from '../../annotations/spans.ts';
-import type { Publication } from '../../facts/facts.ts';
+import type { Publication } from '../../assemble/facts.ts';
 import { covers } from '../../masks/matches.ts';
 import { merged, wholeWords } from '../../masks/occurrences.ts';
 import { matchesOnPages } from '../../masks/page-matches.ts';

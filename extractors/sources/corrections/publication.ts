@@ -4,7 +4,7 @@ import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';
 import type { MinutesRecord, Review } from '../../../schemas/record.ts';
 import { byStart } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
-import type { MinutesFacts, Publication } from '../../facts/facts.ts';
+import type { MinutesFacts, Publication } from '../../assemble/facts.ts';
 import { comparePositions } from '../../split/position.ts';
 import { evidenceOf } from '../../text/span.ts';
 import { issueOf } from '../../validation/issues.ts';

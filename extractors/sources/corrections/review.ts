@@ -1,8 +1,8 @@
 // Finishes the record of a corrected meeting: its closures, review status and confidences.
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { withCorrectedAccess } from '../../access/corrected.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
 import { type CorrectableFact, isCorrected } from '../../assemble/typed-values.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
 
 /** What a person has corrected or reviewed has confidence 1. */
 export function withReview(estimated: MinutesRecord, facts: MinutesFacts): MinutesRecord {

@@ -2,7 +2,7 @@
 import type { IssueCode } from '../../../schemas/codes.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { overlapIndex } from '../../annotations/spans.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
 import type { Span } from '../../text/span.ts';
 import { validate } from '../../validation/validate.ts';
 import type { Reading } from './reading.ts';

@@ -8,8 +8,8 @@ import {
 } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { factSpan, overlap } from '../../annotations/spans.ts';
-import { currentValue, isTextField, valueAround } from '../../assemble/field-values.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
+import { currentValue, isTextField, valueAround } from '../../parse/meeting/field-values.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { crossesHeading, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';

@@ -9,10 +9,10 @@ import {
 } from '../../annotations/annotation.ts';
 import { textKey, tokensOf, withPunctuation } from '../../annotations/quotes.ts';
 import { byStart, disjoint, factSpan, hull, overlap, spanDice, spansIn } from '../../annotations/spans.ts';
-import { countAt } from '../../assemble/vote-text.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
 import { parseVote } from '../../assemble/votes.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
-import type { NamedVote } from '../../facts/votes/ballots.ts';
+import type { NamedVote } from '../../parse/votes/ballots.ts';
+import { countAt } from '../../parse/votes/vote-text.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { crossesHeading, findWords, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';

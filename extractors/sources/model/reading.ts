@@ -5,7 +5,7 @@ import { type Annotation, type FactAnnotation, meetingFields } from '../../annot
 import { disjoint, hull } from '../../annotations/spans.ts';
 import { assemble } from '../../assemble/assemble.ts';
 import type { Draft } from '../../assemble/draft.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
 import type { Layout } from '../../layout/model.ts';
 import { type Span, spanKey } from '../../text/span.ts';
 import { withSource } from '../contribution.ts';

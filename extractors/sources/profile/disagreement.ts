@@ -1,6 +1,6 @@
 // Measures how far a profile departs from the facts without it.
 import { factSpan, headingSpan, overlapIndex, spanDice } from '../../annotations/spans.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
 import type { Span } from '../../text/span.ts';
 
 /** Span similarity from which two sources mean the same fact. */

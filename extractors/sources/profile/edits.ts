@@ -9,8 +9,8 @@ import type {
 } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { byStart, disjoint, factSpan, indexAfter, overlap } from '../../annotations/spans.ts';
-import { outcomeIn } from '../../facts/decisions/fields/outcome.ts';
-import type { MinutesFacts } from '../../facts/facts.ts';
+import type { MinutesFacts } from '../../assemble/facts.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { isNegated } from './annotators/decisions.ts';

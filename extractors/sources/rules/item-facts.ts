@@ -3,10 +3,10 @@ import type { AttachmentAnnotation, DecisionAnnotation, VoteAnnotation } from '.
 import { annotationOf } from '../../annotations/from-facts.ts';
 import { firstOffset, itemIndexAt, offsetIn } from '../../annotations/spans.ts';
 import type { Scope } from '../../assemble/draft.ts';
-import { attachmentsOf } from '../../facts/attachments/attachments.ts';
-import { decisionsOf } from '../../facts/decisions/decisions.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import type { Span } from '../../text/span.ts';
+import { attachmentsOf } from './attachments/attachments.ts';
+import { decisionsOf } from './decisions/decisions.ts';
 
 export function decisionsAndVotes(
   item: ItemSegment,

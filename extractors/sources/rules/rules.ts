@@ -4,15 +4,15 @@ import { annotationOf } from '../../annotations/from-facts.ts';
 import { hull } from '../../annotations/spans.ts';
 import { assemble } from '../../assemble/assemble.ts';
 import type { Draft, RuleReading } from '../../assemble/draft.ts';
-import { withEnclosureLines } from '../../facts/attachments/enclosure-lines.ts';
-import { attendanceOf } from '../../facts/attendance/attendance.ts';
-import { personFinder } from '../../facts/attendance/people/person-finder.ts';
-import { quorumOf } from '../../facts/attendance/sentences/quorum.ts';
-import { approvalStatusOf, type MeetingHead, meetingOf } from '../../facts/meeting/meeting.ts';
-import { withUnheadedDecisions } from '../../facts/unheaded-decisions.ts';
-import { voteColumnsIn } from '../../facts/votes/vote-columns.ts';
+import { personFinder } from '../../parse/people/person-finder.ts';
+import { voteColumnsIn } from '../../parse/votes/vote-columns.ts';
 import type { Segmented } from '../../segment/model.ts';
+import { withEnclosureLines } from '../../segment/sections/enclosure-lines.ts';
+import { attendanceOf } from './attendance/attendance.ts';
+import { quorumOf } from './attendance/sentences/quorum.ts';
+import { withUnheadedDecisions } from './decisions/unheaded-decisions.ts';
 import { attachmentAnnotations, decisionsAndVotes } from './item-facts.ts';
+import { approvalStatusOf, type MeetingHead, meetingOf } from './meeting/meeting.ts';
 
 /** The facts of the rules alone. Their annotations are in `input`. Pure. */
 export function extractFacts(printed: Segmented): Draft {

@@ -1,6 +1,6 @@
 // Decodes the tagger's candidates into the annotations of whole facts.
 import { type Annotation, closedScopes, meetingFields, rejectOthers } from '../../annotations/annotation.ts';
-import type { SourceNotes } from '../../facts/facts.ts';
+import type { SourceNotes } from '../../assemble/facts.ts';
 import { attachmentsOf } from './decode/attachments.ts';
 import { bestValue } from './decode/candidates.ts';
 import { accepted, isAccepted, sourced, type Tagging } from './decode/choice.ts';

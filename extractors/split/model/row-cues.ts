@@ -1,6 +1,6 @@
 // Describes a row in terms that all languages share: its kinds of phrase, its shape and its dates.
-import { meetingMatchers } from '../../facts/meeting/meeting-lexicon.ts';
-import { shortDates, weekdayBefore } from '../../facts/meeting/printed-dates.ts';
+import { meetingMatchers } from '../../parse/meeting/matchers.ts';
+import { shortDates, weekdayBefore } from '../../parse/meeting/printed-dates.ts';
 import type { PrintedDate } from '../../text/dates.ts';
 import { findAllDates } from '../../text/old-dates.ts';
 import { findPhrases, startsWithPhrase } from '../../text/phrases/matcher.ts';

@@ -2,7 +2,7 @@
 import { type Annotation, meetingFields, rejectOthers } from '../../../extractors/annotations/annotation.ts';
 import { annotationOf } from '../../../extractors/annotations/from-facts.ts';
 import { factSpan } from '../../../extractors/annotations/spans.ts';
-import type { MinutesFacts } from '../../../extractors/facts/facts.ts';
+import type { MinutesFacts } from '../../../extractors/assemble/facts.ts';
 import { sentencesIn } from '../../../extractors/text/sentences.ts';
 import type { Span } from '../../../extractors/text/span.ts';
 

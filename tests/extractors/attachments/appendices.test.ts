@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { attachmentsOf } from '../../../extractors/facts/attachments/attachments.ts';
+import { attachmentsOf } from '../../../extractors/sources/rules/attachments/attachments.ts';
 import { englishText, segmentedText } from '../segmented-text.ts';
 
 const minutes = [

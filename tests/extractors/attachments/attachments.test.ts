@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { attachmentsOf } from '../../../extractors/facts/attachments/attachments.ts';
+import { attachmentsOf } from '../../../extractors/sources/rules/attachments/attachments.ts';
 import { danishText, englishText, readAgain, segmentedText } from '../segmented-text.ts';
 
 function ofFirstItem(language: 'da' | 'en', ...lines: string[]) {

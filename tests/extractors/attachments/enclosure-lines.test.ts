@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { attachmentsOf } from '../../../extractors/facts/attachments/attachments.ts';
-import { withEnclosureLines } from '../../../extractors/facts/attachments/enclosure-lines.ts';
+import { withEnclosureLines } from '../../../extractors/segment/sections/enclosure-lines.ts';
+import { attachmentsOf } from '../../../extractors/sources/rules/attachments/attachments.ts';
 import { englishText, segmentedText } from '../segmented-text.ts';
 
 function ofFirstItem(...lines: readonly string[]) {

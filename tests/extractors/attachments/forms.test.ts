@@ -1,6 +1,6 @@
 // Attachments as houses list them: several in a line, over lines, with numbers of more than one part.
 import { describe, expect, it } from 'vitest';
-import { attachmentsOf } from '../../../extractors/facts/attachments/attachments.ts';
+import { attachmentsOf } from '../../../extractors/sources/rules/attachments/attachments.ts';
 import { danishText, englishText, segmentedText } from '../segmented-text.ts';
 
 function listedIn(...lines: readonly string[]): string[] {

@@ -1,7 +1,8 @@
 // Lines of invented minutes → what attendance is read from them, one short line a person.
-import { type AttendanceFacts, attendanceOf } from '../../../extractors/facts/attendance/attendance.ts';
+
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
+import { type AttendanceFacts, attendanceOf } from '../../../extractors/sources/rules/attendance/attendance.ts';
 import { documentOf } from '../typeset.ts';
 
 const danish = 'Udvalget drøftede sagen om den nye havn og de omkostninger, der er forbundet med den.';

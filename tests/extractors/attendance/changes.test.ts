@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { quorumOf } from '../../../extractors/facts/attendance/sentences/quorum.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
+import { quorumOf } from '../../../extractors/sources/rules/attendance/sentences/quorum.ts';
 import { documentOf } from '../typeset.ts';
 import { danishItems, englishItems, factsOf, peopleIn } from './cases.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { personFinder } from '../../../extractors/facts/attendance/people/person-finder.ts';
+import { personFinder } from '../../../extractors/parse/people/person-finder.ts';
 import type { Attendance } from '../../../schemas/record.ts';
 import { emptyPerson } from '../../empty-record.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withPresence } from '../../../extractors/facts/presence.ts';
+import { withPresence } from '../../../extractors/assemble/presence.ts';
 import type { AttendanceChange } from '../../../schemas/record.ts';
 import { emptyItem as item, emptyPerson as person } from '../../empty-record.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { decisionsOf } from '../../../extractors/facts/decisions/decisions.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { labelRole } from '../../../extractors/segment/sections/labels.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
+import { decisionsOf } from '../../../extractors/sources/rules/decisions/decisions.ts';
 import { lexiconOf } from '../decided.ts';
 import { documentOf } from '../typeset.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { moneyIn } from '../../../extractors/facts/decisions/fields/amounts.ts';
+import { moneyIn } from '../../../extractors/parse/amounts/amounts.ts';
 import { type Code, lexiconOf } from '../decided.ts';
 
 interface Styles {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lonePairIn } from '../../../extractors/facts/votes/lone-pairs.ts';
+import { lonePairIn } from '../../../extractors/parse/votes/lone-pairs.ts';
 import { decided, told } from '../decided.ts';
 import { factsOf, itemsOf } from '../languages/printed-minutes.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { handlingOf } from '../../../extractors/facts/handling/handling.ts';
-import { itemMetaOf } from '../../../extractors/facts/handling/item-meta.ts';
+import { handlingOf } from '../../../extractors/parse/items/handling.ts';
+import { itemMetaOf } from '../../../extractors/parse/items/item-meta.ts';
 import type { Segmented } from '../../../extractors/segment/model.ts';
 import { danishText, englishText, readAgain, segmentedText } from '../segmented-text.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { factsOfParents } from '../../../extractors/facts/parent-facts.ts';
+import { factsOfParents } from '../../../extractors/assemble/parent-facts.ts';
 import type { Decision, Item, Vote } from '../../../schemas/record.ts';
 import { emptyDecision, emptyVote, emptyItem as item } from '../../empty-record.ts';
 

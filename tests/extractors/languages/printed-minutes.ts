@@ -1,6 +1,6 @@
 // Lines of invented minutes, or one deciding sentence → what is read from them, told in short lines.
 
-import type { MinutesFacts } from '../../../extractors/facts/facts.ts';
+import type { MinutesFacts } from '../../../extractors/assemble/facts.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
 import { extractFacts } from '../../../extractors/sources/rules/rules.ts';

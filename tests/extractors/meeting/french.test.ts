@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { meetingOf } from '../../../extractors/facts/meeting/meeting.ts';
+import { meetingOf } from '../../../extractors/sources/rules/meeting/meeting.ts';
 import { segmentedText } from '../segmented-text.ts';
 
 const prose = 'Le maire présente aux membres du conseil les travaux du port et les coûts de ces travaux.';

@@ -1,6 +1,6 @@
 // Heads of minutes as houses of many countries print them → the meeting's facts.
 import { describe, expect, it } from 'vitest';
-import { meetingOf } from '../../../extractors/facts/meeting/meeting.ts';
+import { meetingOf } from '../../../extractors/sources/rules/meeting/meeting.ts';
 import { danishText, englishText, segmentedText } from '../segmented-text.ts';
 
 const germanText = [

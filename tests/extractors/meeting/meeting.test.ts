@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { approvalStatusOf, meetingOf } from '../../../extractors/facts/meeting/meeting.ts';
+import { approvalStatusOf, meetingOf } from '../../../extractors/sources/rules/meeting/meeting.ts';
 import { danishText, englishText, readAgain, segmentedText } from '../segmented-text.ts';
 
 const danishItems = ['', '!1. Velkomst', ...danishText, '', '!2. Eventuelt', ...danishText];

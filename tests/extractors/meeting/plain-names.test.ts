@@ -1,6 +1,6 @@
 // Names that the head prints in the genitive or cut short → the name as the rest of the paper prints it.
 import { describe, expect, it } from 'vitest';
-import { meetingOf } from '../../../extractors/facts/meeting/meeting.ts';
+import { meetingOf } from '../../../extractors/sources/rules/meeting/meeting.ts';
 import { segmentedText } from '../segmented-text.ts';
 
 const meetingIn = (head: string, text: string) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decisionsOf } from '../../../extractors/facts/decisions/decisions.ts';
-import { actionsOf } from '../../../extractors/facts/handling/actions.ts';
+import { actionsOf } from '../../../extractors/parse/items/actions.ts';
+import { decisionsOf } from '../../../extractors/sources/rules/decisions/decisions.ts';
 import { sliceOf } from '../../../extractors/text/span.ts';
 import { danishText, englishText, segmentedText } from '../segmented-text.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MinutesFacts } from '../../../extractors/facts/facts.ts';
+import type { MinutesFacts } from '../../../extractors/assemble/facts.ts';
 import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
 import { validate } from '../../../extractors/validation/validate.ts';
 import { englishText, segmentedText } from '../segmented-text.ts';

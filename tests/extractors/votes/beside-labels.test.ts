@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { DecisionFacts } from '../../../extractors/facts/decisions/decisions.ts';
+import type { DecisionFacts } from '../../../extractors/sources/rules/decisions/decisions.ts';
 import { decided, decidedIn, underLabel } from '../decided.ts';
 
 const told = ({ decisions, votes }: DecisionFacts) => ({

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { voteBeside, voteColumnsIn } from '../../../extractors/facts/votes/vote-columns.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { voteBeside, voteColumnsIn } from '../../../extractors/parse/votes/vote-columns.ts';
 import { lexiconOf } from '../decided.ts';
 import { documentOf } from '../typeset.ts';
 

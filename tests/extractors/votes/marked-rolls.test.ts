@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { markedRollsIn } from '../../../extractors/facts/votes/marked-rolls.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { markedRollsIn } from '../../../extractors/parse/votes/marked-rolls.ts';
 import { fold } from '../../../extractors/text/folding.ts';
 import { lexiconOf } from '../decided.ts';
 import { documentOf } from '../typeset.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countsIn } from '../../../extractors/facts/votes/counts.ts';
+import { countsIn } from '../../../extractors/parse/votes/counts.ts';
 import { fold } from '../../../extractors/text/folding.ts';
 import { wordKeys } from '../../../extractors/text/phrases/word-keys.ts';
 import { decided, lexiconOf, underLabel } from '../decided.ts';

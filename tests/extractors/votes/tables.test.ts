@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { voteTablesIn } from '../../../extractors/facts/votes/vote-tables.ts';
+import { voteTablesIn } from '../../../extractors/parse/votes/vote-tables.ts';
 import { fold } from '../../../extractors/text/folding.ts';
 import { type Code, lexiconOf, told, underLabel } from '../decided.ts';
 

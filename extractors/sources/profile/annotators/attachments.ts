@@ -2,8 +2,8 @@
 import type { AttachmentAnnotation } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import { disjoint, factSpan, overlapIndex, spanDice } from '../../../annotations/spans.ts';
-import { attachmentMatchers } from '../../../facts/attachments/attachment-lexicon.ts';
-import type { MinutesFacts } from '../../../facts/facts.ts';
+import type { MinutesFacts } from '../../../assemble/facts.ts';
+import { attachmentMatchers } from '../../../parse/attachments/matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { findPhrases } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';

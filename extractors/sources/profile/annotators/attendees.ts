@@ -3,7 +3,7 @@ import { type Attendance, attendanceRole, attendanceStatus } from '../../../../s
 import type { AttendeeAnnotation } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import { disjoint, factSpan, overlap, spansIn } from '../../../annotations/spans.ts';
-import type { MinutesFacts } from '../../../facts/facts.ts';
+import type { MinutesFacts } from '../../../assemble/facts.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { contextOf, occurrences } from '../features/context.ts';
 import { nameCandidates } from '../features/names.ts';

@@ -2,10 +2,10 @@
 import { outcome } from '../../../../schemas/decision.ts';
 import type { DecisionAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
 import { factSpan, overlapIndex, spanDice } from '../../../annotations/spans.ts';
+import type { MinutesFacts } from '../../../assemble/facts.ts';
 import { maxLinkDistance, voteDistance } from '../../../assemble/placement.ts';
-import { attachmentMatchers } from '../../../facts/attachments/attachment-lexicon.ts';
-import { outcomeIn } from '../../../facts/decisions/fields/outcome.ts';
-import type { MinutesFacts } from '../../../facts/facts.ts';
+import { attachmentMatchers } from '../../../parse/attachments/matchers.ts';
+import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';

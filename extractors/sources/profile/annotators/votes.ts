@@ -8,10 +8,10 @@ import {
 } from '../../../annotations/annotation.ts';
 import { tokensOf } from '../../../annotations/quotes.ts';
 import { factSpan, hull, overlap, overlapIndex, spansIn } from '../../../annotations/spans.ts';
+import type { MinutesFacts } from '../../../assemble/facts.ts';
 import { voteDistance } from '../../../assemble/placement.ts';
-import { countAt } from '../../../assemble/vote-text.ts';
 import { parseVote } from '../../../assemble/votes.ts';
-import type { MinutesFacts } from '../../../facts/facts.ts';
+import { countAt } from '../../../parse/votes/vote-text.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { itemAt, neighbours } from '../features/context.ts';
 import { itemRows } from '../features/item-features.ts';

@@ -1,8 +1,8 @@
 // Describes each unit by its place in its item and the deciding or voting words that the language knows in it.
 import { overlap } from '../../../annotations/spans.ts';
-import { decisionMatchers } from '../../../facts/decisions/phrase-matchers.ts';
-import type { MinutesFacts } from '../../../facts/facts.ts';
-import { voteMatchers } from '../../../facts/votes/phrase-matchers.ts';
+import type { MinutesFacts } from '../../../assemble/facts.ts';
+import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
+import { voteMatchers } from '../../../parse/votes/matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { firstPhrase, hasPhrase } from '../../../text/phrases/matcher.ts';
 import { wordKeysWithin } from '../../../text/phrases/word-keys.ts';

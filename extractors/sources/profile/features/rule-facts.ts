@@ -1,7 +1,7 @@
 // Looks up the rules' headings and decisions by their place in the text.
 import type { Decision } from '../../../../schemas/record.ts';
 import { factSpan, headingSpan, overlapIndex } from '../../../annotations/spans.ts';
-import type { MinutesFacts } from '../../../facts/facts.ts';
+import type { MinutesFacts } from '../../../assemble/facts.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
 

@@ -2,8 +2,8 @@
 import { type AttendeeAnnotation, type FieldAnnotation, meetingFields } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import { withinLine } from '../../../annotations/spans.ts';
-import { isTextField, valueAround, valuesIn } from '../../../assemble/field-values.ts';
-import { meetingMatchers } from '../../../facts/meeting/meeting-lexicon.ts';
+import { isTextField, valueAround, valuesIn } from '../../../parse/meeting/field-values.ts';
+import { meetingMatchers } from '../../../parse/meeting/matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';

@@ -1,7 +1,7 @@
 // Settles the outcome of a decision from the network's probabilities, the rules' verdict and its votes.
 import type { Outcome } from '../../../../schemas/record.ts';
 import type { VoteAnnotation } from '../../../annotations/annotation.ts';
-import { outcomeIn } from '../../../facts/decisions/fields/outcome.ts';
+import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { wordCount } from '../../../text/characters.ts';
 import { sentencesIn } from '../../../text/sentences.ts';

@@ -7,8 +7,8 @@ import {
   type VotePart,
 } from '../../../annotations/annotation.ts';
 import { indexAfter, overlap, spansIn } from '../../../annotations/spans.ts';
-import { countAt } from '../../../assemble/vote-text.ts';
 import { perLexicon } from '../../../languages/lexicon.ts';
+import { countAt } from '../../../parse/votes/vote-text.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { listMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';

@@ -1,0 +1,112 @@
+// Defines the facts of a meeting, from which its record is made.
+
+import type { Closure } from '../../schemas/closure.ts';
+import type { Issue } from '../../schemas/codes.ts';
+import type { MeetingRange } from '../../schemas/input.ts';
+import type {
+  AppliedModel,
+  ApprovalStatus,
+  Attachment,
+  Attendance,
+  AttendanceChange,
+  DocumentKind,
+  Item,
+  Meeting,
+  Review,
+} from '../../schemas/record.ts';
+import type { Supplied } from '../../schemas/supplied.ts';
+import type { ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
+import type { FactContext } from '../parse/context.ts';
+import type { Segmented } from '../segment/model.ts';
+import type { Clearance } from '../sources/corrections/clearance.ts';
+import type { Dismissal } from '../sources/corrections/dismissals.ts';
+import type { AttendanceFacts } from '../sources/rules/attendance/attendance.ts';
+import type { Span } from '../text/span.ts';
+
+export interface MinutesFacts extends SourceNotes {
+  readonly segmented: Segmented;
+  readonly context: FactContext;
+  readonly kind: DocumentKind;
+  readonly approvalStatus: ApprovalStatus;
+  readonly meeting: Meeting;
+  readonly attendance: Attendance[];
+  readonly changes: AttendanceChange[];
+  readonly participants: AttendanceFacts['participants'];
+  readonly items: Item[];
+  readonly attachments: Attachment[];
+  /** Two printed dates speak for two days, or a date can be read two ways. */
+  readonly dateAmbiguous: boolean;
+  /** Spans of attendance statements, for coverage. */
+  readonly statements: readonly Span[];
+  /** Closing wording that a source found, besides that of the phrase lists. */
+  readonly closings: readonly ClosedAnnotation[];
+}
+
+/** What the sources report besides their annotations. */
+export interface SourceNotes {
+  /** Overrules the kind that the outline suggests. */
+  readonly kind?: DocumentKind;
+  /** The expected number of facts of each role that the tagger rejected wrongly. */
+  readonly missed?: Readonly<Partial<Record<Role, number>>>;
+  readonly supplied?: Supplied;
+  /** Raised while stored inputs were applied. */
+  readonly issues?: readonly Issue[];
+  /** What the sources below the highest one had closed. */
+  readonly earlier?: EarlierAccess & { readonly below: Source };
+  readonly model?: AppliedModel;
+  /** Set if a profile was applied. */
+  readonly profile?: {
+    /** Share of the facts, 0..1, on which the profile and the lower sources disagree. */
+    readonly disagreement: number;
+    /** The profile's leave-one-out F1, 0..1, if it has one. */
+    readonly score: number | null;
+  };
+  readonly corrections?: AppliedCorrections;
+  readonly publication?: Publication;
+}
+
+export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'> {
+  readonly access: readonly AccessChange[];
+  readonly dismissals: readonly Dismissal[];
+}
+
+/** The masks and clearances that are in force. */
+export interface Publication {
+  readonly masks: NonNullable<Review['masks']>;
+  readonly quotes: string[];
+  readonly doubts: NonNullable<Review['doubtfulMatches']>;
+  /** Numbers of corrections. */
+  readonly lost: number[];
+  /** Suggested masks that a reviewer has dismissed. */
+  readonly dismissed: Span[];
+  readonly clearances: Clearance[];
+  /** Numbers of the reviews that are no clearance. */
+  readonly plainReviews: number[];
+  /** Numbers of pages. */
+  readonly released: number[];
+  /** Null unless the meeting is part of a volume. */
+  readonly range: MeetingRange | null;
+}
+
+/** Closes or opens the items (role `heading`) or attachments in a span. */
+export interface AccessChange extends Span {
+  readonly op: 'close' | 'open';
+  readonly role: string;
+}
+
+/** What a draft closed, in terms that hold for any outline. */
+export interface EarlierAccess {
+  readonly closures: readonly PlacedClosure[];
+  /** The items that were not public. */
+  readonly closed: readonly Span[];
+  /** Also those that were possibly closed. */
+  readonly withheld: readonly Span[];
+  /** Of all items and attachments, since a reviewer may close one and then replace it. */
+  readonly titles: readonly Pick<Item, 'title' | 'evidence'>[];
+  readonly attachments: readonly Pick<Attachment, 'name' | 'reference' | 'public' | 'evidence'>[];
+}
+
+export interface PlacedClosure extends Pick<Closure, 'scope' | 'evidence'> {
+  readonly closed: readonly Span[];
+  readonly suspected: readonly Span[];
+}

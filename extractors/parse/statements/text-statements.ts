@@ -1,0 +1,69 @@
+// Parses a span of item text into statements with their tallies.
+
+import type { Segmented } from '../../segment/model.ts';
+import { overlaps, type Span, spanKey } from '../../text/span.ts';
+import type { FactContext } from '../context.ts';
+import { type Tally, talliesIn } from '../votes/ballots.ts';
+import { markedRollsIn } from '../votes/marked-rolls.ts';
+import { rollCallsIn } from '../votes/roll-calls.ts';
+import { voteTablesIn } from '../votes/vote-tables.ts';
+import { withOpenClauses } from './capital-clauses.ts';
+import { withCountedSentences } from './counted-sentences.ts';
+import { statementOf } from './parse-statement.ts';
+import { insideTally, type Statement, withoutDiscussion } from './statements.ts';
+import { type Unit, unitsIn } from './units.ts';
+import { votedParagraphs } from './voted-paragraphs.ts';
+
+/** Cached because text above a decision label is parsed for both matters and votes. */
+const known = new WeakMap<Segmented, Map<number, readonly Statement[]>>();
+
+/** Given a span of an item's text, returns its statements; text inside a tally is part of the tally. */
+export function statementsIn(span: Span, segmented: Segmented, context: FactContext): readonly Statement[] {
+  const read = known.get(segmented) ?? new Map<number, readonly Statement[]>();
+  known.set(segmented, read);
+  const statements = read.get(spanKey(span)) ?? readIn(span, segmented, context);
+  read.set(spanKey(span), statements);
+  return statements;
+}
+
+function readIn(span: Span, segmented: Segmented, context: FactContext): readonly Statement[] {
+  const { layout, folded, lexicon } = segmented;
+  const rollCalls = rollCallsIn(layout.text, folded, span, lexicon);
+  const marked = markedRollsIn(layout, folded, span, lexicon);
+  const tables = voteTablesIn(layout.text, folded, span, lexicon);
+  // Read as a list, a table of marks has more voters, since each mark passes for a party.
+  const others = [...tables, ...rollCalls, ...talliesIn(layout.text, folded, span, lexicon)].filter(
+    (tally) => !marked.some((roll) => overlaps(roll.span, tally.span)),
+  );
+  const tallies = [...marked, ...withoutRepeats(others)];
+  const units = unitsIn(segmented, span).flatMap((unit) =>
+    insideTally(unit, tallies) ? belowTally(unit, tallies, segmented) : [unit],
+  );
+  const { meetingDate, bodies } = context;
+  const source = { text: layout.text, folded, lexicon, meetingDate, bodies };
+  const beginning = (unit: Span) => tallies.filter(({ span: { start } }) => start >= unit.start && start < unit.end);
+  const statements = units.map((unit) => statementOf(source, unit, beginning(unit)));
+  return withoutDiscussion(
+    votedParagraphs(withOpenClauses(layout.text, withCountedSentences(statements, lexicon)), segmented),
+  );
+}
+
+/** `Imod: 41` without a full stop and on the next line "Stemmelighed, forslaget falder.": the line below the tally is a unit. */
+function belowTally(unit: Unit, tallies: readonly Tally[], segmented: Segmented): readonly Unit[] {
+  const end = Math.max(...tallies.filter((tally) => overlaps(tally.span, unit)).map((tally) => tally.span.end));
+  const gap = /^[ .;]{0,3}\n\s{0,3}(?=\p{Lu})/u.exec(segmented.layout.text.slice(end, Math.min(end + 8, unit.end)));
+  return gap ? unitsIn(segmented, { start: end + gap[0].length, end: unit.end }) : [];
+}
+
+/** A roll call and a list may be read from the same words: the one with more names stays. */
+function withoutRepeats(tallies: readonly Tally[]): Tally[] {
+  return tallies.filter((tally, i) => {
+    const rivals = tallies.filter((other, k) => k !== i && overlaps(other.span, tally.span));
+    return !rivals.some((other) => isBetter(other, tally) || (!isBetter(tally, other) && tallies.indexOf(other) < i));
+  });
+}
+
+function isBetter(a: Tally, b: Tally): boolean {
+  const names = a.ballots.length - b.ballots.length;
+  return names > 0 || (names === 0 && a.span.end - a.span.start > b.span.end - b.span.start);
+}

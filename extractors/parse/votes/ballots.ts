@@ -1,0 +1,266 @@
+// Reads named votes: roll calls, lists under "Ayes:", party lists and single voters in prose.
+//
+//   Crockett-yes; Oswald-yes        Ayes: Holm, Ek (2); Nays: (0)        For stemte: A, B og Ø (Ek, Holm)
+
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { BallotOption } from '../../languages/vote-words.ts';
+import { fold } from '../../text/folding.ts';
+import { mayBeName } from '../../text/names/name-gaps.ts';
+import { isNameTail } from '../../text/names/name-suffixes.ts';
+import { listMatcher, longestAt, wholeIn } from '../../text/phrases/matcher.ts';
+import type { Span } from '../../text/span.ts';
+import { trimmed } from '../../text/span.ts';
+import { countedAs, noCounts, type VoteCounts } from './counts.ts';
+import { type Part, partsOf } from './list-entries.ts';
+import { type ListHead, listHeads } from './list-heads.ts';
+import { voteMatchers } from './matchers.ts';
+import { afterAddress, bareName, isTitle, looksLikeName } from './names.ts';
+import { type PartyList, partyListAt } from './party-lists.ts';
+
+export interface NamedVote {
+  /** The voter's name, or the letter of a whole party. */
+  readonly name: Span;
+  readonly party: string | null;
+  /** How many people it counts as: one, an unknown number for a party, or one if the name is a person's. */
+  readonly heads: 'one' | 'unknown' | 'one-if-known';
+  readonly option: BallotOption;
+}
+
+/** A passage that only reports how people voted. */
+export interface Tally {
+  readonly span: Span;
+  readonly ballots: readonly NamedVote[];
+  readonly counts: VoteCounts;
+}
+
+/** The lists of voters in a span. Adjacent lists form one tally. */
+export function talliesIn(text: string, folded: string, span: Span, lexicon: Lexicon): Tally[] {
+  const heads = listHeads(text, folded, span, lexicon);
+  const lists = heads.map((head, i) => listUnder(text, head, heads[i + 1]?.start ?? span.end, lexicon));
+  const tallies: Tally[] = [];
+  for (const list of lists) {
+    const last = tallies.at(-1);
+    const goesOn =
+      last &&
+      list.span.start - last.span.end < gap &&
+      !last.ballots.some((vote) => repeats(list, vote)) &&
+      !sameCount(last, list);
+    if (goesOn) tallies[tallies.length - 1] = joined(last, list);
+    else tallies.push(list);
+  }
+  return tallies.filter(isTally).map((tally) => withoutShortParties(tally, text));
+}
+
+/** Maximum characters between two lists of one vote. */
+const gap = 60;
+
+/** "Wu" beside "Holm" is a person's name; beside "H" and "V" it may be a party's, as capitals always may. */
+function withoutShortParties(tally: Tally, text: string): Tally {
+  if (!tally.ballots.some(({ heads, party }) => heads === 'one' && party === null)) return tally;
+  const ballots = tally.ballots.map(
+    (vote): NamedVote =>
+      vote.heads === 'one-if-known' && /\p{Ll}/u.test(text.slice(vote.name.start, vote.name.end))
+        ? { ...vote, party: null, heads: 'one' }
+        : vote,
+  );
+  return { ...tally, ballots };
+}
+
+function repeats(list: Tally, vote: NamedVote): boolean {
+  return list.ballots.some((other) => other.option === vote.option);
+}
+
+function sameCount(a: Tally, b: Tally): boolean {
+  return (['yes', 'no'] as const).some((key) => a.counts[key] !== null && b.counts[key] !== null);
+}
+
+function joined(a: Tally, b: Tally): Tally {
+  return {
+    span: { start: a.span.start, end: b.span.end },
+    ballots: [...a.ballots, ...b.ballots],
+    counts: {
+      yes: a.counts.yes ?? b.counts.yes,
+      no: a.counts.no ?? b.counts.no,
+      abstain: a.counts.abstain ?? b.counts.abstain,
+      absent: a.counts.absent ?? b.counts.absent,
+    },
+  };
+}
+
+/** A tally says who was for or against: with two names, a number, or two options. */
+function isTally({ ballots, counts }: Tally): boolean {
+  const options = new Set(ballots.map((vote) => vote.option));
+  if (!options.has('yes') && !options.has('no') && counts.yes === null && counts.no === null) return false;
+  return ballots.length > 1 || counts.yes !== null || counts.no !== null;
+}
+
+/** Those listed as absent did not vote: they are counted, not listed as ballots. */
+function listUnder(text: string, head: ListHead, end: number, lexicon: Lexicon): Tally {
+  const entries = head.number === 0 ? nobody(head) : entriesOf(text, { start: head.end, end }, lexicon);
+  const key = countedAs(head.option);
+  const ballots = key === 'absent' ? [] : entries.votes.map((voter) => ({ ...voter, option: head.option }));
+  const number = head.number ?? entries.number ?? (key === 'absent' ? entries.votes.length || null : null);
+  return {
+    span: { start: head.start, end: Math.max(entries.end, head.end) },
+    ballots,
+    counts: key === null || number === null ? noCounts : { ...noCounts, [key]: number },
+  };
+}
+
+type Voter = Omit<NamedVote, 'option'>;
+
+interface Entries {
+  readonly votes: readonly Voter[];
+  /** "(12)" after the list. */
+  readonly number: number | null;
+  readonly end: number;
+}
+
+/** Reads names up to the first entry that is not one. */
+function entriesOf(text: string, span: Span, lexicon: Lexicon): Entries {
+  const parties = partyListAt(text, span, lexicon);
+  if (parties && parties.parties.length > 1) return ofParties(text, parties);
+  const names = namesFrom(text, span, lexicon);
+  return parties && names.votes.length === 0 && !countsVotes(text, parties, lexicon) ? ofParties(text, parties) : names;
+}
+
+/** "Against: 0": nobody, whoever is named on the next line. */
+function nobody({ end }: Span): Entries {
+  return { votes: [], number: 0, end };
+}
+
+function namesFrom(text: string, span: Span, lexicon: Lexicon): Entries {
+  const votes: Voter[] = [];
+  let number: number | null = null;
+  let end = span.start;
+  let group: Group | null = null;
+  const parts = partsOf(text, span, lexicon);
+  for (const [i, printedPart] of parts.entries()) {
+    group = groupOf(text, printedPart, lexicon) ?? group;
+    const part = withoutGroup(text, printedPart, group, lexicon);
+    const printed = text.slice(part.start, part.end);
+    const count = countOf(printed, lexicon);
+    if (count !== null) {
+      number = count;
+      end = part.end;
+      break;
+    }
+    if (tellsResult(printed, lexicon)) break;
+    const tail = /\s?\((\d{1,4})\)[\s.;]{0,3}$/u.exec(printed);
+    const body = tail ? { start: part.start, end: part.start + tail.index } : part;
+    const found = votersIn(text, body, lexicon) ?? unparsedVoter(text, part, parts[i + 1], lexicon);
+    if (!found) break;
+    if (found.length === 0 && votes.length === 0 && !tail) number = 0;
+    votes.push(...found.map((voter) => ofGroup(voter, group)));
+    end = part.end;
+    if (tail) {
+      number = Number(tail[1]);
+      break;
+    }
+    if (part.last) break;
+  }
+  return { votes, number, end };
+}
+
+/** An entry that does not parse is kept as printed if a name follows it in the same sentence. */
+function unparsedVoter(text: string, part: Part, next: Part | undefined, lexicon: Lexicon): Voter[] | null {
+  const name = trimmed(text, part);
+  const printed = text.slice(name.start, name.end);
+  if (!next || part.last || /[\n\t]/u.test(text.charAt(part.end)) || !/^\S?\p{L}/u.test(printed)) return null;
+  const isInside = /[,;]/u.test(text.charAt(part.start - 1));
+  const words = fold(printed).split(' ');
+  const isProse = words.some((word) => lexicon.language.general.functionWords.includes(word));
+  const isEntry = isInside ? mayBeName(printed) || (words.length <= 2 && !isProse) : mayBeName(printed) && !isProse;
+  return isEntry && votersIn(text, next, lexicon)?.length ? [{ name, party: null, heads: 'one-if-known' }] : null;
+}
+
+/** "11 votes" has the form of a party with its members, "11 SPD". */
+function countsVotes(text: string, { parties }: PartyList, lexicon: Lexicon): boolean {
+  return parties.every(({ start, end }) => isTitle(fold(text.slice(start, end)), lexicon));
+}
+
+/** "12", "(12)" or "12 votes" in place of names. */
+function countOf(printed: string, lexicon: Lexicon): number | null {
+  const [, count, word] = /^[\s(]{0,3}(\d{1,4})(?:\s(\p{L}{3,12}))?\s?\)?[\s.;]{0,3}$/u.exec(printed) ?? [];
+  return count === undefined || (word !== undefined && !isTitle(fold(word), lexicon)) ? null : Number(count);
+}
+
+function ofParties(text: string, { parties, number, end }: PartyList): Entries {
+  const votes = parties.map((name): Voter => ({ name, party: text.slice(name.start, name.end), heads: 'unknown' }));
+  return { votes, number, end };
+}
+
+/** "CARRIED", "Motion carried (3 to 2)", "Stemmelighed": the line below a list. */
+function tellsResult(printed: string, lexicon: Lexicon): boolean {
+  const bare = fold(printed).replace(/^\s{1,3}|(?:\s?\([^()]{1,40}\))?[\s.!]{0,3}$/gu, '');
+  const { verdicts, results, beside } = voteMatchers(lexicon);
+  return (wholeIn(verdicts, bare) ?? wholeIn(results, bare) ?? wholeIn(beside, bare)) !== null;
+}
+
+/** "CDA: …": a party before its voters; "de fracties van …": the voters are parties. */
+interface Group {
+  readonly party: string | null;
+  readonly end: number;
+}
+
+function groupOf(text: string, part: Span, lexicon: Lexicon): Group | null {
+  const printed = text.slice(part.start, part.end);
+  const named = /^\s{0,3}([^\s:][^:\n]{0,40}?)\s?:\s{1,2}(?=\S)/u.exec(printed);
+  if (named?.[1] && looksLikeName(named[1].replace(/[!\d]{1,3}$/u, '')))
+    return { party: named[1], end: part.start + named[0].length };
+  const lead = /^\s{0,3}/u.exec(printed)?.[0].length ?? 0;
+  const end = longestAt(groupLeads(lexicon), fold(printed), lead, printed.length);
+  return end > lead ? { party: null, end: part.start + end } : null;
+}
+
+const groupLeads = perLexicon(({ language }: Lexicon) => listMatcher(language.votes.groupLeads));
+
+/** The part after the group's name, without the article of a party. */
+function withoutGroup(text: string, part: Part, group: Group | null, lexicon: Lexicon): Part {
+  if (!group) return part;
+  const start = Math.max(part.start, group.end);
+  const first = /^\s{0,3}(\p{Ll}{1,4})\s{1,2}(?=\p{Lu})/u.exec(text.slice(start, part.end));
+  const isArticle = group.party === null && lexicon.language.meeting.articles.some((word) => word === first?.[1]);
+  return { ...part, start: first && isArticle ? start + first[0].length : start };
+}
+
+function ofGroup(voter: Voter, group: Group | null): Voter {
+  if (!group || (group.party === null && voter.heads === 'one' && voter.party !== null)) return voter;
+  return group.party === null ? { ...voter, heads: 'unknown' } : { ...voter, party: voter.party ?? group.party };
+}
+
+const party = /^(?:\p{Lu}{1,4}|\p{Lu}\p{Ll}{0,2}|Ø|Å)$/u;
+
+/** One entry: a name, "Name (A)", a party "A", "A (Name, Name)" or "(A, B)"; null if it is none of these. */
+export function votersIn(text: string, span: Span, lexicon: Lexicon): Voter[] | null {
+  const lead = /^[\s•●▪*\-–:]{0,6}/u.exec(text.slice(span.start, span.end))?.[0].length ?? 0;
+  const start = span.start + lead;
+  const entry = text.slice(start, span.end).trimEnd();
+  const printed = isNameTail(/ (\S{2,6})$/u.exec(entry)?.[1] ?? '') ? entry : entry.replace(/[.:]$/u, '');
+  if (/^\([^()]{1,400}\)$/u.test(printed)) {
+    const voters = partsOf(text, { start: start + 1, end: start + printed.length - 1 }, lexicon);
+    return voters.flatMap((part) => single(text, part, null, lexicon) ?? []);
+  }
+  const folded = printed.toLowerCase();
+  if (lexicon.language.general.none.some((word) => word === folded)) return [];
+  const bracket = /^([^()]{1,60}?)\s{0,2}\(([^()]{1,400})\)$/u.exec(printed);
+  const outer = bracket?.[1] ?? printed;
+  if (!bracket) return single(text, { start, end: start + printed.length }, null, lexicon);
+  const inner = { start: start + printed.indexOf('(') + 1, end: start + printed.length - 1 };
+  if (!party.test(outer)) return single(text, { start, end: start + outer.length }, bracket[2] ?? null, lexicon);
+  const names = partsOf(text, inner, lexicon).flatMap((part) => single(text, part, outer, lexicon) ?? []);
+  return names.length ? names : null;
+}
+
+function single(text: string, span: Span, of: string | null, lexicon: Lexicon): Voter[] | null {
+  const printed = text.slice(span.start, span.end).trim();
+  if (party.test(printed) && printed.length < 4 && of === null) {
+    const start = span.start + text.slice(span.start, span.end).indexOf(printed);
+    const heads = /\p{Ll}|\p{Lu}{2}/u.test(printed) ? 'one-if-known' : 'unknown';
+    return [{ name: { start, end: start + printed.length }, party: printed, heads }];
+  }
+  const named = afterAddress(text, span, lexicon);
+  if (!looksLikeName(text.slice(named.start, named.end).replace(/!$/u, ''))) return null;
+  const name = bareName(text, named, lexicon);
+  return name ? [{ name, party: of, heads: 'one' }] : [];
+}

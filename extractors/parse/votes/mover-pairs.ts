@@ -1,0 +1,66 @@
+// Reads the mover and seconder from a pair of names before the result.
+//
+//   The minutes were taken as read. Ann Ek/Bo Holm. Carried        (Ek – Holm) CARRIED
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { longestAt } from '../../text/phrases/matcher.ts';
+import type { Span } from '../../text/span.ts';
+import { voteMatchers } from './matchers.ts';
+import { bareName } from './names.ts';
+
+export interface MoverPair extends Span {
+  readonly mover: Span | null;
+  readonly seconder: Span | null;
+}
+
+/** A word in capitals is a result, not a name. */
+const word = String.raw`\p{Lu}(?:\.|[\p{L}\p{M}'’‐‑-]{0,20}\p{Ll}[\p{L}\p{M}'’‐‑-]{0,20})`;
+const name = `${word}(?: ${word}){0,3}`;
+const pair = new RegExp(String.raw`[\s(]{0,3}(${name})\s?[/–]\s?(${name})`, 'uy');
+
+/** Characters searched for the separator of the names. Maximum sentences have none. */
+const longestName = 180;
+
+/** Maximum characters between the names and the result. */
+const gap = 6;
+
+/** The pair of names that starts a sentence, if a result follows it. */
+export function moverPairAt(text: string, folded: string, sentence: Span, lexicon: Lexicon): MoverPair | null {
+  if (!/[/–]/u.test(text.slice(sentence.start, Math.min(sentence.end, sentence.start + longestName)))) return null;
+  pair.lastIndex = sentence.start;
+  const [printed = '', first = '', second = ''] = pair.exec(text) ?? [];
+  if (!printed) return null;
+  const end = sentence.start + printed.length;
+  const result = end + (/^[^\p{L}]{1,9}/u.exec(text.slice(end, end + gap))?.[0].length ?? 0);
+  if (
+    longestAt(voteMatchers(lexicon).verdicts, folded, result, Math.min(folded.length, result + longestVerdict)) <=
+    result
+  )
+    return null;
+  const from = sentence.start + printed.indexOf(first);
+  return {
+    start: from,
+    end,
+    mover: bareName(text, { start: from, end: from + first.length }, lexicon),
+    seconder: bareName(text, { start: end - second.length, end }, lexicon),
+  };
+}
+
+/** Characters of the longest verdict. */
+const longestVerdict = 40;
+
+const closing = new RegExp(String.raw`\((${name})\s?[/–]\s?(${name})\)[\s.]{0,3}$`, 'u');
+
+/** Given a motion, returns the pair of names in brackets with which it ends: "To buy the pump (Ek/Holm)". */
+export function closingPair(text: string, { start, end }: Span, lexicon: Lexicon): MoverPair | null {
+  const from = Math.max(start, end - longestName);
+  const match = text[end - 1] === ')' || text[end - 2] === ')' ? closing.exec(text.slice(from, end)) : null;
+  if (!match?.[1] || !match[2]) return null;
+  const at = from + match.index;
+  const second = at + match[0].lastIndexOf(match[2]);
+  return {
+    start: at,
+    end,
+    mover: bareName(text, { start: at + 1, end: at + 1 + match[1].length }, lexicon),
+    seconder: bareName(text, { start: second, end: second + match[2].length }, lexicon),
+  };
+}

@@ -1,0 +1,175 @@
+// Reads roll calls and voters named in prose.
+//
+//   Roll call: Trustee Ek – yes, Trustee Holm – no.        … with Ms. Holm abstaining        (Ø) stemte imod.
+
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { fold } from '../../text/folding.ts';
+import { nameTailEnd } from '../../text/names/name-suffixes.ts';
+import { keywordSearch } from '../../text/phrases/keyword-search.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
+import { type Span, trimmed } from '../../text/span.ts';
+import type { NamedVote, Tally } from './ballots.ts';
+import { noCounts } from './counts.ts';
+import { isShortForm } from './list-entries.ts';
+import { voteMatchers } from './matchers.ts';
+import { bareName, followsTitle, looksLikeName, nameBefore } from './names.ts';
+import { optionsOf } from './options.ts';
+
+/** An option after a name: "– yes", ": Aye", ", no;", "(Yes)". */
+const answers = perLexicon((lexicon: Lexicon) => {
+  const { source, phrases, meaning } = optionsOf(lexicon);
+  const pattern = String.raw`(?:[-:]|,(?=\s{0,2}\S{2,12}(?:[;,.]|\s*$))|\((?=[^()]{2,20}\)))\s{0,2}(${source})(?=[\s;,.)]|$)`;
+  return { meaning, search: keywordSearch(pattern, phrases, { reach: 3, characters: '-:,(' }) };
+});
+
+/** Maximum characters between two answers of one roll call. */
+const gap = 90;
+
+/** Longest party letters in brackets after a name, in characters: " (SF)". */
+const partyReach = 5;
+
+/** Given a span, returns the roll calls in it: at least two names, each with its answer, one of them for or against. */
+export function rollCallsIn(text: string, folded: string, span: Span, lexicon: Lexicon): Tally[] {
+  const { meaning, search } = answers(lexicon);
+  const hits = search(folded.slice(span.start, span.end), wordKeysWithin(folded, span.start, span.end));
+  const found = hits
+    .map((match) => {
+      const start = span.start + match.index;
+      const name = voterBefore(text, start, lexicon, span.start);
+      const option = meaning(match[1] ?? '');
+      return name && option && name.start >= span.start ? { name, option, end: start + match[0].length } : null;
+    })
+    .filter((answer) => answer !== null);
+  const anew = (between: Span) => leadsRollCall(folded.slice(between.start, between.end), lexicon);
+  return runsOf(found, anew).flatMap((run) => {
+    const ballots: NamedVote[] = run.map(({ name, option }) => ({ name, party: null, heads: 'one', option }));
+    const reported = ballots.some((ballot) => ballot.option === 'yes' || ballot.option === 'no');
+    const [first, last] = [run[0], run.at(-1)];
+    if (!first || !last || run.length < 2 || !reported) return [];
+    return [{ span: { start: first.name.start, end: last.end }, ballots, counts: noCounts }];
+  });
+}
+
+/** "Ann Ek, Chair (Ware) (Yes)": the name is before an office and what is said in brackets. */
+function voterBefore(text: string, at: number, lexicon: Lexicon, first: number): Span | null {
+  let end = at;
+  for (let round = 0; round < besideName; round++) {
+    const name = nameBefore(text, end, lexicon, first);
+    if (name) return name;
+    const beside = /(?:\s?\([^()\n]{1,30}\)|,\s?[^,()\n]{2,40})\s?$/u.exec(text.slice(Math.max(first, end - gap), end));
+    if (!beside) return null;
+    end -= beside[0].length;
+  }
+  return null;
+}
+
+/** Maximum offices and brackets between a name and its answer, and the name itself. */
+const besideName = 3;
+
+/** "Moved by Ek – yes, seconded by Holm. Roll call: Ek – yes, Holm – yes": the roll call begins after the words that open it. */
+function leadsRollCall(between: string, lexicon: Lexicon): boolean {
+  return between.length > answerGap && hasPhrase(voteMatchers(lexicon).tallyLeads, between);
+}
+
+/** Longest text between two answers that holds no more than a title: "; Board Member". */
+const answerGap = 24;
+
+function runsOf<T extends { name: Span; end: number }>(
+  answers: readonly T[],
+  beginsAnew: (between: Span) => boolean,
+): T[][] {
+  const runs: T[][] = [];
+  for (const answer of answers) {
+    const run = runs.at(-1);
+    const last = run?.at(-1);
+    const joins = last && answer.name.start - last.end < gap;
+    if (run && joins && !beginsAnew({ start: last.end, end: answer.name.start })) run.push(answer);
+    else runs.push([answer]);
+  }
+  return runs;
+}
+
+/** The voters that a sentence names in prose. */
+export function spokenVotes(
+  text: string,
+  folded: string,
+  sentence: Span,
+  lexicon: Lexicon,
+  keys: WordKeys,
+): NamedVote[] {
+  const inside = folded.slice(sentence.start, sentence.end);
+  const matches = findPhrases(voteMatchers(lexicon).spoken, inside, keys);
+  return matches.flatMap((match) => {
+    const end = sentence.start + match.start;
+    return namesEndingAt(text, { start: sentence.start, end }, lexicon).map((name) =>
+      spokenVote(text, name, match.meaning, lexicon),
+    );
+  });
+}
+
+/** "A", "Ø": a party's letter is given as the name too. A title shows that the name is a person's. */
+function spokenVote(text: string, name: Span, option: NamedVote['option'], lexicon: Lexicon): NamedVote {
+  const printed = text.slice(name.start, name.end);
+  if (/^\p{Lu}{1,2}$/u.test(printed)) return { name, party: printed, heads: 'unknown', option };
+  return {
+    name,
+    party: partyAfter(text, name),
+    heads: headsOf(text, name, lexicon),
+    option,
+  };
+}
+
+/** "Venstre (6) stemte imod": a number after the name counts the members of a party. */
+function headsOf(text: string, name: Span, lexicon: Lexicon): NamedVote['heads'] {
+  if (/^\s?\(\d{1,2}\)/u.test(text.slice(name.end, name.end + partyReach))) return 'unknown';
+  return followsTitle(text, name, lexicon) ? 'one' : 'one-if-known';
+}
+
+/** "Lars Holm (V)". */
+function partyAfter(text: string, name: Span): string | null {
+  return /^\s?\((\p{Lu}{1,2})\)/u.exec(text.slice(name.end, name.end + partyReach))?.[1] ?? null;
+}
+
+/** What may precede a name. A bracket must enclose the sentence: "(Mr. Ek abstained.)", not "(Ø) stemte imod". */
+const borders = perLexicon(({ language }: Lexicon) => {
+  const and = language.general.and.filter((word) => /\p{L}/u.test(word)).join('|');
+  return new RegExp(String.raw`(?:,|\s(?:${and})\s|\((?![^()]{0,90}\))|^|[.;:])`, 'gu');
+});
+
+/** The names at the end of a stretch of text: "Liste B", "(Ø)", "Holm og Ek". */
+function namesEndingAt(text: string, span: Span, lexicon: Lexicon): Span[] {
+  const names: Span[] = [];
+  const parts = Array.from(text.slice(span.start, span.end).matchAll(borders(lexicon)));
+  let end = span.end;
+  for (const border of parts.toReversed()) {
+    const at = span.start + border.index;
+    if (nameTailEnd(text, at) > at || (border[0] === '.' && isShortForm(text, at, lexicon))) continue;
+    const part = withoutBrackets(text, trimmed(text, { start: at + border[0].length, end }));
+    end = at;
+    if (part.end <= part.start && border[0] === ',') continue;
+    const isWhole = looksLikeName(text.slice(part.start, part.end));
+    const name = isWhole ? bareName(text, part, lexicon) : nameInFront(text, part, lexicon, names.length);
+    if (name) names.unshift(name);
+    if (!name || !isWhole || /[.;:(]/u.test(border[0])) break;
+  }
+  return names;
+}
+
+/** The name that ends a longer text ("carried 4-2 with Mr. Hou"). Before other names it must not be a mover: "by Ek". */
+function nameInFront(text: string, span: Span, lexicon: Lexicon, already: number): Span | null {
+  const folded = fold(text.slice(span.start, span.end));
+  const { moverAfter, seconderAfter } = voteMatchers(lexicon);
+  const mayVote =
+    /^\p{Ll}{2,5} \p{Lu}/u.test(text.slice(span.start, span.end)) ||
+    /\d/u.test(folded) ||
+    hasPhrase(voteMatchers(lexicon).verdicts, folded);
+  if (already > 0 && (!mayVote || hasPhrase(moverAfter, folded) || hasPhrase(seconderAfter, folded))) return null;
+  return nameBefore(text, span.end, lexicon, span.start);
+}
+
+function withoutBrackets(text: string, span: Span): Span {
+  const printed = text.slice(span.start, span.end);
+  if (printed.startsWith('(') && printed.endsWith(')')) return { start: span.start + 1, end: span.end - 1 };
+  return { start: span.start, end: span.end - (/\s?\((?:\p{Lu}{1,2}|\d{1,2})\)$/u.exec(printed)?.[0].length ?? 0) };
+}

@@ -1,0 +1,176 @@
+// Collects the facts of a vote from its sentences: result, majority, method, movers, counts and ballots.
+import type { Lexicon } from '../../languages/lexicon.ts';
+import type { VoteMajority, VoteMethod, VoteResult } from '../../languages/vote-words.ts';
+import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
+import type { WordKeys } from '../../text/phrases/word-keys.ts';
+import type { Span } from '../../text/span.ts';
+import type { NamedVote, Tally } from './ballots.ts';
+import { countsIn, noCounts, type VoteCounts } from './counts.ts';
+import { voteMatchers } from './matchers.ts';
+import { type Movers, moversIn, nobody } from './movers.ts';
+import { proseVoters } from './prose-voters.ts';
+import { spokenVotes } from './roll-calls.ts';
+
+export interface VoteFacts extends Movers {
+  /** Where only movers and seconders are named. */
+  readonly moverSpans: readonly Span[];
+  /** Where its sentences say how the vote went: result, majority, method and numbers. */
+  readonly tellingSpans: readonly Span[];
+  /** The text reports a vote, not just a mover. */
+  readonly held: boolean;
+  readonly result: VoteResult | null;
+  readonly resultSpan: Span | null;
+  readonly majority: VoteMajority | null;
+  readonly method: VoteMethod | null;
+  readonly counts: VoteCounts;
+  /** The counts are those of the winning and the losing side, as if the matter was carried. */
+  readonly sided: boolean;
+  readonly ballots: readonly NamedVote[];
+}
+
+export const noVote: VoteFacts = {
+  ...nobody,
+  moverSpans: [],
+  tellingSpans: [],
+  held: false,
+  result: null,
+  resultSpan: null,
+  majority: null,
+  method: null,
+  counts: noCounts,
+  sided: false,
+  ballots: [],
+};
+
+/** Movers are read only from a sentence that moves, seconds or does both. */
+export interface Reading {
+  readonly movers: boolean;
+  /** A lone "carried" is its result: anywhere in a sentence about the vote, at the end of a motion. */
+  readonly verdicts: 'anywhere' | 'closing' | 'none';
+  /** Lists and roll calls found in it. */
+  readonly tallies: readonly Tally[];
+  /** Keys of the sentence's words: see text/phrases/word-keys.ts. */
+  readonly keys: WordKeys;
+}
+
+/** The vote facts of one sentence. */
+export function voteFactsIn(
+  text: string,
+  folded: string,
+  sentence: Span,
+  lexicon: Lexicon,
+  reading: Reading,
+): VoteFacts {
+  const matchers = voteMatchers(lexicon);
+  const inside = folded.slice(sentence.start, sentence.end);
+  const { keys } = reading;
+  const reported = resultIn(inside, reading, lexicon);
+  const numbers = countsIn(inside, sentence.start, lexicon, keys);
+  const majority = firstPhrase(matchers.majorities, inside, keys);
+  const listed = reading.tallies.flatMap((tally) => tally.ballots);
+  const counts = reading.tallies.reduce((sum, tally) => filledIn(sum, tally.counts), numbers?.counts ?? noCounts);
+  const method = firstPhrase(matchers.methods, inside, keys);
+  const held =
+    reported !== null ||
+    (method !== null && method.meaning !== 'consent') ||
+    hasPhrase(matchers.held, inside, keys) ||
+    hasPhrase(matchers.shares, inside, keys) ||
+    majority !== null ||
+    numbers !== null ||
+    listed.length > 0 ||
+    hasNumbers(counts);
+  const printed = [reported, majority, method, ...findPhrases(matchers.verdicts, inside, keys)];
+  const within = printed.flatMap((match) => (match && !match.phrase.includes('…') ? [placed(match, sentence)] : []));
+  const movers = reading.movers ? moversIn(text, folded, sentence, lexicon, keys) : nobody;
+  return {
+    mover: movers.mover,
+    seconder: movers.seconder,
+    moverSpans: movers.spans,
+    tellingSpans: [...within, ...(numbers?.spans ?? [])],
+    spans: [...(held ? [sentence] : movers.spans), ...reading.tallies.map((tally) => tally.span)],
+    held,
+    result: reported?.meaning ?? null,
+    resultSpan: reported ? placed(reported, sentence) : null,
+    majority: majority?.meaning ?? null,
+    method: method?.meaning ?? null,
+    counts,
+    sided: numbers?.sided ?? false,
+    ballots:
+      listed.length || !held || isTally(sentence, reading)
+        ? listed
+        : votersOf(text, folded, sentence, lexicon, { keys, counts }),
+  };
+}
+
+/** A match within a sentence, as a span of the text. */
+function placed({ start, end }: Span, sentence: Span): Span {
+  return { start: sentence.start + start, end: sentence.start + end };
+}
+
+/** Voters named before the words of a vote, and after them; a name read twice counts once. */
+function votersOf(
+  text: string,
+  folded: string,
+  sentence: Span,
+  lexicon: Lexicon,
+  { keys, counts }: { keys: WordKeys; counts: VoteCounts },
+): readonly NamedVote[] {
+  const following = proseVoters(text, folded, sentence, counts, lexicon);
+  const spoken = spokenVotes(text, folded, sentence, lexicon, keys);
+  const met = ({ name }: NamedVote) =>
+    following.some((vote) => vote.name.start < name.end && name.start < vote.name.end);
+  return [...following, ...spoken.filter((vote) => !met(vote))];
+}
+
+/** The head of a table of votes names no voters. */
+function isTally({ start, end }: Span, { tallies }: Reading): boolean {
+  return tallies.some(({ span }) => span.start <= start && end <= span.end);
+}
+
+/** "… that the plan be approved" is the wording of a motion, not its result. */
+function resultIn(inside: string, reading: Reading, lexicon: Lexicon): PhraseMatch<VoteResult> | null {
+  const { results, beside, wordings } = voteMatchers(lexicon);
+  const isResult = (match: Span | null): boolean =>
+    match !== null &&
+    !findPhrases(wordings, inside, reading.keys).some(
+      ({ start, end }) => start < match.end - 1 && match.end - 1 <= end,
+    );
+  const find = (matcher: typeof results) => findPhrases(matcher, inside, reading.keys).find(isResult);
+  return find(results) ?? find(beside) ?? [verdictIn(inside, reading, lexicon)].find(isResult) ?? null;
+}
+
+function verdictIn(inside: string, { verdicts, keys }: Reading, lexicon: Lexicon): PhraseMatch<VoteResult> | null {
+  if (verdicts === 'none') return null;
+  const found = findPhrases(voteMatchers(lexicon).verdicts, inside, keys);
+  const closing = inside.replace(/[\s.!)]{1,4}$/u, '').length;
+  return (verdicts === 'anywhere' ? found[0] : found.find((match) => match.end === closing)) ?? null;
+}
+
+function hasNumbers(counts: VoteCounts): boolean {
+  return counts.yes !== null || counts.no !== null;
+}
+
+/** Numbers of the first, completed by the second. */
+function filledIn(a: VoteCounts, b: VoteCounts): VoteCounts {
+  return { yes: a.yes ?? b.yes, no: a.no ?? b.no, abstain: a.abstain ?? b.abstain, absent: a.absent ?? b.absent };
+}
+
+/** Merges the facts of two sentences: the first value of each field wins, and ballots are concatenated. */
+export function joinedFacts(a: VoteFacts, b: VoteFacts): VoteFacts {
+  const known = new Set(a.ballots.map((ballot) => ballot.name.start));
+  return {
+    mover: a.mover ?? b.mover,
+    seconder: a.seconder ?? b.seconder,
+    moverSpans: [...a.moverSpans, ...b.moverSpans],
+    tellingSpans: [...a.tellingSpans, ...b.tellingSpans],
+    spans: [...a.spans, ...b.spans],
+    held: a.held || b.held,
+    result: a.result ?? b.result,
+    resultSpan: a.resultSpan ?? b.resultSpan,
+    majority: a.majority ?? b.majority,
+    method: a.method ?? b.method,
+    counts: filledIn(a.counts, b.counts),
+    sided: hasNumbers(a.counts) ? a.sided : b.sided,
+    ballots: [...a.ballots, ...b.ballots.filter((ballot) => !known.has(ballot.name.start))],
+  };
+}

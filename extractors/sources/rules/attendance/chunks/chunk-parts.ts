@@ -1,0 +1,48 @@
+// Splits a list chunk into people, titles, words for none and other text.
+//
+//   Cllrs Holm, Ek and              two people, and more to come
+
+import type { Lexicon } from '../../../../languages/lexicon.ts';
+import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
+import { withoutUnparsed } from '../../../../text/names/name-gaps.ts';
+import { type ListPart, peopleOf } from '../../../../text/names/names.ts';
+import { sliceOf } from '../../../../text/span.ts';
+import { affiliatedIn } from '../lists/affiliations.ts';
+import { entriesIn } from '../lists/entries.ts';
+import { invertedPart } from '../lists/surname-first.ts';
+import type { Chunk } from './chunks.ts';
+
+/** The list text, and the chunks that need special parsing. */
+export interface ListText {
+  readonly text: string;
+  readonly lexicon: Lexicon;
+  /** Chunks of lines "Name, association". */
+  readonly affiliated: ReadonlySet<Chunk>;
+  /** Chunks "Surname, Given name". */
+  readonly inverted: ReadonlySet<Chunk>;
+}
+
+/** The parts of a chunk; a long list with one or two broken words ("Hol m") is still a list. */
+export function partsOf({ text, lexicon, affiliated, inverted }: ListText, chunk: Chunk): readonly ListPart[] {
+  if (inverted.has(chunk)) return invertedPart(text, chunk, lexicon);
+  if (affiliated.has(chunk)) return affiliatedIn(text, chunk, lexicon);
+  const parts = withoutUnparsed(text, entriesIn(text, chunk.zone, chunk.value, lexicon));
+  const others = parts.flatMap((part) => (part.kind === 'other' ? [sliceOf(text, part.span)] : []));
+  const small = others.every((other) => other.split(' ').length <= 2);
+  return small && others.length <= peopleOf(parts).length * t.brokenWordShare
+    ? parts.filter((part) => part.kind !== 'other')
+    : parts;
+}
+
+/** Whether the list continues: it ends with a comma or "and". */
+export function breaksOff({ text, lexicon }: ListText, chunk: Chunk): boolean {
+  const printed = sliceOf(text, chunk.value);
+  const last = printed.split(' ').at(-1)?.toLowerCase() ?? '';
+  return /[,;&]$/u.test(printed) || lexicon.language.general.and.some((word) => word === last);
+}
+
+/** "Councillors Holm, Lund": several people and nothing else, or one with an organisation after the name. */
+export function areNames(parser: ListText, chunk: Chunk): boolean {
+  const parts = partsOf(parser, chunk);
+  return (parts.length > 1 || parser.affiliated.has(chunk)) && parts.every(({ kind }) => kind === 'person');
+}

@@ -1,0 +1,95 @@
+// Runs all attendance rules and collects their mentions of people.
+
+import type { Mention, Statements } from '../../../parse/people/mentions.ts';
+import type { Segmented } from '../../../segment/model.ts';
+import type { Span } from '../../../text/span.ts';
+import { type Chunk, chunksOf } from './chunks/chunks.ts';
+import { inReadingOrder } from './chunks/reading-order.ts';
+import { attendanceZone, type ZoneBlock } from './chunks/zone.ts';
+import { listedPeople } from './lists/lists.ts';
+import { officeHolders } from './offices/office-holders.ts';
+import { closingRollOf } from './sentences/closing-roll.ts';
+import { absencesInItems } from './sentences/item-absences.ts';
+import { statedPeople } from './sentences/statements.ts';
+import { mentionOf, substitutedPeople } from './sentences/substitutions.ts';
+import { checkedPeople } from './tables/checkboxes.ts';
+import { gridPeople } from './tables/grids.ts';
+import { partyRows } from './tables/party-rows.ts';
+
+export interface Gathering {
+  readonly mentions: readonly Mention[];
+  /** Spans of the zone that were searched for sentences. */
+  readonly passages: readonly ZoneBlock[];
+  readonly spans: readonly Span[];
+}
+
+/** Widely spaced ids keep the lists of different rules distinct. */
+const firstListOf = {
+  lists: 0,
+  sentences: 1e9,
+  substitutions: 2e9,
+  offices: 3e9,
+  items: 4e9,
+  closing: 6e9,
+  grids: 8e9,
+  boxes: 9e9,
+  parties: 10e9,
+} as const;
+
+/** Runs every rule. */
+export function gather(segmented: Segmented): Gathering {
+  const zone = attendanceZone(segmented);
+  const blocks = new Set(zone.map(({ block }) => block));
+  const boxes = checkedPeople(zone, segmented, firstListOf.boxes);
+  const unboxed = zone.filter(({ block }) => !boxes.blocks.has(block));
+  const grids = gridPeople(unboxed, segmented, firstListOf.grids);
+  const ungridded = unboxed.filter(({ block }) => !grids.blocks.has(block));
+  const parties = partyRows(ungridded, segmented, firstListOf.parties);
+  const open = ungridded.filter(({ block }) => !parties.blocks.has(block));
+  const chunks = inReadingOrder(open).flatMap((block) => chunksOf(block, segmented));
+  const passages = chunks.map(passageOf);
+  const stated = statedPeople(passages, segmented, firstListOf.sentences);
+  const listed = listsOutside(stated.spans, chunks, segmented);
+  const swapped = substitutedPeople(passages, segmented, firstListOf.substitutions);
+  const away = absencesInItems(segmented, blocks, firstListOf.items);
+  const closing = closingRollOf(segmented, firstListOf.closing);
+  const reported = [boxes, grids, parties, listed, stated];
+  const lists = reported.flatMap(({ mentions }) => mentions);
+  const spans = [...reported, swapped, away].flatMap((rule) => rule.spans);
+  return {
+    passages,
+    mentions: [
+      ...lists,
+      ...lists.flatMap(({ substituteFor }) =>
+        substituteFor ? [mentionOf(substituteFor, null, firstListOf.substitutions)] : [],
+      ),
+      ...swapped.mentions.filter((mention) => !isListed(mention, lists)),
+      ...officeHolders(passages, segmented, firstListOf.offices),
+      ...away.mentions,
+      ...closing.mentions,
+    ],
+    spans: [...spans, ...closing.spans].sort((a, b) => a.start - b.start),
+  };
+}
+
+/** Lists, excluding text already matched as sentences. */
+function listsOutside(reported: readonly Span[], chunks: readonly Chunk[], segmented: Segmented): Statements {
+  const open = chunks.flatMap((chunk) => {
+    const { value } = chunk;
+    const first = reported.find((span) => span.start >= value.start && span.start < value.end)?.start;
+    if (first === undefined) return [chunk];
+    return first <= value.start + 2 ? [] : [{ ...chunk, value: { start: value.start, end: first } }];
+  });
+  return listedPeople(open, segmented, firstListOf.lists);
+}
+
+/** A chunk's value as a span of its paragraph, so that sentences do not cross labels. */
+function passageOf({ zone, value }: Chunk): ZoneBlock {
+  return { ...zone, start: value.start, end: value.end };
+}
+
+/** A substitute given in a remark after a listed name is not read again from the sentence. */
+function isListed({ person, substituteFor }: Mention, lists: readonly Mention[]): boolean {
+  const absent = substituteFor ?? person;
+  return lists.some((list) => list.substituteFor?.nameSpan.start === absent.nameSpan.start);
+}

@@ -1,0 +1,281 @@
+// Extracts attendance from grids of marks and from answered roll calls.
+//
+//   Name        Present   Absent          Chair Holm: Present.
+//   Ann Holm       x                      Commissioner Ek: Here.
+//   Bo Ek                    x
+import type { AttendanceStatus } from '../../../../../schemas/record.ts';
+import type { ListOf } from '../../../../languages/attendance-words.ts';
+import type { Lexicon } from '../../../../languages/lexicon.ts';
+import { type Block, firstLine } from '../../../../layout/model.ts';
+import { labelOf } from '../../../../parse/people/labels.ts';
+import type { Mention } from '../../../../parse/people/mentions.ts';
+import { remarksIn, statusWith } from '../../../../parse/people/remarks.ts';
+import { officesIn, roleInfoOf } from '../../../../parse/people/roles.ts';
+import { attendanceConfidence, attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
+import type { Segmented } from '../../../../segment/model.ts';
+import { fold } from '../../../../text/folding.ts';
+import { listParts, type NameSpan } from '../../../../text/names/names.ts';
+import { type Span, sliceOf } from '../../../../text/span.ts';
+import type { ZoneBlock } from '../chunks/zone.ts';
+import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
+import { type Column, columnHeads, voteHeaders, widenedToMarks } from './grid-headers.ts';
+import { markIn, markWithRemark, officeAfterMark } from './grid-marks.ts';
+
+export interface Grids {
+  readonly mentions: readonly Mention[];
+  readonly spans: readonly Span[];
+  /** Paragraphs consumed by this rule. */
+  readonly blocks: ReadonlySet<Block>;
+}
+
+/** Given the zone, reads tables with a column of marks and rolls answered one by one. */
+export function gridPeople(zone: readonly ZoneBlock[], segmented: Segmented, firstList: number): Grids {
+  const tables = Map.groupBy(
+    zone.filter(({ block }) => block.cell),
+    ({ block }) => block.cell?.table ?? -1,
+  );
+  const rows = [...tables.values()].flatMap((table) => {
+    const marked = markedRows(table, segmented);
+    return marked.length > 0 ? marked : partyRows(table, segmented);
+  });
+  const answers = answeredRoll(zone, segmented);
+  const found = [...rows, ...answers];
+  return {
+    mentions: found.flatMap(({ person, status, of, substitute }) => [
+      mentionOf(person, status, of ?? 'people', segmented, firstList),
+      ...(substitute ? [substituteMention(substitute, person, firstList)] : []),
+    ]),
+    spans: found.map(({ span }) => span),
+    blocks: new Set([
+      ...found.flatMap(({ blocks }) => blocks),
+      ...[...tables.values()].flatMap((table) => voteHeaders(table, segmented)),
+    ]),
+  };
+}
+
+interface Marked {
+  readonly person: NameSpan;
+  readonly status: AttendanceStatus;
+  /** The group it belongs to, where a row of its own names one. */
+  readonly of?: ListOf | undefined;
+  /** The person's substitute. */
+  readonly substitute?: NameSpan | null;
+  readonly span: Span;
+  readonly blocks: readonly Block[];
+}
+
+/** Rows of a table whose header names statuses ("Present", "Absent"), or whose cells are marks in most rows. */
+function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[] {
+  const rows = [...Map.groupBy(table, ({ block }) => block.cell?.row ?? -1).values()];
+  const heads = rows.slice(0, 2).find((row) => columnHeads(row, segmented).length > 0) ?? [];
+  const columns = widenedToMarks(columnHeads(heads, segmented), heads, table, segmented);
+  const grid: Grid = { columns, nameLeft: nameLeftOf(table, segmented) };
+  let of: ListOf | undefined;
+  const marked = rows
+    .filter((row) => row !== heads)
+    .flatMap((row) => {
+      of = groupOf(row, segmented) ?? of;
+      return markedRowOf(row, grid, segmented).map((one) => ({ ...one, of }));
+    });
+  const enough =
+    marked.length >= (new Set(columns.map(({ status }) => status)).size > 1 ? 1 : t.minGridRows) &&
+    marked.length >= (rows.length - 1) / 2;
+  return enough ? marked : [];
+}
+
+/** `Substitutes` alone in a row labels the rows below it. */
+function groupOf([cell, ...more]: readonly ZoneBlock[], { folded, lexicon }: Segmented): ListOf | null {
+  const label = cell && more.length === 0 ? labelOf(folded.slice(cell.start, cell.end), lexicon, false) : null;
+  return label?.kind === 'list' ? label.of : null;
+}
+
+/**
+ * A headed table of people and their parties, without marks: everyone listed was present.
+ *
+ *   Name         Party
+ *   Ann Holm     A
+ *   Bo Ek        V
+ */
+function partyRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[] {
+  const { layout, lexicon } = segmented;
+  const [head, ...rows] = [...Map.groupBy(table, ({ block }) => block.cell?.row ?? -1).values()];
+  const first = head?.[0];
+  if (!first || table.some(({ item }) => item !== null) || onePerson(layout.text, first, lexicon)) return [];
+  const listed = rows.flatMap((row): Marked[] => {
+    const [named, party] = row;
+    const person = named ? onePerson(layout.text, named, lexicon) : null;
+    if (!named || !person || !party || row.length !== 2) return [];
+    const printed = sliceOf(layout.text, party);
+    if (!isPartyMark(printed) || officesIn(fold(printed), lexicon).length > 0) return [];
+    const span = { start: named.start, end: party.end };
+    return [
+      {
+        person: { ...person, party: person.party ?? printed },
+        status: 'present',
+        span,
+        blocks: row.map(({ block }) => block),
+      },
+    ];
+  });
+  return listed.length >= t.minPartyRows && listed.length === rows.length
+    ? listed.map((row, i) =>
+        i === 0 && head ? { ...row, blocks: [...head.map(({ block }) => block), ...row.blocks] } : row,
+      )
+    : [];
+}
+
+/** "A", "SDP", "Kok.", "CDU": a short word that begins with a capital. */
+function isPartyMark(printed: string): boolean {
+  return printed.length <= t.partyCharacters && /^\p{Lu}[\p{L}/.&+-]{0,30}(?:\s\p{L}[\p{L}.]{0,20})?$/u.test(printed);
+}
+
+interface Grid {
+  readonly columns: readonly Column[];
+  /** Left edge of the column of people in points; null where no cell names one. */
+  readonly nameLeft: number | null;
+}
+
+/** If several columns resemble names (towns, people), takes the leftmost with the most distinct values. */
+function nameLeftOf(table: readonly ZoneBlock[], { layout, lexicon }: Segmented): number | null {
+  const columns: { left: number; names: Set<string> }[] = [];
+  for (const cell of table) {
+    const name = onePerson(layout.text, cell, lexicon)?.name;
+    if (!name) continue;
+    const left = leftOf(cell);
+    const column = columns.find((other) => Math.abs(other.left - left) < t.entryAlignPt);
+    if (column) column.names.add(name);
+    else columns.push({ left, names: new Set([name]) });
+  }
+  const [most] = columns.toSorted((a, b) => b.names.size - a.names.size || a.left - b.left);
+  return most?.left ?? null;
+}
+
+const leftOf = ({ block }: ZoneBlock): number => firstLine(block).box[0];
+
+/** The cell in the name column before the first mark, or else the first name in the row. */
+function namedCell(
+  row: readonly ZoneBlock[],
+  { columns, nameLeft }: Grid,
+  segmented: Segmented,
+): ZoneBlock | undefined {
+  const { layout, lexicon } = segmented;
+  const named = row.filter((cell) => onePerson(layout.text, cell, lexicon) !== null);
+  const marked = row.findIndex((cell) => statusOfCell(cell, columns, segmented) !== null);
+  const ahead = named.filter((cell) => row.indexOf(cell) < marked);
+  const inColumn = ahead.find((cell) => nameLeft !== null && Math.abs(leftOf(cell) - nameLeft) < t.entryAlignPt);
+  return inColumn ?? named[0];
+}
+
+/** A row may hold a person at the left and another at the right, each with marks after the name. */
+function markedRowOf(row: readonly ZoneBlock[], grid: Grid, segmented: Segmented): Marked[] {
+  const parts: ZoneBlock[][] = [];
+  let isMarked = true;
+  for (const cell of row) {
+    if (isMarked && onePerson(segmented.layout.text, cell, segmented.lexicon)) {
+      parts.push([]);
+      isMarked = false;
+    }
+    parts.at(-1)?.push(cell);
+    isMarked ||= statusOfCell(cell, grid.columns, segmented) !== null;
+  }
+  const people = parts.flatMap((part) => markedRow(part, grid, segmented) ?? []);
+  return people.length > 1 ? people : [markedRow(row, grid, segmented)].filter((one) => one !== null);
+}
+
+function markedRow(row: readonly ZoneBlock[], grid: Grid, segmented: Segmented): Marked | null {
+  const { layout, lexicon } = segmented;
+  const { columns } = grid;
+  const text = layout.text;
+  const named = namedCell(row, grid, segmented);
+  const person = named ? onePerson(text, named, lexicon) : null;
+  if (!named || !person) return null;
+  const at = row.indexOf(named);
+  const status = [...row.slice(at + 1), ...row.slice(0, at)]
+    .map((cell) => statusOfCell(cell, columns, segmented))
+    .find((found) => found !== null);
+  if (!status) return null;
+  const span = { start: Math.min(...row.map(({ start }) => start)), end: Math.max(...row.map(({ end }) => end)) };
+  const others = row.filter((cell) => cell !== named && statusOfCell(cell, columns, segmented) === null);
+  const stoodIn = isAway(status) ? others.find((cell) => isSubstitute(cell, segmented)) : undefined;
+  const titles = others.filter((cell) => cell !== stoodIn).map(({ start, end }) => ({ start, end }));
+  const after = row.flatMap((cell) => (cell === named ? [] : (officeAfterMark(text, cell, lexicon) ?? [])));
+  return {
+    person: { ...person, titles: [...person.titles, ...titles, ...after] },
+    status: stoodIn ? 'substituted' : status,
+    substitute: stoodIn ? onePerson(text, stoodIn, lexicon) : null,
+    span,
+    blocks: row.map(({ block }) => block),
+  };
+}
+
+const isAway = (status: AttendanceStatus): boolean => status === 'absent' || status === 'excused';
+
+/** "Bo Ek (alternate)" after an absence mark. */
+function isSubstitute(cell: ZoneBlock, { layout, lexicon }: Segmented): boolean {
+  const person = onePerson(layout.text, cell, lexicon);
+  const remarks = [...(person?.remarks ?? []), ...(person?.titles ?? [])];
+  return remarks.some((span) => remarksIn(layout.text, span, lexicon).some(({ meaning }) => meaning === 'substitute'));
+}
+
+/** A tick takes the status of its column header; other marks keep their own. */
+function statusOfCell(
+  cell: ZoneBlock,
+  columns: readonly Column[],
+  { layout, lexicon }: Segmented,
+): AttendanceStatus | null {
+  const mark = markIn(sliceOf(layout.text, cell), lexicon) ?? markWithRemark(layout.text, cell, lexicon);
+  if (mark === null) return null;
+  const box = firstLine(cell.block).box;
+  const middle = box[0] + box[2] / 2;
+  const within = (slack: number) => columns.find(({ from, to }) => middle > from - slack && middle < to + slack);
+  const column = within(0) ?? within(t.entryAlignPt);
+  return column && mark === 'present' ? column.status : mark;
+}
+
+function onePerson(text: string, cell: ZoneBlock, lexicon: Lexicon): NameSpan | null {
+  const parts = listParts(text, cell, lexicon);
+  const [first] = parts;
+  return parts.length === 1 && first?.kind === 'person' && markIn(sliceOf(text, cell), lexicon) === null
+    ? first.person
+    : null;
+}
+
+/** `Commissioner Ek: Here.`: each name answers in a paragraph of its own. */
+function answeredRoll(zone: readonly ZoneBlock[], segmented: Segmented): Marked[] {
+  const { layout, lexicon } = segmented;
+  const answers = zone.flatMap((block): Marked[] => {
+    const printed = layout.text.slice(block.start, block.end);
+    const colon = printed.search(/:\s/u);
+    const status =
+      colon > 1 && printed.length < t.officeLineCharacters ? markIn(printed.slice(colon + 1), lexicon) : null;
+    const parts = status ? listParts(layout.text, { start: block.start, end: block.start + colon }, lexicon) : [];
+    const [first] = parts;
+    if (!status || parts.length !== 1 || first?.kind !== 'person') return [];
+    return [{ person: first.person, status, span: { start: block.start, end: block.end }, blocks: [block.block] }];
+  });
+  return answers.length >= t.minRollCallNames ? answers : [];
+}
+
+function mentionOf(
+  person: NameSpan,
+  status: AttendanceStatus,
+  of: ListOf,
+  { layout, lexicon }: Segmented,
+  list: number,
+): Mention {
+  const around = [...person.titles, ...person.remarks];
+  const remarks = around.flatMap((span) => remarksIn(layout.text, span, lexicon));
+  const titles = around.map((span) => sliceOf(layout.text, span));
+  return {
+    person,
+    status: statusWith(status, remarks),
+    listed: status,
+    of,
+    roleInfo: roleInfoOf(titles, of, lexicon),
+    substituteFor: remarks.find(({ meaning }) => meaning === 'substitute')?.named ?? null,
+    remarks,
+    list: list + person.span.start,
+    rule: 'attendance-grid',
+    confidence: attendanceConfidence.list,
+  };
+}
