@@ -8,7 +8,7 @@ const windows = 'tests/**/*.windows.test.ts';
 /** Integration tests that start no server and depend on no timing. None may run dist/, which `npm pack` rebuilds. */
 const parallel = [
   'tests/{architecture,evaluation,extractors,package}/**/*.integration.test.ts',
-  'tests/**/{corpus,stress,validators}.integration.test.ts',
+  'tests/**/{corpus,layouts,validators}.integration.test.ts',
 ];
 
 /** Integration tests that run dist/ or start servers, but depend on no lease or timeout. */

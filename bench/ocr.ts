@@ -5,15 +5,13 @@
 //   npx node bench/ocr.ts --text minutes.pdf --scan scan.pdf --language dan
 //                                                     error rates on a scan whose pages also exist as text
 import { randomUUID } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import * as z from 'zod';
 import { scanOf, scanPdf } from '../fixtures/degraded/scan.ts';
 import type { ScannedPage, Wear } from '../fixtures/degraded/scanner.ts';
-import { generateMinutes } from '../fixtures/generate.ts';
-import type { StyleName } from '../fixtures/styles/catalogue.ts';
 import { ocrEngines } from '../pipeline/config/configuration.ts';
 import { nativeVersion } from '../pipeline/ocr/engine/native-version.ts';
 import { type OcrLanguage, ocrLanguage } from '../pipeline/ocr/languages.ts';
@@ -48,12 +46,15 @@ const wearsOf: Readonly<Record<Density, Wears>> = {
   sparse: sparseWears,
   dense: [['300 dpi, noise', { resolution: 300, noise: 8 }]],
 };
-const styles: readonly (readonly [StyleName, OcrLanguage])[] = [
+const styles: readonly (readonly [string, OcrLanguage])[] = [
   ['da-municipal-a', 'dan'],
   ['da-association', 'dan'],
   ['en-council-rollcall', 'eng'],
 ];
+/** Seeds the noise and dust of the scans. */
 const firstSeed = 7;
+const minutesOf = async (style: string): Promise<Uint8Array> =>
+  new Uint8Array(await readFile(new URL(`../fixtures/ocr/${style}.pdf`, import.meta.url)));
 
 interface Sample {
   readonly wear: string;
@@ -99,7 +100,7 @@ async function makeSamples(kind: Density, seed: number): Promise<readonly Sample
   };
   const samples: Sample[] = [];
   for (const [style, language] of styles) {
-    const { pdf: minutes } = await generateMinutes(style, seed);
+    const minutes = await minutesOf(style);
     const words = (await pagesOf(minutes)).flatMap((page) => page.words.map(({ text }) => text));
     const pdf = kind === 'dense' ? typewrittenPage(words) : minutes;
     const printed = rowText((await pagesOf(pdf))[0]?.words ?? []);
@@ -212,7 +213,7 @@ function deskewed(words: readonly BoxedWord[], skew: number, { width, height }: 
 }
 
 async function longScan(count: number): Promise<void> {
-  const { pdf } = await generateMinutes('en-parish', firstSeed);
+  const pdf = await minutesOf('en-parish');
   const { pages } = await scanOf(pdf, { resolution: 200, noise: 10 }, firstSeed, 3);
   const file = path.join(folder, 'long.pdf');
   const many = Array.from({ length: count }, (_, index) => pages[index % pages.length]).filter(

@@ -1,8 +1,8 @@
-// Minutes drawn at random, as text and as a bad scan of the same pages → what both records have of the gold, by group.
+// Scores the minutes of fixtures/layouts, as text and as degraded scans of the same pages.
 //
-//   npx node bench/scan-twins.ts --count 40 --folder twins/     PDFs and gold records stay in the folder
-//   npx node bench/scan-twins.ts --count 40 --misses            every disagreement of the scans with gold, too
-import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
+//   npx node bench/scan-twins.ts --folder scans/     keeps the scans and their gold in the folder
+//   npx node bench/scan-twins.ts --misses            also lists every difference between the scans and the gold
+import { mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -13,7 +13,6 @@ import { missLines } from '../evaluation/report-text.ts';
 import { f1, type Group } from '../evaluation/tally.ts';
 import { scanOf } from '../fixtures/degraded/scan.ts';
 import type { Wear } from '../fixtures/degraded/scanner.ts';
-import { stressMinutes } from '../fixtures/stress/stress.ts';
 
 /** What archives get, from good to bad; each document is scanned in the next way. */
 const wears: readonly Wear[] = [
@@ -26,39 +25,35 @@ const wears: readonly Wear[] = [
 
 const { values } = parseArgs({
   options: {
-    count: { type: 'string', default: '20' },
-    seed: { type: 'string', default: '1' },
     folder: { type: 'string' },
     misses: { type: 'boolean', default: false },
   },
 });
 
 const folder = values.folder ?? (await mkdtemp(path.join(os.tmpdir(), 'minutebook-twins-')));
-await makeTwins(Number(values.seed), Number(values.count));
-const text = await reportOn('text', 'never');
-const scan = await reportOn('scan', 'auto');
+const layouts = path.join(import.meta.dirname, '../fixtures/layouts');
+await makeScans();
+const text = await reportOn(layouts, 'never');
+const scan = await reportOn(folder, 'auto');
 console.log(table(text, scan).join('\n'));
 if (values.misses) console.log(missLines(scan).join('\n'));
 
-async function makeTwins(first: number, count: number): Promise<void> {
-  await Promise.all(['text', 'scan'].map((twin) => mkdir(path.join(folder, twin), { recursive: true })));
-  for (let index = 0; index < count; index += 1) {
-    const { name, pdf, gold } = await stressMinutes(first + index);
-    const wear = wears[index % wears.length];
-    if (wear === undefined) continue;
-    const scanned = await scanOf(pdf, wear, first + index);
-    for (const [twin, bytes] of [
-      ['text', pdf],
-      ['scan', scanned.pdf],
-    ] as const) {
-      await writeFile(path.join(folder, twin, `${name}.pdf`), bytes);
-      await writeFile(path.join(folder, twin, `${name}.gold.json`), JSON.stringify(gold));
-    }
+/** The number that ends a document's name seeds its scan. */
+async function makeScans(): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  for (const { pdf, gold } of await readGold(layouts)) {
+    const name = path.basename(pdf, '.pdf');
+    const seed = Number(name.split('-').at(-1));
+    const wear = wears[(seed - 1) % wears.length];
+    if (wear === undefined) throw new Error(`The name of ${pdf} must end with a number.`);
+    const scanned = await scanOf(new Uint8Array(await readFile(pdf)), wear, seed);
+    await writeFile(path.join(folder, `${name}.pdf`), scanned.pdf);
+    await writeFile(path.join(folder, `${name}.gold.json`), JSON.stringify(gold));
   }
 }
 
-async function reportOn(twin: string, ocr: 'auto' | 'never'): Promise<EvaluationReport> {
-  const golds = await readGold(path.join(folder, twin));
+async function reportOn(documents: string, ocr: 'auto' | 'never'): Promise<EvaluationReport> {
+  const golds = await readGold(documents);
   const find = await extractGold(golds, {
     configuration: { ocr, limits: {} },
     jobs: os.availableParallelism(),

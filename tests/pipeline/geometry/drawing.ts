@@ -1,8 +1,8 @@
 // Draws small PDFs and extracts them.
+import { buffer } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
 import PDFDocument from 'pdfkit';
 import { beforeAll } from 'vitest';
-import { collect } from '../../../fixtures/typeset/document.ts';
-import { registerFonts } from '../../../fixtures/typeset/fonts.ts';
 import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import type { PageModel } from '../../../schemas/pages.ts';
 import { openReadings, type Readings } from '../../fixtures/reading.ts';
@@ -27,11 +27,13 @@ export async function read(bytes: Uint8Array) {
 
 export async function extractDrawn(draw: (pdf: Pdf) => void) {
   const pdf = new PDFDocument({ autoFirstPage: false, margin: 0 });
-  registerFonts(pdf, 'liberation');
-  const bytes = collect(pdf);
+  for (const face of ['Regular', 'Bold', 'Italic', 'BoldItalic']) {
+    const name = `LiberationSans-${face}`;
+    pdf.registerFont(name, fileURLToPath(import.meta.resolve(`pdfjs-dist/standard_fonts/${name}.ttf`)));
+  }
   draw(pdf);
   pdf.end();
-  const document = await read(await bytes);
+  const document = await read(await buffer(pdf));
   const { record, text } = await extractPages(document);
   return { record, text, body: text.split('\n\f')[0] ?? '', pages: document.pages };
 }

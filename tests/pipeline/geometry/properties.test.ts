@@ -1,7 +1,8 @@
+import fs from 'node:fs';
+import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { generateMinutes } from '../../../fixtures/generate.ts';
-import { styleNames } from '../../../fixtures/styles/catalogue.ts';
+import { goldenCases, goldenFolder } from '../../../fixtures/golden.ts';
 import type { PageModel } from '../../../schemas/pages.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { extractDrawn, type Pdf, put, read, redraw, rotate, useReader, watermark } from './drawing.ts';
@@ -18,29 +19,24 @@ const factsOf = ({ meeting, attendance, attendanceChanges, items, attachments }:
 
 const sheet = (pdf: Pdf, { width, height }: PageModel) => pdf.addPage({ size: [width, height], margin: 0 });
 
-/** Draws generated minutes plainly and with a change, and compares their facts. */
+/** Draws synthetic minutes plainly and with a change, and compares their facts. */
 function holds<Change>(changes: fc.Arbitrary<Change>, draw: (pdf: Pdf, page: PageModel, change: Change) => void) {
-  const property = fc.asyncProperty(
-    fc.constantFrom(...styleNames),
-    fc.nat(9999),
-    changes,
-    async (style, seed, change) => {
-      const { pages } = await read((await generateMinutes(style, seed)).pdf);
-      const plain = await extractDrawn((pdf) => {
-        for (const page of pages) redraw(sheet(pdf, page), page);
-      });
-      const changed = await extractDrawn((pdf) => {
-        for (const page of pages) draw(pdf, page, change);
-      });
-      expect(plain.record.items).not.toEqual([]);
-      expect(factsOf(changed.record)).toEqual(factsOf(plain.record));
-      expect(changed.record.issues.map(({ code }) => code)).toEqual(plain.record.issues.map(({ code }) => code));
-    },
-  );
+  const property = fc.asyncProperty(fc.constantFrom(...goldenCases), changes, async ({ folder }, change) => {
+    const { pages } = await read(fs.readFileSync(path.join(goldenFolder, folder, 'source.pdf')));
+    const plain = await extractDrawn((pdf) => {
+      for (const page of pages) redraw(sheet(pdf, page), page);
+    });
+    const changed = await extractDrawn((pdf) => {
+      for (const page of pages) draw(pdf, page, change);
+    });
+    expect(plain.record.items).not.toEqual([]);
+    expect(factsOf(changed.record)).toEqual(factsOf(plain.record));
+    expect(changed.record.issues.map(({ code }) => code)).toEqual(plain.record.issues.map(({ code }) => code));
+  });
   return fc.assert(property, { seed: 1964, numRuns: 8, endOnFailure: true });
 }
 
-describe('the facts of generated minutes', { timeout: 120_000 }, () => {
+describe('the facts of synthetic minutes', { timeout: 120_000 }, () => {
   it('survive turning each page', () =>
     holds(fc.shuffledSubarray([90, 180, 270, 0], { minLength: 2 }), (pdf, page, turns) => {
       redraw(sheet(pdf, page), page);

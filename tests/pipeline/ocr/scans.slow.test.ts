@@ -1,12 +1,11 @@
 // Scans made of invented minutes, and pictures in every coding, through real recogniser processes.
-import { mkdtemp, open, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, open, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { characterErrorRate, rowText } from '../../../bench/error-rate.ts';
 import { scanOf } from '../../../fixtures/degraded/scan.ts';
 import type { Wear } from '../../../fixtures/degraded/scanner.ts';
-import { generateMinutes } from '../../../fixtures/generate.ts';
 import { manyImages } from '../../../fixtures/hostile/bombs.ts';
 import { sentencePicture } from '../../../fixtures/hostile/codecs/sentence.ts';
 import {
@@ -37,7 +36,7 @@ let printed: { text: string; pdf: Uint8Array };
 beforeAll(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-scans-test-'));
   pool = await openOcrPool({ size: 1 });
-  const { pdf } = await generateMinutes('da-municipal-a', 7);
+  const pdf = new Uint8Array(await readFile(new URL('../../../fixtures/ocr/da-municipal-a.pdf', import.meta.url)));
   const readers = await openReaderPool({ size: 1 });
   const [page] = (await readers.read(await fileOf(pdf))).pages;
   await readers.close();
