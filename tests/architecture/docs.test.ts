@@ -6,7 +6,12 @@ import { packageRoot } from '../../pipeline/config/installation.ts';
 import { limitDefaults, resolveLimits } from '../../pipeline/config/limit-overrides.ts';
 
 const glob = (...patterns: string[]) => fs.globSync(patterns, { cwd: packageRoot });
-const pages = glob('README.md', 'docs/*.md', '{fixtures,models}/*/README.md', '{languages,training}/README.md');
+const pages = glob(
+  'README.md',
+  'docs/*.md',
+  '{fixtures,models}/*/README.md',
+  '{fixtures,languages,training}/README.md',
+);
 const read = (file: string) => fs.readFileSync(path.resolve(packageRoot, file), 'utf8');
 
 const prose = (file: string) => read(file).replace(/^```.*?^```/gms, '');

@@ -6,7 +6,6 @@ import { type SourceFile, sourceFile, sourceFiles } from './source.ts';
 const mostLines = 300;
 
 const files = sourceFiles();
-const isData = ({ path }: SourceFile): boolean => /^fixtures\/words\//.test(path);
 const linesOf = ({ text }: SourceFile): number => text.trimEnd().split('\n').length;
 const nounless = /(?:^|[-/.])(?:utils?|helpers?|managers?|misc|common|stuff)(?=[-/.])/i;
 
@@ -18,8 +17,8 @@ const defaultExports = ({ parsed }: SourceFile): boolean =>
 const paths = (some: readonly SourceFile[]): string[] => some.map(({ path }) => path);
 
 describe('files', () => {
-  it(`are at most ${mostLines} lines long, word data aside`, () => {
-    const long = files.filter((file) => !isData(file) && linesOf(file) > mostLines);
+  it(`are at most ${mostLines} lines long`, () => {
+    const long = files.filter((file) => linesOf(file) > mostLines);
     expect(long.map((file) => `${file.path}: ${linesOf(file)} lines`)).toEqual([]);
   });
 
