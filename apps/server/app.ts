@@ -12,14 +12,13 @@ import type { ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { ChangeFeed } from '../../exports/changes/feed.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import type { Rebuilder } from '../../pipeline/inputs/rebuild.ts';
+import type { ImportBucket } from '../../pipeline/intake/import-bucket.ts';
+import type { Intake } from '../../pipeline/intake/intake.ts';
 import type { ModelSettings } from '../../pipeline/model/settings.ts';
-import type { QueueIntake } from '../../pipeline/queue/intake.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { AccessKey } from './access-keys.ts';
-import type { BucketDoor } from './bucket-door.ts';
 import type { LiveCatalogue } from './catalogue/live-catalogue.ts';
 import type { ServerLimits } from './limits.ts';
-import type { News } from './news.ts';
 
 export type App = FastifyInstance<
   RawServerDefault,
@@ -38,12 +37,9 @@ export type PlainApp = FastifyInstance<
   FastifyTypeProviderDefault
 >;
 
-/** What a server needs of the intake: that of a cluster, or that of this machine alone. */
-export type ServerIntake = Omit<QueueIntake, 'acceptFile'>;
-
 /** The dependencies of the routes. */
 export interface ServerContext {
-  readonly intake: ServerIntake;
+  readonly intake: Intake;
   readonly store: Store;
   readonly configuration: Configuration;
   readonly keys: readonly AccessKey[];
@@ -54,9 +50,8 @@ export interface ServerContext {
   /** `site` is the absolute path of the folder for the website, if the operator gave one. */
   readonly publishing?: { readonly site: string | undefined; readonly jobs: number };
   readonly feed: ChangeFeed;
-  readonly news: News;
   /** Null without --take-from. */
-  readonly bucket: BucketDoor | null;
+  readonly bucket: ImportBucket | null;
   readonly limits: ServerLimits;
   /** Aborted at shutdown, to end long-lived responses. */
   readonly closing: AbortSignal;

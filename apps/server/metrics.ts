@@ -1,4 +1,4 @@
-// What the queue and this server do into metrics for Prometheus.
+// Prometheus metrics of the queue and this server.
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import type { WatchEvent } from '../../pipeline/queue/watch.ts';
 import type { ServerContext } from './app.ts';
@@ -15,7 +15,7 @@ export interface Metrics {
 }
 
 /** Starts to count. What workers do counts from the start of this server on, whichever server took the document. */
-export function openMetrics({ intake, news }: Pick<ServerContext, 'intake' | 'news'>): Metrics {
+export function openMetrics({ intake }: Pick<ServerContext, 'intake'>): Metrics {
   const registry = new Registry();
   collectDefaultMetrics({ register: registry });
   const work = workMetrics(registry);
@@ -34,14 +34,14 @@ export function openMetrics({ intake, news }: Pick<ServerContext, 'intake' | 'ne
     registers,
   });
   const workers = new Gauge({ name: 'minutebook_workers', help: 'Running workers', registers });
-  news.listen((event) => count(event, work));
+  intake.subscribe((event) => count(event, work));
   return {
     contentType: registry.contentType,
     request: (route, method, status, seconds) => requests.observe({ route, method, status }, seconds),
     async text() {
-      for (const [queue, states] of Object.entries(await intake.depth()))
+      for (const [queue, states] of Object.entries(await intake.queue.depth()))
         for (const [state, number] of Object.entries(states)) jobs.set({ queue, state }, number);
-      workers.set(await intake.workers());
+      workers.set(await intake.queue.workers());
       return registry.metrics();
     },
   };

@@ -6,8 +6,8 @@ import packageFile from '../../package.json' with { type: 'json' };
 import { failure } from '../../schemas/failure.ts';
 import { minutesRecord } from '../../schemas/record.ts';
 import type { App } from './app.ts';
-import { batchEvent, batchStanding, changePage, documentStanding, receipt, uploadAnswer } from './messages.ts';
 import { problem } from './problems.ts';
+import { batchEvent, batchStatus, changePage, documentStatus, receipt, uploadResponse } from './schemas.ts';
 
 type OpenApi = ReturnType<SwaggerTransformObject>;
 
@@ -16,12 +16,12 @@ const named = {
   MinutesRecord: minutesRecord,
   Failure: failure,
   Problem: problem,
-  DocumentStatus: documentStanding,
-  BatchStatus: batchStanding,
+  DocumentStatus: documentStatus,
+  BatchStatus: batchStatus,
   BatchEvent: batchEvent,
   ChangePage: changePage,
   Receipt: receipt,
-  UploadAnswer: uploadAnswer,
+  UploadAnswer: uploadResponse,
 };
 
 /** To be called before the routes are added; `/openapi.json` is for everybody. */

@@ -3,13 +3,13 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { hasZodFastifySchemaValidationErrors } from 'fastify-type-provider-zod';
 import * as z from 'zod';
 import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
-import { faultOf } from '../../pipeline/run/result.ts';
+import { faultOf, isTransient } from '../../pipeline/run/result.ts';
 import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
 import { appHeader } from './auth/app-header.ts';
+import { HttpError, type HttpErrorCode, httpErrorTable } from './http-errors.ts';
 import type { ServerLimits } from './limits.ts';
-import { Refusal, type RefusalCode, refusalTable } from './refusals.ts';
 
-const refusalCodes = [
+const httpErrorCodes = [
   'no_key',
   'no_scope',
   'bad_origin',
@@ -22,7 +22,7 @@ const refusalCodes = [
   'full',
 ] as const;
 
-export const problemCode = z.enum([...errorCode.options, ...(refusalCodes satisfies readonly RefusalCode[])]);
+export const problemCode = z.enum([...errorCode.options, ...(httpErrorCodes satisfies readonly HttpErrorCode[])]);
 export type ProblemCode = z.infer<typeof problemCode>;
 
 /** Why something was not done, and what to do about it. */
@@ -51,8 +51,8 @@ function rowOf(code: ProblemCode): { readonly httpStatus: number; readonly advic
     const row = errorTable[known.data];
     return { httpStatus: row.httpStatus, advice: advice[known.data] ?? row.advice };
   }
-  const refusal = refusalCodes.find((candidate) => candidate === code) ?? 'not_found';
-  return refusalTable[refusal];
+  const own = httpErrorCodes.find((candidate) => candidate === code) ?? 'not_found';
+  return httpErrorTable[own];
 }
 
 /** The problem of a code. */
@@ -62,24 +62,16 @@ export function problemFor(code: ProblemCode, detail: string): Problem {
   return { type: `urn:minutebook:problem:${code}`, title, status: row.httpStatus, detail, code, advice: row.advice };
 }
 
-interface Trouble {
-  readonly problem: Problem;
-  readonly retryAfterSeconds: number | null;
-  /** An internal error, which is logged with its stack. */
-  readonly ours: boolean;
+/** The message of an internal error is withheld, because it may contain anything. */
+function problemOf(error: unknown): Problem {
+  if (error instanceof HttpError) return problemFor(error.code, error.message);
+  const { code, message } = fromFastify(error) ?? faultOf(error, 'request');
+  return problemFor(code, error instanceof MinutebookError || code !== 'internal' ? message : 'Unexpected error.');
 }
 
-/** The message of an internal error is withheld, because it may contain anything. */
-function troubleOf(error: unknown, limits: ServerLimits): Trouble {
-  if (error instanceof Refusal)
-    return { problem: problemFor(error.code, error.message), retryAfterSeconds: error.retryAfterSeconds, ours: false };
-  const { code, message } = fromFastify(error) ?? faultOf(error, 'request');
-  const { retry, httpStatus } = errorTable[code];
-  return {
-    problem: problemFor(code, error instanceof MinutebookError || code !== 'internal' ? message : 'Unexpected error.'),
-    retryAfterSeconds: retry === 'backoff' ? limits.retryAfterSeconds : null,
-    ours: httpStatus === 500,
-  };
+function retryAfter(error: unknown, limits: ServerLimits): number | null {
+  if (error instanceof HttpError) return error.retryAfterSeconds;
+  return error instanceof MinutebookError && isTransient(error.code) ? limits.retryAfterSeconds : null;
 }
 
 /** Faults that Fastify and its parsers find in a request, by their status: 413 is a limit, other 4xx the request itself. */
@@ -96,27 +88,27 @@ function fromFastify(error: unknown): { code: ErrorCode; message: string } | nul
 }
 
 /** Sends the error response, and logs internal errors. */
-export function answerError(
+export function sendError(
   error: unknown,
   request: FastifyRequest,
   reply: FastifyReply,
   limits: ServerLimits,
 ): FastifyReply {
-  const trouble = troubleOf(error, limits);
-  if (trouble.ours) request.log.error({ err: error, code: trouble.problem.code }, 'failed');
+  const problem = problemOf(error);
+  if (problem.status === 500) request.log.error({ err: error, code: problem.code }, 'failed');
+  const seconds = retryAfter(error, limits);
+  if (seconds !== null) reply.header('retry-after', seconds);
   // The rest of the body is still in transit, so the connection cannot be reused.
   if (request.raw.complete === false) {
     reply.header('connection', 'close');
     reply.raw.once('finish', () => request.raw.socket.destroySoon());
   }
-  return sendTrouble(reply, trouble);
+  return sendProblem(reply, problem);
 }
 
-/** Answers with a problem. */
-export function sendTrouble(reply: FastifyReply, { problem: told, retryAfterSeconds }: Trouble): FastifyReply {
-  if (retryAfterSeconds !== null) reply.header('retry-after', retryAfterSeconds);
+export function sendProblem(reply: FastifyReply, problem: Problem): FastifyReply {
   // A Basic challenge would open the browser's password dialog over the app's sign-in form.
   const challenge = appHeader in reply.request.headers ? 'Bearer' : 'Bearer, Basic realm="minutebook", charset="UTF-8"';
-  if (told.code === 'no_key') reply.header('www-authenticate', challenge);
-  return reply.code(told.status).type(problemType).send(JSON.stringify(told));
+  if (problem.code === 'no_key') reply.header('www-authenticate', challenge);
+  return reply.code(problem.status).type(problemType).send(JSON.stringify(problem));
 }

@@ -1,16 +1,16 @@
 // Starts the server for one local user: on loopback, with a key that lasts until it stops.
 import { temporaryKey } from './access-keys.ts';
-import { type Serving, type ServingOptions, serve } from './serving.ts';
+import { type RunningServer, type ServeOptions, serve } from './serve.ts';
 
 export interface ReviewOptions
   extends Pick<
-    ServingOptions,
+    ServeOptions,
     'store' | 'jobs' | 'configuration' | 'catalogue' | 'site' | 'model' | 'port' | 'portFallback'
   > {
   readonly author: string;
 }
 
-export interface ReviewServer extends Serving {
+export interface ReviewServer extends RunningServer {
   /** Opens the app and signs the user in. */
   readonly url: string;
   readonly key: string;
@@ -18,7 +18,7 @@ export interface ReviewServer extends Serving {
 
 export async function serveReview({ author, ...options }: ReviewOptions): Promise<ReviewServer> {
   const { key, accessKey } = temporaryKey(['review', 'write', 'admin'], author);
-  const serving = await serve({
+  const server = await serve({
     ...options,
     keys: [accessKey],
     host: '127.0.0.1',
@@ -30,5 +30,5 @@ export async function serveReview({ author, ...options }: ReviewOptions): Promis
     // Interrupted documents resume at the next start, so Ctrl-C need not wait for them.
     limits: { graceSeconds: 1 },
   });
-  return { ...serving, key, url: `${serving.address}/#key=${key}` };
+  return { ...server, key, url: `${server.address}/#key=${key}` };
 }

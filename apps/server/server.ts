@@ -8,22 +8,20 @@ import type { WatchEvent } from '../../pipeline/queue/watch.ts';
 import type { App, ServerContext } from './app.ts';
 import { requireLoopbackHost } from './auth/browser.ts';
 import { addAuthHook } from './auth/hook.ts';
-import { addBoard, type BoardAddress } from './board.ts';
+import { openUploadSlots } from './backpressure.ts';
+import { addBullBoard, type BoardAddress } from './bull-board.ts';
 import { addArchiveRoutes } from './catalogue/archive-routes.ts';
 import { addLinkRoutes } from './catalogue/link-routes.ts';
 import { addSearchRoutes } from './catalogue/search-routes.ts';
-import { documentPath } from './messages.ts';
+import { HttpError } from './http-errors.ts';
 import { openMetrics } from './metrics.ts';
 import { addOpenApi } from './openapi.ts';
-import { answerError } from './problems.ts';
+import { sendError } from './problems.ts';
 import { addBuildRoutes } from './publishing/build-routes.ts';
 import { Builds } from './publishing/builds.ts';
 import { addPublicationRoutes } from './publishing/documents.ts';
-import { Refusal } from './refusals.ts';
-import { openRoom } from './room.ts';
 import { addAssistRoutes } from './routes/assist.ts';
 import { addBatches } from './routes/batches.ts';
-import { addBucketNotices } from './routes/bucket-notices.ts';
 import { addChangeRoute } from './routes/changes.ts';
 import { addCorrections } from './routes/corrections.ts';
 import { addDocuments } from './routes/documents.ts';
@@ -34,8 +32,10 @@ import { addPages } from './routes/pages.ts';
 import { addPresigned } from './routes/presigned.ts';
 import { addRemoval } from './routes/removal.ts';
 import { reviewAppRoutes } from './routes/review-app.ts';
+import { addS3Notifications } from './routes/s3-notifications.ts';
 import { addSessionRoutes } from './routes/session.ts';
 import { addUploads } from './routes/uploads.ts';
+import { documentPath } from './schemas.ts';
 import { addTeaching } from './teaching/routes.ts';
 
 export interface ServerOptions {
@@ -48,7 +48,7 @@ export interface ServerOptions {
 }
 
 /** How often Node looks for requests that take too long, in milliseconds. */
-const lookEvery = 1_000;
+const timeoutCheckInterval = 1_000;
 
 /** API responses may not be executed, framed, sniffed or cached. The review app has its own policy. */
 const headers = {
@@ -69,7 +69,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     bodyLimit: limits.jsonBytes,
     requestTimeout: limits.requestSeconds * 1000,
     forceCloseConnections: 'idle',
-    http: { headersTimeout: limits.headerSeconds * 1000, connectionsCheckingInterval: lookEvery },
+    http: { headersTimeout: limits.headerSeconds * 1000, connectionsCheckingInterval: timeoutCheckInterval },
   }).withTypeProvider<ZodTypeProvider>();
   app.setValidatorCompiler(validatorCompiler);
   app.setSerializerCompiler(serializerCompiler);
@@ -77,28 +77,28 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
   if (loopbackOnly) app.addHook('onRequest', requireLoopbackHost);
   const metrics = openMetrics(context);
   const builds = new Builds(context);
-  const room = openRoom(context.intake, limits);
+  const slots = openUploadSlots(context.intake, limits);
   app.addHook('onResponse', async (request, reply) => {
     const { url = 'none' } = request.routeOptions;
     metrics.request(url, request.method, reply.statusCode, reply.elapsedTime / 1000);
-    request.log.info(lineOf(request, reply), 'request');
+    request.log.info(requestLogEntry(request, reply), 'request');
   });
-  context.news.listen((event) => app.log.info(wordOf(event), 'work'));
-  app.setErrorHandler((error, request, reply) => answerError(error, request, reply, limits));
+  context.intake.subscribe((event) => app.log.info(eventLogEntry(event), 'work'));
+  app.setErrorHandler((error, request, reply) => sendError(error, request, reply, limits));
   app.setNotFoundHandler((request, reply) =>
-    answerError(new Refusal('not_found', 'There is no such route.'), request, reply, limits),
+    sendError(new HttpError('not_found', 'There is no such route.'), request, reply, limits),
   );
   await addOpenApi(app);
   addHealth(app, context);
   await app.register(reviewAppRoutes);
-  await app.register(async (gated) => {
-    const inner: App = gated.withTypeProvider<ZodTypeProvider>();
+  await app.register(async (authenticated) => {
+    const inner: App = authenticated.withTypeProvider<ZodTypeProvider>();
     await inner.register(multipart, { throwFileSizeLimit: false });
     await addAuthHook(inner, context.keys, limits);
     addSessionRoutes(inner, context);
-    addUploads(inner, context, room);
-    addPresigned(inner, context, room);
-    addBucketNotices(inner, context, room);
+    addUploads(inner, context, slots);
+    addPresigned(inner, context, slots);
+    addS3Notifications(inner, context, slots);
     addDocuments(inner, context);
     addMetadataRoutes(inner, context);
     addPages(inner, context.store);
@@ -115,13 +115,13 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addBatches(inner, context);
     addChangeRoute(inner, context);
     addMetricsRoute(inner.withTypeProvider(), metrics);
-    if (board !== null) await addBoard(inner, board);
+    if (board !== null) await addBullBoard(inner, board);
   });
   return app;
 }
 
 /** The log entry of a request, without its key or content. */
-function lineOf(request: FastifyRequest, reply: FastifyReply) {
+function requestLogEntry(request: FastifyRequest, reply: FastifyReply) {
   return {
     method: request.method,
     route: request.routeOptions.url ?? null,
@@ -134,7 +134,7 @@ function lineOf(request: FastifyRequest, reply: FastifyReply) {
 }
 
 /** The log entry of a worker's event, so that one log traces a document. */
-function wordOf(event: WatchEvent) {
+function eventLogEntry(event: WatchEvent) {
   if (event.kind === 'failed') return { document: event.id, queue: event.queue, code: event.code };
   const { id, status, pages, passages } = event.result;
   return { document: id, queue: event.queue, status, pages, stages: passages };

@@ -2,6 +2,7 @@
 
 import type { Build } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
+import type { IntakeContext } from '../intake/register.ts';
 import { hasCurrentProfile } from '../profiles/assignment.ts';
 import { currentProfiles } from '../profiles/repository.ts';
 import { documentDescriber, nameInResult, type StoredDocument } from '../records/backlog.ts';
@@ -9,7 +10,7 @@ import { parseResult } from '../records/migrations.ts';
 import { documentState, listDocuments, meetingsOf, type RecordRef, readRecord } from '../records/repository.ts';
 import { requestRetry } from '../records/requests.ts';
 import { baseVersion } from '../records/versions.ts';
-import { type Entry, type Intake, type Outcome, storedSource } from '../run/entries.ts';
+import { type Entry, type Outcome, storedSource } from '../run/entries.ts';
 import { deliveredMeetings, type Result } from '../run/result.ts';
 import { type RunResult, runDocuments } from '../run/run.ts';
 import { openStore } from '../store/address.ts';
@@ -107,7 +108,7 @@ export async function reextract(options: ReextractOptions): Promise<RunResult> {
 async function* entriesOf(
   documents: readonly Chosen[],
   preview: Preview | null,
-  { store, build }: Intake,
+  { store, build }: IntakeContext,
 ): AsyncIterable<Entry> {
   for (const document of documents) {
     await preview?.fetch(document.id);

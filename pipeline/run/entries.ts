@@ -1,23 +1,20 @@
 // Turns files or stored documents into the entries of a run: a task, or an outcome that is already known.
 
 import type { Failure } from '../../schemas/failure.ts';
-import type { Build } from '../config/build.ts';
 import { retryInput } from '../inputs/plan.ts';
 import { appendInput } from '../inputs/repository.ts';
+import { type IntakeContext, register, withOpenFile } from '../intake/register.ts';
 import type { FindingAid } from '../metadata/finding-aid.ts';
-import { nextInput, supplyAtIntake } from '../metadata/supply.ts';
-import { offerToDocument } from '../profiles/assignment.ts';
-import type { ProfileOffer } from '../profiles/offer.ts';
+import { nextInput } from '../metadata/supply.ts';
 import type { StoredDocument } from '../records/backlog.ts';
-import { type Requested, requestImport, requestRetry } from '../records/requests.ts';
+import { type Requested, requestRetry } from '../records/requests.ts';
 import type { Summary } from '../records/summary.ts';
-import { type OpenSource, openSource } from '../sources/open.ts';
+import type { OpenSource } from '../sources/open.ts';
 import type { Original } from '../stages/stage.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
-import { inlineInputs, pathsOf, supplyTranscription } from '../transcriptions/repository.ts';
-import { type Fault, faultOf, isTransient, type Task } from './result.ts';
-import type { RunLog } from './run-log.ts';
+import { inlineInputs } from '../transcriptions/repository.ts';
+import type { Fault, Task } from './result.ts';
 import type { Skipped, Source } from './sources.ts';
 
 /** The outcome for one file. */
@@ -44,18 +41,12 @@ export type Entry =
   | { readonly source: Source; readonly task: Task; release?(): Promise<void> }
   | { readonly outcome: Outcome };
 
-export interface Intake {
-  readonly store: Store;
-  readonly build: Build;
-  /** Largest file in bytes. */
-  readonly maxBytes: number;
-  readonly log: RunLog | null;
-  readonly offer?: ProfileOffer | undefined;
-  onSuperseded?(name: string, id: string): void;
-}
-
 /** For callers without a store: one task per file, duplicates included. */
-export async function* eachFile(sources: readonly Source[], intake: Intake, aid?: FindingAid): AsyncIterable<Entry> {
+export async function* eachFile(
+  sources: readonly Source[],
+  intake: IntakeContext,
+  aid?: FindingAid,
+): AsyncIterable<Entry> {
   aid?.match(sources);
   for (const source of sources)
     yield entryOf(source, intake, async ({ original, transcription }) => {
@@ -70,7 +61,7 @@ export async function* eachFile(sources: readonly Source[], intake: Intake, aid?
 /** For `import`: requests this version of each distinct PDF, and yields a task if it has no result yet. */
 export async function* eachNewContent(
   sources: readonly Source[],
-  intake: Intake,
+  intake: IntakeContext,
   { aid, skipped = [] }: { readonly aid?: FindingAid | undefined; readonly skipped?: readonly Skipped[] } = {},
 ): AsyncIterable<Entry> {
   for (const { path } of skipped.filter(({ reason }) => reason === 'cannot be opened'))
@@ -78,42 +69,23 @@ export async function* eachNewContent(
   aid?.match(sources);
   const first = new Map<string, Source>();
   for (const source of sources)
-    yield entryOf(source, intake, async ({ original, transcription }) => {
-      const { sha256: id, name, size } = original;
-      const { relative, ...unlocated } = original;
-      const earlier = first.get(id);
+    yield entryOf(source, intake, async (opened) => {
+      const { relative: _, ...unlocated } = opened.original;
+      const id = unlocated.sha256;
+      const earlier = first.get(id) ?? null;
       first.set(id, earlier ?? source);
-      intake.log?.write({
-        event: 'taken',
-        id,
-        name,
-        path: source.path,
-        relative,
-        size,
-        duplicateOf: earlier?.path ?? null,
-        transcriptions: pathsOf(transcription),
-      });
-      const hasNewMetadata = await supplyAtIntake(intake.store, aid, source, id);
-      const hasNewText = await supplyTranscription(intake.store, id, transcription);
-      if (!earlier) return importEntry(source, original, intake);
-      // The task of the first copy may have read its inputs already.
-      if (hasNewMetadata || hasNewText) return importEntry(source, { ...unlocated, name: earlier.name }, intake);
-      return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };
+      const { requested, profile } = await register(source, opened, intake, { aid, duplicateOf: earlier?.path });
+      if (requested === null) return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };
+      if (requested.status === 'known')
+        return { outcome: { ...blank, source, id, status: 'known', knownProfile: profile } };
+      return entryFor(source, earlier ? { ...unlocated, name: earlier.name } : opened.original, requested);
     });
-}
-
-async function importEntry(source: Source, original: Original, { store, build, offer }: Intake): Promise<Entry> {
-  const knownProfile = offer && (await offerToDocument(store, original.sha256, build.version, offer));
-  const entry = entryFor(source, original, await requestImport(store, original.sha256, build.version));
-  return 'outcome' in entry && entry.outcome.status === 'known'
-    ? { outcome: { ...entry.outcome, knownProfile } }
-    : entry;
 }
 
 /** For `retry`: processes documents from their stored PDFs. */
 export async function* eachStored(
   documents: readonly StoredDocument[],
-  { store, build }: Intake,
+  { store, build }: IntakeContext,
 ): AsyncIterable<Entry> {
   for (const document of documents) {
     const { source, original } = storedSource(store, document);
@@ -139,21 +111,16 @@ function entryFor(source: Source, original: Original, requested: Requested): Ent
 const blank = { fault: null, failedBefore: false, duplicateOf: null, summary: null } as const;
 
 /** Opens the source. Its temporary files are kept only if `decide` gives a task. */
-async function entryOf(source: Source, intake: Intake, decide: (opened: OpenSource) => Promise<Entry>): Promise<Entry> {
-  let opened: OpenSource | undefined;
-  try {
-    opened = await openSource(source, intake);
-    const entry = await decide(opened);
-    if ('task' in entry) return { ...entry, release: opened.release };
-    await opened.release();
-    return entry;
-  } catch (error) {
-    await opened?.release();
-    const fault = faultOf(error, 'intake');
-    if (isTransient(fault.code) || (opened && fault.code !== 'store_corrupt')) throw error;
-    intake.log?.write({ event: 'refused', path: source.path, code: fault.code, message: fault.message });
-    return { outcome: { ...blank, source, id: opened?.original.sha256 ?? null, status: 'failed', fault } };
-  }
+async function entryOf(
+  source: Source,
+  intake: IntakeContext,
+  decide: (opened: OpenSource) => Promise<Entry>,
+): Promise<Entry> {
+  const result = await withOpenFile(source, intake, decide);
+  if ('fault' in result) return { outcome: { ...blank, source, id: result.id, status: 'failed', fault: result.fault } };
+  if ('task' in result.value) return { ...result.value, release: result.release };
+  await result.release();
+  return result.value;
 }
 
 function faultIn({ code, message, stage }: Failure): Fault {

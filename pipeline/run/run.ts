@@ -4,6 +4,7 @@ import os from 'node:os';
 import type { Build } from '../config/build.ts';
 import { describeBuild } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
+import type { IntakeContext } from '../intake/register.ts';
 import { readLimits } from '../limits.ts';
 import type { ModelSettings } from '../model/settings.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
@@ -15,7 +16,7 @@ import { checkModelFiles } from '../tagger/model-files.ts';
 import { openOverlappingPool } from '../workers/overlapping-pool.ts';
 import { openWorkerPool } from '../workers/pool.ts';
 import { runBatch, type Stop } from './batch.ts';
-import type { Entry, Intake, Outcome } from './entries.ts';
+import type { Entry, Outcome } from './entries.ts';
 import type { Result } from './result.ts';
 import { openRunLog, type RunLog } from './run-log.ts';
 import type { RetryPolicy } from './scheduler.ts';
@@ -39,7 +40,7 @@ export interface RunOptions {
   /** How many entries there will be. */
   readonly total: number;
   /** What there is to do, made as it is needed. */
-  entries(intake: Intake): AsyncIterable<Entry>;
+  entries(intake: IntakeContext): AsyncIterable<Entry>;
   onOutcome(outcome: Outcome, result: Result | null): void | Promise<void>;
 }
 

@@ -24,7 +24,7 @@ export interface OpenSource {
 
 type Scan = Original & { readonly images?: readonly Image[] };
 
-interface Target {
+export interface Target {
   readonly maxBytes: number;
   readonly store?: Store;
   /** Is told of the document that an older decoder made from the same scan. */

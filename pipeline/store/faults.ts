@@ -57,3 +57,8 @@ export async function orCorruption<Value>(reading: Promise<Value>): Promise<Valu
     throw error;
   }
 }
+
+/** Rethrows any other error. A server on a read-only store still serves its records. */
+export function ignoreReadOnly(error: unknown): void {
+  if (!isReadOnly(error)) throw error;
+}

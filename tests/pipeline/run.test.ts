@@ -3,19 +3,13 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import type { IntakeContext } from '../../pipeline/intake/register.ts';
 import { findResult, storedFailure } from '../../pipeline/records/repository.ts';
 import { selectForRetry } from '../../pipeline/records/retry-selection.ts';
 import { statusOf } from '../../pipeline/records/status.ts';
 import { verifyStore } from '../../pipeline/records/verification.ts';
 import { runBatch } from '../../pipeline/run/batch.ts';
-import {
-  type Entry,
-  eachFile,
-  eachNewContent,
-  eachStored,
-  type Intake,
-  type Outcome,
-} from '../../pipeline/run/entries.ts';
+import { type Entry, eachFile, eachNewContent, eachStored, type Outcome } from '../../pipeline/run/entries.ts';
 import { reportOn } from '../../pipeline/run/report.ts';
 import { failedWith, type Task } from '../../pipeline/run/result.ts';
 import { openRunLog, runEvents } from '../../pipeline/run/run-log.ts';
@@ -63,7 +57,7 @@ function poolFor(store: Store, begun: Task[] = []): WorkerPool {
 
 interface Setting {
   readonly store: Store;
-  readonly entries: (intake: Intake) => AsyncIterable<Entry>;
+  readonly entries: (intake: IntakeContext) => AsyncIterable<Entry>;
   readonly signal?: AbortSignal;
   readonly onOutcome?: (outcome: Outcome) => void;
   readonly retry?: { retries: number; minTimeout?: number };
@@ -153,7 +147,7 @@ describe('an import', () => {
     const interruption = new AbortController();
     setTimeout(() => interruption.abort(), 50);
     const store = openMemoryStore();
-    const entries = (intake: Intake) => eachFile(sources, intake);
+    const entries = (intake: IntakeContext) => eachFile(sources, intake);
     const { stop } = await runWith({
       store,
       entries,

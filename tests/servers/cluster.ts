@@ -7,7 +7,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
-import { openIntake, type QueueIntake } from '../../pipeline/queue/intake.ts';
+import { type Intake, openIntake } from '../../pipeline/intake/intake.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { openS3Store } from '../../pipeline/store/s3.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -22,7 +22,7 @@ export type Ocr = 'auto' | 'never';
 export interface Cluster {
   readonly address: string;
   readonly store: Store;
-  readonly intake: QueueIntake;
+  readonly intake: Intake;
   /** Starts `minutebook work` and waits until it is at work. */
   work(...args: readonly string[]): Promise<Worker>;
   /** The same, held to one core of this machine: it takes the machine for one of a single core. */
@@ -55,7 +55,7 @@ export async function openCluster(redis: RedisServer, s3: S3Server | null, ocr: 
       ? await openFolderStore(address, { create: true })
       : await openS3Store(address, s3.service, { create: true });
   const configuration: Configuration = { ocr, limits: {} };
-  const intake = await openIntake({ store, redis: redis.url, configuration, command: 'test' });
+  const intake = await openIntake({ store, queue: redis.url, configuration, command: 'test' });
   const env = { PATH: process.env.PATH, NO_COLOR: '1', ...redis.environment, ...s3?.environment };
   const begin = (args: readonly string[], before: readonly string[] = []): ChildProcess => {
     const [program = '', ...rest] = [...before, process.execPath, main, ...args];
@@ -161,3 +161,13 @@ export async function objectsIn(store: Store): Promise<Record<string, string>> {
   }
   return hashes;
 }
+
+/** A PDF on this machine, for `intake.accept`. */
+export const localPdf = (file: string, name: string) => ({ path: file, name, relative: name, size: 0 });
+
+/** The same as an upload. */
+export const streamedPdf = (file: string, name: string) => ({
+  path: name,
+  relative: name,
+  open: () => fs.createReadStream(file),
+});

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { presigned } from '../../apps/server/messages.ts';
+import { presigned } from '../../apps/server/schemas.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openRequests } from '../../pipeline/store/s3-requests.ts';
 import { end, hashesBelow } from '../apps/command.ts';

@@ -1,8 +1,9 @@
 // The standing of a batch into text, and into waiting for its end.
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import pc from 'picocolors';
-import type { BatchStatus } from '../../../pipeline/queue/batch.ts';
-import type { QueueIntake } from '../../../pipeline/queue/intake.ts';
+import { type BatchStatus, statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
+import type { Store } from '../../../pipeline/store/store.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice } from '../terminal.ts';
 import { failuresText, row } from './report-view.ts';
@@ -28,14 +29,14 @@ export function batchText(standing: BatchStatus): string {
 
 /** Waits until every document of a batch has its result, or the user has had enough. */
 export async function awaitBatch(
-  intake: QueueIntake,
+  store: Store,
   batch: string,
   { quiet }: Settings,
   signal: AbortSignal,
 ): Promise<BatchStatus> {
   let told = performance.now();
   for (;;) {
-    const standing = await intake.batch(batch);
+    const standing = await statusOfBatch(store, batch);
     if (standing.left === 0 || signal.aborted) return standing;
     if (!quiet && performance.now() - told > lineEvery * 1000) {
       notice(`${counted(standing.documents - standing.left, 'document')} of ${standing.documents} done`);

@@ -4,9 +4,9 @@ import rateLimit from '@fastify/rate-limit';
 import type { FastifyContextConfig, FastifyRequest } from 'fastify';
 import { type AccessKey, findKey, type Scope, secretIn } from '../access-keys.ts';
 import type { App } from '../app.ts';
+import { HttpError } from '../http-errors.ts';
 import type { ServerLimits } from '../limits.ts';
-import { answerError } from '../problems.ts';
-import { Refusal } from '../refusals.ts';
+import { sendError } from '../problems.ts';
 import { requireSameOrigin, sessionCookieName } from './browser.ts';
 
 declare module 'fastify' {
@@ -43,7 +43,7 @@ export async function addAuthHook(app: App, keys: readonly AccessKey[], limits: 
     const rate = await checkRate(request);
     // `isAllowed` refers to an allow list, and there is none.
     if (!rate.isAllowed && rate.isExceeded)
-      throw new Refusal('too_often', 'Too many requests in the last minute.', rate.ttlInSeconds);
+      throw new HttpError('too_often', 'Too many requests in the last minute.', rate.ttlInSeconds);
     if (request.routeOptions.config.anonymous) return;
     requireScope(request.accessKey, request.routeOptions.config);
     requireSameOrigin(request, request.hasSession);
@@ -53,7 +53,7 @@ export async function addAuthHook(app: App, keys: readonly AccessKey[], limits: 
     try {
       await authorise(request);
     } catch (error) {
-      return answerError(error, request, reply, limits);
+      return sendError(error, request, reply, limits);
     }
   });
 }
@@ -82,7 +82,7 @@ export function requireScope(
   key: AccessKey | null,
   { scope = 'admin', hasPublicView }: FastifyContextConfig,
 ): AccessKey {
-  if (key === null) throw new Refusal('no_key', 'The API key is missing or unknown.');
+  if (key === null) throw new HttpError('no_key', 'The API key is missing or unknown.');
   if (key.scopes.has(scope) || (hasPublicView && key.scopes.has('public'))) return key;
-  throw new Refusal('no_scope', `This route needs a key with the scope “${scope}”.`);
+  throw new HttpError('no_scope', `This route needs a key with the scope “${scope}”.`);
 }

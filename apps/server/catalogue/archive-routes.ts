@@ -4,11 +4,11 @@ import { documentPage, documentsQuery, listDocumentPage } from '../../../catalog
 import { failurePage, failuresQuery, listFailures } from '../../../catalogue/browse/failures.ts';
 import { type Overview, overview, overviewOf } from '../../../catalogue/browse/overview.ts';
 import { documentState } from '../../../pipeline/records/repository.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
-import { documentPath } from '../messages.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
+import { errorResponses } from '../responses.ts';
+import { documentPath } from '../schemas.ts';
 import { catalogueStatus } from './live-catalogue.ts';
 import { addQueryRoute } from './query-route.ts';
 
@@ -38,7 +38,7 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
     {
       config,
       logLevel: 'error',
-      schema: { summary: 'The status of the catalogue', response: { 200: catalogueStatus, ...otherwise } },
+      schema: { summary: 'The status of the catalogue', response: { 200: catalogueStatus, ...errorResponses } },
     },
     async (request, reply) => reply.code(200).send(await catalogue.status(isPublicRequest(request))),
   );
@@ -51,7 +51,7 @@ function addOverview(app: App, { catalogue }: ServerContext): void {
   const cache = new Map<boolean, { readonly revision: string | null; readonly counts: Overview }>();
   const schema = {
     summary: 'Count documents, and meetings per body and year',
-    response: { 200: overview, ...otherwise },
+    response: { 200: overview, ...errorResponses },
   };
   app.get('/v1/overview', { config, schema }, async (request, reply) => {
     const isPublic = isPublicRequest(request);
@@ -69,11 +69,11 @@ function addRetry(app: App, { store, rebuilder, configuration }: ServerContext):
     summary: 'Process a failed document again',
     description: "Uses the server's options and limits. Responds when it is done, with the error if it failed again.",
     params: documentPath,
-    response: { 204: z.undefined(), ...otherwise },
+    response: { 204: z.undefined(), ...errorResponses },
   };
   app.post('/v1/documents/:id/retry', { config: { scope: 'write' }, schema }, async ({ params: { id } }, reply) => {
     const { originalSize, record } = await documentState(store, id);
-    if (originalSize === null) throw new Refusal('not_found', 'There is no such document.');
+    if (originalSize === null) throw new HttpError('not_found', 'There is no such document.');
     // A document that has a record keeps the options of its import.
     await rebuilder.rebuild(id, record === null ? configuration : undefined);
     return reply.code(204).send();

@@ -4,9 +4,9 @@ import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
 import { editFor } from '../../../catalogue/links/edits/requests.ts';
 import { latestEdit, undoEdit } from '../../../catalogue/links/edits/undo.ts';
 import { otherVersion, otherVersions } from '../../../catalogue/links/other-versions.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
-import { documentPath } from '../messages.ts';
+import { errorResponses } from '../responses.ts';
+import { documentPath } from '../schemas.ts';
 import { addQueryRoute } from './query-route.ts';
 
 /** Each one is looked up among all bodies or people, which blocks the server meanwhile. */
@@ -40,7 +40,7 @@ const linkState = z.strictObject({
 export type LinkState = z.infer<typeof linkState>;
 
 export function addLinkRoutes(app: App, { store, catalogue }: ServerContext): void {
-  const response = { 200: linkState, ...otherwise };
+  const response = { 200: linkState, ...errorResponses };
   const stateOf = async (subject: 'body' | 'person'): Promise<LinkState> => ({
     latest: (await latestEdit(store, subject)) ?? null,
   });

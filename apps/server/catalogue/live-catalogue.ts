@@ -9,7 +9,7 @@ import { type Indexer, startIndexer } from '../../../catalogue/live/indexer.ts';
 import { readSnapshot } from '../../../catalogue/live/snapshot.ts';
 import { catalogueFileOf, publicCatalogueFile } from '../../../catalogue/location.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
 
 export const catalogueStatus = z.strictObject({
   revision: z.string().nullable().describe('changes whenever the catalogue does; null until it is built'),
@@ -52,7 +52,7 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
   let isClosed = false;
   const timer = setInterval(() => indexers.get(true)?.poll(), waits.publicPoll).unref();
   const indexerOf = (isPublic: boolean): Indexer => {
-    if (isClosed) throw new Refusal('full', 'The server is shutting down.', 1);
+    if (isClosed) throw new HttpError('full', 'The server is shutting down.', 1);
     let indexer = indexers.get(isPublic);
     if (indexer === undefined || (indexer.failure && performance.now() - indexer.failure.time > waits.restart)) {
       indexer = startIndexer({ address, file: location.file(isPublic), isPublic });
@@ -71,7 +71,7 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
       let found = isPublic ? null : await readSnapshot(file, isPublic, use);
       if (found === null && (await indexer.caughtUp(waits.build))) found = await readSnapshot(file, isPublic, use);
       if (found !== null) return found.result;
-      throw indexer.failure?.error ?? new Refusal('indexing', 'The catalogue is being built.', 5);
+      throw indexer.failure?.error ?? new HttpError('indexing', 'The catalogue is being built.', 5);
     },
     async status(isPublic) {
       const { progress, failure } = indexerOf(isPublic);

@@ -1,10 +1,10 @@
 // Defines a GET route that queries the catalogue. The choice of the public catalogue is made here, for all of them.
 import type { DatabaseSync } from 'node:sqlite';
 import type * as z from 'zod';
-import { otherwise } from '../answers.ts';
 import type { App } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
+import { errorResponses } from '../responses.ts';
 import type { LiveCatalogue } from './live-catalogue.ts';
 
 interface QueryRoute<Query, Result> {
@@ -27,11 +27,11 @@ export function addQueryRoute<Query, Result>(
     url,
     {
       config: { scope: 'read', hasPublicView },
-      schema: { summary, querystring: query, response: { 200: response, ...otherwise } },
+      schema: { summary, querystring: query, response: { 200: response, ...errorResponses } },
     },
     async (request) => {
       const result = await catalogue.read(isPublicRequest(request), (db) => run(db, query.parse(request.query)));
-      if (result === null) throw new Refusal('not_found', 'Nothing in the catalogue has this id.');
+      if (result === null) throw new HttpError('not_found', 'Nothing in the catalogue has this id.');
       return result;
     },
   );

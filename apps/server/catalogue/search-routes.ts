@@ -11,9 +11,9 @@ import { listPeople, peoplePage, peopleQuery, personById, personDetails } from '
 import { resultPage, resultsOf, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { listSimilar, similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
 import { csvLine } from '../../../exports/csv/csv.ts';
-import { content, otherwise } from '../answers.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
+import { content, errorResponses } from '../responses.ts';
 import type { LiveCatalogue } from './live-catalogue.ts';
 import { addQueryRoute } from './query-route.ts';
 
@@ -90,7 +90,7 @@ export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
 
 function addDownload(app: PlainApp, catalogue: LiveCatalogue): void {
   const summary = 'Download all matches of a search as CSV';
-  const response = { 200: content('text/csv', z.string(), summary), ...otherwise };
+  const response = { 200: content('text/csv', z.string(), summary), ...errorResponses };
   app.get(
     '/v1/search.csv',
     { config: { scope: 'read', hasPublicView: true }, schema: { summary, querystring: itemsQuery, response } },

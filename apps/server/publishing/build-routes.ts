@@ -5,9 +5,9 @@ import type { Readable } from 'node:stream';
 import fastifyStatic from '@fastify/static';
 import { ZipFile } from 'yazl';
 import * as z from 'zod';
-import { content, otherwise } from '../answers.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
+import { content, errorResponses } from '../responses.ts';
 import type { Builds } from './builds.ts';
 import { buildRequest, buildStatus } from './schemas.ts';
 import { readSettings, saveSettings, siteSettings } from './settings.ts';
@@ -26,16 +26,16 @@ export async function addBuildRoutes(app: App, { store, publishing }: ServerCont
     '/v1/site-settings',
     {
       config,
-      schema: { summary: 'The settings of the latest website', response: { 200: siteSettings, ...otherwise } },
+      schema: { summary: 'The settings of the latest website', response: { 200: siteSettings, ...errorResponses } },
     },
     () => readSettings(store),
   );
   app.get(
     '/v1/builds',
-    { config, schema: { summary: 'The latest website and export', response: { 200: buildList, ...otherwise } } },
+    { config, schema: { summary: 'The latest website and export', response: { 200: buildList, ...errorResponses } } },
     async () => ({ builds: await builds.list(), siteFolder: publishing?.site ?? null }),
   );
-  const started = { 202: buildStatus, ...otherwise };
+  const started = { 202: buildStatus, ...errorResponses };
   app.post(
     '/v1/builds',
     { config, schema: { summary: 'Start to build the website or an export', body: buildRequest, response: started } },
@@ -46,7 +46,7 @@ export async function addBuildRoutes(app: App, { store, publishing }: ServerCont
   );
   app.delete(
     '/v1/builds/:id',
-    { config, schema: { summary: 'Stop a build', params, response: { 204: z.undefined(), ...otherwise } } },
+    { config, schema: { summary: 'Stop a build', params, response: { 204: z.undefined(), ...errorResponses } } },
     async (request, reply) => {
       await builds.cancel(request.params.id);
       return reply.code(204).send();
@@ -57,13 +57,13 @@ export async function addBuildRoutes(app: App, { store, publishing }: ServerCont
 
 async function addResultRoutes(app: PlainApp, builds: Builds): Promise<void> {
   await app.register(fastifyStatic, { serve: false, cacheControl: false, dotfiles: 'allow' });
-  const response = { 200: content('application/zip', z.string(), 'The files.'), ...otherwise };
+  const response = { 200: content('application/zip', z.string(), 'The files.'), ...errorResponses };
   app.get(
     '/v1/builds/:id/download',
     { config, schema: { summary: 'The result of a build as a ZIP file', params, response } },
     (request, reply) => {
       const { status, out, paths } = builds.get(params.parse(request.params).id);
-      if (paths.size === 0) throw new Refusal('not_found', 'This build has no result.');
+      if (paths.size === 0) throw new HttpError('not_found', 'This build has no result.');
       const name = `minutebook-${status.format ?? 'site'}${status.all ? '-internal' : ''}.zip`;
       return reply
         .type('application/zip')
@@ -76,7 +76,7 @@ async function addResultRoutes(app: PlainApp, builds: Builds): Promise<void> {
     { config, schema: { hide: true } },
     ({ params: { id, '*': file } }, reply) => {
       const { status, out, paths } = builds.get(id);
-      if (status.kind !== 'site' || !paths.has(file)) throw new Refusal('not_found', 'The site has no such file.');
+      if (status.kind !== 'site' || !paths.has(file)) throw new HttpError('not_found', 'The site has no such file.');
       // Each page states its own policy.
       return reply.header('content-security-policy', "frame-ancestors 'none'").sendFile(file, out);
     },

@@ -9,7 +9,7 @@ import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { currentRecords } from '../../../pipeline/records/repository.ts';
 import type { ServerContext } from '../app.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
 import type { BuildRequest, BuildStatus } from './schemas.ts';
 
 export interface Order {
@@ -52,7 +52,7 @@ export class Builds {
 
   get(id: string): Build {
     const build = this.builds.values().find(({ status }) => status.id === id);
-    if (build === undefined) throw new Refusal('not_found', 'This build has expired. Build again.');
+    if (build === undefined) throw new HttpError('not_found', 'This build has expired. Build again.');
     return build;
   }
 
@@ -61,7 +61,7 @@ export class Builds {
     const { kind } = request;
     const { store, publishing, closing } = this.context;
     const records = await this.recordKeys();
-    if (closing.aborted) throw new Refusal('full', 'The server is shutting down.', 1);
+    if (closing.aborted) throw new HttpError('full', 'The server is shutting down.', 1);
     if (this.builds.get(kind)?.status.state === 'running')
       throw new MinutebookError('conflict', `Another ${kind} is being built. Wait until it has ended.`);
     this.temporary ??= mkdtempSync(path.join(os.tmpdir(), 'minutebook-builds-'));

@@ -15,10 +15,10 @@ import { readPublicView } from '../../../pipeline/public/view.ts';
 import { readText } from '../../../pipeline/records/repository.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import type { Evidence } from '../../../schemas/evidence.ts';
-import { content, otherwise } from '../answers.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
-import { documentPath } from '../messages.ts';
+import { content, errorResponses } from '../responses.ts';
 import { requireRecord } from '../routes/corrections.ts';
+import { documentPath } from '../schemas.ts';
 
 const config = { scope: 'read' } as const;
 const maxQuote = 200;
@@ -48,7 +48,7 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
   const summary = 'List documents with what is withheld from the public, and why';
   app.get(
     '/v1/publication',
-    { config, schema: { summary, querystring: documentsQuery, response: { 200: publicationPage, ...otherwise } } },
+    { config, schema: { summary, querystring: documentsQuery, response: { 200: publicationPage, ...errorResponses } } },
     async ({ query }) => {
       const page = await catalogue.read(false, (db) => ({
         ...listDocumentPage(db, query),
@@ -62,7 +62,7 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
     },
   );
   const previews = new PQueue({ concurrency: 1 });
-  const response = { 200: content('application/pdf', z.string(), 'The PDF.'), ...otherwise };
+  const response = { 200: content('application/pdf', z.string(), 'The PDF.'), ...errorResponses };
   (app.withTypeProvider() as PlainApp).get(
     '/v1/documents/:id/public-pdf',
     {

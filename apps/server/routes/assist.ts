@@ -4,10 +4,10 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { type Assisted, assistDocument, revertDocument } from '../../../pipeline/model/assist.ts';
 import { type ModelClient, openClient } from '../../../pipeline/model/client.ts';
 import { assistResult, configuredModel } from '../../../schemas/model.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
-import { documentPath } from '../messages.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
+import { errorResponses } from '../responses.ts';
+import { documentPath } from '../schemas.ts';
 import { requireRecord } from './corrections.ts';
 
 /** Documents with the model at a time. Bulk work belongs to `minutebook assist`. */
@@ -17,12 +17,15 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
   const { store, rebuilder, model } = context;
   const assist = assistant(context);
   const config = { scope: 'review' } as const;
-  const schema = { params: documentPath, response: { 200: assistResult, ...otherwise } };
+  const schema = { params: documentPath, response: { 200: assistResult, ...errorResponses } };
   app.get(
     '/v1/model',
     {
       config,
-      schema: { summary: 'The configured language model, or null', response: { 200: configuredModel, ...otherwise } },
+      schema: {
+        summary: 'The configured language model, or null',
+        response: { 200: configuredModel, ...errorResponses },
+      },
     },
     async () => ({
       model: model
@@ -68,7 +71,7 @@ function assistant({ store, rebuilder, model, closing }: ServerContext): (id: st
   let opened: Promise<ModelClient> | undefined;
   return async (id) => {
     if (!model)
-      throw new Refusal('not_found', 'No model is configured. Start the server with --model and --model-url.');
+      throw new HttpError('not_found', 'No model is configured. Start the server with --model and --model-url.');
     opened ??= openClient(model.endpoint);
     const client = await opened;
     const run = (): Promise<Assisted> =>

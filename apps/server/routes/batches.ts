@@ -1,12 +1,14 @@
-// Ids of batches into their standing, once or as a stream of events.
+// Routes for the status of a batch, once or as a stream of events.
+
 import { Readable } from 'node:stream';
 import * as z from 'zod';
+import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
-import { content, otherwise } from '../answers.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { batchStream } from '../batch-stream.ts';
-import { batchPath, batchStanding } from '../messages.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
+import { content, errorResponses } from '../responses.ts';
+import { batchPath, batchStatus } from '../schemas.ts';
 
 export function addBatches(app: App, context: ServerContext): void {
   app.get(
@@ -16,12 +18,12 @@ export function addBatches(app: App, context: ServerContext): void {
       schema: {
         summary: 'Get the status of a batch',
         params: batchPath,
-        response: { 200: batchStanding, ...otherwise },
+        response: { 200: batchStatus, ...errorResponses },
       },
     },
     async ({ params: { id } }, reply) => {
       await demandBatch(context, id);
-      return reply.code(200).send(await context.intake.batch(id));
+      return reply.code(200).send(await statusOfBatch(context.store, id));
     },
   );
   addEvents(app.withTypeProvider(), context);
@@ -33,7 +35,7 @@ function addEvents(app: PlainApp, context: ServerContext): void {
   const description =
     'Events: `standing` (the batch status, at the start and periodically), `document` for each finished ' +
     'document, and `end` when all are finished. Event data is JSON.';
-  const response = { 200: content('text/event-stream', z.string(), summary), ...otherwise };
+  const response = { 200: content('text/event-stream', z.string(), summary), ...errorResponses };
   app.get(
     '/v1/batches/:id/events',
     { config: { scope: 'read' }, schema: { summary, description, params: batchPath, response } },
@@ -41,7 +43,7 @@ function addEvents(app: PlainApp, context: ServerContext): void {
       const { id } = batchPath.parse(request.params);
       await demandBatch(context, id);
       if (open >= context.limits.streamsAtOnce)
-        throw new Refusal('full', 'Too many event streams are open.', context.limits.retryAfterSeconds);
+        throw new HttpError('full', 'Too many event streams are open.', context.limits.retryAfterSeconds);
       open += 1;
       const stream = Readable.from(batchStream(context, id));
       stream.once('close', () => {
@@ -53,5 +55,5 @@ function addEvents(app: PlainApp, context: ServerContext): void {
 }
 
 async function demandBatch({ store }: ServerContext, id: string): Promise<void> {
-  if ((await store.stat(keys.run(id))) === null) throw new Refusal('not_found', 'There is no such batch.');
+  if ((await store.stat(keys.run(id))) === null) throw new HttpError('not_found', 'There is no such batch.');
 }

@@ -1,9 +1,9 @@
 // The route of the change feed.
 import { publicChanges } from '../../../exports/changes/public-changes.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
-import { changePage, changesQuery } from '../messages.ts';
+import { errorResponses } from '../responses.ts';
+import { changePage, changesQuery } from '../schemas.ts';
 
 export function addChangeRoute(app: App, { feed, store }: ServerContext): void {
   app.get(
@@ -14,7 +14,7 @@ export function addChangeRoute(app: App, { feed, store }: ServerContext): void {
         summary: 'List changes since a cursor',
         description: 'Apply the changes in order to keep an index in sync with the store.',
         querystring: changesQuery,
-        response: { 200: changePage, ...otherwise },
+        response: { 200: changePage, ...errorResponses },
       },
     },
     async (request, reply) => {

@@ -10,11 +10,11 @@ import { documentState } from '../../../pipeline/records/repository.ts';
 import { correctionRequest, correctionState, maskSuggestionList, suggestionList } from '../../../schemas/correction.ts';
 import { goldRecord } from '../../../schemas/gold.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
-import { documentPath } from '../messages.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
+import { errorResponses } from '../responses.ts';
+import { documentPath } from '../schemas.ts';
 
 const publicPreview = z.object({
   record: minutesRecord.nullable().describe('null if the whole document is withheld'),
@@ -22,7 +22,7 @@ const publicPreview = z.object({
 });
 
 export function addCorrections(app: App, context: ServerContext): void {
-  const response = { 200: correctionState, ...otherwise };
+  const response = { 200: correctionState, ...errorResponses };
   app.get(
     '/v1/documents/:id/corrections',
     {
@@ -67,7 +67,7 @@ export function addCorrections(app: App, context: ServerContext): void {
       schema: {
         summary: 'Facts that the tagger nearly found in a document',
         params: documentPath,
-        response: { 200: suggestionList, ...otherwise },
+        response: { 200: suggestionList, ...errorResponses },
       },
     },
     async ({ params }) => {
@@ -82,7 +82,7 @@ export function addCorrections(app: App, context: ServerContext): void {
       schema: {
         summary: 'E-mail addresses and telephone numbers that the public can read in a document',
         params: documentPath,
-        response: { 200: maskSuggestionList, ...otherwise },
+        response: { 200: maskSuggestionList, ...errorResponses },
       },
     },
     async ({ params }) => readMaskSuggestions(context.store, (await meetingOf(context, params.id)).state),
@@ -94,7 +94,7 @@ export function addCorrections(app: App, context: ServerContext): void {
       schema: {
         summary: 'What the public sees of a document, and what is withheld',
         params: documentPath,
-        response: { 200: publicPreview, ...otherwise },
+        response: { 200: publicPreview, ...errorResponses },
       },
     },
     async ({ params }) => {
@@ -110,7 +110,7 @@ export function addCorrections(app: App, context: ServerContext): void {
       schema: {
         summary: 'A reviewed document as a gold record',
         params: documentPath,
-        response: { 200: goldRecord, ...otherwise },
+        response: { 200: goldRecord, ...errorResponses },
       },
     },
     async ({ params }) => {
@@ -128,5 +128,5 @@ async function meetingOf(context: ServerContext, id: string): Promise<CorrectedM
 
 export async function requireRecord({ store }: ServerContext, id: string): Promise<void> {
   if ((await documentState(store, id)).record === null)
-    throw new Refusal('not_found', 'There is no record of this document.');
+    throw new HttpError('not_found', 'There is no record of this document.');
 }

@@ -9,12 +9,12 @@ import { nameInResult } from '../../../pipeline/records/backlog.ts';
 import { documentState, type LoadedRecord, readRecord, readText } from '../../../pipeline/records/repository.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
-import { content, otherwise } from '../answers.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { requestedRange } from '../byte-range.ts';
-import { documentPath, documentStanding } from '../messages.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
+import { content, errorResponses } from '../responses.ts';
+import { documentPath, documentStatus } from '../schemas.ts';
 
 export function addDocuments(app: App, context: ServerContext): void {
   addStatus(app, context);
@@ -49,13 +49,13 @@ function addStatus(app: App, { intake }: ServerContext): void {
       schema: {
         summary: 'The status of a document',
         params: documentPath,
-        response: { 200: documentStanding, ...otherwise },
+        response: { 200: documentStatus, ...errorResponses },
       },
     },
     async ({ params }, reply) => {
-      const standing = await intake.standing(params.id);
-      if (standing === null) throw noDocument();
-      return reply.code(200).send(standing);
+      const status = await intake.status(params.id);
+      if (status === null) throw noDocument();
+      return reply.code(200).send(status);
     },
   );
 }
@@ -76,7 +76,7 @@ function addResult(
   context: ServerContext,
   { url, summary, type, schema, body, publicBody }: ResultRoute,
 ): void {
-  const response = { 200: content(type, schema, summary), ...otherwise };
+  const response = { 200: content(type, schema, summary), ...errorResponses };
   app.get(
     url,
     {
@@ -98,17 +98,17 @@ function addResult(
 
 /** Why a document has no result: it is unknown, it failed (with the code it failed with), or it is not read yet. */
 async function reasonWithout({ intake, limits }: ServerContext, id: string): Promise<Error> {
-  const standing = await intake.standing(id);
-  if (standing === null) return noDocument();
-  if (standing.status === 'failed') return new MinutebookError(standing.failure.code, standing.failure.message);
-  return new Refusal('not_ready', 'The document has not been read yet.', limits.retryAfterSeconds);
+  const status = await intake.status(id);
+  if (status === null) return noDocument();
+  if (status.status === 'failed') return new MinutebookError(status.failure.code, status.failure.message);
+  return new HttpError('not_ready', 'The document has not been read yet.', limits.retryAfterSeconds);
 }
 
 function addOriginal(app: PlainApp, { store }: ServerContext): void {
   const type = 'application/pdf';
   const summary = 'The original PDF, as an attachment';
   const partial = content(type, z.string(), 'The bytes that the Range header asks for');
-  const response = { 200: content(type, z.string(), summary), 206: partial, ...otherwise };
+  const response = { 200: content(type, z.string(), summary), 206: partial, ...errorResponses };
   app.get(
     '/v1/documents/:id/original',
     { config: { scope: 'read' }, schema: { summary, params: documentPath, response } },
@@ -120,7 +120,7 @@ function addOriginal(app: PlainApp, { store }: ServerContext): void {
       const range = requestedRange(request.headers.range, size);
       if (range === 'unsatisfiable') {
         reply.header('content-range', `bytes */${size}`);
-        throw new Refusal('bad_range', `The file has ${size} bytes.`);
+        throw new HttpError('bad_range', `The file has ${size} bytes.`);
       }
       // A viewer asks for many ranges, which need no file name and so no record.
       const name = (range ? null : await nameInResult(store, document)) ?? `${id}.pdf`;
@@ -147,6 +147,6 @@ function fileName(name: string): string {
   return `${plain}.pdf`;
 }
 
-function noDocument(): Refusal {
-  return new Refusal('not_found', 'There is no such document.');
+function noDocument(): HttpError {
+  return new HttpError('not_found', 'There is no such document.');
 }

@@ -3,14 +3,14 @@ import * as z from 'zod';
 import { addArchiveMask, removeArchiveMask } from '../../../pipeline/masks/archive.ts';
 import { readArchiveMasks } from '../../../pipeline/masks/repository.ts';
 import { archiveMask, archiveMaskUpdate } from '../../../schemas/masks.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
+import { errorResponses } from '../responses.ts';
 
 export function addMaskRoutes(app: App, context: ServerContext): void {
   const config = { scope: 'review' } as const;
-  const response = { 200: archiveMaskUpdate, ...otherwise };
-  const list = { 200: z.strictObject({ masks: z.array(archiveMask) }), ...otherwise };
+  const response = { 200: archiveMaskUpdate, ...errorResponses };
+  const list = { 200: z.strictObject({ masks: z.array(archiveMask) }), ...errorResponses };
   app.get('/v1/masks', { config, schema: { summary: 'The masks of the whole archive', response: list } }, async () => ({
     masks: await readArchiveMasks(context.store),
   }));

@@ -11,11 +11,11 @@ import { type Cell, strictValues } from '../../../pipeline/metadata/values.ts';
 import { documentState } from '../../../pipeline/records/repository.ts';
 import { errorCode } from '../../../schemas/failure.ts';
 import { type Supplied, supplied } from '../../../schemas/supplied.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
-import { documentPath, metadataReport } from '../messages.ts';
-import { openPace, type Pace } from '../pace.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
+import { errorResponses } from '../responses.ts';
+import { documentPath, metadataReport } from '../schemas.ts';
+import { monitorUpload, type UploadMonitor } from '../upload-monitor.ts';
 
 const dateOrder = z.enum(['dmy', 'mdy']);
 
@@ -63,11 +63,11 @@ export function addMetadataRoutes(app: App, context: ServerContext): void {
         summary: `${verb} the supplied metadata of a document's file`,
         params: documentPath,
         body: givenValues,
-        response: { 200: supplied, ...otherwise },
+        response: { 200: supplied, ...errorResponses },
       },
       async handler({ params, body }, reply) {
         const { fileId, originalSize } = await documentState(store, params.id);
-        if (originalSize === null) throw new Refusal('not_found', 'There is no such document.');
+        if (originalSize === null) throw new HttpError('not_found', 'There is no such document.');
         const unset = entriesOf(body).flatMap(([header, value]) => (value === null ? [header] : []));
         await setMetadata(fileId, valuesFrom(body), { store, rebuilder, replace: method === 'PUT', unset });
         return reply.code(200).send(suppliedBy(metadataIn(await readInputs(store, fileId))));
@@ -85,7 +85,7 @@ function addSheetRoute(app: App, { store, rebuilder, limits }: ServerContext): v
         consumes: ['multipart/form-data'],
         querystring: updateQuery,
         body: metadataParts,
-        response: { 200: updateAnswer, ...otherwise },
+        response: { 200: updateAnswer, ...errorResponses },
       },
       // The parts are streamed, so the handler validates the request.
       validatorCompiler: () => () => true,
@@ -93,10 +93,10 @@ function addSheetRoute(app: App, { store, rebuilder, limits }: ServerContext): v
     async (request, reply) => {
       const query = updateQuery.safeParse(request.query).data;
       if (!query) throw new MinutebookError('bad_args', 'The parameters are dryRun and replace, each true or false.');
-      const pace = openPace(limits);
+      const monitor = monitorUpload(limits);
       const options: MetadataOptions = {};
-      for await (const part of paced(request.parts({ limits: { files: 1, fileSize: Infinity } }), pace)) {
-        const given = await readMetadataPart(part, pace);
+      for await (const part of monitoredParts(request.parts({ limits: { files: 1, fileSize: Infinity } }), monitor)) {
+        const given = await readMetadataPart(part, monitor);
         if (given === null || given.values) throw needsSheet();
         Object.assign(options, given);
       }
@@ -111,16 +111,19 @@ function addSheetRoute(app: App, { store, rebuilder, limits }: ServerContext): v
 const needsSheet = (): MinutebookError =>
   new MinutebookError('bad_args', 'Send a sheet as the file "metadata", or the field "pathPattern".');
 
-export async function* paced(parts: AsyncIterator<Multipart>, pace: Pace): AsyncIterable<Multipart> {
-  for (let part = await pace.wait(parts.next()); part.done !== true; part = await pace.wait(parts.next()))
+export async function* monitoredParts(
+  parts: AsyncIterator<Multipart>,
+  monitor: UploadMonitor,
+): AsyncIterable<Multipart> {
+  for (let part = await monitor.wait(parts.next()); part.done !== true; part = await monitor.wait(parts.next()))
     yield part.value;
 }
 
 /** Null if the part is something else. */
-export async function readMetadataPart(part: Multipart, pace: Pace): Promise<MetadataOptions | null> {
+export async function readMetadataPart(part: Multipart, monitor: UploadMonitor): Promise<MetadataOptions | null> {
   if (part.type === 'file') {
     if (part.fieldname !== 'metadata') return null;
-    const bytes = await sheetBytes({ name: part.filename, open: () => pace.pieces(part.file) });
+    const bytes = await sheetBytes({ name: part.filename, open: () => monitor.chunks(part.file) });
     return { metadata: { name: part.filename, open: () => [bytes] } };
   }
   const { fieldname, value } = part;

@@ -2,10 +2,10 @@
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
-import { content, otherwise } from '../answers.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
-import { health } from '../messages.ts';
 import type { Metrics } from '../metrics.ts';
+import { content, errorResponses } from '../responses.ts';
+import { health } from '../schemas.ts';
 
 /** For everybody, without a key: a yes or no that tells nothing else. */
 export function addHealth(app: App, context: ServerContext): void {
@@ -36,7 +36,7 @@ const nobody = '0'.repeat(64);
 async function answers({ store, intake, closing }: ServerContext): Promise<boolean> {
   if (closing.aborted) return false;
   try {
-    await Promise.all([store.stat(keys.original(nobody)), intake.depth(), intake.checkWritable?.()]);
+    await Promise.all([store.stat(keys.original(nobody)), intake.queue.depth(), intake.queue.checkWritable?.()]);
     return true;
   } catch (error) {
     if (error instanceof MinutebookError) return false;
@@ -56,7 +56,7 @@ function remembered<Answer>(seconds: number, ask: () => Promise<Answer>): () => 
 
 export function addMetricsRoute(app: PlainApp, metrics: Metrics): void {
   const summary = 'Metrics for Prometheus: stages, durations, pages, failures by code, queue depth';
-  const response = { 200: content('text/plain', z.string(), summary), ...otherwise };
+  const response = { 200: content('text/plain', z.string(), summary), ...errorResponses };
   app.get('/metrics', { config: { scope: 'metrics' }, schema: { summary, response } }, async (_request, reply) => {
     const text = await metrics.text();
     return reply.type(metrics.contentType).send(text);

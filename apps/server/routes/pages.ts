@@ -4,10 +4,10 @@ import { documentState, listedMeetings } from '../../../pipeline/records/reposit
 import type { Store } from '../../../pipeline/store/store.ts';
 import { textLayerReader } from '../../../pipeline/text-layer/reader.ts';
 import { fileMeetings, pageIndex, pageWords } from '../../../schemas/text-layer.ts';
-import { otherwise } from '../answers.ts';
 import type { App } from '../app.ts';
-import { documentPath } from '../messages.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
+import { errorResponses } from '../responses.ts';
+import { documentPath } from '../schemas.ts';
 
 export function addPages(app: App, store: Store): void {
   const readLayer = textLayerReader(store);
@@ -18,7 +18,7 @@ export function addPages(app: App, store: Store): void {
       schema: {
         summary: 'The canonical text of a document, with the lines of each page',
         params: documentPath,
-        response: { 200: pageIndex, ...otherwise },
+        response: { 200: pageIndex, ...errorResponses },
       },
     },
     async ({ params }, reply) => {
@@ -34,14 +34,14 @@ export function addPages(app: App, store: Store): void {
       schema: {
         summary: 'The words of a page, with their boxes and text offsets',
         params: documentPath.extend({ page: z.coerce.number().int().positive() }),
-        response: { 200: pageWords, ...otherwise },
+        response: { 200: pageWords, ...errorResponses },
       },
     },
     async ({ params }, reply) => {
       const layer = await readLayer(params.id);
       if (layer === null) throw noRecord();
       const words = layer.wordsOn(params.page);
-      if (words === null) throw new Refusal('not_found', `The document has no page ${params.page}.`);
+      if (words === null) throw new HttpError('not_found', `The document has no page ${params.page}.`);
       return reply.code(200).send(words);
     },
   );
@@ -52,7 +52,7 @@ export function addPages(app: App, store: Store): void {
       schema: {
         summary: 'All meetings in the same file as a document',
         params: documentPath,
-        response: { 200: fileMeetings, ...otherwise },
+        response: { 200: fileMeetings, ...errorResponses },
       },
     },
     async ({ params }, reply) => {
@@ -65,6 +65,6 @@ export function addPages(app: App, store: Store): void {
   );
 }
 
-function noRecord(): Refusal {
-  return new Refusal('not_found', 'There is no record with this id.');
+function noRecord(): HttpError {
+  return new HttpError('not_found', 'There is no record with this id.');
 }

@@ -1,15 +1,15 @@
-// Orders for an upload past this server into addresses of the S3 server, and what was put there into documents.
+// Routes for uploads that go straight to the S3 server through a presigned URL.
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { otherwise } from '../answers.ts';
+import type { ImportBucket } from '../../../pipeline/intake/import-bucket.ts';
 import type { App, ServerContext } from '../app.ts';
-import type { BucketDoor } from '../bucket-door.ts';
-import { presigned, receipt, uploadName, uploadPath } from '../messages.ts';
-import { sendTrouble } from '../problems.ts';
-import { Refusal } from '../refusals.ts';
-import type { Room } from '../room.ts';
-import { take } from '../taking.ts';
+import type { UploadSlots } from '../backpressure.ts';
+import { acceptObject } from '../file-results.ts';
+import { HttpError } from '../http-errors.ts';
+import { sendProblem } from '../problems.ts';
+import { errorResponses } from '../responses.ts';
+import { presigned, receipt, uploadName, uploadPath } from '../schemas.ts';
 
-export function addPresigned(app: App, { intake, bucket }: ServerContext, room: Room): void {
+export function addPresigned(app: App, { intake, bucket }: ServerContext, slots: UploadSlots): void {
   app.post(
     '/v1/uploads',
     {
@@ -17,11 +17,11 @@ export function addPresigned(app: App, { intake, bucket }: ServerContext, room: 
       schema: {
         summary: 'Create a presigned URL for a large PDF',
         description: 'PUT the file to the URL, then call POST /v1/uploads/{upload}/complete.',
-        response: { 201: presigned, ...otherwise },
+        response: { 201: presigned, ...errorResponses },
       },
     },
     async (_request, reply) => {
-      const { upload, url, expires } = await demandDoor(bucket).presign();
+      const { upload, url, expires } = await requireBucket(bucket).presign();
       return reply.code(201).send({ upload, method: 'PUT', url, expires });
     },
   );
@@ -33,30 +33,25 @@ export function addPresigned(app: App, { intake, bucket }: ServerContext, room: 
         summary: 'Complete a presigned upload',
         params: uploadPath,
         body: uploadName,
-        response: { 202: receipt, ...otherwise },
+        response: { 202: receipt, ...errorResponses },
       },
     },
     async ({ params: { upload }, body, log }, reply) => {
-      const door = demandDoor(bucket);
-      const leave = await room.enter();
-      try {
-        const pieces = await door.openUpload(upload);
-        if (pieces === null)
-          throw new Refusal('not_found', 'No file was uploaded to this URL, or the upload is already complete.');
-        const verdict = await take(intake, pieces, body.name);
-        await door.removeUpload(upload);
-        if (verdict.result === 'refused')
-          return sendTrouble(reply, { problem: verdict.problem, retryAfterSeconds: null, ours: false });
-        log.info({ document: verdict.id, result: verdict.result }, 'upload');
-        return await reply.code(202).send(verdict);
-      } finally {
-        leave();
-      }
+      const uploads = requireBucket(bucket);
+      using _slot = await slots.acquire();
+      const content = await uploads.openUpload(upload);
+      if (content === null)
+        throw new HttpError('not_found', 'No file was uploaded to this URL, or the upload is already complete.');
+      const file = await acceptObject(intake, content, body.name);
+      await uploads.removeUpload(upload);
+      if (file.result === 'refused') return sendProblem(reply, file.problem);
+      log.info({ document: file.id, result: file.result }, 'upload');
+      return reply.code(202).send(file);
     },
   );
 }
 
-function demandDoor(bucket: BucketDoor | null): BucketDoor {
+function requireBucket(bucket: ImportBucket | null): ImportBucket {
   if (bucket !== null) return bucket;
   throw new MinutebookError(
     'bad_args',

@@ -2,11 +2,11 @@
 import * as z from 'zod';
 import { removeFiles } from '../../../exports/removal.ts';
 import { planRemoval, removalPlan } from '../../../pipeline/removal/plan.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
-import { documentPath } from '../messages.ts';
+import { HttpError } from '../http-errors.ts';
 import type { Builds } from '../publishing/builds.ts';
-import { Refusal } from '../refusals.ts';
+import { errorResponses } from '../responses.ts';
+import { documentPath } from '../schemas.ts';
 
 const flag = z.enum(['true', 'false']).default('false');
 
@@ -26,12 +26,12 @@ export function addRemoval(app: App, { store, catalogue }: ServerContext, builds
         summary: 'Erase a document and everything derived from it',
         params: documentPath,
         querystring: removalQuery,
-        response: { 200: removalPlan.extend({ dryRun: z.boolean() }), ...otherwise },
+        response: { 200: removalPlan.extend({ dryRun: z.boolean() }), ...errorResponses },
       },
     },
     async ({ params, query }, reply) => {
       const plan = await planRemoval(store, params.id);
-      if (plan === null) throw new Refusal('not_found', 'There is no such document.');
+      if (plan === null) throw new HttpError('not_found', 'There is no such document.');
       const dryRun = query.dryRun === 'true';
       const options = { wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true' };
       if (!dryRun) await removeFiles(store, [plan], { ...options, catalogue: catalogue.file() });

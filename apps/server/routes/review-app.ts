@@ -5,7 +5,7 @@ import path from 'node:path';
 import fastifyStatic from '@fastify/static';
 import type { FastifyInstance } from 'fastify';
 import { reviewAppFolder } from '../../../pipeline/config/installation.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
 
 const pages = [
   '/',
@@ -58,7 +58,7 @@ export async function reviewAppRoutes(app: FastifyInstance): Promise<void> {
   });
   for (const page of pages)
     app.get(page, { schema: { hide: true } }, async (_request, reply) => {
-      if (!existsSync(reviewAppFolder)) throw new Refusal('not_found', 'The app is not built. Run `npm run build`.');
+      if (!existsSync(reviewAppFolder)) throw new HttpError('not_found', 'The app is not built. Run `npm run build`.');
       return reply.sendFile('index.html', reviewAppFolder, { cacheControl: false });
     });
 }

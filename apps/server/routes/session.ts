@@ -1,16 +1,16 @@
 // Signs a browser in and out. The cookie holds the API key, so a session works on every replica and ends with its key.
 import * as z from 'zod';
 import { type AccessKey, findKey, secretIn } from '../access-keys.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
 import { requireSameOrigin, sessionCookieName } from '../auth/browser.ts';
 import { requireScope } from '../auth/hook.ts';
 import { type Session, session } from '../auth/session-schema.ts';
+import { errorResponses } from '../responses.ts';
 
 const cookie = { path: '/v1', httpOnly: true, sameSite: 'strict' } as const;
 
 export function addSessionRoutes(app: App, { keys }: ServerContext): void {
-  const response = { 200: session, ...otherwise };
+  const response = { 200: session, ...errorResponses };
   const config = { anonymous: true };
   app.get(
     '/v1/session',
@@ -32,7 +32,7 @@ export function addSessionRoutes(app: App, { keys }: ServerContext): void {
   );
   app.delete(
     '/v1/session',
-    { config, schema: { summary: 'Sign out', security: [], response: { 204: z.undefined(), ...otherwise } } },
+    { config, schema: { summary: 'Sign out', security: [], response: { 204: z.undefined(), ...errorResponses } } },
     async (request, reply) => {
       requireSameOrigin(request, true);
       reply.clearCookie(sessionCookieName(request), cookie);

@@ -7,7 +7,7 @@ import type { LearningJob } from '../../../schemas/teaching.ts';
 import type { Learner, LearningRequest, OnProgress, Proposal } from '../../../teaching/store/learner.ts';
 import { rebuildAll } from '../../../teaching/store/rebuild.ts';
 import type { ServerContext } from '../app.ts';
-import { Refusal } from '../refusals.ts';
+import { HttpError } from '../http-errors.ts';
 
 /** Older jobs are forgotten once they have finished. */
 const maxJobs = 20;
@@ -27,7 +27,7 @@ export class LearningJobs {
 
   get(id: string): LearningJob {
     const job = this.jobs.get(id);
-    if (job === undefined) throw new Refusal('not_found', 'This job has expired. Learn again.');
+    if (job === undefined) throw new HttpError('not_found', 'This job has expired. Learn again.');
     return job;
   }
 

@@ -1,16 +1,16 @@
 // Routes for the review queue, and for learning, applying and rolling back a profile.
 import * as z from 'zod';
 import { learningJob, reviewQueue } from '../../../schemas/teaching.ts';
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
-import { documentPath } from '../messages.ts';
+import { errorResponses } from '../responses.ts';
+import { documentPath } from '../schemas.ts';
 import { LearningJobs } from './jobs.ts';
 import { openLearnerProcess } from './learner-process.ts';
 import { queueReader } from './queue.ts';
 
 const config = { scope: 'review' } as const;
 const params = z.object({ id: z.string().max(100) });
-const started = { 202: learningJob, ...otherwise };
+const started = { 202: learningJob, ...errorResponses };
 
 export function addTeaching(app: App, context: ServerContext): void {
   const learner = openLearnerProcess(context.store.place, context.closing);
@@ -23,7 +23,7 @@ export function addTeaching(app: App, context: ServerContext): void {
       schema: {
         summary: 'The templates and documents that are most worth reviewing',
         querystring: z.object({ limit: z.coerce.number().int().min(1).max(100_000).default(20) }),
-        response: { 200: reviewQueue, ...otherwise },
+        response: { 200: reviewQueue, ...errorResponses },
       },
     },
     async ({ query }) => ({ ...(await readQueue(query.limit)), job: jobs.rebuilding()?.id ?? null }),
@@ -50,7 +50,11 @@ export function addTeaching(app: App, context: ServerContext): void {
     '/v1/learning/:id',
     {
       config,
-      schema: { summary: 'The progress and preview of a job', params, response: { 200: learningJob, ...otherwise } },
+      schema: {
+        summary: 'The progress and preview of a job',
+        params,
+        response: { 200: learningJob, ...errorResponses },
+      },
     },
     (request) => jobs.get(request.params.id),
   );

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { temporaryKey } from '../../../apps/server/access-keys.ts';
-import { serve } from '../../../apps/server/serving.ts';
+import { serve } from '../../../apps/server/serve.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { upload } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';

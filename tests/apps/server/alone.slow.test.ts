@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { uploadAnswer } from '../../../apps/server/messages.ts';
+import { uploadResponse } from '../../../apps/server/schemas.ts';
 import { openFolderStore } from '../../../pipeline/store/folder.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { sha256 } from '../../pipeline/samples.ts';
@@ -26,7 +26,7 @@ describe('a server without a queue', () => {
     const good = pdfOf('en-parish');
     const body = form({ 'good.pdf': good, 'bad.pdf': poison });
     const answer = await site.ask('/v1/documents', { key: site.key('write'), method: 'POST', body });
-    const { batch } = uploadAnswer.parse(answer.json());
+    const { batch } = uploadResponse.parse(answer.json());
     const stream = await site.ask(`/v1/batches/${batch}/events`, { key: site.key('read') });
     expect(stream.bytes.toString()).toMatch(/event: end\ndata: .*"done":1,"failed":1,.*"left":0/);
     expect(await statusOf(site, sha256(good))).toMatchObject({ status: 'read', name: 'good.pdf' });
@@ -44,7 +44,7 @@ describe('a server without a queue', () => {
     const ask = () =>
       site.ask('/v1/documents', { key: site.key('write'), method: 'POST', body: form({ 'a.pdf': good }) });
     const answers = await Promise.all(Array.from({ length: 100 }, ask));
-    const receipts = answers.map((answer) => JSON.stringify(uploadAnswer.parse(answer.json()).documents));
+    const receipts = answers.map((answer) => JSON.stringify(uploadResponse.parse(answer.json()).documents));
     expect([...new Set(receipts)]).toEqual([JSON.stringify([{ result: 'taken', id: sha256(good), name: 'a.pdf' }])]);
     await until(async () => JSON.stringify(await statusOf(site, sha256(good))).includes('"status":"read"'));
     const store = await openFolderStore(site.store, { create: false });

@@ -1,7 +1,7 @@
 // Documents that come by way of a bucket: on a notice, and by an address to put them to.
 import fs from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { presigned } from '../../../apps/server/messages.ts';
+import { presigned } from '../../../apps/server/schemas.ts';
 import { openRequests } from '../../../pipeline/store/s3-requests.ts';
 import { sha256 } from '../../pipeline/samples.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';

@@ -15,25 +15,16 @@ const away = async (): Promise<never> => {
 export function testContext(keys: readonly AccessKey[] = [], limits: Partial<ServerLimits> = {}): ServerContext {
   const build = buildWith(defaultConfiguration);
   const store = openMemoryStore();
-  const queue = {
-    accept: away,
-    acceptSource: away,
-    openBatch: away,
-    closeBatch: away,
-    standing: away,
-    batch: away,
-    depth: away,
-    workers: away,
-  };
+  const queue = { depth: away, workers: away };
+  const batches = { openBatch: away, closeBatch: away };
   return {
-    intake: { build, ...queue, watch: () => ({ close: async () => undefined }), close: async () => undefined },
+    intake: { build, queue, ...batches, accept: away, status: away, subscribe: () => () => {}, close: async () => {} },
     store,
     configuration: defaultConfiguration,
     keys,
     rebuilder: { rebuild: away, suggest: away, close: async () => undefined },
     catalogue: { read: away, status: away, changed: () => undefined, file: () => '', close: async () => undefined },
     feed: openChangeFeed(store),
-    news: { listen: () => () => undefined, close: () => undefined },
     bucket: null,
     limits: { ...serverLimits, ...limits },
     closing: new AbortController().signal,

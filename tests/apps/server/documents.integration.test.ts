@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { uploadAnswer } from '../../../apps/server/messages.ts';
+import { uploadResponse } from '../../../apps/server/schemas.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import { sha256 } from '../../pipeline/samples.ts';
@@ -35,7 +35,7 @@ describe('documents of a server', () => {
 
   const upload = async (files: Parameters<typeof form>[0]) => {
     const answer = await site.ask('/v1/documents', { key: site.key('write'), method: 'POST', body: form(files) });
-    return { status: answer.status, ...uploadAnswer.parse(answer.json()) };
+    return { status: answer.status, ...uploadResponse.parse(answer.json()) };
   };
   const get = (to: string) => site.ask(to, { key: site.key('read') });
 
@@ -43,7 +43,7 @@ describe('documents of a server', () => {
     const answers = await Promise.all(Array.from({ length: 100 }, () => upload({ 'minutes.pdf': good })));
     const receipts = new Set(answers.map(({ documents }) => JSON.stringify(documents)));
     expect([...receipts]).toEqual([JSON.stringify([{ result: 'taken', id, name: 'minutes.pdf' }])]);
-    expect((await cluster.intake.depth()).read).toEqual({ waiting: 1, active: 0, delayed: 0 });
+    expect((await cluster.intake.queue.depth()).read).toEqual({ waiting: 1, active: 0, delayed: 0 });
     expect((await get(`/v1/documents/${id}`)).json()).toEqual({ id, status: 'queued', queue: 'read' });
     const early = await get(`/v1/documents/${id}/record`);
     expect({ status: early.status, wait: early.headers.get('retry-after') }).toEqual({ status: 404, wait: '30' });
@@ -98,7 +98,7 @@ describe('documents of a server', () => {
   });
 
   it('that failed say so in place of their record, with code and advice', async () => {
-    await until(async () => (await cluster.intake.standing(poisonId))?.status === 'failed');
+    await until(async () => (await cluster.intake.status(poisonId))?.status === 'failed');
     const answer = await get(`/v1/documents/${poisonId}/record`);
     expect(answer.json()).toMatchObject({ status: answer.status, code: 'not_pdf', advice: expect.any(String) });
     expect((await get(`/v1/documents/${poisonId}`)).json()).toMatchObject({ status: 'failed', name: 'poison.pdf' });
@@ -107,7 +107,7 @@ describe('documents of a server', () => {
   it('whose names would break a header are given under a name that does not', async () => {
     const other = `${poison}?`;
     await upload({ 'a"; x=y\u202efdp.exe': other });
-    await until(async () => (await cluster.intake.standing(sha256(other)))?.status === 'failed');
+    await until(async () => (await cluster.intake.status(sha256(other)))?.status === 'failed');
     const original = await get(`/v1/documents/${sha256(other)}/original`);
     expect(original.headers.get('content-disposition')).toMatch(/^attachment; filename="[^"]*\.pdf"/);
     expect(original.headers.get('content-disposition')).not.toContain('%E2%80%AE');

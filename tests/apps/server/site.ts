@@ -6,7 +6,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import * as z from 'zod';
 import { configuredKeys, newKey, type Scope } from '../../../apps/server/access-keys.ts';
 import type { ServerLimits } from '../../../apps/server/limits.ts';
-import { serve } from '../../../apps/server/serving.ts';
+import { serve } from '../../../apps/server/serve.ts';
 import type { RedisServer } from '../../servers/redis.ts';
 
 export interface Site {

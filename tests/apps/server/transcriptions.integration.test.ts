@@ -1,7 +1,7 @@
 // Uploads of transcribed minutes, to a server that works alone and to a cluster.
 import { zipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { uploadAnswer } from '../../../apps/server/messages.ts';
+import { uploadResponse } from '../../../apps/server/schemas.ts';
 import { bookOf, meetingPage } from '../../../fixtures/transcribed/book.ts';
 import { exportOf, type Files } from '../../../fixtures/transcribed/formats.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
@@ -31,7 +31,7 @@ describe.each(['alone', 'cluster'])('%s', (mode) => {
 
   const upload = async (some: Files) => {
     const body = form(bytesOf(some));
-    return uploadAnswer.parse(
+    return uploadResponse.parse(
       (await site.ask('/v1/documents', { key: site.key('write'), method: 'POST', body })).json(),
     );
   };

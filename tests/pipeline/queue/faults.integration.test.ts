@@ -1,15 +1,27 @@
 // Breaks every part of a cluster while it works, and looks whether anything is lost, doubled or other than it should be.
+
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
 import type { QueueName } from '../../../pipeline/queue/jobs.ts';
 import type { QueueDepth } from '../../../pipeline/queue/queues.ts';
 import { verifyStore } from '../../../pipeline/records/verification.ts';
 import { openFolderStore } from '../../../pipeline/store/folder.ts';
 import { fillFolder, makePdf, minutebook } from '../../apps/command.ts';
-import { type Cluster, isGone, type Ocr, objectsIn, openCluster, recordsIn, until } from '../../servers/cluster.ts';
+import {
+  type Cluster,
+  isGone,
+  localPdf,
+  type Ocr,
+  objectsIn,
+  openCluster,
+  recordsIn,
+  streamedPdf,
+  until,
+} from '../../servers/cluster.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
 import { type S3Server, startS3 } from '../../servers/s3.ts';
 
@@ -22,9 +34,9 @@ const scannedPages = 12;
 
 /** Hands all PDFs of a folder to a cluster, as one batch. */
 async function hand({ intake }: Cluster, folder: string): Promise<string> {
-  const batch = await intake.openBatch(documents);
+  const batch = await intake.openBatch();
   for (const name of fs.readdirSync(folder).sort())
-    await intake.acceptFile(path.join(folder, name), name, { priority: 'bulk', batch });
+    await intake.accept(localPdf(path.join(folder, name), name), { priority: 'bulk', batch });
   await intake.closeBatch(batch);
   return batch;
 }
@@ -65,11 +77,11 @@ describe('a cluster of which a part breaks', () => {
   };
   /** Waits for the last record, and compares every object with those of the undisturbed run. */
   const expectAll = async (batch: string, some = cluster, expected = undisturbed): Promise<void> => {
-    await until(async () => (await some.intake.batch(batch)).left === 0);
+    await until(async () => (await statusOfBatch(some.store, batch)).left === 0);
     await until(async () =>
-      Object.values(await some.intake.depth()).every((depth) => depth.active + depth.waiting === 0),
+      Object.values(await some.intake.queue.depth()).every((depth) => depth.active + depth.waiting === 0),
     );
-    expect(await some.intake.batch(batch)).toMatchObject({ failed: 0, left: 0 });
+    expect(await statusOfBatch(some.store, batch)).toMatchObject({ failed: 0, left: 0 });
     expect(await objectsIn(some.store)).toEqual(expected);
   };
 
@@ -79,13 +91,13 @@ describe('a cluster of which a part breaks', () => {
     const before = { read: [], ocr: ['read'], extract: ['read', 'ocr'], emit: ['read', 'ocr', 'extract'] }[stage];
     if (before.length > 0) {
       const earlier = await some.work('--stages', before.join(','));
-      const waiting = async () => (await some.intake.depth())[stage].waiting;
-      await until(async () => (await waiting()) > 0 && Object.values(await some.intake.depth()).every(isAtRest));
+      const waiting = async () => (await some.intake.queue.depth())[stage].waiting;
+      await until(async () => (await waiting()) > 0 && Object.values(await some.intake.queue.depth()).every(isAtRest));
       earlier.signal('SIGTERM');
       expect(await earlier.ended()).toBe(0);
     }
     const killed = await some.work('--stages', stage);
-    await until(async () => (await some.intake.depth())[stage].active > 0);
+    await until(async () => (await some.intake.queue.depth())[stage].active > 0);
     const family = killed.family();
     killed.signal('SIGKILL');
     await killed.ended();
@@ -113,7 +125,7 @@ describe('a cluster of which a part breaks', () => {
     const family = frozen.family();
     for (const pid of family) process.kill(pid, 'SIGSTOP');
     await cluster.work();
-    await until(async () => (await cluster.intake.batch(batch)).left === 0);
+    await until(async () => (await statusOfBatch(cluster.store, batch)).left === 0);
     for (const pid of family) if (!isGone(pid)) process.kill(pid, 'SIGCONT');
     await sleep(3_000);
     expect(frozen.process.exitCode).toBeNull();
@@ -153,7 +165,7 @@ describe('a cluster of which a part breaks', () => {
     await s3.kill();
     await until(() => worker.said().includes('"away"'), 30);
     await s3.restart();
-    await until(async () => (await cluster.intake.batch(batch).catch(() => ({ left: 1 }))).left === 0, 60);
+    await until(async () => (await statusOfBatch(cluster.store, batch).catch(() => ({ left: 1 }))).left === 0, 60);
     const checked = await Array.fromAsync(verifyStore(cluster.store));
     expect(checked.filter(({ fault }) => fault !== null)).toEqual([]);
     await expectAll(batch);
@@ -163,17 +175,17 @@ describe('a cluster of which a part breaks', () => {
     cluster = await openCluster(redis, s3);
     const file = path.join(minutes, '000.pdf');
     const uploads = Array.from({ length: 100 }, () =>
-      cluster.intake.accept(fs.createReadStream(file), '000.pdf', { priority: 'interactive' }),
+      cluster.intake.accept(streamedPdf(file, '000.pdf'), { priority: 'interactive' }),
     );
     const receipts = await Promise.all(uploads);
     expect(new Set(receipts.map((receipt) => JSON.stringify({ ...receipt, duplicate: null }))).size).toBe(1);
     expect(receipts.filter(({ duplicate }) => !duplicate)).toHaveLength(1);
-    expect((await cluster.intake.depth()).read.waiting).toBe(1);
+    expect((await cluster.intake.queue.depth()).read.waiting).toBe(1);
     await cluster.work();
     await until(async () => (await recordsIn(cluster.store)) === 1);
-    await until(async () => (await cluster.intake.depth()).emit.active === 0);
+    await until(async () => (await cluster.intake.queue.depth()).emit.active === 0);
     const [receipt] = receipts;
-    expect(await cluster.intake.standing(receipt?.id ?? '')).toMatchObject({ status: 'read', name: '000.pdf' });
+    expect(await cluster.intake.status(receipt?.id ?? '')).toMatchObject({ status: 'read', name: '000.pdf' });
     expect(Object.keys(await objectsIn(cluster.store)).sort()).toEqual(
       Object.keys(undisturbed).filter((key) => key.startsWith('format/') || key.includes(receipt?.id ?? 'none')),
     );

@@ -1,14 +1,24 @@
 // What the queue promises while nothing breaks but documents: verdicts, quarantine, order, and a fit server.
+
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { flateBomb } from '../../../fixtures/hostile/bombs.ts';
+import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
 import { jobIdOf, prefixOf } from '../../../pipeline/queue/jobs.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
 import { storedFailure } from '../../../pipeline/records/repository.ts';
 import { end, fillFolder, start } from '../../apps/command.ts';
-import { type Cluster, descendantsOf, openCluster, recordsIn, until } from '../../servers/cluster.ts';
+import {
+  type Cluster,
+  descendantsOf,
+  localPdf,
+  openCluster,
+  recordsIn,
+  streamedPdf,
+  until,
+} from '../../servers/cluster.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
 
 const documents = 20;
@@ -30,7 +40,7 @@ describe('the queue', () => {
   });
 
   const accept = (file: string, name: string, priority: 'bulk' | 'interactive' = 'bulk') =>
-    cluster.intake.acceptFile(file, name, { priority });
+    cluster.intake.accept(localPdf(file, name), { priority });
 
   it('puts a poisonous document into quarantine with its reason, while all others get their records', async () => {
     cluster = await openCluster(redis, null);
@@ -44,7 +54,7 @@ describe('the queue', () => {
     await until(async () => (await recordsIn(cluster.store)) === documents);
     const failures = await Promise.all(
       bad.map(async ({ id }) => {
-        await until(async () => (await cluster.intake.standing(id))?.status === 'failed');
+        await until(async () => (await cluster.intake.status(id))?.status === 'failed');
         return storedFailure(cluster.store, id, cluster.intake.build.version);
       }),
     );
@@ -52,8 +62,8 @@ describe('the queue', () => {
     expect(['limit 1', 'reader_memory 2']).toContain(`${failures[0]?.code} ${failures[0]?.attempts}`);
     expect(failures[1]).toMatchObject({ code: 'not_pdf', attempts: 1 });
     expect(worker.process.exitCode).toBeNull();
-    await until(async () => Object.values(await cluster.intake.depth()).every(({ waiting }) => waiting === 0));
-    expect(await cluster.intake.standing(bad[0]?.id ?? '')).toMatchObject({ status: 'failed' });
+    await until(async () => Object.values(await cluster.intake.queue.depth()).every(({ waiting }) => waiting === 0));
+    expect(await cluster.intake.status(bad[0]?.id ?? '')).toMatchObject({ status: 'failed' });
     // Handed in again, it is known for what it is.
     expect((await accept(poison, 'poison.pdf')).status).toBe('failed');
   });
@@ -76,10 +86,10 @@ describe('the queue', () => {
     cluster = await openCluster(redis, null);
     const worker = await cluster.work('--jobs', '1');
     const { id } = await accept(path.join(minutes, '000.pdf'), '000.pdf');
-    await until(async () => (await cluster.intake.standing(id))?.status === 'working');
+    await until(async () => (await cluster.intake.status(id))?.status === 'working');
     await until(() => descendantsOf(worker.process.pid ?? 0).length > 0);
     process.kill(descendantsOf(worker.process.pid ?? 0)[0] ?? 0, 'SIGKILL');
-    await until(async () => (await cluster.intake.standing(id))?.status === 'read');
+    await until(async () => (await cluster.intake.status(id))?.status === 'read');
     expect(worker.process.exitCode).toBeNull();
   });
 
@@ -91,7 +101,7 @@ describe('the queue', () => {
     const job = `${prefixOf(cluster.store.place, version)}:read:${jobIdOf(id, version)}`;
     await redis.send('HSET', job, 'defa', 'job stalled more than allowable limit');
     await cluster.work();
-    await until(async () => (await cluster.intake.standing(id))?.status === 'failed');
+    await until(async () => (await cluster.intake.status(id))?.status === 'failed');
     expect(await storedFailure(cluster.store, id, version)).toMatchObject({
       code: 'internal',
       message: expect.stringContaining('workers in a row'),
@@ -102,14 +112,14 @@ describe('the queue', () => {
     cluster = await openCluster(redis, null);
     const file = path.join(minutes, '000.pdf');
     const { id } = await accept(file, '000.pdf');
-    expect(await cluster.intake.standing(id)).toEqual({ id, status: 'queued', queue: 'read' });
+    expect(await cluster.intake.status(id)).toEqual({ id, status: 'queued', queue: 'read' });
     await cluster.work();
-    await until(async () => (await cluster.intake.standing(id))?.status === 'read');
+    await until(async () => (await cluster.intake.status(id))?.status === 'read');
     expect(await accept(file, 'a copy.pdf')).toMatchObject({ id, status: 'known' });
-    const upload = cluster.intake.accept(fs.createReadStream(import.meta.filename), 'x.pdf', { priority: 'bulk' });
+    const upload = cluster.intake.accept(streamedPdf(import.meta.filename, 'x.pdf'), { priority: 'bulk' });
     await expect(upload).rejects.toMatchObject({ code: 'not_pdf' });
-    expect(await cluster.intake.standing('0'.repeat(64))).toBeNull();
-    await expect(cluster.intake.batch('20250101T000000Z-000000')).rejects.toMatchObject({ code: 'bad_args' });
+    expect(await cluster.intake.status('0'.repeat(64))).toBeNull();
+    await expect(statusOfBatch(cluster.store, '20250101T000000Z-000000')).rejects.toMatchObject({ code: 'bad_args' });
   });
 
   it('is not served from a Redis that may throw jobs away, and says what to do', async () => {
@@ -129,7 +139,7 @@ describe('the queue', () => {
     const own = await startRedis({ durable: true });
     cluster = await openCluster(own, null);
     const heard: string[] = [];
-    const watch = cluster.intake.watch((event) => {
+    cluster.intake.subscribe((event) => {
       heard.push(event.kind === 'done' ? `${event.queue} ${event.result.id}` : `${event.code} ${event.id}`);
     });
     await cluster.work('--jobs', '1');
@@ -145,7 +155,6 @@ describe('the queue', () => {
       `not_pdf ${second.id}`,
     ]);
     await own.kill();
-    watch.close();
   });
 
   it('says queue_unavailable at once when there is no Redis, and keeps what was handed in', async () => {

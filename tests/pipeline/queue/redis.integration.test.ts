@@ -14,7 +14,7 @@ import { storedRecord } from '../../../pipeline/records/repository.ts';
 import { end, fillFolder, start } from '../../apps/command.ts';
 import { openSite } from '../../apps/server/site.ts';
 import { emptyFolder, removeFolders } from '../../exports/exporting.ts';
-import { type Cluster, type Ocr, openCluster, recordsIn, until } from '../../servers/cluster.ts';
+import { type Cluster, localPdf, type Ocr, openCluster, recordsIn, until } from '../../servers/cluster.ts';
 import { freePort } from '../../servers/program.ts';
 import { type RedisChoice, type RedisServer, startRedis } from '../../servers/redis.ts';
 
@@ -98,18 +98,20 @@ it('processes a scan and counts workers as a user without CLIENT commands', asyn
     args: '--user app on >secret ~minutebook-* +@all -@dangerous +info -client'.split(' '),
   });
   const cluster = await clusterOn(at(redis, `redis://app:secret@${redis.url.host}`), 'auto');
-  expect(await cluster.intake.workers()).toBe(0);
+  expect(await cluster.intake.queue.workers()).toBe(0);
   const scan = path.join(import.meta.dirname, '../../../fixtures/golden-scans/da-association-agenda');
-  const { id } = await cluster.intake.acceptFile(path.join(scan, 'source.pdf'), 'source.pdf', { priority: 'bulk' });
+  const { id } = await cluster.intake.accept(localPdf(path.join(scan, 'source.pdf'), 'source.pdf'), {
+    priority: 'bulk',
+  });
   const worker = await cluster.work('--jobs', '1');
-  await until(async () => (await cluster.intake.workers()) === 1 && worker.said().includes('"queue":"emit"'));
+  await until(async () => (await cluster.intake.queue.workers()) === 1 && worker.said().includes('"queue":"emit"'));
   const expected = JSON.parse(fs.readFileSync(path.join(scan, 'expected.json'), 'utf8'));
   const record = await storedRecord(cluster.store, id, cluster.intake.build.version);
   expect(worker.said()).toContain('"queue":"ocr"');
   expect(record?.items).toMatchObject(expected.items.map(({ title }: { title: string }) => ({ title })));
   worker.signal('SIGTERM');
   await worker.ended();
-  expect(await cluster.intake.workers()).toBe(0);
+  expect(await cluster.intake.queue.workers()).toBe(0);
 });
 
 it('is not ready on a demoted primary, and continues on the new one', async () => {

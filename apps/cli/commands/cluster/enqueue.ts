@@ -4,15 +4,15 @@ import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import { demandRedis } from '../../../../pipeline/config/services.ts';
 import { errorTable } from '../../../../pipeline/errors.ts';
+import { type BatchStatus, profilesOfBatch } from '../../../../pipeline/intake/batch-status.ts';
+import { type EnqueueResult, enqueue } from '../../../../pipeline/intake/enqueue.ts';
+import { type Intake, openIntake } from '../../../../pipeline/intake/intake.ts';
 import {
   type FindingAid,
   type MetadataOptions,
   type MetadataReport,
   openFindingAid,
 } from '../../../../pipeline/metadata/finding-aid.ts';
-import { type BatchStatus, profilesOfBatch } from '../../../../pipeline/queue/batch.ts';
-import { type Admission, enqueue } from '../../../../pipeline/queue/enqueue.ts';
-import { openIntake, type QueueIntake } from '../../../../pipeline/queue/intake.ts';
 import type { Priority } from '../../../../pipeline/queue/jobs.ts';
 import type { ProfileUsage } from '../../../../pipeline/run/report.ts';
 import type { Skipped, Source } from '../../../../pipeline/run/sources.ts';
@@ -117,13 +117,19 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
   await checkReportFile(options.report);
   const redis = await demandRedis();
   const store = await openStore(options.store, { create: true });
-  const intake = await openIntake({ store, redis, configuration: configurationOf(options), offer, command: 'enqueue' });
+  const intake = await openIntake({
+    store,
+    queue: redis,
+    configuration: configurationOf(options),
+    offer,
+    command: 'enqueue',
+  });
   const interruption = listenForInterruption();
   try {
-    const batch = await intake.openBatch(0);
-    const tally = await admitAll(paths, options, { intake, batch, place: store.place, settings, interruption, aid });
+    const batch = await intake.openBatch();
+    const tally = await enqueueAll(paths, options, { intake, batch, place: store.place, settings, interruption, aid });
     await intake.closeBatch(batch);
-    const status = options.wait ? await awaitBatch(intake, batch, settings, interruption.signal) : null;
+    const status = options.wait ? await awaitBatch(store, batch, settings, interruption.signal) : null;
     const profiles = status && (await profilesOfBatch(store, batch));
     await show(intake, batch, tally, status && { ...status, ...(profiles && { profiles }) }, settings);
     if (options.report !== undefined) await writeReport(options.report, tally.files, tally.skipped, store);
@@ -133,8 +139,8 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
   }
 }
 
-interface Admitter {
-  readonly intake: QueueIntake;
+interface BatchContext {
+  readonly intake: Intake;
   readonly batch: string;
   readonly place: string;
   readonly settings: Settings;
@@ -145,20 +151,20 @@ interface Admitter {
 /** Files between two lines of progress. */
 const lineEvery = 1_000;
 
-async function admitAll(
+async function enqueueAll(
   paths: string[],
   { priority, report, joinPages, transcriptions, textFiles }: EnqueueOptions,
-  admitter: Admitter,
+  context: BatchContext,
 ): Promise<Tally> {
   const tally: Tally = { queued: 0, known: 0, failed: 0, refused: 0, exitCode: 0, skipped: [], files: [] };
-  const { intake, batch, place, settings, interruption, aid } = admitter;
-  const onAdmission = (admission: Admission): void => {
-    count(tally, admission);
-    if (report !== undefined) tally.files.push(rowOf(admission));
+  const { intake, batch, place, settings, interruption, aid } = context;
+  const onResult = (outcome: EnqueueResult): void => {
+    count(tally, outcome);
+    if (report !== undefined) tally.files.push(rowOf(outcome));
     const all = tally.queued + tally.known + tally.failed + tally.refused;
     if (settings.quiet) return;
-    if ('fault' in admission)
-      notice(`${pc.red('refused')} ${oneLine(admission.file.path, 300)}: ${oneLine(admission.fault.message, 300)}`);
+    if ('fault' in outcome)
+      notice(`${pc.red('refused')} ${oneLine(outcome.file.path, 300)}: ${oneLine(outcome.fault.message, 300)}`);
     if (all % lineEvery === 0) notice(`${counted(all, 'file')} accepted`);
   };
   const onSkipped = (skipped: Skipped): void => void tally.skipped.push(skipped);
@@ -175,7 +181,7 @@ async function admitAll(
     joinPages,
     transcriptions,
     textFiles,
-    onAdmission,
+    onResult,
     onSkipped,
     onListed,
   });
@@ -184,16 +190,16 @@ async function admitAll(
   return tally;
 }
 
-function rowOf(admission: Admission): FileRow {
-  const result = 'receipt' in admission ? admission.receipt : { status: 'failed', fault: admission.fault };
-  return { ...result, path: admission.file.path, pages: admission.file.pages };
+function rowOf(outcome: EnqueueResult): FileRow {
+  const result = 'receipt' in outcome ? outcome.receipt : { status: 'failed', fault: outcome.fault };
+  return { ...result, path: outcome.file.path, pages: outcome.file.pages };
 }
 
-function count(tally: Tally, admission: Admission): void {
-  if ('receipt' in admission) tally[admission.receipt.status] += 1;
+function count(tally: Tally, outcome: EnqueueResult): void {
+  if ('receipt' in outcome) tally[outcome.receipt.status] += 1;
   else {
     tally.refused += 1;
-    tally.exitCode = Math.max(tally.exitCode, errorTable[admission.fault.code].exitCode);
+    tally.exitCode = Math.max(tally.exitCode, errorTable[outcome.fault.code].exitCode);
   }
 }
 
@@ -202,7 +208,7 @@ function exitCodeOf(status: BatchStatus | null): number {
 }
 
 async function show(
-  intake: QueueIntake,
+  intake: Intake,
   batch: string,
   { exitCode: _, files: _files, ...tally }: Tally,
   status: (BatchStatus & { readonly profiles?: ProfileUsage }) | null,
@@ -214,7 +220,7 @@ async function show(
   for (const line of rows(tally)) print(line);
   if (status?.profiles) print(usageText(status.profiles));
   if (status !== null) return print(batchText(status));
-  if (tally.queued > 0 && (await intake.workers()) === 0)
+  if (tally.queued > 0 && (await intake.queue.workers()) === 0)
     notice(pc.yellow('No workers are running. Start `minutebook work` on at least one machine.'));
 }
 

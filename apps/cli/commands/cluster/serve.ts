@@ -80,7 +80,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     return;
   }
   // Loaded here, so that no other command has to wait for it.
-  const { serve } = await import('../../../server/serving.ts');
+  const { serve } = await import('../../../server/serve.ts');
   const stop = untilStopped();
   const serving = await serve({
     store: options.store,

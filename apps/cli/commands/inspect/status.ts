@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import pc from 'picocolors';
 import { defaultConfiguration } from '../../../../pipeline/config/configuration.ts';
 import { demandRedis } from '../../../../pipeline/config/services.ts';
-import { statusOfBatch } from '../../../../pipeline/queue/batch.ts';
+import { statusOfBatch } from '../../../../pipeline/intake/batch-status.ts';
 import { watchProgress } from '../../../../pipeline/queue/progress.ts';
 import { type StoreStatus, statusOf } from '../../../../pipeline/records/status.ts';
 import { buildWith } from '../../../../pipeline/run/run.ts';

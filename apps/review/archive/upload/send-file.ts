@@ -2,11 +2,11 @@
 
 import type * as z from 'zod';
 import { appHeader } from '../../../server/auth/app-header.ts';
-import type { uploadAnswer } from '../../../server/messages.ts';
+import type { uploadResponse } from '../../../server/schemas.ts';
 import type { ProblemDetails } from '../../frame/api.ts';
 
 /** A ZIP file gives several documents. */
-type Sent = z.infer<typeof uploadAnswer> | { readonly problem: ProblemDetails; readonly canRetry: boolean };
+type Sent = z.infer<typeof uploadResponse> | { readonly problem: ProblemDetails; readonly canRetry: boolean };
 
 /** Statuses that say the file itself is at fault. */
 const permanent = [400, 413, 415, 422];

@@ -2,7 +2,7 @@
 import PQueue from 'p-queue';
 import { useSyncExternalStore } from 'react';
 import type * as z from 'zod';
-import type { documentStanding } from '../../../server/messages.ts';
+import type { documentStatus } from '../../../server/schemas.ts';
 import { ApiError, api, type ProblemDetails } from '../../frame/api.ts';
 import { packedIfTranscribed } from './export-zip.ts';
 import { sendFile } from './send-file.ts';
@@ -110,7 +110,7 @@ async function follow(upload: Upload): Promise<void> {
 
 async function statusOf({ document, isDuplicate }: Upload): Promise<Pick<Upload, 'stage' | 'problem' | 'storedName'>> {
   try {
-    const found = await api<z.infer<typeof documentStanding>>(`/v1/documents/${document}`);
+    const found = await api<z.infer<typeof documentStatus>>(`/v1/documents/${document}`);
     if (found.status === 'failed')
       return { stage: 'failed', problem: { ...found.failure, detail: found.failure.message } };
     if (isDuplicate && 'name' in found) return { stage: 'duplicate', storedName: found.name };

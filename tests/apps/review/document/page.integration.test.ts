@@ -4,7 +4,7 @@ import path from 'node:path';
 import { degrees, PDFName, PDFNumber, type PDFPage } from '@cantoo/pdf-lib';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { temporaryKey } from '../../../../apps/server/access-keys.ts';
-import { serve } from '../../../../apps/server/serving.ts';
+import { serve } from '../../../../apps/server/serve.ts';
 import { jbig2Page, jpxPage } from '../../../../fixtures/hostile/pictures.ts';
 import { defaultConfiguration } from '../../../../pipeline/config/configuration.ts';
 import { appendInput } from '../../../../pipeline/inputs/repository.ts';

@@ -19,15 +19,15 @@ export interface Upload {
   release(): Promise<void>;
 }
 
-/** Characters of a name that are kept: more than any file system allows. */
+/** Characters of a name that are kept: no file system allows more. */
 const longestName = 255;
 
 /**
- * Takes a stream to its end. Rejects with `limit` as soon as it has more than `maxBytes`, with `not_pdf` for what is
+ * Reads a stream to its end. Rejects with `limit` as soon as it has more than `maxBytes`, with `not_pdf` for what is
  * neither a PDF nor of the kind `other`, with `bad_args` when the stream breaks off, and with `disk_full` or `store_unavailable` when it
  * cannot be written. Nothing is left behind then.
  */
-export async function takeUpload(
+export async function saveUpload(
   body: AsyncIterable<Uint8Array>,
   name: string,
   maxBytes: number,
@@ -42,7 +42,7 @@ export async function takeUpload(
   const release = (): Promise<void> => rm(folder, { recursive: true, force: true });
   try {
     const file = path.join(folder, 'upload.pdf');
-    const { sha256, size, kind } = await write(file, unbroken(body), maxBytes, detect);
+    const { sha256, size, kind } = await write(file, withInterruptionError(body), maxBytes, detect);
     return { original: { path: file, name: labelOf(name), sha256, size }, kind, release };
   } catch (error) {
     await release();
@@ -66,17 +66,17 @@ async function write(
   let size = 0;
   let start = Buffer.alloc(0);
   await using handle = await open(file, 'wx');
-  for await (const piece of body) {
-    size += piece.length;
+  for await (const chunk of body) {
+    size += chunk.length;
     if (size > maxBytes)
       throw new MinutebookError('limit', `The file is larger than fileBytes = ${maxBytes.toLocaleString('en')}.`);
     if (start.length < headBytes) {
-      start = Buffer.concat([start, piece]).subarray(0, headBytes);
+      start = Buffer.concat([start, chunk]).subarray(0, headBytes);
       // Rejects a wrong file at its start, not after a gigabyte.
       if (start.length === headBytes) detect(start);
     }
-    hash.update(piece);
-    await handle.writeFile(piece);
+    hash.update(chunk);
+    await handle.writeFile(chunk);
   }
   return { sha256: hash.digest('hex'), size, kind: detect(start) };
 }
@@ -85,7 +85,7 @@ function notPdf(size: number): MinutebookError {
   return new MinutebookError('not_pdf', size === 0 ? 'The file is empty.' : 'The file does not begin like a PDF.');
 }
 
-async function* unbroken(body: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+async function* withInterruptionError(body: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
   try {
     yield* body;
   } catch (error) {

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { serverLimits } from '../../../apps/server/limits.ts';
-import { openPace } from '../../../apps/server/pace.ts';
+import { monitorUpload } from '../../../apps/server/upload-monitor.ts';
 
 const limits = {
   ...serverLimits,
@@ -29,13 +29,13 @@ async function takenFrom(stream: AsyncIterable<Uint8Array>, workMilliseconds = 0
   return bytes;
 }
 
-describe('the pace of an upload', () => {
+describe('the upload monitor', () => {
   it('is fine as long as bytes come', async () => {
-    expect(await takenFrom(openPace(limits).pieces(sent(5, 1_000, 1)))).toBe(5_000);
+    expect(await takenFrom(monitorUpload(limits).chunks(sent(5, 1_000, 1)))).toBe(5_000);
   });
 
   it('is not judged by how long we take', async () => {
-    expect(await takenFrom(openPace(limits).pieces(sent(3, 10, 1)), 200)).toBe(30);
+    expect(await takenFrom(monitorUpload(limits).chunks(sent(3, 10, 1)), 200)).toBe(30);
   });
 
   it.each([
@@ -43,15 +43,15 @@ describe('the pace of an upload', () => {
     ['drips', sent(20, 1, 50), { code: 'too_slow' }],
     ['has no end', sent(20, 1_000, 0), { code: 'limit' }],
   ])('fails for one that %s, and the request remembers why', async (_does, stream, fault) => {
-    const pace = openPace(limits);
-    await expect(takenFrom(pace.pieces(stream))).rejects.toMatchObject(fault);
-    expect(pace.fault()).toMatchObject(fault);
+    const monitor = monitorUpload(limits);
+    await expect(takenFrom(monitor.chunks(stream))).rejects.toMatchObject(fault);
+    expect(monitor.error()).toMatchObject(fault);
   });
 
   it('counts all parts of a request together', async () => {
-    const pace = openPace(limits);
-    expect(await takenFrom(pace.pieces(sent(6, 1_000, 0)))).toBe(6_000);
-    await expect(takenFrom(pace.pieces(sent(6, 1_000, 0)))).rejects.toMatchObject({ code: 'limit' });
+    const monitor = monitorUpload(limits);
+    expect(await takenFrom(monitor.chunks(sent(6, 1_000, 0)))).toBe(6_000);
+    await expect(takenFrom(monitor.chunks(sent(6, 1_000, 0)))).rejects.toMatchObject({ code: 'limit' });
   });
 
   it('leaves a stream open when its reader stops, because the next file comes after it', async () => {
@@ -63,7 +63,7 @@ describe('the pace of an upload', () => {
         closed = true;
       }
     }
-    for await (const _ of openPace(limits).pieces(stream())) break;
+    for await (const _ of monitorUpload(limits).chunks(stream())) break;
     expect(closed).toBe(false);
   });
 });

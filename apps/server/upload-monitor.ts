@@ -1,30 +1,30 @@
-// The stream of a client into the same pieces, or into a refusal when it is too slow or too long.
+// Rejects an upload that is too slow or too large.
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { HttpError } from './http-errors.ts';
 import type { ServerLimits } from './limits.ts';
-import { Refusal } from './refusals.ts';
 
-export interface Pace {
+export interface UploadMonitor {
   /** Waits for something the client has to send. Rejects with `too_slow`. */
   wait<Value>(awaited: Promise<Value>): Promise<Value>;
-  /** Hands on the pieces of a stream; it is not closed when the reader stops, because more may follow it. */
-  pieces(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array>;
-  /** What it was that made this request fail as a whole; null as long as nothing did. */
-  fault(): Error | null;
+  /** Yields the chunks of a stream. It stays open when the reader stops, because more parts may follow. */
+  chunks(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array>;
+  /** The error that failed the whole request, if any. */
+  error(): Error | null;
 }
 
-/** Judges one request over all its parts. Only time that is spent waiting for the client counts, not our own. */
-export function openPace(limits: ServerLimits): Pace {
+/** Monitors all parts of one request together. Only time spent waiting for the client counts. */
+export function monitorUpload(limits: ServerLimits): UploadMonitor {
   let waited = 0;
   let bytes = 0;
-  let fault: Error | null = null;
+  let failure: Error | null = null;
   const fail = (error: Error): Error => {
-    fault ??= error;
+    failure ??= error;
     return error;
   };
   const wait = async <Value>(awaited: Promise<Value>): Promise<Value> => {
     const began = performance.now();
-    const value = await beforeLong(awaited, limits.stallSeconds).catch((error: unknown) => {
-      throw error instanceof Refusal ? fail(error) : error;
+    const value = await withTimeout(awaited, limits.stallSeconds).catch((error: unknown) => {
+      throw error instanceof HttpError ? fail(error) : error;
     });
     waited += (performance.now() - began) / 1000;
     if (waited > limits.paceSeconds && bytes / waited < limits.leastBytesPerSecond) throw fail(tooSlow());
@@ -32,19 +32,19 @@ export function openPace(limits: ServerLimits): Pace {
   };
   return {
     wait,
-    fault: () => fault,
-    async *pieces(stream) {
+    error: () => failure,
+    async *chunks(stream) {
       const rest = stream[Symbol.asyncIterator]();
       for (let next = await wait(rest.next()); next.done !== true; next = await wait(rest.next())) {
         bytes += next.value.length;
-        if (bytes > limits.uploadBytes) throw fail(tooLong(limits));
+        if (bytes > limits.uploadBytes) throw fail(tooLarge(limits));
         yield next.value;
       }
     },
   };
 }
 
-async function beforeLong<Value>(awaited: Promise<Value>, seconds: number): Promise<Value> {
+async function withTimeout<Value>(awaited: Promise<Value>, seconds: number): Promise<Value> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(tooSlow()), seconds * 1000);
@@ -56,10 +56,10 @@ async function beforeLong<Value>(awaited: Promise<Value>, seconds: number): Prom
   }
 }
 
-function tooSlow(): Refusal {
-  return new Refusal('too_slow', 'The upload was too slow.');
+function tooSlow(): HttpError {
+  return new HttpError('too_slow', 'The upload was too slow.');
 }
 
-function tooLong({ uploadBytes }: ServerLimits): MinutebookError {
+function tooLarge({ uploadBytes }: ServerLimits): MinutebookError {
   return new MinutebookError('limit', `The upload exceeds ${uploadBytes.toLocaleString('en')} bytes in total.`);
 }

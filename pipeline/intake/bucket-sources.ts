@@ -7,9 +7,9 @@ import { pathSegments, type Skipped } from '../sources/source.ts';
 import { bucketExists, listObjects, openObject, unlessMissing } from '../store/s3-bucket.ts';
 import { openRequests, type S3Requests } from '../store/s3-requests.ts';
 import type { StoredObject } from '../store/store.ts';
-import type { Streamed } from './arrivals.ts';
+import type { StreamedFile } from './input-files.ts';
 
-type BucketFind = { readonly source: Streamed } | { readonly skipped: Skipped };
+type BucketFind = { readonly source: StreamedFile } | { readonly skipped: Skipped };
 
 const scheme = 's3://';
 

@@ -6,22 +6,19 @@ import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { openRebuilder, type Rebuilder } from '../../pipeline/inputs/rebuild.ts';
+import { type ImportBucket, openImportBucket } from '../../pipeline/intake/import-bucket.ts';
+import { openIntake } from '../../pipeline/intake/intake.ts';
 import type { ModelSettings } from '../../pipeline/model/settings.ts';
-import { openIntake } from '../../pipeline/queue/intake.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
-import type { Store } from '../../pipeline/store/store.ts';
 import { checkModelFiles } from '../../pipeline/tagger/model-files.ts';
 import type { AccessKey } from './access-keys.ts';
-import type { App, ServerIntake } from './app.ts';
-import { type BucketDoor, openBucketDoor } from './bucket-door.ts';
+import type { App } from './app.ts';
 import { type LiveCatalogue, openLiveCatalogue } from './catalogue/live-catalogue.ts';
 import { type ServerLimits, serverLimits } from './limits.ts';
-import { openLocalIntake } from './local-intake.ts';
-import { openNews } from './news.ts';
 import { buildServer } from './server.ts';
 
-export interface ServingOptions {
+export interface ServeOptions {
   /** Address of the store. */
   readonly store: string;
   /** Null: no queue; this process reads the documents itself. */
@@ -50,7 +47,7 @@ export interface ServingOptions {
   readonly limits?: Partial<ServerLimits>;
 }
 
-export interface Serving {
+export interface RunningServer {
   /** Where it listens, such as `http://127.0.0.1:8080`. */
   readonly address: string;
   /** Stops accepting requests and gives running ones a grace period. */
@@ -58,19 +55,21 @@ export interface Serving {
 }
 
 /** Starts to serve. Rejects as `openStore` and `openIntake` do, and with `bad_args` when it cannot listen there. */
-export async function serve(options: ServingOptions): Promise<Serving> {
+export async function serve(options: ServeOptions): Promise<RunningServer> {
   const limits = { ...serverLimits, ...options.limits };
   const { redis } = options;
   checkModelFiles();
   const store = await openStore(options.store, { create: true });
-  const bucket = await bucketIntakeOf(options, store.place, limits);
-  const intake = await intakeOf(options, store, limits);
+  const bucket = await importBucketOf(options, store.place, limits);
+  const queue = redis ?? { address: options.store, jobs: options.jobs, graceSeconds: limits.graceSeconds };
+  const intake = await openIntake({ store, queue, configuration: options.configuration, command: 'serve' });
   const { version } = intake.build;
   const closing = new AbortController();
-  const news = openNews(intake);
   const feed = openChangeFeed(store, (): void => app.log.warn('the store is read-only, so its change feed is stale'));
   const catalogue = openLiveCatalogue(store, options.store, options.catalogue ?? null);
-  news.listen((event) => catalogue.changed(event.kind === 'failed' ? event.id : event.result.id, { background: true }));
+  const unsubscribe = intake.subscribe((event) =>
+    catalogue.changed(event.kind === 'failed' ? event.id : event.result.id, { background: true }),
+  );
   const rebuilder = reportingTo(catalogue, openRebuilder({ store, address: options.store, jobs: options.jobs }));
   const context = {
     intake,
@@ -82,7 +81,6 @@ export async function serve(options: ServingOptions): Promise<Serving> {
     model: options.model,
     publishing: { site: options.site && path.resolve(options.site), jobs: options.jobs },
     feed,
-    news,
     bucket,
     limits,
     closing: closing.signal,
@@ -97,7 +95,7 @@ export async function serve(options: ServingOptions): Promise<Serving> {
   const close = async (): Promise<void> => {
     closing.abort();
     await closeApp(app, limits.graceSeconds);
-    news.close();
+    unsubscribe();
     await rebuilder.close();
     await catalogue.close();
     await intake.close();
@@ -119,24 +117,21 @@ function reportingTo(catalogue: LiveCatalogue, rebuilder: Rebuilder): Rebuilder 
   };
 }
 
-function intakeOf(options: ServingOptions, store: Store, { graceSeconds }: ServerLimits): Promise<ServerIntake> {
-  const { redis, configuration, jobs } = options;
-  if (redis !== null) return openIntake({ store, redis, configuration, command: 'serve' });
-  return openLocalIntake({ store, address: options.store, configuration, jobs, graceSeconds });
-}
-
-async function bucketIntakeOf(
-  { takeFrom, publicEndpoint }: ServingOptions,
+async function importBucketOf(
+  { takeFrom, publicEndpoint }: ServeOptions,
   storePlace: string,
   limits: ServerLimits,
-): Promise<BucketDoor | null> {
+): Promise<ImportBucket | null> {
   if (takeFrom === null) return null;
-  return openBucketDoor({ address: takeFrom, service: await demandS3(), publicEndpoint, storePlace }, limits);
+  return openImportBucket(
+    { address: takeFrom, service: await demandS3(), publicEndpoint, storePlace },
+    limits.presignedSeconds,
+  );
 }
 
 async function listen(
   app: App,
-  { host, port, portFallback }: Pick<ServingOptions, 'host' | 'port' | 'portFallback'>,
+  { host, port, portFallback }: Pick<ServeOptions, 'host' | 'port' | 'portFallback'>,
 ): Promise<string> {
   try {
     return await app.listen({ host, port });

@@ -1,24 +1,23 @@
 // Adds the PDFs and scans in files, folders, ZIP files and buckets to a batch, a few at a time.
+
 import PQueue from 'p-queue';
 import { MinutebookError } from '../errors.ts';
 import type { FindingAid } from '../metadata/finding-aid.ts';
 import type { NamedFile } from '../metadata/matching.ts';
-import { supplyAtIntake } from '../metadata/supply.ts';
+import type { Priority } from '../queue/jobs.ts';
+import { queueLimits } from '../queue/limits.ts';
 import { type Fault, faultOf } from '../run/result.ts';
 import { eachSource, listSources, type Skipped, type Source } from '../run/sources.ts';
 import { isS3Address } from '../store/s3-address.ts';
-import type { Store } from '../store/store.ts';
-import type { Admitter, Receipt } from './admission.ts';
-import { type Arrival, acceptArrival, asValue, isStreamedZip, withStreamedZip } from './arrivals.ts';
 import { eachInBucket } from './bucket-sources.ts';
-import type { Priority } from './jobs.ts';
-import { queueLimits } from './limits.ts';
+import { asValue, type InputFile, isStreamedZip, withStreamedZip } from './input-files.ts';
+import type { Intake, Receipt } from './intake.ts';
 
 /** The result of one file's intake. */
-export type Admission = { readonly file: NamedFile } & ({ readonly receipt: Receipt } | { readonly fault: Fault });
+export type EnqueueResult = { readonly file: NamedFile } & ({ readonly receipt: Receipt } | { readonly fault: Fault });
 
-export interface Enqueuing {
-  readonly intake: Admitter;
+export interface EnqueueOptions {
+  readonly intake: Intake;
   /** From `intake.openBatch`. */
   readonly batch: string;
   readonly paths: readonly string[];
@@ -31,7 +30,7 @@ export interface Enqueuing {
   readonly transcriptions?: boolean | undefined;
   readonly textFiles?: boolean | undefined;
   readonly signal: AbortSignal;
-  onAdmission(admission: Admission): void;
+  onResult(result: EnqueueResult): void;
   onSkipped?(skipped: Skipped): void;
   /** With `joinPages`, gets all sources before the first is accepted. Otherwise gets the local scans after the last. */
   onListed?(sources: readonly Source[]): Promise<unknown>;
@@ -41,42 +40,26 @@ export interface Enqueuing {
  * Passes every file to the intake. A bad file is reported and does not stop the others. Rejects on a transient error;
  * the same command then resumes. Resolves early when the signal is aborted.
  */
-export async function enqueue(order: Enqueuing): Promise<void> {
-  const listing = order.joinPages ? joinedArrivalsOf(order) : arrivalsOf(order);
-  if (order.aid === undefined) return admitAll(listing, order);
-  const arrivals = await Array.fromAsync(listing);
-  order.aid.match(arrivals.filter((arrival) => !isStreamedZip(arrival)));
-  return admitAll(arrivals, order);
+export async function enqueue(options: EnqueueOptions): Promise<void> {
+  const listing = options.joinPages ? joinedFilesOf(options) : filesOf(options);
+  if (options.aid === undefined) return acceptAll(listing, options);
+  const files = await Array.fromAsync(listing);
+  options.aid.match(files.filter((file) => !isStreamedZip(file)));
+  return acceptAll(files, options);
 }
 
-async function* joinedArrivalsOf({
-  paths,
-  place,
-  transcriptions,
-  textFiles,
-  onSkipped,
-  onListed,
-}: Enqueuing): AsyncIterable<Arrival> {
+async function* joinedFilesOf(options: EnqueueOptions): AsyncIterable<InputFile> {
+  const { paths, place, onSkipped, onListed } = options;
   if (paths.some(isS3Address))
     throw new MinutebookError('bad_args', '--join-pages needs files on this machine. Download the images first.');
-  const { sources, skipped } = await listSources(paths, isS3Address(place) ? null : place, {
-    joinPages: true,
-    transcriptions,
-    textFiles,
-  });
+  const { sources, skipped } = await listSources(paths, isS3Address(place) ? null : place, options);
   for (const one of skipped) onSkipped?.(one);
   await onListed?.(sources);
   yield* sources;
 }
 
-async function* arrivalsOf({
-  paths,
-  place,
-  transcriptions,
-  textFiles,
-  onSkipped,
-  onListed,
-}: Enqueuing): AsyncIterable<Arrival> {
+async function* filesOf(options: EnqueueOptions): AsyncIterable<InputFile> {
+  const { paths, place, transcriptions, textFiles, onSkipped, onListed } = options;
   const scans: Source[] = [];
   for (const path of paths) {
     const finds = isS3Address(path)
@@ -91,18 +74,21 @@ async function* arrivalsOf({
   await onListed?.(scans);
 }
 
-async function admitAll(arrivals: AsyncIterable<Arrival> | Iterable<Arrival>, order: Enqueuing): Promise<void> {
+async function acceptAll(
+  files: AsyncIterable<InputFile> | Iterable<InputFile>,
+  options: EnqueueOptions,
+): Promise<void> {
   const inFlight = new PQueue({ concurrency: queueLimits.intakeAtOnce });
   const errors: unknown[] = [];
   let previous: Promise<unknown> = Promise.resolve();
   try {
-    for await (const arrival of arrivals) {
-      if (errors.length > 0 || order.signal.aborted) break;
+    for await (const file of files) {
+      if (errors.length > 0 || options.signal.aborted) break;
       const { promise, resolve } = Promise.withResolvers<void>();
       const turn = { start: previous, end: resolve };
       previous = previous.then(() => promise);
       void inFlight.add(() =>
-        admit(arrival, order, turn)
+        acceptOne(file, options, turn)
           .catch((error: unknown) => errors.push(error))
           .finally(turn.end),
       );
@@ -120,23 +106,22 @@ interface Turn {
   end(): void;
 }
 
-async function admit(file: Arrival, order: Enqueuing, turn: Turn): Promise<void> {
-  const { intake, batch, priority, aid, onAdmission } = order;
+async function acceptOne(file: InputFile, options: EnqueueOptions, turn: Turn): Promise<void> {
+  const { intake, batch, priority, aid, onResult } = options;
   if ('open' in file && isStreamedZip(file)) {
     await turn.start;
-    const folder = order.paths.join() === file.path ? '' : file.relative;
+    const folder = options.paths.join() === file.path ? '' : file.relative;
     return withStreamedZip(
       file,
-      { folder, maxBytes: Infinity, transcriptions: order.transcriptions },
+      { folder, maxBytes: Infinity, transcriptions: options.transcriptions },
       (sources, skipped) => {
-        for (const one of skipped) order.onSkipped?.(one);
+        for (const one of skipped) options.onSkipped?.(one);
         aid?.match(sources);
-        return admitAll(sources, order);
+        return acceptAll(sources, options);
       },
     );
   }
-  const supply = (store: Store, id: string): Promise<boolean> =>
-    turn.start.then(() => supplyAtIntake(store, aid, file, id)).finally(turn.end);
-  const result = await acceptArrival(intake, file, { priority, batch, ...(aid && { supply }) }).catch(asValue);
-  onAdmission(result instanceof Error ? { file, fault: faultOf(result, 'intake') } : { file, receipt: result });
+  const inOrder = (store: () => Promise<boolean>): Promise<boolean> => turn.start.then(store).finally(turn.end);
+  const result = await intake.accept(file, { priority, batch, ...(aid && { aid, inOrder }) }).catch(asValue);
+  onResult(result instanceof Error ? { file, fault: faultOf(result, 'intake') } : { file, receipt: result });
 }

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { labelOf, takeUpload } from '../../../pipeline/queue/upload.ts';
+import { labelOf, saveUpload } from '../../../pipeline/intake/upload.ts';
 import { sha256 } from '../samples.ts';
 
 async function* pieces(...texts: string[]): AsyncIterable<Uint8Array> {
@@ -14,7 +14,7 @@ async function* breaking(): AsyncIterable<Uint8Array> {
 
 describe('an upload', () => {
   it('becomes a file with its hash, which is gone when it is released', async () => {
-    const { original, release } = await takeUpload(pieces('%PDF', '-1.7 minutes'), 'minutes.pdf', 100);
+    const { original, release } = await saveUpload(pieces('%PDF', '-1.7 minutes'), 'minutes.pdf', 100);
     expect(original).toMatchObject({ name: 'minutes.pdf', sha256: sha256('%PDF-1.7 minutes'), size: 16 });
     expect(fs.readFileSync(original.path, 'utf8')).toBe('%PDF-1.7 minutes');
     await release();
@@ -27,7 +27,7 @@ describe('an upload', () => {
     ['another kind of file', () => pieces('PK', 'x'.repeat(50)), 'not_pdf'],
     ['a connection that breaks', breaking, 'bad_args'],
   ])('is refused for %s', async (_, body, code) => {
-    await expect(takeUpload(body(), 'minutes.pdf', 100)).rejects.toMatchObject({ code });
+    await expect(saveUpload(body(), 'minutes.pdf', 100)).rejects.toMatchObject({ code });
   });
 
   it('that is no PDF is refused at its beginning', async () => {
@@ -38,7 +38,7 @@ describe('an upload', () => {
         yield Buffer.alloc(1_000, 'x');
       }
     };
-    await expect(takeUpload(endless(), 'minutes.pdf', 1e9)).rejects.toMatchObject({ code: 'not_pdf' });
+    await expect(saveUpload(endless(), 'minutes.pdf', 1e9)).rejects.toMatchObject({ code: 'not_pdf' });
     expect(asked).toBe(2);
   });
 

@@ -3,12 +3,12 @@
 // Errors of documents, stores and queues are in `pipeline/errors.ts`.
 // The codes here have no exit code and never appear in a stored failure.
 
-interface RefusalRow {
+interface HttpErrorRow {
   readonly httpStatus: number;
   readonly advice: string;
 }
 
-export const refusalTable = {
+export const httpErrorTable = {
   no_key: { httpStatus: 401, advice: 'Send a key: `Authorization: Bearer <key>`.' },
   no_scope: { httpStatus: 403, advice: 'Use a key with the scope named in the message.' },
   bad_origin: { httpStatus: 403, advice: 'Open the app at its own address. Programs should send a bearer key.' },
@@ -19,18 +19,18 @@ export const refusalTable = {
   too_often: { httpStatus: 429, advice: 'Retry after the time in the Retry-After header.' },
   indexing: { httpStatus: 503, advice: 'Try again in a moment.' },
   full: { httpStatus: 503, advice: 'Repeat the request after the time in the Retry-After header.' },
-} as const satisfies Readonly<Record<string, RefusalRow>>;
+} as const satisfies Readonly<Record<string, HttpErrorRow>>;
 
-export type RefusalCode = keyof typeof refusalTable;
+export type HttpErrorCode = keyof typeof httpErrorTable;
 
 /** A request that the server itself rejects. */
-export class Refusal extends Error {
-  override readonly name = 'Refusal';
-  readonly code: RefusalCode;
+export class HttpError extends Error {
+  override readonly name = 'HttpError';
+  readonly code: HttpErrorCode;
   /** Null where waiting does not help. */
   readonly retryAfterSeconds: number | null;
 
-  constructor(code: RefusalCode, message: string, retryAfterSeconds: number | null = null) {
+  constructor(code: HttpErrorCode, message: string, retryAfterSeconds: number | null = null) {
     super(message);
     this.code = code;
     this.retryAfterSeconds = retryAfterSeconds;

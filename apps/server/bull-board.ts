@@ -1,4 +1,4 @@
-// The queues of a store into Bull Board: a page on which people with the scope `admin` see what waits, runs and failed.
+// Bull Board: a page that shows the jobs in Redis to keys with the scope `admin`.
 import { createBullBoard } from '@bull-board/api';
 import { BullMQAdapter } from '@bull-board/api/bullMQAdapter';
 import { FastifyAdapter } from '@bull-board/fastify';
@@ -9,7 +9,7 @@ import type { App } from './app.ts';
 
 const basePath = '/admin/queues';
 
-/** What the page needs beyond what every answer allows: its own scripts, styles and requests. */
+/** What the page needs beyond the default policy: its own scripts, styles and requests. */
 const policy =
   "default-src 'none'; script-src 'self' 'unsafe-inline'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self'; connect-src 'self'; frame-ancestors 'none'; base-uri 'self'";
 
@@ -21,10 +21,9 @@ export interface BoardAddress {
 }
 
 /**
- * Adds the board behind the gate of `app`. It only shows: jobs are made by uploads and sweeps, so that no other page in
- * the browser of an admin can do anything with it.
+ * Add it after the auth hook. It is read-only, so that no other page in an administrator's browser can change jobs.
  */
-export async function addBoard(app: App, { redis, place, version }: BoardAddress): Promise<void> {
+export async function addBullBoard(app: App, { redis, place, version }: BoardAddress): Promise<void> {
   const connection = connectRedis(redis, { patient: false });
   const prefix = prefixOf(place, version);
   const queues = queueNames.map((name) => new Queue(name, { connection, prefix }));

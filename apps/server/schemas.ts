@@ -1,4 +1,4 @@
-// What goes in and out over HTTP, as schemas: the checks of the server and its OpenAPI document come from them.
+// The request and response schemas, from which validation and the OpenAPI document come.
 import * as z from 'zod';
 import { journalEntry } from '../../exports/changes/entry.ts';
 import { queueNames } from '../../pipeline/queue/jobs.ts';
@@ -6,7 +6,7 @@ import { summary } from '../../pipeline/records/summary.ts';
 import { errorCode, failure } from '../../schemas/failure.ts';
 import { problem } from './problems.ts';
 
-/** Longest text that is taken from a name: no file system has longer ones. */
+/** No file system allows longer names. */
 const longestName = 255;
 
 const documentId = z
@@ -20,7 +20,7 @@ const batchId = z
 export const documentPath = z.strictObject({ id: documentId });
 export const batchPath = z.strictObject({ id: batchId });
 
-/** Equal for equal bytes under an equal name, whoever sends them and however often. */
+/** The same for the same bytes and name, however often they are sent. */
 export const receipt = z.strictObject({
   result: z.literal('taken'),
   id: documentId,
@@ -33,8 +33,8 @@ const refused = z.strictObject({
   problem,
 });
 
-export const verdict = z.discriminatedUnion('result', [receipt, refused]);
-export type Verdict = z.infer<typeof verdict>;
+export const fileResult = z.discriminatedUnion('result', [receipt, refused]);
+export type FileResult = z.infer<typeof fileResult>;
 
 export const metadataReport = z.strictObject({
   matched: z.int().describe('files that got metadata'),
@@ -43,9 +43,9 @@ export const metadataReport = z.strictObject({
   warnings: z.array(z.string()).describe('unmatched rows, ambiguous dates and conflicts'),
 });
 
-export const uploadAnswer = z.strictObject({
+export const uploadResponse = z.strictObject({
   batch: batchId,
-  documents: z.array(verdict).describe('in upload order'),
+  documents: z.array(fileResult).describe('in upload order'),
   duplicates: z
     .array(z.int())
     .optional()
@@ -57,7 +57,7 @@ export const uploadAnswer = z.strictObject({
   metadata: metadataReport.optional(),
 });
 
-export const documentStanding = z.discriminatedUnion('status', [
+export const documentStatus = z.discriminatedUnion('status', [
   z.strictObject({
     id: documentId,
     status: z.enum(['read', 'partly-read']),
@@ -80,7 +80,7 @@ const failureGroup = z.strictObject({
     .describe('the first few'),
 });
 
-export const batchStanding = z.strictObject({
+export const batchStatus = z.strictObject({
   batch: batchId,
   documents: z.int().nonnegative(),
   done: z.int().nonnegative().describe('documents with a record'),
@@ -100,11 +100,11 @@ export const presigned = z.strictObject({
 export const uploadPath = z.strictObject({ upload: z.uuid() });
 export const uploadName = z.strictObject({ name: z.string().min(1).max(longestName) });
 
-const passed = z.strictObject({ result: z.literal('passed-over'), name: z.string(), reason: z.string() });
-export const noticeAnswer = z.strictObject({
-  documents: z.array(z.discriminatedUnion('result', [receipt, refused, passed])),
+const ignored = z.strictObject({ result: z.literal('passed-over'), name: z.string(), reason: z.string() });
+export const notificationResponse = z.strictObject({
+  documents: z.array(z.discriminatedUnion('result', [receipt, refused, ignored])),
 });
-export type NoticeVerdict = z.infer<typeof noticeAnswer>['documents'][number];
+export type NotificationResult = z.infer<typeof notificationResponse>['documents'][number];
 
 export const changesQuery = z.strictObject({
   since: z.string().max(40).optional().describe('cursor of the previous page; omit to start from the beginning'),
@@ -121,8 +121,8 @@ export const health = z.strictObject({ status: z.enum(['ok', 'away']) });
 
 /** One event of the stream of a batch: `event: <kind>`, `data: <JSON>`. */
 export const batchEvent = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('standing'), standing: batchStanding }),
+  z.strictObject({ kind: z.literal('standing'), standing: batchStatus }),
   z.strictObject({ kind: z.literal('document'), id: documentId, status: z.enum(['read', 'partly-read', 'failed']) }),
-  z.strictObject({ kind: z.literal('end'), standing: batchStanding }),
+  z.strictObject({ kind: z.literal('end'), standing: batchStatus }),
 ]);
 export type BatchEvent = z.infer<typeof batchEvent>;

@@ -1,22 +1,22 @@
 // Imports the objects that S3 event notifications announce.
 
-import { otherwise } from '../answers.ts';
 import type { App, ServerContext } from '../app.ts';
-import { type NoticeVerdict, noticeAnswer } from '../messages.ts';
-import type { Room } from '../room.ts';
+import type { UploadSlots } from '../backpressure.ts';
+import { acceptObject } from '../file-results.ts';
+import { errorResponses } from '../responses.ts';
 import { eventsOf, type S3Event, s3Notification } from '../s3-events.ts';
-import { take } from '../taking.ts';
+import { type NotificationResult, notificationResponse } from '../schemas.ts';
 
-export function addBucketNotices(app: App, context: ServerContext, room: Room): void {
+export function addS3Notifications(app: App, context: ServerContext, slots: UploadSlots): void {
   app.register(async (scope) => {
     // SNS sends JSON as text/plain.
     scope.removeContentTypeParser('text/plain');
     scope.addContentTypeParser('text/plain', { parseAs: 'string' }, scope.getDefaultJsonParser('error', 'error'));
-    addRoute(scope.withTypeProvider(), context, room);
+    addRoute(scope.withTypeProvider(), context, slots);
   });
 }
 
-function addRoute(app: App, context: ServerContext, room: Room): void {
+function addRoute(app: App, context: ServerContext, slots: UploadSlots): void {
   app.post(
     '/v1/events/s3',
     {
@@ -25,43 +25,39 @@ function addRoute(app: App, context: ServerContext, room: Room): void {
         summary: 'Receive an S3 event notification',
         description: 'Responds once all new objects are stored and queued. Resend the notification after a 503.',
         body: s3Notification,
-        response: { 200: noticeAnswer, ...otherwise },
+        response: { 200: notificationResponse, ...errorResponses },
       },
     },
     async ({ body, log }, reply) => {
       const events = eventsOf(body);
-      const leave = events.some(({ kind }) => kind === 'created') ? await room.enter() : null;
-      try {
-        const documents: NoticeVerdict[] = [];
-        for (const event of events) {
-          const verdict = await handleEvent(context, event);
-          documents.push(verdict);
-          if (verdict.result === 'taken') log.info({ document: verdict.id, result: verdict.result }, 'notice');
-          else {
-            const reason = verdict.result === 'refused' ? verdict.problem.code : verdict.reason;
-            log.warn({ ...logFields(event), result: verdict.result, reason }, 'S3 event ignored');
-          }
+      using _slot = events.some(({ kind }) => kind === 'created') ? await slots.acquire() : null;
+      const documents: NotificationResult[] = [];
+      for (const event of events) {
+        const file = await handleEvent(context, event);
+        documents.push(file);
+        if (file.result === 'taken') log.info({ document: file.id, result: file.result }, 'notice');
+        else {
+          const reason = file.result === 'refused' ? file.problem.code : file.reason;
+          log.warn({ ...logFields(event), result: file.result, reason }, 'S3 event ignored');
         }
-        return await reply.code(200).send({ documents });
-      } finally {
-        leave?.();
       }
+      return reply.code(200).send({ documents });
     },
   );
 }
 
-async function handleEvent({ intake, bucket }: ServerContext, event: S3Event): Promise<NoticeVerdict> {
+async function handleEvent({ intake, bucket }: ServerContext, event: S3Event): Promise<NotificationResult> {
   if (event.kind === 'ignored') return ignored(event.reason, event.key);
-  const keys = event.keys.filter((key) => bucket?.leadsTo(event.bucket, key));
+  const keys = event.keys.filter((key) => bucket?.mayImport(event.bucket, key));
   if (keys.length === 0) return ignored('The object is outside the --take-from location.', event.keys[0]);
   for (const key of keys) {
     const content = await bucket?.open(event.bucket, key);
-    if (content) return take(intake, content, nameOf(key));
+    if (content) return acceptObject(intake, content, nameOf(key));
   }
   return ignored('The object no longer exists.', keys[0]);
 }
 
-function ignored(reason: string, key = ''): NoticeVerdict {
+function ignored(reason: string, key = ''): NotificationResult {
   return { result: 'passed-over', name: nameOf(key), reason };
 }
 

@@ -1,39 +1,38 @@
-// A place in a bucket into documents that may be taken from it, and into addresses where documents may be put.
+// The S3 location of --take-from, from which the server imports announced objects and presigned uploads.
 import { randomUUID } from 'node:crypto';
-import type { S3Service } from '../../pipeline/config/services.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { s3AddressOf } from '../../pipeline/store/s3-address.ts';
-import { openObject } from '../../pipeline/store/s3-bucket.ts';
-import { openRequests } from '../../pipeline/store/s3-requests.ts';
-import type { ServerLimits } from './limits.ts';
+import type { S3Service } from '../config/services.ts';
+import { MinutebookError } from '../errors.ts';
+import { s3AddressOf } from '../store/s3-address.ts';
+import { openObject } from '../store/s3-bucket.ts';
+import { openRequests } from '../store/s3-requests.ts';
 
-export interface BucketDoor {
-  /** May what lies there be taken on a notice? Not what other doors lead to: the store itself, and presigned uploads. */
-  leadsTo(bucket: string, key: string): boolean;
+export interface ImportBucket {
+  /** True if an S3 event notification may import this object. That excludes the store itself and presigned uploads. */
+  mayImport(bucket: string, key: string): boolean;
   /** The bytes of an object; null if it is not there. */
   open(bucket: string, key: string): Promise<AsyncIterable<Uint8Array> | null>;
-  /** A new address to which anybody may put one object for some time. */
+  /** A new URL to which anyone may PUT one object until it expires. */
   presign(): Promise<{ readonly upload: string; readonly url: string; readonly expires: string }>;
-  /** The bytes that were put to it; null if nothing was. */
+  /** The uploaded bytes; null if there are none. */
   openUpload(upload: string): Promise<AsyncIterable<Uint8Array> | null>;
   removeUpload(upload: string): Promise<void>;
 }
 
-export interface BucketPlace {
+export interface ImportBucketOptions {
   /** `s3://bucket/prefix`. */
   readonly address: string;
   readonly service: S3Service;
-  /** Where clients reach the S3 server, if not where we do. */
+  /** Where clients reach the S3 server, if that differs from our endpoint. */
   readonly publicEndpoint: URL | null;
-  /** `store.place`: what lies in the store is never taken. */
+  /** `store.place`: objects of the store are never imported. */
   readonly storePlace: string;
 }
 
-/** Opens the door; nothing is sent yet. Throws `bad_args` for what is no address, and for one inside the store. */
-export function openBucketDoor(
-  { address, service, publicEndpoint, storePlace }: BucketPlace,
-  limits: ServerLimits,
-): BucketDoor {
+/** Sends no request. Throws `bad_args` for an invalid address, or one inside the store. */
+export function openImportBucket(
+  { address, service, publicEndpoint, storePlace }: ImportBucketOptions,
+  presignedSeconds: number,
+): ImportBucket {
   const { bucket: own, prefix } = s3AddressOf(address);
   if (`s3://${own}/${prefix}`.startsWith(`${storePlace}/`))
     throw new MinutebookError('bad_args', 'The --take-from location must be outside the store.');
@@ -45,7 +44,7 @@ export function openBucketDoor(
   const open = (bucket: string, key: string): Promise<AsyncIterable<Uint8Array> | null> =>
     openObject(requests, bucket, key);
   return {
-    leadsTo: (bucket, key) =>
+    mayImport: (bucket, key) =>
       bucket === own &&
       key.startsWith(prefix) &&
       !key.split('/').includes('..') &&
@@ -54,9 +53,10 @@ export function openBucketDoor(
     open,
     async presign() {
       const upload = randomUUID();
-      const seconds = limits.presignedSeconds;
-      const expires = new Date(Date.now() + seconds * 1000).toISOString();
-      const url = await attempt('Presigning a URL', () => signer.presignedPutObject(own, keyOf(upload), seconds));
+      const expires = new Date(Date.now() + presignedSeconds * 1000).toISOString();
+      const url = await attempt('Presigning a URL', () =>
+        signer.presignedPutObject(own, keyOf(upload), presignedSeconds),
+      );
       return { upload, url, expires };
     },
     openUpload: (upload) => open(own, keyOf(upload)),

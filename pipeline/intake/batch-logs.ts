@@ -1,4 +1,4 @@
-// Batches into run logs: the names of their documents, kept in the store where they outlive the queue.
+// The run logs of open batches. They keep the names of documents in the store, which outlives the queue.
 import type { Build } from '../config/build.ts';
 import { MinutebookError } from '../errors.ts';
 import { openRunLog, type RunLog } from '../run/run-log.ts';
@@ -6,8 +6,8 @@ import type { Store } from '../store/store.ts';
 
 export interface BatchLogs {
   /** The log of a batch that is open here, or of the intake itself. */
-  of(batch: string | undefined): Promise<RunLog>;
-  open(documents: number): Promise<string>;
+  of(batch: string | undefined): RunLog;
+  open(): Promise<string>;
   end(batch: string): Promise<void>;
   close(): Promise<void>;
 }
@@ -17,9 +17,9 @@ export function openBatchLogs(store: Store, build: Build, command: string): Batc
   const batches = new Map<string, RunLog>();
   const started = performance.now();
   let own: RunLog | null = null;
-  const begin = (documents: number): RunLog => {
+  const begin = (): RunLog => {
     const log = openRunLog(store);
-    log.write({ event: 'started', command, version: build.version, jobs: 0, documents });
+    log.write({ event: 'started', command, version: build.version, jobs: 0, documents: 0 });
     return log;
   };
   const finish = async (log: RunLog): Promise<void> => {
@@ -27,17 +27,17 @@ export function openBatchLogs(store: Store, build: Build, command: string): Batc
     await log.close();
   };
   return {
-    async of(batch) {
+    of(batch) {
       if (batch === undefined) {
-        own ??= begin(0);
+        own ??= begin();
         return own;
       }
       const log = batches.get(batch);
       if (log !== undefined) return log;
       throw new MinutebookError('bad_args', `Batch ${batch} is not open here.`);
     },
-    async open(documents) {
-      const log = begin(documents);
+    async open() {
+      const log = begin();
       batches.set(log.runId, log);
       await log.flush();
       return log.runId;

@@ -1,39 +1,40 @@
-// Gives local files, streams and the entries of ZIP files one way into an intake.
+// Opens local files, streams and the entries of ZIP files in one way.
+
 import { MinutebookError } from '../errors.ts';
 import type { NamedFile } from '../metadata/matching.ts';
 import { isTransient } from '../run/result.ts';
 import { type ListingOptions, listingOf, pair } from '../run/sources.ts';
 import { kindByName } from '../sources/file-kind.ts';
+import { type OpenSource, openSource, type Target } from '../sources/open.ts';
 import type { Skipped, Source } from '../sources/source.ts';
 import { findInNamedZip } from '../sources/zip-sources.ts';
-import type { AcceptOptions, Admitter, Receipt } from './admission.ts';
-import { labelOf, takeUpload } from './upload.ts';
+import { labelOf, saveUpload } from './upload.ts';
 
-export interface Streamed extends NamedFile {
+export interface StreamedFile extends NamedFile {
   open(): AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
 }
 
-export type Arrival = Source | Streamed;
+export type InputFile = Source | StreamedFile;
 
-export async function acceptArrival(
-  intake: Pick<Admitter, 'accept' | 'acceptSource'>,
-  arrival: Arrival,
-  options: AcceptOptions,
-): Promise<Receipt> {
-  if (!('open' in arrival)) return intake.acceptSource(arrival, options);
-  return intake.accept(await arrival.open(), arrival.path, { ...options, relative: arrival.relative });
+/** Gives the file as a PDF on this machine. Rejects with a MinutebookError if it cannot be read. */
+export async function openInputFile(file: InputFile, target: Target): Promise<OpenSource> {
+  if (!('open' in file)) return openSource(file, target);
+  const { relative } = file;
+  const { original, kind, release } = await saveUpload(await file.open(), relative, target.maxBytes);
+  if (kind === 'scan') return openSource({ ...original, relative, kind }, target).finally(release);
+  return { original: relative.includes('/') ? { ...original, relative } : original, release };
 }
 
-export const isStreamedZip = (arrival: Arrival): boolean => 'open' in arrival && kindByName(arrival.path) === 'zip';
+export const isStreamedZip = (file: InputFile): boolean => 'open' in file && kindByName(file.path) === 'zip';
 
 /** Saves the stream to a temporary file, because a ZIP file is read from its end. The file lasts until `use` is done. */
 export async function withStreamedZip(
-  zip: Streamed,
+  zip: StreamedFile,
   { folder, maxBytes, ...options }: { readonly folder: string; readonly maxBytes: number } & ListingOptions,
   use: (sources: readonly Source[], skipped: readonly Skipped[]) => Promise<void>,
 ): Promise<void> {
   const source = { path: zip.path, relative: zip.relative, name: labelOf(zip.path), size: 0 };
-  const upload = await (async () => takeUpload(await zip.open(), zip.path, maxBytes, 'zip'))().catch(asValue);
+  const upload = await (async () => saveUpload(await zip.open(), zip.path, maxBytes, 'zip'))().catch(asValue);
   if (upload instanceof MinutebookError) return use([{ ...source, problem: upload }], []);
   try {
     const saved = { ...source, file: Buffer.from(upload.original.path) };

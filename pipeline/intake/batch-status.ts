@@ -17,9 +17,9 @@ export interface BatchStatus {
   readonly done: number;
   readonly failed: number;
   readonly failures: readonly FailureGroup[];
-  /** Neither of both yet. */
+  /** Have no record or failure yet. */
   readonly left: number;
-  /** Files that came in and were not taken, such as one that is no PDF. */
+  /** Rejected files, such as one that is not a PDF. */
   readonly refused: number;
   /** False while documents are still being added. */
   readonly closed: boolean;

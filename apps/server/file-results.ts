@@ -1,0 +1,20 @@
+// The result of one submitted file, as the API reports it.
+import type { MinutebookError } from '../../pipeline/errors.ts';
+import { asValue } from '../../pipeline/intake/input-files.ts';
+import type { Intake } from '../../pipeline/intake/intake.ts';
+import { labelOf } from '../../pipeline/intake/upload.ts';
+import { problemFor } from './problems.ts';
+import type { FileResult } from './schemas.ts';
+
+/** `result` is the id of the file's document, or why it has none. */
+export function fileResultOf(path: string, result: string | MinutebookError): FileResult {
+  const name = labelOf(path);
+  if (typeof result === 'string') return { result: 'taken', id: result, name };
+  return { result: 'refused', name, problem: problemFor(result.code, result.message) };
+}
+
+/** Accepts an object of the import bucket. Rejects only with transient and internal errors. */
+export async function acceptObject(intake: Intake, body: AsyncIterable<Uint8Array>, path: string): Promise<FileResult> {
+  const file = { path, relative: labelOf(path), open: () => body };
+  return fileResultOf(path, await intake.accept(file, { priority: 'interactive' }).then(({ id }) => id, asValue));
+}

@@ -1,0 +1,155 @@
+// The intake of `enqueue` and `serve`: stores files, queues them in Redis or on this machine, and reports their status.
+
+import type { Failure } from '../../schemas/failure.ts';
+import type { Build } from '../config/build.ts';
+import type { Configuration } from '../config/configuration.ts';
+import { readLimits } from '../limits.ts';
+import type { ProfileOffer } from '../profiles/offer.ts';
+import { addProfiles } from '../profiles/repository.ts';
+import { type JobQueue, openRedisQueue } from '../queue/job-queue.ts';
+import type { Priority, QueueName } from '../queue/jobs.ts';
+import { type LocalWorkers, openLocalQueue } from '../queue/local-queue.ts';
+import { demandFitRedis } from '../queue/redis.ts';
+import type { WatchEvent } from '../queue/watch.ts';
+import { documentState, readFailure, readRecord } from '../records/repository.ts';
+import { type Summary, summarise } from '../records/summary.ts';
+import { isOutdated } from '../records/versions.ts';
+import { buildWith } from '../run/run.ts';
+import type { RunLog } from '../run/run-log.ts';
+import { ignoreReadOnly } from '../store/faults.ts';
+import { keys } from '../store/keys.ts';
+import type { Store } from '../store/store.ts';
+import { openBatchLogs } from './batch-logs.ts';
+import type { InputFile } from './input-files.ts';
+import { type IntakeContext, type RegisterOptions, register, withOpenFile } from './register.ts';
+
+/** The result of a submission. The same bytes always get the same id. */
+export interface Receipt {
+  /** SHA-256 of the bytes. */
+  readonly id: string;
+  readonly name: string;
+  /** `queued`: it will be read. `known`: it has a record already. `failed`: it was tried before, and failed. */
+  readonly status: 'queued' | 'known' | 'failed';
+  /** True if the store had these bytes before, and they come with no new transcription. */
+  readonly duplicate: boolean;
+  /** The batch whose log holds its name. */
+  readonly batch: string;
+}
+
+interface AcceptOptions extends Pick<RegisterOptions, 'aid' | 'inOrder'> {
+  readonly priority: Priority;
+  /** From `openBatch`. Defaults to the intake's own run. */
+  readonly batch?: string;
+}
+
+type DocumentStatus = { readonly id: string } & (
+  | {
+      readonly status: 'read' | 'partly-read';
+      readonly name: string;
+      readonly summary: Summary;
+      readonly outdated: boolean;
+    }
+  | { readonly status: 'failed'; readonly name: string; readonly failure: Failure }
+  | { readonly status: 'queued' | 'working'; readonly queue: QueueName }
+  /** It has an original and no job. The next sweep queues it. */
+  | { readonly status: 'unqueued' }
+);
+
+export interface Intake {
+  readonly build: Build;
+  readonly queue: Pick<JobQueue, 'depth' | 'workers' | 'checkWritable'>;
+  /**
+   * Rejects with `not_pdf`, `limit` or `bad_args` for a bad file, and with `store_unavailable`, `disk_full` or
+   * `queue_unavailable` for a transient error. After `queue_unavailable`, the next sweep finds the document.
+   */
+  accept(file: InputFile, options: AcceptOptions): Promise<Receipt>;
+  /** Returns the id of a new batch. */
+  openBatch(): Promise<string>;
+  closeBatch(batch: string): Promise<void>;
+  /** Null for an unknown document. */
+  status(id: string): Promise<DocumentStatus | null>;
+  /** Reports what all workers finish from now on. Returns the function that unsubscribes. */
+  subscribe(listener: (event: WatchEvent) => void): () => void;
+  close(): Promise<void>;
+}
+
+export interface IntakeOptions {
+  readonly store: Store;
+  /** The address of Redis, or the workers to start on this machine. */
+  readonly queue: URL | LocalWorkers;
+  readonly configuration: Configuration;
+  /** These profiles are added to the store. */
+  readonly offer?: ProfileOffer | undefined;
+  /** Name of the command, for the run log. */
+  readonly command: string;
+}
+
+/** Rejects if the store is unavailable, and with `queue_unavailable` if Redis does not answer or may evict jobs. */
+export async function openIntake(options: IntakeOptions): Promise<Intake> {
+  const { store, configuration, offer, command } = options;
+  if (options.queue instanceof URL) await demandFitRedis(options.queue);
+  if (offer) await addProfiles(store, offer.profiles);
+  const build = buildWith(configuration);
+  const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
+  const logs = openBatchLogs(store, build, command);
+  const listeners = new Set<(event: WatchEvent) => void>();
+  const emit = (event: WatchEvent): void => {
+    for (const listener of listeners) listener(event);
+  };
+  const queue =
+    options.queue instanceof URL
+      ? openRedisQueue({ redis: options.queue, place: store.place, version: build.version }, emit)
+      : await openLocalQueue({ ...options.queue, store, build, configuration, log: logs.of(undefined), emit });
+  return {
+    build,
+    queue,
+    accept: async (file, own) => accept(file, { store, build, maxBytes, offer, log: logs.of(own.batch) }, queue, own),
+    openBatch: logs.open,
+    closeBatch: logs.end,
+    status: (id) => statusOf(id, store, build, queue),
+    subscribe(listener) {
+      queue.watch?.();
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    async close() {
+      await queue.close();
+      await logs.close().catch(ignoreReadOnly);
+    },
+  };
+}
+
+async function accept(
+  file: InputFile,
+  context: IntakeContext & { readonly log: RunLog },
+  queue: JobQueue,
+  { priority, ...options }: AcceptOptions,
+): Promise<Receipt> {
+  const result = await withOpenFile(file, context, async (opened): Promise<Receipt> => {
+    const { requested, wasStored } = await register(file, opened, context, { ...options, durable: true });
+    const { sha256: id, name, size } = opened.original;
+    const receipt = { id, name, duplicate: wasStored, batch: context.log.runId };
+    if (requested && requested.status !== 'needed') return { ...receipt, status: requested.status };
+    await queue.add({ id, name, size, batch: receipt.batch, priority });
+    return { ...receipt, status: 'queued' };
+  });
+  if ('error' in result) throw result.error;
+  await result.release();
+  return result.value;
+}
+
+async function statusOf(id: string, store: Store, { version }: Build, queue: JobQueue): Promise<DocumentStatus | null> {
+  const document = await documentState(store, id);
+  const loaded = await readRecord(store, document.record);
+  if (document.record !== null && loaded !== null) {
+    const summary = summarise(loaded.record);
+    const outdated = isOutdated(document.record.version, version);
+    return { id, status: summary.status, name: loaded.record.file.name, summary, outdated };
+  }
+  // A failure does not count while this version attempts the document again.
+  const failure = document.pending === version ? null : await readFailure(store, document.failure);
+  if (failure !== null) return { id, status: 'failed', name: failure.file.name, failure };
+  const place = await queue.placeOf(id);
+  if (place !== null) return { id, status: place.active ? 'working' : 'queued', queue: place.queue };
+  return (await store.stat(keys.original(id))) === null ? null : { id, status: 'unqueued' };
+}

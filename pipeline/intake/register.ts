@@ -1,0 +1,102 @@
+// The steps that every file takes into a store, whether it comes from `import`, `enqueue`, an upload or a bucket.
+
+import type { Build } from '../config/build.ts';
+import type { FindingAid } from '../metadata/finding-aid.ts';
+import { supplyAtIntake } from '../metadata/supply.ts';
+import { offerToDocument } from '../profiles/assignment.ts';
+import type { ProfileOffer } from '../profiles/offer.ts';
+import { documentState } from '../records/repository.ts';
+import { type Requested, requestImport } from '../records/requests.ts';
+import { type Fault, faultOf, isTransient } from '../run/result.ts';
+import type { RunLog } from '../run/run-log.ts';
+import type { OpenSource } from '../sources/open.ts';
+import { storePath } from '../sources/stored-path.ts';
+import { keepOriginal } from '../stages/intake.ts';
+import type { Original } from '../stages/stage.ts';
+import type { Store } from '../store/store.ts';
+import { pathsOf, supplyTranscription } from '../transcriptions/repository.ts';
+import { type InputFile, openInputFile } from './input-files.ts';
+
+export interface IntakeContext {
+  readonly store: Store;
+  readonly build: Build;
+  /** Largest file in bytes. */
+  readonly maxBytes: number;
+  readonly log: RunLog | null;
+  /** Profiles that the user named. They must be in the store. */
+  readonly offer?: ProfileOffer | undefined;
+  onSuperseded?(name: string, id: string): void;
+}
+
+type Opened<Value> =
+  | { readonly value: Value; release(): Promise<void> }
+  /** `id` is null if the bytes could not be read. */
+  | { readonly error: unknown; readonly fault: Fault; readonly id: string | null };
+
+/**
+ * Opens the file for `use`; the caller releases its temporary files. If the file cannot be read, or what the store has
+ * of it is damaged, that is logged and returned. Other errors are thrown.
+ */
+export async function withOpenFile<Value>(
+  file: InputFile,
+  context: IntakeContext,
+  use: (opened: OpenSource) => Promise<Value>,
+): Promise<Opened<Value>> {
+  let opened: OpenSource | undefined;
+  try {
+    opened = await openInputFile(file, context);
+    return { value: await use(opened), release: opened.release };
+  } catch (error) {
+    await opened?.release();
+    const fault = faultOf(error, 'intake');
+    if (isTransient(fault.code) || (opened && fault.code !== 'store_corrupt')) throw error;
+    context.log?.write({ event: 'refused', path: file.path, code: fault.code, message: fault.message });
+    return { error, fault, id: opened?.original.sha256 ?? null };
+  }
+}
+
+export interface RegisterOptions {
+  readonly aid?: FindingAid | undefined;
+  /** Delays the storing of metadata, for callers that register several files at once. */
+  inOrder?(storeMetadata: () => Promise<boolean>): Promise<boolean>;
+  /** The path of an earlier file of this run with the same bytes. */
+  readonly duplicateOf?: string | undefined;
+  /** Stores the PDF and its name first, so that a sweep finds them after a crash. Otherwise a worker stores the PDF. */
+  readonly durable?: boolean;
+}
+
+export interface Registration {
+  /** Null for a duplicate that brings no new metadata or transcription. */
+  readonly requested: Requested | null;
+  /** Only with `durable`: the store had these bytes before, and they come with no new transcription. */
+  readonly wasStored: boolean;
+  /** For a document with a record that was offered profiles: the name of its profile, or null for none. */
+  readonly profile?: string | null | undefined;
+}
+
+/** Stores what comes with the file, logs its name and requests this version of its record. */
+export async function register(
+  file: InputFile,
+  { original, transcription }: OpenSource,
+  { store, build, log, offer }: IntakeContext,
+  { aid, inOrder = (storeMetadata) => storeMetadata(), duplicateOf, durable = false }: RegisterOptions,
+): Promise<Registration> {
+  const { sha256: id, name, size, relative } = original;
+  // Metadata goes first, so that no record is made without a supplied restriction.
+  const hasNewMetadata = await inOrder(() => supplyAtIntake(store, aid, file, id));
+  const hasNewText = await supplyTranscription(store, id, transcription);
+  const wasStored = durable && (await storeOriginal(store, original)) === 'present' && !hasNewText;
+  const paths = { path: file.path, relative, duplicateOf: duplicateOf ?? null, transcriptions: pathsOf(transcription) };
+  log?.write({ event: 'taken', id, name, size, ...paths });
+  if (durable) await log?.flush();
+  // New inputs need a request of their own, because the task of the first copy may have read its inputs already.
+  if (duplicateOf !== undefined && !hasNewMetadata && !hasNewText) return { requested: null, wasStored };
+  const profile = offer && (await offerToDocument(store, id, build.version, offer));
+  return { requested: await requestImport(store, id, build.version), wasStored, profile };
+}
+
+async function storeOriginal(store: Store, original: Original): Promise<'written' | 'present'> {
+  if (original.relative && (await documentState(store, original.sha256)).record === null)
+    await storePath(store, original);
+  return original.stored ? 'written' : keepOriginal(store, original);
+}

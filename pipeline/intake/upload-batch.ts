@@ -1,0 +1,127 @@
+// Accepts the files of one upload as a batch: PDFs, scans and ZIP files, with their metadata and transcriptions.
+import { MinutebookError } from '../errors.ts';
+import type { Rebuilder } from '../inputs/rebuild.ts';
+import { type FindingAid, type MetadataOptions, openFindingAid } from '../metadata/finding-aid.ts';
+import { supplyAtIntake } from '../metadata/supply.ts';
+import { rebuildExtracted, type StoredFile } from '../metadata/update.ts';
+import { sourceLimits } from '../sources/limits.ts';
+import type { Skipped } from '../sources/source.ts';
+import type { Store } from '../store/store.ts';
+import { supplyLooseFiles } from '../transcriptions/loose-files.ts';
+import { asValue, type InputFile, isStreamedZip, type StreamedFile, withStreamedZip } from './input-files.ts';
+import type { Intake } from './intake.ts';
+import { saveUpload, type Upload } from './upload.ts';
+
+export interface UploadedFile {
+  readonly path: string;
+  /** The id of its document, or why it has none. */
+  result: string | MinutebookError;
+  readonly duplicate?: boolean;
+}
+
+interface UploadContext {
+  readonly intake: Intake;
+  readonly store: Store;
+  readonly rebuilder: Rebuilder;
+  readonly limits: { readonly uploadBytes: number; readonly filesPerUpload: number };
+  /** Called for each PDF, scan and ZIP entry. */
+  onFile(file: UploadedFile): void;
+}
+
+const unused = new MinutebookError(
+  'not_pdf',
+  'The file was not used. To join images into one document, upload them in a ZIP file.',
+);
+
+export class UploadBatch {
+  /** In upload order, with one for each entry of a ZIP file. */
+  readonly files: UploadedFile[] = [];
+  readonly skipped: Skipped[] = [];
+  aid: FindingAid | undefined;
+  readonly #id: string;
+  readonly #context: UploadContext;
+  readonly #metadata: MetadataOptions = {};
+  #hasLateMetadata = false;
+  readonly #accepted: StoredFile[] = [];
+  /** They wait until their images and PDFs have arrived. */
+  readonly #transcriptions = new Map<UploadedFile, Upload>();
+
+  /** `id` is from `intake.openBatch`. */
+  constructor(id: string, context: UploadContext) {
+    this.#id = id;
+    this.#context = context;
+  }
+
+  addMetadata(options: MetadataOptions): void {
+    Object.assign(this.#metadata, options);
+    this.#hasLateMetadata = this.files.length > 0;
+  }
+
+  async addFile(file: StreamedFile): Promise<void> {
+    this.aid ??= await openFindingAid(this.#metadata);
+    const zip = { folder: file.path.includes('/') ? file.path : '', maxBytes: this.#context.limits.uploadBytes };
+    if (isStreamedZip(file)) await withStreamedZip(file, zip, (sources, skipped) => this.#accept(sources, skipped));
+    else if (/\.(?:xml|alto|hocr)$/i.test(file.path)) await this.#saveTranscription(file);
+    else await this.#accept([file], []);
+  }
+
+  /** Applies what came apart from its file. Call it after the last part. */
+  async finish(): Promise<void> {
+    if (this.#hasLateMetadata) await this.#supplyMetadata();
+    if (this.#transcriptions.size > 0) await this.#supplyTranscriptions();
+  }
+
+  async close(): Promise<void> {
+    const released = [...this.#transcriptions.values()].map(({ release }) => release());
+    await Promise.all([this.#context.intake.closeBatch(this.#id), ...released]);
+  }
+
+  async #accept(files: readonly InputFile[], skipped: readonly Skipped[]): Promise<void> {
+    const { intake, limits, onFile } = this.#context;
+    // A whole archive should not delay single uploads.
+    const priority = files.length > limits.filesPerUpload ? 'bulk' : 'interactive';
+    for (const file of skipped) this.skipped.push(file);
+    this.aid?.match(files);
+    for (const file of files) {
+      const { path, relative } = file;
+      const receipt = await intake.accept(file, { priority, batch: this.#id, aid: this.aid }).catch(asValue);
+      const isRejected = receipt instanceof Error;
+      const uploaded = isRejected
+        ? { path, result: receipt }
+        : { path, result: receipt.id, duplicate: receipt.duplicate };
+      if (!isRejected) this.#accepted.push({ id: receipt.id, path, relative });
+      this.files.push(uploaded);
+      onFile(uploaded);
+    }
+  }
+
+  async #saveTranscription({ path, open }: StreamedFile): Promise<void> {
+    const saved = await saveUpload(await open(), path, sourceLimits.transcriptionBytes, 'markup').catch(asValue);
+    const file = { path, result: saved instanceof Error ? saved : unused };
+    if (!(saved instanceof Error)) this.#transcriptions.set(file, saved);
+    this.files.push(file);
+  }
+
+  /** Files that came before their metadata may have a record already. */
+  async #supplyMetadata(): Promise<void> {
+    const { store, rebuilder } = this.#context;
+    this.aid = await openFindingAid(this.#metadata);
+    this.aid?.match(this.#accepted);
+    for (const file of this.#accepted)
+      if (await supplyAtIntake(store, this.aid, file, file.id)) await rebuildExtracted(store, rebuilder, file.id);
+  }
+
+  async #supplyTranscriptions(): Promise<void> {
+    const { store, rebuilder } = this.#context;
+    const sources = [...this.#transcriptions].map(([{ path }, { original }]) => ({
+      ...original,
+      path,
+      relative: path,
+      file: Buffer.from(original.path),
+    }));
+    const results = await supplyLooseFiles(store, sources, this.#accepted);
+    for (const file of this.#transcriptions.keys()) file.result = results.get(file.path) ?? unused;
+    for (const id of new Set(results.values()))
+      if (typeof id === 'string') await rebuildExtracted(store, rebuilder, id);
+  }
+}

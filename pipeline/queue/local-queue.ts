@@ -1,0 +1,94 @@
+// The queue of a server without Redis: runs documents through the local scheduler.
+import os from 'node:os';
+import type { Build } from '../config/build.ts';
+import type { Configuration } from '../config/configuration.ts';
+import { takeBacklog } from '../records/backlog.ts';
+import { doneEvent } from '../run/batch.ts';
+import { isTransient, type Result } from '../run/result.ts';
+import type { RunLog } from '../run/run-log.ts';
+import { openScheduler, type RetryPolicy } from '../run/scheduler.ts';
+import { ignoreReadOnly } from '../store/faults.ts';
+import type { Store } from '../store/store.ts';
+import { openWorkerPool } from '../workers/pool.ts';
+import type { JobQueue, QueuedDocument } from './job-queue.ts';
+import { queueLimits } from './limits.ts';
+import type { WatchEvent } from './watch.ts';
+
+export interface LocalWorkers {
+  /** The store's address, for the worker processes. */
+  readonly address: string;
+  /** Concurrent documents. */
+  readonly jobs: number;
+  /** How long running documents may take at shutdown. The rest resume at the next start. */
+  readonly graceSeconds: number;
+}
+
+interface LocalQueueOptions extends LocalWorkers {
+  readonly store: Store;
+  readonly build: Build;
+  readonly configuration: Configuration;
+  readonly log: RunLog;
+  emit(event: WatchEvent): void;
+}
+
+/** A server outlives an outage of its store, so it never stops retrying. */
+const retry: RetryPolicy = {
+  retries: Number.POSITIVE_INFINITY,
+  minTimeout: queueLimits.probeMilliseconds,
+  maxTimeout: queueLimits.probeMilliseconds,
+};
+
+const idle = { waiting: 0, active: 0, delayed: 0 } as const;
+
+/** Starts with the store's backlog. Rejects if the store is unavailable. */
+export async function openLocalQueue(options: LocalQueueOptions): Promise<JobQueue> {
+  const { store, build, address, configuration, jobs, graceSeconds } = options;
+  const closing = new AbortController();
+  const interruption = new AbortController();
+  const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / jobs));
+  const settings = { store: address, configuration, ocrProcesses };
+  const pool = openWorkerPool({ size: jobs, settings, signal: interruption.signal });
+  const scheduler = openScheduler({ pool, store, build, retry, signal: closing.signal });
+  const pending = new Map<string, Promise<void>>();
+  const run = async (document: QueuedDocument): Promise<void> => {
+    const original = { path: '', name: document.name, sha256: document.id, size: document.size, stored: true } as const;
+    const result = await scheduler.run({ original, attemptsBefore: 0, deliver: false });
+    pending.delete(document.id);
+    if (result.status !== 'stopped') report(document, result, options);
+    // A worker could not be started. The document was accepted, so it goes back into the queue.
+    else if (!closing.signal.aborted) setTimeout(add, queueLimits.probeMilliseconds, document).unref();
+  };
+  const add = (document: QueuedDocument): void => {
+    if (!pending.has(document.id)) pending.set(document.id, run(document));
+  };
+  try {
+    for await (const due of takeBacklog(store, build.version)) add({ ...due, batch: null, priority: 'bulk' });
+  } catch (error) {
+    ignoreReadOnly(error);
+  }
+  return {
+    add,
+    placeOf: async (id) => (pending.has(id) ? { queue: 'read', active: scheduler.isRunning(id) } : null),
+    depth: async () => ({ read: { ...idle, ...scheduler.depth() }, ocr: idle, extract: idle, emit: idle }),
+    workers: async () => jobs,
+    async close() {
+      closing.abort();
+      const timer = setTimeout(() => interruption.abort(), graceSeconds * 1000);
+      await Promise.all(pending.values());
+      clearTimeout(timer);
+      await pool.close();
+    },
+  };
+}
+
+function report({ id, name, batch }: QueuedDocument, result: Result, { build, log, emit }: LocalQueueOptions): void {
+  log.write(doneEvent({ sha256: id, name }, build.version, result));
+  const { status, fault, summary, passages } = result;
+  if (fault !== null && !isTransient(fault.code)) emit({ kind: 'failed', queue: 'emit', id, code: fault.code });
+  else if (status === 'read' || status === 'partly-read')
+    emit({
+      kind: 'done',
+      queue: 'emit',
+      result: { id, batch, status, pages: summary?.pages ?? null, passages: [...passages] },
+    });
+}
