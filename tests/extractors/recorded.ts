@@ -1,6 +1,6 @@
 // Extracts a whole record from short synthetic minutes in any language.
 import { extractPages, extractPagesWithoutTagger } from '../../pipeline/run/extract-pages.ts';
-import type { Code } from './decided.ts';
+import type { Code } from './lexicons.ts';
 import { documentOf } from './typeset.ts';
 
 /** A title, an attendance label and enough prose to detect the language. */
@@ -60,7 +60,7 @@ const frames: Record<Code, readonly [string, string, string]> = {
 const topics = ['Marina Nord', 'Skatepark', 'Festival', 'Tennis', 'Camping'];
 
 /** `present` follows the attendance label. Each text is an item, numbered from 2; a line feed starts a paragraph. */
-export function minutesOf(code: Code, present: string, texts: readonly string[]) {
+function minutesOf(code: Code, present: string, texts: readonly string[]) {
   const [title, label, prose] = frames[code];
   const items = [`${prose} ${prose}`, ...texts].map((text, i) => `!${i + 1}. ${topics[i]}\n${text}`);
   const paragraphs = [`!${title} 2021-03-09`, `${label} ${present}`, ...items].join('\n').split('\n');

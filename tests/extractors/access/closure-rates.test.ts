@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { publicView } from '../../../pipeline/public/view.ts';
-import type { Code } from '../decided.ts';
-import { ruleRecordOf } from '../recorded.ts';
+import type { Code } from '../lexicons.ts';
+import { recordOf } from '../recorded.ts';
 
 it.each([
   ['tuning', 73, 11],
@@ -15,7 +15,7 @@ it.each([
     const withheld: Record<string, string[]> = { closed: [], open: [] };
     for (const line of text.trim().split('\n').slice(1)) {
       const [code, label = '', wording = ''] = line.split(' | ');
-      const record = await ruleRecordOf(code as Code, 'Anna Holm, Ida Berg', `Zebra 12.\n${wording}`, 'Otter.');
+      const record = await recordOf(code as Code, 'Anna Holm, Ida Berg', `Zebra 12.\n${wording}`, 'Otter.');
       if (publicView(record).withheld.length > 0) withheld[label]?.push(wording);
     }
     expect(withheld.closed?.length).toBeGreaterThanOrEqual(found);

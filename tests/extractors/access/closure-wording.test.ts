@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { publicView } from '../../../pipeline/public/view.ts';
-import type { Code } from '../decided.ts';
+import type { Code } from '../lexicons.ts';
 import { recordOf } from '../recorded.ts';
 
 // " // " starts a new item. "Zebra" is closed text, "Otter" is open text, and identity numbers contain 7777.

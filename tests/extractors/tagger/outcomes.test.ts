@@ -1,6 +1,6 @@
 // Outcomes through the installed tagger, in wordings that are in neither the word lists nor the training minutes.
 import { expect, it } from 'vitest';
-import type { Code } from '../decided.ts';
+import type { Code } from '../lexicons.ts';
 import { recordOf } from '../recorded.ts';
 
 const outcomesOf = async (code: Code, text: string) =>

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type SentenceWords, sentencesIn } from '../../../extractors/text/sentences.ts';
 import { sliceOf } from '../../../extractors/text/span.ts';
-import { type Code, lexiconOf } from '../decided.ts';
+import { type Code, lexiconOf } from '../lexicons.ts';
 
 const words: SentenceWords = {
   abbreviations: new Set(['kr', 'f.eks']),

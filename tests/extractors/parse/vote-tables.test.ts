@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest';
+import { voteTablesIn } from '../../../extractors/parse/votes/vote-tables.ts';
+import { fold } from '../../../extractors/text/folding.ts';
+import { type Code, lexiconOf } from '../lexicons.ts';
+
+function countsIn(code: Code, text: string) {
+  const tables = voteTablesIn(text, fold(text), { start: 0, end: text.length }, lexiconOf(code));
+  return tables.map(({ counts: { yes, no, abstain } }) => [yes, no, abstain]);
+}
+
+describe('a small table of votes', () => {
+  it.each([
+    ['en', 'Approved.\nFor\tAgainst\tAbstained\n5\t1\t0\nNext.', [[5, 1, 0]]],
+    ['da', 'Ja\tNej\tBlank\n4\t3\t1', [[4, 3, 1]]],
+    ['fi', 'Puolesta\tVastaan\tTyhjää\n6\t2\t0', [[6, 2, 0]]],
+    ['pt', 'A favor\tContra\tAbstenções\n4 frações / 424‰\t3 frações / 248,5‰\t0', [[4, 3, 0]]],
+    ['de', 'Ja\tNein\n8 (80 %)\t2 (20 %)', [[8, 2, null]]],
+    ['es', 'A favor\tEn contra\tAbstenciones\n2\t5\t0', [[2, 5, 0]]],
+  ] as const)('%s: %j', (code, text, counts) => {
+    expect(countsIn(code, text)).toEqual(counts);
+  });
+
+  it('holds the names of voters below the sides, as many as each head says', () => {
+    const text = 'For (2)\tAgainst (3)\tAbstained (0)\nA. Ek\tB. Holm\nC. Lund\tD. Dam\nE. Friis\nThe plan fell.';
+    const [table] = voteTablesIn(text, fold(text), { start: 0, end: text.length }, lexiconOf('en'));
+    expect(table?.counts).toMatchObject({ yes: 2, no: 3, abstain: 0 });
+    expect(table?.ballots.map(({ name, option }) => `${text.slice(name.start, name.end)} ${option}`)).toEqual([
+      'A. Ek yes',
+      'B. Holm no',
+      'C. Lund yes',
+      'D. Dam no',
+      'E. Friis no',
+    ]);
+  });
+
+  it.each([
+    ['one side alone', 'For\n5'],
+    ['words below the sides', 'For\tAgainst\nHolm\tEk'],
+    ['more numbers than sides', 'For\tAgainst\n5\t1\t0'],
+    ['heads that are no sides', 'Year\tBudget\n2019\t5'],
+  ])('is none with %s', (_, text) => {
+    expect(countsIn('en', text)).toEqual([]);
+  });
+});
