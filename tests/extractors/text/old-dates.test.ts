@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fallbackLexicon, lexicons } from '../../../extractors/languages/languages.ts';
+import { calendarOf } from '../../../extractors/text/dates.ts';
 import { fold } from '../../../extractors/text/folding.ts';
 import { findAllDates } from '../../../extractors/text/old-dates.ts';
 
@@ -65,4 +66,9 @@ describe('old dates', () => {
   ])('none in %s: %s', (code, text) => {
     expect(datesOf(code, text)).toEqual([]);
   });
+});
+
+it('builds a calendar with the extra months of each call', () => {
+  expect(calendarOf('de', 'dmy', {}).months.get('hornung')).toBeUndefined();
+  expect(calendarOf('de', 'dmy', { hornung: 2 }).months.get('hornung')).toBe(2);
 });

@@ -1,0 +1,93 @@
+// Attendance that is given by marks and check boxes.
+import { asAttendance, reader } from './minutes-frames.ts';
+import { list, people } from './record-summaries.ts';
+import { rows, testFacts } from './table.ts';
+
+testFacts(import.meta.filename, 3, [
+  ...rows('da', reader('da', asAttendance, people), [
+    [
+      'Navn            Til stede   Afbud\nAnna Holm       x\nBo Ek                       x\nCarla Dam       x',
+      'Anna Holm present; Bo Ek excused; Carla Dam present',
+    ],
+    [
+      [
+        'Navn                Til stede    Afbud      Navn                Til stede    Afbud',
+        'Anna Holm               x                   Bo Ek                   x',
+        'Carla Dam                          x        Dan Friis               x',
+        'Eva Lind                x                   Finn Gade                          x',
+      ],
+      'Anna Holm present; Bo Ek present; Carla Dam excused; Dan Friis present; Eva Lind present; Finn Gade excused',
+    ],
+    [
+      [
+        'Medlemmer:      Anna Holm (A), formand            Deltog',
+        '                Bo Ek (V)                         Afbud',
+        '                Carla Dam (V)                     Deltog',
+        '                Dan Friis (F)                     Deltog fra pkt. 2',
+      ],
+      'Anna Holm present chair; Bo Ek excused; Carla Dam present; Dan Friis partial',
+    ],
+    [
+      [
+        'By                      Medlem                    Mødt                Stedfortræder',
+        'Nordby                  Anna Holm                 ✓',
+        'Nordby                  Bo Ek                     Fraværende          Gerda Lund (suppleant)',
+        'Nordby                  Carla Dam                 ✓\nSønder Vig              Dan Friis                 ✓',
+        'Sønder Vig              Eva Lind                  Fraværende',
+      ],
+      list([
+        'Anna Holm present; Bo Ek substituted; Carla Dam present; Dan Friis present; Eva Lind absent',
+        'Gerda Lund present substitute for Bo Ek',
+      ]),
+    ],
+    [
+      [
+        'Navn                Til stede    Afbud      Bemærkning\nAnna Holm               x',
+        'Bo Ek                   x                   forlod mødet kl. 18.20\nCarla Dam                          x',
+        'Dan Friis               x',
+      ],
+      'Anna Holm present; Bo Ek partial; Carla Dam excused; Dan Friis present',
+    ],
+    [
+      [
+        '!Medlemmer                     Til stede\nAnna Holm                     X, mødeleder',
+        'Bo Ek                         X\nCarla Dam                     X, deltog ikke i punkt 2',
+        'Dan Friis                     afbud\n!Suppleanter\nEva Lind                      X',
+        'Finn Gade                     –',
+      ],
+      list([
+        'Anna Holm present chair; Bo Ek present; Carla Dam partial; Dan Friis excused; Eva Lind present substitute',
+        'Finn Gade absent substitute',
+      ]),
+    ],
+  ]),
+  ...rows('en', reader('en', asAttendance, people), [
+    [
+      [
+        'Attendance (P = present, A = absent):\nUnit    Owner              Mark\nA       Ann Holm           P',
+        'P       Bo Ek              A\nC       Ida Lund           P\nD       Dan Gram           P',
+      ],
+      'Ann Holm present; Bo Ek absent; Dan Gram present; Ida Lund present',
+    ],
+    [
+      [
+        '!Members                             Substitutes\n[X] Anna Holm, chair                [ ] Bo Ek',
+        '[X] Carla Dam (online)              [ ] Ida Bay\n[ ] Jens Lund                       [x] Ulla Friis',
+        '[ ] Ole Quist                       [ ] Per Vang',
+      ],
+      list([
+        'Anna Holm present chair; Bo Ek absent substitute; Carla Dam remote; Ida Bay absent substitute',
+        'Jens Lund substituted; Ole Quist absent; Per Vang absent substitute',
+        'Ulla Friis present substitute for Jens Lund',
+      ]),
+    ],
+    ['☒ Anna Holm\n☐ Bo Ek\n☒ Carla Dam', 'Anna Holm present; Bo Ek absent; Carla Dam present'],
+    ['(x) Anna Holm\n( ) Bo Ek\n(x) Carla Dam', 'Anna Holm present; Bo Ek absent; Carla Dam present'],
+    ['[✓] Anna Holm\n[] Bo Ek\n[✓] Carla Dam', 'Anna Holm present; Bo Ek absent; Carla Dam present'],
+  ]),
+  ...rows(
+    'en, no box ticked',
+    reader('en', asAttendance, (record) => people(record).includes('absent')),
+    [['[ ] Anna Holm\n[ ] Bo Ek\n[ ] Carla Dam', false]],
+  ),
+]);
