@@ -1,4 +1,5 @@
-// `npm run accuracy`: scores the installed tagger, and the rules alone, on the validation and regression sets.
+// `npm run accuracy`: scores a tagger, and the rules alone, on the user's gold and on the validation and regression sets.
+// Without those sets it takes the held-out invented minutes.
 // It prints only totals, so that nobody tunes on the errors of a validation set.
 import fs from 'node:fs';
 import os from 'node:os';
@@ -11,12 +12,19 @@ import { isHeldOut } from '../evaluation/held-out.ts';
 import { openPageReader, type PageReader } from '../evaluation/read-pages.ts';
 import { sum, type Tallies } from '../evaluation/tally.ts';
 import { defaultConfiguration } from '../pipeline/config/configuration.ts';
+import { packageRoot } from '../pipeline/config/installation.ts';
 import { extractDraft } from '../pipeline/run/extract-pages.ts';
+import type { ReadDocument } from '../schemas/pages.ts';
 import { volumeAccuracy } from './boundaries/accuracy.ts';
 import { recordOf } from './cross-validation.ts';
+import { typesettings } from './data/corpus.ts';
+import { inventedPages } from './data/invented.ts';
+import { goldFromMarkup } from './data/markup-gold.ts';
+import { listOwnGold, type OwnGold, ownPages, usable } from './data/own-gold.ts';
 import { cachedPages } from './data/page-cache.ts';
 import { detailTable } from './detail-accuracy.ts';
-import { commandWithFolders, type Folders } from './options.ts';
+import { loadModel } from './model-folder.ts';
+import { commandWithSources, type Folders, runCommand, type Sources } from './options.ts';
 import { scoreTable } from './score-table.ts';
 
 const validationSets = {
@@ -24,27 +32,59 @@ const validationSets = {
   councils: ['validation-councils'],
   historical: ['validation-historical'],
 };
-const sets = { ...validationSets, development: ['corpus/dev'], municipal: ['municipal'] };
+const regressionSets = { development: ['corpus/dev'], municipal: ['municipal'] };
+const sets = { ...validationSets, ...regressionSets };
 
-async function samplesOf({ data, work }: Folders, reader: PageReader): Promise<(Sample & { pdf: string })[]> {
-  const samples: (Sample & { pdf: string })[] = [];
+interface Options extends Sources {
+  readonly model?: string;
+}
+
+interface Labelled extends Pick<Sample, 'set' | 'gold'> {
+  readonly pages: ReadDocument;
+  /** The file of the labels of details, which need not exist. */
+  readonly labels?: string;
+}
+
+async function* realMinutes({ data, work }: Folders, reader: PageReader): AsyncIterable<Labelled> {
   for (const [set, folders] of Object.entries(sets))
     for (const source of folders)
       for (const { gold, pdf, folder, name } of await readGold(path.join(data, source))) {
         if (source === 'series' && !isHeldOut(folder)) continue;
         const pages = await cachedPages(reader, pdf, path.join(work, 'pages', source, folder, `${name}.json`));
-        const sample = { gold, pdf, organisation: folder, weight: 0 };
-        samples.push({ ...sample, set, record: recordOf(await extractDraft(pages)) });
-        if (set in validationSets)
-          samples.push({ ...sample, set: `${set}, rules alone`, record: recordOf(await extractDraft(pages, null)) });
+        yield { set, gold, pages, labels: pdf.replace(/pdf$/u, 'details.json') };
       }
-  return samples;
 }
 
-async function report(folders: Folders): Promise<void> {
-  const reader = await openPageReader(defaultConfiguration, os.availableParallelism());
-  const read = async () => [await samplesOf(folders, reader), await volumeAccuracy(folders, reader)] as const;
-  const [samples, volumes] = await read().finally(reader.close);
+function* heldOutMinutes(): Iterable<Labelled> {
+  const folder = path.join(packageRoot, 'fixtures', 'held-out');
+  for (const file of fs.globSync('*.txt', { cwd: folder }).sort()) {
+    const [name, markup] = [path.basename(file, '.txt'), fs.readFileSync(path.join(folder, file), 'utf8')];
+    const gold = goldFromMarkup(markup, name.slice(0, 2));
+    for (let variant = 0; variant < typesettings; variant++)
+      yield { set: 'invented, held-out', gold, pages: inventedPages(markup, name, variant).document };
+  }
+}
+
+async function* labelledMinutes({ data, gold, work }: Sources, reader: PageReader): AsyncIterable<Labelled> {
+  const pagesOf = (each: OwnGold): Promise<ReadDocument> => ownPages(each, reader, path.join(work, 'pages'));
+  for (const each of await usable(await listOwnGold(gold), pagesOf))
+    yield { set: `own: ${each.directory}`, gold: each.gold, pages: await pagesOf(each) };
+  yield* data === false ? heldOutMinutes() : realMinutes({ data, work }, reader);
+}
+
+async function report(options: Options, reader: PageReader): Promise<string> {
+  const { data, work, model } = options;
+  const { network, table } = model === undefined ? {} : await loadModel(model);
+  const samples: Sample[] = [];
+  const tagged: (Sample & { labels: string })[] = [];
+  for await (const { set, gold, pages, labels = '' } of labelledMinutes(options, reader)) {
+    const record = recordOf(await extractDraft(pages, network), table);
+    const sample = { set, gold, record, labels, organisation: '', weight: 0 };
+    tagged.push(sample);
+    samples.push(sample);
+    if (!(set in regressionSets))
+      samples.push({ ...sample, set: `${set}, rules alone`, record: recordOf(await extractDraft(pages, null)) });
+  }
   const scores = Array.from(
     Map.groupBy(samples, ({ set }) => set),
     ([set, own]): [string, Tallies] => [
@@ -52,11 +92,18 @@ async function report(folders: Folders): Promise<void> {
       sum(own.map(({ gold, record }) => compareRecord(gold, record).tallies)),
     ],
   );
-  const tagged = samples.filter(({ set }) => set in sets);
-  const detailed = tagged
-    .map((each) => ({ ...each, labels: each.pdf.replace(/pdf$/u, 'details.json') }))
-    .filter(({ labels }) => fs.existsSync(labels));
-  console.log([scoreTable(new Map(scores)), volumes, detailTable(detailed), calibrationReport(tagged)].join('\n\n'));
+  const detailed = tagged.filter(({ labels }) => fs.existsSync(labels));
+  // Volumes go through the whole product, which loads only the installed model.
+  const volumes = data !== false && model === undefined && (await volumeAccuracy({ data, work }, reader));
+  const details = detailed.length > 0 && detailTable(detailed);
+  return [scoreTable(new Map(scores)), volumes, details, calibrationReport(tagged)].filter(Boolean).join('\n\n');
 }
 
-await commandWithFolders('npm run accuracy --').action(report).parseAsync();
+await runCommand(
+  commandWithSources('npm run accuracy --')
+    .option('--model <folder>', 'score the model that `npm run train -- --out` wrote, instead of the installed one')
+    .action(async (options: Options) => {
+      const reader = await openPageReader(defaultConfiguration, os.availableParallelism());
+      console.log(await report(options, reader).finally(reader.close));
+    }),
+);

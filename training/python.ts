@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
+import { MinutebookError } from '../pipeline/errors.ts';
 
 /** glibc would return each freed tensor to the system and fault it in again. */
 const allocator = { MALLOC_TRIM_THRESHOLD_: '4000000000', MALLOC_MMAP_THRESHOLD_: '1000000000' };
@@ -12,9 +13,10 @@ export async function runPython(python: string, script: string, ...args: (string
     stdio: 'inherit',
     env: { ...process.env, ...allocator },
   });
-  const [code] = await once(child, 'close').catch(() => [null]);
+  const [code, signal] = await once(child, 'close').catch((cause: unknown) => {
+    const advice = '--python must name a Python with training/network/requirements.txt installed.';
+    throw new MinutebookError('bad_args', `${python} cannot be started. ${advice}`, { cause });
+  });
   if (code !== 0)
-    throw new Error(
-      `${python} ${script} failed. --python must name a Python with training/network/requirements.txt installed.`,
-    );
+    throw new MinutebookError('bad_args', `${python} ${script} failed (${signal ?? `exit code ${code}`}).`);
 }

@@ -1,75 +1,112 @@
-// `npm run train`: trains the tagger, calibrates confidences, and installs both. Run it again to resume.
+// `npm run train`: trains the tagger, fits its trees and confidences, and installs them. Run it again to resume.
 import fs from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { InvalidArgumentError } from 'commander';
 import PQueue from 'p-queue';
 import { openPageReader } from '../evaluation/read-pages.ts';
 import { defaultConfiguration } from '../pipeline/config/configuration.ts';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { modelFolder, readModelFiles } from '../pipeline/tagger/model-files.ts';
-import { type Network, openNetwork } from '../pipeline/tagger/network.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
+import { modelFolder } from '../pipeline/tagger/model-files.ts';
+import type { Network } from '../pipeline/tagger/network.ts';
 import { crossValidate } from './cross-validation.ts';
-import { allDocuments, folds } from './data/corpus.ts';
+import { allDocuments, folds, type TrainingDocument } from './data/corpus.ts';
+import { listOwnGold, type OwnGold } from './data/own-gold.ts';
 import { outputLayout, writeExample } from './examples.ts';
 import { tagHeldOut } from './held-out.ts';
-import { commandWithFolders, type Folders } from './options.ts';
+import { type Fitted, installedFit, networkIn, writeFit } from './model-folder.ts';
+import { commandWithSources, runCommand, type Sources } from './options.ts';
 import { runPython } from './python.ts';
+import { recipeFor } from './recipe.ts';
 import { fitRescoring } from './rescoring.ts';
+import { prepareRun } from './run-folder.ts';
 
-interface Options extends Folders {
+interface Options extends Sources {
   readonly python: string;
   readonly epochs: string;
   readonly seed: string;
+  readonly out?: string;
   readonly fresh?: true;
 }
 
-async function train({ data, work, python, epochs, seed, fresh }: Options): Promise<void> {
-  const run = path.join(work, `seed-${seed}-epochs-${epochs}`);
-  if (fresh) await fs.rm(run, { recursive: true, force: true });
-  await fs.mkdir(path.join(run, 'examples'), { recursive: true });
-  await fs.writeFile(path.join(run, 'outputs.json'), JSON.stringify(outputLayout));
+async function train(options: Options): Promise<void> {
+  const { gold, work, python, epochs, seed, out } = options;
+  const own = await listOwnGold(gold);
+  for (const folder of [work, out ?? modelFolder])
+    await fs.mkdir(folder, { recursive: true }).catch((cause: unknown) => {
+      throw new MinutebookError('bad_args', `The folder ${folder} cannot be created.`, { cause });
+    });
+  await runPython(python, 'check.py');
 
+  const run = path.join(work, `seed-${seed}-epochs-${epochs}`);
+  const documents = await writeExamples(run, own, options);
+  await runPython(python, 'word_vectors.py', run);
+  const { network } = recipeFor(documents);
+  const fitted = network === 'student' ? await distil(run, documents, options) : null;
+  if (!fitted) await trainNetwork(run, network, options);
+  await runPython(python, 'export.py', run, out ?? modelFolder, network);
+  if (fitted || out) writeFit(fitted ?? installedFit, out);
+  console.log(
+    out
+      ? `Wrote the model to ${out}. Score it with \`npm run accuracy -- --model\`. To install it, repeat this command without --out.`
+      : 'Installed the model. Score it with `npm run accuracy`, and run `npm run build` before you use it.',
+  );
+}
+
+async function writeExamples(run: string, own: OwnGold[], { data, work, fresh }: Options): Promise<TrainingDocument[]> {
   const withOcr = await openPageReader(defaultConfiguration, os.availableParallelism());
   const withoutOcr = await openPageReader({ ...defaultConfiguration, ocr: 'never' }, 1);
-  const documents = await allDocuments(data, { withOcr, withoutOcr }, path.join(work, 'pages'));
-  console.log(`Reading ${documents.length} documents.`);
   try {
+    if (own.length > 0) console.log(`Checking ${own.length} gold records against their PDFs.`);
+    const documents = await allDocuments(data, own, { withOcr, withoutOcr }, path.join(work, 'pages'));
+    if (fresh) await fs.rm(run, { recursive: true, force: true });
+    prepareRun(run, documents);
+    await fs.writeFile(path.join(run, 'outputs.json'), JSON.stringify(outputLayout));
+    console.log(`${recipeFor(documents).description}\nReading ${documents.length} documents.`);
     for (const document of documents) await writeExample(document, path.join(run, 'examples'));
+    return documents;
   } finally {
     await Promise.all([withOcr.close(), withoutOcr.close()]);
   }
+}
 
-  const trainNetwork = (name: string): Promise<void> =>
-    runPython(python, 'train.py', run, name, '--epochs', epochs, '--seed', seed);
-  await runPython(python, 'word_vectors.py', run);
-  await trainNetwork('base');
+function trainNetwork(run: string, name: string, { python, epochs, seed }: Options): Promise<void> {
+  return runPython(python, 'train.py', run, name, '--epochs', epochs, '--seed', seed);
+}
+
+/** Trains the base, the teachers and the student, and fits to what the teachers predict. */
+async function distil(run: string, documents: readonly TrainingDocument[], options: Options): Promise<Fitted> {
+  await trainNetwork(run, 'base', options);
   const teachers = await new PQueue({ concurrency: os.availableParallelism() }).addAll(
     Array.from({ length: folds }, (_, fold) => async (): Promise<Network> => {
       const [name, folder] = [`teacher-${fold}`, path.join(run, `teacher-${fold}`)];
-      await trainNetwork(name);
-      await runPython(python, 'export.py', run, folder, name);
-      return openNetwork(
-        readModelFiles(folder, JSON.parse(await fs.readFile(path.join(folder, 'checksums.json'), 'utf8'))),
-      );
+      await trainNetwork(run, name, options);
+      await runPython(options.python, 'export.py', run, folder, name);
+      return networkIn(folder);
     }),
   );
-  const [plain] = await Promise.all([tagHeldOut(documents, teachers), trainNetwork('student')]);
+  const [plain] = await Promise.all([tagHeldOut(documents, teachers), trainNetwork(run, 'student', options)]);
 
-  const { forests, heldOut } = await fitRescoring(plain, python, run);
+  const { forests, heldOut } = await fitRescoring(plain, options.python, run);
   const { table, report, misses } = crossValidate(plain, heldOut);
-  await runPython(python, 'export.py', run, modelFolder, 'student');
-  const install = (file: string, text: string): Promise<void> =>
-    fs.writeFile(path.join(packageRoot, 'extractors', file), `${text}\n`);
-  await install('sources/tagger/rescore/forests.json', JSON.stringify(forests));
-  await install('confidence/calibration.json', JSON.stringify(table, null, 2));
   await fs.writeFile(path.join(run, 'misses.jsonl'), misses.map((miss) => `${JSON.stringify(miss)}\n`).join(''));
   console.log(`\n${report}\n\nThe errors are listed in ${path.join(run, 'misses.jsonl')}.`);
+  return { forests, table };
 }
 
-await commandWithFolders('npm run train --')
-  .option('--python <program>', 'a Python with training/network/requirements.txt installed', 'python3')
-  .option('--epochs <count>', 'passes over the documents for each network', '8')
-  .option('--seed <number>', 'seed of the weights and of the order of documents', '0')
-  .option('--fresh', 'start again, as needed after a change to the rules, the features or the minutes')
-  .action(train)
-  .parseAsync();
+function atLeast(min: number): (text: string) => string {
+  return (text) => {
+    if (/^\d{1,9}$/u.test(text) && Number(text) >= min) return text;
+    throw new InvalidArgumentError(`It must be a whole number from ${min}.`);
+  };
+}
+
+await runCommand(
+  commandWithSources('npm run train --')
+    .option('--out <folder>', 'write the model there, and leave the installed one as it is')
+    .option('--python <program>', 'a Python with training/network/requirements.txt installed', 'python3')
+    .option('--epochs <count>', 'passes over the documents for each network', atLeast(1), '8')
+    .option('--seed <number>', 'seed of the weights and of the order of documents', atLeast(0), '0')
+    .option('--fresh', 'start again, as needed after a change to the rules, the features or the minutes')
+    .action(train),
+);

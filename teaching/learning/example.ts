@@ -46,7 +46,10 @@ export function foundIn({ rules, windows }: Example, profile?: Profile): Found {
 }
 
 /** How many people, items, decisions and attachments are labelled, and how many of them were found in the document. */
-export function alignedCounts({ gold, alignment }: Example): { labelled: number; found: number } {
+export function alignedCounts({ gold, alignment }: Pick<Example, 'gold' | 'alignment'>): {
+  labelled: number;
+  found: number;
+} {
   const { attendance = [], items = [], attachments = [] } = gold;
   const lists = [attendance, items, attachments, ...items.flatMap((item) => [item.decisions, item.attachments])];
   const roles = new Set(['attendee', 'heading', 'decision', 'attachment']);

@@ -7,7 +7,7 @@ import { overall, sum, type Tallies } from '../../evaluation/tally.ts';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 import { extractPages, extractPagesWithoutTagger } from '../../pipeline/run/extract-pages.ts';
 import { inventedPages } from '../../training/data/invented.ts';
-import { goldFromMarkup } from './markup-gold.ts';
+import { goldFromMarkup } from '../../training/data/markup-gold.ts';
 
 /** About three points under the measured F1, which leaves room for retraining. */
 const floor = 0.89;

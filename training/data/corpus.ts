@@ -15,6 +15,7 @@ import { MinutebookError } from '../../pipeline/errors.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { inventedKind, inventedPages, type LabelledPages, type MinutesKind } from './invented.ts';
+import { checkAlignment, type OwnGold, ownPages, usable } from './own-gold.ts';
 import { cachedPages } from './page-cache.ts';
 import { readSpans } from './span-files.ts';
 import { passagesOf } from './transcriptions.ts';
@@ -33,6 +34,8 @@ export interface TrainingDocument {
   /** The number of its typesettings. */
   readonly variants: number;
   readonly gold?: GoldRecord;
+  /** The files of its text and labels, as far as `name` and `gold` do not cover them. Some may be absent. */
+  readonly files: readonly string[];
   load(variant: number): Promise<LabelledPages>;
 }
 
@@ -40,8 +43,9 @@ export interface TrainingDocument {
 export const folds = 4;
 /** One in so many invented minutes is in a fold, to measure closures. */
 const inventedPerFold = 3;
-const typesettings = 3;
+export const typesettings = 3;
 const unlabelledPages = 6;
+const labelsFolder = path.join(import.meta.dirname, '..', 'labels');
 
 const realSets: readonly { readonly set: string; readonly kind: MinutesKind; readonly isTuned: boolean }[] = [
   { set: 'training/real', kind: 'general', isTuned: false },
@@ -61,9 +65,52 @@ export interface Readers {
   readonly withoutOcr: PageReader;
 }
 
-export async function allDocuments(data: string, readers: Readers, cache: string): Promise<TrainingDocument[]> {
-  const real = await realDocuments(data, readers.withOcr, cache);
-  return [...real, ...transcriptions(data, real), ...inventedDocuments(), ...excerpts(data, readers.withoutOcr, cache)];
+/** It reads the user's own PDFs, so that a bad one is reported before the long steps. */
+export async function allDocuments(
+  data: string | false,
+  own: readonly OwnGold[],
+  { withOcr, withoutOcr }: Readers,
+  cache: string,
+): Promise<TrainingDocument[]> {
+  const added = await ownDocuments(own, withOcr, cache);
+  if (data === false) return [...added, ...inventedDocuments()];
+  const real = await realDocuments(data, withOcr, cache);
+  if (real.length === 0)
+    throw new MinutebookError(
+      'bad_args',
+      `${data} holds none of the project's sets. Name your own minutes with --gold.`,
+    );
+  return [
+    ...added,
+    ...real,
+    ...transcriptions(data, real),
+    ...inventedDocuments(),
+    ...excerpts(data, withoutOcr, cache),
+  ];
+}
+
+async function ownDocuments(all: readonly OwnGold[], reader: PageReader, cache: string): Promise<TrainingDocument[]> {
+  const own = await usable(all, async (each) => checkAlignment(each.gold, await ownPages(each, reader, cache)));
+  const foldOf = balancedFolds(own.map((each) => ({ ...each, folder: each.organisation })));
+  return own.map((each) => ({
+    name: `own-${each.id}`,
+    origin: 'real',
+    kind: 'general',
+    organisation: each.organisation,
+    isTuned: false,
+    fold: foldOf.get(each.organisation) ?? null,
+    variants: 1,
+    gold: each.gold,
+    files: [],
+    load: async () => ({
+      document: await ownPages(each, reader, cache),
+      labelsIn: (rules) => alignedLabels(each.gold, rules),
+    }),
+  }));
+}
+
+function alignedLabels(gold: GoldRecord, rules: Draft): Labels {
+  return labelsOf(gold, alignGold(gold, rules).annotations, rules.segmented.layout);
 }
 
 async function realDocuments(data: string, reader: PageReader, cache: string): Promise<TrainingDocument[]> {
@@ -77,7 +124,7 @@ async function realDocuments(data: string, reader: PageReader, cache: string): P
       const spans = pdf.replace(/pdf$/u, 'spans.jsonl');
       const labelsIn = (rules: Draft, document: ReadDocument): Labels => {
         const { segmented } = rules;
-        if (!fs.existsSync(spans)) return labelsOf(gold, alignGold(gold, rules).annotations, segmented.layout);
+        if (!fs.existsSync(spans)) return alignedLabels(gold, rules);
         const context = contextTags(checksumOf(pdf));
         return {
           spans: [...readSpans(spans, gold, segmented), ...wordLabels(context ?? [], document, segmented)],
@@ -93,6 +140,7 @@ async function realDocuments(data: string, reader: PageReader, cache: string): P
         fold: isTuned ? null : (foldOf.get(folder) ?? null),
         variants: 1,
         gold,
+        files: [pdf, spans, path.join(labelsFolder, 'councils.jsonl')],
         async load() {
           const document = await cachedPages(reader, pdf, path.join(cache, set, folder, `${name}.json`));
           return { document, labelsIn: (rules) => labelsIn(rules, document) };
@@ -143,6 +191,7 @@ function transcriptions(data: string, real: readonly TrainingDocument[]): Traini
           isTuned: false,
           fold: isLabelled ? known.fold : null,
           variants: 1,
+          files: [path.join(folder, file), path.join(labelsFolder, 'archive', file.replace(/txt$/u, 'jsonl'))],
           load: async (variant) => ({ ...load(variant), ...(!isLabelled && { labelsIn: noLabels }) }),
         }),
       );
@@ -170,6 +219,7 @@ function excerpts(data: string, reader: PageReader, cache: string): TrainingDocu
         isTuned: true,
         fold: null,
         variants: 1,
+        files: [path.join(labelsFolder, 'excerpts.jsonl')],
         async load() {
           const whole = await cachedPages(
             reader,
@@ -211,6 +261,7 @@ function inventedDocuments(): TrainingDocument[] {
         isTuned: false,
         fold: fold < folds ? fold : null,
         variants: typesettings,
+        files: [path.join(folder, file)],
         load: async (variant) => inventedPages(fs.readFileSync(path.join(folder, file), 'utf8'), name, variant),
       };
     });

@@ -61,7 +61,7 @@ def read_examples(work: Path) -> tuple[list[int], list[Document]]:
     files = sorted((work / "examples").glob("*.json"))
     organisations: dict[int, set[str]] = defaultdict(set)
     for file in files:
-        example = json.loads(file.read_text())
+        example = json.loads(file.read_bytes())
         if example["origin"] == "unlabelled":
             continue
         bags = (bag for windows in example["variants"] for window in windows for bag in window["bags"].values())
@@ -71,7 +71,7 @@ def read_examples(work: Path) -> tuple[list[int], list[Document]]:
     vocabulary = sorted(sorted(common, key=lambda feature: (-len(organisations[feature]), feature))[:MAX_FEATURES])
     ids = {feature: i + 1 for i, feature in enumerate(vocabulary)}
     outputs = read_outputs(work)
-    return vocabulary, [to_document(json.loads(file.read_text()), ids, outputs) for file in files]
+    return vocabulary, [to_document(json.loads(file.read_bytes()), ids, outputs) for file in files]
 
 
 def load_examples(work: Path) -> tuple[list[int], list[Document]]:

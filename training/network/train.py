@@ -1,5 +1,6 @@
 """Trains one network on one core. It resumes from the checkpoint of its last epoch.
 
+single      learns from all labelled documents, when too few are real for the other three
 base        learns from the documents that are in no fold
 teacher-N   goes on from there with all labelled documents outside fold N
 student     starts from the mean of the teachers, and learns from all labels and from what they predict
@@ -46,8 +47,13 @@ def weights_of(work: Path, name: str) -> dict[str, Tensor]:
 def prepare(learner: Learner, work: Path, name: str, documents: list[Document]) -> Plan:
     """Sets the starting weights, and chooses the documents."""
     labelled = [each for each in documents if each.origin != "unlabelled"]
-    if name == "base":
+    if name in ("single", "base"):
         learner.embeddings.table += WORD_VECTOR_SCALE * torch.load(work / "words.pt")
+    if name == "single":
+        # Real minutes are read without this vector, and too few of them would teach the network that case.
+        learner.invented.requires_grad_(False).zero_()
+        return Plan(labelled, [], 1, 1)
+    if name == "base":
         return Plan([each for each in labelled if each.fold is None], [], 1, 1)
     if name != "student":
         fold = int(name.removeprefix("teacher-"))
@@ -114,7 +120,7 @@ def train(work: Path, name: str, epochs: int, seed: int) -> None:
                 optimiser.zero_grad()
         state = {"weights": learner.state_dict(), "optimiser": optimiser.state_dict(), "epochs": epoch + 1}
         torch.save(state, checkpoint.with_suffix(".part"))
-        checkpoint.with_suffix(".part").rename(checkpoint)
+        checkpoint.with_suffix(".part").replace(checkpoint)
         held_out = f", held-out {learner.held_out_loss(plan.held_out):.1f}" if plan.held_out else ""
         losses = f"loss {total / len(windows):.2f}{held_out}"
         print(f"{name}, epoch {epoch + 1} of {epochs}: {losses}, {time.process_time() - began:.0f} s", flush=True)

@@ -23,11 +23,16 @@ ENCODER = "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2"
 STEPS, RIDGE = 60, 0.5
 
 
+def encoder_files() -> list[str]:
+    return [hf_hub_download(ENCODER, name) for name in ("tokenizer.json", "model.safetensors")]
+
+
 def encoder_vectors(words: list[str]) -> Tensor:
-    tokenizer = Tokenizer.from_file(hf_hub_download(ENCODER, "tokenizer.json"))
+    tokenizer_file, weights_file = encoder_files()
+    tokenizer = Tokenizer.from_file(tokenizer_file)
     tokenizer.padding = None
     compiled = tokenizer.compile()
-    with safe_open(hf_hub_download(ENCODER, "model.safetensors"), "pt") as file:
+    with safe_open(weights_file, "pt") as file:
         table = file.get_tensor("embeddings.word_embeddings.weight")
     pieces = padded([list(compiled.encode(word, add_special_tokens=False).ids) for word in words])
     return functional.normalize(functional.embedding_bag(pieces, table, mode="sum", padding_idx=0))
@@ -68,7 +73,7 @@ def fit(work: Path) -> None:
     counts: Counter[str] = Counter()
     features: dict[str, list[int]] = {}
     for file in sorted((work / "examples").glob("*.json")):
-        for window in json.loads(file.read_text())["variants"][0]:
+        for window in json.loads(file.read_bytes())["variants"][0]:
             counts.update(window["words"])
             features.update(zip(window["words"], window["bags"]["word"]["rows"], strict=True))
     rows = padded([[ids[each] for each in features[word] if each in ids] for word in counts])

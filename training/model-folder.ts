@@ -1,0 +1,44 @@
+// Writes and reads a trained model: the network, its trees and its confidences.
+import fs from 'node:fs';
+import path from 'node:path';
+import { type CalibrationTable, calibrationTable, committedTable } from '../extractors/confidence.ts';
+import installedForests from '../extractors/sources/tagger/rescore/forests.json' with { type: 'json' };
+import { packageRoot } from '../pipeline/config/installation.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
+import { readModelFiles } from '../pipeline/tagger/model-files.ts';
+import { type Network, openNetwork } from '../pipeline/tagger/network.ts';
+
+export interface Fitted {
+  readonly forests: object;
+  readonly table: CalibrationTable;
+}
+
+export const installedFit: Fitted = { forests: installedForests, table: committedTable };
+
+/** Without `out`, it replaces the installed files. */
+export function writeFit({ forests, table }: Fitted, out?: string): void {
+  const write = (home: string, name: string, text: string): void =>
+    fs.writeFileSync(path.join(out ?? path.join(packageRoot, 'extractors', home), name), `${text}\n`);
+  write('sources/tagger/rescore', 'forests.json', JSON.stringify(forests));
+  write('confidence', 'calibration.json', JSON.stringify(table, null, 2));
+}
+
+function readJson(folder: string, name: string): ReturnType<typeof JSON.parse> {
+  const file = path.join(folder, name);
+  try {
+    return JSON.parse(fs.readFileSync(file, 'utf8'));
+  } catch (cause) {
+    const message = `${file} is missing or damaged. Name a folder that \`npm run train -- --out\` wrote.`;
+    throw new MinutebookError('bad_args', message, { cause });
+  }
+}
+
+export function networkIn(folder: string): Promise<Network> {
+  return openNetwork(readModelFiles(folder, readJson(folder, 'checksums.json')));
+}
+
+/** Call it before any extraction: the folder's trees replace the imported ones, which the tagger reads at first use. */
+export async function loadModel(folder: string): Promise<{ network: Network; table: CalibrationTable }> {
+  Object.assign(installedForests, readJson(folder, 'forests.json'));
+  return { table: calibrationTable.parse(readJson(folder, 'calibration.json')), network: await networkIn(folder) };
+}
