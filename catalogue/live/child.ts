@@ -1,11 +1,30 @@
 // The indexer process: keeps one catalogue file up to date for a server, which restarts it after an error.
 import PQueue from 'p-queue';
-import { faultOf } from '../../pipeline/run/result.ts';
+import { serve } from '../../pipeline/processes/child.ts';
+import type { CallContext } from '../../pipeline/processes/protocol.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { updateCatalogue } from '../update.ts';
 import { followRunLogs, scanStore } from './detection.ts';
-import type { IndexerCommand, IndexerEvent, IndexerSettings } from './messages.ts';
+
+export interface IndexerSettings {
+  /** The store's address. */
+  readonly address: string;
+  readonly file: string;
+  readonly isPublic: boolean;
+}
+
+/** Of the running update, in documents; null if there is none or it is small. */
+export type IndexerProgress = { readonly done: number; readonly total: number } | null;
+
+type Context = CallContext<IndexerProgress>;
+type Detector = () => Promise<readonly string[] | null>;
+
+interface Updater {
+  /** Null stands for all documents. Changes that arrive during an update are batched into the next one. */
+  update(ids: readonly string[] | null, context: Context): Promise<void>;
+  readonly detectors: readonly Detector[];
+}
 
 /** Above this many documents, listing the store is cheaper than looking each one up. */
 const maxLookups = 2_000;
@@ -16,60 +35,65 @@ const minPauses = { folder: { logs: 1_000, scan: 2_000 }, s3: { logs: 3_000, sca
 /** Documents between progress reports. */
 const progressStep = 20;
 
-process.on('disconnect', () => process.exit());
-process.on('uncaughtException', (error) => {
-  const { code, message } = faultOf(error, 'catalogue');
-  send({ kind: 'failed', code, message });
-});
+const started = Promise.withResolvers<Updater>();
 
-const { address, file, isPublic }: IndexerSettings = JSON.parse(process.argv[2] ?? '');
-const store = await openStore(address, { create: false });
-const pauses = store.filePath(keys.run('any')) === null ? minPauses.s3 : minPauses.folder;
-const pollLogs = throttled(await followRunLogs(store), pauses.logs);
-const pollStore = throttled(() => scanStore(store, file, isPublic), pauses.scan);
-const updates = new PQueue({ concurrency: 1 });
-/** Null stands for all documents. */
-let pending: Set<string> | null = null;
-let latestSequence = 0;
+/** Each resolves when its changes are committed. */
+const methods = {
+  async start(settings: IndexerSettings, context: Context): Promise<void> {
+    const updater = await openUpdater(settings);
+    await updater.update(null, context);
+    started.resolve(updater);
+  },
+  /** Indexes these documents, and the other meetings of their files. */
+  update: async (ids: readonly string[], context: Context) => (await started.promise).update(ids, context),
+  /** Looks for changes made by other processes, unless that was done recently. */
+  async poll(_: null, context: Context): Promise<void> {
+    const { update, detectors } = await started.promise;
+    const apply = (ids: readonly string[] | null): unknown => ids?.length === 0 || update(ids, context);
+    await Promise.all(detectors.map((detect) => detect().then(apply)));
+  },
+};
+export type IndexerMethods = typeof methods;
 
-await update();
-// Node.js holds back messages until there is a listener.
-process.on('message', (command: IndexerCommand) => {
-  if (command.kind === 'poll') return void Promise.all([pollLogs(), pollStore()]);
-  latestSequence = command.sequence;
-  schedule(command.ids);
-});
+serve(methods);
 
-function send(event: IndexerEvent): void {
-  if (process.connected) process.send?.(event);
-}
-
-/** Changes that arrive during an update are batched into the next one. */
-function schedule(ids: readonly string[] | null): void {
-  if (ids === null) pending = null;
-  else for (const id of ids) pending?.add(id);
-  if (updates.size === 0) void updates.add(update);
-}
-
-async function update(): Promise<void> {
-  const sequence = latestSequence;
-  const only = pending === null || pending.size > maxLookups ? undefined : [...pending];
-  pending = new Set();
-  const onProgress = (done: number, total: number): void => {
-    if (done % progressStep === 0) send({ kind: 'progress', done, total });
+async function openUpdater({ address, file, isPublic }: IndexerSettings): Promise<Updater> {
+  const store = await openStore(address, { create: false });
+  const pauses = store.filePath(keys.run('any')) === null ? minPauses.s3 : minPauses.folder;
+  const updates = new PQueue({ concurrency: 1 });
+  let pending: Set<string> | null = null;
+  let next = Promise.resolve();
+  const applyPending = async ({ emit }: Context): Promise<void> => {
+    const only = pending === null || pending.size > maxLookups ? undefined : [...pending];
+    pending = new Set();
+    const onProgress = (done: number, total: number): void => {
+      if (done % progressStep === 0) emit({ done, total });
+    };
+    await updateCatalogue({ store, file, public: isPublic, only, onProgress });
+    emit(null);
   };
-  await updateCatalogue({ store, file, public: isPublic, only, onProgress });
-  send({ kind: 'updated', sequence });
+  return {
+    update(ids, context) {
+      if (ids === null) pending = null;
+      else for (const id of ids) pending?.add(id);
+      if (updates.size === 0) next = updates.add(() => applyPending(context));
+      return next;
+    },
+    detectors: [
+      throttled(await followRunLogs(store), pauses.logs),
+      throttled(() => scanStore(store, file, isPublic), pauses.scan),
+    ],
+  };
 }
 
-function throttled(detect: () => Promise<readonly string[] | null>, minPause: number): () => Promise<void> {
+function throttled(detect: Detector, minPause: number): Detector {
   let due = 0;
   return async () => {
-    const started = performance.now();
-    if (started < due) return;
+    const start = performance.now();
+    if (start < due) return [];
     due = Number.POSITIVE_INFINITY;
     const ids = await detect();
-    due = performance.now() + Math.max(minPause, pauseFactor * (performance.now() - started));
-    if (ids?.length !== 0) schedule(ids);
+    due = performance.now() + Math.max(minPause, pauseFactor * (performance.now() - start));
+    return ids;
   };
 }

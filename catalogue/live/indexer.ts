@@ -1,68 +1,49 @@
 // The server's side of an indexer process. SQLite is synchronous, so updates in the server would stall its requests.
-import { fork } from 'node:child_process';
-import { EventEmitter, once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
 import { programPath } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import type { IndexerCommand, IndexerEvent, IndexerSettings } from './messages.ts';
+import { forkChild } from '../../pipeline/processes/parent.ts';
+import type { IndexerMethods, IndexerProgress, IndexerSettings } from './child.ts';
 
 export interface Indexer {
-  /** Of the running update, in documents; null if there is none or it is small. */
-  progress: { readonly done: number; readonly total: number } | null;
+  progress: IndexerProgress;
   /** Why and when the process ended. */
-  failure: { readonly error: MinutebookError; readonly time: number } | null;
+  failure: { readonly error: Error; readonly time: number } | null;
   /** `isAwaited` makes `caughtUp` wait for this update. Every update also applies the edits of bodies and people. */
   update(id: string | null, isAwaited: boolean): void;
   poll(): void;
   /** True once the initial update and the awaited ones are committed; false after a timeout or a failure. */
   caughtUp(milliseconds: number): Promise<boolean>;
-  close(): Promise<void>;
+  close(): Promise<unknown>;
 }
 
 export function startIndexer(settings: IndexerSettings): Indexer {
-  const child = fork(programPath('indexer'), [JSON.stringify(settings)], {
-    execArgv: [],
-    windowsHide: true,
-    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+  const child = forkChild<IndexerMethods>(programPath('indexer'), {
+    stderr: 'ignore',
+    exitError: () => new MinutebookError('store_unavailable', 'The process that updates the catalogue ended.'),
   });
-  const events = new EventEmitter().setMaxListeners(0);
-  const closed = new Promise((resolve) => child.once('close', resolve));
-  let requested = 0;
-  let committed = -1;
-  const send = (command: IndexerCommand): void => void (child.connected && child.send(command));
-  const fail = (error: MinutebookError): void => {
+  const fail = (error: Error): void => {
     indexer.failure ??= { error, time: performance.now() };
-    child.kill();
-    events.emit('change');
+    indexer.progress = null;
+    void child.kill();
   };
-  for (const end of ['error', 'close'])
-    child.on(end, () =>
-      fail(new MinutebookError('store_unavailable', 'The process that updates the catalogue ended.')),
-    );
-  child.on('message', (event: IndexerEvent) => {
-    indexer.progress = event.kind === 'progress' ? { done: event.done, total: event.total } : null;
-    if (event.kind === 'failed') fail(new MinutebookError(event.code, event.message));
-    if (event.kind === 'updated') committed = event.sequence;
-    events.emit('change');
-  });
+  const onEvent = (progress: IndexerProgress): void => {
+    indexer.progress = progress;
+  };
+  void child.exited.then(fail);
+  // Updates are committed in order, so the latest stands for all.
+  let awaited = child.call('start', settings, { onEvent }).catch(fail);
   const indexer: Indexer = {
     progress: null,
     failure: null,
     update(id, isAwaited) {
-      if (isAwaited) requested += 1;
-      send({ kind: 'update', ids: id === null ? [] : [id], sequence: requested });
+      const committed = child.call('update', id === null ? [] : [id], { onEvent }).catch(fail);
+      if (isAwaited) awaited = committed;
     },
-    poll: () => send({ kind: 'poll' }),
-    async caughtUp(milliseconds) {
-      const wanted = requested;
-      const signal = AbortSignal.timeout(milliseconds);
-      while (committed < wanted && indexer.failure === null && !signal.aborted)
-        await once(events, 'change', { signal }).catch(() => undefined);
-      return committed >= wanted && indexer.failure === null;
-    },
-    async close() {
-      child.kill();
-      await closed;
-    },
+    poll: () => void child.call('poll', null, { onEvent }).catch(fail),
+    caughtUp: (milliseconds) =>
+      Promise.race([awaited.then(() => indexer.failure === null), setTimeout(milliseconds, false, { ref: false })]),
+    close: () => child.kill(),
   };
   return indexer;
 }

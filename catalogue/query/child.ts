@@ -1,11 +1,23 @@
-// Child process that reads SQL from standard input and writes rows to standard output, so a query can be
-// killed.
+// Entry point of the process that runs one SQL query, so that the query can be killed.
 
 import type { SQLOutputValue } from 'node:sqlite';
-import { text } from 'node:stream/consumers';
+import { serve } from '../../pipeline/processes/child.ts';
+import type { RemoteError } from '../../pipeline/processes/protocol.ts';
 import { openForReading } from '../database.ts';
-import type { QueryMessage, QueryValue } from './messages.ts';
 import { restrictToReads } from './permissions.ts';
+
+type QueryValue = string | number | null;
+
+export interface Query {
+  /** The catalogue. */
+  readonly file: string;
+  readonly sql: string;
+  /** Values for the `?` placeholders. */
+  readonly parameters?: readonly QueryValue[];
+}
+
+/** The names of the columns, then rows as they come. */
+export type Answer = { readonly columns: readonly string[] } | { readonly rows: readonly (readonly QueryValue[])[] };
 
 /** Rows per message: small enough to stop promptly, large enough to limit overhead. */
 const batch = 200;
@@ -13,29 +25,24 @@ const batch = 200;
 /** Maximum length of a value or statement; longer ones are a mistake or an attack. */
 const longestValue = 16_000_000;
 
-function send(message: QueryMessage): Promise<void> {
-  return new Promise((written) => process.stdout.write(`${JSON.stringify(message)}\n`, () => written()));
-}
-
-async function answer(file: string, { sql, parameters }: { sql: string; parameters: QueryValue[] }): Promise<void> {
+function* answer({ file, sql, parameters = [] }: Query): Generator<Answer, undefined> {
   const db = openForReading(file);
   db.limits.length = longestValue;
   restrictToReads(db);
   const statement = db.prepare(sql);
   statement.setReadBigInts(true);
   statement.setReturnArrays(true);
-  await send({ columns: statement.columns().map(({ name }) => name) });
+  yield { columns: statement.columns().map(({ name }) => name) };
   let rows: QueryValue[][] = [];
   // A number would be bound as REAL, and 2010.0 does not equal the text '2010'.
   const bound = parameters.map((value) => (Number.isSafeInteger(value) ? BigInt(Number(value)) : value));
   for (const row of statement.iterate(...bound)) {
     rows.push(Object.values(row).map(plain));
     if (rows.length < batch) continue;
-    await send({ rows });
+    yield { rows };
     rows = [];
   }
-  if (rows.length > 0) await send({ rows });
-  await send({ end: true });
+  if (rows.length > 0) yield { rows };
 }
 
 /** Numbers that JavaScript cannot hold, and bytes, become text. */
@@ -46,9 +53,19 @@ function plain(value: SQLOutputValue): QueryValue {
   return value;
 }
 
-try {
-  await answer(process.argv[2] ?? '', JSON.parse(await text(process.stdin)));
-} catch (error) {
+function describeError(error: unknown): RemoteError {
   if (!(error instanceof Error) || !('errcode' in error || 'code' in error)) throw error;
-  await send({ problem: error.message });
+  const advice = 'Queries are read-only; `minutebook query` without SQL lists the tables.';
+  return { code: 'bad_args', message: `The query cannot be run: ${error.message}. ${advice}` };
 }
+
+let parts: Generator<Answer, undefined> | undefined;
+
+/** The parent fetches each part, so rows do not pile up when it is slow. Only the first call has the query. */
+function next(query: Query | null): Answer | undefined {
+  if (query) parts = answer(query);
+  return parts?.next().value;
+}
+export type QueryMethods = { next: typeof next };
+
+serve({ next }, { describeError });

@@ -6,10 +6,9 @@ import { MinutebookError } from '../errors.ts';
 import { type OcrLimits, ocrLimits, readLimits } from '../limits.ts';
 import { describeSandbox } from '../sandbox/sandbox.ts';
 import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
-import { messageIn } from '../sandbox/sandboxed-child.ts';
-import type { Exchange } from '../sandbox/supervisor.ts';
-import { type OcrChildRequest, ocrMessage } from './messages.ts';
-import { failedPage, type OcrPage, pageErrorCode } from './ocr-page.ts';
+import type { SandboxCall } from '../sandbox/supervisor.ts';
+import type { OcrChildRequest } from './messages.ts';
+import { failedPage, type OcrPage, ocrPage, pageErrorCode } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
 
 export interface OcrPool {
@@ -59,6 +58,7 @@ export async function openOcrPool({
     folderPrefix: 'minutebook-ocr-',
     limits: { ...ocr, totalSeconds: ocr.pageSeconds * ocr.pagesPerProcess },
     output: { lineBytes: ocr.lineBytes, outputBytes: 2 * ocr.lineBytes },
+    errorCodes: ['limit', 'malformed'],
     maxRequests: ocr.pagesPerProcess,
     outOfMemoryShare: 0.7,
     // pdf.js reserves the whole file's length though it reads only parts, and may still hold the previous file.
@@ -73,8 +73,8 @@ export async function openOcrPool({
   return {
     async recognise(request, signal) {
       try {
-        return await pool.send(
-          () => ocrExchange({ ...request, path: path.resolve(request.path), limits: ocr, engine, hasSetpriv }),
+        return await pool.call(
+          () => ocrCall({ ...request, path: path.resolve(request.path), limits: ocr, engine, hasSetpriv }),
           signal,
         );
       } catch (error) {
@@ -87,19 +87,15 @@ export async function openOcrPool({
   };
 }
 
-function ocrExchange(request: OcrChildRequest): Exchange<OcrPage> {
+function ocrCall(input: OcrChildRequest): SandboxCall<OcrPage> {
   return {
-    request,
-    timeout: { name: 'ocr.pageSeconds', seconds: request.limits.pageSeconds },
-    parse(line) {
-      const message = messageIn(ocrMessage, line);
-      if (message === null) return { kind: 'invalid' };
-      if (message.kind === 'ready') return { kind: 'progress' };
-      if (message.kind === 'failed')
-        return { kind: 'failed', error: new MinutebookError(message.code, message.message) };
-      const { page } = message;
-      const isRequested = page.page === request.page && page.languages.join() === request.languages.join();
-      return isRequested ? { kind: 'done', value: page } : { kind: 'invalid' };
+    method: 'read',
+    input,
+    timeout: { name: 'ocr.pageSeconds', seconds: input.limits.pageSeconds },
+    parse(result) {
+      const page = ocrPage.parse(result);
+      if (page.page === input.page && page.languages.join() === input.languages.join()) return page;
+      throw new Error('This page was not requested.');
     },
   };
 }

@@ -75,12 +75,3 @@ export const encodedImage = z.strictObject({
   data: z.base64(),
 });
 export type EncodedImage = z.infer<typeof encodedImage>;
-
-export const writerMessage = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('done'), value: z.unknown().optional() }),
-  z.object({
-    kind: z.literal('failed'),
-    code: z.enum(['malformed', 'encrypted', 'unsupported', 'disk_full']),
-    message: z.string().max(500),
-  }),
-]);

@@ -9,12 +9,10 @@ import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
 import { ocrLimits, readLimits } from '../limits.ts';
 import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
-import { messageIn } from '../sandbox/sandboxed-child.ts';
-import type { Exchange } from '../sandbox/supervisor.ts';
 import { errnoOf, storeFault } from '../store/faults.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
-import { type WriterRequest, writerMessage } from './messages.ts';
+import type { WriterRequest } from './messages.ts';
 
 export interface PdfWriter {
   /** Rejects with a MinutebookError or the abort reason. */
@@ -49,6 +47,7 @@ export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWrite
     folderPrefix: 'minutebook-pdf-',
     limits,
     output: { lineBytes: ocrLimits.lineBytes, outputBytes: 2 * ocrLimits.lineBytes },
+    errorCodes: ['malformed', 'encrypted', 'unsupported', 'disk_full'],
     maxRequests,
     outOfMemoryShare: 0.7,
     reservedBytes: 2 * readLimits.fileBytes,
@@ -57,7 +56,11 @@ export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWrite
   });
   const temporary = (): string => path.join(pool.folder(), randomUUID());
   return {
-    send: (request, result) => pool.send(() => exchangeOf(request, result), signal).catch(rethrowKilled),
+    send(input, result) {
+      const timeout = { name: 'of seconds', seconds: seconds[input.kind] };
+      const call = { method: input.kind, input, timeout, parse: (value: unknown) => result.parse(value) };
+      return pool.call(() => call, signal).catch(rethrowKilled);
+    },
     async withOriginal(fileId, work) {
       const [copy, output] = [temporary(), temporary()];
       const key = keys.original(fileId);
@@ -81,19 +84,4 @@ export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWrite
 function rethrowKilled(error: unknown): never {
   if (!(error instanceof MinutebookError) || error.row.retry !== 'once-alone') throw error;
   throw new MinutebookError('malformed', `The PDF is damaged or too complex. ${error.message}`);
-}
-
-function exchangeOf<Value>(request: WriterRequest, result: z.ZodType<Value>): Exchange<Value> {
-  return {
-    request,
-    timeout: { name: 'of seconds', seconds: seconds[request.kind] },
-    parse(line) {
-      const message = messageIn(writerMessage, line);
-      if (message === null) return { kind: 'invalid' };
-      if (message.kind === 'failed')
-        return { kind: 'failed', error: new MinutebookError(message.code, message.message) };
-      const parsed = result.safeParse(message.value);
-      return parsed.success ? { kind: 'done', value: parsed.data } : { kind: 'invalid' };
-    },
-  };
 }

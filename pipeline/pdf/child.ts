@@ -1,21 +1,16 @@
-// Entry point of a reader process: takes one request per line on stdin, and writes one line per page to stdout.
+// Entry point of a reader process.
 import fs from 'node:fs';
-import { createInterface } from 'node:readline';
-import { sendLine } from '../sandbox/message-lines.ts';
+import type { CallContext } from '../processes/protocol.ts';
+import { serveSandboxed } from '../sandbox/child.ts';
 import { DocumentError, readPdf } from './document/document-reading.ts';
-import type { ReaderLine, ReaderRequest } from './messages.ts';
+import type { ReaderRequest } from './messages.ts';
 import { packed } from './packing.ts';
 
-const send: (line: ReaderLine) => void = sendLine;
-
-async function answer({ path, limits }: ReaderRequest): Promise<void> {
-  try {
-    const info = await readPdf(bytesOf(path), limits, (page) => send({ kind: 'page', page: packed(page) }));
-    send({ kind: 'done', info, processorSeconds: processorSeconds() });
-  } catch (error) {
-    if (!(error instanceof DocumentError)) throw error;
-    send({ kind: 'failed', code: error.code, message: error.message });
-  }
+/** Emits null at once, so that loading this program does not count towards the first page's stall time. */
+async function read({ path, limits }: ReaderRequest, { emit }: CallContext<object | null>): Promise<object> {
+  emit(null);
+  const info = await readPdf(bytesOf(path), limits, (page) => emit(packed(page)));
+  return { info, processorSeconds: processorSeconds() };
 }
 
 /** The parser counts from the start of the memory block, which small files share; so only these are copied. */
@@ -29,5 +24,7 @@ function processorSeconds(): number {
   return (user + system) / 1e6;
 }
 
-send({ kind: 'ready' });
-for await (const line of createInterface({ input: process.stdin })) await answer(JSON.parse(line));
+await serveSandboxed({ read }, (error) => {
+  if (error instanceof DocumentError) return error;
+  throw error;
+});

@@ -6,7 +6,8 @@ import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
 import { pagesPerTimeLimit, type ReadLimits, readLimits } from '../limits.ts';
 import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
-import { readerExchange } from './exchange.ts';
+import { documentFaults } from './messages.ts';
+import { readCall } from './read-call.ts';
 
 export interface ReaderPool {
   /**
@@ -39,6 +40,7 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
     folderPrefix: 'minutebook-read-',
     limits: { ...limits, totalSeconds: limits.totalSeconds * Math.ceil(limits.pages / pagesPerTimeLimit) },
     output: limits,
+    errorCodes: documentFaults,
     maxRequests: 200,
     // On ordinary documents a reader holds a third of its limit.
     outOfMemoryShare: 0.45,
@@ -49,7 +51,7 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
       const file = path.resolve(source);
       signal?.throwIfAborted();
       await checkFile(file, limits);
-      return pool.send(() => readerExchange(file, limits), signal);
+      return pool.call(() => readCall(file, limits), signal);
     },
     close: pool.close,
   };

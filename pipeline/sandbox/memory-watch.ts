@@ -3,10 +3,9 @@ import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 
-export interface MemoryWatch {
+export interface MemoryWatch extends Disposable {
   /** The highest sample, in bytes. */
   peak(): number;
-  stop(): void;
 }
 
 /** Milliseconds; a bomb fills a gigabyte in about a second. */
@@ -23,7 +22,7 @@ export function watchMemory(pid: number, maxBytes: number, exceeded: () => void)
     if (held > maxBytes) exceeded();
   };
   const timer = setInterval(sample, linux ? interval.linux : interval.elsewhere);
-  return { peak: () => peak, stop: () => clearInterval(timer) };
+  return { peak: () => peak, [Symbol.dispose]: () => clearInterval(timer) };
 }
 
 const pageBytes = 4_096;

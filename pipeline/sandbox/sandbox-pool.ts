@@ -1,4 +1,4 @@
-// Runs requests in a pool of sandboxed processes, with one retry in a new process after a crash, timeout or memory kill.
+// Runs calls in a pool of sandboxed processes, with one retry in a new process after a crash, timeout or memory kill.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
@@ -6,13 +6,13 @@ import path from 'node:path';
 import pRetry from 'p-retry';
 import { MinutebookError } from '../errors.ts';
 import { realPath } from '../local-paths.ts';
-import { openProcessPool } from './process-pool.ts';
+import { openProcessPool } from '../processes/pool.ts';
 import { describeSandbox } from './sandbox.ts';
-import { type Exchange, type SupervisedProgram, startSupervised } from './supervisor.ts';
+import { type SandboxCall, type SupervisedProgram, startSupervised } from './supervisor.ts';
 
 export interface SandboxPool {
-  /** `exchange` is called once per attempt. Rejects with a MinutebookError or the abort reason. */
-  send<Value>(exchange: () => Exchange<Value>, signal?: AbortSignal): Promise<Value>;
+  /** `createCall` runs once per attempt. Rejects with a MinutebookError or the abort reason. */
+  call<Value>(createCall: () => SandboxCall<Value>, signal?: AbortSignal): Promise<Value>;
   /** The temporary folder of the processes. It is removed on `close`. */
   folder(): string;
   /** Starts all processes now instead of on first use. */
@@ -25,7 +25,7 @@ export interface SandboxPoolOptions extends Omit<SupervisedProgram, 'folder' | '
   readonly size: number;
   /** Prefix of the temporary folder, the only place that the processes may write to. */
   readonly folderPrefix: string;
-  /** A process ends after so long without a request. The folder stays. */
+  /** A process ends after so long without a call. The folder stays. */
   readonly idleMilliseconds?: number;
 }
 
@@ -58,10 +58,10 @@ export async function openSandboxPool({
   };
   process.on('exit', onExit);
   return {
-    send(exchange, signal) {
+    call(createCall, signal) {
       const stop = AbortSignal.any(signal ? [signal, closing.signal] : [closing.signal]);
       const policy = { retries: 1, minTimeout: 0, signal: stop, shouldRetry };
-      return pool.use((current) => pRetry(() => current().send(exchange(), stop), policy), stop);
+      return pool.use((current) => pRetry(() => current().call(createCall(), stop), policy), stop);
     },
     folder: ownFolder,
     async warmUp() {

@@ -1,23 +1,15 @@
-// Supervises one sandboxed process: sends it one request at a time, and kills it when it exceeds a limit.
+// Supervises one sandboxed process: makes one call at a time, and kills the process when it exceeds a limit.
 import { addAbortListener } from 'node:events';
 import { MinutebookError } from '../errors.ts';
-import { lineFrames } from './line-frames.ts';
+import type { PooledProcess } from '../processes/pool.ts';
 import { watchMemory } from './memory-watch.ts';
-import type { PooledProcess } from './process-pool.ts';
-import type { ProgramSource } from './sandbox.ts';
-import { killSandboxed, type SandboxedChild, startSandboxed } from './sandboxed-child.ts';
+import { crash, type SandboxedProgram, startSandboxed } from './transport.ts';
 
-export interface SupervisedProgram extends ProgramSource {
-  /** How error messages name it, such as "PDF reader". */
-  readonly label: string;
-  /** Prefix of its limits' names in `--limit`, such as "ocr.". */
-  readonly limitPrefix?: string;
-  /** Requests after which the process is replaced, because leaks add up. */
+export interface SupervisedProgram extends SandboxedProgram {
+  /** Calls after which the process is replaced, because leaks add up. */
   readonly maxRequests: number;
   /** A process that dies holding this share of its memory limit counts as out of memory. */
   readonly outOfMemoryShare: number;
-  /** Bytes it may print in one line, and for one request. */
-  readonly output: { readonly lineBytes: number; readonly outputBytes: number };
 }
 
 export interface Timeout {
@@ -26,119 +18,75 @@ export interface Timeout {
   readonly seconds: number;
 }
 
-/** What a line of output means. `invalid` kills the process; `retire` replaces it before the next request. */
-export type Reply<Value> =
-  | { readonly kind: 'progress'; readonly restartsTimeout?: boolean }
-  | { readonly kind: 'invalid' }
-  | { readonly kind: 'done'; readonly value: Value; readonly retire?: boolean }
-  | { readonly kind: 'failed'; readonly error: MinutebookError };
+export interface Supervision {
+  /** The most memory seen during this call. */
+  peakBytes(): number;
+  restartTimeout(): void;
+  /** Replaces the process before the next call. */
+  retire(): void;
+}
 
-/** One request and the parser of its response. */
-export interface Exchange<Value> {
-  readonly request: object;
+/** One call. Its events and result are untrusted: `onEvent` and `parse` throw if they are invalid, which kills the process. */
+export interface SandboxCall<Value> {
+  readonly method: string;
+  readonly input: object;
   readonly timeout: Timeout;
-  /** The longest silence between two lines. */
+  /** The longest wait for the next event or the result. */
   readonly stallTimeout?: Timeout;
-  /** The line is untrusted. `peakBytes` is the most memory seen during this request. */
-  parse(line: Buffer, peakBytes: number): Reply<Value>;
+  onEvent?(event: unknown, supervision: Supervision): void;
+  parse(result: unknown, supervision: Supervision): Value;
 }
 
 export interface SupervisedProcess extends PooledProcess {
   /** Rejects with a MinutebookError or the abort reason. If the process is killed, it has exited by then. */
-  send<Value>(exchange: Exchange<Value>, signal: AbortSignal): Promise<Value>;
+  call<Value>(call: SandboxCall<Value>, signal: AbortSignal): Promise<Value>;
 }
 
-interface State {
-  readonly program: SupervisedProgram;
-  readonly child: SandboxedChild;
-  pending: { onLine(line: Buffer): void; onExit(): void } | null;
-  killReason: Error | null;
-  requestsLeft: number;
-  exited: boolean;
-}
-
-/** Starts the process. A request may be sent at once; it waits in the pipe until the program has loaded. */
+/** Starts the process. A call may be made at once; it waits in the pipe until the program has loaded. */
 export function startSupervised(program: SupervisedProgram): SupervisedProcess {
-  const child = startSandboxed(program);
-  const state: State = {
-    program,
-    child,
-    pending: null,
-    killReason: null,
-    requestsLeft: program.maxRequests,
-    exited: false,
-  };
-  const frames = lineFrames(program.output);
-  const outputLimits = program.limitPrefix ? `${program.limitPrefix}lineBytes` : 'outputBytes or lineBytes';
-  const exit = Promise.withResolvers<void>();
-  const onExit = (): void => {
-    state.exited = true;
-    child.stdout.destroy();
-    state.pending?.onExit();
-    exit.resolve();
-  };
-  child.once('exit', onExit).once('error', onExit);
-  child.stdout.on('data', (chunk: Buffer) => {
-    const lines = frames.take(chunk);
-    if (lines === null) kill(state, crash(program, `printed more than the limit ${outputLimits}`));
-    for (const line of lines ?? []) if (state.killReason === null) state.pending?.onLine(line);
-  });
-  return {
-    send(exchange, signal) {
-      frames.restart();
-      return send(state, exchange, signal);
-    },
-    isReusable: () => !state.exited && state.killReason === null && state.requestsLeft > 0,
-    end() {
-      kill(state, crash(program, 'was stopped'));
-      return exit.promise;
-    },
-  };
-}
-
-function send<Value>(state: State, exchange: Exchange<Value>, signal: AbortSignal): Promise<Value> {
-  const { program, child } = state;
-  const { promise, resolve, reject } = Promise.withResolvers<Value>();
+  const { memoryBytes } = program.limits;
+  let callsLeft = program.maxRequests;
+  let exceededLimit = (): MinutebookError | null => null;
+  const child = startSandboxed(program, () => exceededLimit() ?? crash(program, 'crashed'));
   const startTimer = (timeout: Timeout): NodeJS.Timeout =>
-    setTimeout(() => kill(state, timedOut(program, timeout)), timeout.seconds * 1000);
-  const total = startTimer(exchange.timeout);
-  const stall = exchange.stallTimeout && startTimer(exchange.stallTimeout);
-  const memory = watchMemory(child.pid ?? 0, program.limits.memoryBytes, () => kill(state, outOfMemory(program)));
-  const abort = addAbortListener(signal, () => kill(state, signal.reason));
-  state.requestsLeft -= 1;
-  state.pending = {
-    onLine(line) {
-      stall?.refresh();
-      const reply = exchange.parse(line, memory.peak());
-      if (reply.kind === 'progress' && reply.restartsTimeout) total.refresh();
-      if (reply.kind === 'invalid') kill(state, crash(program, 'sent an invalid response'));
-      if (reply.kind === 'failed') reject(reply.error);
-      if (reply.kind !== 'done') return;
-      if (reply.retire) state.requestsLeft = 0;
-      resolve(reply.value);
+    setTimeout(() => child.kill(timedOut(program, timeout)), timeout.seconds * 1000);
+  return {
+    async call({ method, input, timeout, stallTimeout, onEvent, parse }, signal) {
+      using total = startTimer(timeout);
+      using stall = stallTimeout && startTimer(stallTimeout);
+      using memory = watchMemory(child.process.pid ?? 0, memoryBytes, () => child.kill(outOfMemory(program)));
+      using _onAbort = addAbortListener(signal, () => child.kill(asError(signal.reason)));
+      callsLeft -= 1;
+      exceededLimit = () => {
+        if (child.process.signalCode === 'SIGXCPU') return timedOut(program, timeout);
+        return memory.peak() >= memoryBytes * program.outOfMemoryShare ? outOfMemory(program) : null;
+      };
+      const supervision: Supervision = {
+        peakBytes: memory.peak,
+        restartTimeout: () => total.refresh(),
+        retire() {
+          callsLeft = 0;
+        },
+      };
+      const result = await child.call(method, input, {
+        onEvent(event) {
+          stall?.refresh();
+          onEvent?.(event, supervision);
+        },
+      });
+      try {
+        return parse(result, supervision);
+      } catch {
+        throw await child.kill(crash(program, 'sent an invalid response'));
+      }
     },
-    onExit: () => reject(state.killReason ?? causeOfExit(state, exchange.timeout, memory.peak())),
+    isReusable: () => child.isAlive() && callsLeft > 0,
+    end: () => child.kill(crash(program, 'was stopped')),
   };
-  if (state.exited) state.pending.onExit();
-  else child.stdin.write(`${JSON.stringify(exchange.request)}\n`);
-  return promise.finally(() => {
-    state.pending = null;
-    clearTimeout(total);
-    clearTimeout(stall);
-    memory.stop();
-    abort[Symbol.dispose]();
-  });
 }
 
-function kill(state: State, reason: unknown): void {
-  state.killReason ??= reason instanceof Error ? reason : new Error('Aborted', { cause: reason });
-  if (!state.exited) killSandboxed(state.child);
-}
-
-function causeOfExit({ program, child }: State, timeout: Timeout, peakBytes: number): MinutebookError {
-  if (child.signalCode === 'SIGXCPU') return timedOut(program, timeout);
-  if (peakBytes >= program.limits.memoryBytes * program.outOfMemoryShare) return outOfMemory(program);
-  return crash(program, 'crashed');
+function asError(reason: unknown): Error {
+  return reason instanceof Error ? reason : new Error('Aborted', { cause: reason });
 }
 
 function timedOut({ label }: SupervisedProgram, { name, seconds }: Timeout): MinutebookError {
@@ -150,8 +98,4 @@ function outOfMemory({ label, limits, limitPrefix = '' }: SupervisedProgram): Mi
     'reader_memory',
     `The ${label} exceeded the limit ${limitPrefix}memoryBytes = ${limits.memoryBytes}.`,
   );
-}
-
-function crash({ label }: SupervisedProgram, what: string): MinutebookError {
-  return new MinutebookError('reader_crash', `The ${label} ${what}.`);
 }

@@ -6,10 +6,9 @@ import type * as z from 'zod';
 import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
 import { openSandboxPool, type SandboxPool } from '../sandbox/sandbox-pool.ts';
-import { messageIn } from '../sandbox/sandboxed-child.ts';
-import type { Exchange } from '../sandbox/supervisor.ts';
+import type { SandboxCall } from '../sandbox/supervisor.ts';
 import { sourceLimits as limits } from './limits.ts';
-import { type ConverterRequest, converterMessage, type Operation } from './messages.ts';
+import { type ConverterRequest, type Operation, problem } from './messages.ts';
 
 export interface Converter {
   run<Value>(file: string | Buffer, operation: Operation, result: z.ZodType<Value>): Promise<Value>;
@@ -37,6 +36,7 @@ export async function acquireConverter(): Promise<Converter> {
     folderPrefix: 'minutebook-converter-',
     limits,
     output: { lineBytes: limits.outputBytes, outputBytes: 2 * limits.outputBytes },
+    errorCodes: problem.shape.code.options,
     maxRequests: 1_000,
     // The pool stays open while a converted file is processed, which may take hours.
     idleMilliseconds: 5_000,
@@ -47,7 +47,7 @@ export async function acquireConverter(): Promise<Converter> {
   return {
     async run(file, operation, result) {
       const request = { ...operation, file: await realpath(file, 'base64') };
-      return pool.send(() => exchangeOf(request, result)).catch(rethrowKilled);
+      return pool.call(() => callOf(request, result)).catch(rethrowKilled);
     },
     temporaryFile() {
       const file = path.join(pool.folder(), randomUUID());
@@ -72,19 +72,12 @@ function rethrowKilled(error: unknown): never {
   throw new MinutebookError('not_pdf', `The file is damaged or too large to convert. ${error.message}`);
 }
 
-function exchangeOf<Value>(request: ConverterRequest, result: z.ZodType<Value>): Exchange<Value> {
+function callOf<Value>(input: ConverterRequest, result: z.ZodType<Value>): SandboxCall<Value> {
   return {
-    request,
+    method: input.kind,
+    input,
     timeout: { name: 'of seconds per file', seconds: limits.totalSeconds },
     stallTimeout: { name: 'of seconds per step', seconds: limits.stallSeconds },
-    parse(line) {
-      const message = messageIn(converterMessage, line);
-      if (message === null) return { kind: 'invalid' };
-      if (message.kind === 'progress') return message;
-      if (message.kind === 'failed')
-        return { kind: 'failed', error: new MinutebookError(message.code, message.message) };
-      const parsed = result.safeParse(message.value);
-      return parsed.success ? { kind: 'done', value: parsed.data } : { kind: 'invalid' };
-    },
+    parse: (value) => result.parse(value),
   };
 }

@@ -43,9 +43,3 @@ export const worksheet = z.object({
   wide: z.array(z.object({ row: z.int(), from: z.int(), to: z.int() })).optional(),
 });
 export type Worksheet = z.infer<typeof worksheet>;
-
-export const converterMessage = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('progress') }),
-  z.object({ kind: z.literal('done'), value: z.unknown().optional() }),
-  problem.extend({ kind: z.literal('failed') }),
-]);

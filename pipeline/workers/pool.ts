@@ -4,8 +4,8 @@
 // second core on. Workers are processes because V8 ends the whole process when one thread allocates too much at once:
 // with threads, one document could stop an import.
 import { programPath } from '../config/installation.ts';
+import { openProcessPool } from '../processes/pool.ts';
 import { cancelled, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
-import { openProcessPool } from '../sandbox/process-pool.ts';
 import { checkModelFiles } from '../tagger/model-files.ts';
 import { type WorkerLimits, workerLimits } from './limits.ts';
 import { startWorker, type WorkerProcess, type WorkerSettings } from './worker-process.ts';

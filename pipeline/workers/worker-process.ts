@@ -1,13 +1,16 @@
 // The parent's side of one worker process: sends it documents, and kills it when it exceeds a limit.
 
-import { type ChildProcess, fork } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import type { Readable } from 'node:stream';
 import type { Configuration } from '../config/configuration.ts';
+import { MinutebookError } from '../errors.ts';
 import type { ModelSettings } from '../model/settings.ts';
+import { forkChild } from '../processes/parent.ts';
+import type { PooledProcess } from '../processes/pool.ts';
+import type { CallContext } from '../processes/protocol.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
-import { cancelled, type Fault, failedWith, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
-import type { PooledProcess } from '../sandbox/process-pool.ts';
+import { cancelled, failedWith, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
 import type { WorkerLimits } from './limits.ts';
 
 /** What a worker is told when it starts. */
@@ -27,15 +30,11 @@ export interface WorkerSettings {
   readonly ocrProcesses: number;
 }
 
-/** From a worker: a heartbeat whenever it makes progress, or the result of its document. */
-export type WorkerMessage = 'heartbeat' | Result;
-
-/** To a worker. */
-export type WorkerCommand =
-  | { readonly kind: 'start'; readonly settings: WorkerSettings }
-  | { readonly kind: 'task'; readonly task: Task }
-  | { readonly kind: 'abort' }
-  | { readonly kind: 'close' };
+export type WorkerMethods = {
+  start(settings: WorkerSettings): void;
+  /** Results come in the order of the calls. An event is a heartbeat: the worker has made progress. */
+  run(task: Task, context: CallContext<null>): Promise<Result>;
+};
 
 export interface WorkerOptions {
   readonly settings: WorkerSettings;
@@ -69,50 +68,38 @@ const compilerFlags: readonly string[] = [
 ];
 
 export function startWorker({ settings, program, limits }: WorkerOptions): WorkerProcess {
-  const child = fork(program, {
+  const child = forkChild<WorkerMethods>(program, {
     execArgv: [`--max-old-space-size=${limits.heapMegabytes}`, ...heapFlags, ...compilerFlags],
-    windowsHide: true,
     serialization: 'advanced',
-    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    stderr: 'pipe',
+    exitError: (process, startError) => startError ?? causeOfExit(process, errorOutput(), limits),
   });
-  const errorOutput = collect(child.stderr);
-  const closed = new Promise<void>((resolve) => child.once('close', () => resolve()));
-  /** Set once the process is dying: the result for the documents that it was working on. */
-  let lastResult: Result | null = null;
-  const pending: { readonly resolve: (result: Result) => void; readonly timer: NodeJS.Timeout }[] = [];
-  const send = (command: WorkerCommand): void => void (child.connected && child.send(command));
-  const killWith = (result: Result): void => {
-    lastResult ??= result;
-    child.kill('SIGKILL');
-  };
-  child.on('message', (message: WorkerMessage) => {
-    if (message !== 'heartbeat') pending.shift()?.resolve(message);
-    for (const { timer } of pending) timer.refresh();
+  const errorOutput = collect(child.process.stderr);
+  // A document may be waiting for another one in its worker, so any progress restarts every clock.
+  const timers = new Set<NodeJS.Timeout>();
+  child.process.on('message', () => {
+    for (const timer of timers) timer.refresh();
   });
-  child.on('error', (error) => {
-    lastResult ??= stoppedBy(faultOf(error, 'intake'));
-  });
-  child.on('close', () => {
-    lastResult ??= failedWith(causeOfExit(child, errorOutput(), limits));
-    for (const { resolve } of pending.splice(0)) resolve(lastResult);
-  });
-  send({ kind: 'start', settings });
+  // If it dies meanwhile, its documents report that.
+  child.call('start', settings).catch(() => undefined);
   return {
     async run(task, interrupt, kill) {
-      const { promise, resolve } = Promise.withResolvers<Result>();
-      using timer = setTimeout(() => killWith(failedWith(timedOut(limits))), limits.documentSeconds * 1000);
-      using _onInterrupt = addAbortListener(interrupt, () => send({ kind: 'abort' }));
-      using _onKill = kill && addAbortListener(kill, () => killWith(cancelled));
-      pending.push({ resolve, timer });
-      send({ kind: 'task', task });
-      return await promise;
+      using timer = setTimeout(() => child.kill(timedOut(limits)), limits.documentSeconds * 1000);
+      using _onKill = kill && addAbortListener(kill, () => child.kill(kill.reason));
+      timers.add(timer);
+      try {
+        return await child.call('run', task, { signal: interrupt });
+      } catch (error) {
+        if (error === kill?.reason) return cancelled;
+        // A dead worker cannot name its stage. Reading and OCR have their own processes, so it was a later one.
+        if (error instanceof MinutebookError) return failedWith(faultOf(error, 'extract'));
+        return stoppedBy(faultOf(error, 'intake'));
+      } finally {
+        timers.delete(timer);
+      }
     },
-    isReusable: () => lastResult === null && child.connected,
-    async end() {
-      send({ kind: 'close' });
-      using _timer = setTimeout(() => child.kill('SIGKILL'), limits.closeSeconds * 1000);
-      await closed;
-    },
+    isReusable: child.isAlive,
+    end: () => child.close(limits.closeSeconds * 1000),
   };
 }
 
@@ -124,18 +111,13 @@ function collect(stderr: Readable | null): () => string {
   return () => text.slice(0, maxErrorLength).trim();
 }
 
-function timedOut({ documentSeconds }: WorkerLimits): Fault {
-  return fault('limit', `The document exceeded the limit worker.documentSeconds = ${documentSeconds}.`);
+function timedOut({ documentSeconds }: WorkerLimits): MinutebookError {
+  return new MinutebookError('limit', `The document exceeded the limit worker.documentSeconds = ${documentSeconds}.`);
 }
 
-function causeOfExit(child: ChildProcess, errorOutput: string, { heapMegabytes }: WorkerLimits): Fault {
+function causeOfExit(child: ChildProcess, errorOutput: string, { heapMegabytes }: WorkerLimits): MinutebookError {
   if (child.signalCode === outOfMemory.signal || child.exitCode === outOfMemory.code)
-    return fault('limit', `The document exceeded the limit worker.heapMegabytes = ${heapMegabytes}.`);
+    return new MinutebookError('limit', `The document exceeded the limit worker.heapMegabytes = ${heapMegabytes}.`);
   const how = child.signalCode ?? `exit code ${child.exitCode}`;
-  return fault('internal', `The worker exited without a result (${how}). ${errorOutput}`.trim());
-}
-
-/** A dead worker cannot name its stage. Reading and OCR have their own processes, so it was a later one. */
-function fault(code: Fault['code'], message: string): Fault {
-  return { code, message, stage: 'extract' };
+  return new MinutebookError('internal', `The worker exited without a result (${how}). ${errorOutput}`.trim());
 }

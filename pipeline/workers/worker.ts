@@ -5,53 +5,55 @@ import { describeBuild } from '../config/build.ts';
 import { storeOptions } from '../inputs/stored-options.ts';
 import { type OcrPool, openOcrPool } from '../ocr/pool.ts';
 import { openReaderPool, type ReaderPool } from '../pdf/pool.ts';
+import { serve } from '../processes/child.ts';
 import { faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
 import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
-import { stopSignals } from '../stop-signals.ts';
 import { openStore } from '../store/address.ts';
 import { installedNetwork } from '../tagger/network.ts';
 import { mayBeVolume } from './limits.ts';
-import type { WorkerCommand, WorkerMessage, WorkerSettings } from './worker-process.ts';
+import type { WorkerMethods, WorkerSettings } from './worker-process.ts';
 
 interface Worker {
   readonly readers: ReaderPool;
   readonly ocr: OcrPool;
-  run(task: Task): Promise<Result>;
+  run(task: Task, signal: AbortSignal): Promise<Result>;
 }
 
 /** Milliseconds in which a worker exits after its parent has gone, whatever it is waiting for. */
-const orphanTimeout = 2_000;
+const gracePeriod = 2_000;
 
 /** In milliseconds. */
 const heartbeatInterval = 500;
 
-const interruption = new AbortController();
 let settings: WorkerSettings | null = null;
 let worker: Promise<Worker> | null = null;
 /** Resolves when every task so far has been answered. */
-let running: Promise<void> = Promise.resolve();
+let running: Promise<unknown> = Promise.resolve();
+/** An event of the latest call, which is the last to be answered. */
+let heartbeat = (): void => undefined;
 
-process.on('message', async (command: WorkerCommand) => {
-  if (command.kind === 'start') settings = command.settings;
-  else if (command.kind === 'abort') interruption.abort();
-  else if (command.kind === 'close') await shutDown();
-  else running = Promise.all([run(command.task), running]).then(([result]) => send(result));
-});
-process.on('disconnect', shutDown);
-// A terminal sends Ctrl-C to every process; the parent decides what it means.
-for (const signal of stopSignals) process.on(signal, () => undefined);
+const methods: WorkerMethods = {
+  start(given) {
+    settings = given;
+  },
+  run(task, { signal, emit }) {
+    heartbeat = () => emit(null);
+    const result = Promise.all([run(task, signal), running]).then(([own]) => own);
+    running = result;
+    return result;
+  },
+};
 
-function send(message: WorkerMessage): void {
-  if (process.connected) process.send?.(message);
-}
+// A shutdown lets the running documents end as `stopped`, so that nothing partial is left in the store.
+serve(methods, { gracePeriod, onClose });
 
-async function run(task: Task): Promise<Result> {
+async function run(task: Task, signal: AbortSignal): Promise<Result> {
   try {
     if (settings === null) throw new Error('A worker got a task before its settings.');
     prepareFor(task, settings);
     worker ??= openWorker(settings);
-    return await (await worker).run(task);
+    return await (await worker).run(task, signal);
   } catch (error) {
     // The store may have been unreachable: the next task opens it again.
     worker = null;
@@ -86,35 +88,26 @@ async function openWorker({
   const readers = await openReaderPool({ size: 1, limits: configuration.limits });
   // The stages load while the reader starts.
   const { processTask } = await import('./parts.ts');
-  const context: Omit<Context, 'note'> = {
+  const context: Omit<Context, 'note' | 'signal'> = {
     store,
     build,
     split: address === null ? split === true : undefined,
     configuration,
     offer,
-    askModel: model && (await (await import('../model/inline.ts')).openInlineModel(model, () => send('heartbeat'))),
-    signal: interruption.signal,
-    onProgress: () => send('heartbeat'),
+    askModel: model && (await (await import('../model/inline.ts')).openInlineModel(model, () => heartbeat())),
+    onProgress: () => heartbeat(),
     async read(file, signal) {
       // The reader has time limits of its own, which grow with the number of pages.
-      using _heartbeat = setInterval(() => send('heartbeat'), heartbeatInterval);
+      using _heartbeat = setInterval(() => heartbeat(), heartbeatInterval);
       return await readers.read(file, signal);
     },
     // A long scan is not a stuck document.
-    recognise: (request, signal) => ocr.recognise(request, signal).finally(() => send('heartbeat')),
+    recognise: (request, signal) => ocr.recognise(request, signal).finally(() => heartbeat()),
   };
-  return { readers, ocr, run: (task) => processTask({ ...task, explain }, context) };
+  return { readers, ocr, run: (task, signal) => processTask({ ...task, explain }, { ...context, signal }) };
 }
 
-/** Lets the running documents end as `stopped`, so that nothing partial is left in the store. */
-async function shutDown(): Promise<void> {
-  interruption.abort();
-  if (!process.connected) setTimeout(() => process.exit(), orphanTimeout).unref();
-  try {
-    await running;
-    const opened = await worker;
-    await Promise.all([opened?.readers.close(), opened?.ocr.close()]);
-  } finally {
-    process.exit();
-  }
+async function onClose(): Promise<void> {
+  const opened = await worker;
+  await Promise.all([opened?.readers.close(), opened?.ocr.close()]);
 }

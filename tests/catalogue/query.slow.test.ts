@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type Answer, ask } from '../../catalogue/query/query.ts';
+import type { Answer } from '../../catalogue/query/child.ts';
+import { ask } from '../../catalogue/query/query.ts';
 import { linkedRecords, testFolder, updated } from './archive.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 

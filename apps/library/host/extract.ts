@@ -6,13 +6,13 @@ import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { readLimits } from '../../../pipeline/limits.ts';
+import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { type ProfileOffer, profileHash } from '../../../pipeline/profiles/offer.ts';
 import { type Source, sourcesOfFile } from '../../../pipeline/run/sources.ts';
 import { openSource } from '../../../pipeline/sources/open.ts';
 import { inlineInputs } from '../../../pipeline/transcriptions/repository.ts';
 import { openWorkerPool, type WorkerPool } from '../../../pipeline/workers/pool.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { CallContext } from '../protocol.ts';
 import { inputs, parseInput, resolveOffer } from './inputs.ts';
 
 const cores = os.availableParallelism();

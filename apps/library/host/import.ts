@@ -4,17 +4,20 @@ import os from 'node:os';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
 import { openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
+import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome, profileUsage } from '../../../pipeline/run/report.ts';
 import { runDocuments } from '../../../pipeline/run/run.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { joinedFolders } from '../../../pipeline/sources/page-folders.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
-import type { CallContext } from '../protocol.ts';
-import type { ImportedDocument, ImportReport } from '../types.ts';
+import type { ImportedDocument, ImportProgress, ImportReport } from '../types.ts';
 import { inputs, parseInput, resolveOffer } from './inputs.ts';
 
-export async function importPaths(input: unknown, { signal, onProgress }: CallContext): Promise<ImportReport> {
+export async function importPaths(
+  input: unknown,
+  { signal, emit }: CallContext<ImportProgress>,
+): Promise<ImportReport> {
   const { archive, paths, options } = parseInput(inputs.import, input);
   const configuration = resolveConfiguration(options);
   const aid = await openFindingAid(options);
@@ -43,7 +46,7 @@ export async function importPaths(input: unknown, { signal, onProgress }: CallCo
         error,
       };
       documents.push(document);
-      onProgress({ done: documents.length, total: sources.length, document });
+      emit({ done: documents.length, total: sources.length, document });
     },
   });
   if (stop !== null) throw new MinutebookError(stop.code, stop.message);

@@ -2,7 +2,7 @@
 import os from 'node:os';
 import * as z from 'zod';
 import { type PublishReport, siteLocales } from '../../../exports/site/options.ts';
-import type { CallContext } from '../protocol.ts';
+import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { inputs, parseInput } from './inputs.ts';
 import { storeOf } from './read.ts';
 

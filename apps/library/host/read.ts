@@ -8,10 +8,11 @@ import { search } from '../../../catalogue/search/search.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
 import { type ChangeFeed, openChangeFeed } from '../../../exports/changes/feed.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { findDocument, readRecord } from '../../../pipeline/records/repository.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
-import type { CallContext, Results } from '../protocol.ts';
+import type { Results } from '../methods.ts';
 import { type ArchiveInput, inputs, parseInput } from './inputs.ts';
 
 let opened: Store | null = null;

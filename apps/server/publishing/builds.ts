@@ -1,5 +1,4 @@
 // Runs the builds of a server, each in a child process, and keeps the latest website and the latest export.
-import { fork } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -7,22 +6,12 @@ import os from 'node:os';
 import path from 'node:path';
 import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { forkChild } from '../../../pipeline/processes/parent.ts';
 import { currentRecords } from '../../../pipeline/records/repository.ts';
 import type { ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
-import type { BuildRequest, BuildStatus } from './schemas.ts';
-
-export interface Order {
-  readonly request: BuildRequest;
-  readonly address: string;
-  readonly jobs: number;
-  /** The server chooses both folders. No request can. */
-  readonly out: string;
-  readonly temporary: string;
-}
-
-/** `paths` are those of the result's files, with `/` between folders. */
-export type Update = Partial<BuildStatus> & { readonly paths?: readonly string[] };
+import type { PublisherMethods } from './child.ts';
+import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
 
 interface Build {
   readonly status: BuildStatus;
@@ -67,11 +56,8 @@ export class Builds {
     this.temporary ??= mkdtempSync(path.join(os.tmpdir(), 'minutebook-builds-'));
     const { temporary } = this;
     const out = (kind === 'site' && publishing?.site) || path.join(temporary, kind);
-    const child = fork(programPath('publisher'), {
-      execArgv: [],
-      windowsHide: true,
-      stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-    });
+    const stopped = new Error('The build was stopped.');
+    const child = forkChild<PublisherMethods>(programPath('publisher'), { exitError: () => stopped });
     const status: BuildStatus = {
       ...(kind === 'export' && request),
       id: randomUUID(),
@@ -80,21 +66,17 @@ export class Builds {
       problems: [],
       outdated: false,
     };
-    const exited = new Promise((resolve) => child.on('exit', resolve).on('error', resolve));
-    const stop = (): Promise<unknown> => {
-      if (child.connected) child.disconnect();
-      return exited;
-    };
-    const build: Build = { status, out, records, paths: new Set(), stop };
-    child.on('message', ({ paths, ...update }: Update) => {
-      if (paths) build.paths = new Set(paths);
-      Object.assign(status, update);
-    });
-    // Unlike `exit`, this comes after the last message.
-    child.on('close', () => {
-      if (status.state === 'running') Object.assign(status, { state: 'failed', problems: ['The build was stopped.'] });
-    });
-    child.send({ request, address: store.place, jobs: publishing?.jobs ?? 1, out, temporary } satisfies Order);
+    const build: Build = { status, out, records, paths: new Set(), stop: () => child.close(gracePeriod) };
+    const update = (fields: Partial<BuildStatus>): void => void Object.assign(status, fields);
+    const order = { request, address: store.place, jobs: publishing?.jobs ?? 1, out, temporary };
+    child
+      .call('build', order, { onEvent: (progress) => update({ progress }) })
+      .then(({ paths, ...report }) => {
+        build.paths = new Set(paths);
+        update({ ...report, state: 'done', files: paths.length });
+      })
+      .catch((error: Error) => update({ state: 'failed', problems: [(child.isAlive() ? error : stopped).message] }))
+      .finally(build.stop);
     this.builds.set(kind, build);
     return status;
   }

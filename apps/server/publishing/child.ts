@@ -1,5 +1,4 @@
-// Entry point of the process that runs one build for the server. It stops when the server disconnects.
-import { once } from 'node:events';
+// Entry point of the process that runs one build for the server.
 import fs from 'node:fs';
 import path from 'node:path';
 import { exportStore } from '../../../exports/export.ts';
@@ -11,24 +10,25 @@ import type { Run } from '../../../exports/site/documents/sources.ts';
 import { siteFiles } from '../../../exports/site/folder/site-folder.ts';
 import { publishSite } from '../../../exports/site/publish.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { faultOf } from '../../../pipeline/run/result.ts';
+import { serve } from '../../../pipeline/processes/child.ts';
+import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
-import type { Order, Update } from './builds.ts';
+import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
 import type { SiteSettings } from './settings.ts';
 
-const stop = new AbortController();
-process.on('disconnect', () => stop.abort());
-// A failed send means that the server has gone.
-const send = (update: Update): Promise<unknown> => new Promise((resolve) => process.send?.(update, resolve));
+interface Order {
+  readonly request: BuildRequest;
+  readonly address: string;
+  readonly jobs: number;
+  /** The server chooses both folders. No request can. */
+  readonly out: string;
+  readonly temporary: string;
+}
 
-const startStep: Run['startStep'] = (step, total) => {
-  let done = 0;
-  const report = (): void => void send({ progress: { step, done: done++, total } });
-  report();
-  return report;
-};
+/** `paths` are those of the result's files, with `/` between folders. */
+type Report = Pick<BuildStatus, 'documents' | 'leftOut' | 'problems'> & { readonly paths: readonly string[] };
 
-async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, temporary }: Order): Promise<Update> {
+async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, temporary }: Order): Promise<Report> {
   const logoFile = path.join(temporary, 'logo');
   if (logo) fs.writeFileSync(logoFile, logo, 'base64');
   const report = await publishSite(run, out, { ...settings, logo: logo && logoFile });
@@ -44,7 +44,12 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
   };
 }
 
-async function buildExport({ store, signal }: Run, name: string, all: boolean, out: string): Promise<Update> {
+async function buildExport(
+  { store, signal, startStep }: Run,
+  name: string,
+  all: boolean,
+  out: string,
+): Promise<Report> {
   const format = exportFormats.find((each) => each.name === name);
   if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${name}.`);
   const selection = { filter: everything, onlyPublic: !all, onlyCleared: !all, since: null };
@@ -59,18 +64,21 @@ async function buildExport({ store, signal }: Run, name: string, all: boolean, o
   return { documents, leftOut: uncleared ? [{ reason: 'not-cleared', count: uncleared }] : [], problems, paths };
 }
 
-try {
-  const [order] = (await once(process, 'message', { signal: stop.signal })) as [Order];
+async function build(order: Order, { signal, emit }: CallContext<BuildStatus['progress']>): Promise<Report> {
   const { request, address, jobs, out, temporary } = order;
+  const startStep: Run['startStep'] = (step, total) => {
+    let done = 0;
+    const report = (): void => emit({ step, done: done++, total });
+    report();
+    return report;
+  };
   // The cache of a temporary site goes when the site does.
   const catalogue = path.dirname(out) === temporary ? path.join(temporary, 'cache.sqlite') : undefined;
-  const store = await openStore(address, { create: false });
-  const run = { store, address, jobs, catalogue, signal: stop.signal, startStep };
-  const result = await (request.kind === 'site'
+  const run = { store: await openStore(address, { create: false }), address, jobs, catalogue, signal, startStep };
+  return request.kind === 'site'
     ? buildSite(run, request.settings, order)
-    : buildExport(run, request.format, request.all === true, out));
-  await send({ ...result, state: 'done', files: result.paths?.length });
-} catch (error) {
-  await send({ state: 'failed', problems: [faultOf(error, 'publish').message] });
+    : buildExport(run, request.format, request.all === true, out);
 }
-process.exit();
+export type PublisherMethods = { build: typeof build };
+
+serve({ build }, { gracePeriod });

@@ -27,3 +27,6 @@ export const buildStatus = exportRequest.partial().extend({
   outdated: z.boolean().describe('true if a record was changed or removed since the build started'),
 });
 export type BuildStatus = z.infer<typeof buildStatus>;
+
+/** Milliseconds in which a cancelled build may finish the step that it is in. */
+export const gracePeriod = 60_000;

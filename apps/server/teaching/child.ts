@@ -1,25 +1,18 @@
-// Entry point of the learner process. It answers one call at a time, and exits with the server.
+// Entry point of the learner process.
 
-import { faultOf } from '../../../pipeline/run/result.ts';
+import { serve } from '../../../pipeline/processes/child.ts';
+import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
-import { type OnProgress, openLearner } from '../../../teaching/store/learner.ts';
-import type { Call, Reply } from './learner-process.ts';
+import type { Progress } from '../../../schemas/teaching.ts';
+import { type LearningRequest, openLearner } from '../../../teaching/store/learner.ts';
 
 const learner = openLearner(await openStore(process.argv[2] ?? '', { create: false }));
 
-// A failed send means that the server has gone, which `disconnect` handles.
-const send = (reply: Reply<unknown>): void => void process.send?.(reply, () => undefined);
-const onProgress: OnProgress = (progress) => send({ progress });
+const methods = {
+  queue: (limit: number, { emit }: CallContext<Progress>) => learner.queue(limit, emit),
+  propose: (request: LearningRequest, { emit }: CallContext<Progress>) => learner.propose(request, emit),
+  affected: (name: string) => learner.affected(name),
+};
+export type LearnerMethods = typeof methods;
 
-function run({ method, input }: Call): Promise<unknown> {
-  if (method === 'queue') return learner.queue(input, onProgress);
-  return method === 'propose' ? learner.propose(input, onProgress) : learner.affected(input);
-}
-
-process.on('message', (call: Call) => {
-  run(call).then(
-    (result) => send({ result }),
-    (error: unknown) => send({ fault: faultOf(error, 'learn') }),
-  );
-});
-process.on('disconnect', () => process.exit());
+serve(methods);

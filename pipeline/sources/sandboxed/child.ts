@@ -1,15 +1,11 @@
-// Entry point of the converter process: reads one request per line of standard input and prints its result.
-import { createInterface } from 'node:readline';
-import { sendLine } from '../../sandbox/message-lines.ts';
+// Entry point of the converter process.
+import type { CallContext } from '../../processes/protocol.ts';
+import { serveSandboxed } from '../../sandbox/child.ts';
 import type { ConverterRequest } from '../messages.ts';
 import { problemOf } from './problems.ts';
 
-// The TIFF decoder logs to standard output, which carries the messages.
-console.log = () => {};
-
-const progress = (): void => sendLine({ kind: 'progress' });
-
-const subjects = {
+/** The methods, and what their error messages call the file. */
+const subjects: Readonly<Record<string, string>> = {
   list: 'ZIP file',
   unzip: 'ZIP entry',
   wrap: 'scan',
@@ -18,9 +14,10 @@ const subjects = {
   'page-count': 'scan',
   sheet: 'workbook',
   transcription: 'transcription',
-} as const;
+} satisfies Record<ConverterRequest['kind'], string>;
 
-async function run(request: ConverterRequest): Promise<unknown> {
+async function run(request: ConverterRequest, { emit }: CallContext<null>): Promise<unknown> {
+  const progress = (): void => emit(null);
   const file = Buffer.from(request.file, 'base64');
   if (request.kind === 'typeset') return (await import('./typeset.ts')).typeset(file, request, progress);
   if (request.kind === 'wrap') return (await import('./scan.ts')).wrapScan(file, request, progress);
@@ -33,11 +30,5 @@ async function run(request: ConverterRequest): Promise<unknown> {
   return request.kind === 'unzip' ? unzipEntry(file, request) : listZip(file, progress);
 }
 
-for await (const line of createInterface({ input: process.stdin })) {
-  const request: ConverterRequest = JSON.parse(line);
-  try {
-    sendLine({ kind: 'done', value: await run(request) });
-  } catch (error) {
-    sendLine({ kind: 'failed', ...problemOf(error, subjects[request.kind]) });
-  }
-}
+const methods = Object.fromEntries(Object.keys(subjects).map((kind) => [kind, run]));
+await serveSandboxed(methods, (error, kind) => problemOf(error, subjects[kind] ?? 'file'));

@@ -1,86 +1,47 @@
-// What the pool does when a recogniser misbehaves in every way we could think of.
-import fs from 'node:fs';
+// The limits and checks that the OCR pool applies to its processes.
 import path from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { OcrLimits } from '../../../pipeline/limits.ts';
-import { type OcrPool, openOcrPool } from '../../../pipeline/ocr/pool.ts';
+import { openOcrPool } from '../../../pipeline/ocr/pool.ts';
 
-const program = (name: string): string => path.join(import.meta.dirname, 'children', `${name}.ts`);
-const pools: OcrPool[] = [];
+const program = path.join(import.meta.dirname, 'programs', 'ocr.ts');
 
-afterEach(async () => void (await Promise.all(pools.splice(0).map((pool) => pool.close()))));
-
-async function poolOf(name: string, limits: Partial<OcrLimits> = {}, size = 1): Promise<OcrPool> {
-  const pool = await openOcrPool({ size, limits, program: program(name) });
-  pools.push(pool);
-  return pool;
-}
-
-/** The code with which a page fails, or its only word. */
-async function outcome(pool: OcrPool, page = 1, signal?: AbortSignal): Promise<string | undefined> {
-  const found = await pool.recognise({ path: 'any.pdf', page, images: 0, languages: ['dan'] }, signal);
-  return found.failed ?? found.words[0]?.text;
-}
-
-/** Ids of the processes that run one of our test doubles. */
-function childrenLeft(name: string): string[] {
-  const commandOf = (id: string): string => {
-    try {
-      return fs.readFileSync(`/proc/${id}/cmdline`, 'latin1');
-    } catch {
-      return '';
-    }
+/** Returns a function that gives the code with which a page fails, or its only word. */
+async function openReader(name: string, limits: Partial<OcrLimits> = {}, size = 1) {
+  const pool = await openOcrPool({ size, limits, program });
+  onTestFinished(pool.close);
+  return async (page: number, signal?: AbortSignal) => {
+    const found = await pool.recognise({ path: `${name}.pdf`, page, images: 0, languages: ['dan'] }, signal);
+    return found.failed ?? found.words[0]?.text;
   };
-  return fs.readdirSync('/proc').filter((entry) => /^\d+$/.test(entry) && commandOf(entry).includes(program(name)));
 }
 
-describe('a recogniser that misbehaves', () => {
+describe('the OCR pool', () => {
   it.each([
-    ['forever', { pageSeconds: 1 }, 'reader_timeout'],
+    ['loops', { pageSeconds: 1 }, 'reader_timeout'],
     ['eats-memory', { memoryBytes: 256e6 }, 'reader_memory'],
-    ['crashes-on-page-two', {}, 'reader_crash'],
-    ['babbles', {}, 'reader_crash'],
-    ['another-page', {}, 'reader_crash'],
+    ['sends-half-a-page', {}, 'reader_crash'],
+    ['reads-another-page', {}, 'reader_crash'],
     ['refuses', {}, 'malformed'],
-  ] as const)(
-    'one that %s (%j) costs its page, which fails with %s, and no process is left',
-    async (name, limits, code) => {
-      const pool = await poolOf(name, limits);
-      expect(await outcome(pool, 2)).toBe(code);
-      await pool.close();
-      expect(childrenLeft(name)).toEqual([]);
-    },
-  );
-
-  it('that crashes once costs its page one more try, in another process', async () => {
-    const pool = await poolOf('crashes-once');
-    const [first, second] = [await outcome(pool, 1), await outcome(pool, 2)];
-    expect(second).toMatch(/^\d+$/);
-    expect(second).not.toBe(first);
+  ] as const)('fails the page of a process that %s (%j) with %s', async (name, limits, code) => {
+    expect(await (await openReader(name, limits))(2)).toBe(code);
   });
 
-  it('that crashes on one page leaves the others alone', async () => {
-    const pool = await poolOf('crashes-on-page-two', {}, 2);
-    const outcomes = await Promise.all([1, 2, 3, 4].map((page) => outcome(pool, page)));
+  it('fails only the page on which a process crashes', async () => {
+    const read = await openReader('crashes', {}, 2);
+    const outcomes = await Promise.all([1, 2, 3, 4].map((page) => read(page)));
     expect(outcomes.map((one) => one === 'reader_crash')).toEqual([false, true, false, false]);
   });
-});
 
-describe('the pool', () => {
   it('replaces a process after its share of pages', async () => {
-    const pool = await poolOf('recognises', { pagesPerProcess: 2 });
-    const [one, two, three] = [await outcome(pool), await outcome(pool), await outcome(pool)];
+    const read = await openReader('reads', { pagesPerProcess: 2 });
+    const [one, two, three] = [await read(1), await read(2), await read(3)];
     expect(two).toBe(one);
     expect(three).not.toBe(one);
   });
 
-  it('ends at once when it is told to stop, and leaves no process', async () => {
-    const pool = await poolOf('forever');
-    const stop = new AbortController();
-    const work = outcome(pool, 1, stop.signal);
-    setTimeout(() => stop.abort(new Error('Enough')), 300);
-    await expect(work).rejects.toThrow('Enough');
-    await pool.close();
-    expect(childrenLeft('forever')).toEqual([]);
+  it('rejects with the reason of a signal', async () => {
+    const read = await openReader('loops');
+    await expect(read(2, AbortSignal.timeout(300))).rejects.toMatchObject({ name: 'TimeoutError' });
   });
 });

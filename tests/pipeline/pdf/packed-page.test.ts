@@ -1,10 +1,8 @@
-// Page models on the wire, and the lines that carry them.
+// Page models on the wire.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readerLine } from '../../../pipeline/pdf/messages.ts';
 import { packedPage, unpacked } from '../../../pipeline/pdf/packed-page.ts';
 import { packed } from '../../../pipeline/pdf/packing.ts';
-import { lineFrames } from '../../../pipeline/sandbox/line-frames.ts';
 import { hiddenReason, type PageModel, pageModel, type Word } from '../../../schemas/pages.ts';
 
 const points = fc.integer({ min: -100_000, max: 100_000 }).map((value) => value / 100);
@@ -66,43 +64,5 @@ describe('a packed page', () => {
     ['something nobody asked for', { surprise: true }],
   ])('with %s is refused', (_, different) => {
     expect(packedPage.safeParse({ ...good, ...different }).success).toBe(false);
-  });
-});
-
-describe('lines from a reader', () => {
-  it.each([[{ kind: 'ready' }], [{ kind: 'failed', code: 'encrypted', message: 'A password is needed.' }]])(
-    '%j is one',
-    (line) => {
-      expect(readerLine.safeParse(line).success).toBe(true);
-    },
-  );
-
-  it.each([
-    [{ kind: 'failed', code: 'internal', message: '' }],
-    [{ kind: 'page', page: {} }],
-    [{ kind: 'done' }],
-    [{ kind: 'ready', extra: 1 }],
-    [null],
-  ])('%j is none', (line) => {
-    expect(readerLine.safeParse(line).success).toBe(false);
-  });
-
-  const limits = { lineBytes: 10, outputBytes: 30 };
-  const taken = (chunks: string[]) => {
-    const frames = lineFrames(limits);
-    return chunks.map((chunk) => frames.take(Buffer.from(chunk))?.map(String) ?? null);
-  };
-
-  it('come whole, however the bytes are cut', () => {
-    expect(taken(['ab', 'c\nde', 'f\n\ng\n'])).toEqual([[], ['abc'], ['def', '', 'g']]);
-  });
-
-  it('may not be too long, ended or not', () => {
-    expect(taken(['12345', '678901'])).toEqual([[], null]);
-    expect(taken(['12345678901\n'])).toEqual([null]);
-  });
-
-  it('may not be too many', () => {
-    expect(taken(Array.from({ length: 4 }, () => '12345678\n')).at(-1)).toBeNull();
   });
 });

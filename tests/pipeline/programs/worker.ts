@@ -1,35 +1,29 @@
 // A worker that does what the name of its document says: answers, dies, throws, hangs or eats memory.
-import { blankResult } from '../../../pipeline/run/result.ts';
-import type { WorkerCommand } from '../../../pipeline/workers/worker-process.ts';
+import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { serve } from '../../../pipeline/processes/child.ts';
+import { blankResult, cancelled } from '../../../pipeline/run/result.ts';
+import type { WorkerMethods } from '../../../pipeline/workers/worker-process.ts';
 
 let [held, most] = [0, 0];
 
-const doings: Record<string, () => void> = {
-  answers: () => process.send?.({ ...blankResult, status: 'read' }),
-  dies: () => process.exit(1),
-  throws: () => {
-    throw new TypeError('unforeseen');
-  },
-  hangs: () => {
-    for (;;);
-  },
-  eats: () => {
-    const eaten: object[] = [];
-    for (;;) eaten.push({ bite: [eaten.length] });
-  },
-  waits: () => undefined,
-  // Answers after a moment, with the most documents that the worker has held at once.
-  counts: () => {
-    most = Math.max(most, ++held);
-    setTimeout(() => {
-      held -= 1;
-      process.send?.({ ...blankResult, status: 'read', notes: [String(most)] });
-    }, 300);
-  },
+const run: WorkerMethods['run'] = async ({ original: { name } }, { signal }) => {
+  const eaten: object[] = [];
+  if (name === 'dies') process.exit(1);
+  if (name === 'throws')
+    await new Promise(() =>
+      setImmediate(() => {
+        throw new TypeError('unforeseen');
+      }),
+    );
+  while (name === 'hangs');
+  while (name === 'eats') eaten.push({ bite: [eaten.length] });
+  if (name === 'waits') return once(signal, 'abort').then(() => cancelled);
+  // `counts` answers after a moment, with the most documents that the worker has held at once.
+  most = Math.max(most, ++held);
+  if (name === 'counts') await sleep(300);
+  held -= 1;
+  return { ...blankResult, status: 'read', notes: [String(most)] };
 };
 
-process.on('message', (order: WorkerCommand) => {
-  if (order.kind === 'task') doings[order.task.original.name]?.();
-  else if (order.kind === 'abort') process.send?.({ ...blankResult, status: 'stopped' });
-  else if (order.kind === 'close') process.disconnect();
-});
+serve({ start: () => undefined, run } satisfies WorkerMethods, { gracePeriod: 0 });

@@ -6,7 +6,7 @@ export interface PooledProcess {
   /** False once it has exited, was killed, or is due for replacement. */
   isReusable(): boolean;
   /** Resolves when the process has exited. */
-  end(): Promise<void>;
+  end(): Promise<unknown>;
 }
 
 export interface ProcessPool<Process> {

@@ -1,0 +1,28 @@
+// The methods that the library's host process offers to the client in the caller's process.
+import type { PublishReport } from '../../exports/site/options.ts';
+import type { CallContext } from '../../pipeline/processes/protocol.ts';
+import type { CorrectionState, MaskSuggestion } from '../../schemas/correction.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import type { ChangePage, ImportProgress, ImportReport, SearchResult, SqlValue } from './types.ts';
+
+/** The result of each method. */
+export interface Results {
+  extract: MinutesRecord;
+  open: null;
+  import: ImportReport;
+  get: MinutesRecord | null;
+  corrections: CorrectionState;
+  maskSuggestions: MaskSuggestion[];
+  correct: CorrectionState;
+  search: SearchResult;
+  query: Record<string, SqlValue>[];
+  changes: ChangePage;
+  publish: PublishReport;
+}
+
+export type HostMethods = {
+  [Method in keyof Results]: (input: unknown, context: CallContext<ImportProgress>) => Promise<Results[Method]>;
+};
+
+/** Milliseconds for a graceful shutdown of the host. */
+export const gracePeriod = 10_000;

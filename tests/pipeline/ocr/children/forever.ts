@@ -1,6 +1,0 @@
-// Test double: works on a page forever.
-import { onOrder } from './spoken.ts';
-
-onOrder(() => {
-  for (;;);
-});
