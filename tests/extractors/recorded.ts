@@ -1,5 +1,5 @@
 // Extracts a whole record from short synthetic minutes in any language.
-import { extractPages, extractPagesWithoutTagger } from '../../pipeline/run/extract-pages.ts';
+import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import type { Code } from './lexicons.ts';
 import { documentOf } from './typeset.ts';
 
@@ -70,9 +70,4 @@ function minutesOf(code: Code, present: string, texts: readonly string[]) {
 
 export async function recordOf(code: Code, present: string, ...texts: readonly string[]) {
   return (await extractPages(minutesOf(code, present, texts))).record;
-}
-
-/** For tests of the rules themselves, whose verdicts the tagger may overrule. */
-export async function ruleRecordOf(code: Code, present: string, ...texts: readonly string[]) {
-  return (await extractPagesWithoutTagger(minutesOf(code, present, texts))).record;
 }
