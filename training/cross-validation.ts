@@ -36,7 +36,7 @@ export function crossValidate(plain: readonly HeldOut[], rescored: readonly Held
   const systems = {
     '': samples,
     ', without rescoring': samplesOf(plain, factsOf),
-    ', rules alone': samplesOf(plain, ({ rules }) => rules),
+    ', rules alone': samplesOf(plain, ({ rules }) => assemble(rules)),
   };
   const scores = Object.entries(systems).flatMap(([system, all]) =>
     Array.from(
@@ -78,7 +78,7 @@ function closureTable(all: readonly HeldOut[]): string {
     const own = all.filter((each) => each.document.origin === 'invented' && each.isClosed === isClosed);
     const share = (extract: (each: HeldOut) => MinutesFacts): string =>
       points(own.filter((each) => showsClosure(extract(each))).length / own.length);
-    return [isClosed ? 'with a closure' : 'without', own.length, share(({ rules }) => rules), share(factsOf)];
+    return [isClosed ? 'with a closure' : 'without', own.length, share(({ rules }) => assemble(rules)), share(factsOf)];
   });
   return markdownTable(['invented minutes', 'documents', '% with a closure found, rules', 'with a teacher'], rows);
 }

@@ -1,5 +1,5 @@
 // Tags each document of a fold with the teacher that did not train on it.
-import type { Draft } from '../extractors/assemble/draft.ts';
+import type { Annotated } from '../extractors/assemble/draft.ts';
 import { type Candidate, candidatesIn } from '../extractors/sources/tagger/decode/candidates.ts';
 import type { Labels } from '../extractors/sources/tagger/labels.ts';
 import { verdictsOf } from '../extractors/sources/tagger/verdicts.ts';
@@ -11,7 +11,7 @@ import type { TrainingDocument } from './data/corpus.ts';
 export interface HeldOut {
   readonly document: TrainingDocument;
   readonly fold: number;
-  readonly rules: Draft;
+  readonly rules: Annotated;
   readonly candidates: readonly Candidate[];
   readonly labels: Labels;
   readonly isClosed: boolean;

@@ -6,7 +6,7 @@ import { pairUp } from '../../evaluation/pairing.ts';
 import { samePerson } from '../../evaluation/person.ts';
 import { minSimilarity, similarityFrom } from '../../evaluation/wording.ts';
 import { factSpan, sharedLength } from '../../extractors/annotations/spans.ts';
-import type { Draft } from '../../extractors/assemble/draft.ts';
+import type { Annotated } from '../../extractors/assemble/draft.ts';
 import { outcomeIn } from '../../extractors/parse/decisions/outcome.ts';
 import { headingAt } from '../../extractors/sources/corrections/headings.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
@@ -30,7 +30,7 @@ export type Task =
 const checked = ['outcome', 'status', 'role', 'level', 'yes', 'no', 'abstain', 'result'] as const;
 
 /** `listed` has the facts of the record and its suggestions. Labelled facts that are not on the page are left out. */
-export function tasksOf(record: MinutesRecord, listed: readonly Fact[], gold: GoldRecord, rules: Draft): Task[] {
+export function tasksOf(record: MinutesRecord, listed: readonly Fact[], gold: GoldRecord, rules: Annotated): Task[] {
   const { meeting, attendance, items, attachments } = assembleAligned(alignGold(gold, rules));
   const labelled = factsOf({ ...record, meeting, attendance, items, attachments, issues: [] });
   const misread = compareRecord(gold, record).misses.map(({ group }) => group);
@@ -84,7 +84,7 @@ function matchScore(wanted: Fact, fact: Fact): number {
 }
 
 /** The decision or vote that an unexplained passage would become. */
-function asFact(fact: Fact, { segmented }: Draft): Fact {
+function asFact(fact: Fact, { segmented }: Annotated): Fact {
   const kind = fact.issue?.code === 'VOTE_UNEXPLAINED' ? 'vote' : 'decision';
   const span = passageOf(fact);
   return span
@@ -93,7 +93,7 @@ function asFact(fact: Fact, { segmented }: Draft): Fact {
 }
 
 /** The values that selected text gets. The counts of a vote are taken to be parsed right. */
-function parsedValues({ kind }: Fact, span: Span, { segmented }: Draft, replaced: FactValues = {}): FactValues {
+function parsedValues({ kind }: Fact, span: Span, { segmented }: Annotated, replaced: FactValues = {}): FactValues {
   if (kind === 'attendee') return { status: replaced.status ?? 'present', role: replaced.role ?? 'member' };
   if (kind === 'heading') return { level: replaced.level ?? headingAt(segmented, span).level };
   return kind === 'decision' ? { outcome: outcomeIn(segmented, [span])?.outcome ?? replaced.outcome ?? 'unknown' } : {};

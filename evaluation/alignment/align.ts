@@ -1,7 +1,8 @@
 // Aligns a gold record with its document: finds the span of each labelled fact.
+
 import { type Annotation, rejectOthers } from '../../extractors/annotations/annotation.ts';
 import { assemble } from '../../extractors/assemble/assemble.ts';
-import type { Draft } from '../../extractors/assemble/draft.ts';
+import type { Annotated, Draft } from '../../extractors/assemble/draft.ts';
 import { withSource } from '../../extractors/sources/contribution.ts';
 import { reread } from '../../extractors/sources/rules/reread.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
@@ -17,11 +18,11 @@ export interface Alignment {
   readonly facts: Draft;
 }
 
-export function alignGold(gold: GoldRecord, draft: Draft): Alignment {
-  const { segmented } = draft;
+export function alignGold(gold: GoldRecord, rules: Annotated): Alignment {
+  const { segmented } = rules;
   const items = alignHeadings(gold.items ?? [], segmented);
   const headings = gold.items ? [rejectOthers('heading', 'correction'), ...items.map(({ heading }) => heading)] : [];
-  const facts = assemble(reread(segmented, withSource(draft, 'correction', headings)));
+  const facts = assemble(reread(segmented, withSource(rules, 'correction', headings)));
   const labelled = {
     attendee: gold.attendance,
     decision: gold.items?.some((item) => item.decisions),
@@ -47,5 +48,5 @@ export function alignGold(gold: GoldRecord, draft: Draft): Alignment {
 /** The facts that the aligned labels give. */
 export function assembleAligned({ annotations, facts }: Alignment): Draft {
   const others = annotations.filter((each) => (each.role === 'not-fact' ? each.rejects : each.role) !== 'heading');
-  return assemble(withSource(facts, 'correction', others));
+  return assemble(withSource(facts.input, 'correction', others));
 }

@@ -12,7 +12,7 @@ import { type Scanned, type Source, type Stamp, sourceOf } from './source.ts';
 /** Adds `closures` to a new record and sets `public` on the items that they cover. */
 export function withClosures<Record extends Scanned>(
   record: Record,
-  { segmented: { layout }, closings }: MinutesFacts,
+  { segmented: { layout }, closings }: Pick<MinutesFacts, 'segmented' | 'closings'>,
 ): Record & { closures: Closure[] } {
   const { found, open } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout), closings });
   const closed = new Set(found.flatMap(({ items }) => items));

@@ -3,7 +3,7 @@
 //   Lukket referat            ← header: closes the document
 //   Lukkede punkter           ← agenda: closes the items listed below it
 //   5. Salg af grund
-import type { Item } from '../../schemas/record.ts';
+
 import { fold } from '../text/folding.ts';
 import { wholeIn } from '../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../text/span.ts';
@@ -11,7 +11,7 @@ import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
 import { isOpening, signalOf } from './signals.ts';
-import type { Source } from './source.ts';
+import type { ScannedItem, Source } from './source.ts';
 import { statementsIn } from './statements.ts';
 import { taggedSignal } from './tagged-signals.ts';
 
@@ -60,7 +60,7 @@ export function scanHeader(source: Source, findings: Findings): void {
 function isEmptyGroup(
   { record, text, header }: Source,
   span: Span,
-  listed: readonly Item[],
+  listed: readonly ScannedItem[],
   findings: Findings,
 ): boolean {
   // Further lines may be closed titles without numbers.
@@ -75,7 +75,7 @@ function isEmptyGroup(
 }
 
 /** The agenda may leave out the titles of closed items. */
-function itemsAfter({ record: { items } }: Source, listed: readonly Item[]): string[] {
+function itemsAfter({ record: { items } }: Source, listed: readonly ScannedItem[]): string[] {
   const last = items.findLastIndex((item) => listed.includes(item));
   return items.slice(last + 1).flatMap(({ id, parent }) => (parent === null ? id : []));
 }
@@ -108,7 +108,7 @@ function isColumnTitle(cell: string, row: string): boolean {
   return row.split('\t').length > 2 && !/[\d:]/u.test(row) && wholeIn(accessPhrases('ambiguous'), fold(cell)) !== null;
 }
 
-function scanAgendaLine(source: Source, line: Span, items: readonly Item[], findings: Findings): void {
+function scanAgendaLine(source: Source, line: Span, items: readonly ScannedItem[], findings: Findings): void {
   const text = sliceOf(source.text, line);
   const signal = signalOf(text, source.record.language, 'title');
   const isEntry = items.length > 0 || entryNumber.test(text);

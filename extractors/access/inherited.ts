@@ -1,15 +1,16 @@
 // Carries closures over to another outline of the same text, so that changing the headings never opens anything.
+
 import type { Closure } from '../../schemas/closure.ts';
-import type { Item } from '../../schemas/record.ts';
 import { itemSpan, overlapIndex } from '../annotations/spans.ts';
 import type { MinutesFacts, PlacedClosure } from '../assemble/facts.ts';
 import type { Span } from '../text/span.ts';
+import type { ScannedItem } from './source.ts';
 import { withheldItems } from './withheld.ts';
 
 /** `record` was made from `facts` and has its own closures. Adds those that only the drafts of lower sources show. */
-export function withInheritedClosures<Record extends { items: Item[]; closures: Closure[] }>(
+export function withInheritedClosures<Record extends { items: readonly ScannedItem[]; closures: Closure[] }>(
   record: Record,
-  { segmented, earlier }: MinutesFacts,
+  { segmented, earlier }: Pick<MinutesFacts, 'segmented' | 'earlier'>,
 ): Record {
   if (!earlier) return record;
   const own = record.closures;

@@ -1,10 +1,11 @@
 // The input of closure detection. It is built from a record, so that stored records can be checked without their PDF.
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import type { Attendance, Item, Meeting } from '../../schemas/record.ts';
 import type { ClosedAnnotation } from '../annotations/annotation.ts';
+import type { EarlierAccess, Printed } from '../assemble/facts.ts';
 import type { Span } from '../text/span.ts';
 
 export interface ItemText {
-  readonly item: Item;
+  readonly item: ScannedItem;
   readonly heading: Span;
   /** Up to the next heading, so it includes part headings that belong to no item. */
   readonly body: Span;
@@ -23,8 +24,19 @@ export interface Stamp {
 }
 
 /** The parts of a record that are examined. */
-export interface Scanned extends Pick<MinutesRecord, 'language' | 'meeting' | 'attendance' | 'items'> {
+export interface Scanned {
+  readonly language: string;
+  readonly meeting?: Pick<Meeting, 'title' | 'body'>;
+  readonly attendance: readonly Pick<Attendance, 'name'>[];
+  readonly items: readonly ScannedItem[];
   readonly extraction: { readonly pages: readonly { readonly number: number }[] };
+}
+
+export interface ScannedItem
+  extends Pick<Item, 'id' | 'number' | 'order' | 'parent' | 'title' | 'public' | 'closedReason'>,
+    Pick<Item, 'sections' | 'pageStart' | 'pageEnd' | 'evidence'> {
+  readonly decisions: readonly Printed[];
+  readonly attachments: EarlierAccess['attachments'];
 }
 
 export interface Source {
@@ -68,7 +80,7 @@ function fromRecord(record: Scanned): Source {
     text += `${lines.filter((line) => line !== null).join('\n')}\n`;
     return { start, end: text.length - 1 };
   };
-  const header = append([record.meeting.title, record.meeting.body]);
+  const header = append([record.meeting?.title ?? null, record.meeting?.body ?? null]);
   const items = record.items.map((item) => {
     const heading = append([item.title]);
     const body = append(item.sections.flatMap((section) => [section.heading, section.text]));

@@ -1,16 +1,18 @@
 // Decides which items of a record are withheld from the public.
+
 import type { Closure } from '../../schemas/closure.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Scanned, ScannedItem } from './source.ts';
 
 export type Reason = `closed-${Closure['scope'] | 'parent' | 'attachment'}` | 'possibly-closed' | 'mask-unanchored';
 
 /** The reason for each withheld item, by id. */
 export function withheldItems(
-  { items, review }: Pick<MinutesRecord, 'items' | 'review'>,
+  { items, review }: Pick<Scanned, 'items'> & Pick<MinutesRecord, 'review'>,
   closures: readonly Closure[],
 ): Map<string, Reason> {
   const reasons = new Map<string, Reason>();
-  let lastClosed: Item | null = null;
+  let lastClosed: ScannedItem | null = null;
   for (const item of items) {
     const { id, parent, public: isPublic, closedReason } = item;
     const closure = closures.find((found) => found.items.includes(id));
@@ -26,7 +28,7 @@ export function withheldItems(
 }
 
 /** A subheading or list entry within a closed item may have been taken for a new item. It breaks the numbering. */
-function mayContinue(closed: Item, next: Item): boolean {
+function mayContinue(closed: ScannedItem, next: ScannedItem): boolean {
   if (next.public === true || !/\d/u.test(closed.number ?? '')) return false;
   return !/\d/u.test(next.number ?? '') || Number(next.number) <= Number(closed.number);
 }

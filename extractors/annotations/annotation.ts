@@ -1,18 +1,9 @@
 // Defines annotations: spans of the canonical text with a role. Every source of facts gives these.
 
 import type { FactValues } from '../../schemas/correction.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type {
-  Attachment,
-  Attendance,
-  AttendanceRole,
-  AttendanceStatus,
-  Decision,
-  Outcome,
-  Vote,
-} from '../../schemas/record.ts';
+import type { AttendanceRole, AttendanceStatus, Outcome, Vote } from '../../schemas/record.ts';
 import type { NamedVote } from '../parse/votes/ballots.ts';
-import type { ItemHeading } from '../segment/items.ts';
+import type { NameSpan } from '../text/names/names.ts';
 import type { Span } from '../text/span.ts';
 
 /** In order of precedence. */
@@ -39,77 +30,92 @@ interface Claim extends SourcedSpan {
   readonly inOrder?: boolean | undefined;
 }
 
-interface FactClaim<Fact> extends Claim {
-  /** Only from the rules, which parse a fact while they find it. */
-  readonly parsed?: Fact | undefined;
-  /** An earlier annotation of the same fact, which gives everything that this one does not state. */
-  readonly amends?: FactAnnotation | undefined;
-  /** Typed or supplied by a person. With `amends`, nothing else changes. */
+interface FactClaim extends Claim {
+  /** The rule that its evidence names, if that says more than the source and the role. */
+  readonly rule?: string | undefined;
+  /** Where the fact is printed, if that is not just the span. */
+  readonly passages?: readonly Span[] | undefined;
+  /** Typed or supplied by a person. */
   readonly values?: FactValues | undefined;
+  /** An earlier annotation of the same fact, in which only `values` change. */
+  readonly amends?: FactAnnotation | undefined;
   /** The values only confirm the fact, so it counts as corrected only if they differ. */
   readonly isReviewed?: boolean | undefined;
 }
 
-interface ItemClaim<Fact> extends FactClaim<Fact> {
+interface ItemClaim extends FactClaim {
   /** An offset in the item that the fact belongs to; null for the whole document. By default, its position decides. */
   readonly under?: number | null | undefined;
 }
 
-export interface ParsedHeading extends ItemHeading {
+/** The span is the title. */
+export interface HeadingAnnotation extends FactClaim {
+  readonly role: 'heading';
+  /** Where the heading starts, including its keyword and number. */
+  readonly from: number;
+  /** Where it ends, if that is not with the title. */
+  readonly to?: number | undefined;
+  readonly number: Span | null;
+  /** The number in the sequence of the items, where OCR has misread it. */
+  readonly correctedNumber?: string | undefined;
+  readonly level: number;
+  /** The title in the agenda, if the heading is only a number. The span is then the heading. */
+  readonly title?: Span | undefined;
+  /** The start of the lines above the heading that belong to it. */
+  readonly lead?: number | undefined;
+  /** Where its text starts, if the title is a sentence of that text. */
+  readonly textStart?: number | undefined;
   /** The text of an item that only wraps a decision printed before or after the other items. */
   readonly body?: Span | undefined;
 }
 
-/** The span is the title. */
-export interface HeadingAnnotation extends FactClaim<ParsedHeading>, Pick<ParsedHeading, 'body'> {
-  readonly role: 'heading';
-  /** Where the heading starts, including its keyword and number. */
-  readonly from: number;
-  /** Where it ends, if that is after the title. */
-  readonly to?: number;
-  readonly number: Span | null;
-  readonly level: number;
-}
-
-export interface DecisionAnnotation extends ItemClaim<Decision> {
+export interface DecisionAnnotation extends ItemClaim {
   readonly role: 'decision';
-  /** The passages of the span that make up the text, if not all of it. */
-  readonly passages?: readonly Span[];
   /** Parsed from the text if omitted. */
-  readonly outcome?: Outcome;
+  readonly outcome?: Outcome | undefined;
+  /** The words that state this outcome, and the decision's number. By default, they are looked for in its text. */
+  readonly outcomeWords?: Span | undefined;
+  readonly number?: Span | undefined;
   /** The recommendation or motion that it decides on, within its item. Searched for if omitted; empty if there is none. */
   readonly operative?: readonly Span[];
+  /** Equal to that of its vote. Without it, the nearest vote is taken. */
+  readonly link?: number | undefined;
 }
 
-export interface VoteAnnotation extends ItemClaim<Vote> {
+/** Whatever is omitted is parsed from the text. */
+export interface VoteAnnotation extends ItemClaim {
   readonly role: 'vote';
-  /** Omitted parts, like an omitted result, are parsed from the text. */
   readonly parts?: Readonly<Partial<Record<VotePart, Span>>>;
   readonly result?: Vote['result'];
-  readonly ballots?: readonly NamedVote[];
+  readonly ballots?: readonly NamedVote[] | undefined;
+  readonly motion?: readonly Span[] | undefined;
+  readonly link?: number | undefined;
 }
 
 /** The span is the name, or the whole entry. */
-export interface AttendeeAnnotation extends FactClaim<Attendance> {
+export interface AttendeeAnnotation extends FactClaim {
   readonly role: 'attendee';
   readonly status: AttendanceStatus;
   readonly office: AttendanceRole;
+  /** The entry in its list, which may print the party or organisation far from the name. Searched for if omitted. */
+  readonly entry?: NameSpan | undefined;
+  /** The name of the absent person whom this one replaces. */
+  readonly substituteFor?: Span | undefined;
 }
 
 /** The span is the name. */
-export interface AttachmentAnnotation extends ItemClaim<Attachment> {
+export interface AttachmentAnnotation extends ItemClaim {
   readonly role: 'attachment';
+  /** The entry in its list, which may have several lines. By default, the rest of the line. */
+  readonly entry?: Span | undefined;
+  /** A document number that only the other entries show to be one. */
+  readonly reference?: Span | undefined;
 }
 
-export interface ParsedField {
-  readonly value: string;
-  readonly evidence: Evidence[];
-}
-
-export interface FieldAnnotation extends FactClaim<ParsedField> {
+export interface FieldAnnotation extends FactClaim {
   readonly role: MeetingField;
-  /** Where a typed value is printed, if anywhere. */
-  readonly passages?: readonly Span[];
+  /** A date or time, where the whole document has settled its century, the order of day and month, or am and pm. */
+  readonly settled?: { readonly value: string; readonly isAmbiguous?: boolean; readonly isYearInferred?: boolean };
 }
 
 export const closedScopes = ['item', 'following', 'document'] as const;
@@ -163,6 +169,17 @@ export function restated<A extends FactAnnotation>(annotation: A, source: Source
 }
 
 /** The name that evidence gives as its rule, such as `profile-decision`. */
-export function ruleOf({ source, role }: FactAnnotation): string {
-  return `${source}-${role}`;
+export function ruleOf({ rule, source, role }: FactAnnotation): string {
+  return rule ?? `${source}-${role}`;
+}
+
+/** Where a fact is printed. */
+export function passagesOf(annotation: FactAnnotation): readonly Span[] {
+  return annotation.passages ?? [annotation];
+}
+
+/** The annotation that located a fact, before any values were typed. */
+export function originalOf<A extends FactAnnotation>(annotation: A): A {
+  const isAlike = (other: FactAnnotation | undefined): other is A => other?.role === annotation.role;
+  return isAlike(annotation.amends) ? originalOf(annotation.amends) : annotation;
 }

@@ -106,3 +106,17 @@ export function withinLine(text: string, { start, end }: Span, reach: number): S
   const [after = ''] = text.slice(end, end + reach).split('\n');
   return { start: start - (before.at(-1)?.length ?? 0), end: end + after.length };
 }
+
+/** In printed order, with those that overlap made one. */
+export function united(spans: readonly Span[]): Span[] {
+  const all: Span[] = [];
+  for (const span of spans.toSorted(byStart))
+    all.push(span.start < (all.at(-1)?.end ?? 0) ? hull([...all.splice(-1), span]) : hull([span]));
+  return all;
+}
+
+/** The `under` of a fact that is printed outside its item. The others follow their text if the outline changes. */
+export function underOf(start: number, item: number, segmented: Segmented): number | null | undefined {
+  if (itemIndexAt(segmented, start) === item) return undefined;
+  return item < 0 ? null : offsetIn(segmented, item);
+}

@@ -1,13 +1,17 @@
-// Builds attachments from annotations. The rest of the line may hold the number and reference, or mark one as closed.
+// Builds attachments from annotations, and links them to the links, files and pages of the PDF.
+
 import type { Attachment } from '../../schemas/record.ts';
-import { type Annotation, type AttachmentAnnotation, ruleOf } from '../annotations/annotation.ts';
+import type { Annotation, AttachmentAnnotation } from '../annotations/annotation.ts';
+import { ruleOf } from '../annotations/annotation.ts';
 import { sharedLength } from '../annotations/spans.ts';
 import { appendicesOf, attachmentFor } from '../parse/attachments/appended-pages.ts';
-import { type AttachmentEntry, attachmentEntry } from '../parse/attachments/entry.ts';
+import { fileNameOf } from '../parse/attachments/entry.ts';
+import { attachmentValues } from '../parse/attachments/values.ts';
 import type { Segmented } from '../segment/model.ts';
-import { attachmentOf } from '../sources/rules/attachments/attachments.ts';
-import { evidenceOf, type Span } from '../text/span.ts';
-import { type Built, buildFacts, type Known } from './build.ts';
+import type { Span } from '../text/span.ts';
+import { evidenceOf, linesIn } from '../text/span.ts';
+import type { Built } from './build.ts';
+import { buildFacts } from './build.ts';
 import { valuesOf } from './typed-values.ts';
 
 type BuiltAttachment = Built<'attachment', Attachment>;
@@ -15,64 +19,63 @@ type BuiltAttachment = Built<'attachment', Attachment>;
 export function buildAttachments(annotations: readonly Annotation[], segmented: Segmented): BuiltAttachment[] {
   const built = buildFacts<'attachment', Attachment>(annotations, {
     role: 'attachment',
-    ruled: ({ parsed }) => parsed,
-    parse: (annotation, known) => attachmentAt(annotation, known, segmented),
+    parse: (annotation) => attachmentAt(annotation, segmented),
     valuesOf: valuesOf.attachment,
     retype: Object.assign,
   });
-  return withAppendedPages(built, segmented);
+  const unlinked = new Set(built.map(({ fact }) => fact));
+  for (const appendix of built.length > 0 ? appendicesOf(segmented) : []) {
+    const owner =
+      [...unlinked].find(({ evidence }) => sharedLength(evidence, [appendix.entry]) > 0) ??
+      attachmentFor(appendix, [...unlinked]);
+    if (!owner) continue;
+    owner.appended = appendix.pages;
+    unlinked.delete(owner);
+  }
+  return built;
 }
 
-function attachmentAt(
-  annotation: AttachmentAnnotation,
-  known: Known<Attachment> | undefined,
-  segmented: Segmented,
-): Attachment {
-  const { confidence } = annotation;
-  if (known?.isSame) return { ...known.fact, confidence };
+function attachmentAt(annotation: AttachmentAnnotation, segmented: Segmented): Attachment {
   const { layout } = segmented;
-  const own = {
-    ...attachmentOf(segmented, entryAround(annotation, segmented), annotation, '', layout.info.attachmentsEmbedded),
-    confidence,
+  const entry = attachmentValues(annotation, segmented);
+  const { name } = entry;
+  return {
+    id: '',
+    number: entry.number,
+    name,
+    reference: entry.reference,
+    caseNumber: entry.caseNumber,
+    fileName: fileNameOf(name),
+    public: entry.public,
+    pages: entry.pages,
+    url: urlAt(segmented, annotation) ?? (annotation.entry ? urlAt(segmented, annotation.entry) : null),
+    embeddedFile: layout.info.attachmentsEmbedded.find((file) => isSameFile(file, name)) ?? null,
+    confidence: annotation.confidence,
     evidence: evidenceOf(layout, annotation, ruleOf(annotation)),
   };
-  if (!known) return own;
-  const { fact: near } = known;
-  return {
-    ...near,
-    ...own,
-    number: near.number ?? own.number,
-    reference: near.reference ?? own.reference,
-    caseNumber: near.caseNumber ?? own.caseNumber,
-    public: own.public === false ? false : (near.public ?? own.public),
-    pages: near.pages ?? own.pages,
-    url: own.url ?? near.url,
-    embeddedFile: own.embeddedFile ?? near.embeddedFile,
-  };
 }
 
-function entryAround(name: Span, segmented: Segmented): AttachmentEntry {
-  const { text } = segmented.layout;
-  const lineEnd = text.indexOf('\n', name.end);
-  const end = lineEnd < 0 ? name.end : lineEnd;
-  const line = attachmentEntry(segmented, { start: text.lastIndexOf('\n', name.start) + 1, end });
-  const entry = line && line.name.start >= name.start ? line : attachmentEntry(segmented, { start: name.start, end });
-  const bare = { number: null, reference: null, caseNumber: null, public: null, pages: null, marked: false };
-  return { ...(entry ?? bare), name };
+function isSameFile(file: string, name: string): boolean {
+  const bare = (text: string) =>
+    text
+      .toLowerCase()
+      .replace(/\.[a-z\d]{2,5}$/u, '')
+      .replaceAll(/[\s_-]{1,5}/gu, ' ')
+      .trim();
+  return bare(file) === bare(name);
 }
 
-/** Links the attachments that the rules did not find to the documents appended to the minutes. */
-function withAppendedPages(built: BuiltAttachment[], segmented: Segmented): BuiltAttachment[] {
-  const added = built.filter(({ lineage }) => !lineage.at(-1)?.parsed).map(({ fact }) => fact);
-  if (added.length === 0) return built;
-  const pages = new Map(
-    appendicesOf(segmented).map((appendix) => [
-      added.find(({ evidence }) => sharedLength(evidence, [appendix.entry]) > 0) ?? attachmentFor(appendix, added),
-      appendix.pages,
-    ]),
-  );
-  return built.map((entry) => {
-    const appended = pages.get(entry.fact);
-    return appended ? { ...entry, fact: { ...entry.fact, appended } } : entry;
-  });
+/** The link annotation that lies over the printed name. */
+function urlAt({ layout }: Segmented, span: Span): string | null {
+  for (const line of linesIn(layout, span)) {
+    const [x, y, width, height] = line.box;
+    const page = layout.pages.find((candidate) => candidate.number === line.page);
+    const link = page?.links.find(({ box: [left, top, wide, high] }) => {
+      const across = Math.min(x + width, left + wide) - Math.max(x, left);
+      const down = Math.min(y + height, top + high) - Math.max(y, top);
+      return across > 0.5 * Math.min(width, wide) && down > 0.5 * Math.min(height, high);
+    });
+    if (link) return link.url;
+  }
+  return null;
 }

@@ -1,52 +1,49 @@
-// Links arrivals, departures, recusals and participants to the assembled people and items.
-import type { AttendanceChange } from '../../schemas/record.ts';
-import { factSpan, itemIndexAt, itemSpan, offsetIn, overlap } from '../annotations/spans.ts';
-import { changeOf, itemsNamed } from '../parse/people/changes.ts';
-import { participationOf } from '../parse/people/participants.ts';
-import type { Segmented } from '../segment/model.ts';
-import { spanKey } from '../text/span.ts';
-import type { People } from './attendance.ts';
-import type { RuleReading } from './draft.ts';
-import type { MinutesFacts } from './facts.ts';
+// Links arrivals, departures and recusals to the assembled people and items.
 
+import type { AttendanceChange } from '../../schemas/meeting.ts';
+import { itemIndexAt, itemSpan, offsetIn, overlap } from '../annotations/spans.ts';
+import type { Scope } from '../parse/context.ts';
+import type { Movement } from '../parse/people/changes.ts';
+import { changeOf, itemsNamed } from '../parse/people/changes.ts';
+import type { Segmented } from '../segment/model.ts';
+import type { Annotated } from './draft.ts';
+
+/** A change of someone whom no source lists as an attendee is left out. */
 export function buildChanges(
-  reading: RuleReading,
-  people: People,
-  segmented: Segmented,
-): Pick<MinutesFacts, 'changes' | 'participants'> {
-  const changes = people.isUnchanged ? reading.changes : ofPeople(reading, people);
-  if (segmented === reading.segmented) return { changes, participants: reading.participants };
-  const groups = Map.groupBy(changes, (each) => `${each.person} ${each.change} ${spanKey(factSpan(each))}`);
-  return {
-    changes: [...groups.values()].flatMap(([first]) => (first ? underItems(first, reading.segmented, segmented) : [])),
-    participants: participationOf(segmented, reading.mentions, 0).participants,
-  };
+  { reading, segmented: ruled }: Annotated,
+  { segmented, context }: Scope,
+): AttendanceChange[] {
+  const changes = reading.movements.flatMap((movement) => {
+    const { name } = movement.person;
+    const person = context.personId(name);
+    if (person === null && reading.context.personId(name) === null) return [];
+    const items = segmented === ruled ? [movement.item] : itemsOf(movement, ruled, segmented);
+    return items.map((item) => ({ name, ...changeOf({ ...movement, item }, person, segmented) }));
+  });
+  const kept: typeof changes = [];
+  for (const change of changes)
+    if (!kept.some((other) => (other.person ?? other.name) === (change.person ?? change.name) && isSame(other, change)))
+      kept.push(change);
+  return kept.map(({ name: _name, ...change }) => change);
 }
 
-/** Adds the changes of people whom the rules did not know. */
-function ofPeople({ changes, movements, attendance, context, segmented }: RuleReading, people: People) {
-  const linked = changes.map((change) => {
-    const name = attendance.find(({ id }) => id === change.person)?.name;
-    return { ...change, person: people.newId(change.person) ?? (name ? people.personId(name) : null) };
-  });
-  for (const movement of movements.filter(({ person }) => context.personId(person.name) === null)) {
-    const added = changeOf(movement, people.personId(movement.person.name), segmented);
-    const isKnown = linked.some(
-      ({ person, change, item }) => person === added.person && change === added.change && item === added.item,
-    );
-    if (added.person !== null && !isKnown) linked.push(added);
-  }
-  return linked;
+/** Duplicates have the same time or item. */
+function isSame(one: AttendanceChange, other: AttendanceChange): boolean {
+  const isAnywhere = one.time !== null && (one.item === null || other.item === null);
+  return one.change === other.change && one.time === other.time && (one.item === other.item || isAnywhere);
 }
 
 /** A change belongs to the items that it names, or else to the one in which it is printed. */
-function underItems(change: AttendanceChange, before: Segmented, outline: Segmented): AttendanceChange[] {
-  const { start, end } = factSpan(change);
+function itemsOf(
+  { span: { start, end }, change, item }: Movement,
+  before: Segmented,
+  outline: Segmented,
+): (string | null)[] {
   const named = itemsNamed(outline.folded.slice(start, end), outline).map(({ id }) => id);
-  if (named.length > 0)
-    return (change.change === 'recusal' ? named : named.slice(0, 1)).map((item) => ({ ...change, item }));
-  const old = before.items.findIndex(({ id }) => id === change.item);
+  if (named.length > 0) return change === 'recusal' || change === 'missed' ? named : named.slice(0, 1);
+  const old = before.items.findIndex(({ id }) => id === item);
   const offset = old < 0 || old === itemIndexAt(before, start) ? start : offsetIn(before, old);
-  const around = outline.items.findLast((item) => overlap(itemSpan(item), { start: offset, end: offset + 1 }) > 0);
-  return [{ ...change, item: around?.id ?? null }];
+  return [
+    outline.items.findLast((each) => overlap(itemSpan(each), { start: offset, end: offset + 1 }) > 0)?.id ?? null,
+  ];
 }

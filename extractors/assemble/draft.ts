@@ -1,31 +1,41 @@
 // The input and the output of the assembler.
+import type { Meeting } from '../../schemas/record.ts';
 import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
-import type { FactContext } from '../parse/context.ts';
+import type { Movement } from '../parse/people/changes.ts';
+import type { Mention } from '../parse/people/mentions.ts';
 import type { Segmented } from '../segment/model.ts';
-import type { AttendanceFacts } from '../sources/rules/attendance/attendance.ts';
-import type { MeetingFacts } from '../sources/rules/meeting/meeting.ts';
+import type { Span } from '../text/span.ts';
 import type { MinutesFacts, SourceNotes } from './facts.ts';
 
-/** What the rules read of the whole document, apart from their annotations. Ids are those of their own facts. */
-export interface RuleReading extends MeetingFacts, AttendanceFacts, Pick<MinutesFacts, 'approvalStatus'> {
-  readonly segmented: Segmented;
-  readonly context: FactContext;
-  readonly quorum: MinutesFacts['meeting']['quorum'];
+export interface LocatedValue<Value> {
+  readonly value: Value;
+  readonly passages: readonly Span[];
+  readonly rule: string;
+  readonly confidence: number;
+}
+
+type OtherField = 'classification' | 'title' | 'previousMeeting' | 'nextMeeting';
+
+/** What only the rules look for, and what therefore has no annotation. */
+export interface RuleReading extends Pick<MinutesFacts, 'approvalStatus' | 'context'> {
+  readonly fields: { readonly [Field in OtherField]: LocatedValue<NonNullable<Meeting[Field]>> | null };
+  readonly quorum: Meeting['quorum'];
+  readonly mentions: readonly Mention[];
+  readonly movements: readonly Movement[];
 }
 
 /** A meeting with the annotations of its sources so far. */
 export interface Annotated {
+  /** With the outline of the rules. */
+  readonly segmented: Segmented;
   readonly reading: RuleReading;
   readonly annotations: readonly Annotation[];
   readonly notes: SourceNotes;
 }
 
-/** Assembled facts, on which a higher source can build. */
+/** Assembled facts, which a profile, a model or a reviewer can edit. */
 export interface Draft extends MinutesFacts {
   readonly input: Annotated;
   /** The annotation of each fact, by its id or the name of its meeting field. */
   readonly origins: ReadonlyMap<string, FactAnnotation>;
 }
-
-/** What the value parsers read. */
-export type Scope = Pick<MinutesFacts, 'segmented' | 'context'>;

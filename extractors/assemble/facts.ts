@@ -1,7 +1,9 @@
 // Defines the facts of a meeting, from which its record is made.
 
+import type { SeenPage, Unpublished } from '../../schemas/clearance.ts';
 import type { Closure } from '../../schemas/closure.ts';
-import type { Issue } from '../../schemas/codes.ts';
+import type { Issue, IssueCode } from '../../schemas/codes.ts';
+import type { FactRole } from '../../schemas/correction.ts';
 import type { MeetingRange } from '../../schemas/input.ts';
 import type {
   AppliedModel,
@@ -18,9 +20,6 @@ import type { Supplied } from '../../schemas/supplied.ts';
 import type { ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
 import type { FactContext } from '../parse/context.ts';
 import type { Segmented } from '../segment/model.ts';
-import type { Clearance } from '../sources/corrections/clearance.ts';
-import type { Dismissal } from '../sources/corrections/dismissals.ts';
-import type { AttendanceFacts } from '../sources/rules/attendance/attendance.ts';
 import type { Span } from '../text/span.ts';
 
 export interface MinutesFacts extends SourceNotes {
@@ -31,13 +30,10 @@ export interface MinutesFacts extends SourceNotes {
   readonly meeting: Meeting;
   readonly attendance: Attendance[];
   readonly changes: AttendanceChange[];
-  readonly participants: AttendanceFacts['participants'];
   readonly items: Item[];
   readonly attachments: Attachment[];
   /** Two printed dates speak for two days, or a date can be read two ways. */
   readonly dateAmbiguous: boolean;
-  /** Spans of attendance statements, for coverage. */
-  readonly statements: readonly Span[];
   /** Closing wording that a source found, besides that of the phrase lists. */
   readonly closings: readonly ClosedAnnotation[];
 }
@@ -102,11 +98,30 @@ export interface EarlierAccess {
   /** Also those that were possibly closed. */
   readonly withheld: readonly Span[];
   /** Of all items and attachments, since a reviewer may close one and then replace it. */
-  readonly titles: readonly Pick<Item, 'title' | 'evidence'>[];
-  readonly attachments: readonly Pick<Attachment, 'name' | 'reference' | 'public' | 'evidence'>[];
+  readonly titles: readonly (Pick<Item, 'title'> & Printed)[];
+  readonly attachments: readonly (Pick<Attachment, 'name' | 'reference' | 'public'> & Printed)[];
+}
+
+export interface Printed {
+  readonly evidence: readonly Span[];
 }
 
 export interface PlacedClosure extends Pick<Closure, 'scope' | 'evidence'> {
   readonly closed: readonly Span[];
   readonly suspected: readonly Span[];
+}
+
+/** A `clear` or a `review`. Those of earlier releases say what was withheld instead of what was seen, or neither. */
+export interface Clearance extends MeetingRange {
+  readonly op: 'clear' | 'review';
+  readonly seen?: readonly SeenPage[] | undefined;
+  readonly unpublished?: Unpublished | undefined;
+}
+
+/** Of an issue (`code`) or a suggestion (`role`), with its anchors resolved. */
+export interface Dismissal {
+  readonly code?: IssueCode | undefined;
+  readonly role?: FactRole | undefined;
+  readonly path?: string | undefined;
+  readonly passages: readonly Span[];
 }

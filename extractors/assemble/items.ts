@@ -1,46 +1,62 @@
 // Builds the items of an outline, still without their decisions, votes, attachments and people.
+
 import type { Item } from '../../schemas/record.ts';
-import { type HeadingAnnotation, ruleOf } from '../annotations/annotation.ts';
+import { type HeadingAnnotation, originalOf, ruleOf } from '../annotations/annotation.ts';
 import { itemSpan, overlap } from '../annotations/spans.ts';
+import type { Handling } from '../parse/items/handling.ts';
 import { handlingOf } from '../parse/items/handling.ts';
 import { itemMetaOf } from '../parse/items/item-meta.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../segment/model.ts';
-import { pageAt } from '../segment/segment.ts';
-import { evidenceOf, pageEvidenceOf, type Span, sliceOf } from '../text/span.ts';
+import { evidenceOf, pageAt, pageEvidenceOf, type Span, sliceOf } from '../text/span.ts';
 import { withValues } from './build.ts';
 import type { Outline } from './outline.ts';
 import { valuesOf, withRule } from './typed-values.ts';
 
-const cache = new WeakMap<Segmented, { readonly date: string | null; readonly items: Item[] }>();
+type ItemHead = Omit<Item, keyof Handling | 'decisions' | 'votes' | 'attachments' | 'recusals' | 'presentIds'>;
 
-/** Items that touch a `closed` span are not public. */
-export function buildItems({ segmented, headings }: Outline, date: string | null, closed: readonly Span[]): Item[] {
-  const cached = cache.get(segmented);
-  const items =
-    cached?.date === date ? cached.items : segmented.items.map((item, i) => itemOf(segmented, item, i, date));
-  cache.set(segmented, { date, items });
-  const isClosed = segmented.items.map((item) => closed.some((span) => overlap(span, itemSpan(item)) > 0));
-  return items.map((item, i) =>
-    (headings[i] ?? []).reduceRight(annotated, isClosed[i] ? { ...item, public: false } : item),
-  );
+const heads = new WeakMap<Segmented, ItemHead[]>();
+
+export function buildItems(outline: Outline, date: string | null, closed?: readonly Span[]): Item[] {
+  const { segmented, headings } = outline;
+  return itemHeads(segmented, closed).flatMap(({ pageStart, pageEnd, confidence, evidence, ...head }, i) => {
+    const [segment, annotation] = [segmented.items[i], headings[i]];
+    if (!segment || !annotation) return [];
+    const original = originalOf(annotation);
+    const item: Item = {
+      ...{ ...head, decisions: [], votes: [], attachments: [] },
+      ...handlingOf(segment, segmented, date),
+      ...{ recusals: [], presentIds: null, pageStart, pageEnd },
+      ...{ confidence: original.values ? confidence : original.confidence, evidence },
+    };
+    return withValues(withRule(item, ruleOf(original)), withoutLevel(annotation), {
+      valuesOf: valuesOf.heading,
+      retype: Object.assign,
+    });
+  });
 }
 
-function annotated(item: Item, annotation: HeadingAnnotation): Item {
-  const { source, confidence, values, isReviewed } = annotation;
-  if (!values) {
-    const own = { ...item, confidence };
-    return source === 'rules' || source === 'profile' ? own : withRule(own, ruleOf(annotation));
-  }
-  // The level is already part of the outline.
+/** The level is already part of the outline. */
+function withoutLevel(annotation: HeadingAnnotation): HeadingAnnotation {
+  const { values, isReviewed, amends } = annotation;
+  if (!values) return annotation;
   const { level = annotation.level, ...typed } = values;
-  return withValues(
-    item,
-    { ...annotation, values: typed, isReviewed: isReviewed && level === annotation.level },
-    { valuesOf: valuesOf.heading, retype: Object.assign },
-  );
+  return {
+    ...annotation,
+    values: typed,
+    isReviewed: isReviewed && level === annotation.level,
+    amends: amends?.role === 'heading' ? withoutLevel(amends) : undefined,
+  };
 }
 
-function itemOf(segmented: Segmented, item: ItemSegment, index: number, date: string | null): Item {
+/** What the outline alone says of each item. Those that touch a `closed` span are not public. */
+export function itemHeads(segmented: Segmented, closed: readonly Span[] = []): ItemHead[] {
+  const items = heads.get(segmented) ?? segmented.items.map((item, i) => headOf(segmented, item, i));
+  heads.set(segmented, items);
+  const isClosed = segmented.items.map((item) => closed.some((span) => overlap(span, itemSpan(item)) > 0));
+  return items.map((item, i) => (isClosed[i] ? { ...item, public: false } : item));
+}
+
+function headOf(segmented: Segmented, item: ItemSegment, index: number): ItemHead {
   const { layout } = segmented;
   return {
     id: item.id,
@@ -51,12 +67,6 @@ function itemOf(segmented: Segmented, item: ItemSegment, index: number, date: st
     title: sliceOf(layout.text, item.title),
     ...itemMetaOf(item, segmented),
     sections: item.sections.map((section) => sectionOf(segmented, section)),
-    decisions: [],
-    votes: [],
-    attachments: [],
-    ...handlingOf(item, segmented, date),
-    recusals: [],
-    presentIds: null,
     pageStart: pageAt(layout, item.heading.start),
     pageEnd: pageAt(layout, Math.max(item.heading.start, item.body.end - 1)),
     confidence: item.confidence,
@@ -65,9 +75,9 @@ function itemOf(segmented: Segmented, item: ItemSegment, index: number, date: st
 }
 
 /** Of the heading; where that is a number alone, also of its title, which stands in the agenda above. */
-function headingEvidence({ layout }: Segmented, { heading, title, rule }: ItemSegment): Item['evidence'] {
+function headingEvidence({ layout }: Segmented, { heading, title }: ItemSegment): Item['evidence'] {
   const inside = title.start >= heading.start && title.end <= heading.end;
-  return [heading, ...(inside ? [] : [title])].flatMap((span) => evidenceOf(layout, span, rule ?? 'item-chain'));
+  return [heading, ...(inside ? [] : [title])].flatMap((span) => evidenceOf(layout, span, ''));
 }
 
 function sectionOf(segmented: Segmented, section: SectionSegment): Item['sections'][number] {

@@ -1,16 +1,24 @@
 // Builds the header fields of the meeting from annotations.
+
 import type { Evidence } from '../../schemas/evidence.ts';
-import { annotationSources, type FieldAnnotation, meetingFields, ruleOf } from '../annotations/annotation.ts';
-import { sameSpan, sharedLength } from '../annotations/spans.ts';
+import type { Meeting } from '../../schemas/record.ts';
+import type { MeetingField } from '../annotations/annotation.ts';
+import {
+  annotationSources,
+  type FieldAnnotation,
+  meetingFields,
+  passagesOf,
+  ruleOf,
+} from '../annotations/annotation.ts';
+import { merge } from '../annotations/merge.ts';
+import type { Scope } from '../parse/context.ts';
 import { isTextField, valueAround, valuesIn } from '../parse/meeting/field-values.ts';
+import type { CitedTime } from '../parse/meeting/times.ts';
+import { inOneHalfOfDay } from '../parse/meeting/times.ts';
 import type { Segmented } from '../segment/model.ts';
-import type { Verdict } from '../sources/rules/meeting/claims.ts';
-import type { MeetingFacts, MeetingHead } from '../sources/rules/meeting/meeting.ts';
-import { yearInferred } from '../sources/rules/meeting/meeting-date.ts';
-import { inOneHalfOfDay } from '../sources/rules/meeting/meeting-times.ts';
-import { evidenceOf } from '../text/span.ts';
-import { withLineages } from './build.ts';
-import type { Annotated, RuleReading } from './draft.ts';
+import type { Span } from '../text/span.ts';
+import { evidenceOf, sliceOf } from '../text/span.ts';
+import type { Annotated } from './draft.ts';
 
 interface Field {
   readonly annotation: FieldAnnotation;
@@ -23,28 +31,50 @@ interface Field {
   readonly isYearInferred?: boolean;
 }
 
-export interface BuiltMeeting extends MeetingFacts {
+type MeetingHead = Omit<Meeting, 'chair' | 'secretary' | 'quorum'>;
+
+export interface BuiltMeeting {
+  readonly meeting: MeetingHead;
+  /** Two printed dates speak for two days, or a date can be read two ways. */
+  readonly dateAmbiguous: boolean;
   readonly origins: readonly FieldAnnotation[];
 }
 
-export function buildMeeting({ reading, annotations }: Annotated, segmented: Segmented): BuiltMeeting {
+export function buildMeeting({ segmented, reading, annotations }: Annotated): BuiltMeeting {
   const rank = ({ annotation }: Field): number => annotationSources.indexOf(annotation.source);
   const found = meetingFields.flatMap((role) =>
-    withLineages(annotations, role)
-      .flatMap(({ amended, ruled }) => fieldOf(amended, ruled, reading, segmented) ?? [])
+    merge(annotations, role)
+      .flatMap((annotation) => fieldOf(annotation, { segmented, context: reading.context }) ?? [])
       .sort((a, b) => rank(a) - rank(b))
       .slice(0, 1),
   );
   const fields = withHalfOfDay(found, segmented);
-  const meeting: MeetingHead = structuredClone(reading.meeting);
-  for (const role of meetingFields) {
-    const field = fields.find(({ annotation }) => annotation.role === role);
-    meeting[role] = field?.value ?? null;
-    if (field) meeting.confidence[role] = field.confidence;
-    else delete meeting.confidence[role];
-    if (field && (field.evidence.length > 0 || field.annotation.source !== 'metadata'))
-      meeting.evidence[role] = field.evidence;
-    else delete meeting.evidence[role];
+  const textOf = (role: MeetingField): string | null =>
+    fields.find(({ annotation }) => annotation.role === role)?.value ?? null;
+  const { classification, title, previousMeeting, nextMeeting } = reading.fields;
+  const meeting: MeetingHead = {
+    organization: textOf('organization'),
+    body: textOf('body'),
+    classification: classification?.value ?? null,
+    number: textOf('number'),
+    date: textOf('date'),
+    startTime: textOf('startTime'),
+    endTime: textOf('endTime'),
+    location: textOf('location'),
+    title: title?.value ?? null,
+    previousMeeting: previousMeeting?.value ?? null,
+    nextMeeting: nextMeeting?.value ?? null,
+    confidence: {},
+    evidence: {},
+  };
+  for (const { annotation, confidence, evidence } of fields) {
+    meeting.confidence[annotation.role] = confidence;
+    if (evidence.length > 0 || annotation.source !== 'metadata') meeting.evidence[annotation.role] = evidence;
+  }
+  for (const [name, field] of Object.entries(reading.fields)) {
+    if (!field) continue;
+    meeting.confidence[name] = field.confidence;
+    meeting.evidence[name] = field.passages.flatMap((span) => evidenceOf(segmented.layout, span, field.rule));
   }
   if (fields.some(({ isYearInferred }) => isYearInferred)) meeting.yearInferred = true;
   const typed = fields.filter(({ isTyped }) => isTyped).map(({ annotation }) => annotation.role);
@@ -56,40 +86,23 @@ export function buildMeeting({ reading, annotations }: Annotated, segmented: Seg
 }
 
 /** Null if the span does not parse. */
-function fieldOf(
-  [annotation, ...earlier]: readonly FieldAnnotation[],
-  ruled: FieldAnnotation | undefined,
-  reading: RuleReading,
-  segmented: Segmented,
-): Field | null {
-  if (!annotation) return null;
-  const { role, source, confidence, values, parsed } = annotation;
-  const amended = fieldOf(earlier, ruled, reading, segmented);
-  if (values?.value) return typedField(annotation, values.value, amended, segmented);
-  const known = amended ?? parsed ?? (ruled && isSameValue(annotation, ruled) ? ruled.parsed : undefined);
-  if (known) {
-    const keepsRule = source === 'rules' || source === 'profile';
-    const evidence = keepsRule
-      ? known.evidence
-      : known.evidence.map((entry) => ({ ...entry, rule: ruleOf(annotation) }));
-    const isAmbiguous = role === 'date' && reading.dateAmbiguous && known.value === reading.meeting.date;
-    const isYearInferred = amended?.isYearInferred ?? known.evidence.some(({ rule }) => rule.endsWith(yearInferred));
-    return { annotation, value: known.value, evidence, confidence, isAmbiguous, isYearInferred };
+function fieldOf(annotation: FieldAnnotation, scope: Scope): Field | null {
+  const { segmented, context } = scope;
+  const { role, confidence, values, amends, settled } = annotation;
+  if (values?.value)
+    return typedField(annotation, values.value, amends?.role === role ? fieldOf(amends, scope) : null, segmented);
+  const cited = (spans: readonly Span[]): Evidence[] =>
+    spans.flatMap((span) => evidenceOf(segmented.layout, span, ruleOf(annotation)));
+  const passages = passagesOf(annotation);
+  if (settled) return { annotation, confidence, evidence: cited(passages), ...settled };
+  if (isTextField(role)) {
+    const value = passages.map((span) => sliceOf(segmented.layout.text, span)).join(' ');
+    return value ? { annotation, confidence, evidence: cited(passages), value } : null;
   }
-  const printed = valueAround(segmented, role, annotation, reading.meeting.date);
-  if (!printed?.value) return null;
-  const evidence = evidenceOf(segmented.layout, printed, ruleOf(annotation));
+  const printed = valueAround(segmented, role, annotation, context.meetingDate);
+  if (!printed) return null;
   const { value, isAmbiguous = false, isYearInferred = false } = printed;
-  return { annotation, value, evidence, confidence, isAmbiguous, isYearInferred };
-}
-
-/** The rules settle the century, the order of day and month, and am or pm from the whole document. */
-function isSameValue(annotation: FieldAnnotation, ruled: FieldAnnotation): boolean {
-  if (sameSpan(annotation, ruled)) return true;
-  const evidence = ruled.parsed?.evidence ?? [];
-  // Further evidence of a time is the "pm" of the other one.
-  const own = annotation.role === 'date' ? evidence : evidence.slice(0, 1);
-  return !isTextField(annotation.role) && sharedLength([annotation], own) > 0;
+  return { annotation, value, evidence: cited([printed]), confidence, isAmbiguous, isYearInferred };
 }
 
 /** `amended` is a field with the same value. */
@@ -109,18 +122,13 @@ function withHalfOfDay(fields: readonly Field[], segmented: Segmented): readonly
   const [start, end] = ['startTime', 'endTime'].map((role) =>
     fields.find(({ annotation }) => annotation.role === role),
   );
-  if (!start || !end || (start.annotation.parsed && end.annotation.parsed)) return fields;
-  const verdictOf = ({ value, confidence, evidence }: Field): Verdict<string> => ({
-    value,
-    confidence,
-    claims: [{ value, spans: evidence, strength: confidence, rule: '' }],
-  });
-  const settled = inOneHalfOfDay(segmented, verdictOf(start), verdictOf(end));
+  if (!start || !end || (start.annotation.settled && end.annotation.settled)) return fields;
+  const timeOf = ({ value, evidence }: Field): CitedTime => ({ value, spans: evidence });
+  const settled = inOneHalfOfDay(segmented, timeOf(start), timeOf(end));
   return fields.map((field) => {
-    const verdict = field === start ? settled.start : field === end ? settled.end : null;
-    if (!verdict || verdict.value === field.value || field.annotation.values) return field;
-    const spans = verdict.claims[0]?.spans ?? [];
-    const evidence = spans.flatMap((span) => evidenceOf(segmented.layout, span, ruleOf(field.annotation)));
-    return { ...field, value: verdict.value, evidence };
+    const time = field === start ? settled.start : field === end ? settled.end : null;
+    if (!time || time.value === field.value || field.annotation.values) return field;
+    const evidence = time.spans.flatMap((span) => evidenceOf(segmented.layout, span, ruleOf(field.annotation)));
+    return { ...field, value: time.value, evidence };
   });
 }

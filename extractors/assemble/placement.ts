@@ -1,15 +1,23 @@
 // Places decisions, votes and attachments under their items, links votes to decisions, and numbers them all.
+
 import type { Attachment, Decision, Item, Vote } from '../../schemas/record.ts';
-import type { FactAnnotation } from '../annotations/annotation.ts';
+import type {
+  AttachmentAnnotation,
+  DecisionAnnotation,
+  FactAnnotation,
+  VoteAnnotation,
+} from '../annotations/annotation.ts';
+import { originalOf } from '../annotations/annotation.ts';
 import { factSpan, firstOffset, itemIndexAt, lastHeadingAt } from '../annotations/spans.ts';
 import type { Segmented } from '../segment/model.ts';
 import { type Span, startOf } from '../text/span.ts';
 import type { Built } from './build.ts';
 import { factsOfParents } from './parent-facts.ts';
 
-type ItemRole = 'decision' | 'vote' | 'attachment';
+type ItemAnnotation = DecisionAnnotation | VoteAnnotation | AttachmentAnnotation;
+type ItemRole = ItemAnnotation['role'];
 
-export interface ItemFacts {
+interface ItemFacts {
   readonly decisions: readonly Built<'decision', Decision>[];
   readonly votes: readonly Built<'vote', Vote>[];
   readonly attachments: readonly Built<'attachment', Attachment>[];
@@ -22,7 +30,8 @@ interface Placed<Fact> {
   readonly home: number;
   /** Its source has named its item. */
   readonly isPinned: boolean;
-  /** The rules found it with this extent. */
+  readonly link: number | undefined;
+  /** The rules found it, and have set all the links that they see. */
   readonly isRuled: boolean;
   /** It belongs to the parent of `home`. */
   ofParent: boolean;
@@ -78,22 +87,26 @@ export function placeFacts(
   };
 }
 
-/** Outside the items, an attachment belongs to the document, and a decision or vote to the nearest item. */
 function placed<R extends ItemRole, Fact extends { evidence: Span[] }>(
-  { annotation, lineage, fact }: Built<R, Fact>,
+  { annotation, fact }: Built<R, Fact>,
   segmented: Segmented,
 ): Placed<Fact> {
   const { items } = segmented;
-  const claims: readonly (FactAnnotation & { role: ItemRole })[] = lineage;
-  const { under, source } = claims.find((each) => each.under !== undefined) ?? {};
-  const indexAt = (offset: number): number =>
-    annotation.role === 'attachment' ? itemIndexAt(segmented, offset) : Math.max(0, lastHeadingAt(segmented, offset));
-  const printedIn = indexAt(annotation.role === 'vote' ? annotation.start : firstOffset(fact.evidence));
-  const item = under === undefined ? printedIn : under === null ? wholeDocument : indexAt(under);
-  const isPinned = source !== undefined && source !== 'rules';
+  const { under, source, role }: ItemAnnotation = annotation;
+  const printedIn = itemAt(role, role === 'vote' ? annotation.start : firstOffset(fact.evidence), segmented);
+  const item = under === undefined ? printedIn : itemAt(role, under, segmented);
+  const isPinned = under !== undefined && (source === 'model' || source === 'correction');
   const ofParent = isPinned && item !== wholeDocument && items[printedIn]?.parent === items[item]?.id;
-  const isRuled = claims.findLast(({ amends, parsed }) => !amends && !parsed) === undefined;
-  return { annotation, fact, home: ofParent ? printedIn : item, isPinned, isRuled, ofParent, id: '' };
+  const original: ItemAnnotation = originalOf(annotation);
+  const link = original.role === 'attachment' ? undefined : original.link;
+  const isRuled = original.source === 'rules';
+  return { annotation, fact, home: ofParent ? printedIn : item, isPinned, link, isRuled, ofParent, id: '' };
+}
+
+/** The index of the item at an offset. Outside the items, an attachment belongs to the document, and a decision or vote to the nearest item. */
+export function itemAt(role: ItemRole, offset: number | null, segmented: Segmented): number {
+  if (offset === null) return wholeDocument;
+  return role === 'attachment' ? itemIndexAt(segmented, offset) : Math.max(0, lastHeadingAt(segmented, offset));
 }
 
 function byHome<Fact>(entries: readonly Placed<Fact>[]): (home: number) => Placed<Fact>[] {
@@ -121,7 +134,7 @@ function ownersOf(
   votes: readonly Placed<Vote>[],
   decisions: readonly Placed<Decision>[],
 ): Map<Placed<Vote>, Placed<Decision> | undefined> {
-  const owners = votes.map((vote) => decisions.find(({ fact }) => fact.votes.includes(vote.fact.id)));
+  const owners = votes.map((vote) => decisions.find(({ link }) => link !== undefined && link === vote.link));
   for (const [i, vote] of votes.entries()) {
     const distance = ({ fact }: Placed<Decision>): number => voteDistance(factSpan(fact), factSpan(vote.fact));
     owners[i] ??= decisions

@@ -46,7 +46,7 @@ function misses({ change, timing }: AttendanceChange, at: number, where: number)
 export function withParticipants(
   items: readonly Item[],
   attendance: readonly Attendance[],
-  participants: readonly Participant[] = [],
+  participants: readonly Participant[],
 ): Item[] {
   const personId = personFinder(attendance);
   const idsOf = (list: readonly Participant[]): string[] => [

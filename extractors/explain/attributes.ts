@@ -35,13 +35,12 @@ function statedBy(annotation: NonNullable<Entry['annotation']>, text: string): S
       return { number: quoted(annotation.number), level: annotation.level };
     case 'decision': {
       const passages = annotation.passages?.length ?? 1;
-      return { outcome: annotation.outcome ?? annotation.parsed?.outcome, passages: passages > 1 ? passages : null };
+      return { outcome: annotation.outcome, passages: passages > 1 ? passages : null };
     }
     case 'vote': {
-      const { result, parsed, parts = {} } = annotation;
-      const { yes, no, abstain } = parsed?.counts ?? {};
+      const { result, parts = {} } = annotation;
       const marked = Object.fromEntries(Object.entries(parts).map(([name, span]) => [name, quoted(span)]));
-      return { result: result ?? parsed?.result, yes, no, abstain, ...marked };
+      return { result, ...marked };
     }
     case 'attendee':
       return { status: annotation.status, office: annotation.office };
@@ -50,7 +49,7 @@ function statedBy(annotation: NonNullable<Entry['annotation']>, text: string): S
     case 'closed':
       return { scope: annotation.scope };
     default:
-      return { value: annotation.parsed && quote(annotation.parsed.value) };
+      return { value: annotation.settled && quote(annotation.settled.value) };
   }
 }
 

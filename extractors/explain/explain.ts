@@ -15,7 +15,7 @@ const roleOrder: ReadonlySet<Role> = new Set([...meetingFields, 'attendee', ...r
 const widths = { page: 7, source: 10, status: 23 } as const;
 
 export function explainMeeting(found: Pick<Found, 'candidates'>, annotated: Annotated, fileName: string): string {
-  const { layout } = annotated.reading.segmented;
+  const { layout } = annotated.segmented;
   const entries = entriesOf(found, annotated).map((entry) => ({ entry, page: pageOf(layout, entry) }));
   const rank = ({ source }: Entry): number => annotationSources.indexOf(source);
   entries.sort(

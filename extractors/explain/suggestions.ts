@@ -42,7 +42,7 @@ export function suggestionsOf({ rules, tagged, candidates }: Found): Suggestion[
 }
 
 /** Null for a date or time that cannot be parsed. */
-function valuesOf(role: FactRole, candidate: Candidate, { segmented, meeting }: Found['rules']): FactValues | null {
+function valuesOf(role: FactRole, candidate: Candidate, { segmented, reading }: Found['rules']): FactValues | null {
   const { level, status, office } = candidate.values;
   switch (role) {
     case 'heading':
@@ -58,7 +58,7 @@ function valuesOf(role: FactRole, candidate: Candidate, { segmented, meeting }: 
     case 'attachment':
       return {};
     default: {
-      const found = valueAround(segmented, role, candidate, meeting.date);
+      const found = valueAround(segmented, role, candidate, reading.context.meetingDate);
       return found ? { value: found.value } : null;
     }
   }

@@ -1,4 +1,5 @@
 // What the facts of an item may know of the whole document.
+import type { Segmented } from '../segment/model.ts';
 import type { Span } from '../text/span.ts';
 import type { VoteColumns } from './votes/vote-columns.ts';
 
@@ -13,4 +14,10 @@ export interface FactContext {
   readonly bodies: readonly string[];
   /** Votes counted in columns beside the text, if it has such columns. */
   readonly voteColumns?: VoteColumns;
+}
+
+/** What the value parsers read. */
+export interface Scope {
+  readonly segmented: Segmented;
+  readonly context: FactContext;
 }

@@ -27,13 +27,11 @@ export interface ItemSegment {
   readonly body: Span;
   readonly sections: SectionSegment[];
   readonly confidence: number;
-  /** The rule that its evidence names, if the heading comes from an annotation. */
-  readonly rule?: string;
 }
 
 export interface Segmented {
   readonly layout: Layout;
-  /** The canonical text folded (see text/folding.ts), misread words mended (see misread-words.ts): same offsets. */
+  /** The canonical text folded and with OCR errors corrected; it has the same offsets. */
   readonly folded: string;
   /** The knowledge used: of the document's language, or a stand-in where that is `und`. */
   readonly lexicon: Lexicon;

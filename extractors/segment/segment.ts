@@ -3,7 +3,6 @@ import type { DocumentKind } from '../../schemas/record.ts';
 import { detectLanguage, ownLanguageEnd } from '../languages/detection.ts';
 import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
-import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { type Block, firstLine, type Layout } from '../layout/model.ts';
 import { laterMeetings } from '../split/boundaries.ts';
 import { spacePartCount } from '../text/characters.ts';
@@ -212,11 +211,4 @@ function itemsOf(
 function numberText(text: string, { mark, number }: Candidate): string | null {
   if (mark?.misread) return mark.text;
   return number ? text.slice(number.start, number.end).replaceAll(/\s/gu, '') : null;
-}
-
-/** The page on which a span begins; 1 for an empty document. */
-export function pageAt(layout: Layout, offset: number): number {
-  const block = layout.blocks.find((candidate) => candidate.end > offset);
-  const line = block?.lines.findLast((candidate) => (candidate.words[0]?.start ?? 0) <= offset);
-  return pdfPageOf(layout, line?.page ?? (block ? firstLine(block).page : 1));
 }

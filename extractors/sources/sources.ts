@@ -1,4 +1,4 @@
-// The sources above the rules, in rising order of precedence. Each sees a draft of the lower ones.
+// The sources above the rules, in rising order of precedence. Those that edit facts see a draft of the lower ones.
 import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import type { Annotation } from '../annotations/annotation.ts';
@@ -16,7 +16,7 @@ import { rescored } from './tagger/rescore/rescore.ts';
 
 /** What is found without a profile's lists or stored inputs. */
 export interface Found {
-  readonly rules: Draft;
+  readonly rules: Annotated;
   readonly tagged: readonly Annotation[];
   /** All that the tagger considered, whether or not it was accepted. */
   readonly candidates: readonly Candidate[];
@@ -25,7 +25,7 @@ export interface Found {
 }
 
 /** Takes the candidates of all windows, without and with a profile's weights. */
-export function foundFrom(rules: Draft, plain: readonly Candidate[], adapted?: readonly Candidate[]): Found {
+export function foundFrom(rules: Annotated, plain: readonly Candidate[], adapted?: readonly Candidate[]): Found {
   const candidates = rescored({ rules, candidates: plain });
   const tagged = taggerAnnotations({ rules, candidates });
   return { rules, candidates, tagged, adapted: adapted && rescored({ rules, candidates: adapted }) };

@@ -3,26 +3,27 @@ import { resolveAnchor } from '../annotations/anchor.ts';
 import { sharedLength } from '../annotations/spans.ts';
 import type { Annotated } from '../assemble/draft.ts';
 import { type BuiltMeeting, buildMeeting } from '../assemble/meeting.ts';
-import type { Segmented } from '../segment/model.ts';
 import type { VolumeDate } from '../split/dates.ts';
 import { splitThresholds as t } from '../split/thresholds.ts';
-import { evidenceOf, type Span } from '../text/span.ts';
-import { yearInferred } from './rules/meeting/meeting-date.ts';
+import type { Span } from '../text/span.ts';
 
 /** Before calibration. An inferred year is wrong where the volume has a gap or is out of order. */
 const maxInferredConfidence = 0.8;
 
-export function withVolumeDate(found: Annotated, segmented: Segmented, date: VolumeDate | undefined): Annotated {
-  const span = date && resolveAnchor(segmented.layout, date.anchor);
+export function withVolumeDate(found: Annotated, date: VolumeDate | undefined): Annotated {
+  const span = date && resolveAnchor(found.segmented.layout, date.anchor);
   if (!date || !span) return found;
-  if (!replaces(date, span, buildMeeting(found, segmented))) return found;
+  if (!replaces(date, span, buildMeeting(found))) return found;
   const { value, isYearInferred, probability } = date;
-  const evidence = evidenceOf(segmented.layout, span, `date-volume${isYearInferred ? yearInferred : ''}`);
+  const rule = isYearInferred ? 'date-volume-year-inferred' : 'date-volume';
   const confidence = Math.min(probability, isYearInferred ? maxInferredConfidence : 1);
   const others = found.annotations.filter((each) => (each.role === 'not-fact' ? each.rejects : each.role) !== 'date');
   return {
     ...found,
-    annotations: [...others, { ...span, role: 'date', source: 'rules', confidence, parsed: { value, evidence } }],
+    annotations: [
+      ...others,
+      { ...span, role: 'date', source: 'rules', confidence, rule, settled: { value, isYearInferred } },
+    ],
   };
 }
 

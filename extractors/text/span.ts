@@ -1,7 +1,8 @@
 // Spans of the canonical text, and their evidence on the page.
+
 import type { Evidence } from '../../schemas/evidence.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
-import { enclosing, type Layout, type Line } from '../layout/model.ts';
+import { enclosing, firstLine, type Layout, type Line } from '../layout/model.ts';
 import { collapseSpaces, isSpaceAt } from './characters.ts';
 import type { Span } from './offsets.ts';
 
@@ -95,4 +96,11 @@ export function linesIn(layout: Layout, span: Span): Line[] {
     found.push(line);
   }
   return found;
+}
+
+/** The page on which a span begins; 1 for an empty document. */
+export function pageAt(layout: Layout, offset: number): number {
+  const block = layout.blocks.find((candidate) => candidate.end > offset);
+  const line = block?.lines.findLast((candidate) => (candidate.words[0]?.start ?? 0) <= offset);
+  return pdfPageOf(layout, line?.page ?? (block ? firstLine(block).page : 1));
 }

@@ -34,7 +34,7 @@ function assignedSpans(facts: MinutesFacts): Span[] {
     ...facts.attachments.flatMap((attachment) => attachment.evidence),
   ];
   const items = segmented.items.flatMap((item) => [item.heading, item.body]);
-  return [...evidences, ...facts.statements, ...segmented.announced, ...items];
+  return [...evidences, ...facts.context.attendanceStatements, ...segmented.announced, ...items];
 }
 
 /** Spans in order without overlap, cut at the end of the body. */

@@ -1,6 +1,6 @@
 // Runs the pipeline in this process on pages that are already read, without OCR or a store. For evaluation and tests.
 
-import type { Draft } from '../../extractors/assemble/draft.ts';
+import type { Annotated } from '../../extractors/assemble/draft.ts';
 import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
 import type { Minutes, Original } from '../../extractors/record-build.ts';
@@ -77,7 +77,7 @@ export async function extractDraft(document: ReadDocument, network?: Network | n
 }
 
 /** Stops before the tagger. */
-export async function extractRuleFacts(document: ReadDocument): Promise<Draft> {
+export async function extractRuleFacts(document: ReadDocument): Promise<Annotated> {
   return (await ruleExtraction.run({ ...unnamed, path: unnamed.name }, contextFor(document), () => undefined)).content;
 }
 

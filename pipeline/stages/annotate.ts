@@ -21,7 +21,7 @@ export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
   async run({ original, content: { found, selection } }, { meeting, askModel, onAnnotated, signal }) {
     const { segmented } = found.rules;
     const inputs = meeting?.inputs ?? [];
-    const profiled = withVolumeDate(annotateFound(found, selection?.profile), segmented, meeting?.date);
+    const profiled = withVolumeDate(annotateFound(found, selection?.profile), meeting?.date);
     const annotatedWith = (all: readonly DocumentInput[]): Annotated =>
       annotateInputs(profiled, all, meeting?.range ?? null);
     const answer = await askModel?.(assemble(annotatedWith(inputs)), segmented, signal);

@@ -1,8 +1,8 @@
 // Stage: runs the rules, which propose the meeting, attendance, decisions, votes and attachments.
-import type { Draft } from '../../extractors/assemble/draft.ts';
+import type { Annotated } from '../../extractors/assemble/draft.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
-import { extractFacts } from '../../extractors/sources/rules/rules.ts';
+import { applyRules } from '../../extractors/sources/rules/rules.ts';
 import { type PureStage, pure } from './stage.ts';
 import { labelOf } from './versions.ts';
 
-export const extract: PureStage<Segmented, Draft> = pure(labelOf('extract'), (segmented) => extractFacts(segmented));
+export const extract: PureStage<Segmented, Annotated> = pure(labelOf('extract'), (segmented) => applyRules(segmented));

@@ -1,5 +1,5 @@
 // Stage: the tagger reads the text and the verdicts of the rules, and scores candidates for every fact.
-import type { Draft } from '../../extractors/assemble/draft.ts';
+import type { Annotated } from '../../extractors/assemble/draft.ts';
 import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
 import { type Selection, selectProfile } from '../../extractors/sources/profile/template/selection.ts';
 import { type Found, foundFrom } from '../../extractors/sources/sources.ts';
@@ -18,7 +18,7 @@ export interface Tagged {
 }
 
 /** The profile is selected here because its weights apply to each window, and windows are not kept. */
-export const tag: Stage<Carried<Draft>, Carried<Tagged>> = {
+export const tag: Stage<Carried<Annotated>, Carried<Tagged>> = {
   ...labelOf('tag'),
   async run({ original, content: rules }, context) {
     const { store, build, offer, meeting } = context;
@@ -31,7 +31,7 @@ export const tag: Stage<Carried<Draft>, Carried<Tagged>> = {
   },
 };
 
-async function find(rules: Draft, profile: Profile | undefined, context: Context): Promise<Found> {
+async function find(rules: Annotated, profile: Profile | undefined, context: Context): Promise<Found> {
   const { configuration, network, signal } = context;
   if (configuration.tagger === false) return { rules, tagged: [], candidates: [] };
   const verdicts = verdictsOf(rules);

@@ -13,10 +13,10 @@ const versions = {
   'lay out': '11',
   split: '3',
   segment: '13',
-  extract: '12',
+  extract: '13',
   tag: `3 ${checksums['network.onnx']}`,
-  annotate: '6',
-  assemble: '3',
+  annotate: '7',
+  assemble: '4',
   validate: '8',
   emit: '3',
 };

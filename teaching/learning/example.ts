@@ -2,7 +2,7 @@
 
 import { type Alignment, alignGold } from '../../evaluation/alignment/align.ts';
 import { labelsOf } from '../../evaluation/alignment/labels.ts';
-import type { Draft } from '../../extractors/assemble/draft.ts';
+import type { Annotated } from '../../extractors/assemble/draft.ts';
 import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
 import { type Found, foundFrom } from '../../extractors/sources/sources.ts';
 import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
@@ -19,7 +19,7 @@ export const maxExamples = 30;
 export interface Example {
   readonly gold: GoldRecord;
   /** What the rules find. */
-  readonly rules: Draft;
+  readonly rules: Annotated;
   readonly alignment: Alignment;
   readonly labels: Labels;
   readonly verdicts: readonly Verdict[];
@@ -27,7 +27,7 @@ export interface Example {
 }
 
 /** With `network`, that replaces the package's tagger. */
-export async function exampleOf(gold: GoldRecord, rules: Draft, network?: Network): Promise<Example> {
+export async function exampleOf(gold: GoldRecord, rules: Annotated, network?: Network): Promise<Example> {
   const { layout } = rules.segmented;
   const [alignment, verdicts] = [alignGold(gold, rules), verdictsOf(rules)];
   const windows = await Array.fromAsync(windowsOf(rules), async (window) => {

@@ -102,6 +102,14 @@ describe('the plan of the house', () => {
     expect(files.flatMap(wrongWay)).toEqual([]);
   });
 
+  it('keeps the assembler and the parsers from reaching a source, also through other files', () => {
+    const edges = new Map(files.map((file) => [file.path, importsOf(file).map(({ target }) => target)]));
+    const reached = new Set([...edges.keys()].filter((file) => /^extractors\/(?:assemble|parse)\//.test(file)));
+    expect(reached.size).toBeGreaterThan(50);
+    for (const file of reached) for (const target of edges.get(file) ?? []) reached.add(target);
+    expect([...reached].filter((file) => file.startsWith('extractors/sources/'))).toEqual([]);
+  });
+
   it('has no circles of imports, types included', () => {
     expect(circles(files)).toEqual([]);
   });

@@ -31,7 +31,7 @@ function decision(text: string, source: Annotation['source']): Annotation {
 }
 
 function explained(added: Annotation[], candidates: Candidate[] = []): string {
-  const annotated = { ...rules.input, annotations: [...rules.input.annotations, ...added] };
+  const annotated = { ...rules, annotations: [...rules.annotations, ...added] };
   return explainMeeting({ candidates }, annotated, 'board.pdf');
 }
 

@@ -52,7 +52,7 @@ describe('a profile from two examples', () => {
   it.each([3, 4, 7])('reads every fact of meeting %i, which the rules misread', async (meeting) => {
     const { gold, rules } = await example(meeting);
     const record = minutesRecord.parse(await extracted(meeting, learned.profile));
-    expect(overall(compareRecord(gold, rules).tallies)).toBeLessThan(0.5);
+    expect(overall(compareRecord(gold, assemble(rules)).tallies)).toBeLessThan(0.5);
     const { misses, tallies } = compareRecord(gold, record);
     expect(misses.filter(({ group }) => group !== 'votes.movers')).toEqual([]);
     // Names that no example has are the hardest.

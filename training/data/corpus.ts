@@ -8,7 +8,7 @@ import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
 import { isHeldOut } from '../../evaluation/held-out.ts';
 import { templateOf } from '../../evaluation/leave-out.ts';
 import type { PageReader } from '../../evaluation/read-pages.ts';
-import type { Draft } from '../../extractors/assemble/draft.ts';
+import type { Annotated } from '../../extractors/assemble/draft.ts';
 import { contextRoles, type Labels, roles } from '../../extractors/sources/tagger/labels.ts';
 import { chanceOf } from '../../fixtures/chance.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
@@ -122,7 +122,7 @@ async function realDocuments(data: string, reader: PageReader, cache: string): P
     for (const each of golds) {
       const { name, folder, pdf, gold } = each;
       const spans = pdf.replace(/pdf$/u, 'spans.jsonl');
-      const labelsIn = (rules: Draft, document: ReadDocument): Labels => {
+      const labelsIn = (rules: Annotated, document: ReadDocument): Labels => {
         const { segmented } = rules;
         if (!fs.existsSync(spans)) return alignedLabels(gold, rules);
         const context = contextTags(checksumOf(pdf));

@@ -1,7 +1,7 @@
 // Typesets invented minutes in a seeded style, and finds their labels in the text that the product reads.
 import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
 import { spansIn } from '../../extractors/annotations/spans.ts';
-import type { Draft } from '../../extractors/assemble/draft.ts';
+import type { Annotated } from '../../extractors/assemble/draft.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import { contextRoles, type Label, type Labels, type Role } from '../../extractors/sources/tagger/labels.ts';
 import { type Span, trimmed } from '../../extractors/text/span.ts';
@@ -18,7 +18,7 @@ export interface LabelledPages {
   readonly document: ReadDocument;
   /** Known only for invented minutes. */
   readonly isClosed?: boolean;
-  labelsIn(rules: Draft): Labels;
+  labelsIn(rules: Annotated): Labels;
 }
 
 /** The share of typesettings that imitate the OCR text of a scan. The first of a document never does. */
@@ -51,7 +51,7 @@ export function labelledPages(source: Source, style: PageStyle, unlabelled: read
   };
   const hasMovers = source.tags.some(({ role }) => role === 'mover');
   const incomplete: Role[] = hasMovers ? [...unlabelled] : [...unlabelled, 'mover', 'seconder'];
-  const labelsIn = ({ segmented }: Draft): Labels => ({
+  const labelsIn = ({ segmented }: Annotated): Labels => ({
     incomplete,
     spans: source.tags.flatMap((tag) => {
       const span = locate(tag, segmented);

@@ -1,11 +1,12 @@
 // Reads NAME.spans.jsonl, which quotes each labelled span of a real document, and finds the spans in its text.
+
 import fs from 'node:fs';
 import * as z from 'zod';
 import { overlap } from '../../extractors/annotations/spans.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
-import { pageAt } from '../../extractors/segment/segment.ts';
 import { type Label, roles } from '../../extractors/sources/tagger/labels.ts';
 import type { Span } from '../../extractors/text/span.ts';
+import { pageAt } from '../../extractors/text/span.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import { countLabels, numberLabel } from './parts.ts';
 

@@ -3,7 +3,7 @@
 //   Ann Ek was elected chair.        Treasurer: Bo Lund        Ek and Lund stood. Both were elected.
 import type { DecisionPart, ElectedPerson } from '../../../schemas/record.ts';
 import { hull } from '../../annotations/spans.ts';
-import { isElection as isElectionItem } from '../../sources/rules/decisions/matters/elections.ts';
+import { isElection as isElectionItem } from '../../parse/items/elections.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { bracketsIn, type Candidate, candidatesAt } from './candidates.ts';
 import { namesIn } from './names.ts';

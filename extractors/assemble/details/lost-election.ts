@@ -1,11 +1,12 @@
 // Detects an election that nobody won.
 //
 //   Ek was nominated as Treasurer. Ek was not elected.        Holm fik ikke stemmer nok til at blive valgt.
+
 import { hull, sharedLength } from '../../annotations/spans.ts';
+import type { Scope } from '../../parse/context.ts';
 import { isTitle } from '../../parse/votes/names.ts';
 import { fold } from '../../text/folding.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import type { Scope } from '../draft.ts';
 import { sentencesOf } from './place.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 

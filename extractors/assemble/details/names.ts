@@ -11,12 +11,12 @@ import {
 } from '../../languages/international.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { vocabularyOf } from '../../languages/vocabulary.ts';
+import type { Scope } from '../../parse/context.ts';
 import { isTitle } from '../../parse/votes/names.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { isOldText } from '../../text/old-spelling.ts';
 import { wholeIn } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf } from '../../text/span.ts';
-import type { Scope } from '../draft.ts';
 import { isParty, type PartyScope } from './parties.ts';
 import { detailWords } from './words.ts';
 

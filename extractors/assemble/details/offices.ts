@@ -1,7 +1,7 @@
 // Finds the offices of an election, and pairs them with the names of its sentence.
+import type { Scope } from '../../parse/context.ts';
 import { officesIn as rolesOf } from '../../parse/people/roles.ts';
 import type { Span } from '../../text/span.ts';
-import type { Scope } from '../draft.ts';
 import type { Name } from './names.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 

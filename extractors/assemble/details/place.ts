@@ -1,13 +1,14 @@
 // What the readers of a decision's details know about it.
+
 import type { Evidence } from '../../../schemas/evidence.ts';
 import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
 import { factSpan, hull } from '../../annotations/spans.ts';
 import type { Layout } from '../../layout/model.ts';
+import type { Scope } from '../../parse/context.ts';
 import type { ItemSegment } from '../../segment/model.ts';
 import { wordCount } from '../../text/characters.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { evidenceOf, type Span, trimmed } from '../../text/span.ts';
-import type { Scope } from '../draft.ts';
 import type { PartyScope } from './parties.ts';
 
 export interface Place extends PartyScope {

@@ -2,15 +2,16 @@
 //
 //   Annex I                   ← label, and the name if an item cites the document by it
 //   BUDGET FOR 2005           ← name
+
 import type { Attachment } from '../../../schemas/record.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import { type Block, firstLine } from '../../layout/model.ts';
 import { titleOverlap } from '../../segment/document/agenda-entries.ts';
 import { isAppendixHeading, isAppendixLabel, opensAppendix } from '../../segment/document/appendices.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { ownerOf } from '../../sources/rules/attachments/numbered-papers.ts';
 import { fold } from '../../text/folding.ts';
 import type { Span } from '../../text/span.ts';
+import { ownerOf } from './citations.ts';
 import { attachmentEntry } from './entry.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
 
@@ -50,7 +51,10 @@ export function appendicesOf(segmented: Segmented): Appendix[] {
 }
 
 /** The listed attachment that an appendix prints: the one with its title, or the only one with its number. */
-export function attachmentFor({ number, title }: Appendix, attachments: readonly Attachment[]): Attachment | undefined {
+export function attachmentFor<A extends Pick<Attachment, 'name' | 'number'>>(
+  { number, title }: Appendix,
+  attachments: readonly A[],
+): A | undefined {
   const named = attachments.filter(
     ({ name }) => titleOverlap(fold(name).replace(/\.\w{3,4}$/u, ''), title) >= t.sameName,
   );

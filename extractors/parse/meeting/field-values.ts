@@ -1,15 +1,16 @@
 // Parses the values of the meeting's header fields.
+
 import type { Meeting } from '../../../schemas/record.ts';
 import type { MeetingField } from '../../annotations/annotation.ts';
 import { hull, overlap, withinLine } from '../../annotations/spans.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { clockTimesIn } from '../../sources/rules/meeting/meeting-times.ts';
 import { isoDate } from '../../text/dates.ts';
 import { findAllDates } from '../../text/old-dates.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { spelledTimes } from '../../text/spelled-times.ts';
 import { findTimes, type PrintedTime } from '../../text/times.ts';
 import { headDatesIn } from './printed-dates.ts';
+import { clockTimesIn } from './times.ts';
 
 /** Characters around a date or time that may be needed to parse it, such as a year in words or "in the evening". */
 const valueContext = { date: 120, time: 30 } as const;

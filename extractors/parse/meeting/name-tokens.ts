@@ -4,12 +4,12 @@
 
 import type { NameRole } from '../../languages/meeting-words.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { clockTimesIn } from '../../sources/rules/meeting/meeting-times.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { ZoneLine } from './head-zone.ts';
 import { meetingMatchers } from './matchers.ts';
 import { headDatesIn } from './printed-dates.ts';
+import { clockTimesIn } from './times.ts';
 
 export type TokenKind = 'word' | 'link' | 'join' | 'comma' | 'stop';
 

@@ -4,8 +4,8 @@
 import type { AttendanceChange } from '../../../schemas/record.ts';
 import type { ChangeWord } from '../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { Block } from '../../layout/model.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
-import type { ZoneBlock } from '../../sources/rules/attendance/chunks/zone.ts';
 import { fold } from '../../text/folding.ts';
 import type { NameSpan } from '../../text/names/names.ts';
 import { candidatePhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
@@ -46,7 +46,7 @@ function itemWord(word: string): string {
  * Returns all attendance changes stated in sentences. `passages` are the opening spans, split so that
  * sentences do not cross labels.
  */
-export function movementsOf(segmented: Segmented, passages: readonly ZoneBlock[]): Movement[] {
+export function movementsOf(segmented: Segmented, passages: readonly (Span & { readonly block: Block })[]): Movement[] {
   const opening = new Set(passages.map(({ block }) => block));
   const later = candidateBlocks(segmented, matcherOf(segmented.lexicon)).filter((block) => !opening.has(block));
   return [...passages, ...later].flatMap((stretch) =>

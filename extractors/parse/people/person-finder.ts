@@ -3,8 +3,10 @@ import type { Attendance } from '../../../schemas/record.ts';
 import { normaliseName } from '../../text/normalisation.ts';
 import { bestFit, type NameKey, nameKey } from './person-match.ts';
 
+type Named = Pick<Attendance, 'id' | 'name' | 'verbatim' | 'title'>;
+
 /** Given attendance, returns a finder: a printed name to the id of the only person it fits, else null. */
-export function personFinder(attendance: readonly Attendance[]): (name: string) => string | null {
+export function personFinder(attendance: readonly Named[]): (name: string) => string | null {
   const keys = attendance.map((person) => nameKey(person.name, printedInitials(person.verbatim)));
   const titles = new Set(attendance.flatMap((person) => titleWords(person)));
   const known = new Map<string, string | null>();
@@ -27,7 +29,7 @@ function find(keys: readonly NameKey[], name: string, titles: ReadonlySet<string
 }
 
 /** Words of a person's entry that are not part of the name: "Trustee", "Chairman". */
-function titleWords({ name, verbatim, title }: Attendance): string[] {
+function titleWords({ name, verbatim, title }: Named): string[] {
   const names = new Set(normaliseName(name).split(/[\s.]+/u));
   return normaliseName(`${verbatim} ${title ?? ''}`)
     .split(/[^\p{L}]/u)

@@ -1,13 +1,14 @@
-// Parses a vote from its span and the motion before it.
+// Parses a vote from its passages and the motion before them.
 //
 //   Ek moved to sell the boat. Holm seconded. Motion carried 5-0.
 //   ~~                         ~~~~           ^^^^^^^^^^^^^^^^^^^
+
 import type { Vote } from '../../../schemas/record.ts';
-import { countedOptions, type VoteAnnotation } from '../../annotations/annotation.ts';
-import { itemIndexAt, overlap } from '../../annotations/spans.ts';
-import type { Scope } from '../../assemble/draft.ts';
-import type { Segmented } from '../../segment/model.ts';
+import { countedOptions, passagesOf, ruleOf, type VoteAnnotation } from '../../annotations/annotation.ts';
+import { hull, itemIndexAt, lastHeadingAt, overlap, sharedLength } from '../../annotations/spans.ts';
+import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import type { Span } from '../../text/span.ts';
+import type { Scope } from '../context.ts';
 import type { Statement } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import { numberOf } from './counts.ts';
@@ -15,29 +16,32 @@ import { withProposer } from './proposers.ts';
 import { joinedFacts, noVote, type VoteFacts } from './vote-facts.ts';
 import { voteOf } from './votes.ts';
 
-/** Sentences before a vote in which its motion is looked for. */
-const motionReach = 4;
+/** Sentences before a vote without a motion in which its movers are looked for. */
+const moverReach = 4;
 
-export interface ParsedVote {
-  readonly vote: Vote;
-  /** The numbers that the span prints, as opposed to those counted from names. */
-  readonly printed: Vote['counts'];
-}
-
-/** `looksBack` is false where the motion and the movers are already known. */
-export function voteInText(annotation: VoteAnnotation, scope: Scope, looksBack: boolean): ParsedVote {
-  const { segmented, context } = scope;
-  const { confidence, parts = {}, result = null } = annotation;
+/** What an annotation does not locate is read from its text. */
+export function voteAt(annotation: VoteAnnotation, scope: Scope): Vote {
+  const { segmented } = scope;
   const item = segmented.items[itemIndexAt(segmented, annotation.start)];
-  const inside = statementsIn(annotation, segmented, context);
-  const hasMotion = inside.some(({ kind }) => kind === 'motion');
-  const lead = looksBack && item && !hasMotion ? motionBefore(annotation, item.body, scope) : [];
-  const stated = joined(inside);
-  const { mover, seconder } = joined([...inside, ...lead]);
-  const moved = { ...stated, mover, seconder };
-  const found = looksBack && item ? withProposer(moved, item, segmented) : moved;
+  // What an annotation has inherited from an earlier item could be closed text.
+  const earlier = {
+    start: 0,
+    end: Math.min(annotation.start, segmented.items[lastHeadingAt(segmented, annotation.start)]?.heading.start ?? 0),
+  };
+  const isInherited = (span: Span): boolean =>
+    overlap(span, earlier) > 0 && sharedLength([span], passagesOf(annotation)) > 0;
+  const parts = Object.fromEntries(Object.entries(annotation.parts ?? {}).filter(([, span]) => !isInherited(span)));
+  const passages = passagesOf(annotation)
+    .map(({ start, end }) => ({ start: Math.max(start, earlier.end), end }))
+    .filter(({ start, end }) => start < end);
+  const located = sharedLength(annotation.motion ?? [], [earlier]) === 0 ? annotation.motion : undefined;
+  const { found, motion } =
+    (located && (parts.mover || annotation.source === 'rules')) || !item
+      ? { found: { ...factsIn(passages, scope), spans: passages }, motion: [] }
+      : withSurroundings(passages, item, scope);
   const counts = { ...found.counts };
   for (const option of countedOptions) if (parts[option]) counts[option] = countAt(segmented, parts[option]);
+  const { result = null } = annotation;
   const facts: VoteFacts = {
     ...found,
     counts,
@@ -47,16 +51,56 @@ export function voteInText(annotation: VoteAnnotation, scope: Scope, looksBack: 
     seconder: parts.seconder ?? found.seconder,
     result: result ?? found.result,
     resultSpan: result === null || result === found.result ? found.resultSpan : null,
-    spans: [annotation, ...Object.values(parts)],
+    spans: [...found.spans, ...Object.values(parts)],
   };
   const frame = {
-    id: '',
-    motion: motionIn([...lead, ...inside], segmented),
-    stated: result,
-    appliesTo: [],
-    confidence,
+    motion: located?.length ? located : motion,
+    result,
+    rule: ruleOf(annotation),
+    confidence: annotation.confidence,
   };
-  return { vote: voteOf(segmented, facts, frame, context), printed: counts };
+  return voteOf(facts, frame, scope);
+}
+
+/** For a vote of which only the result is located: adds the motion before it, and the movers and tallies after it. */
+function withSurroundings(
+  passages: readonly Span[],
+  item: ItemSegment,
+  scope: Scope,
+): { found: VoteFacts; motion: Span[] } {
+  const { segmented, context } = scope;
+  const span = hull(passages);
+  const all = statementsIn(item.body, segmented, context);
+  const inside = statementsAt(passages, scope);
+  const lead = inside.some(({ kind, vote }) => kind === 'motion' && vote.mover) ? [] : motionBefore(span, all);
+  const touched = all.filter(({ unit }) => overlap(unit, span) > 0);
+  const later = all.filter(({ unit }) => unit.start >= span.end);
+  const end = later.findIndex(({ kind }) => kind !== 'tally' && kind !== 'seconding');
+  const after = end < 0 ? later : later.slice(0, end);
+  const tallies = joined(after.filter(({ kind }) => kind === 'tally'));
+  const stated = joinedFacts(factsIn(passages, scope), tallies);
+  const { mover, seconder } = joined([...inside, ...lead, ...touched, ...after]);
+  const near = joined(touched);
+  const found = {
+    ...stated,
+    mover,
+    seconder,
+    majority: stated.majority ?? near.majority,
+    method: stated.method ?? near.method,
+    spans: [...passages, ...tallies.spans],
+  };
+  return { found: withProposer(found, item, segmented), motion: motionIn([...inside, ...lead], segmented) };
+}
+
+/** What the passages of a vote say, with the counts in columns beside the text. */
+export function factsIn(passages: readonly Span[], scope: Scope): VoteFacts {
+  const facts = joined(statementsAt(passages, scope));
+  const beside = scope.context.voteColumns?.votes.find(({ spans }) => sharedLength(spans, passages) > 0);
+  return beside ? { ...facts, counts: beside.counts } : facts;
+}
+
+function statementsAt(passages: readonly Span[], { segmented, context }: Scope): Statement[] {
+  return passages.flatMap((span) => statementsIn(span, segmented, context));
 }
 
 /** The first motion, with the next sentence if it ends in a colon. */
@@ -71,13 +115,13 @@ function joined(statements: readonly Statement[]): VoteFacts {
 }
 
 /** The sentences from the last motion up to the vote, unless another vote lies between. */
-function motionBefore(span: Span, body: Span, { segmented, context }: Scope): Statement[] {
-  const before = statementsIn(body, segmented, context)
-    .filter(({ unit }) => unit.start < span.start)
-    .slice(-motionReach);
+function motionBefore(span: Span, statements: readonly Statement[]): Statement[] {
+  const all = statements.filter(({ unit }) => unit.start < span.start);
+  // A tally directly above a result belongs to it.
+  const before = all.slice(0, all.findLastIndex(({ kind }) => kind !== 'tally') + 1);
   const open = before.slice(before.findLastIndex(({ unit, vote }) => vote.held && overlap(unit, span) === 0) + 1);
   const motion = open.findLastIndex(({ kind }) => kind === 'motion');
-  return open.slice(Math.max(0, motion));
+  return open.slice(motion < 0 ? -moverReach : motion);
 }
 
 /** A number of votes in digits or words. */

@@ -1,10 +1,11 @@
 // Builds the vote of the record, with its result and whether counts and names agree.
 
 import type { Ballot, Vote } from '../../../schemas/record.ts';
+import { united } from '../../annotations/spans.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
-import type { FactContext } from '../context.ts';
+import type { FactContext, Scope } from '../context.ts';
 import type { NamedVote } from './ballots.ts';
 import { countedAs, noCounts, numberOf, type VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';
@@ -12,37 +13,23 @@ import { followsTitle } from './names.ts';
 import { withThirdFigure } from './third-figure.ts';
 import type { VoteFacts } from './vote-facts.ts';
 
-export interface VoteFrame {
-  readonly id: string;
+interface VoteFrame {
   /** The spans of the motion voted on. */
   readonly motion: readonly Span[];
-  /** What the decision's own words say of the result. */
-  readonly stated: Vote['result'];
-  readonly appliesTo: readonly string[];
+  /** Parsed if null. */
+  readonly result: Vote['result'];
+  readonly rule: string;
   readonly confidence: number;
 }
 
 /** Given what was found, returns the vote. Numbers that are not printed follow from listed names, else stay null. */
-export function voteOf(segmented: Segmented, found: VoteFacts, frame: VoteFrame, context: FactContext): Vote {
+export function voteOf(found: VoteFacts, frame: VoteFrame, scope: Scope): Vote {
+  const { segmented, context } = scope;
   const { text } = segmented.layout;
-  const facts = withoutNumbers(
-    { ...found, counts: withThirdFigure(found, segmented), ballots: withInvertedNames(found.ballots, text, context) },
-    segmented,
-    context,
-  );
-  const fallen = (facts.result ?? frame.stated) === 'fail';
-  const printed = facts.sided && fallen ? againstMatter(facts.counts) : facts.counts;
-  const countable = facts.ballots.every((ballot) => isOneHead(ballot, text, context)) ? facts.ballots : [];
-  const counts = countsFrom(printed, countable);
-  const reported = isOutvoted(counts, frame) || turnedDown(segmented, facts, frame) ? 'fail' : facts.result;
-  const result = reported ?? (outweighs(counts, facts) ? null : frame.stated) ?? resultFrom(counts, facts);
-  const evidence = merged([
-    ...facts.spans,
-    ...(facts.mover ? [facts.mover] : []),
-    ...(facts.seconder ? [facts.seconder] : []),
-  ]);
+  const { facts, printed, countable, counts, result: parsed } = countVote(found, frame.result, scope);
+  const result = frame.result ?? parsed;
   return {
-    id: frame.id,
+    id: '',
     motion: frame.motion.map((span) => sliceOf(text, span)).join(' ') || null,
     mover: facts.mover ? sliceOf(text, facts.mover) : null,
     seconder: facts.seconder ? sliceOf(text, facts.seconder) : null,
@@ -52,20 +39,51 @@ export function voteOf(segmented: Segmented, found: VoteFacts, frame: VoteFrame,
     result,
     resultVerbatim: facts.resultSpan ? sliceOf(text, facts.resultSpan) : null,
     ballots: facts.ballots.map((ballot) => ballotOf(segmented, ballot, context)),
-    appliesTo: [...frame.appliesTo],
+    appliesTo: [],
     reconciliation: reconciled(printed, countable, facts.majority === 'qualified' ? null : result),
     confidence: frame.confidence,
-    evidence: evidence.flatMap((span) => evidenceOf(segmented.layout, span, 'vote')),
+    evidence: votePassages(facts).flatMap((span) => evidenceOf(segmented.layout, span, frame.rule)),
   };
 }
 
+/** The sentences of a vote, and the names of its movers. */
+export function votePassages({ spans, mover, seconder }: VoteFacts): Span[] {
+  return united([...spans, ...[mover, seconder].filter((span) => span !== null)]);
+}
+
+interface CountedVote {
+  readonly facts: VoteFacts;
+  /** The counts that are printed as numbers, and the ballots from which the others follow. */
+  readonly printed: VoteCounts;
+  readonly countable: readonly NamedVote[];
+  readonly counts: VoteCounts;
+  readonly result: Vote['result'];
+}
+
+/** `stated` is what the decision's own words say of the result. */
+export function countVote(found: VoteFacts, stated: Vote['result'], { segmented, context }: Scope): CountedVote {
+  const { text } = segmented.layout;
+  const facts = withoutNumbers(
+    { ...found, counts: withThirdFigure(found, segmented), ballots: withInvertedNames(found.ballots, text, context) },
+    segmented,
+    context,
+  );
+  const fallen = (facts.result ?? stated) === 'fail';
+  const printed = facts.sided && fallen ? againstMatter(facts.counts) : facts.counts;
+  const countable = facts.ballots.every((ballot) => isOneHead(ballot, text, context)) ? facts.ballots : [];
+  const counts = countsFrom(printed, countable);
+  const reported = isOutvoted(counts, stated) || turnedDown(segmented, facts, stated) ? 'fail' : facts.result;
+  const result = reported ?? (outweighs(counts, facts) ? null : stated) ?? resultFrom(counts, facts);
+  return { facts, printed, countable, counts, result };
+}
+
 /** "In favour: 3. Against: 8.": the motion failed whatever the wording, unless the outcome says that it was carried. */
-function isOutvoted({ yes, no }: VoteCounts, { stated }: VoteFrame): boolean {
+function isOutvoted({ yes, no }: VoteCounts, stated: Vote['result']): boolean {
   return stated !== 'pass' && yes !== null && no !== null && yes < no;
 }
 
 /** "Der Antrag wurde mit großer Mehrheit abgelehnt": against the proposal; "The permit is refused unanimously." was carried. */
-function turnedDown({ folded, lexicon }: Segmented, facts: VoteFacts, { stated }: VoteFrame): boolean {
+function turnedDown({ folded, lexicon }: Segmented, facts: VoteFacts, stated: Vote['result']): boolean {
   if (stated !== 'fail' || facts.majority === null || facts.result !== 'pass' || facts.counts.yes !== facts.counts.no)
     return false;
   return facts.spans.some(({ start, end }) => hasPhrase(voteMatchers(lexicon).proposals, folded.slice(start, end)));
@@ -76,20 +94,6 @@ function againstMatter({ yes, no, ...others }: VoteCounts): VoteCounts {
   return yes === null || no === null
     ? { yes, no, ...others }
     : { yes: Math.min(yes, no), no: Math.max(yes, no), ...others };
-}
-
-function merged(spans: readonly Span[]): Span[] {
-  const sorted = spans.toSorted((a, b) => a.start - b.start || b.end - a.end);
-  return sorted.filter(
-    (span, i) =>
-      !sorted.some(
-        (other, k) =>
-          k !== i &&
-          other.start <= span.start &&
-          span.end <= other.end &&
-          (k < i || other.end - other.start > span.end - span.start),
-      ),
-  );
 }
 
 /** "Holm, Per", "Holm, P": two entries are one voter if together they name an attendee, and neither names another. */

@@ -7,7 +7,6 @@ import type { Block } from '../../layout/model.ts';
 import { isSizedFile } from '../../parse/attachments/entry.ts';
 import { attachmentMatchers } from '../../parse/attachments/matchers.ts';
 import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
-import type { AttachmentList } from '../../sources/rules/attachments/lists.ts';
 import { startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../model.ts';
@@ -37,15 +36,10 @@ function enclosureRow(segmented: Segmented, { start, end, cell, lines }: Block, 
 }
 
 /** `Bilag 1: Takstblad 2023` below the signatures: the first line of what is appended to the minutes. */
-export function enclosuresOfTail(segmented: Segmented): AttachmentList[] {
-  const { layout, tail } = segmented;
-  return layout.blocks.flatMap((block) => {
-    if (block.start < tail.start || block.end > tail.end) return [];
-    return enclosureLines(segmented, block).map(({ start, end }) => ({
-      label: { start, end: start },
-      entries: [{ start, end }],
-    }));
-  });
+export function enclosuresIn(segmented: Segmented, part: Span): Span[] {
+  return segmented.layout.blocks
+    .filter(({ start, end }) => start >= part.start && end <= part.end)
+    .flatMap((block) => enclosureLines(segmented, block).map(({ start, end }) => ({ start, end })));
 }
 
 /** Such lines of a block: all of it, or the lines from the first one on where text stands above them. */
@@ -91,7 +85,7 @@ function listsFiles(text: string, { lines }: Block): boolean {
   return lines.every(({ words }) => isSizedFile(text.slice(words[0]?.start ?? 0, words.at(-1)?.end ?? 0)));
 }
 
-/** Where a label opens the list already, nothing is done: `attachment-lists.ts` reads on below it. */
+/** Where a label opens the list already, nothing is done: the rules read on below it. */
 function withLinesApart(segmented: Segmented, item: ItemSegment, lines: readonly EnclosureLine[]): ItemSegment {
   const own = lines.filter((line) => line.start >= item.body.start && line.end <= item.body.end);
   const labelled = item.sections.some(({ role, heading }) => role === 'attachments' && heading !== null);

@@ -44,7 +44,7 @@ export function withCorrections(
     );
   const unanchored = [...new Set(lost.map(({ number }) => number))];
   const status = isReviewed ? 'reviewed' : 'corrected';
-  return withSource(draft, 'correction', [], { issues, corrections: { access, dismissals, unanchored, status } });
+  return withSource(draft.input, 'correction', [], { issues, corrections: { access, dismissals, unanchored, status } });
 }
 
 /** Headings come first, since the other changes may concern facts that are found only under them. */
@@ -57,7 +57,7 @@ function withBatch(before: Draft, batch: Batch): Draft {
   ];
   const decides = batch.changes.some(({ op, role }) => op === 'add' && role === 'decision');
   const notes = decides && draft.kind !== 'decision-list' ? ({ kind: 'minutes' } as const) : {};
-  return assemble(withSource(draft, 'correction', annotations, notes));
+  return assemble(withSource(draft.input, 'correction', annotations, notes));
 }
 
 function needingAnItem(corrections: readonly LoggedCorrection[]): Located['lost'] {

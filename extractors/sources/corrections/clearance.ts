@@ -1,23 +1,18 @@
 // Checks that a meeting shows the public no text that was withheld or missing when it was cleared for publication.
-import type { SeenPage, Unpublished } from '../../../schemas/clearance.ts';
+
+import type { Unpublished } from '../../../schemas/clearance.ts';
 import type { MeetingRange } from '../../../schemas/input.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { closedTextTest, isClosedDocument } from '../../access/closed-text.ts';
 import { withheldItems } from '../../access/withheld.ts';
 import { tokensOf } from '../../annotations/quotes.ts';
 import { hull, overlap, spansIn } from '../../annotations/spans.ts';
+import type { Clearance } from '../../assemble/facts.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
 import { isInRange, positionAt } from '../../split/position.ts';
 import type { Span } from '../../text/span.ts';
 import { resolveInMeeting } from './clipping.ts';
-
-/** A `clear` or a `review`. Those of earlier releases say what was withheld instead of what was seen, or neither. */
-export interface Clearance extends MeetingRange {
-  readonly op: 'clear' | 'review';
-  readonly seen?: readonly SeenPage[] | undefined;
-  readonly unpublished?: Unpublished | undefined;
-}
 
 /** For each part of the meeting, the latest clearance that covers it, and whether every part has one. */
 export function clearancesInForce(

@@ -1,16 +1,9 @@
 // Marks the issues that a reviewer has dismissed. The review app uses this module too.
-import type { Issue, IssueCode } from '../../../schemas/codes.ts';
-import type { FactRole } from '../../../schemas/correction.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { Span } from '../../text/span.ts';
 
-/** Of an issue (`code`) or a suggestion (`role`), with its anchors resolved. */
-export interface Dismissal {
-  readonly code?: IssueCode | undefined;
-  readonly role?: FactRole | undefined;
-  readonly path?: string | undefined;
-  readonly passages: readonly Span[];
-}
+import type { Issue } from '../../../schemas/codes.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { Dismissal } from '../../assemble/facts.ts';
+import type { Span } from '../../text/span.ts';
 
 /**
  * Errors and lost corrections mean that the record is incomplete, whatever a reviewer thinks of them. An

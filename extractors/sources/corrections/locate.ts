@@ -1,17 +1,17 @@
 // Resolves the anchors of corrections in the current text.
+
 import type { Change, FactRole, Target } from '../../../schemas/correction.ts';
 import type { MeetingRange } from '../../../schemas/input.ts';
 import { resolveAnchor } from '../../annotations/anchor.ts';
 import { type MeetingField, meetingFields } from '../../annotations/annotation.ts';
 import { hull } from '../../annotations/spans.ts';
-import type { AccessChange } from '../../assemble/facts.ts';
+import type { AccessChange, Dismissal } from '../../assemble/facts.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
 import { isTextField } from '../../parse/meeting/field-values.ts';
 import { comparePositions, isInRange, positionAt } from '../../split/position.ts';
 import type { Span } from '../../text/span.ts';
 import { resolveInMeeting } from './clipping.ts';
-import type { Dismissal } from './dismissals.ts';
 import type { Batch, LocatedChange } from './edits.ts';
 import type { LoggedCorrection } from './log.ts';
 

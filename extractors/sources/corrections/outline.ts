@@ -1,5 +1,5 @@
 // Turns corrections of headings into annotations. Facts follow their text, and the rules may find more in changed items.
-import { type FactAnnotation, reject } from '../../annotations/annotation.ts';
+import { type FactAnnotation, passagesOf, reject } from '../../annotations/annotation.ts';
 import { firstOffset, itemIndexAt, sharedLength } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { outlineOf } from '../../assemble/outline.ts';
@@ -12,7 +12,7 @@ import { targetsIn } from './targets.ts';
 export function withCorrectedOutline(draft: Draft, batch: Batch): Annotated {
   const headings = editAnnotations(draft, batch, 'heading');
   if (headings.length === 0) return draft.input;
-  const outlined = withSource(draft, 'correction', headings);
+  const outlined = withSource(draft.input, 'correction', headings);
   const { segmented } = outlineOf(outlined);
   const old = draft.segmented.items.map(({ heading }) => heading);
   const added = segmented.items.map(({ heading }) => heading).filter((heading) => sharedLength([heading], old) === 0);
@@ -27,7 +27,7 @@ export function withCorrectedOutline(draft: Draft, batch: Batch): Annotated {
   // What the rules found before and is missing now was rejected by another source.
   const ruled = standing(draft.input).map((annotation) => ({
     annotation,
-    evidence: annotation.parsed?.evidence ?? [],
+    evidence: passagesOf(annotation),
   }));
   const whole = [...facts, ...ruled].filter(({ annotation, evidence }) => !isCut(evidence, annotation));
   const judged = Map.groupBy(whole, ({ annotation }): string => annotation.role);

@@ -1,11 +1,11 @@
 // Lists the facts of a draft as a correction sees them, and makes the annotation for newly selected text.
+
 import type { FactValues } from '../../../schemas/correction.ts';
 import type { FactAnnotation } from '../../annotations/annotation.ts';
-import { firstOffset, hull } from '../../annotations/spans.ts';
+import { firstOffset, hull, underOf } from '../../annotations/spans.ts';
 import type { Draft } from '../../assemble/draft.ts';
 import { valuesOf } from '../../assemble/typed-values.ts';
 import type { Span } from '../../text/span.ts';
-import { underOf } from '../rules/item-facts.ts';
 import { headingAt } from './headings.ts';
 
 export type ListRole = keyof typeof valuesOf;
@@ -27,7 +27,7 @@ export function targetsIn(draft: Draft, role: ListRole): Target[] {
   ): Target[] =>
     facts.flatMap((fact) => {
       const annotation = origins.get(fact.id);
-      const under = item === undefined ? undefined : underOf(fact, item, segmented);
+      const under = item === undefined ? undefined : underOf(firstOffset(fact.evidence), item, segmented);
       return annotation ? [{ annotation, evidence: fact.evidence, values: read(fact), under }] : [];
     });
   const lists: Record<ListRole, () => Target[]> = {

@@ -34,7 +34,7 @@ export function withMetadata(draft: Draft, inputs: readonly DocumentInput[], ran
       return { start: 0, end: 0, role, source: 'metadata', confidence: 1, values: { value }, amends };
     });
   const issues = [...(draft.issues ?? []), ...fields.flatMap((field) => mismatch(field, meeting) ?? [])];
-  return withSource(draft, 'metadata', annotations, { supplied, issues });
+  return withSource(draft.input, 'metadata', annotations, { supplied, issues });
 }
 
 function mismatch({ role, value }: SuppliedField, meeting: Meeting): Issue | null {

@@ -1,4 +1,5 @@
 // Turns the decisions, votes and attachments of a model's answer into annotations.
+
 import type { AnsweredItem, AnsweredVote } from '../../../schemas/model.ts';
 import {
   type AttachmentAnnotation,
@@ -9,11 +10,11 @@ import {
 } from '../../annotations/annotation.ts';
 import { textKey, tokensOf, withPunctuation } from '../../annotations/quotes.ts';
 import { byStart, disjoint, factSpan, hull, overlap, spanDice, spansIn } from '../../annotations/spans.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import { parseVote } from '../../assemble/votes.ts';
+import type { Draft } from '../../assemble/draft.ts';
 import type { NamedVote } from '../../parse/votes/ballots.ts';
 import { countAt } from '../../parse/votes/vote-text.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { parseVote } from '../contribution.ts';
 import { crossesHeading, findWords, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';
 
@@ -22,7 +23,7 @@ const sameDecision = 0.75;
 
 export function decisionOf(
   { text, outcome }: AnsweredItem['decisions'][number],
-  { segmented: { layout }, items }: MinutesFacts,
+  { segmented: { layout }, items }: Draft,
   pointers: Pointers,
 ): DecisionAnnotation | null {
   const found = text.flatMap((pointer) => pointers.resolve(pointer) ?? []);
@@ -36,7 +37,7 @@ export function decisionOf(
   return { ...fromModel(span, ruled !== undefined), role: 'decision', outcome, passages };
 }
 
-export function attachmentOf(pointer: string, facts: MinutesFacts, pointers: Pointers): AttachmentAnnotation | null {
+export function attachmentOf(pointer: string, facts: Draft, pointers: Pointers): AttachmentAnnotation | null {
   const span = pointers.resolve(pointer);
   if (!span) return null;
   if (crossesHeading(span, facts.segmented)) return pointers.counted<never>(null);
@@ -48,7 +49,7 @@ export function attachmentOf(pointer: string, facts: MinutesFacts, pointers: Poi
 }
 
 /** A count is used only if that number is printed in the vote's passage, and a voter only if the name is. */
-export function voteOf(vote: AnsweredVote, facts: MinutesFacts, pointers: Pointers): VoteAnnotation | null {
+export function voteOf(vote: AnsweredVote, facts: Draft, pointers: Pointers): VoteAnnotation | null {
   const span = pointers.resolve(vote.at);
   if (!span) return null;
   const ballots = ballotsIn(span, vote, facts, pointers);
@@ -81,12 +82,12 @@ export function voteOf(vote: AnsweredVote, facts: MinutesFacts, pointers: Pointe
 }
 
 /** Words and pairs of words, since "1 200" and "twenty-one" are two. */
-function numbersIn(span: Span, { segmented }: MinutesFacts): Span[] {
+function numbersIn(span: Span, { segmented }: Draft): Span[] {
   const tokens = spansIn(tokensOf(segmented.layout), span);
   return [...tokens, ...tokens.slice(1).map((_, i) => hull(tokens.slice(i, i + 2)))];
 }
 
-function ballotsIn(span: Span, { voters }: AnsweredVote, { segmented }: MinutesFacts, pointers: Pointers): NamedVote[] {
+function ballotsIn(span: Span, { voters }: AnsweredVote, { segmented }: Draft, pointers: Pointers): NamedVote[] {
   const ballots: NamedVote[] = [];
   for (const { option, names } of voters)
     for (const quoted of names) {

@@ -5,7 +5,6 @@ import { type Annotation, type FactAnnotation, meetingFields } from '../../annot
 import { disjoint, hull } from '../../annotations/spans.ts';
 import { assemble } from '../../assemble/assemble.ts';
 import type { Draft } from '../../assemble/draft.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
 import type { Layout } from '../../layout/model.ts';
 import { type Span, spanKey } from '../../text/span.ts';
 import { withSource } from '../contribution.ts';
@@ -45,7 +44,9 @@ export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Readin
     answer.items.map((item) => ({ item, pointers, heading: headingOf(item, base.segmented, pointers) })),
   );
   const headings = disjoint(items.flatMap(({ heading }) => heading ?? []));
-  const ruled = assemble(reread(base.segmented, withSource(base, 'model', [...replacing('heading'), ...headings])));
+  const ruled = assemble(
+    reread(base.segmented, withSource(base.input, 'model', [...replacing('heading'), ...headings])),
+  );
   const found = unique([
     ...items.flatMap(({ item, pointers, heading }) =>
       factsOf(item, ruled, pointers).map((fact) => (heading ? { ...fact, under: heading.start } : fact)),
@@ -59,7 +60,7 @@ export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Readin
   const chosen = [...fieldAnnotations(parts, ruled), ...attendeeAnnotations(parts, ruled), ...found];
   const unstated = meetingFields.filter((field) => parts.every(({ answer }) => answer.meeting[field] === null));
   const annotations = [...[...listRoles, ...unstated].flatMap(replacing), ...chosen];
-  return { ...counts, facts: assemble(withSource(ruled, 'model', annotations)) };
+  return { ...counts, facts: assemble(withSource(ruled.input, 'model', annotations)) };
 }
 
 function placeBlocks(layout: Layout, runs: AnsweredPart['runs']): PlacedBlock[] {
@@ -79,11 +80,7 @@ function joined(blocks: readonly Span[]): Span[] {
   return ranges;
 }
 
-function factsOf(
-  { decisions, votes, attachments }: AnsweredItem,
-  ruled: MinutesFacts,
-  pointers: Pointers,
-): FactAnnotation[] {
+function factsOf({ decisions, votes, attachments }: AnsweredItem, ruled: Draft, pointers: Pointers): FactAnnotation[] {
   return [
     ...decisions.map((decision) => decisionOf(decision, ruled, pointers)),
     ...votes.map((vote) => voteOf(vote, ruled, pointers)),

@@ -1,8 +1,16 @@
 // Annotates a document with a profile: first the headings, then the facts under them.
+
 import type { Profile, ProfileGroup } from '../../../schemas/profile.ts';
-import { type Annotation, type FactAnnotation, meetingFields, rejectOthers } from '../../annotations/annotation.ts';
-import { annotationOf } from '../../annotations/from-facts.ts';
-import { ruleAnnotations } from '../../annotations/merge.ts';
+import type { AnnotationOf, Role } from '../../annotations/annotation.ts';
+import {
+  type Annotation,
+  type FactAnnotation,
+  meetingFields,
+  originalOf,
+  rejectOthers,
+  ruleOf,
+} from '../../annotations/annotation.ts';
+import { merge, ruleAnnotations } from '../../annotations/merge.ts';
 import { disjoint } from '../../annotations/spans.ts';
 import { assemble } from '../../assemble/assemble.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
@@ -25,7 +33,7 @@ import { withVocabulary } from './vocabulary.ts';
 const source = 'profile';
 
 interface Tagged {
-  readonly rules: Draft;
+  readonly rules: Annotated;
   readonly tagged: readonly Annotation[];
   /** The tagger's candidates under the profile's weights. */
   readonly adapted?: readonly Candidate[] | undefined;
@@ -38,11 +46,13 @@ export function withProfile(found: Tagged, profile: Profile): Annotated {
   const lower = rules === found.rules ? plain : keepingClosed(withTagged(rules, found.tagged), plain);
   const adapted = adaptedAnnotations(found.rules, found.adapted, profile);
   const headings = headingAnnotations(lower, profile, adapted);
-  const draft = assemble(reread(lower.segmented, withSource(lower, source, headings)));
+  const draft = assemble(reread(lower.segmented, withSource(lower.input, source, headings)));
   // The month names of a profile give a date that the tagger may have rejected.
-  const isNewDate = rules.meeting.date !== found.rules.meeting.date && !modelsFor('meeting', profile)['meeting.date'];
-  const dates = isNewDate ? ruleAnnotations(rules.input.annotations, 'date').map(asOwn) : [];
-  const annotated = withSource(draft, source, factAnnotations(draft, profile, adapted, dates));
+  const isNewDate =
+    rules.reading.context.meetingDate !== found.rules.reading.context.meetingDate &&
+    !modelsFor('meeting', profile)['meeting.date'];
+  const dates = isNewDate ? ruleAnnotations(rules.annotations, 'date').map(asOwn) : [];
+  const annotated = withSource(draft.input, source, factAnnotations(draft, profile, adapted, dates));
   const score = profile.learned?.score ?? null;
   const notes = { ...annotated.notes, profile: { disagreement: disagreement(plain, assemble(annotated)), score } };
   return { ...annotated, notes };
@@ -50,7 +60,7 @@ export function withProfile(found: Tagged, profile: Profile): Annotated {
 
 /** What is closed without the profile's words stays closed with them. */
 function keepingClosed(input: Annotated, plain: Draft): Draft {
-  const { annotations, notes } = withSource(plain, source, []);
+  const { annotations, notes } = withSource(plain.input, source, []);
   const attachments = annotations.filter((each) => each.source === source && each.role === 'attachment');
   return assemble({
     ...input,
@@ -63,44 +73,41 @@ function modelsFor(group: ProfileGroup, { useRules, learned }: Profile): Models 
   return useRules?.includes(group) ? {} : (learned?.models ?? {});
 }
 
-function asOwn<A extends FactAnnotation>(ruled: A): A {
-  return { ...ruled, source, parsed: undefined, inOrder: false };
+function asOwn<A extends FactAnnotation>(lower: A): A {
+  return { ...lower, source, rule: ruleOf(originalOf(lower)), inOrder: false };
 }
 
-function headingAnnotations({ segmented }: Draft, profile: Profile, adapted: Adapted): Annotation[] {
+function standing<R extends Role>({ annotations }: Annotated, role: R): AnnotationOf<R>[] {
+  return merge(annotations, role).map(asOwn);
+}
+
+function headingAnnotations({ segmented, input }: Draft, profile: Profile, adapted: Adapted): Annotation[] {
   const found =
-    adapted('heading') ??
-    annotateHeadings(segmented, modelsFor('items', profile)) ??
-    segmented.items.map((item) => annotationOf.heading(item, source));
+    adapted('heading') ?? annotateHeadings(segmented, modelsFor('items', profile)) ?? standing(input, 'heading');
   return [rejectOthers('heading', source), ...withListedHeadings(found, segmented, profile)];
 }
 
 /** A group without a model keeps the facts of the draft. */
 function factAnnotations(draft: Draft, profile: Profile, adapted: Adapted, dates: readonly Annotation[]): Annotation[] {
-  const { segmented, items, input } = draft;
+  const { segmented, input } = draft;
   const { labels = {}, roster = [], attachmentNames = [] } = profile;
-  const ruled = <Role extends 'attendee' | 'decision' | 'attachment'>(role: Role) =>
-    ruleAnnotations(input.annotations, role).map(asOwn);
+  const ruled = <R extends Role>(role: R) => ruleAnnotations(input.annotations, role).map(asOwn);
   // The resolutions that an agenda prints are drafts.
   const decided: Adapted = (role) => (draft.kind === 'agenda' ? undefined : adapted(role));
   const attendees =
     adapted('attendee') ??
     annotateAttendees(draft, roster, modelsFor('attendance', profile)) ??
-    draft.attendance.map((each) => annotationOf.attendee(each, source));
+    standing(input, 'attendee');
   const attachments =
     adapted('attachment') ??
     annotateAttachments(draft, attachmentNames, modelsFor('attachments', profile)) ??
-    [...items, draft].flatMap((owner) => owner.attachments.map((each) => annotationOf.attachment(each, source)));
+    standing(input, 'attachment');
   const found =
-    decided('decision') ??
-    annotateDecisions(draft, modelsFor('decisions', profile)) ??
-    items.flatMap((item) => item.decisions.map((each) => annotationOf.decision(each, source)));
+    decided('decision') ?? annotateDecisions(draft, modelsFor('decisions', profile)) ?? standing(input, 'decision');
   const labelled = withLabelled(found, ruled('decision'), labels.decision, segmented);
   const decisions = withListedOutcomes(labelled, segmented, profile);
   const votes =
-    decided('vote') ??
-    annotateVotes(draft, decisions, modelsFor('votes', profile)) ??
-    items.flatMap((item) => item.votes.map((each) => annotationOf.vote(each, source)));
+    decided('vote') ?? annotateVotes(draft, decisions, modelsFor('votes', profile)) ?? standing(input, 'vote');
   const stated = [...dates, ...listedFields(segmented, profile)];
   const fields = meetingFields.flatMap((role): Annotation[] => {
     const own = stated.some((each) => each.role === role) ? undefined : adapted(role);

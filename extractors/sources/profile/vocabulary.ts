@@ -1,11 +1,12 @@
 // Adds the labels and month names of a profile to a language, so that the rules understand them.
+
 import type { LabelKind, Profile } from '../../../schemas/profile.ts';
-import type { Draft } from '../../assemble/draft.ts';
+import type { Annotated } from '../../assemble/draft.ts';
 import type { Language } from '../../languages/language.ts';
 import { type Lexicon, lexiconOf } from '../../languages/lexicon.ts';
 import { segment } from '../../segment/segment.ts';
 import { fold } from '../../text/folding.ts';
-import { extractFacts } from '../rules/rules.ts';
+import { applyRules } from '../rules/rules.ts';
 
 type Vocabulary = Pick<Profile, 'labels' | 'months'>;
 
@@ -14,7 +15,7 @@ const maxCached = 4;
 const cache = new Map<string, Lexicon>();
 
 /** Runs the rules again with the profile's words. Returns the same object if there are none. */
-export function withVocabulary(rules: Draft, { labels = {}, months = {} }: Vocabulary): Draft {
+export function withVocabulary(rules: Annotated, { labels = {}, months = {} }: Vocabulary): Annotated {
   if (Object.values(labels).flat().length + Object.keys(months).length === 0) return rules;
   const { segmented } = rules;
   const { language } = segmented.lexicon;
@@ -23,7 +24,7 @@ export function withVocabulary(rules: Draft, { labels = {}, months = {} }: Vocab
   cache.delete(key);
   cache.set(key, lexicon);
   for (const old of [...cache.keys()].slice(0, -maxCached)) cache.delete(old);
-  return extractFacts(segment(segmented.layout, [lexicon], lexicon));
+  return applyRules(segment(segmented.layout, [lexicon], lexicon));
 }
 
 function extended(language: Language, { labels = {}, months = {} }: Vocabulary): Language {

@@ -1,12 +1,14 @@
 // Lets the rules read the items whose text a profile, a model or a reviewer has changed.
-import { type Annotation, reject } from '../../annotations/annotation.ts';
+
+import { type Annotation, passagesOf, reject } from '../../annotations/annotation.ts';
 import { ruleAnnotations } from '../../annotations/merge.ts';
 import { itemIndexAt, itemSpan, sharedLength } from '../../annotations/spans.ts';
 import type { Annotated } from '../../assemble/draft.ts';
 import { outlineOf } from '../../assemble/outline.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { type Span, spanKey } from '../../text/span.ts';
-import { attachmentAnnotations, decisionsAndVotes } from './item-facts.ts';
+import { attachmentAnnotations } from './attachments/attachments.ts';
+import { decisionsAndVotes } from './decisions/decisions.ts';
 
 /** Replaces the rules' facts in the items that differ from those of `before`, and outside all items. */
 export function reread(before: Segmented, input: Annotated): Annotated {
@@ -17,8 +19,11 @@ export function reread(before: Segmented, input: Annotated): Annotated {
     const index = itemIndexAt(outline, each.under ?? each.start);
     return each.role === 'attachment' || index < 0 || isChanged[index];
   });
-  const fresh = [...found, ...attachmentAnnotations(outline)].map((each) => ({ ...each, inOrder: true }));
-  return withMore(input, [...outdated.map((each) => reject(each, 'rules')), ...fresh]);
+  return withMore(input, [
+    ...outdated.map((each) => reject(each, 'rules')),
+    ...found,
+    ...attachmentAnnotations(outline),
+  ]);
 }
 
 /** Only adds facts, and none that overlaps the `judged` text, where a fact was kept or rejected before. */
@@ -27,9 +32,11 @@ export function readFurther(before: Segmented, input: Annotated, judged: (role: 
   if (!change) return input;
   const { outline, isChanged, found } = change;
   const attachments = attachmentAnnotations(outline).filter(({ start }) => isChanged[itemIndexAt(outline, start)]);
-  const isNew = ({ role, parsed }: (typeof found | typeof attachments)[number]): boolean =>
-    sharedLength(parsed?.evidence ?? [], judged(role)) === 0;
-  return withMore(input, [...found, ...attachments].filter(isNew));
+  const added = [...found, ...attachments].filter((each) => sharedLength(passagesOf(each), judged(each.role)) === 0);
+  return withMore(
+    input,
+    added.map((each) => ({ ...each, inOrder: false })),
+  );
 }
 
 /** The rules' decisions, votes and attachments. */

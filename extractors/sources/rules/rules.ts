@@ -1,71 +1,66 @@
-// Runs the rules on a segmented document, and gives what they find as annotations.
-import { type FactAnnotation, type HeadingAnnotation, meetingFields } from '../../annotations/annotation.ts';
-import { annotationOf } from '../../annotations/from-facts.ts';
-import { hull } from '../../annotations/spans.ts';
-import { assemble } from '../../assemble/assemble.ts';
-import type { Draft, RuleReading } from '../../assemble/draft.ts';
-import { personFinder } from '../../parse/people/person-finder.ts';
+// Runs the rules on a segmented document. They locate facts, and build none.
+
+import type { HeadingAnnotation } from '../../annotations/annotation.ts';
+import { headingSpan, hull } from '../../annotations/spans.ts';
+import type { Annotated } from '../../assemble/draft.ts';
+import type { FactContext } from '../../parse/context.ts';
+import { attendeeFinder } from '../../parse/people/entries.ts';
 import { voteColumnsIn } from '../../parse/votes/vote-columns.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { withEnclosureLines } from '../../segment/sections/enclosure-lines.ts';
+import { sliceOf } from '../../text/span.ts';
+import { attachmentAnnotations } from './attachments/attachments.ts';
 import { attendanceOf } from './attendance/attendance.ts';
 import { quorumOf } from './attendance/sentences/quorum.ts';
+import { decisionsAndVotes } from './decisions/decisions.ts';
 import { withUnheadedDecisions } from './decisions/unheaded-decisions.ts';
-import { attachmentAnnotations, decisionsAndVotes } from './item-facts.ts';
-import { approvalStatusOf, type MeetingHead, meetingOf } from './meeting/meeting.ts';
+import { headerOf } from './meeting/meeting.ts';
+import { approvalStatusOf } from './meeting/meeting-kind.ts';
 
-/** The facts of the rules alone. Their annotations are in `input`. Pure. */
-export function extractFacts(printed: Segmented): Draft {
-  const reading = readingOf(printed);
-  const { segmented, meeting, attendance } = reading;
-  const found: FactAnnotation[] = [
-    ...fieldAnnotations(meeting),
-    ...headingAnnotations(segmented, printed),
-    ...attendance.map((parsed) => ({ ...annotationOf.attendee(parsed, 'rules'), parsed })),
-    ...attachmentAnnotations(segmented),
-    ...segmented.items.flatMap((item, i) => decisionsAndVotes(item, i, reading)),
-  ];
-  return assemble({ reading, annotations: found.map((each) => ({ ...each, inOrder: true })), notes: {} });
-}
-
-function readingOf(printed: Segmented): RuleReading {
-  const { meeting, dateAmbiguous } = meetingOf(printed);
-  const segmented = withEnclosureLines(withUnheadedDecisions(printed, meeting));
-  const people = attendanceOf(segmented);
+/** Pure. */
+export function applyRules(printed: Segmented): Annotated {
+  const header = headerOf(printed);
+  const segmented = withEnclosureLines(withUnheadedDecisions(printed, header.context));
+  const { attendees, statements, mentions, movements } = attendanceOf(segmented);
+  const find = attendeeFinder(attendees, segmented);
+  const context: FactContext = {
+    ...header.context,
+    personId: (name) => find(name)?.entry?.name ?? null,
+    attendanceStatements: statements,
+    voteColumns: voteColumnsIn(segmented.layout, segmented.lexicon),
+  };
   return {
-    ...people,
     segmented,
-    meeting,
-    dateAmbiguous,
-    approvalStatus: approvalStatusOf(segmented),
-    quorum: quorumOf(segmented),
-    context: {
-      personId: personFinder(people.attendance),
-      attendanceStatements: people.statements,
-      meetingDate: meeting.date,
-      bodies: [meeting.body, meeting.organization].filter((name) => name !== null),
-      voteColumns: voteColumnsIn(segmented.layout, segmented.lexicon),
+    reading: {
+      ...{ context, fields: header.fields, mentions, movements },
+      approvalStatus: approvalStatusOf(segmented),
+      quorum: quorumOf(segmented),
     },
+    annotations: [
+      ...header.annotations,
+      ...headingAnnotations(segmented, printed),
+      ...attendees,
+      ...attachmentAnnotations(segmented),
+      ...segmented.items.flatMap((item, i) => decisionsAndVotes(item, i, { segmented, context })),
+    ],
+    notes: {},
   };
 }
 
-function fieldAnnotations(meeting: MeetingHead): FactAnnotation[] {
-  return meetingFields.flatMap((role) => {
-    const [value, evidence = [], confidence = 0] = [meeting[role], meeting.evidence[role], meeting.confidence[role]];
-    return value === null
-      ? []
-      : [{ ...hull(evidence), role, source: 'rules', confidence, parsed: { value, evidence } }];
-  });
-}
-
 /** `printed` lacks the items that only wrap a decision. */
-function headingAnnotations({ items }: Segmented, printed: Segmented): HeadingAnnotation[] {
+function headingAnnotations({ items, layout }: Segmented, printed: Segmented): HeadingAnnotation[] {
   const previousEnds = new Map(printed.items.map(({ heading }, i) => [heading, printed.items[i - 1]?.body.end]));
   return items.map((item) => {
-    const { id: _id, parent: _parent, body, sections: _sections, ...heading } = item;
-    const start = Math.min(item.heading.start, previousEnds.get(item.heading) ?? Infinity);
-    const inText = body.start < item.heading.end && { textStart: body.start };
-    const stray = !previousEnds.has(item.heading) && { body };
-    return { ...annotationOf.heading(item, 'rules'), ...stray, parsed: { ...heading, ...inText, ...stray, start } };
+    const { heading, title, number, numberSpan, level, confidence, body } = item;
+    const span = headingSpan(item);
+    const isMisread = number !== null && number !== (numberSpan && sliceOf(layout.text, numberSpan));
+    return {
+      ...{ ...hull([span]), role: 'heading', source: 'rules', rule: 'item-chain', confidence, inOrder: true },
+      ...{ from: heading.start, to: heading.end, number: numberSpan, level, lead: previousEnds.get(heading) },
+      ...(isMisread && { correctedNumber: number }),
+      ...(span !== title && { title }),
+      ...(body.start < heading.end && { textStart: body.start }),
+      ...(!previousEnds.has(heading) && { body }),
+    };
   });
 }

@@ -1,7 +1,7 @@
 // Adds the tagger's annotations to those of the rules.
 import type { Annotation } from '../../annotations/annotation.ts';
 import { merge } from '../../annotations/merge.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
+import type { Annotated } from '../../assemble/draft.ts';
 import { enclosesMinutes } from '../../segment/document/agenda-packet.ts';
 import { withSource } from '../contribution.ts';
 
@@ -9,13 +9,14 @@ import { withSource } from '../contribution.ts';
 const minDecidedShare = 0.3;
 
 /** The rules read nothing again: their facts move to the new items. */
-export function withTagged(rules: Draft, tagged: readonly Annotation[]): Annotated {
-  if (tagged.length === 0) return rules.input;
-  if (rules.kind !== 'agenda' && rules.kind !== 'other') return withSource(rules, 'tagger', tagged);
-  if (!enclosesMinutes(rules.segmented.layout) && reportsMeeting([...rules.input.annotations, ...tagged], rules.kind))
+export function withTagged(rules: Annotated, tagged: readonly Annotation[]): Annotated {
+  if (tagged.length === 0) return rules;
+  const { kind, layout } = rules.segmented;
+  if (kind !== 'agenda' && kind !== 'other') return withSource(rules, 'tagger', tagged);
+  if (!enclosesMinutes(layout) && reportsMeeting([...rules.annotations, ...tagged], kind))
     return withSource(rules, 'tagger', tagged, { kind: 'minutes' });
   // The resolutions that an agenda prints are drafts.
-  const kept = rules.kind === 'agenda' ? tagged.filter(({ role }) => role !== 'decision' && role !== 'vote') : tagged;
+  const kept = kind === 'agenda' ? tagged.filter(({ role }) => role !== 'decision' && role !== 'vote') : tagged;
   return withSource(rules, 'tagger', kept);
 }
 

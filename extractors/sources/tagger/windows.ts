@@ -1,14 +1,16 @@
 // Cuts a document into overlapping windows of features, so that memory does not grow with its length.
+
 import { indexAfter, overlapIndex } from '../../annotations/spans.ts';
+import type { Annotated } from '../../assemble/draft.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Bag, type BagName, bagOf } from './features/bags.ts';
 import { eraOf } from './features/era.ts';
 import { type DescribedParagraph, layoutFeatures } from './features/layout.ts';
-import { meetingMarks, verdictMarks } from './features/verdicts.ts';
+import { meetingMarker, verdictMarks } from './features/verdicts.ts';
 import { listMatches, type Marked } from './features/word-lists.ts';
 import { capitalShare, magnitude, tokenFeatures, wordFeatures, wordKey } from './features/words.ts';
 import { isSentence, paragraphsOf, type Sentence, sentencesOf, type Token } from './tokens.ts';
-import { type RuleFacts, verdictsOf } from './verdicts.ts';
+import { verdictsOf } from './verdicts.ts';
 
 export interface Window {
   readonly tokens: readonly Token[];
@@ -29,10 +31,11 @@ interface DescribedSentence extends Sentence {
   readonly owner: DescribedParagraph;
 }
 
-export function* windowsOf(rules: RuleFacts): Generator<Window> {
+export function* windowsOf(rules: Annotated): Generator<Window> {
   const { segmented } = rules;
   const { described, featuresOf } = layoutFeatures(segmented, paragraphsOf(segmented.layout));
   const verdicts = verdictsOf(rules);
+  const meetingMarks = meetingMarker(rules);
   const era = eraOf(rules);
   const marksAt = overlapIndex(verdictMarks(rules, verdicts));
   const headingsAt = overlapIndex(verdicts.filter(({ role }) => role === 'heading'));
@@ -57,11 +60,7 @@ export function* windowsOf(rules: RuleFacts): Generator<Window> {
       own.flatMap((sentence) => listMatches(segmented, sentence)),
     );
     mark(verdict, tokens, marksAt({ start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 }));
-    mark(
-      verdict,
-      tokens,
-      own.flatMap((sentence) => meetingMarks(rules, sentence)),
-    );
+    mark(verdict, tokens, own.flatMap(meetingMarks));
     const capitals = `capitals=${capitalShare(tokens, segmented.layout.text)}`;
     const sentence = own.flatMap((each, i) => each.tokens.map(() => i));
     const layout = own.map((each) => [

@@ -28,7 +28,7 @@ function at(quote: string, source: Annotation['source'] = 'profile') {
 }
 
 it('changes nothing without annotations', () => {
-  const { meeting, attendance, items, attachments } = rules;
+  const { meeting, attendance, items, attachments } = assemble(rules);
   expect(assembled()).toMatchObject({ meeting, attendance, items, attachments });
 });
 

@@ -16,7 +16,7 @@ import { documentOf } from '../typeset.ts';
 import { bareAnnotations, rejectAll } from './bare-annotations.ts';
 
 async function meetingOf(lines: string[]) {
-  const rules = await extractRuleFacts(documentOf(lines.flatMap((line) => [line, ''])));
+  const rules = assemble(await extractRuleFacts(documentOf(lines.flatMap((line) => [line, '']))));
   const { layout } = rules.segmented;
   const at = (quote: string, from = 0) => {
     const start = layout.text.indexOf(quote, from);
@@ -33,7 +33,7 @@ async function meetingOf(lines: string[]) {
     const data = { formatVersion: '1.0.0', author: 'Zelda', time: '2024-04-01T10:00:00Z', changes };
     const inputs = [{ number: 1, kind: 'correction', at: null, data } as const];
     return draftRecord(
-      assemble(annotateInputs(annotateFound({ rules, candidates: [], tagged }, profile), inputs, null)),
+      assemble(annotateInputs(annotateFound({ rules: rules.input, candidates: [], tagged }, profile), inputs, null)),
     );
   };
   return { rules, at, heading, recordWith };

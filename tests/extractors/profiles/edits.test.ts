@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { assemble } from '../../../extractors/assemble/assemble.ts';
-import type { Draft } from '../../../extractors/assemble/draft.ts';
+import type { Annotated } from '../../../extractors/assemble/draft.ts';
 import { withProfile } from '../../../extractors/sources/profile/apply.ts';
 import { extractPages, extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import { type Profile, profile } from '../../../schemas/profile.ts';
@@ -24,12 +24,12 @@ const lines = [
   'There is a boat for sale in the harbour.',
 ];
 const rules = await extractRuleFacts(documentOf(lines.flatMap((line) => [line, ''])));
-const applyProfile = (draft: Draft, lists: Profile) => assemble(withProfile({ rules: draft, tagged: [] }, lists));
+const applyProfile = (ruled: Annotated, lists: Profile) => assemble(withProfile({ rules: ruled, tagged: [] }, lists));
 const applied = (lists: Partial<Profile>) =>
   applyProfile(rules, profile.parse({ formatVersion: '1.0.0', name: 'a', ...lists }));
 
 it('an empty profile changes no fact', () => {
-  const { meeting, attendance, items, attachments } = rules;
+  const { meeting, attendance, items, attachments } = assemble(rules);
   expect(applied({})).toMatchObject({ meeting, attendance, items, attachments, profile: { disagreement: 0 } });
 });
 
@@ -58,9 +58,9 @@ it('a listed name is used as it is printed', () => {
 });
 
 it('headings are added and removed, and closed text stays closed', () => {
-  const { items } = applied({ headings: ['Odds and ends'], notHeadings: [rules.items[1]?.title ?? ''] });
+  const { items } = applied({ headings: ['Odds and ends'], notHeadings: [assemble(rules).items[1]?.title ?? ''] });
   expect(items.map(({ title }) => title)).toEqual(['Budget', 'Roof', 'Odds and ends']);
-  expect(rules.items[0]?.public).not.toBe(false);
+  expect(assemble(rules).items[0]?.public).not.toBe(false);
   expect(items[0]?.public).toBe(false);
 });
 
@@ -84,5 +84,5 @@ it('no label acts as a pattern', () => {
   const label = fc.string({ unit: fc.constantFrom(...'a1 .*+?|\\()[]{}#…^$'), maxLength: 12 });
   const labels = fc.sample(fc.tuple(label, label), { seed: 1, numRuns: 200 }).map((parts) => parts.join('q'));
   const { items } = applied({ labels: { decision: labels, present: labels, attachments: labels } });
-  expect(items).toEqual(rules.items);
+  expect(items).toEqual(assemble(rules).items);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MinutesFacts } from '../../../extractors/assemble/facts.ts';
-import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
+import { assemble } from '../../../extractors/assemble/assemble.ts';
+import { applyRules } from '../../../extractors/sources/rules/rules.ts';
 import { validate } from '../../../extractors/validation/validate.ts';
 import { englishText, segmentedText } from '../segmented-text.ts';
 
@@ -18,7 +19,7 @@ const lines = [
 ];
 
 function violations(change: (facts: MinutesFacts) => unknown) {
-  const facts = extractFacts(segmentedText(lines));
+  const facts = assemble(applyRules(segmentedText(lines)));
   change(facts);
   const { record } = validate(
     facts,

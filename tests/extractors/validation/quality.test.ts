@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MinutesFacts } from '../../../extractors/assemble/facts.ts';
-import { extractFacts } from '../../../extractors/sources/rules/rules.ts';
+import { assemble } from '../../../extractors/assemble/assemble.ts';
+import { applyRules } from '../../../extractors/sources/rules/rules.ts';
 import { gradeOf } from '../../../extractors/validation/grade.ts';
 import { validate } from '../../../extractors/validation/validate.ts';
 import { extractPages } from '../../../pipeline/run/extract-pages.ts';
@@ -11,7 +12,7 @@ const recordOf = (facts: MinutesFacts) =>
   validate(facts, { sha256: '0'.repeat(64), name: 'a.pdf', size: 1 }, { pipelineVersion: '1', configHash: '1' }).record;
 const qualityOf = (facts: MinutesFacts) => recordOf(facts).extraction.quality ?? Number.NaN;
 const factsOf = (...pages: string[][]) =>
-  extractFacts(segmentedText(...pages.map((lines) => lines.flatMap((line) => [line, '']))));
+  assemble(applyRules(segmentedText(...pages.map((lines) => lines.flatMap((line) => [line, ''])))));
 
 const municipalLines = [
   '!Klitby Kommune',

@@ -113,7 +113,7 @@ describe('a record', () => {
   it('keeps its own date in a volume', async () => {
     const range = { from: { page: 1, side: 0, y: 0 }, to: null };
     expect(
-      assemble(withMetadata(await extractRuleFacts(pages), inputs({ date: '2024-01-01' }), range)).meeting.date,
+      assemble(withMetadata(assemble(await extractRuleFacts(pages)), inputs({ date: '2024-01-01' }), range)).meeting.date,
     ).toBe('2024-03-02');
   });
 

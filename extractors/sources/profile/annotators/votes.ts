@@ -1,4 +1,5 @@
 // Finds votes with a profile's models, then their counts, mover, seconder and result.
+
 import type { Vote } from '../../../../schemas/record.ts';
 import {
   type DecisionAnnotation,
@@ -8,11 +9,11 @@ import {
 } from '../../../annotations/annotation.ts';
 import { tokensOf } from '../../../annotations/quotes.ts';
 import { factSpan, hull, overlap, overlapIndex, spansIn } from '../../../annotations/spans.ts';
-import type { MinutesFacts } from '../../../assemble/facts.ts';
+import type { Draft } from '../../../assemble/draft.ts';
 import { voteDistance } from '../../../assemble/placement.ts';
-import { parseVote } from '../../../assemble/votes.ts';
 import { countAt } from '../../../parse/votes/vote-text.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
+import { parseVote } from '../../contribution.ts';
 import { itemAt, neighbours } from '../features/context.ts';
 import { itemRows } from '../features/item-features.ts';
 import { nameCandidates } from '../features/names.ts';
@@ -32,7 +33,7 @@ export interface PartOption extends Candidate {
 }
 
 export function annotateVotes(
-  facts: MinutesFacts,
+  facts: Draft,
   decisions: readonly DecisionAnnotation[],
   models: Models,
 ): VoteAnnotation[] | null {
@@ -57,7 +58,7 @@ export function annotateVotes(
   });
 }
 
-function voteSequence(facts: MinutesFacts, decisions: readonly Span[]): Sequence {
+function voteSequence(facts: Draft, decisions: readonly Span[]): Sequence {
   const units = describedUnits(facts.segmented);
   const ruled = facts.items.flatMap((item) => item.votes.map(factSpan));
   const verdicts = rangeFeatures('rule', units, ruled);
@@ -71,13 +72,13 @@ function partOf(vote: Vote, part: VotePart): PartOption['value'] {
 }
 
 /** The parsed value, and every number or name that could replace it. */
-function partOptions(part: VotePart, vote: Span, parsed: Vote, facts: MinutesFacts): PartOption[] {
+function partOptions(part: VotePart, vote: Span, parsed: Vote, facts: Draft): PartOption[] {
   const value = partOf(parsed, part);
   const others = part === 'mover' || part === 'seconder' ? nameOptions(vote, facts) : numberOptions(vote, facts);
   return [{ span: null, value, row: [features(value === null ? 'no value' : 'rule value')] }, ...others];
 }
 
-function numberOptions(vote: Span, { segmented }: MinutesFacts): PartOption[] {
+function numberOptions(vote: Span, { segmented }: Draft): PartOption[] {
   const { layout } = segmented;
   return spansIn(tokensOf(layout), hull(spansIn(describedUnits(segmented), vote)))
     .map((span) => ({ span, value: countAt(segmented, span) }))
@@ -88,7 +89,7 @@ function numberOptions(vote: Span, { segmented }: MinutesFacts): PartOption[] {
     }));
 }
 
-function nameOptions(vote: Span, { segmented }: MinutesFacts): PartOption[] {
+function nameOptions(vote: Span, { segmented }: Draft): PartOption[] {
   const { layout } = segmented;
   const body = itemAt(segmented, vote.start)?.body ?? vote;
   const range = { start: Math.max(body.start, vote.start - reach), end: Math.min(body.end, vote.end + reach) };
@@ -102,7 +103,7 @@ function nameOptions(vote: Span, { segmented }: MinutesFacts): PartOption[] {
   }));
 }
 
-function resultRow(vote: VoteAnnotation, decisions: readonly DecisionAnnotation[], facts: MinutesFacts): Row {
+function resultRow(vote: VoteAnnotation, decisions: readonly DecisionAnnotation[], facts: Draft): Row {
   const near = spansIn(decisions, { start: vote.start - reach, end: vote.end + reach / 2 });
   const [decision] = near.sort((a, b) => voteDistance(a, vote) - voteDistance(b, vote));
   const { result } = parseVote({ ...vote, result: null }, facts);

@@ -1,8 +1,10 @@
 // Adds a profile's weights to the network's scores, and decodes the candidates again.
+
 import type { LinearModel, Profile } from '../../../../schemas/profile.ts';
+import type { Annotated } from '../../../assemble/draft.ts';
 import { type Candidate, candidatesIn, type ScoredWindow } from '../../tagger/decode/candidates.ts';
 import { scoresPerToken } from '../../tagger/labels.ts';
-import { type RuleFacts, verdictsOf } from '../../tagger/verdicts.ts';
+import { verdictsOf } from '../../tagger/verdicts.ts';
 import { residualOf } from './design.ts';
 import { designOf, type FeatureIds, namesIn } from './features.ts';
 import { networkScore, type Target, targetsOf } from './targets.ts';
@@ -17,7 +19,7 @@ const guarded: ReadonlySet<string> = new Set(['rejected', 'withdrawn', 'postpone
 const ruleShare = 0.4;
 
 /** Null if the profile adapts nothing. */
-export function adapterFor(rules: RuleFacts, profile: Profile): Adapter | null {
+export function adapterFor(rules: Annotated, profile: Profile): Adapter | null {
   const targets = targetsOf(profile);
   if (targets.length === 0) return null;
   const { layout } = rules.segmented;

@@ -1,16 +1,17 @@
 // Decodes the candidates that a profile has adapted into annotations of its own.
+
 import type { Profile } from '../../../../schemas/profile.ts';
 import type { Annotation, AnnotationOf, Role } from '../../../annotations/annotation.ts';
+import type { Annotated } from '../../../assemble/draft.ts';
 import { taggerAnnotations } from '../../tagger/annotate.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
-import type { RuleFacts } from '../../tagger/verdicts.ts';
 import { targetsOf } from './targets.ts';
 
 /** All annotations of a role; undefined if the profile does not adapt it. */
 export type Adapted = <R extends Role>(role: R) => AnnotationOf<R>[] | undefined;
 
 export function adaptedAnnotations(
-  rules: RuleFacts,
+  rules: Annotated,
   candidates: readonly Candidate[] | undefined,
   profile: Profile,
 ): Adapted {

@@ -1,48 +1,79 @@
-// The segmented document → its attachments: by item, and those printed for the document as a whole.
-import type { Attachment } from '../../../../schemas/record.ts';
+// Finds the attachments that the minutes list or name, under items or for the whole document.
+import type { AttachmentAnnotation } from '../../../annotations/annotation.ts';
+import { underOf } from '../../../annotations/spans.ts';
 import { appendicesOf, attachmentFor } from '../../../parse/attachments/appended-pages.ts';
-import { type AttachmentEntry, attachmentEntry, fileNameOf } from '../../../parse/attachments/entry.ts';
+import { ownerOf } from '../../../parse/attachments/citations.ts';
+import type { AttachmentEntry } from '../../../parse/attachments/entry.ts';
+import { attachmentEntry } from '../../../parse/attachments/entry.ts';
 import { attachmentMatchers } from '../../../parse/attachments/matchers.ts';
 import { attachmentThresholds as t } from '../../../parse/attachments/thresholds.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
-import { enclosureNumber, enclosuresOfTail } from '../../../segment/sections/enclosure-lines.ts';
+import { enclosureNumber, enclosuresIn } from '../../../segment/sections/enclosure-lines.ts';
 import { startsWithPhrase } from '../../../text/phrases/matcher.ts';
-import { evidenceOf, linesIn, type Span, sliceOf } from '../../../text/span.ts';
-import { type AttachmentList, listsOfItem, listsWithin } from './lists.ts';
-import { type Mention, mentionsIn } from './mentions.ts';
-import { givenByNumber, givenToItems } from './numbered-papers.ts';
+import type { Span } from '../../../text/span.ts';
+import { sliceOf } from '../../../text/span.ts';
+import { ruled } from '../ruled.ts';
+import type { AttachmentList } from './lists.ts';
+import { listsOfItem, listsWithin } from './lists.ts';
+import { mentionsIn } from './mentions.ts';
 
-export interface AttachmentFacts {
-  /** By item id; items without attachments are left out. */
-  readonly items: ReadonlyMap<string, Attachment[]>;
-  readonly document: Attachment[];
+interface Found {
+  readonly name: string;
+  readonly number: string | null;
+  readonly annotation: AttachmentAnnotation;
 }
 
-/** Given the document and the names of the files embedded in the PDF, returns what minutes list or name as attached. */
-export function attachmentsOf(segmented: Segmented, embedded: readonly string[] = []): AttachmentFacts {
-  const facts = segmented.items.map((item) => ({ item, found: ofItem(segmented, item, embedded) }));
-  const own = new Map(facts.filter(({ found }) => found.length > 0).map(({ item, found }) => [item.id, found]));
-  const overview = listed(segmented, listsWithin(segmented, segmented.head).map(unlabelled), 'a', embedded);
-  const items = givenByNumber(segmented, own, overview);
+export function attachmentAnnotations(segmented: Segmented): AttachmentAnnotation[] {
+  const { items } = segmented;
+  const lists = withOverview(
+    items.map((item) => ofItem(segmented, item)),
+    segmented,
+  );
+  const document = ofDocument(lists.flat(), segmented);
+  // A list at the end tells what an item only points at: "… presented the accounts, appendix 2."
+  const owners = document.map(({ number }) => ownerOf(segmented, number));
+  const own = items.map((item, i) => {
+    const [found = [], cited] = [lists[i], document.filter((_, k) => owners[k] === item)];
+    return cited.length > 0 ? [...found.filter(({ annotation }) => annotation.entry), ...cited] : found;
+  });
+  return [...own, document.filter((_, k) => !owners[k])].flatMap((list, i) =>
+    list.map(({ annotation }) => ({ ...annotation, under: underOf(annotation.start, items[i] ? i : -1, segmented) })),
+  );
+}
+
+/** "Appendix 4.1  Accounts" above the items belongs to item 4, if that lists nothing itself. */
+function withOverview(lists: readonly Found[][], segmented: Segmented): Found[][] {
+  const overview = listed(segmented, listsWithin(segmented, segmented.head).map(unlabelled));
+  return segmented.items.map(({ number }, i, all) => {
+    const own = lists[i] ?? [];
+    if (own.length > 0 || overview.length === 0 || all.findIndex((item) => item.number === number) < i) return own;
+    return overview.filter((each) => number !== null && each.number?.startsWith(`${number}.`));
+  });
+}
+
+/** A list at the end may repeat the items with their attachments, so it adds only those that no item lists. */
+function ofDocument(ofItems: readonly Found[], segmented: Segmented): Found[] {
+  const { items, layout } = segmented;
   const appendices = appendicesOf(segmented);
-  const minutesTail = { start: segmented.tail.start, end: appendices[0]?.entry.start ?? segmented.tail.end };
-  const labelled = listsWithin(segmented, minutesTail);
-  const tail = labelled.length > 0 ? labelled : enclosuresOfTail({ ...segmented, tail: minutesTail });
-  const ofItems = [...items.values()].flat();
-  const known = new Set([...titlesOf(segmented), ...ofItems.map(({ name }) => name.toLowerCase())]);
-  const document = withoutKnown(listed(segmented, tail, 'a', embedded), known);
-  const unlinked = [...ofItems, ...document].filter(({ evidence }) => evidence[0]?.rule !== 'attachment-pointer');
+  const tail = { start: segmented.tail.start, end: appendices[0]?.entry.start ?? segmented.tail.end };
+  const labelled = listsWithin(segmented, tail);
+  const lists = labelled.length > 0 ? labelled : enclosuresIn(segmented, tail).map(asList);
+  const names = [...items.map(({ title }) => sliceOf(layout.text, title)), ...ofItems.map(({ name }) => name)];
+  const known = new Set(names.map((name) => name.toLowerCase()));
+  const document = listed(segmented, lists).filter(({ name }) => !known.has(name.toLowerCase()));
+  const unlinked = new Set(
+    [...ofItems, ...document].filter(({ annotation }) => annotation.rule !== 'attachment-pointer'),
+  );
   for (const appendix of appendices) {
-    const owner = attachmentFor(
-      appendix,
-      unlinked.filter(({ appended }) => !appended),
-    );
-    const list = unlabelled({ label: appendix.entry, entries: [appendix.entry] });
-    if (owner) owner.appended = appendix.pages;
-    else
-      document.push(...listed(segmented, [list], 'a', embedded).map((own) => ({ ...own, appended: appendix.pages })));
+    const owner = attachmentFor(appendix, [...unlinked]);
+    if (owner) unlinked.delete(owner);
+    else document.push(...listed(segmented, [asList(appendix.entry)]));
   }
-  return givenToItems(segmented, items, withoutKnown(document, new Set()));
+  return document;
+}
+
+function asList(entry: Span): AttachmentList {
+  return unlabelled({ label: entry, entries: [entry] });
 }
 
 /** An overview names each paper with its number: the word and number are no part of the name. */
@@ -50,30 +81,14 @@ function unlabelled({ label, entries }: AttachmentList): AttachmentList {
   return { label: { start: label.start, end: label.start }, entries };
 }
 
-function titlesOf({ items, layout }: Segmented): string[] {
-  return items.map(({ title }) => sliceOf(layout.text, title).toLowerCase());
-}
-
-/** `Bilagsliste` at the end: items with their papers once more. Where it repeats some, it only adds what no item lists. */
-function withoutKnown(document: readonly Attachment[], known: ReadonlySet<string>): Attachment[] {
-  const fresh = document.filter(({ name }) => !known.has(name.toLowerCase()));
-  return fresh.map((attachment, i) => ({ ...attachment, id: `a${i + 1}` }));
-}
-
-function ofItem(segmented: Segmented, item: ItemSegment, embedded: readonly string[]): Attachment[] {
-  const prefix = `${item.id}.a`;
+function ofItem(segmented: Segmented, item: ItemSegment): Found[] {
   const own = listsOfItem(segmented, item).filter((list) => !isOverview(segmented, item, list));
-  const lists = listed(segmented, own, prefix, embedded);
-  return lists.length > 0 ? lists : mentioned(segmented, mentionsIn(segmented, item), prefix, embedded);
+  const lists = listed(segmented, own);
+  return lists.length > 0 ? lists : mentioned(segmented, item);
 }
 
 /** What the lists name, once each: the history of a case repeats its papers body by body. */
-function listed(
-  segmented: Segmented,
-  lists: readonly AttachmentList[],
-  prefix: string,
-  embedded: readonly string[],
-): Attachment[] {
+function listed(segmented: Segmented, lists: readonly AttachmentList[]): Found[] {
   const entries = lists.flatMap(({ label, entries: printed }) => {
     const found = withLeadingReferences(
       segmented,
@@ -85,7 +100,16 @@ function listed(
     [number, ...[name, reference].map((part) => part && sliceOf(segmented.layout.text, part))].join('\t').toLowerCase();
   const keys = entries.map(printed);
   const once = entries.filter((_, i) => keys.indexOf(keys[i] ?? '') === i);
-  return once.map(({ entry, span }, i) => attachmentOf(segmented, entry, span, `${prefix}${i + 1}`, embedded));
+  return once.map(({ entry: { name, number, reference, marked }, span }) => ({
+    name: sliceOf(segmented.layout.text, name),
+    number,
+    annotation: {
+      ...ruled([name], 'attachment-list', marked ? t.listedWithMarks : t.listed, segmented),
+      role: 'attachment',
+      entry: span,
+      reference: reference ?? undefined,
+    },
+  }));
 }
 
 /** `Bilagsliste` behind the last item: it names other items, with their papers below them once more. */
@@ -132,85 +156,11 @@ function withSpan(segmented: Segmented, span: Span): Listed[] {
   return entry ? [{ entry, span }] : [];
 }
 
-export function attachmentOf(
-  segmented: Segmented,
-  entry: AttachmentEntry,
-  span: Span,
-  id: string,
-  embedded: readonly string[],
-): Attachment {
-  const { layout } = segmented;
-  const name = sliceOf(layout.text, entry.name);
-  return {
-    id,
-    number: entry.number,
-    name,
-    reference: entry.reference ? sliceOf(layout.text, entry.reference) : null,
-    caseNumber: entry.caseNumber,
-    fileName: fileNameOf(name),
-    public: entry.public,
-    pages: entry.pages,
-    url: urlAt(segmented, span),
-    embeddedFile: embedded.find((file) => isSameFile(file, name)) ?? null,
-    confidence: entry.marked ? t.listedWithMarks : t.listed,
-    evidence: evidenceOf(layout, entry.name, 'attachment-list'),
-  };
-}
-
-function mentioned(
-  segmented: Segmented,
-  mentions: readonly Mention[],
-  prefix: string,
-  embedded: readonly string[],
-): Attachment[] {
-  const { layout } = segmented;
-  const seen = new Set<string>();
-  const fresh = mentions.filter(({ name }) => {
-    const key = sliceOf(layout.text, name).toLowerCase();
-    const isNew = !seen.has(key);
-    seen.add(key);
-    return isNew;
+function mentioned(segmented: Segmented, item: ItemSegment): Found[] {
+  const found = mentionsIn(segmented, item).map(({ name, vague }): Found => {
+    const [rule, confidence] = vague ? ['attachment-pointer', t.pointed] : ['attachment-sentence', t.named];
+    const annotation = { ...ruled([name], rule, confidence, segmented), role: 'attachment' } as const;
+    return { name: sliceOf(segmented.layout.text, name), number: null, annotation };
   });
-  return fresh.map(({ name, vague }, i) => {
-    const printed = sliceOf(layout.text, name);
-    return {
-      id: `${prefix}${i + 1}`,
-      number: null,
-      name: printed,
-      reference: null,
-      caseNumber: null,
-      fileName: fileNameOf(printed),
-      public: null,
-      pages: null,
-      url: urlAt(segmented, name),
-      embeddedFile: embedded.find((file) => isSameFile(file, printed)) ?? null,
-      confidence: vague ? t.pointed : t.named,
-      evidence: evidenceOf(layout, name, vague ? 'attachment-pointer' : 'attachment-sentence'),
-    };
-  });
-}
-
-function isSameFile(file: string, name: string): boolean {
-  const bare = (text: string) =>
-    text
-      .toLowerCase()
-      .replace(/\.[a-z\d]{2,5}$/u, '')
-      .replaceAll(/[\s_-]{1,5}/gu, ' ')
-      .trim();
-  return bare(file) === bare(name);
-}
-
-/** The link annotation that lies over the printed name. */
-function urlAt({ layout }: Segmented, span: Span): string | null {
-  for (const line of linesIn(layout, span)) {
-    const [x, y, width, height] = line.box;
-    const page = layout.pages.find((candidate) => candidate.number === line.page);
-    const link = page?.links.find(({ box: [left, top, wide, high] }) => {
-      const across = Math.min(x + width, left + wide) - Math.max(x, left);
-      const down = Math.min(y + height, top + high) - Math.max(y, top);
-      return across > 0.5 * Math.min(width, wide) && down > 0.5 * Math.min(height, high);
-    });
-    if (link) return link.url;
-  }
-  return null;
+  return [...Map.groupBy(found, ({ name }) => name.toLowerCase()).values()].flatMap((same) => same.slice(0, 1));
 }

@@ -5,6 +5,7 @@
 //   Financial Reports. See attached.                          → Financial Reports
 //   See attached report.                                      → attached report
 
+import { isOfOtherPaper } from '../../../parse/attachments/citations.ts';
 import { type AttachmentMatchers, attachmentMatchers } from '../../../parse/attachments/matchers.ts';
 import { attachmentThresholds as t } from '../../../parse/attachments/thresholds.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
@@ -12,7 +13,6 @@ import { findPhrases, hasPhrase, type PhraseMatch, startsWithPhrase, wholeIn } f
 import { wordKeysWithin } from '../../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import { type Span, trimmed } from '../../../text/span.ts';
-import { isOfOtherPaper } from './numbered-papers.ts';
 
 export interface Mention {
   readonly name: Span;

@@ -1,70 +1,62 @@
-// Extracts attendance from a segmented document: people, roles, changes and the supporting text.
-
-import type { Attendance, AttendanceChange } from '../../../../schemas/record.ts';
-import {
-  changeOf,
-  headMentions,
-  type Movement,
-  movementsOf,
-  remarkedMovements,
-} from '../../../parse/people/changes.ts';
-import type { Mention } from '../../../parse/people/mentions.ts';
-import { type Participant, participationOf } from '../../../parse/people/participants.ts';
-import { isFormOfAddress } from '../../../parse/people/roles.ts';
+// Finds the attendees, with their status and role, and their arrivals and departures.
+import type { AttendeeAnnotation } from '../../../annotations/annotation.ts';
+import { hull } from '../../../annotations/spans.ts';
+import type { RuleReading } from '../../../assemble/draft.ts';
+import type { Movement } from '../../../parse/people/changes.ts';
+import { headMentions, movementsOf, remarkedMovements } from '../../../parse/people/changes.ts';
+import { participationOf } from '../../../parse/people/participants.ts';
+import { nameKey } from '../../../parse/people/person-match.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { fold } from '../../../text/folding.ts';
-import { evidenceOf, type Span, sliceOf } from '../../../text/span.ts';
+import type { Span } from '../../../text/span.ts';
+import { ruled } from '../ruled.ts';
 import { gather } from './collect-mentions.ts';
-import { takeMovements } from './people/moves.ts';
-import { type Person, peopleOf, settleChair } from './people/people.ts';
+import type { Person } from './people/people.ts';
+import { findPerson, peopleOf, settleChair } from './people/people.ts';
 
-export interface AttendanceFacts {
-  /** `p1`… in printed order. */
-  readonly attendance: Attendance[];
-  readonly changes: AttendanceChange[];
+interface Attendance extends Pick<RuleReading, 'mentions' | 'movements'> {
+  /** In the order of their first mention. */
+  readonly attendees: readonly AttendeeAnnotation[];
   /** Attendance text, which is excluded from decisions and counted in coverage. */
   readonly statements: Span[];
-  readonly participants?: readonly Participant[];
-  /** These two are read again if another source changes the people or the outline. */
-  readonly mentions: readonly Mention[];
-  readonly movements: readonly Movement[];
 }
 
-/** Pure. Status and role follow the labelling conventions of the gold records. */
-export function attendanceOf(segmented: Segmented): AttendanceFacts {
+/** Status and role follow the labelling conventions of the gold records. */
+export function attendanceOf(segmented: Segmented): Attendance {
   const { mentions: listed, passages, spans } = gather(segmented);
-  const { mentions, participants, inItems } = participationOf(segmented, listed, 11e9);
+  const { mentions, inItems } = participationOf(segmented, listed, 11e9);
   const movements = [...remarkedMovements(mentions, segmented), ...movementsOf(segmented, passages)];
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
   settleChair(people);
-  const moves = takeMovements(people, movements);
-  const ids = new Map(people.map((person, i) => [person, `p${i + 1}`]));
+  for (const {
+    person: { name, initials },
+    change,
+  } of movements) {
+    const person = findPerson(people, nameKey(name, initials), () => true);
+    if (person) person.status = statusAfter(person.status, change);
+  }
   return {
-    attendance: people.map((person) => recordOf(person, ids, segmented)),
-    changes: moves.map(({ movement, person }) => changeOf(movement, ids.get(person) ?? null, segmented)),
+    attendees: people.map((person) => attendeeOf(person, segmented)),
     statements: spans.filter((span) => !inItems.some(({ end }) => span.start < end && end <= span.end)),
-    participants,
     mentions: listed,
     movements,
   };
 }
 
-function recordOf(person: Person, ids: ReadonlyMap<Person, string>, { layout, lexicon }: Segmented): Attendance {
-  const { main, mentions } = person;
-  const printed = (span: Span) => sliceOf(layout.text, span);
+function statusAfter(status: Person['status'], change: Movement['change']): Person['status'] {
+  if (change === 'recusal') return status;
+  if (status === 'present' || status === 'remote' || status === 'unknown') return 'partial';
+  return status === 'absent' && change === 'arrival' ? 'partial' : status;
+}
+
+function attendeeOf(person: Person, segmented: Segmented): AttendeeAnnotation {
+  const { main, mentions, status, role: office, confidence, substituteFor } = person;
   const all = [main, ...mentions].map((mention) => mention.person);
-  const titles = main.person.titles.map(printed).filter((title) => !isFormOfAddress(fold(title), lexicon));
-  return {
-    id: ids.get(person) ?? '',
-    name: main.person.name,
-    verbatim: printed(main.person.span),
+  const found = ruled([main.person.span], main.rule, confidence, segmented);
+  const entry = {
+    ...main.person,
+    span: hull([found]),
     party: all.find(({ party }) => party)?.party ?? null,
     organization: all.find(({ organization }) => organization)?.organization ?? null,
-    role: person.role,
-    title: titles.length ? titles.join(', ') : null,
-    status: person.status,
-    substituteFor: person.substituteFor ? (ids.get(person.substituteFor) ?? null) : null,
-    confidence: person.confidence,
-    evidence: evidenceOf(layout, main.person.span, main.rule),
   };
+  return { ...found, role: 'attendee', status, office, entry, substituteFor: substituteFor?.main.person.nameSpan };
 }

@@ -1,16 +1,20 @@
-// Extracts the decisions and votes of an item.
+// Finds the decisions and votes of an item.
 
-import type { Decision, Vote } from '../../../../schemas/record.ts';
-import type { FactContext } from '../../../parse/context.ts';
+import type { Vote } from '../../../../schemas/record.ts';
+import type { DecisionAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
+import { passagesOf } from '../../../annotations/annotation.ts';
+import { firstOffset, underOf, united } from '../../../annotations/spans.ts';
+import type { FactContext, Scope } from '../../../parse/context.ts';
 import { numberIn } from '../../../parse/decisions/numbers.ts';
 import { type FoundOutcome, outcomeIn, outcomeWithAntecedent } from '../../../parse/decisions/outcome.ts';
-import { partsIn } from '../../../parse/decisions/parts.ts';
 import { classificationOf } from '../../../parse/items/item-meta.ts';
 import { isForAnother, recommendedOutcome } from '../../../parse/statements/own-recommendations.ts';
 import { withProposer } from '../../../parse/votes/proposers.ts';
-import { voteOf } from '../../../parse/votes/votes.ts';
+import type { VoteFacts } from '../../../parse/votes/vote-facts.ts';
+import { countVote, votePassages } from '../../../parse/votes/votes.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
-import { evidenceOf, type Span, sliceOf } from '../../../text/span.ts';
+import { spanKey } from '../../../text/span.ts';
+import { ruled } from '../ruled.ts';
 import { withAmendment } from './amended.ts';
 import { finalOutcome, isOnlyMoved } from './final-outcome.ts';
 import type { DecisionCandidate } from './matters/candidate.ts';
@@ -19,30 +23,40 @@ import { candidatesOf } from './matters/item-candidates.ts';
 import type { Matter } from './matters/matters.ts';
 import { withRulings } from './matters/settled.ts';
 
-export interface DecisionFacts {
-  readonly decisions: Decision[];
-  readonly votes: Vote[];
+interface Decided {
+  readonly decisions: DecisionAnnotation[];
+  readonly votes: VoteAnnotation[];
 }
 
-/** Given an item, returns what was decided under it and the votes held, in printed order; ids `i3.d1`, `i3.v1`. */
-export function decisionsOf(item: ItemSegment, segmented: Segmented, context: FactContext): DecisionFacts {
-  const decisions: Decision[] = [];
-  const votes: Vote[] = [];
+/** The decisions and votes of the item with this index. The resolutions that an agenda prints are drafts. */
+export function decisionsAndVotes(
+  item: ItemSegment,
+  index: number,
+  scope: Scope,
+): (DecisionAnnotation | VoteAnnotation)[] {
+  if (scope.segmented.kind === 'agenda') return [];
+  const { decisions, votes } = decisionsOf(item, scope);
+  return [...decisions, ...votes].map((each) => ({
+    ...each,
+    under: underOf(firstOffset(passagesOf(each)), index, scope.segmented),
+  }));
+}
+
+/** In printed order. */
+export function decisionsOf(item: ItemSegment, scope: Scope): Decided {
+  const { segmented, context } = scope;
+  const found: Decided = { decisions: [], votes: [] };
   for (const candidate of withRulings(candidatesOf(item, segmented, context), item, segmented)) {
     const own = ofElection(ownOutcome(candidate, segmented, context), candidate.matter, item, segmented);
     const outcome = withAmendment(own, candidate, item, segmented);
-    const id = () => `${item.id}.v${votes.length + 1}`;
-    for (const facts of candidate.matter.earlier) {
-      const frame = { id: id(), motion: [], stated: null, appliesTo: [], confidence: confidenceOf(candidate) };
-      votes.push(voteOf(segmented, withProposer(facts, item, segmented), frame, context));
-    }
-    const vote = votedOn(candidate, outcome, id(), item, segmented, context);
-    if (vote) votes.push(vote);
-    const facts = decisionOf(candidate, outcome, vote, `${item.id}.d${decisions.length + 1}`, segmented);
+    for (const facts of candidate.matter.earlier) found.votes.push(voteFrom(facts, null, candidate, item, scope));
+    const vote = votedOn(candidate, outcome, item, scope);
+    if (vote) found.votes.push(vote);
+    const decision = decisionOf(candidate, outcome, vote, segmented);
     const informs = candidate.labelled && outcome === null && vote === null && isInformation(item, segmented);
-    decisions.push(informs ? { ...facts, outcome: 'no-decision' } : facts);
+    found.decisions.push(informs ? { ...decision, outcome: 'no-decision' } : decision);
   }
-  return { decisions, votes };
+  return found;
 }
 
 /**
@@ -87,22 +101,38 @@ function outcomeOf(matter: Matter, segmented: Segmented): FoundOutcome | null {
 function votedOn(
   candidate: DecisionCandidate,
   outcome: FoundOutcome | null,
-  id: string,
   item: ItemSegment,
-  segmented: Segmented,
-  context: FactContext,
-): Vote | null {
+  scope: Scope,
+): VoteAnnotation | null {
   const { matter } = candidate;
-  const seconded = !matter.vote.held && isSecondedAndAdopted(matter, outcome) && !isOnlyMoved(candidate, segmented);
+  const seconded =
+    !matter.vote.held && isSecondedAndAdopted(matter, outcome) && !isOnlyMoved(candidate, scope.segmented);
   if (!matter.vote.held && !seconded) return null;
-  const frame = {
-    id,
-    motion: matter.kind === 'motion' ? matter.texts : [],
-    stated: matter.kind === 'motion' && !seconded ? null : statedResult(outcome),
-    appliesTo: [],
-    confidence: confidenceOf(candidate),
+  const isMotion = matter.kind === 'motion';
+  const vote = voteFrom(matter.vote, isMotion && !seconded ? null : statedResult(outcome), candidate, item, scope);
+  return {
+    ...vote,
+    motion: isMotion ? united(matter.texts) : [],
+    link: spanKey({ start: firstOffset(matter.texts), end: vote.end }),
   };
-  return voteOf(segmented, withProposer(matter.vote, item, segmented), frame, context);
+}
+
+function voteFrom(
+  found: VoteFacts,
+  stated: Vote['result'],
+  candidate: DecisionCandidate,
+  item: ItemSegment,
+  scope: Scope,
+): VoteAnnotation {
+  const facts = withProposer(found, item, scope.segmented);
+  const { mover, seconder } = facts;
+  return {
+    ...ruled(votePassages(facts), 'vote', confidenceOf(candidate), scope.segmented),
+    role: 'vote',
+    result: countVote(facts, stated, scope).result,
+    parts: { ...(mover && { mover }), ...(seconder && { seconder }) },
+    motion: [],
+  };
 }
 
 /** "The minutes were approved. Moved: Ek, seconded: Holm": what two people put to the meeting and it adopted was voted on. */
@@ -124,32 +154,22 @@ function statedResult(outcome: FoundOutcome | null): Vote['result'] {
 function decisionOf(
   candidate: DecisionCandidate,
   outcome: FoundOutcome | null,
-  vote: Vote | null,
-  id: string,
+  vote: VoteAnnotation | null,
   segmented: Segmented,
-): Decision {
+): DecisionAnnotation {
   const { matter, labelled } = candidate;
-  const { layout, folded, lexicon } = segmented;
-  const text = matter.texts.map((span) => sliceOf(layout.text, span)).join(' ');
-  const numbered = matter.numbered ? [matter.numbered] : [];
-  const number = [...numbered, ...matter.texts]
-    .map((span) => numberIn(folded, span, lexicon))
-    .find((span) => span !== null);
   const rule = labelled ? 'decision-label' : `decision-${matter.kind}`;
   const final = finalOutcome(candidate, outcome, vote, segmented);
-  const parts = partsIn(segmented, matter.texts);
+  const number = [matter.numbered ?? [], matter.texts]
+    .flat()
+    .map((span) => numberIn(segmented.folded, span, segmented.lexicon));
   return {
-    id,
-    number: number ? sliceOf(layout.text, number) : null,
-    text,
-    ...(parts.length > 0 && { parts }),
+    ...ruled(matter.texts, rule, confidenceOf(candidate) * (outcome ? 1 : noOutcomeFactor), segmented),
+    role: 'decision',
     outcome: final.outcome,
-    outcomeVerbatim: final.span ? sliceOf(layout.text, final.span) : null,
-    votes: vote ? [vote.id] : [],
-    dissent: [],
-    amounts: [],
-    confidence: confidenceOf(candidate) * (outcome ? 1 : noOutcomeFactor),
-    evidence: matter.texts.flatMap((span: Span) => evidenceOf(layout, span, rule)),
+    outcomeWords: final.span ?? undefined,
+    number: number.find((span) => span !== null),
+    link: vote?.link,
   };
 }
 

@@ -1,6 +1,7 @@
 // Reconciles the outcome that a decision's wording states with the result of its vote.
 
-import type { Outcome, Vote } from '../../../../schemas/record.ts';
+import type { Outcome } from '../../../../schemas/record.ts';
+import type { VoteAnnotation } from '../../../annotations/annotation.ts';
 import { decisionMatchers, matchesExcept } from '../../../parse/decisions/matchers.ts';
 import { type FoundOutcome, isOperative, outcomeIn } from '../../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../../parse/decisions/rulings.ts';
@@ -27,7 +28,7 @@ const unknown: FinalOutcome = { outcome: 'unknown', span: null };
 export function finalOutcome(
   candidate: DecisionCandidate,
   stated: FoundOutcome | null,
-  vote: Vote | null,
+  vote: VoteAnnotation | null,
   segmented: Segmented,
 ): FinalOutcome {
   const { matter, labelled } = candidate;

@@ -3,50 +3,26 @@
 //   Present: Ann Holm, Bo Ek
 //   The agenda was approved unanimously.      ← no heading above it
 //   1. The harbour
-import type { Decision } from '../../../../schemas/record.ts';
+import type { DecisionAnnotation } from '../../../annotations/annotation.ts';
+import { passagesOf } from '../../../annotations/annotation.ts';
 import { type Block, firstLine } from '../../../layout/model.ts';
 import type { FactContext } from '../../../parse/context.ts';
 import { opensPage } from '../../../segment/document/appendices.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
-import { sectionsOf } from '../../../segment/sections/sections.ts';
+import { itemOver, withStrayItems } from '../../../segment/stray-items.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
-import type { Span } from '../../../text/span.ts';
 import { overlaps } from '../../../text/span.ts';
-import type { MeetingHead } from '../meeting/meeting.ts';
 import { decisionsOf } from './decisions.ts';
 
-/** Raw confidence of such an item: its extent is a guess. */
-const confidence = 0.4;
-
 /** Head and tail keep their spans, because attendance and signatures are still read from them. */
-export function withUnheadedDecisions(segmented: Segmented, meeting: MeetingHead): Segmented {
+export function withUnheadedDecisions(
+  segmented: Segmented,
+  header: Pick<FactContext, 'meetingDate' | 'bodies'>,
+): Segmented {
   if (segmented.kind === 'agenda' || segmented.kind === 'other') return segmented;
-  const context: FactContext = {
-    personId: () => null,
-    attendanceStatements: [],
-    meetingDate: meeting.date,
-    bodies: [meeting.body, meeting.organization].filter((name) => name !== null),
-  };
+  const context: FactContext = { personId: () => null, attendanceStatements: [], ...header };
   const above = headPassages(segmented).flatMap((blocks) => itemsIn(segmented, blocks, context, isStated));
   return withStrayItems(segmented, above, itemsIn(segmented, lastPage(segmented), context, isFormal));
-}
-
-/** Adds items before and after the outline, and numbers all again. */
-export function withStrayItems(
-  segmented: Segmented,
-  above: readonly ItemSegment[],
-  below: readonly ItemSegment[],
-): Segmented {
-  if (above.length + below.length === 0) return segmented;
-  // A postscript may continue a closed item, so it goes under the last item and is withheld with it.
-  const last = segmented.items.at(-1);
-  const postscripts = below.map((item) => (last ? { ...item, level: 2, parent: last.parent ?? last.id } : item));
-  const items = [...above, ...segmented.items, ...postscripts];
-  const ids = new Map(items.map(({ id }, i) => [id, `i${i + 1}`]));
-  return {
-    ...segmented,
-    items: items.map((item, i) => ({ ...item, id: `i${i + 1}`, parent: ids.get(item.parent ?? 'none') ?? null })),
-  };
 }
 
 /** The runs of blocks above the first item, without the printed agenda and the contents. */
@@ -70,23 +46,21 @@ function lastPage({ layout, tail, items }: Segmented): Block[] {
 }
 
 /** Voted on, labelled or worded as a resolution, unlike a note that these minutes were approved. */
-function isFormal({ votes, evidence }: Decision): boolean {
-  return votes.length > 0 || evidence.some(({ rule }) => rule === 'decision-label' || rule === 'decision-resolution');
+function isFormal({ link, rule }: DecisionAnnotation): boolean {
+  return link !== undefined || rule === 'decision-label' || rule === 'decision-resolution';
 }
 
 /** Also a whole deciding sentence, but not a stamp such as "Approved" or a formality such as "Apologies were noted." */
-function isStated(decision: Decision): boolean {
-  return (
-    isFormal(decision) ||
-    (decision.evidence[0]?.rule === 'decision-formal' && decision.text.endsWith('.') && decision.outcome !== 'noted')
-  );
+function isStated(decision: DecisionAnnotation, text: string): boolean {
+  const { rule, end, outcome } = decision;
+  return isFormal(decision) || (rule === 'decision-formal' && text[end - 1] === '.' && outcome !== 'noted');
 }
 
 function itemsIn(
   segmented: Segmented,
   blocks: readonly Block[],
   context: FactContext,
-  accepts: (decision: Decision) => boolean,
+  accepts: (decision: DecisionAnnotation, text: string) => boolean,
 ): ItemSegment[] {
   const { layout, lexicon } = segmented;
   // Titles, fields and names make up most of a head, and parsing them for decisions is slow.
@@ -101,14 +75,14 @@ function itemsIn(
     { start: first.start, end: last.end },
     { start: first.start, end: first.start },
   );
-  const { decisions, votes } = decisionsOf(whole, segmented, context);
+  const { decisions, votes } = decisionsOf(whole, { segmented, context });
   const items: ItemSegment[] = [];
-  for (const decision of decisions.filter(accepts)) {
-    const [text] = decision.evidence;
+  for (const decision of decisions.filter((each) => accepts(each, layout.text))) {
+    const [text] = passagesOf(decision);
     if (!text) continue;
     const label = whole.sections.find(({ role, body }) => role === 'decision' && overlaps(body, text))?.heading;
-    const voting = votes.filter(({ id }) => decision.votes.includes(id)).flatMap(({ evidence }) => evidence);
-    const spans = [...decision.evidence, ...voting, ...(label ? [label] : [])];
+    const voting = votes.filter(({ link }) => link !== undefined && link === decision.link).flatMap(passagesOf);
+    const spans = [...passagesOf(decision), ...voting, ...(label ? [label] : [])];
     const sentences = sentencesIn(layout.text, whole.body, lexicon).filter((own) =>
       spans.some((span) => overlaps(own, span)),
     );
@@ -117,32 +91,4 @@ function itemsIn(
     if (title && body.start >= (items.at(-1)?.body.end ?? 0)) items.push(itemOver(segmented, blocks, body, title));
   }
   return items;
-}
-
-/** An item without a printed heading. Its id is set later. */
-export function itemOver(
-  { layout, folded, lexicon }: Segmented,
-  blocks: readonly Block[],
-  body: Span,
-  title: Span,
-): ItemSegment {
-  const sections = sectionsOf(
-    layout,
-    folded,
-    lexicon,
-    body,
-    blocks.filter((block) => overlaps(block, body)),
-  );
-  return {
-    id: '',
-    number: null,
-    numberSpan: null,
-    title,
-    heading: title,
-    level: 1,
-    parent: null,
-    body,
-    sections,
-    confidence,
-  };
 }

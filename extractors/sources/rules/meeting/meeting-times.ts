@@ -3,18 +3,19 @@
 //   The meeting was called to order at 7:03 p.m.   ← wins over the announced time
 //   Tid: 16:15 - 17:10                             ← both
 //   Mødet hævet kl. 19.53                          ← the last such sentence is the end
+
 import type { HeadLabel } from '../../../languages/meeting-words.ts';
 import type { HeadZone } from '../../../parse/meeting/head-zone.ts';
 import { meetingMatchers } from '../../../parse/meeting/matchers.ts';
 import { headDatesIn } from '../../../parse/meeting/printed-dates.ts';
 import { meetingThresholds as t } from '../../../parse/meeting/thresholds.ts';
+import type { CitedTime, ClockTime } from '../../../parse/meeting/times.ts';
+import { clockTimesIn, inOneHalfOfDay } from '../../../parse/meeting/times.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { dayPartOf, dayPartWithin, inDayPart, oldTimes } from '../../../text/old-times.ts';
 import { findPhrases, hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
-import { spelledTimes } from '../../../text/spelled-times.ts';
-import { findTimes, parseTime } from '../../../text/times.ts';
+import { parseTime } from '../../../text/times.ts';
 import { type Claim, together, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';
@@ -22,11 +23,6 @@ import type { Passage } from './passages.ts';
 export interface MeetingTimes {
   readonly start: Verdict<string> | null;
   readonly end: Verdict<string> | null;
-}
-
-export interface ClockTime {
-  readonly span: Span;
-  readonly value: string;
 }
 
 /** Finds the meeting's own times; times of items, breaks and closed sessions are left alone. */
@@ -44,56 +40,15 @@ export function meetingTimesOf(
     announced.filter((claim) => claim.rule === 'time-end'),
   );
   if (!end || end.value === start?.value) return { start, end: null };
-  return start ? inOneHalfOfDay(segmented, start, end) : { start, end };
-}
-
-/** Completes the time that is printed without am or pm. */
-export function inOneHalfOfDay(segmented: Segmented, start: Verdict<string>, end: Verdict<string>): MeetingTimes {
-  const later = sameHalf(segmented, start, end);
-  return { start: later === end ? eveningStart(segmented, start, end) : start, end: later };
-}
-
-/** `7:32` … `9:48 P.M.`: a start without its half of the day, too long before the end for one meeting, lies in the end's. */
-function eveningStart(segmented: Segmented, start: Verdict<string>, end: Verdict<string>): Verdict<string> {
-  const [hour = '', minute = ''] = start.value.split(':');
-  const later = `${String(Number(hour) + 12)}:${minute}`;
-  const [first] = start.claims;
-  const half = halfOfDay(segmented, end);
-  if (!first || !half || halfOfDay(segmented, start) || Number(hour) === 0 || later >= end.value) return start;
-  if (Number(end.value.slice(0, 2)) - Number(hour) <= t.longestHours) return start;
-  return { ...start, value: later, claims: [{ ...first, value: later, spans: [...first.spans, half] }] };
-}
-
-/** `7:40 p.m.` … `8:55`: an end without its half of the day lies in the start's, whose words are part of its evidence. */
-function sameHalf(segmented: Segmented, start: Verdict<string>, end: Verdict<string>): Verdict<string> {
-  const [hour = '', minute = ''] = end.value.split(':');
-  const later = `${String(Number(hour) + 12)}:${minute}`;
-  const [first] = end.claims;
-  const half = halfOfDay(segmented, start);
-  if (!first || halfOfDay(segmented, end) || end.value >= start.value || Number(hour) >= 12) return end;
-  if (later <= start.value || !(half || isOnTwelveHourClock(segmented, start))) return end;
-  const spans = half ? [...first.spans, half] : first.spans;
-  return { ...end, value: later, claims: [{ ...first, value: later, spans }] };
-}
-
-/** `4:30` for 16:30. */
-function isOnTwelveHourClock({ folded }: Segmented, { value, claims }: Verdict<string>): boolean {
-  const { start = 0, end = 0 } = claims[0]?.spans[0] ?? {};
-  return Number.parseInt(folded.slice(start, end), 10) + 12 === Number(value.slice(0, 2));
-}
-
-/** Where the half of the day of a time is printed. */
-function halfOfDay(segmented: Segmented, time: Verdict<string>): Span | null {
-  const [span] = time.claims[0]?.spans ?? [];
-  if (!span) return null;
-  const { folded, lexicon } = segmented;
-  const part = amOrPm(segmented, span) ?? dayPartWithin(folded, span, lexicon) ?? dayPartOf(folded, span, lexicon);
-  return part && { start: part.start, end: part.end };
-}
-
-function amOrPm({ folded }: Segmented, span: Span): Span | null {
-  const letters = /[ap]\.?\s?m\.?$/u.exec(folded.slice(span.start, span.end));
-  return letters && { start: span.start + letters.index, end: span.end };
+  if (!start) return { start, end };
+  const cited = ({ value, claims }: Verdict<string>): CitedTime => ({ value, spans: claims[0]?.spans ?? [] });
+  const settled = inOneHalfOfDay(segmented, cited(start), cited(end));
+  const withTime = (verdict: Verdict<string>, time: CitedTime): Verdict<string> => ({
+    ...verdict,
+    value: time.value,
+    claims: verdict.claims.slice(0, 1).map((claim) => ({ ...claim, ...time })),
+  });
+  return { start: withTime(start, settled.start), end: withTime(end, settled.end) };
 }
 
 /** `Ende: 19:25 Uhr` above, `schließt die öffentliche Sitzung um 18:55 Uhr` below: the part closed first was not the end. */
@@ -114,55 +69,6 @@ function strongest(claims: readonly Claim<string>[]): Verdict<string> | null {
     confidence: together(agreeing.map((claim) => claim.strength)),
     claims: [first, ...agreeing.filter((claim) => claim !== first)],
   };
-}
-
-/** Times of day in a span, ranges and "kl. 19" included, parts of dates left out. */
-export function clockTimesIn(segmented: Segmented, span: Span): ClockTime[] {
-  const folded = segmented.folded
-    .slice(span.start, span.end)
-    .replaceAll(/(?<=[:.]\d{2}(?:\s?[ap]\.?m\.?)?\s?)-(?=\s?\d{1,2}(?:[:.]\d{2}|\s?[ap]\.?m)(?!\d))/gu, ' ');
-  const isDay = (time: ClockTime, all: readonly ClockTime[]) => all.length > 1 && isDayAndMonth(segmented, time.span);
-  const spelled = spelledTimes(folded, segmented.lexicon.language.general, segmented.lexicon.numbers);
-  const times = [
-    ...findTimes(folded),
-    ...labelledTimes(segmented, folded),
-    ...spelled,
-    ...oldTimes(folded, segmented.lexicon),
-  ];
-  if (times.length === 0) return [];
-  const dates = headDatesIn(segmented, span, false);
-  const found = times
-    .map((time) => ({ span: { start: span.start + time.start, end: span.start + time.end }, value: time.value }))
-    .filter((time) => !dates.some((date) => date.span.start < time.span.end && time.span.start < date.span.end))
-    .sort((a, b) => a.span.start - b.span.start || b.span.end - a.span.end);
-  const apart = found.filter((time, i) => !found.some((other, k) => k < i && other.span.end > time.span.start));
-  return apart.filter((time) => !isDay(time, apart)).map((time) => withDayPart(segmented, time));
-}
-
-/** Applies "in the evening" and the like. Without such words, an hour at which no meeting is held is in the afternoon. */
-function withDayPart(segmented: Segmented, time: ClockTime): ClockTime {
-  const { folded, lexicon } = segmented;
-  if (amOrPm(segmented, time.span) || folded[time.span.start] === '0') return time;
-  const part = dayPartOf(folded, time.span, lexicon);
-  if (!part) return time.value < t.earliestTime ? { ...time, value: inDayPart(time.value, 'afternoon') } : time;
-  return { span: { ...time.span, end: Math.max(time.span.end, part.end) }, value: inDayPart(time.value, part.part) };
-}
-
-/** `Tirsdag 07.03 kl. 19.30`: behind a weekday, with a time of its own behind it, stand day and month. */
-function isDayAndMonth({ folded, lexicon }: Segmented, { start, end }: Span): boolean {
-  const [, day, month] = /^(\d{1,2})\.(\d{1,2})$/u.exec(folded.slice(start, end)) ?? [];
-  const word = /(\p{L}{2,14})\.?,?\s(?:\p{L}{1,3}\.?\s)?$/u.exec(folded.slice(Math.max(0, start - 22), start))?.[1];
-  const weekday = word !== undefined && meetingMatchers(lexicon).weekdays.has(word);
-  return weekday && Number(day) >= 1 && Number(day) <= 31 && Number(month) >= 1 && Number(month) <= 12;
-}
-
-/** `kl. 19`: a bare hour behind the word for a clock. */
-function labelledTimes({ lexicon }: Segmented, folded: string): { start: number; end: number; value: string }[] {
-  return findPhrases(meetingMatchers(lexicon).clocks, folded).flatMap(({ slots }) => {
-    const slot = slots.time;
-    const value = slot ? parseTime(folded.slice(slot.start, slot.end)) : null;
-    return slot && value !== null ? [{ ...slot, value }] : [];
-  });
 }
 
 const timeLabels: ReadonlySet<HeadLabel> = new Set(['start', 'end', 'time', 'date', 'time-and-place']);

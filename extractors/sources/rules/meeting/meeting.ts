@@ -1,12 +1,16 @@
-// The segmented document → the meeting: who met, when and where, each fact with its evidence and confidence.
-import type { Evidence } from '../../../../schemas/evidence.ts';
-import type { Meeting } from '../../../../schemas/record.ts';
+// Finds the fields of the meeting's header: who met, when and where.
+
+import type { FieldAnnotation, MeetingField } from '../../../annotations/annotation.ts';
+import { meetingFields } from '../../../annotations/annotation.ts';
+import type { LocatedValue, RuleReading } from '../../../assemble/draft.ts';
+import type { FactContext } from '../../../parse/context.ts';
+import { isTextField } from '../../../parse/meeting/field-values.ts';
 import { headZoneOf } from '../../../parse/meeting/head-zone.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { evidenceOf } from '../../../text/span.ts';
+import { ruled } from '../ruled.ts';
 import type { Claim, Verdict } from './claims.ts';
 import { headFieldsOf } from './head-fields.ts';
-import { meetingDateOf } from './meeting-date.ts';
+import { meetingDateOf, yearInferred } from './meeting-date.ts';
 import { classificationOf, numberOf, titleOf } from './meeting-kind.ts';
 import { meetingNamesOf } from './meeting-names.ts';
 import { meetingPlaceOf } from './meeting-place.ts';
@@ -14,19 +18,14 @@ import { meetingTimesOf } from './meeting-times.ts';
 import { neighbouringMeetingsOf } from './neighbouring-meetings.ts';
 import { passagesOf } from './passages.ts';
 
-export { approvalStatusOf } from './meeting-kind.ts';
-
-/** The meeting without what attendance tells: chair, secretary, quorum. */
-export type MeetingHead = Omit<Meeting, 'chair' | 'secretary' | 'quorum'>;
-
-export interface MeetingFacts {
-  readonly meeting: MeetingHead;
-  /** Two dates are printed as plainly as each other. */
-  readonly dateAmbiguous: boolean;
+interface Header {
+  readonly annotations: readonly FieldAnnotation[];
+  readonly fields: RuleReading['fields'];
+  readonly context: Pick<FactContext, 'meetingDate' | 'bodies'>;
 }
 
-/** Reads the meeting's facts, of several meetings in one paper the first one's; null where the paper does not print one. */
-export function meetingOf(segmented: Segmented): MeetingFacts {
+/** Of several meetings in one document, the first is taken. */
+export function headerOf(segmented: Segmented): Header {
   const zone = headZoneOf(segmented);
   const fields = headFieldsOf(segmented, zone);
   const passages = passagesOf(segmented);
@@ -36,39 +35,37 @@ export function meetingOf(segmented: Segmented): MeetingFacts {
   const names = meetingNamesOf(segmented, zone, fields, passages);
   const printedNames = [names.body, names.organization].flatMap((name) => name?.claims[0]?.spans ?? []);
   const neighbours = neighbouringMeetingsOf(segmented, date.verdict?.value ?? null, fields);
-  const facts = {
-    organization: names.organization,
-    body: names.body,
-    classification: verdict(classificationOf(segmented, zone, passages)),
+  const found: Record<MeetingField, Verdict<string> | null> = {
+    ...names,
     number: verdict(numberOf(segmented, zone, fields)),
     date: date.verdict,
     startTime: times.start,
     endTime: times.end,
     location: meetingPlaceOf(segmented, zone, fields, passages, printedNames),
-    title: verdict(titleOf(segmented, zone)),
-    previousMeeting: verdict(neighbours.previous),
-    nextMeeting: verdict(neighbours.next),
   };
-  const told = Object.entries<Verdict<string> | null>(facts).flatMap(([field, fact]) =>
-    fact ? [{ field, fact }] : [],
-  );
+  const annotations = meetingFields.flatMap((role): FieldAnnotation[] => {
+    const field = located(found[role]);
+    if (!field) return [];
+    const { value, passages, rule, confidence } = field;
+    const settled = {
+      value,
+      isAmbiguous: role === 'date' && date.rival !== null,
+      isYearInferred: rule.endsWith(yearInferred),
+    };
+    return [{ ...ruled(passages, rule, confidence, segmented), role, ...(!isTextField(role) && { settled }) }];
+  });
   return {
-    meeting: {
-      organization: facts.organization?.value ?? null,
-      body: facts.body?.value ?? null,
-      classification: facts.classification?.value ?? null,
-      number: facts.number?.value ?? null,
-      date: facts.date?.value ?? null,
-      startTime: facts.startTime?.value ?? null,
-      endTime: facts.endTime?.value ?? null,
-      location: facts.location?.value ?? null,
-      title: facts.title?.value ?? null,
-      previousMeeting: facts.previousMeeting?.value ?? null,
-      nextMeeting: facts.nextMeeting?.value ?? null,
-      confidence: Object.fromEntries(told.map(({ field, fact }) => [field, rounded(fact.confidence)])),
-      evidence: Object.fromEntries(told.map(({ field, fact }) => [field, evidenceFor(segmented, fact)])),
+    annotations,
+    fields: {
+      classification: located(verdict(classificationOf(segmented, zone, passages))),
+      title: located(verdict(titleOf(segmented, zone))),
+      previousMeeting: located(verdict(neighbours.previous)),
+      nextMeeting: located(verdict(neighbours.next)),
     },
-    dateAmbiguous: date.rival !== null,
+    context: {
+      meetingDate: date.verdict?.value ?? null,
+      bodies: [names.body, names.organization].flatMap((name) => name?.value ?? []),
+    },
   };
 }
 
@@ -77,11 +74,13 @@ function verdict<T>(claim: Claim<T> | null): Verdict<T> | null {
 }
 
 /** Where the strongest claim is printed: reading it again gives the value. */
-function evidenceFor({ layout }: Segmented, { claims }: Verdict<string>): Evidence[] {
-  const [first] = claims;
-  return first ? first.spans.flatMap((span) => evidenceOf(layout, span, first.rule)) : [];
-}
-
-function rounded(value: number): number {
-  return Math.round(value * 1000) / 1000;
+function located<T>(found: Verdict<T> | null): LocatedValue<T> | null {
+  const [first] = found?.claims ?? [];
+  if (!found || !first) return null;
+  return {
+    value: found.value,
+    passages: first.spans,
+    rule: first.rule,
+    confidence: Math.round(found.confidence * 1000) / 1000,
+  };
 }

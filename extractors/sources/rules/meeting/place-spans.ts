@@ -3,11 +3,12 @@
 import { meetingMatchers } from '../../../parse/meeting/matchers.ts';
 import { type HeadDate, headDatesIn } from '../../../parse/meeting/printed-dates.ts';
 import { meetingThresholds as t } from '../../../parse/meeting/thresholds.ts';
+import type { ClockTime } from '../../../parse/meeting/times.ts';
+import { clockTimesIn } from '../../../parse/meeting/times.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { findPhrases } from '../../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../../text/span.ts';
 import type { Claim } from './claims.ts';
-import { type ClockTime, clockTimesIn } from './meeting-times.ts';
 
 /** The claim that a span is the place, unless it has no letters or is too long for one. */
 export function placeClaim(segmented: Segmented, span: Span, strength: number, rule: string): Claim<string>[] {

@@ -1,16 +1,17 @@
 // Accepts or rejects the candidates of a role.
+
 import type { SourcedSpan } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
+import type { Annotated } from '../../../assemble/draft.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Role } from '../labels.ts';
-import type { RuleFacts } from '../verdicts.ts';
 import type { Candidate } from './candidates.ts';
 import { decoding, thresholds } from './settings.ts';
 
 /** What the tagger made of one meeting. */
 export interface Tagging {
-  readonly rules: RuleFacts;
+  readonly rules: Annotated;
   /** In printed order within each role. */
   readonly candidates: readonly Candidate[];
 }

@@ -70,13 +70,13 @@ function isOtherMeeting(date: Span, { layout, folded, lexicon }: Segmented): boo
 }
 
 export function fieldsOf(tagging: Tagging): FieldAnnotation[] {
-  const { segmented, meeting } = tagging.rules;
+  const { segmented, reading } = tagging.rules;
   return meetingFields.flatMap((role) => {
     const hasValue = (candidate: Candidate): boolean => {
       if (candidate.verdict) return true;
       if (role === 'date' && isOtherMeeting(candidate, segmented)) return false;
       if (role === 'number') return valuesIn(segmented, 'date', candidate).length === 0;
-      return isTextField(role) || valueAround(segmented, role, candidate, meeting.date) !== undefined;
+      return isTextField(role) || valueAround(segmented, role, candidate, reading.context.meetingDate) !== undefined;
     };
     const best = acceptedOnce(tagging, role)
       .sort((a, b) => b.probability - a.probability)

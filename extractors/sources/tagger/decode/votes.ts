@@ -1,5 +1,5 @@
 // Joins votes with their counts, movers and seconders.
-import type { Vote } from '../../../../schemas/record.ts';
+
 import {
   countedOptions,
   type HeadingAnnotation,
@@ -13,6 +13,7 @@ import type { Segmented } from '../../../segment/model.ts';
 import { listMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import { attributes } from '../labels.ts';
+import type { Verdict } from '../verdicts.ts';
 import { bestValue, type Candidate } from './candidates.ts';
 import { accepted, sourced, type Tagging, unquoted } from './choice.ts';
 
@@ -35,7 +36,7 @@ export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]
     }
     for (const { part, spans } of proposers) {
       const span = spansIn(spans, since).at(-1);
-      if (span && span.end <= next && !ruled?.[part]) parts[part] = { start: span.start, end: span.end };
+      if (span && span.end <= next && !ruled?.parts?.[part]) parts[part] = { start: span.start, end: span.end };
     }
     const [yes, no] = [parts.yes, parts.no].map((span) => span && countAt(segmented, span));
     const { value } = bestValue(attributes.result.values, vote.values.result);
@@ -63,7 +64,7 @@ function withoutRepeats(tagging: Tagging, headings: readonly HeadingAnnotation[]
 }
 
 /** The rules have this option, or have given a number other than 0 to another option. */
-function isCounted(option: (typeof countedOptions)[number], count: number | null, ruled: Vote | undefined): boolean {
+function isCounted(option: (typeof countedOptions)[number], count: number | null, ruled: Verdict['vote']): boolean {
   return (
     ruled !== undefined &&
     (ruled.counts[option] !== null || (count !== 0 && Object.values(ruled.counts).includes(count)))

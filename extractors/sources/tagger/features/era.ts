@@ -1,5 +1,5 @@
 // Tells old minutes from modern ones. In the old a sentence may open an item; in the modern it seldom does.
-import type { RuleFacts } from '../verdicts.ts';
+import type { Annotated } from '../../../assemble/draft.ts';
 
 export type Era = 'old' | 'modern' | 'unknown';
 
@@ -7,9 +7,10 @@ export type Era = 'old' | 'modern' | 'unknown';
 const firstModernYear = 1985;
 
 /** By the year of the meeting, or else by most of the years in the text. */
-export function eraOf({ meeting, segmented }: RuleFacts): Era {
-  const years = meeting.date
-    ? [meeting.date.slice(0, 4)]
+export function eraOf({ reading, segmented }: Annotated): Era {
+  const { meetingDate } = reading.context;
+  const years = meetingDate
+    ? [meetingDate.slice(0, 4)]
     : (segmented.layout.text.match(/(?<![\d.,])(?:1[6-9]|20)\d\d(?![\d,])/gu) ?? []);
   const modern = years.filter((year) => Number(year) >= firstModernYear).length;
   return 2 * modern === years.length ? 'unknown' : 2 * modern > years.length ? 'modern' : 'old';

@@ -2,33 +2,26 @@
 //
 //   6. Valg af kasserer            6. Valg af dirigent og referent        6. Wahlen
 //   Bo Ek                          Bo Ek er dirigent og referent          Kassier: Bo Ek (30 Ja, 2 Nein)
+
 import { type Lexicon, perLexicon } from '../../../../languages/lexicon.ts';
 import { decisionMatchers } from '../../../../parse/decisions/matchers.ts';
 import type { FoundOutcome } from '../../../../parse/decisions/outcome.ts';
 import { decisionThresholds as t } from '../../../../parse/decisions/thresholds.ts';
+import { isElection } from '../../../../parse/items/elections.ts';
 import type { Statement } from '../../../../parse/statements/statements.ts';
 import { noVote } from '../../../../parse/votes/vote-facts.ts';
 import type { ItemSegment, Segmented } from '../../../../segment/model.ts';
 import { wordCount } from '../../../../text/characters.ts';
 import { fold } from '../../../../text/folding.ts';
 import { listParts } from '../../../../text/names/names.ts';
-import { findPhrases, hasPhrase, listMatcher, openingOf, startsWithPhrase } from '../../../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '../../../../text/phrases/matcher.ts';
 import type { Span } from '../../../../text/span.ts';
 import type { Matter } from './matters.ts';
 
 const matchersOf = perLexicon(({ language: { attendance } }: Lexicon) => ({
-  electing: listMatcher(attendance.electing),
   offices: listMatcher(attendance.meetingOffices.flatMap(([, offices]) => offices)),
   allOffices: listMatcher(attendance.offices.flatMap(([, offices]) => offices)),
 }));
-
-/** True where the item, or its parent, is headed as an election. */
-export function isElection(item: ItemSegment, { items, folded, lexicon }: Segmented): boolean {
-  const { electing } = matchersOf(lexicon);
-  const parent = items.find(({ id }) => id === item.parent);
-  const titles = [item, parent].flatMap((one) => (one ? [folded.slice(one.title.start, one.title.end).trim()] : []));
-  return titles.some((title) => openingOf(electing, title) !== null);
-}
 
 /** Under an election heading, a short adoption is an election: "The committee's proposal was adopted." */
 export function ofElection(

@@ -3,6 +3,7 @@
 import type { FactContext } from '../../../../parse/context.ts';
 import { decisionMatchers } from '../../../../parse/decisions/matchers.ts';
 import { decisionThresholds as t } from '../../../../parse/decisions/thresholds.ts';
+import { isElection } from '../../../../parse/items/elections.ts';
 import { isForAnother } from '../../../../parse/statements/own-recommendations.ts';
 import { statementsIn } from '../../../../parse/statements/text-statements.ts';
 import { voteBeside } from '../../../../parse/votes/vote-columns.ts';
@@ -15,7 +16,7 @@ import { abandonedMotions } from './abandoned-motions.ts';
 import { withAlternativeTallies } from './alternatives.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import { cellsJoined } from './decision-cells.ts';
-import { isElection, namedElection } from './elections.ts';
+import { namedElection } from './elections.ts';
 import { loneVotes, withLoneVote } from './lone-votes.ts';
 import { isDecision, type Matter } from './matters.ts';
 import { announcementsJoined, movedResolutionsJoined, restatedJoined } from './restated.ts';
