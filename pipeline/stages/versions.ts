@@ -14,7 +14,7 @@ const versions = {
   split: '3',
   segment: '13',
   extract: '13',
-  tag: `3 ${checksums['network.onnx']}`,
+  tag: `4 ${checksums['network.onnx']}`,
   annotate: '7',
   assemble: '4',
   validate: '8',

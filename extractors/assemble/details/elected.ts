@@ -76,6 +76,7 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
   const { electing, notElected, nominating, defeated } = detailWords(lexicon);
   const electsOffice = (sentence: Span): boolean =>
     hasCue(electing, folded, sentence) && (isElection || officesIn(sentence, place).length > 0);
+  if (!isElection && !sentences.some((sentence) => hasCue(electing, folded, sentence))) return [];
   const stated: Candidate[] = [];
   const nominated: Candidate[] = [];
   let opening: Span | undefined;

@@ -120,12 +120,11 @@ function sentenceFeatures({ start, end, paragraph, tokens }: Sentence): string[]
 
 function mark(rows: readonly string[][], tokens: readonly Token[], marks: readonly Marked[]): void {
   for (const { start, end, features } of marks)
-    for (let i = indexAfter(tokens, start); (tokens[i]?.start ?? end) < end; i++)
-      for (const feature of features) if (!rows[i]?.includes(feature)) rows[i]?.push(feature);
+    for (let i = indexAfter(tokens, start); (tokens[i]?.start ?? end) < end; i++) rows[i]?.push(...features);
 }
 
 const keyOf = (features: readonly string[]): string => features.join('\n');
-const featuresIn = (key: string): string[] => key.split('\n');
+const featuresIn = (key: string): string[] => [...new Set(key.split('\n'))];
 
 /** The first and last token that a span touches; null if it touches none. */
 export function tokenRange(tokens: readonly Token[], { start, end }: Span): { first: number; last: number } | null {

@@ -30,8 +30,10 @@ export interface Sums {
 const minProbability = 0.002;
 
 function logAdd(a: number, b: number): number {
-  const [high, low] = a > b ? [a, b] : [b, a];
-  return high - low < 20 ? high + Math.log1p(Math.exp(low - high)) : high;
+  const high = Math.max(a, b);
+  const gap = high - Math.min(a, b);
+  // For a small x, log(1 + x) is x.
+  return gap < 10 ? high + Math.log1p(Math.exp(-gap)) : gap < 20 ? high + Math.exp(-gap) : high;
 }
 
 /** The forward-backward algorithm. */
@@ -53,10 +55,21 @@ export function sumsOf({ start, inside, end }: Chain): Sums {
   return { before, beforeOpen, after, afterOpen, total: after[0] ?? 0 };
 }
 
+/** No span has a higher log probability than its score. */
+function bestScore({ start, inside, end }: Chain): number {
+  let [open, best] = [-Infinity, -Infinity];
+  for (let i = 0; i < start.length; i++) {
+    open = Math.max(open, start[i] ?? 0) + (inside[i] ?? 0);
+    best = Math.max(best, open + (end[i] ?? 0));
+  }
+  return best;
+}
+
 export function likelyRanges(chain: Chain): LikelyRange[] {
   const { start, inside, end } = chain;
-  const { before, after, afterOpen, total } = sumsOf(chain);
   const least = Math.log(minProbability);
+  if (bestScore(chain) < least) return [];
+  const { before, after, afterOpen, total } = sumsOf(chain);
   const ranges: LikelyRange[] = [];
   for (let first = 0; first < start.length; first++) {
     let score = (before[first] ?? 0) + (start[first] ?? 0) - total;

@@ -80,8 +80,10 @@ export function creditOf(
   for (const other of others) {
     if (!touch(range, other)) continue;
     const share = similarity(range, other);
-    if (share >= sameFrom) [probability, peak] = [probability + other.probability, Math.max(peak, other.probability)];
-    closeness += other.probability * share ** 4;
+    closeness += other.probability * (share * share) * (share * share);
+    if (share < sameFrom) continue;
+    probability += other.probability;
+    peak = Math.max(peak, other.probability);
   }
   return { probability: Math.min(1, probability), peak, closeness };
 }
