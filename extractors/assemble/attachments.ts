@@ -25,12 +25,15 @@ export function buildAttachments(annotations: readonly Annotation[], segmented: 
   });
   const unlinked = new Set(built.map(({ fact }) => fact));
   for (const appendix of built.length > 0 ? appendicesOf(segmented) : []) {
-    const owner =
-      [...unlinked].find(({ evidence }) => sharedLength(evidence, [appendix.entry]) > 0) ??
-      attachmentFor(appendix, [...unlinked]);
-    if (!owner) continue;
-    owner.appended = appendix.pages;
-    unlinked.delete(owner);
+    const heading = [...unlinked].find(({ evidence }) => sharedLength(evidence, [appendix.entry]) > 0);
+    const listed = attachmentFor(
+      appendix,
+      [...unlinked].filter((each) => each !== heading),
+    );
+    for (const owner of [heading, listed].filter((each) => each !== undefined)) {
+      owner.appended = appendix.pages;
+      unlinked.delete(owner);
+    }
   }
   return built;
 }

@@ -7,14 +7,17 @@ import type { Vote } from '../../../schemas/record.ts';
 import { countedOptions, passagesOf, ruleOf, type VoteAnnotation } from '../../annotations/annotation.ts';
 import { hull, itemIndexAt, lastHeadingAt, overlap, sharedLength } from '../../annotations/spans.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
+import { sliceOf } from '../../text/span.ts';
 import type { Scope } from '../context.ts';
+import { resultMatchers, rulingIn } from '../decisions/rulings.ts';
 import type { Statement } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import { numberOf } from './counts.ts';
 import { withProposer } from './proposers.ts';
 import { joinedFacts, noVote, type VoteFacts } from './vote-facts.ts';
-import { voteOf } from './votes.ts';
+import { countVote, voteOf } from './votes.ts';
 
 /** Sentences before a vote without a motion in which its movers are looked for. */
 const moverReach = 4;
@@ -42,6 +45,8 @@ export function voteAt(annotation: VoteAnnotation, scope: Scope): Vote {
   const counts = { ...found.counts };
   for (const option of countedOptions) if (parts[option]) counts[option] = countAt(segmented, parts[option]);
   const { result = null } = annotation;
+  // "Motion carried 2-5" failed, and its words show the contradiction.
+  const isPrinted = result === null || result === found.result || result === countVote(found, null, scope).result;
   const facts: VoteFacts = {
     ...found,
     counts,
@@ -50,7 +55,7 @@ export function voteAt(annotation: VoteAnnotation, scope: Scope): Vote {
     mover: parts.mover ?? found.mover,
     seconder: parts.seconder ?? found.seconder,
     result: result ?? found.result,
-    resultSpan: result === null || result === found.result ? found.resultSpan : null,
+    resultSpan: isPrinted ? found.resultSpan : null,
     spans: [...found.spans, ...Object.values(parts)],
   };
   const frame = {
@@ -59,7 +64,17 @@ export function voteAt(annotation: VoteAnnotation, scope: Scope): Vote {
     rule: ruleOf(annotation),
     confidence: annotation.confidence,
   };
-  return voteOf(facts, frame, scope);
+  return voteOf(withRequiredMajority(facts, segmented), frame, scope);
+}
+
+/** "4 to 3, short of the two-thirds needed" fails with more votes for than against, and a casting vote breaks a tie. */
+function withRequiredMajority(facts: VoteFacts, { folded, lexicon }: Segmented): VoteFacts {
+  const text = facts.spans.map((span) => sliceOf(folded, span)).join(' ');
+  const ruling = rulingIn(text, lexicon)?.meaning;
+  if (ruling === 'casting-for' || ruling === 'casting-against') return { ...facts, majority: 'casting-vote' };
+  const hasFailed = facts.result === 'fail' && (facts.counts.yes ?? 0) > (facts.counts.no ?? 0);
+  const isShort = hasFailed && (ruling === 'short' || hasPhrase(resultMatchers(lexicon).thresholds, text));
+  return isShort ? { ...facts, majority: 'qualified', sided: false } : facts;
 }
 
 /** For a vote of which only the result is located: adds the motion before it, and the movers and tallies after it. */

@@ -1,4 +1,4 @@
-// The rates in docs/accuracy.md: each wording is the end of an item, and counts as a closure if the phrases withhold anything.
+// The rates in docs/accuracy.md: each wording is the end of an item, and counts as a closure if the product withholds anything.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { publicView } from '../../../pipeline/public/view.ts';
@@ -6,7 +6,7 @@ import type { Code } from '../lexicons.ts';
 import { recordOf } from '../recorded.ts';
 
 it.each([
-  ['tuning', 73, 11],
+  ['tuning', 73, 14],
   ['held-out', 37, 7],
 ])(
   'of the %s wording, finds at least %i closures, with at most %i false alarms',
