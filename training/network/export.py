@@ -61,7 +61,7 @@ def export(work: Path, checkpoint: str, folder: Path) -> None:
         torch.onnx.export(
             Exported(learner).eval(),
             (*window.rows, *window.index, window.form.int()),
-            file,  # type: ignore[arg-type]
+            file,
             input_names=INPUTS,
             output_names=["scores"],
             dynamic_axes=axes,
