@@ -5,16 +5,16 @@ const slow = 'tests/**/*.slow.test.ts';
 const integration = 'tests/**/*.integration.test.ts';
 const windows = 'tests/**/*.windows.test.ts';
 
-/** Integration tests that start no server and depend on no timing. None may run dist/, which `npm pack` rebuilds. */
-const parallel = [
+/** Integration tests that start no server and depend on no timing. They are the longest, so they start first. */
+const corpus = [
   'tests/{architecture,evaluation,extractors,package}/**/*.integration.test.ts',
   'tests/**/{corpus,layouts,validators}.integration.test.ts',
 ];
 
-/** Integration tests that run dist/ or start servers, but depend on no lease or timeout. */
+/** Integration tests that run the CLI or start servers, but depend on no lease or timeout. */
 const endToEnd = [
-  'tests/{upgrade,apps/review,exports/push,exports/site}/**/*.integration.test.ts',
-  'tests/**/{archives,assist,llama,native,profiles,s3,s3-access}.integration.test.ts',
+  'tests/{upgrade,apps/review,exports/pdf,exports/push,exports/site,pipeline/transcriptions}/**/*.integration.test.ts',
+  'tests/**/{archives,assist,llama,native,profiles,s3,s3-access,transcriptions}.integration.test.ts',
 ];
 
 /** Milliseconds. These only end a test that hangs, so they allow for a busy machine. */
@@ -26,6 +26,7 @@ export default defineConfig({
     // Node loads the code as it does for users.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     globalSetup: 'tests/global-setup.ts',
+    setupFiles: 'tests/setup.ts',
     projects: [
       {
         test: {
@@ -44,10 +45,20 @@ export default defineConfig({
         test: {
           name: 'integration',
           include: [integration],
-          exclude: [...parallel, ...endToEnd],
+          exclude: [...corpus, ...endToEnd],
           // Each file starts its own servers and workers, and some depend on leases and timeouts.
           maxWorkers: 1,
           sequence: { groupOrder: 1 },
+          ...longTimeouts,
+        },
+      },
+      // These two share their workers, and start in the order of their names.
+      {
+        test: {
+          name: 'integration-corpus',
+          include: corpus,
+          maxWorkers: 2,
+          sequence: { groupOrder: 2 },
           ...longTimeouts,
         },
       },
@@ -58,15 +69,6 @@ export default defineConfig({
           globalSetup: 'tests/apps/review/global-setup.ts',
           maxWorkers: 2,
           sequence: { groupOrder: 2 },
-          ...longTimeouts,
-        },
-      },
-      {
-        test: {
-          name: 'integration-parallel',
-          include: parallel,
-          maxWorkers: 2,
-          sequence: { groupOrder: 3 },
           ...longTimeouts,
         },
       },

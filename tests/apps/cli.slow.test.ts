@@ -1,3 +1,4 @@
+// The basic commands. Later tests use the output and the store of earlier ones.
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -42,8 +43,8 @@ beforeAll(async () => {
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
 
 describe('minutebook extract', () => {
-  it('prints the record of one PDF as JSON, and nothing else', async () => {
-    const { code, stdout, stderr } = await minutebook(['extract', at('minutes/2024/june.pdf')]);
+  it('prints the record of one PDF as JSON and nothing else, and passes --strict', async () => {
+    const { code, stdout, stderr } = await minutebook(['extract', at('minutes/2024/june.pdf'), '--strict']);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     const record = minutesRecord.parse(JSON.parse(stdout));
     expect(record).toMatchObject({ id: sha256(first), file: { name: 'june.pdf', size: first.length, pageCount: 2 } });
@@ -56,7 +57,7 @@ describe('minutebook extract', () => {
   });
 
   it('writes NAME.json in the folders of the input, and the canonical text with --text', async () => {
-    const { code } = await minutebook(['extract', at('minutes'), '--out', at('out'), '--text', '--quiet']);
+    const { code } = await minutebook(['extract', at('minutes'), '--out', at('out'), '--text', '--jobs', '1']);
     expect(code).toBe(0);
     expect(Object.keys(hashesBelow(at('out')))).toEqual(
       ['2024/june', 'copy of june', 'may'].flatMap((name) => [`${name}.json`, `${name}.txt`]),
@@ -67,16 +68,8 @@ describe('minutebook extract', () => {
 
   it('writes the same bytes again, whatever the folder is called and however many work on it', async () => {
     fs.cpSync(at('minutes'), at('elsewhere/minutes'), { recursive: true });
-    const hashes = [];
-    for (const [folder, jobs] of [
-      ['minutes', '1'],
-      ['elsewhere/minutes', '2'],
-    ] as const) {
-      await minutebook(['extract', at(folder), '--out', at(`again-${jobs}`), '--text', '--quiet', '--jobs', jobs]);
-      hashes.push(hashesBelow(at(`again-${jobs}`)));
-    }
-    expect(hashes[0]).toEqual(hashes[1]);
-    expect(Object.keys(hashes[0] ?? {})).toHaveLength(6);
+    await minutebook(['extract', at('elsewhere/minutes'), '--out', at('again'), '--text', '--quiet', '--jobs', '2']);
+    expect(hashesBelow(at('again'))).toEqual(hashesBelow(at('out')));
   });
 
   it('keeps files of one name from several folders apart', async () => {
@@ -134,7 +127,6 @@ describe('minutebook extract', () => {
     const options = ['extract', at('scans/scan.pdf'), '--out', at('out-scans'), '--quiet'];
     expect((await minutebook(options)).code).toBe(0);
     expect((await minutebook([...options, '--strict'])).code).toBe(errorTable.partial.exitCode);
-    expect((await minutebook(['extract', at('minutes/may.PDF'), '--strict'])).code).toBe(0);
   });
 
   it('does not mind a reader that goes away', async () => {
@@ -196,11 +188,10 @@ describe('minutebook with a store', () => {
   });
 
   it('shows a record by the beginning of its id, from a JSON file and from a PDF alike', async () => {
-    await minutebook(['extract', at('minutes/may.PDF'), '--out', at('shown'), '--quiet']);
     const shown = await Promise.all(
       [
         ['show', sha256(second).slice(0, 8), ...store],
-        ['show', at('shown/may.json')],
+        ['show', at('out/may.json')],
         ['show', at('minutes/may.PDF')],
       ].map((args) => minutebook(args)),
     );
@@ -250,8 +241,7 @@ describe('minutebook with a store', () => {
 
 describe('minutebook show', () => {
   it('prints nothing that a terminal would obey, whatever stands in a record', async () => {
-    const { stdout: json } = await minutebook(['extract', at('minutes/may.PDF')]);
-    const record = minutesRecord.parse(JSON.parse(json));
+    const record = minutesRecord.parse(JSON.parse(fs.readFileSync(at('out/may.json'), 'utf8')));
     const evil = 'Title\u001b]0;owned\u0007\u001b[2J\u009b31m\u202e';
     const file = { ...record.file, name: evil };
     write('evil.json', JSON.stringify({ ...record, file, meeting: { ...record.meeting, body: evil, location: evil } }));

@@ -8,7 +8,7 @@ import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import PDFDocument from 'pdfkit';
 
-const program = path.join(import.meta.dirname, '..', '..', 'bin', 'minutebook.mjs');
+export const program = path.join(import.meta.dirname, '..', '..', 'bin', 'minutebook.mjs');
 
 export interface Ended {
   readonly code: number | null;
@@ -19,15 +19,23 @@ export interface Ended {
 
 export type Running = ChildProcessByStdio<null, Readable, Readable>;
 
-/** Starts `minutebook ...args`; `more` is added to its environment. */
-export function start(
-  args: readonly string[],
-  cwd = process.cwd(),
-  more: Readonly<Record<string, string>> = {},
-): Running {
-  const env = { PATH: process.env.PATH, NO_COLOR: '1', ...more };
-  return spawn(process.execPath, [program, ...args], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+const batchCommands = new Set(['demo', 'evaluate', 'extract', 'import', 'reextract', 'retry']);
+
+/** A second worker takes longer to start than a test's few documents take to read. A later `--jobs` overrides this. */
+function withOneJob(args: readonly string[]): readonly string[] {
+  return batchCommands.has(args[0] ?? '') ? args.toSpliced(1, 0, '--jobs', '1') : args;
 }
+
+/** A function that starts this command line with further arguments; `more` is added to its environment. */
+export function starter(...[file = '', ...before]: readonly string[]) {
+  return (args: readonly string[], cwd = process.cwd(), more: Readonly<Record<string, string>> = {}): Running => {
+    const env = { PATH: process.env.PATH, NO_COLOR: '1', ...more };
+    return spawn(file, [...before, ...withOneJob(args)], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  };
+}
+
+/** Starts `minutebook ...args`. */
+export const start = starter(process.execPath, program);
 
 /** Waits for the end of a command, gathering what it prints. */
 export async function end(running: Running): Promise<Ended> {

@@ -15,10 +15,7 @@ const newStore = (): string => path.join(scratch, `store-${++newStores}`);
 
 /** Everything but the run logs, which alone know times, and the folder for unfinished files. */
 const objectsOf = (store: string) => hashesBelow(store, (file) => !file.startsWith('runs') && !file.startsWith('.'));
-const recordsIn = (store: string): number => {
-  const records = path.join(store, 'records');
-  return fs.existsSync(records) ? Object.keys(hashesBelow(records)).length : 0;
-};
+const recordsIn = (store: string): number => fs.globSync('records/*/*', { cwd: store }).length;
 
 /** What every store must be after the last run on it: complete, whole, and the same as if nothing had happened. */
 function expectWhole(store: string): void {
@@ -30,7 +27,7 @@ function expectWhole(store: string): void {
 
 beforeAll(async () => {
   await fillFolder(minutes, documents);
-  const { code, stderr } = await minutebook(['import', minutes, '--store', undisturbed, '--quiet']);
+  const { code, stderr } = await minutebook(['import', minutes, '--store', undisturbed, '--quiet', '--jobs', '1']);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
 });
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
@@ -51,36 +48,25 @@ describe('an import of many PDFs', () => {
     });
   });
 
-  it('finishes after a kill -9 in the middle: nothing twice, nothing half-written', async () => {
+  it('finishes after a kill -9 in the middle: nothing twice, nothing half-written, no process left', async () => {
     const store = newStore();
-    const killed = start(['import', minutes, '--store', store, '--quiet']);
+    const killed = start(['import', minutes, '--store', store, '--quiet', '--jobs', '2']);
     const ended = end(killed);
     await until(() => recordsIn(store) >= 8);
+    const children = descendantsOf(killed.pid ?? 0);
     killed.kill('SIGKILL');
     expect((await ended).signal).toBe('SIGKILL');
+    expect(children.length).toBeGreaterThan(0);
+    await until(() => children.every(isGone));
     const before = recordsIn(store);
     expect(before).toBeLessThan(documents);
     const again = await minutebook(['import', minutes, '--store', store, '--json', '--quiet']);
     const report = JSON.parse(again.stdout);
     expect(again.code).toBe(0);
     expect(report).toMatchObject({ failed: 0, left: 0, duplicates: [] });
-    // A worker may still have finished its document after the kill.
     expect(report.known).toBeGreaterThanOrEqual(before);
     expect(report.known + report.read).toBe(documents);
     expectWhole(store);
-  });
-
-  it('leaves no reader process behind when it is killed', async () => {
-    const store = newStore();
-    const killed = start(['import', minutes, '--store', store, '--quiet', '--jobs', '2']);
-    const ended = end(killed);
-    await until(() => recordsIn(store) >= 5);
-    const children = descendantsOf(killed.pid ?? 0);
-    expect(children.length).toBeGreaterThan(0);
-    killed.kill('SIGKILL');
-    await ended;
-    await until(() => children.every(isGone));
-    expect(children.filter((pid) => !isGone(pid))).toEqual([]);
   });
 
   it.each([
@@ -88,7 +74,7 @@ describe('an import of many PDFs', () => {
     ['SIGTERM', 143],
   ] as const)('stops in good order at %s with exit code %i, and goes on from there', async (signal, code) => {
     const store = newStore();
-    const stopped = start(['import', minutes, '--store', store, '--json', '--quiet']);
+    const stopped = start(['import', minutes, '--store', store, '--json', '--quiet', '--jobs', '2']);
     const ended = end(stopped);
     await until(() => recordsIn(store) >= 8);
     stopped.kill(signal);
@@ -103,14 +89,9 @@ describe('an import of many PDFs', () => {
   it('is the same byte by byte with one job and with two, from two folders', async () => {
     const elsewhere = path.join(scratch, 'elsewhere', 'deeper');
     fs.cpSync(minutes, elsewhere, { recursive: true });
-    for (const [jobs, folder] of [
-      ['1', minutes],
-      ['2', elsewhere],
-    ] as const) {
-      const store = newStore();
-      expect((await minutebook(['import', folder, '--store', store, '--quiet', '--jobs', jobs])).code).toBe(0);
-      expectWhole(store);
-    }
+    const store = newStore();
+    expect((await minutebook(['import', elsewhere, '--store', store, '--quiet', '--jobs', '2'])).code).toBe(0);
+    expectWhole(store);
   });
 
   it('lets two imports into the same store at the same time end in the same objects', async () => {

@@ -125,7 +125,7 @@ describe('an archive', () => {
     const onProgress = () => stop.abort(new Error('Enough'));
     await expect(other.import(goldenFolder, { jobs: 1, signal: stop.signal, onProgress })).rejects.toThrow('Enough');
     await expect(other.import(pdf, { onProgress: () => JSON.parse('{') })).rejects.toThrow(SyntaxError);
-    const { known, read } = await other.import(goldenFolder);
+    const { known, read } = await other.import(goldenFolder, { jobs: 1 });
     expect(Math.min(known, read)).toBeGreaterThan(0);
     expect(known + read).toBe(goldenCases.length);
     await other.close();

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { end, start } from './command.ts';
 
 it('has a transcribed minute book in the demo', async () => {
-  const running = start(['review', '--demo', '--no-open', '--quiet', '--port', '0']);
+  const running = start(['review', '--demo', '--no-open', '--quiet', '--port', '0', '--jobs', '1']);
   const ended = end(running);
   onTestFinished(async () => {
     running.kill();

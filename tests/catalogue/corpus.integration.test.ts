@@ -24,7 +24,7 @@ describe.skipIf(!whereShared(corpus))('the development documents (skipped where 
       command: 'import',
       store: address,
       configuration,
-      jobs: 2,
+      jobs: 1,
       signal: new AbortController().signal,
       total: sources.length,
       entries: (intake) => eachNewContent(sources, intake),

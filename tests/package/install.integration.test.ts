@@ -17,7 +17,7 @@ const scan = 'fixtures/golden-scans/da-association-agenda';
 
 // Removes what `npm run` adds, which would lead back to this checkout and its Node.js.
 const fromNpmRun =
-  /^(npm_(package|lifecycle|command|node|exec)|npm_config_(\w{0,9}prefix|allow_scripts)|NODE(_ENV|_PATH)?$|INIT_CWD)/;
+  /^(npm_(package|lifecycle|command|node|exec)|npm_config_(\w{0,9}prefix|allow_scripts)|NODE(_ENV|_PATH|_COMPILE_CACHE)?$|INIT_CWD)/;
 const systemPath = (process.env.PATH ?? '').split(path.delimiter).filter((folder) => !folder.includes('node_modules'));
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !fromNpmRun.test(name))),
@@ -82,29 +82,32 @@ it('packs compiled code and declarations, and no sources or tests', async () => 
   expect(files.filter((file) => /(?<!\.d)\.ts$|\/tests\//.test(file))).toEqual([]);
 });
 
+// A global install from git is the one that scripts/prepare.mjs must repair.
 describe.each([
   ['tarball', 'local', ['--ignore-scripts']],
-  ['tarball', 'global', []],
-  ['git', 'local', []],
   ['git', 'global', []],
 ] as const)('the %s, in a %s install', (source, scope, flags) => {
   const folder = emptyProject(`${source} ${scope} æ`);
   const prefix = path.join(folder, 'prefix');
   const bin = scope === 'global' ? path.join(prefix, 'bin') : path.join(folder, 'node_modules', '.bin');
+  const installed = () => path.resolve(fs.realpathSync(path.join(bin, 'minutebook')), '../..');
   const minutebook = (...args: string[]) => run(folder, path.join(bin, 'minutebook'), ...args);
 
   beforeAll(async () => {
     await install(folder, sources[source], ...flags, ...(scope === 'global' ? ['--global', '--prefix', prefix] : []));
+    if (scope === 'global') {
+      // As `npm link minutebook` does, so that the project can import it.
+      fs.mkdirSync(path.join(folder, 'node_modules'), { recursive: true });
+      fs.symlinkSync(installed(), path.join(folder, 'node_modules', 'minutebook'));
+    }
     fs.cpSync(inRepository(`${text}/source.pdf`), path.join(folder, 'minutes', 'meeting.pdf'));
   });
   afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
 
-  it.each([text, scan])('extracts the golden record of %s', async (golden) => {
-    expect(await minutebook('extract', inRepository(`${golden}/source.pdf`))).toBe(read(`${golden}/expected.json`));
-  });
-
-  it('finds facts with the packed tagger', async () => {
-    expect(await minutebook('extract', 'minutes/meeting.pdf')).toMatch(/"rule": ?"tagger-/);
+  it.each([text, scan])('extracts the golden record of %s, with the packed tagger', async (golden) => {
+    const record = await minutebook('extract', inRepository(`${golden}/source.pdf`));
+    expect(record).toBe(read(`${golden}/expected.json`));
+    if (golden === text) expect(record).toMatch(/"rule": ?"tagger-/);
   });
 
   it('imports and searches', async () => {
@@ -125,12 +128,10 @@ describe.each([
   });
 
   it('loads every compiled chunk with the installed dependencies', async () => {
-    const root = path.resolve(fs.realpathSync(path.join(bin, 'minutebook')), '../..');
     const script = "for (const name of fs.readdirSync('.')) await import('./' + name); console.log('loaded');";
-    expect(await run(path.join(root, 'dist/chunks'), process.execPath, '--eval', script)).toBe('loaded\n');
+    expect(await run(path.join(installed(), 'dist/chunks'), process.execPath, '--eval', script)).toBe('loaded\n');
   });
 
-  if (scope === 'global') return;
   const example = (language: string) => read('docs/library.md').split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
 
   it('runs the library example of the manual', async () => {

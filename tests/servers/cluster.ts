@@ -122,7 +122,7 @@ export async function until(happened: () => boolean | Promise<boolean>, seconds 
   const latest = Date.now() + seconds * 1000;
   while (!(await happened())) {
     if (Date.now() > latest) throw new Error(`The condition was not met within ${seconds} s.`);
-    await sleep(5);
+    await sleep(25);
   }
 }
 

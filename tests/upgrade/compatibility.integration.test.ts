@@ -1,12 +1,12 @@
 // Stores of older and newer schemas and formats, read-only stores, and file systems without hard links.
-import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { buildProgram } from '../../apps/cli/program.ts';
 import { newKey } from '../../apps/server/access-keys.ts';
+import { packageRoot } from '../../pipeline/config/installation.ts';
 import { keys } from '../../pipeline/store/keys.ts';
-import { end, hashesBelow, type start } from '../apps/command.ts';
+import { end, hashesBelow, program, starter } from '../apps/command.ts';
 import { openSite } from '../apps/server/site.ts';
 import { freePort } from '../servers/program.ts';
 import { startRedis } from '../servers/redis.ts';
@@ -19,22 +19,7 @@ import {
 } from './expectations.ts';
 import { cliFor, copyFrozen, edit, frozen, ids, newFolder, oldVersions, pdfOf, savedCursor } from './frozen-store.ts';
 
-const main = path.join(import.meta.dirname, '..', '..', 'apps', 'cli', 'main.ts');
-
-/** Saves stripping the types again for each of the many commands. */
-const compileCache = path.join(import.meta.dirname, '..', '..', 'node_modules', '.cache', 'minutebook');
-
-/** Runs the sources, so that a preloaded module shares its imports with the program. */
-const launcher =
-  (...[file = '', ...before]: string[]): typeof start =>
-  (args, cwd, more) =>
-    spawn(file, [...before, main, ...args], {
-      cwd,
-      env: { PATH: process.env.PATH, NO_COLOR: '1', NODE_COMPILE_CACHE: compileCache, ...more },
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
-const preloading = (store: string, module: URL) =>
-  cliFor(store, { NODE_OPTIONS: `--import=${module}` }, launcher(process.execPath));
+const preloading = (module: string) => ({ NODE_OPTIONS: `--import=${import.meta.resolve(module)}` });
 
 function accessKey() {
   const { key, line } = newKey(['read'], 'a test');
@@ -51,7 +36,10 @@ describe('a store of an older schema', () => {
         json.replace('"1.0.0"', '"0.8.0"').replace('\n  "items"', '\n  "points"').replace('"attempts"', '"tries"'),
       );
     expect((await cliFor(store).run('show', ids.scan)).code).toBe(10);
-    const cli = preloading(store, new URL('./programs/old-schema.ts', import.meta.url));
+    // The sources, so that the preloaded module shares its imports with the program.
+    const fromSource = starter(process.execPath, path.join(packageRoot, 'apps', 'cli', 'main.ts'));
+    const { NODE_COMPILE_CACHE = '' } = process.env;
+    const cli = cliFor(store, { ...preloading('./programs/old-schema.ts'), NODE_COMPILE_CACHE }, fromSource);
     await import('./programs/old-schema.ts');
     await expectCursor(cli, 'before');
     const site = await openSite({ redis: null, store });
@@ -136,7 +124,7 @@ describe('a read-only store written by 0.1.0', () => {
     // Root ignores file modes until it gives up this capability.
     const restricted =
       process.getuid?.() === 0 ? ['setpriv', '--bounding-set=-dac_override', '--inh-caps=-dac_override'] : [];
-    const cli = cliFor(store, { XDG_CACHE_HOME: newFolder() }, launcher(...restricted, process.execPath));
+    const cli = cliFor(store, { XDG_CACHE_HOME: newFolder() }, starter(...restricted, process.execPath, program));
     expect(await cli.run('import', pdfOf(ids.late))).toMatchObject({
       code: 10,
       stderr: expect.stringContaining('EACCES'),
@@ -162,7 +150,7 @@ describe('a read-only store written by 0.1.0', () => {
 
 describe('a file system without hard links', () => {
   it('gives concurrent commands one journal and one whole catalogue', async () => {
-    const cli = preloading(copyFrozen(), new URL('../pipeline/store/programs/no-hard-links.ts', import.meta.url));
+    const cli = cliFor(copyFrozen(), preloading('../pipeline/store/programs/no-hard-links.ts'));
     for (const name of ['changes', 'catalogue.sqlite']) fs.rmSync(path.join(cli.store, name), { recursive: true });
     const [first, ...others] = await Promise.all([1, 2, 3].map(() => cli.json('changes')));
     expect(first.changes).toHaveLength(4);

@@ -52,7 +52,7 @@ export async function expectCursor({ json }: Cli, phase: Phase) {
   expect(await json('export', '--to', 'ndjson', '--since', savedCursor, '--out', out)).toMatchObject({ documents });
 }
 
-export async function expectOtherCommands({ json, run, catalogue }: Cli) {
+export async function expectOtherCommands({ json, catalogue }: Cli) {
   const text = async (...args: string[]) => JSON.stringify(await json(...args, ...catalogue));
   expect(await json('status', '--batch', firstBatch)).toMatchObject(batchStatus);
   expect(await json('show', ids.broken)).toMatchObject({ type: 'failure' });
@@ -64,7 +64,6 @@ export async function expectOtherCommands({ json, run, catalogue }: Cli) {
   expect(await text('bodies')).toContain('Hollowbrook');
   expect(await text('similar', ids.scan)).toContain(`${ids.scan}.i1`);
   expect(await text('stats')).toContain('not_pdf');
-  expect((await run('doctor')).stdout).toMatch(/good +store/);
 }
 
 export async function expectReadRoutes(site: Site, phase: Phase) {

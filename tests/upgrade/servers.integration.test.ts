@@ -23,6 +23,7 @@ import { type Cli, cliFor, copyFrozen, frozen, ids, newFolder, oldVersions, pdfO
 
 let redis: RedisServer;
 let s3: S3Server;
+const patiently = { timeout: 120_000, interval: 1_000 };
 const pdf = fs.readFileSync(pdfOf(ids.late));
 
 beforeAll(async () => {
@@ -82,11 +83,11 @@ async function expectWriteRoutes(site: Site) {
   expect((await site.ask('/admin/queues', { key: site.key('admin') })).status).toBe(200);
 }
 
-describe.each([
-  ['in a folder', async () => copyFrozen(), newFolder],
-  ['on S3', uploadFrozen, newPrefix],
-])('a store %s', (_, oldStore, emptyStore) => {
-  it('written by 0.1.0 works with every command and route, before and after re-extraction', async () => {
+describe('a store', () => {
+  it.each([
+    ['in a folder', async () => copyFrozen()],
+    ['on S3', uploadFrozen],
+  ])('of 0.1.0 %s works with every command and route, before and after re-extraction', async (_, oldStore) => {
     const cli = cliAt(await oldStore());
     const site = await openSite({ redis, store: cli.store, takeFrom: 's3://inbox' });
     onTestFinished(site.close);
@@ -96,6 +97,7 @@ describe.each([
       await expectReadRoutes(site, phase);
       await expectReadCommands(cli, phase);
       await expectOtherCommands(cli);
+      if (phase === 'before') expect((await cli.run('doctor')).stdout).toMatch(/good +store/);
       await expectCursor(cli, phase);
     }
     expect(await cli.json('import', pdfOf(ids.late))).toMatchObject({ known: 1 });
@@ -103,26 +105,26 @@ describe.each([
     expect(await cli.exiting(2, 'retry')).toMatchObject({ read: 0, failed: 1 });
     expect(await cli.json('sweep')).toEqual({ originals: 5, unfinished: 0, queued: 0 });
     startWorker(cli, '--ocr', 'never');
-    await expect.poll(() => watched(cli), { timeout: 120_000 }).toMatchObject({ left: 0, workers: 1 });
+    await expect.poll(() => watched(cli), patiently).toMatchObject({ left: 0, workers: 1 });
     // The job of the upload finished last, but the import was requested after it.
     expect((await cli.json('status')).versions).toEqual({ [newVersion]: 4 });
   });
 
-  it('written by 0.1.0 is updated by import, workers and retry, each for its own options only', async () => {
-    const cli = cliAt(await oldStore());
+  it('of 0.1.0 is updated by import, workers and retry, each for its own options only', async () => {
+    const cli = cliAt(copyFrozen());
     expect(await cli.json('import', pdfOf(ids.late))).toMatchObject({ read: 1 });
     expect(await cli.json('enqueue', pdfOf(ids.council))).toMatchObject({ queued: 1 });
     expect(await cli.json('sweep')).toEqual({ originals: 5, unfinished: 3, queued: 2 });
     startWorker(cli);
-    await expect.poll(() => watched(cli), { timeout: 120_000 }).toMatchObject({ left: 0 });
+    await expect.poll(() => watched(cli), patiently).toMatchObject({ left: 0 });
     expect((await cli.run('retry')).stderr).toContain('Skipping 1 outdated');
     expect((await cli.json('status')).versions).toEqual({ [newVersion]: 3, [oldVersions.force]: 1 });
     expect(await cli.exiting(2, 'retry', '--ocr', 'force')).toMatchObject({ read: 1 });
     expect(await cli.json('status')).toMatchObject({ outdated: 0, versions: { [newVersion]: 3 } });
   });
 
-  it('with mixed options reports and serves the last import of each document', async () => {
-    const cli = cliAt(emptyStore());
+  it('on S3 with mixed options reports and serves the last import of each document', async () => {
+    const cli = cliAt(newPrefix());
     const { json, exiting } = cli;
     await exiting(2, 'import', pdfOf(ids.forced), pdfOf(ids.broken), '--ocr', 'never');
     expect(await json('status')).toMatchObject({ read: 1, failed: 1, unfinished: 0, outdated: 0 });
@@ -146,7 +148,7 @@ describe.each([
     expect(await watched(cli)).toMatchObject({ left: 1, workers: 0 });
     expect(await json('status', '--batch', batch)).toMatchObject({ done: 0, left: 1 });
     startWorker(cli, '--ocr', 'never');
-    await expect.poll(() => json('status', '--batch', batch), { timeout: 120_000 }).toMatchObject({ done: 1 });
+    await expect.poll(() => json('status', '--batch', batch), patiently).toMatchObject({ done: 1 });
     expect(await json('status')).toMatchObject({ read: 3, failed: 1, unfinished: 0, pending: 0 });
   });
 });

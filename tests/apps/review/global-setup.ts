@@ -1,3 +1,7 @@
+import { packageRoot } from '../../../pipeline/config/installation.ts';
+import { isCurrent } from '../../../scripts/build-stamp.ts';
 import { bundleApp } from '../../../scripts/bundle-app.ts';
 
-export const setup = (): Promise<void> => bundleApp();
+export async function setup(): Promise<void> {
+  if (!isCurrent(packageRoot)) await bundleApp();
+}

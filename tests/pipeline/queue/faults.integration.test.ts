@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
 import type { QueueName } from '../../../pipeline/queue/jobs.ts';
 import type { QueueDepth } from '../../../pipeline/queue/queues.ts';
@@ -97,7 +97,11 @@ describe('a cluster of which a part breaks', () => {
       expect(await earlier.ended()).toBe(0);
     }
     const killed = await some.work('--stages', stage);
-    await until(async () => (await some.intake.queue.depth())[stage].active > 0);
+    // A stage may be active only briefly.
+    await vi.waitUntil(async () => (await some.intake.queue.depth())[stage].active > 0, {
+      interval: 5,
+      timeout: 180_000,
+    });
     const family = killed.family();
     killed.signal('SIGKILL');
     await killed.ended();

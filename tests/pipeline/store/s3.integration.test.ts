@@ -123,10 +123,8 @@ describe.each<S3Vendor>(['minio', 'seaweedfs'])('S3 on %s', (vendor) => {
     const store = await open();
     await store.putIfAbsent(record, bytes('{}'));
     await server.kill();
-    await expect(store.get(record)).rejects.toMatchObject({ code: 'store_unavailable' });
-    await expect(store.putIfAbsent(`text/${id}/1.txt`, bytes('text'))).rejects.toMatchObject({
-      code: 'store_unavailable',
-    });
+    const requests = [store.get(record), store.putIfAbsent(`text/${id}/1.txt`, bytes('text'))];
+    expect(await Promise.allSettled(requests)).toMatchObject(Array(2).fill({ reason: { code: 'store_unavailable' } }));
     await server.restart();
     expect(Buffer.from((await store.get(record)) ?? []).toString()).toBe('{}');
     expect(await store.putIfAbsent(`text/${id}/1.txt`, bytes('text'))).toBe('written');
