@@ -1,35 +1,25 @@
-// Rows into CSV as RFC 4180 says, in which no spreadsheet finds a formula.
+// Writes CSV (RFC 4180) in which no spreadsheet finds a formula.
+import { type Options, stringify } from 'csv-stringify/sync';
 
-/** A value of a cell: text that was printed, or a number of ours. */
+/** Null is written as an empty cell, and an empty string as `""`. */
 export type Cell = string | number | null;
 
 /**
- * What spreadsheets take for the beginning of a formula, also behind blanks and in the wide letters of East Asia. Signs
- * that say "text" to a spreadsheet may stand before it: with them in the pattern, reading back is unambiguous.
+ * The start of a formula, also after white space, which the option `escape_formulas` misses. Apostrophes before it count
+ * too, so that removing one always restores the text.
  */
 const formulaStart = /^'{0,100}\s{0,100}[=+\-@\t\r＝＋－＠]/u;
 
-/**
- * One cell. Text that a spreadsheet would calculate gets an apostrophe in front; take one away to read it back. Numbers
- * are written as they are, negative ones too. Null is an empty cell, an empty text is `""`.
- */
-export function csvCell(value: Cell): string {
-  if (value === null) return '';
-  if (typeof value === 'number') return String(value);
-  const text = isFormula(value) ? `'${value}` : value;
-  return text === '' || /[",\r\n]/u.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-}
+const options: Options = {
+  record_delimiter: 'windows',
+  quoted_match: /^$|[\r\n]/u,
+  cast: { string: (text) => (formulaStart.test(text) ? `'${text}` : text) },
+};
 
 /** One line, with its end. */
-export function csvLine(cells: readonly Cell[]): string {
-  return `${cells.map(csvCell).join(',')}\r\n`;
-}
+export const csvLine = (cells: readonly Cell[]): string => stringify([cells], options);
 
-/** Given a cell as a strict reader hands it out, the text that was put in. */
+/** The text that a parsed cell was written from. */
 export function textOfCell(cell: string): string {
-  return cell.startsWith("'") && isFormula(cell.slice(1)) ? cell.slice(1) : cell;
-}
-
-function isFormula(text: string): boolean {
-  return formulaStart.test(text);
+  return cell.startsWith("'") && formulaStart.test(cell.slice(1)) ? cell.slice(1) : cell;
 }

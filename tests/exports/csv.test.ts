@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { csvCell, csvLine, textOfCell } from '../../exports/csv/csv.ts';
+import { csvLine, textOfCell } from '../../exports/csv/csv.ts';
 
 describe('a cell of CSV', () => {
   it.each([
@@ -24,7 +24,7 @@ describe('a cell of CSV', () => {
     ["'=1", "''=1"],
     ["it's", "it's"],
   ])('of %j is written %j', (value, written) => {
-    expect(csvCell(value)).toBe(written);
+    expect(csvLine([value])).toBe(`${written}\r\n`);
   });
 
   it('is never taken for a formula, and can be read back as it was, whatever the text', () => {
