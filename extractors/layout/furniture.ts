@@ -5,6 +5,7 @@
 //             2                   ← counts with the pages
 import type { FurnitureKind, Line } from './model.ts';
 import { type PageRows, pageWords, unrepeatedFurniture } from './page-labels.ts';
+import { restatedTitles } from './restated-titles.ts';
 import type { Row } from './rows.ts';
 import { isMisread, runningKey } from './running-keys.ts';
 import { layoutThresholds as t } from './thresholds.ts';
@@ -26,6 +27,7 @@ export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKi
     }
   }
   for (const [line, kind] of pages.flatMap((page) => unrepeatedFurniture(page, found))) found.set(line, kind);
+  for (const line of restatedTitles(pages, found)) found.set(line, 'running-line');
   return found;
 }
 

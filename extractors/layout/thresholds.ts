@@ -109,6 +109,12 @@ export const layoutThresholds = {
   /** A footer that no other page repeats has at most this many rows; small print is this far (em) below the text. */
   footerRows: 4,
   footerGapEm: 3,
+  /** A header or footer that restates the title begins this close to the edge (share of the height), this far from the text (em). */
+  pageMargin: 0.07,
+  marginGapEm: 2,
+  /** This share of its words stands in the title, which is within this share of the first page's height. */
+  titleShare: 0.75,
+  titleZone: 0.35,
   /** The same line at the same height, give or take this share of the page height, is a running line. */
   furnitureDrift: 0.015,
   /** ... and of a scanned one of so many signs, by which sheets are put on the glass: 2.5 cm. */

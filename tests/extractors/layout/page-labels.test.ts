@@ -57,6 +57,38 @@ describe('a header', () => {
   });
 });
 
+describe('a line that restates the title', () => {
+  const title = (y: number): Lines => [{ text: 'HARBOUR BOARD', y }, 'Minutes of the meeting on 4 May 2021', ...prose];
+  const after = (y: number, ...lines: Lines): string[] => furnitureOf(title(y), [...lines, { text: 'All in favour.', y: 90 }, ...prose]);
+  const text = 'Harbour Board, 4 May 2021';
+
+  it.each([8, 10])('is the header of the second of two pages, in size %i', (size) => {
+    expect(after(90, { text, y: 45, size })).toEqual([text]);
+  });
+
+  it('may have several rows, and a word of its own', () => {
+    expect(after(90, { text, y: 45 }, 'Minutes continued')).toEqual([text, 'Minutes continued']);
+  });
+
+  it('is a footer in small print', () => {
+    expect(furnitureOf([...title(90), { text, y: 810, size: 8 }])).toEqual([text]);
+  });
+
+  it.each([
+    ['a larger heading', 90, { text, y: 45, size: 14 }],
+    ['a sentence', 90, { text: 'The Harbour Board meeting on 4 May.', y: 45 }],
+    ['other words', 90, { text: 'Repairs of the harbour pier', y: 45, size: 8 }],
+    ['text below the margin', 90, { text, y: 65, size: 8 }],
+    ['text of a document with narrow margins', 45, { text: 'Board meeting, 4 May 2021', y: 45 }],
+  ])('is not %s', (_, y, line) => {
+    expect(after(y, line)).toEqual([]);
+  });
+
+  it('is not a signature at the foot', () => {
+    expect(furnitureOf([...title(90), { text, y: 810 }])).toEqual([]);
+  });
+});
+
 it('a footer is also found on a landscape page', () => {
   const landscape = { ...pageOf([...prose, { text: 'Harbour Board', y: 535 }], 2), width: 842, height: 595 };
   expect(furnitureOf([...prose, { text: 'Harbour Board', y: 782 }], landscape)).toEqual([
