@@ -24,7 +24,7 @@ import { parallelText } from './parallel-text.ts';
 import { type PrintPart, printColumns } from './print-columns.ts';
 import { withRecurringHeadings } from './recurring-headings.ts';
 import { rowsOf } from './rows.ts';
-import { type SideColumn, sideColumns } from './side-columns.ts';
+import { runningLinesOf, type SideColumn, sideColumns } from './side-columns.ts';
 import { withSuperscripts } from './superscripts.ts';
 
 /** Lays out a read document. Pure: the same pages give the same layout. */
@@ -99,17 +99,21 @@ function findBlocks(
   const running = transcribed ? withoutFormulas(pageRows, findFurniture(pageRows)) : findFurniture(pageRows);
   const kinds = new Map([...volumeFurniture(pageRows, stamps), ...running]);
   const continued = twoColumns.size > 0 ? pageParts : withContinuedTables(pages, pageParts, kinds);
+  const runningLines = [...running.keys()].filter((line) => running.get(line) === 'running-line');
   const furniture: Furniture[] = [];
   const parts: BodyPart[] = [];
   pages.forEach((page, i) => {
     const rows = pageRows[i]?.rows ?? [];
+    const column = sides.get(page.number);
+    const header = runningLinesOf(column, runningLines);
     furniture.push(
+      ...header.map((line): Furniture => ({ kind: 'running-line', line })),
       ...furnitureOf(
         page,
         wordsOn(page),
         rows.flatMap((row) => row.lines),
         kinds,
-        sides.get(page.number),
+        column,
         numbers.get(page.number),
       ),
     );
@@ -117,7 +121,8 @@ function findBlocks(
       const body = part.rows
         .map((row) => ({ ...row, lines: row.lines.filter((line) => !kinds.has(line)) }))
         .filter((row) => row.lines.length > 0);
-      const side = k === 0 ? sides.get(page.number) : undefined;
+      const side =
+        k === 0 && column ? { ...column, lines: column.lines.filter((line) => !header.includes(line)) } : undefined;
       const notes = side && !side.running && numbersItems(side.lines) ? side.lines : null;
       parts.push({
         page: part.page ?? page,

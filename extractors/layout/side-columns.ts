@@ -42,6 +42,11 @@ export function sideColumns(
   return columns;
 }
 
+/** The lines of a column that belong to a header or footer above or below it, which other pages show. */
+export function runningLinesOf(side: SideColumn | undefined, running: readonly Line[]): Line[] {
+  return side && !side.running ? side.lines.filter((line) => running.some((other) => isSame(line, other))) : [];
+}
+
 interface Candidate {
   readonly lines: readonly Line[];
   /** A printed line runs between the column and the text. */

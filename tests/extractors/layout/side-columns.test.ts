@@ -42,6 +42,14 @@ const margins = ({ furniture }: Layout) =>
 const upright: Rule = { x1: 180, y1: 30, x2: 180, y2: 640, width: 1 };
 
 describe('a column at the side', () => {
+  it('leaves out the running header above it', () => {
+    const { info, pages } = formDocument([[], [], form], [upright]);
+    const headed = pages.map((page) => beside(page, ['Harbour Board'], 50, -25));
+    const layout = layOut({ info, pages: headed });
+    expect(bodyOf(layout).match(/Members in office|Harbour Board/g)).toEqual(['Members in office']);
+    expect(layout.furniture.filter(({ line }) => line.text === 'Harbour Board')).toHaveLength(3);
+  });
+
   it('that pages repeat is read once, before the text, and is a margin on the others', () => {
     const layout = layOut(formDocument([form, form, form]));
     expect(bodyOf(layout).startsWith('Members in office:')).toBe(true);
