@@ -109,7 +109,7 @@ async function ownDocuments(all: readonly OwnGold[], reader: PageReader, cache: 
   }));
 }
 
-function alignedLabels(gold: GoldRecord, rules: Draft): Labels {
+function alignedLabels(gold: GoldRecord, rules: Annotated): Labels {
   return labelsOf(gold, alignGold(gold, rules).annotations, rules.segmented.layout);
 }
 
