@@ -39,21 +39,26 @@ function inMargin(rows: readonly Row[], depthOf: (row: Row) => number): Row[] {
   if (!rows[0] || depthOf(rows[0]) > t.pageMargin) return [];
   const last = rows
     .slice(0, t.footerRows)
-    .findIndex(({ baseline, size }, i) => Math.abs((rows[i + 1]?.baseline ?? baseline) - baseline) > t.marginGapEm * size);
+    .findIndex(
+      ({ baseline, size }, i) => Math.abs((rows[i + 1]?.baseline ?? baseline) - baseline) > t.marginGapEm * size,
+    );
   return rows.slice(0, last + 1);
 }
 
 function restates(title: ReadonlySet<string>): (rows: readonly Row[]) => boolean {
   return (rows) => {
     const words = wordsOf(rows);
-    const shared = words.filter((word) => title.has(word)).length;
+    const shared = words.filter((word) => title.has(word));
     const isProse = rows.some(({ lines }) => lines.some(({ text }) => endsSentence(text)));
-    return shared > 1 && shared >= t.titleShare * words.length && !isProse;
+    // Counted in letters, as any two texts share short words.
+    return shared.length > 1 && shared.join('').length >= t.titleShare * words.join('').length && !isProse;
   };
 }
 
 function wordsOf(rows: readonly Row[]): string[] {
-  return rows.flatMap(({ lines }) => lines.flatMap(({ text }) => text.toLowerCase().match(/[\p{L}\p{N}]{1,60}/gu) ?? []));
+  return rows.flatMap(({ lines }) =>
+    lines.flatMap(({ text }) => text.toLowerCase().match(/[\p{L}\p{N}]{1,60}/gu) ?? []),
+  );
 }
 
 function textSize(rows: readonly Row[]): number {

@@ -112,7 +112,7 @@ export const layoutThresholds = {
   /** A header or footer that restates the title begins this close to the edge (share of the height), this far from the text (em). */
   pageMargin: 0.07,
   marginGapEm: 2,
-  /** This share of its words stands in the title, which is within this share of the first page's height. */
+  /** This share of its letters is in words of the title, which is within this share of the first page's height. */
   titleShare: 0.75,
   titleZone: 0.35,
   /** The same line at the same height, give or take this share of the page height, is a running line. */

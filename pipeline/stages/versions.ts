@@ -10,7 +10,7 @@ const versions = {
   read: `6 pdfjs ${pdfjs.version}`,
   judge: '3',
   recognise: `6 ${engineVersion}`,
-  'lay out': '11',
+  'lay out': '12',
   split: '3',
   segment: '13',
   extract: '13',

@@ -59,15 +59,16 @@ describe('a header', () => {
 
 describe('a line that restates the title', () => {
   const title = (y: number): Lines => [{ text: 'HARBOUR BOARD', y }, 'Minutes of the meeting on 4 May 2021', ...prose];
-  const after = (y: number, ...lines: Lines): string[] => furnitureOf(title(y), [...lines, { text: 'All in favour.', y: 90 }, ...prose]);
+  const onSecondPage = (y: number, ...lines: Lines): string[] =>
+    furnitureOf(title(y), [...lines, { text: 'All in favour.', y: 90 }, ...prose]);
   const text = 'Harbour Board, 4 May 2021';
 
   it.each([8, 10])('is the header of the second of two pages, in size %i', (size) => {
-    expect(after(90, { text, y: 45, size })).toEqual([text]);
+    expect(onSecondPage(90, { text, y: 45, size })).toEqual([text]);
   });
 
   it('may have several rows, and a word of its own', () => {
-    expect(after(90, { text, y: 45 }, 'Minutes continued')).toEqual([text, 'Minutes continued']);
+    expect(onSecondPage(90, { text, y: 45 }, 'Minutes continued')).toEqual([text, 'Minutes continued']);
   });
 
   it('is a footer in small print', () => {
@@ -81,7 +82,7 @@ describe('a line that restates the title', () => {
     ['text below the margin', 90, { text, y: 65, size: 8 }],
     ['text of a document with narrow margins', 45, { text: 'Board meeting, 4 May 2021', y: 45 }],
   ])('is not %s', (_, y, line) => {
-    expect(after(y, line)).toEqual([]);
+    expect(onSecondPage(y, line)).toEqual([]);
   });
 
   it('is not a signature at the foot', () => {
