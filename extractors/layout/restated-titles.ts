@@ -50,8 +50,10 @@ function restates(title: ReadonlySet<string>): (rows: readonly Row[]) => boolean
     const words = wordsOf(rows);
     const shared = words.filter((word) => title.has(word));
     const isProse = rows.some(({ lines }) => lines.some(({ text }) => endsSentence(text)));
+    // A word in front makes it a heading: "Appendix to …".
+    if (isProse || words[0] !== shared[0]) return false;
     // Counted in letters, as any two texts share short words.
-    return shared.length > 1 && shared.join('').length >= t.titleShare * words.join('').length && !isProse;
+    return shared.length > 1 && shared.join('').length >= t.titleShare * words.join('').length;
   };
 }
 

@@ -79,6 +79,7 @@ describe('a line that restates the title', () => {
     ['a larger heading', 90, { text, y: 45, size: 14 }],
     ['a sentence', 90, { text: 'The Harbour Board meeting on 4 May.', y: 45 }],
     ['other words', 90, { text: 'Repairs of the harbour pier', y: 45, size: 8 }],
+    ['the heading of an appendix', 90, { text: `Annex: ${text}`, y: 45, size: 8 }],
     ['text below the margin', 90, { text, y: 65, size: 8 }],
     ['text of a document with narrow margins', 45, { text: 'Board meeting, 4 May 2021', y: 45 }],
   ])('is not %s', (_, y, line) => {
