@@ -1,4 +1,5 @@
 // Names, attributes and text into XML in which text can never become markup.
+// No library: xmlbuilder2 leaves `&x;` in text unescaped, and fast-xml-parser writes characters that XML forbids.
 
 /** XML that is well-formed by itself: only the functions of this file make it, and they escape all that they are given. */
 export interface Markup {
