@@ -17,6 +17,9 @@ const inlined: readonly string[] = [
   'fastify-type-provider-zod',
   'commander',
   'cli-progress',
+  'csv-stringify',
+  'libphonenumber-js',
+  'natural',
   'p-queue',
   'p-retry',
   'tarn',
@@ -77,9 +80,10 @@ async function bundlePrograms(entryPoints: Record<string, string>, outdir: strin
 
 function licenceOf(name: string): string {
   const folder = path.join(packageRoot, name);
-  const file = readdirSync(folder).find((candidate) => /^licen[cs]e/i.test(candidate));
-  if (file === undefined) throw new Error(`${name} has no licence file, so it cannot be compiled in.`);
-  return `${name.split('node_modules/').at(-1)}\n\n${readFileSync(path.join(folder, file), 'utf8')}`;
+  const files = readdirSync(folder).filter((candidate) => /^licen[cs]e/i.test(candidate));
+  if (files.length === 0) throw new Error(`${name} has no licence file, so it cannot be compiled in.`);
+  const texts = files.map((file) => readFileSync(path.join(folder, file), 'utf8'));
+  return [name.split('node_modules/').at(-1), ...texts].join('\n\n');
 }
 
 if (import.meta.main) await Promise.all([bundle(), (await import('./bundle-app.ts')).bundleApp()]);
