@@ -1,6 +1,6 @@
 // Reads the inputs that change the boundaries of a file.
 import * as z from 'zod';
-import { type DocumentInput, position } from '../../schemas/input.ts';
+import { type DocumentInput, type NewInput, position } from '../../schemas/input.ts';
 
 const boundaryEdit = z.looseObject({
   add: z.array(position).default([]),
@@ -18,3 +18,9 @@ export function boundaryEditsIn(
     kind === 'boundary' ? { ...boundaryEdit.parse(data), number } : [],
   );
 }
+
+/**
+ * Asks for new records from the same inputs, because pages may be readable now. A record is never overwritten, so this
+ * changes its digest. It is an empty boundary edit, which earlier releases and the history of corrections ignore.
+ */
+export const retryInput: NewInput = { kind: 'boundary', at: null, data: { add: [], remove: [], retry: true } };

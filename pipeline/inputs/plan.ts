@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type { Layout } from '../../extractors/layout/model.ts';
 import { meetingDates, type VolumeDate } from '../../extractors/split/dates.ts';
 import { apartFrom, comparePositions, isInRange, startOfFile } from '../../extractors/split/position.ts';
-import { type DocumentInput, type MeetingRange, type NewInput, type Position, position } from '../../schemas/input.ts';
+import { type DocumentInput, type MeetingRange, type Position, position } from '../../schemas/input.ts';
 import { sortedJson } from '../config/build.ts';
 import type { ListedMeeting } from '../records/manifest.ts';
 import { boundaryEditsIn } from './boundary-edits.ts';
@@ -15,12 +15,6 @@ export interface PlannedMeeting extends ListedMeeting {
   /** In a volume, the date that its place among the other meetings suggests. */
   readonly date?: VolumeDate | undefined;
 }
-
-/**
- * Asks for new records from the same inputs, because pages may be readable now. A record is never overwritten, so this
- * changes its digest. It is an empty boundary edit, which earlier releases and the history of corrections ignore.
- */
-export const retryInput: NewInput = { kind: 'boundary', at: null, data: { add: [], remove: [], retry: true } };
 
 /** A mask applies to each meeting that has one of its lines, or to all if it is for everywhere. So does its undoing. */
 const reach = z.object({

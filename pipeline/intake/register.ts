@@ -3,7 +3,6 @@
 import type { Build } from '../config/build.ts';
 import type { FindingAid } from '../metadata/finding-aid.ts';
 import { supplyAtIntake } from '../metadata/supply.ts';
-import { offerToDocument } from '../profiles/assignment.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import { documentState } from '../records/repository.ts';
 import { type Requested, requestImport } from '../records/requests.ts';
@@ -91,7 +90,9 @@ export async function register(
   if (durable) await log?.flush();
   // New inputs need a request of their own, because the task of the first copy may have read its inputs already.
   if (duplicateOf !== undefined && !hasNewMetadata && !hasNewText) return { requested: null, wasStored };
-  const profile = offer && (await offerToDocument(store, id, build.version, offer));
+  // Selecting a profile loads the word lists, which would delay the start of every run.
+  const profile =
+    offer && (await (await import('../profiles/assignment.ts')).offerToDocument(store, id, build.version, offer));
   return { requested: await requestImport(store, id, build.version), wasStored, profile };
 }
 

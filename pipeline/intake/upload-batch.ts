@@ -1,7 +1,8 @@
 // Accepts the files of one upload as a batch: PDFs, scans and ZIP files, with their metadata and transcriptions.
 import { MinutebookError } from '../errors.ts';
 import type { Rebuilder } from '../inputs/rebuild.ts';
-import { type FindingAid, type MetadataOptions, openFindingAid } from '../metadata/finding-aid.ts';
+import type { FindingAid, MetadataOptions } from '../metadata/finding-aid.ts';
+import { openFindingAid } from '../metadata/open.ts';
 import { supplyAtIntake } from '../metadata/supply.ts';
 import { rebuildExtracted, type StoredFile } from '../metadata/update.ts';
 import { sourceLimits } from '../sources/limits.ts';

@@ -2,11 +2,12 @@
 import { createReadStream } from 'node:fs';
 import { overlay, suppliedBy } from '../../extractors/sources/metadata/state.ts';
 import type { MetadataState, Supplied } from '../../schemas/supplied.ts';
+import { combine, conflicts } from './combination.ts';
 import { type DateOrder, dateOrderOf } from './dates.ts';
 import { type NamedFile, rowMatcher } from './matching.ts';
 import { compilePattern } from './path-pattern.ts';
 import type { SheetFile, SheetRow } from './sheet.ts';
-import { cellFor, combine, conflicts, valuesOf, type Warn } from './values.ts';
+import { cellFor, valuesOf, type Warn } from './values.ts';
 
 export interface MetadataOptions {
   /** The sheet, or its path. */
@@ -37,9 +38,7 @@ export interface FindingAid {
   report(): MetadataReport;
 }
 
-/** Undefined if the options supply nothing. Throws `bad_args` for an unusable sheet or pattern. */
-export async function openFindingAid(options: MetadataOptions): Promise<FindingAid | undefined> {
-  if ((options.metadata ?? options.pathPattern ?? options.values) === undefined) return undefined;
+export async function findingAidFrom(options: MetadataOptions): Promise<FindingAid> {
   const warnings = new Set<string>();
   const warn: Warn = (message) => void warnings.add(message);
   const readPaths = pathReader(options, warn);

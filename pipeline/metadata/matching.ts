@@ -1,8 +1,9 @@
 // Matches the rows of a sheet to files by the ends of their paths.
 import type { Supplied } from '../../schemas/supplied.ts';
 import { isAbsoluteAnywhere, pathSegments, type Source } from '../sources/source.ts';
+import { combine, conflicts, restrictionOf } from './combination.ts';
 import type { SheetRow } from './sheet.ts';
-import { cleanText, combine, conflicts, restrictionOf, type Warn } from './values.ts';
+import { cleanText, type Warn } from './values.ts';
 
 export interface NamedFile extends Pick<Source, 'path' | 'relative'> {
   /** Known only for files in a store. */

@@ -6,9 +6,9 @@ import type { DocumentInput, NewInput } from '../../schemas/input.ts';
 import type { MetadataState, Supplied } from '../../schemas/supplied.ts';
 import { appendInput } from '../inputs/repository.ts';
 import type { Store } from '../store/store.ts';
+import { restrictionOf } from './combination.ts';
 import type { Description, FindingAid } from './finding-aid.ts';
 import type { NamedFile } from './matching.ts';
-import { restrictionOf } from './values.ts';
 import { isAccessHeader, roleOf } from './vocabulary.ts';
 
 /** The earlier values that are dropped before new ones are added. */

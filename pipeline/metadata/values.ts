@@ -78,20 +78,3 @@ function accessIn(cells: readonly Cell[]): Reading {
   const cell = restriction ?? conditions[0];
   return cell ? { values: { access: cell[1], restricted: restriction !== undefined }, used: [cell] } : nothing;
 }
-
-export function restrictionOf({ access, restricted }: Supplied): Supplied {
-  return restricted ? { access, restricted } : {};
-}
-
-/** For two descriptions of one file: the first wins, except that a restriction always does. */
-export function combine(first: Supplied, second: Supplied): Supplied {
-  return { ...overlay(second, first), ...restrictionOf(second), ...restrictionOf(first) };
-}
-
-/** The fields and free columns that both have, with different values. */
-export function conflicts(first: Supplied, second: Supplied): string[] {
-  const flat = ({ extra, restricted: _, ...fields }: Supplied): Map<string, unknown> =>
-    new Map(Object.entries({ ...extra, ...fields }));
-  const other = flat(second);
-  return [...flat(first)].filter(([name, value]) => (other.get(name) ?? value) !== value).map(([name]) => name);
-}

@@ -1,7 +1,7 @@
 // Turns files or stored documents into the entries of a run: a task, or an outcome that is already known.
 
 import type { Failure } from '../../schemas/failure.ts';
-import { retryInput } from '../inputs/plan.ts';
+import { retryInput } from '../inputs/boundary-edits.ts';
 import { appendInput } from '../inputs/repository.ts';
 import { type IntakeContext, register, withOpenFile } from '../intake/register.ts';
 import type { FindingAid } from '../metadata/finding-aid.ts';

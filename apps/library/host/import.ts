@@ -3,7 +3,7 @@
 import os from 'node:os';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
-import { openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
+import { openFindingAid } from '../../../pipeline/metadata/open.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome, profileUsage } from '../../../pipeline/run/report.ts';

@@ -3,7 +3,8 @@ import { assemble } from '../../../extractors/assemble/assemble.ts';
 import { withMetadata } from '../../../extractors/sources/metadata/apply.ts';
 import { metadataIn, noMetadata, suppliedBy } from '../../../extractors/sources/metadata/state.ts';
 import { readInputs } from '../../../pipeline/inputs/repository.ts';
-import { type MetadataOptions, openFindingAid } from '../../../pipeline/metadata/finding-aid.ts';
+import type { MetadataOptions } from '../../../pipeline/metadata/finding-aid.ts';
+import { openFindingAid } from '../../../pipeline/metadata/open.ts';
 import { supplyAtIntake } from '../../../pipeline/metadata/supply.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
 import { extractPages, extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
@@ -113,7 +114,8 @@ describe('a record', () => {
   it('keeps its own date in a volume', async () => {
     const range = { from: { page: 1, side: 0, y: 0 }, to: null };
     expect(
-      assemble(withMetadata(assemble(await extractRuleFacts(pages)), inputs({ date: '2024-01-01' }), range)).meeting.date,
+      assemble(withMetadata(assemble(await extractRuleFacts(pages)), inputs({ date: '2024-01-01' }), range)).meeting
+        .date,
     ).toBe('2024-03-02');
   });
 

@@ -7,12 +7,8 @@ import { errorTable } from '../../../../pipeline/errors.ts';
 import { type BatchStatus, profilesOfBatch } from '../../../../pipeline/intake/batch-status.ts';
 import { type EnqueueResult, enqueue } from '../../../../pipeline/intake/enqueue.ts';
 import { type Intake, openIntake } from '../../../../pipeline/intake/intake.ts';
-import {
-  type FindingAid,
-  type MetadataOptions,
-  type MetadataReport,
-  openFindingAid,
-} from '../../../../pipeline/metadata/finding-aid.ts';
+import type { FindingAid, MetadataOptions, MetadataReport } from '../../../../pipeline/metadata/finding-aid.ts';
+import { openFindingAid } from '../../../../pipeline/metadata/open.ts';
 import type { Priority } from '../../../../pipeline/queue/jobs.ts';
 import type { ProfileUsage } from '../../../../pipeline/run/report.ts';
 import type { Skipped, Source } from '../../../../pipeline/run/sources.ts';

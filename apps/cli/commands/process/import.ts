@@ -1,7 +1,8 @@
 // `minutebook import`: PDFs into a store, resumable, with a report at the end.
 
 import type { Command } from 'commander';
-import { type MetadataOptions, openFindingAid } from '../../../../pipeline/metadata/finding-aid.ts';
+import type { MetadataOptions } from '../../../../pipeline/metadata/finding-aid.ts';
+import { openFindingAid } from '../../../../pipeline/metadata/open.ts';
 import { eachNewContent } from '../../../../pipeline/run/entries.ts';
 import { listSources } from '../../../../pipeline/run/sources.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
