@@ -1,4 +1,4 @@
-// Entry point of a worker process: takes documents and sends back their results in the same order.
+// Entry point of a worker process: takes documents and sends back their results.
 
 import { setFlagsFromString } from 'node:v8';
 import { describeBuild } from '../config/build.ts';
@@ -12,48 +12,53 @@ import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import { installedNetwork } from '../tagger/network.ts';
 import { mayBeVolume } from './limits.ts';
+import { openResultOrder } from './result-order.ts';
 import type { WorkerMethods, WorkerSettings } from './worker-process.ts';
 
 interface Worker {
   readonly readers: ReaderPool;
   readonly ocr: OcrPool;
-  run(task: Task, signal: AbortSignal): Promise<Result>;
+  run(task: Task, signal: AbortSignal, onOcr: () => void): Promise<Result>;
 }
 
 /** Milliseconds in which a worker exits after its parent has gone, whatever it is waiting for. */
 const gracePeriod = 2_000;
 
-/** In milliseconds. */
-const heartbeatInterval = 500;
+/** In milliseconds. There is a minimum because each heartbeat wakes the parent. */
+const heartbeatInterval = { reading: 500, min: 20 } as const;
 
 let settings: WorkerSettings | null = null;
 let worker: Promise<Worker> | null = null;
-/** Resolves when every task so far has been answered. */
-let running: Promise<unknown> = Promise.resolve();
-/** An event of the latest call, which is the last to be answered. */
-let heartbeat = (): void => undefined;
+const inOrder = openResultOrder();
+/** Of the unanswered calls. */
+const emitters = new Set<(event: null) => void>();
+let lastHeartbeat = 0;
 
 const methods: WorkerMethods = {
   start(given) {
     settings = given;
   },
   run(task, { signal, emit }) {
-    heartbeat = () => emit(null);
-    const result = Promise.all([run(task, signal), running]).then(([own]) => own);
-    running = result;
-    return result;
+    emitters.add(emit);
+    return inOrder((markSlow) => run(task, signal, markSlow)).finally(() => emitters.delete(emit));
   },
 };
 
 // A shutdown lets the running documents end as `stopped`, so that nothing partial is left in the store.
 serve(methods, { gracePeriod, onClose });
 
-async function run(task: Task, signal: AbortSignal): Promise<Result> {
+function heartbeat(): void {
+  if (performance.now() - lastHeartbeat < heartbeatInterval.min) return;
+  lastHeartbeat = performance.now();
+  emitters.values().next().value?.(null);
+}
+
+async function run(task: Task, signal: AbortSignal, onOcr: () => void): Promise<Result> {
   try {
     if (settings === null) throw new Error('A worker got a task before its settings.');
     prepareFor(task, settings);
     worker ??= openWorker(settings);
-    return await (await worker).run(task, signal);
+    return await (await worker).run(task, signal, onOcr);
   } catch (error) {
     // The store may have been unreachable: the next task opens it again.
     worker = null;
@@ -88,23 +93,32 @@ async function openWorker({
   const readers = await openReaderPool({ size: 1, limits: configuration.limits });
   // The stages load while the reader starts.
   const { processTask } = await import('./parts.ts');
-  const context: Omit<Context, 'note' | 'signal'> = {
+  const context: Omit<Context, 'note' | 'signal' | 'recognise'> = {
     store,
     build,
     split: address === null ? split === true : undefined,
     configuration,
     offer,
-    askModel: model && (await (await import('../model/inline.ts')).openInlineModel(model, () => heartbeat())),
-    onProgress: () => heartbeat(),
+    askModel: model && (await (await import('../model/inline.ts')).openInlineModel(model, heartbeat)),
+    onProgress: heartbeat,
     async read(file, signal) {
       // The reader has time limits of its own, which grow with the number of pages.
-      using _heartbeat = setInterval(() => heartbeat(), heartbeatInterval);
+      using _heartbeat = setInterval(heartbeat, heartbeatInterval.reading);
       return await readers.read(file, signal);
     },
-    // A long scan is not a stuck document.
-    recognise: (request, signal) => ocr.recognise(request, signal).finally(() => heartbeat()),
   };
-  return { readers, ocr, run: (task, signal) => processTask({ ...task, explain }, { ...context, signal }) };
+  return {
+    readers,
+    ocr,
+    run(task, signal, onOcr) {
+      const recognise: Context['recognise'] = (request, stop) => {
+        onOcr();
+        // A long scan is not a stuck document.
+        return ocr.recognise(request, stop).finally(heartbeat);
+      };
+      return processTask({ ...task, explain }, { ...context, recognise, signal });
+    },
+  };
 }
 
 async function onClose(): Promise<void> {
