@@ -22,6 +22,11 @@ export function runtimePath(): string {
   throw new Error(runtimeAdvice(`none is installed for ${process.platform}-${process.arch}`));
 }
 
+/** For V8 options that only save time. V8 drops options between major versions, and an unknown one stops Node.js. */
+export function onPinnedRuntime(options: readonly string[]): readonly string[] {
+  return Number.parseInt(process.versions.node, 10) === Number.parseInt(pinnedVersion, 10) ? options : [];
+}
+
 export function runtimeAdvice(problem: string): string {
   return (
     `minutebook needs Node.js ${pinnedVersion}, but ${problem}. ` +

@@ -3,6 +3,7 @@ import { open } from 'node:fs/promises';
 import path from 'node:path';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { programPath } from '../config/installation.ts';
+import { onPinnedRuntime } from '../config/runtime.ts';
 import { MinutebookError } from '../errors.ts';
 import { pagesPerTimeLimit, type ReadLimits, readLimits } from '../limits.ts';
 import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
@@ -44,6 +45,8 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
     maxRequests: 200,
     // On ordinary documents a reader holds a third of its limit.
     outOfMemoryShare: 0.45,
+    // Twenty times the default. A reader is replaced too soon for V8's top tier to pay off on all but the hottest code.
+    v8Options: onPinnedRuntime(['--invocation-count-for-turbofan=60000']),
   });
   await pool.warmUp();
   return {

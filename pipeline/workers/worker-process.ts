@@ -4,6 +4,7 @@ import type { ChildProcess } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import type { Readable } from 'node:stream';
 import type { Configuration } from '../config/configuration.ts';
+import { onPinnedRuntime } from '../config/runtime.ts';
 import { MinutebookError } from '../errors.ts';
 import type { ModelSettings } from '../model/settings.ts';
 import { forkChild } from '../processes/parent.ts';
@@ -32,7 +33,10 @@ export interface WorkerSettings {
 
 export type WorkerMethods = {
   start(settings: WorkerSettings): void;
-  /** Results come in the order of the calls. An event is a heartbeat: the worker has made progress. */
+  /**
+   * Results come in the order of the calls, but none waits for a document that needs OCR. An event is a heartbeat: the
+   * worker has made progress.
+   */
   run(task: Task, context: CallContext<null>): Promise<Result>;
 };
 
@@ -53,7 +57,10 @@ const maxErrorLength = 500;
 /** V8 aborts when it runs out of memory; Windows and some shells report that as exit code 134. */
 const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
-const heapFlags: readonly string[] = [
+const heapFlags = ({ heapMegabytes }: WorkerLimits): string[] => [
+  `--max-old-space-size=${heapMegabytes}`,
+  // With V8's small initial heap, loading the word lists and the model sets off several full garbage collections.
+  `--initial-old-space-size=${Math.min(128, Math.ceil(heapMegabytes / 4))}`,
   // V8 would let the heap grow up to fourfold before it collects garbage.
   '--heap-growing-percent=50',
   // In megabytes. The young generation takes twice this, and the default is 64.
@@ -65,11 +72,17 @@ const compilerFlags: readonly string[] = [
   '--no-regexp-tier-up',
   // It would also optimise much of the tagger's WebAssembly, which costs memory. Only a few functions gain.
   '--wasm-tiering-budget=2000000000',
+  ...onPinnedRuntime([
+    // Most of that WebAssembly never runs, so each function is validated only at its first call.
+    '--wasm-lazy-validation',
+    // Ten times the default: for most of the rules, the top tier costs more to compile than it saves.
+    '--invocation-count-for-turbofan=30000',
+  ]),
 ];
 
 export function startWorker({ settings, program, limits }: WorkerOptions): WorkerProcess {
   const child = forkChild<WorkerMethods>(program, {
-    execArgv: [`--max-old-space-size=${limits.heapMegabytes}`, ...heapFlags, ...compilerFlags],
+    execArgv: [...heapFlags(limits), ...compilerFlags],
     serialization: 'advanced',
     stderr: 'pipe',
     exitError: (process, startError) => startError ?? causeOfExit(process, errorOutput(), limits),
