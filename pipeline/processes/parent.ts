@@ -94,7 +94,9 @@ export function connect<Api extends Methods>(process: ChildProcess, transport: T
     return error;
   });
   transport.listen((reply) => {
-    const call = state === 'killed' ? undefined : calls.get(reply.id);
+    // Its calls stay pending, so that the exit rejects them.
+    if (state === 'killed') return;
+    const call = calls.get(reply.id);
     if (reply.kind !== 'event') calls.delete(reply.id);
     if (reply.kind === 'error') call?.reject(new MinutebookError(reply.code, reply.message));
     else if (reply.kind === 'event') call?.onEvent?.(reply.value as never);

@@ -78,6 +78,16 @@ describe.each([
     expect(await outcome).toBe('First');
     expect(isRunning(child.process.pid ?? 0)).toBe(false);
   });
+
+  it('rejects after a kill even if its result was already sent', async () => {
+    const child = start();
+    const onEvent = () => {
+      // Blocks until the result is in the pipe.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
+      void child.kill(new Error('Killed'));
+    };
+    await expect(child.call('echo', { values: [1] }, { onEvent })).rejects.toThrow('Killed');
+  });
 });
 
 describe('a trusted child', () => {
