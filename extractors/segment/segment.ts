@@ -1,16 +1,11 @@
-// The laid-out document → head, items with their sections, tail.
+// Divides a document into its header, its items with their sections, and its closing.
 import type { DocumentKind } from '../../schemas/record.ts';
-import { detectLanguage, ownLanguageEnd } from '../languages/detection.ts';
-import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../layout/model.ts';
+import type { PreparedText } from '../prepared-text.ts';
 import { laterMeetings } from '../split/boundaries.ts';
 import { spacePartCount } from '../text/characters.ts';
-import { fold } from '../text/folding.ts';
-import { fixOcrErrors } from '../text/ocr-correction.ts';
-import { withModernSpelling } from '../text/old-spelling.ts';
 import { announcedCandidates } from './document/agenda-entries.ts';
-import { withoutEnclosedMinutes } from './document/agenda-packet.ts';
 import { appendedFrom } from './document/appendices.ts';
 import { documentKindOf } from './document/kind.ts';
 import { tailStart } from './document/tail.ts';
@@ -32,17 +27,8 @@ import { columnRoles } from './tables/column-roles.ts';
 import { withDocketNumbers } from './tables/docket-rows.ts';
 import { segmentThresholds as t } from './thresholds.ts';
 
-/** Segments a layout with the knowledge of its language, one of `known`, which is told from its small words. Pure. */
-export function segment(
-  whole: Layout,
-  known: readonly Lexicon[] = lexicons,
-  fallback: Lexicon = fallbackLexicon,
-): Segmented {
-  const layout = withoutEnclosedMinutes(whole);
-  const uncorrected = fold(layout.text);
-  const guess = detectLanguage(uncorrected.slice(0, ownLanguageEnd(layout)), known);
-  const lexicon = guess?.lexicon ?? fallback;
-  const folded = fixOcrErrors(layout, withModernSpelling(uncorrected, lexicon), lexicon);
+/** Pure. */
+export function segment({ layout, folded, lexicon, language }: PreparedText): Segmented {
   const columns = columnRoles(layout, folded, lexicon);
   const { open, announced, titles, days, labelled } = openCandidates(layout, folded, lexicon, columns);
   const furtherHeads = laterMeetingBlocks(layout);
@@ -73,7 +59,7 @@ export function segment(
     layout,
     folded,
     lexicon,
-    language: guess?.lexicon.language.code ?? 'und',
+    language,
     kind,
     head,
     announced: [...layout.blocks.filter((block) => block.contents), ...announcedBlocks(layout, announced)],

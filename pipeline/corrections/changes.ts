@@ -2,6 +2,7 @@
 import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
 import { sharedLength } from '../../extractors/annotations/spans.ts';
 import { valuesIn } from '../../extractors/parse/meeting/field-values.ts';
+import { prepareText } from '../../extractors/prepared-text.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import { segment } from '../../extractors/segment/segment.ts';
 import { isMeetingField } from '../../extractors/sources/corrections/locate.ts';
@@ -30,7 +31,7 @@ export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range
   if (edits.every(isMaskEdit)) return edits.map((edit) => maskChange(source, edit));
   let segmented: Segmented | undefined;
   const lazySegmented = (): Segmented => {
-    segmented ??= segment(source.layout);
+    segmented ??= segment(prepareText(source.layout));
     return segmented;
   };
   const selectedPeople: Span[] = [];

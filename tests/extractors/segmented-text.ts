@@ -1,5 +1,6 @@
 // Lines of plain text → the segmented document the fact extractors read.
 import { layOut } from '../../extractors/layout/lay-out.ts';
+import { prepareText } from '../../extractors/prepared-text.ts';
 import type { Segmented } from '../../extractors/segment/model.ts';
 import { segment } from '../../extractors/segment/segment.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
@@ -8,7 +9,7 @@ import { documentOf } from './typeset.ts';
 
 /** Given pages of lines as `documentOf` takes them, lays out and segments them. */
 export function segmentedText(...pages: readonly (readonly string[])[]): Segmented {
-  return segment(layOut(documentOf(...pages)));
+  return segment(prepareText(layOut(documentOf(...pages))));
 }
 
 /** What evidence says, read again from the canonical text. */

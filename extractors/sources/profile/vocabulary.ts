@@ -4,6 +4,7 @@ import type { LabelKind, Profile } from '../../../schemas/profile.ts';
 import type { Annotated } from '../../assemble/draft.ts';
 import type { Language } from '../../languages/language.ts';
 import { type Lexicon, lexiconOf } from '../../languages/lexicon.ts';
+import { prepareText } from '../../prepared-text.ts';
 import { segment } from '../../segment/segment.ts';
 import { fold } from '../../text/folding.ts';
 import { applyRules } from '../rules/rules.ts';
@@ -24,7 +25,7 @@ export function withVocabulary(rules: Annotated, { labels = {}, months = {} }: V
   cache.delete(key);
   cache.set(key, lexicon);
   for (const old of [...cache.keys()].slice(0, -maxCached)) cache.delete(old);
-  return applyRules(segment(segmented.layout, [lexicon], lexicon));
+  return applyRules(segment(prepareText(segmented.layout, [lexicon], lexicon)));
 }
 
 function extended(language: Language, { labels = {}, months = {} }: Vocabulary): Language {

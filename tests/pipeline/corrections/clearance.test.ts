@@ -1,6 +1,7 @@
 // A clearance covers the words that were public when it was given, and unchecked pages wait for their release.
 import { describe, expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { prepareText } from '../../../extractors/prepared-text.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
 import { addedWords, wordsIn } from '../../../extractors/text/word-changes.ts';
 import { anchorEdits } from '../../../pipeline/corrections/changes.ts';
@@ -142,7 +143,7 @@ describe('an unchecked page', () => {
     expect(view.withheld[0]).toMatchObject({ id: 'i2', reason: 'possibly-closed', uncheckedPages: [2] });
     expect([/Dexter|pond/u.test(json), publicTextOutsideItems(record, view, text, [])]).toEqual([false, null]);
     const at = text.indexOf('Dexter');
-    const { isWithheld } = disclosureOf(record, segment(layout), { sendConfidential: false });
+    const { isWithheld } = disclosureOf(record, segment(prepareText(layout)), { sendConfidential: false });
     expect(
       layout.blocks.filter(({ start, end }) => start <= at && at < end).map((block) => isWithheld(block, 2)),
     ).toEqual([true]);

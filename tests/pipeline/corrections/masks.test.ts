@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { prepareText } from '../../../extractors/prepared-text.ts';
 import { segment } from '../../../extractors/segment/segment.ts';
 import { anchorEdits } from '../../../pipeline/corrections/changes.ts';
 import { maskSuggestions } from '../../../pipeline/corrections/mask-suggestions.ts';
@@ -77,7 +78,7 @@ describe('a mask', () => {
     const { json, record, layout } = await correct(everywhere('Dexter Oakes'));
     expect(json).not.toMatch(/dexter/i);
     expect(json).toContain('Pond at █████');
-    const { text } = disclosureOf(record, segment(layout), { sendConfidential: false });
+    const { text } = disclosureOf(record, segment(prepareText(layout)), { sendConfidential: false });
     expect([/dexter/i.test(text), text.includes('hedge')]).toEqual([false, true]);
     expect((await undo(2)).json).toContain('DEXTER OAKES');
   });
@@ -126,7 +127,7 @@ describe('a mask', () => {
     const { record, layout, view } = await read((line) => line.replace('for the hedge.', 'soon.'));
     expect(view).toMatchObject({ record: null, withheld: [{ type: 'document', reason: 'mask-unanchored' }] });
     expect(record.issues.at(-1)?.message).toContain('Mask the text again, then undo correction 1');
-    expect(disclosureOf(record, segment(layout), { sendConfidential: false }).text).toBe('');
+    expect(disclosureOf(record, segment(prepareText(layout)), { sendConfidential: false }).text).toBe('');
   });
 
   it('withholds the document when the stored text is missing', async () => {
