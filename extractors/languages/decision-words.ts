@@ -35,8 +35,6 @@ export const decisionWords = z.strictObject({
   proposing: phrases,
   /** Words for such a proposal. A result that begins with one is joined to the proposal: "forslaget". */
   proposed: phrases,
-  /** Words for how a matter was handled: "presented", "diskussion". A result below them does not refer to them. */
-  treating: phrases,
   /** Documents of another meeting on which this one decides: "minutes", "referat". */
   papers: phrases,
   /** References to other times, which cancel every decision phrase of their sentence: "at its last meeting". */

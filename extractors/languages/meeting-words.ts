@@ -76,10 +76,6 @@ export const meetingWords = z.strictObject({
   held: phrases,
   /** Words before a place: "in", "at". */
   placeLinks: phrases,
-  /** Words before a medium instead of a place: "via", "by". */
-  mediumLinks: phrases,
-  /** Words at which a place printed in a sentence ends. */
-  placeEnds: phrases,
   /** Words that show a printed line to be a place. */
   places: phrases,
   /** Media that count as a place: "zoom", "teleconference". */

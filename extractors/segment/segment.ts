@@ -13,7 +13,6 @@ import { bodyDays } from './headings/body-dates.ts';
 import { candidatesOf } from './headings/candidates.ts';
 import type { Candidate, Heading } from './headings/heading.ts';
 import { restatedHeadings, sessionDividers } from './headings/item-references.ts';
-import { numberedPeople } from './headings/numbered-people.ts';
 import { listedAttachments, repeatedHeadings } from './headings/repeated-headings.ts';
 import { votesAsHeadings } from './headings/vote-lines.ts';
 import { itemsUnder } from './items.ts';
@@ -105,7 +104,6 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
   const titles = titleLines(layout, all);
   const listed = listedAttachments(layout, folded, lexicon, all);
   const told = inTextColumns(layout, columns, all);
-  const people = numberedPeople(layout, folded, lexicon, all);
   const restated = restatedHeadings(folded, all, decisiveBlocks(layout, folded, lexicon));
   const dropped = [
     restated,
@@ -116,7 +114,6 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
     votes,
     listed,
     told,
-    people,
     repeatedHeadings(folded, all),
   ];
   const open = all.filter((candidate) => !dropped.some((set) => set.has(candidate)));

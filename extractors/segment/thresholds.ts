@@ -104,16 +104,8 @@ export const segmentThresholds = {
   numberedFavour: 1.3,
   /** A chain that never begins anew is taken for this share of the weight of one that does. */
   straightShare: 0.7,
-  /** More than this share of a chain has no style: then styled headings above its numbers are the items, … */
-  unstyledShare: 0.5,
-  /** … unless more than this share of the numbers have titles that minutes in general have, and more than the headings, … */
-  standardTitleNumbers: 0.4,
-  /** … if there are so many, most of them with numbers below, and so many numbers each. */
+  /** A text needs this many numbered items before a later page can be an appendix. */
   minHeadings: 3,
-  headedShare: 0.4,
-  numbersEach: 1.5,
-  /** At most this share of the numbers stands above the first of those headings. */
-  beforeHeads: 0.2,
   /** Points for beginning anew below a plain heading: less than going on. */
   restartCost: -0.8,
   /** A numbering that begins anew is set as before (see `likeness`): a list inside an item is not. */

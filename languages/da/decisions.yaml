@@ -237,8 +237,6 @@ reported: [spurgt (til|om|ind),
 proposing: [blev foreslået, (foreslog|foreslår|foreslås|foreslåes),
   (stillede|stiller|stillet|fremsatte|fremsætter|fremsat) … (forslag|ændringsforslag), (nyt|følgende|et) forslag om]
 proposed: [(forslaget|foreslaget|ændringsforslaget|dette)]
-treating: [
-  (drøftelse*|diskussion*|debat*|diskutere*|gennemgik|gennemgang*|gennemgået|fremlagde|fremlagt|fremlægge*|forelagde|forelagt|præsentere*|orientere*|motiverede|begrundede|fortalte|spørgsmål)]
 papers: [referat*, protokol*, beslutningsprotokol*, beslutningsreferat*, regnskab*, årsrapport*, beretning*]
 otherTimes: [
   '<acted> (i|den #.) (januar|februar|marts|april|maj|juni|juli|august|september|oktober|november|december)',

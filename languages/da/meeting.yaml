@@ -78,8 +78,6 @@ pauses: [pause, ajourner*, lukket (møde|del), frokost, udsat til, genoptaget, g
   gik kl., kom kl., næste møde]
 held: [afholdt*, holdtes, holdt … møde, fandt sted, mødtes, blev holdt, samledes, finder sted]
 placeLinks: [i, på, hos, ved]
-mediumLinks: [via, over, som, per]
-placeEnds: [med, hvor, under, til, for at, blev, var, og blev, fra, kl.]
 articles: [den, det, en, et, de]
 genitives: [[s, '']]
 places: [rådhus*, '*rådssal*', '*salen', mødelokale*, 'lokale #', '*lokalet', fælleshus*, '*skole[n]', '*skolens',

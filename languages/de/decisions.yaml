@@ -189,8 +189,6 @@ reported: [
 proposing: [(beantragt|beantragte|beantragen|beantragten|vorgeschlagen), (schlug|schlägt|schlugen|schlagen) … vor,
   (stellt|stellte|stellen) … (antrag|*antrag)]
 proposed: [(der|dieser) (vorschlag|antrag|änderungsantrag)]
-treating: [
-  (diskussion*|diskutiert*|aussprache|debatte*|erläutert*|stellt* … vor|vorgestellt|vorgetragen|berichtet*|informiert*|verlas|verlesen|fragen)]
 papers: [protokoll*, niederschrift*, sitzungsprotokoll*, kurzprotokoll*, jahresrechnung, jahresabschluss*,
   kassenbericht]
 otherTimes: [

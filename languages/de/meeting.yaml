@@ -104,8 +104,6 @@ pauses: [pause, unterbrech*, unterbrochen, mittagspause, nichtöffentlich*, verl
 held: [fand statt, fand * statt, findet statt, statt, abgehalten, abgehaltene, stattgefunden, versammelten sich,
   es versammelten sich, tagte, tagten, trafen sich, durchgeführt]
 placeLinks: [in, im, auf, bei, an, am]
-mediumLinks: [per, via, über, als, mittels]
-placeEnds: [mit, wo, statt, zur, zum, um, wurde, wird, von, ab, durch, zu, unter vorsitz, die, und per]
 places: [rathaus*, '*saal', '*zimmer', '*raum', '*räume', sitzungssaal, sitzungszimmer, ratssaal, bürgerhaus*,
   gemeindehaus*, gemeindezentrum, dorfgemeinschaftshaus*, feuerwehr*, '*haus', '*heim', vereinsheim, sportheim,
   gasthaus*, gasthof*, gaststätte*, restaurant*, hotel*, '*schule', aula, turnhalle, '*halle', mehrzweckhalle, kirche,

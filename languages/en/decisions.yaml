@@ -195,8 +195,6 @@ reported: [
   (stated|states|inquired|asked|asks|suggested|suggests|responded|noted|notes|explained|commented|requested|requests|reported|said|mentioned|clarified|expressed|felt|questioned|urged|replied|believes|thinks|wondered|informed|advised|reiterated|queried|added|remarked|recalled|told)]
 proposing: [(proposed|suggested|proposes|suggests) (an|a|the|that|to|moving|changing|using|having)]
 proposed: [(the|this) (proposal|suggestion|motion|resolution)]
-treating: [
-  (discussion*|discussed|debate*|presented|presentation|reported|gave|explained|reviewed|read|questions|answered|outlined|introduced|noted|attorney)]
 papers: [minutes, notes of, record of, report, accounts, financial statements]
 otherTimes: [(last|previous|earlier|prior) (year|month|term),
   'at (its|their|our) (last|previous|prior|earlier) [board|council] meeting', in the past, years ago,

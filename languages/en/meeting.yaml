@@ -94,9 +94,6 @@ pauses: [recess*, reconvene*, 'adjourn* (to|into|for) [a|an|the|go] (closed|exec
 held: ['[was|were|is|be] held', took place, occurred, 'met [in|at|on]', convened, call* … to order, conducted,
   meeting of, was opened]
 placeLinks: [in, at]
-mediumLinks: [via, by, 'on', through, over, using]
-placeEnds: [with, by, to, was, were, for, commencing, starting, beginning, following, pursuant, and the, on the, there,
-  who, during, when, where, as, that, called, located, convened]
 articles: [the, a, an, our]
 genitives: [["'s", ''], ['’s', '']]
 places: [room, rooms, chamber, chambers, hall, building, floor, suite, center, centre, library, school, church, house,

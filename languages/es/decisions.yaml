@@ -132,8 +132,6 @@ reported: [
   (pregunta|preguntan|preguntó|responde|respondió|contesta|contestó|manifiesta|manifestó|explica|explicó|indica|indicó|señala|señaló|comenta|comentó|dice|dijo|añade|añadió|expone que|expuso|aclara|aclaró|informa que|informó|recuerda|recordó|recuerdo|pregunto|quisiera|considera que|opina|insiste|pide|pidió|solicita que|reprocha|interviene|ruega|cree|agradece|felicita|lamenta|afirma|advierte|propone que|sugiere|toma la palabra|replica|puntualiza|argumenta|critica)]
 proposing: [(propone|propuso|proponen|propusieron|proponía)]
 proposed: [(la|esta) propuesta]
-treating: [
-  (debate|debatid*|discusión|explica|explicó|expone|expuso|presenta|presentó|informa|informó|da lectura|se da cuenta|da cuenta|preguntas)]
 papers: [acta, actas, borrador*, cuentas, memoria]
 otherTimes: [
   '(en|de) (la|el) [pasada|anterior|última|pasado|anterior] (sesión|pleno|reunión|acuerdo) (anterior|pasad*|de fecha)',

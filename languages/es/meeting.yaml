@@ -86,9 +86,6 @@ held: [celebrad* (el|en|por|con),
   (se reúne|se reúnen|se reunió|se reunieron|reunidos|reunidas|se constituye|se constituyó|concurrieron|concurren),
   tuvo lugar, se celebra, se celebró, siendo las, previa convocatoria]
 placeLinks: [en, a]
-mediumLinks: [por, vía, mediante, a través de]
-placeEnds: [siendo, a las, el día, se, con, bajo, previa, concurr*, los señores, al objeto, para, y siendo, cuando,
-  debidamente, reunid*, en primera, en segunda, en sesión, a fin, de este ayuntamiento, que, por, presid*, 'a #']
 articles: [el, la, los, las, un, una, esta, este, su]
 genitives: []
 places: [casa consistorial, salón, salon, salón de (plenos|actos|sesiones), sala, sala de (juntas|reuniones|plenos),

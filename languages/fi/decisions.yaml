@@ -104,8 +104,6 @@ reported: [
   (kertoi|kertoo|kysyi|kysyy|vastasi|totesivat|mainitsi|ilmoitti että|muistutti|selosti|selvitti|raportoi|esitteli|ihmetteli|kommentoi|huomautti)]
 proposing: ['(ehdotti|ehdottaa|ehdottivat|esitti|esittää|esittivät) [,] että']
 proposed: [(ehdotus|esitys|muutosehdotus|tämä)]
-treating: [
-  (keskustelu*|keskusteltiin|esitteli|esittelee|esiteltiin|selosti|selostaa|kertoi|kertoo|käytiin läpi|kävi läpi|kysymy*)]
 papers: [pöytäkirja*, muistio*, tilinpäätös*, toimintakertomus*]
 otherTimes: [viime (vuonna|kokouksessa|vuoden), edellisessä kokouksessa, edellisellä kerralla,
   aiemmin (päätettiin|hyväksyttiin|päätti), '19##', '# vuotta sitten', tuolloin, aikanaan]

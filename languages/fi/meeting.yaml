@@ -62,8 +62,6 @@ pauses: [tauko, tauolle, tauolla, kokoustauko, keskeytettiin, jatkettiin, neuvot
   seuraava kokous, lounas]
 held: [pidettiin, pidetty, pidetyn, pidetystä, järjestettiin, kokoontui, kokoontuivat, pidettävä, pidetyssä]
 placeLinks: []
-mediumLinks: []
-placeEnds: [klo, kello, alkaen, ja etänä, ja teams]
 places: [kaupungintalo*, kunnantalo*, virastotalo*, '*talo', '*talolla', '*sali', '*salissa', '*huone', '*huoneessa',
   kokoushuone*, kokoustila*, valtuustosali, '*koulu', '*koululla', kirjasto*, '*toimisto', '*toimistolla',
   seurakuntatalo*, seurantalo*, kerhohuone*, kerhotila*, hotelli*, ravintola*, '*katu #', '*tie #', '*kuja #',

@@ -163,8 +163,6 @@ reported: [
   (explique|expliquent|précise|précisent|indique|indiquent|rappelle|rappellent|informe|informent|souligne|soulignent|expose que|signale|signalent|répond|répondent|ajoute|ajoutent|estime|estiment|pense|pensent|remercie|souhaite|souhaitent|s'interroge|s'interrogent|s'étonne|regrette|regrettent|fait (part|remarquer|savoir|observer|état)|font (part|remarquer)|annonce|évoque|a (indiqué|précisé|rappelé|expliqué|informé|souligné)|déclare que|craint|constate que|il est (rappelé|précisé|indiqué|proposé|demandé|exposé|souligné)|affirme|relève|note que|considère|fait valoir|interroge|suggère|dit que)]
 proposing: [(propose|proposa|proposent|proposait|proposé|proposée)]
 proposed: [(la|cette) proposition]
-treating: [
-  (discussion*|discuté*|débat*|présente|présentent|présenté*|présentation|expose|exposé*|explique*|expliqué*|informe|rappelle|donne lecture|questions)]
 papers: [procès-verbal, procès-verbaux, pv, compte rendu, compte-rendu, comptes rendus, comptes, rapport]
 otherTimes: ['par [sa|une] délibération [n°|du|en date] [#]',
   (lors|au cours) (du|de la) (dernier|dernière|précédent|précédente) …,

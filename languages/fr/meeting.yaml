@@ -103,11 +103,6 @@ held: ["(s'est|se sont|s'étant) [légalement|régulièrement|dûment] (réuni*|
   est réuni*, (séance|réunion) du, (tenue|tenu|réuni|réunie|réunis) (le|à|au|en|dans|sous), a eu lieu,
   ont été convoqué*, se réunit, se sont réunis, l'an deux]
 placeLinks: [à, au, en, dans, sis, sise]
-mediumLinks: [en, par, via, sur]
-placeEnds: [sous, sur, pour, et, après, suite, suivant, conformément, en (session|séance|nombre|vertu|application), qui,
-  où, dûment, afin, avec, il, s'est, étaient, le (lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche), convoqué*,
-  légalement, lieu habituel, au lieu, aux lieu, au nombre, nombre (prescrit|légal|réglementaire|requis|voulu),
-  à la suite, en présence, à l'effet, dans le lieu]
 articles: [la, le, les, l', une, un, notre, sa]
 genitives: []
 places: [salle, salles, mairie, hôtel de ville, hotel de ville, hôtel, maison, foyer, école, ecole, collège, lycée,

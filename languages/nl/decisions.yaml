@@ -171,8 +171,6 @@ reported: [
   (meldt|melden|vertelt|vertellen|vraagt|vragen|antwoordt|geeft aan|geven aan|deelt … mee|deelt|merkt op|merken op|zegt|zeggen|vindt|vinden|denkt|licht toe|legt uit|meent|menen|reageert|constateert|wijst erop|benadrukt|stelt dat|stelt voor|informeert|verwijst|hoopt|verwacht|memoreert|informeerde|vroeg|meldde|gaf aan|herinnert|waarschuwt|betoogt|kondigt|dient … in|dienen … in)]
 proposing: [(stelt|stelde|stellen|stelden) … voor, (dient|diende|dienen) … (amendement|motie|voorstel) in]
 proposed: ['(het|dit) [gewijzigde|geamendeerde|aangepaste] voorstel']
-treating: [
-  (bespreking|besproken|discussie*|toelichting|toegelicht|licht … toe|lichtte … toe|presenteert|presenteerde|gepresenteerd|vertelt|vertelde|vragen|vraagt)]
 papers: [notulen, verslag, besluitenlijst*, jaarrekening, jaarverslag]
 otherTimes: [(vorige|vorig|voorgaande|eerdere|laatste) (vergadering|jaar|zitting|alv|keer|raadsvergadering|periode),
   (destijds|indertijd|eerder|reeds|in het verleden|vroeger|voorheen), 'in (19##|20##) (is|werd|heeft|zijn)',

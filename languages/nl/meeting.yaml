@@ -83,9 +83,6 @@ pauses: [schorst, schorsing, geschorst, heropen*, hervat*, pauze, onderbr*, besl
   verlaat de, betreedt de]
 held: [gehouden, (vond|vindt) plaats, werd gehouden, plaatsgevonden, bijeengekomen, vergadert, komt bijeen, bijeen]
 placeLinks: [in, te, op, bij, locatie, ten]
-mediumLinks: [via, per, op]
-placeEnds: [om, van, onder, voor, met, aanvang, aanvangende, op, door, en, waar, die, naar, is, zijn, wordt, werd, ter,
-  tot, gehouden, welkom, de vergadering]
 articles: [de, het, een, "'t", ons, onze]
 genitives: []
 places: [raadzaal, raadszaal, raadhuis, gemeentehuis, stadhuis, stadskantoor, stadsdeelkantoor, provinciehuis,

@@ -197,8 +197,6 @@ reported: [
 proposing: [ble foreslått, (foreslo|foreslår|foreslås|føreslo|føreslår),
   (fremmet|fremma|fremmer|fremsatte|stilte|stiller|stilt) … forslag, (nytt|følgende|et) forslag om]
 proposed: [(forslaget|endringsforslaget|framlegget|dette)]
-treating: [
-  (drøfting*|diskusjon*|debatt*|diskuter*|gjennomgikk|gjennomgang*|gjennomgått|la frem|la fram|lagt frem|lagt fram|legger frem|legger fram|presenter*|orienter*|redegjorde|begrunnet|fortalte|spørsmål)]
 papers: [protokoll*, referat*, møtebok*, møteboka, rekneskap*, regnskap*, årsmelding*, årsberetning*]
 otherTimes: [i fjor, forrige (år|møte|generalforsamling|styremøte|årsmøte|periode|styre),
   siste (år|periode|generalforsamling), tidligere (vedtatt|møte|år|vedtak|bestemt|semester),

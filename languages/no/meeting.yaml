@@ -93,8 +93,6 @@ pauses: [pause, pausen, lunsj, middag, gruppemøte, lukket (møte|del), lukka m�
 held: [avholdt*, holdt, halde, ble avholdt, blei halde, vart halde, fant sted, holdtes, ble holdt, møttes, samlet,
   det ble avholdt, holdt … møte, hadde møte]
 placeLinks: [i, på, hos, ved]
-mediumLinks: [via, over, som, per]
-placeEnds: [med, hvor, der, under, til, for å, ble, var, vart, og ble, fra, frå, kl., kl, klokken, klokka]
 places: [rådhus*, '*salen', '*sal', møterom*, møtelokal*, 'rom #', rom, '*lokalet', '*lokale', '*skole[n]', '*skule[n]',
   '*kantina', '*kantine*', '*hallen', '*huset', '*hus', '*senteret', '*senter', '*sentret', klubbhus*, hotell*,
   '*hotell', bibliotek*, kirka, kirken, menighetshus*, grendehus*, samfunnshus*, auditori*, kjeller*, festsal*,

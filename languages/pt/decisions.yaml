@@ -115,7 +115,6 @@ reported: [
   (disse|referiu|perguntou|questionou|respondeu|explicou|informou|esclareceu|salientou|acrescentou|afirmou|considerou que|lembrou|alertou|sublinhou|agradeceu|felicitou|lamentou|opinou|sugeriu|interveio|manifestou a sua|expôs|usou da palavra|solicitou|pediu|comunicou|recordou|declarou que|mencionou|frisou|defendeu|congratulou|criticou|realçou|destacou|indagou|indicou que)]
 proposing: [(propõe|propôs|propuseram|propõem|propunha)]
 proposed: [(a|esta) proposta]
-treating: [(debate*|discussão|explicou|expôs|apresentou|apresentad*|informou|leu|deu conhecimento|perguntas)]
 papers: [ata, atas, acta, actas, contas, relatório]
 otherTimes: ['(na|em) (reunião|sessão) (anterior|de # de|realizada|do dia|ordinária de|pública de|de câmara de)',
   (reunião|sessão|ano|mandato) (anterior|passad*|transato),

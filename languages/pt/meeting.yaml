@@ -77,10 +77,6 @@ pauses: [interrup*, interromp*, suspens*, suspend*, intervalo, reinici*, retom*,
 held: [realizou-se, realizada, teve lugar, (reuniu|reuniu-se|reuniram|reuniram-se|reunida), compareceram, comparecendo,
   aos * dias, aos * e * dias]
 placeLinks: [em, 'no', na, nos, nas]
-mediumLinks: [por, via, através, em]
-placeEnds: [reuniu*, realiz*, pelas, às, sob, com, compareceram, comparecendo, estando, presid*,
-  em (sessão|reunião|primeira|segunda|cumprimento|conformidade), teve, a fim, para, onde, os senhores, a câmara,
-  a assembleia, deu-se, que, por, encontrando-se, no dia, do dia]
 articles: [o, a, os, as, um, uma, esta, este, sua]
 genitives: []
 places: [paços do (concelho|município), edifício, edificio, salão nobre, salão, sala, sala de (reuniões|sessões|atos),

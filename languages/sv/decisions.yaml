@@ -177,8 +177,6 @@ reported: [
   (informerade|informerar|berättade|berättar|frågade|frågar|svarade|svarar|nämnde|nämner|påpekade|påpekar|redogjorde|redogör|förklarade att|menade|menar|tyckte|tycker|undrade|undrar|kommenterade|kommenterar|anförde|anför|upplyste|upplyser|sade|säger|konstaterade att|efterfrågade|påminde|rapporterade|rapporterar)]
 proposing: ['(föreslog|föreslår|föreslås|föreslogs) [,] att', (yrkar|yrkade|yrkas)]
 proposed: [(förslaget|ändringsförslaget|yrkandet|detta)]
-treating: [
-  (diskussion*|diskutera*|debatt*|gick igenom|gicks igenom|genomgång*|presentera*|redogjorde|redogör|redovisade|informera*|föredrog|föredrar|föredrogs|berättade|frågor)]
 papers: [protokoll*, mötesprotokoll*, minnesanteckning*, årsredovisning*, bokslut*, verksamhetsberättelse*]
 otherTimes: [(förra|föregående|tidigare) (år*|möte*|stämma*|årsmöte*|sammanträde*|beslut*|protokoll* beslut*),
   vid (förra|föregående) (möte*|stämma*|sammanträde*), på förra (mötet|stämman|årsmötet), i fjol,

@@ -95,8 +95,6 @@ pauses: [ajourner*, paus, lunch, kaffe, stängt sammanträde, lämnade, anlände
 held: [hölls, hållet, hållits, ägde rum, fört vid, hållet den, fört, protokoll fört, hölls den, samlades, sammanträdde,
   höll, avhölls]
 placeLinks: [i, på, hos, vid]
-mediumLinks: [via, över, som, per, genom]
-placeEnds: [med, där, under, till, för att, blev, var, kl., kl, klockan, från, den, samt, och via, och som]
 places: ['*huset', '*hus', '*salen', '*sal', '*rum', '*rummet', '*lokal', '*lokalen', '*skola[n]', '*gården', '*hallen',
   '*kontoret', '*kontor', folkets hus, hotell*, '*hotell', bibliotek*, '*kyrka[n]', församlingshem*, '*hemmet',
   bygdegård*, 'aula[n]', matsal*, '*centrum', '*centret', '*center', '*gatan #', '*vägen #', '*gränd #', '*plan #',

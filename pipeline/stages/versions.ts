@@ -12,7 +12,7 @@ const versions = {
   recognise: `6 ${engineVersion}`,
   'lay out': '12',
   split: '3',
-  segment: '13',
+  segment: '14',
   extract: '13',
   tag: `4 ${checksums['network.onnx']}`,
   annotate: '7',

@@ -26,7 +26,6 @@ export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon
   reported: listMatcher(decisions.reported),
   proposing: listMatcher(decisions.proposing),
   proposed: listMatcher(decisions.proposed),
-  treating: listMatcher(decisions.treating),
   otherTimes: listMatcher(decisions.otherTimes),
   announcing: listMatcher(decisions.announcing),
   everybody: listMatcher(decisions.everybody),

@@ -49,27 +49,16 @@ export const decisionThresholds = {
   entryWords: 14,
   /** Entries of such a list. */
   entries: 40,
-  /**
-   * Sentences and lines of a proposal in clauses that a later sentence adopts: they may include lists of
-   * people.
-   */
-  proposal: 80,
-  /** Statements allowed after the start of its last clause. */
-  clauseSentences: 6,
   /** Words of a short line that is read whole with the outcome it begins with. */
   lineWords: 30,
   /** Characters of a quoted motion. */
   quote: 4_000,
-  /** Characters before the end of a sentence in which a quotation mark opens the motion. */
-  quoteLead: 12,
   /** Maximum statements in the wording that follows a line of movers. */
   motionStatements: 3,
   /** Leading words of a sentence searched for an anaphor. */
   anaphorWindow: 14,
   /** Maximum words after the anaphor; with more, the sentence is self-contained. */
   wordsAfterAnaphor: 15,
-  /** Minimum words for an item's only sentence to be the subject of the result below. */
-  wordingWords: 5,
   /** Maximum sentences of discussion between a proposal and its outcome. */
   proposalReach: 3,
   /** Words of a line that refers back to a sentence which decides by itself: "Valgt ved akklamasjon". */
@@ -88,24 +77,11 @@ export const decisionThresholds = {
   majorityLead: 8,
   /** Words of a line that only gives the number of a decision: "Council Resolution No. 4184". */
   numberWords: 5,
-  /** Maximum words in a line that dates the approval of the minutes, and in its label. */
-  approvalWords: 8,
-  approvalLabel: 3,
-  /** Words of a sentence that does so, and of those between "approved" and the date: "by the council on". */
-  approvalNote: 16,
-  approvalGap: 4,
-  /** Words of the shortest clause that begins with its verb in capitals: "APPROUVE les statuts". */
-  capitalClause: 3,
-  /** Words of a line that says who decides, and leaves open what: fewer are a label. */
-  openSentence: 4,
   /** Words of a deciding sentence that names nothing: "Enstemmigt vedtaget!", and of a soft one: "The committee agreed." */
   subjectlessWords: 2,
   subjectlessSoftWords: 4,
   /** Words under a label that only says what became of the matter, beside another label: "Approved by electronic vote." */
   verdictWords: 8,
-  /** Minimum content words, and minimum overlap, for a resolution to restate a motion. */
-  restatedWords: 4,
-  restatedShare: 0.6,
   /** Letters of a word that ties two sentences to one matter. */
   contentWordLength: 5,
   /** Words of the longest row of a table that is read as one unit. */
@@ -130,6 +106,8 @@ export const decisionThresholds = {
   numberLineWords: 12,
   /** Words of the longest paragraph that was put to the vote as a whole: a longer one reports the debate first. */
   votedWords: 60,
+  /** Words of its last sentence: fewer are a label. */
+  openSentence: 4,
   /** Words beside the numbers of a line that only counts: its label and an "and". */
   countingLabel: 3,
   /** Words of a result that says itself what was decided: "The motion is carried" does not. */

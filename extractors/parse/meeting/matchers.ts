@@ -22,8 +22,6 @@ export interface MeetingMatchers {
   readonly closed: PhraseMatcher<'closed'>;
   readonly pauses: PhraseMatcher<'pause'>;
   readonly held: PhraseMatcher<'held'>;
-  readonly places: PhraseMatcher<'place'>;
-  readonly media: PhraseMatcher<'medium'>;
   readonly numbers: PhraseMatcher<'number'>;
   readonly names: PhraseMatcher<NameRole>;
   readonly attributes: PhraseMatcher<'attribute'>;
@@ -34,8 +32,6 @@ export interface MeetingMatchers {
   readonly joins: ReadonlySet<string>;
   readonly forms: ReadonlySet<string>;
   readonly placeLinks: ReadonlySet<string>;
-  readonly mediumLinks: ReadonlySet<string>;
-  readonly placeEnds: PhraseMatcher<'end'>;
   readonly articles: ReadonlySet<string>;
   /** Folded weekday names → 0 (Sunday) … 6. */
   readonly weekdays: ReadonlyMap<string, number>;
@@ -62,8 +58,6 @@ export const meetingMatchers = perLexicon((lexicon): MeetingMatchers => {
     closed: matcher('closed', words.closed),
     pauses: matcher('pause', words.pauses),
     held: matcher('held', words.held),
-    places: matcher('place', [...words.places, ...words.media]),
-    media: matcher('medium', words.media),
     numbers: matcher('number', words.numbers),
     names: phraseMatcher(words.names),
     attributes: matcher('attribute', words.attributes),
@@ -74,8 +68,6 @@ export const meetingMatchers = perLexicon((lexicon): MeetingMatchers => {
     joins: foldedSet(words.joins),
     forms: foldedSet(words.forms),
     placeLinks: foldedSet(words.placeLinks),
-    mediumLinks: foldedSet(words.mediumLinks),
-    placeEnds: matcher('end', words.placeEnds),
     articles: foldedSet(words.articles),
     weekdays: weekdaysOf(lexicon.language.code),
   };

@@ -18,8 +18,6 @@ export const meetingThresholds = {
   runningLines: 8,
   /** Characters before a date in which a word such as "approved" or "next" claims it. */
   dateContext: 70,
-  /** Characters at the end of the text in which a date may stand by the signatures. */
-  signatureChars: 400,
   /** Minutes that a meeting may be called to order after the time for which it was announced. */
   lateMinutes: 30,
   /** An earlier time without a leading zero is on a twelve-hour clock. */
@@ -32,16 +30,8 @@ export const meetingThresholds = {
   besideEm: 0.6,
   /** A value behind a label is at most this long, in characters. */
   valueChars: 220,
-  /** A place is at most this long, in characters. */
-  placeChars: 160,
   /** A block longer than this, in characters, is running text and no part of the title block. */
   titleBlockChars: 170,
-  /** Places looked at in one sentence or title block. */
-  placesInSentence: 3,
-  /** Share of belief left for a place without any word for a place. */
-  unknownPlace: 0.75,
-  /** Characters at the start of a place that may not name a body. */
-  nameStart: 30,
   /** A line this long or longer, in characters, is running text and no title line. */
   titleLineChars: 140,
   /** Places looked at where a name is printed again. */

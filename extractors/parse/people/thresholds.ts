@@ -17,8 +17,6 @@ export const attendanceThresholds = {
   entryGapEm: 3.8,
   /** Maximum line pitch within a paragraph, in ems. */
   nextLineEm: 1.45,
-  /** Points that an office or a remark below a name may be indented. */
-  noteIndentPt: 24,
   /** Points by which the left edges of such lines may differ. */
   sameLeftPt: 2,
   /** Baseline tolerance within a row, in ems. */
@@ -27,26 +25,14 @@ export const attendanceThresholds = {
   rowTolerancePt: 4,
   /** Points from a list's entries beyond which a chunk is in another column. */
   otherColumnPt: 42,
-  /** Maximum words in a group heading: "Student Council". */
-  groupHeadWords: 5,
-  /** Words of a paragraph inside a list of people: more is text that ends it. */
-  listWords: 80,
   /** Maximum words in a column header: "Name", "Represents". */
   columnHeadWords: 3,
   /** Characters between the words of a statement and a name that still belong together. */
   nameReach: 110,
   /** Characters after "present" that may qualify it: "for this session". */
   narrowingReach: 60,
-  /** Paragraphs after the heading of a closing roll call that may hold it. */
-  closingBlocks: 4,
   /** Words before the people in a sentence outside the opening: "Apologies were received from". */
   plainLeadWords: 6,
-  /** Rows of a table of names and parties: fewer may be any two columns. */
-  minPartyRows: 3,
-  /** Minimum gap between a party in the margin and its names, in ems; a space is 0.25. */
-  partyGapEm: 0.6,
-  /** Characters of a party in such a table: names of parties are printed short there. */
-  partyCharacters: 16,
   /** Minimum names in a "roll call" list; a single name may be a speaker. */
   minRollCallNames: 2,
   /** Minimum "Name, association" lines; two may be a wrapped list of names. */
@@ -55,14 +41,10 @@ export const attendanceThresholds = {
   minInverted: 3,
   /** This many in alphabetical order occur by chance once in 120. */
   minSorted: 5,
-  /** Minimum "office, person" rows to assume an office column. */
-  minTitledRows: 2,
   /** Tolerated share of non-name words in a list, because text layers break some words. */
   brokenWordShare: 0.1,
   /** Rows of a table with marks that make it a grid of attendance. */
   minGridRows: 3,
-  /** Share of the items with a statement of absence that must name a person to call it absence from the meeting. */
-  absentFromMost: 0.6,
   /** Minimum name length for edit distance 1; in shorter names one edit makes another name. */
   minFuzzyLength: 5,
   /** Characters of text around an arrival or departure that belong to it. */

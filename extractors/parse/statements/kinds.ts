@@ -19,7 +19,7 @@ import { voteMatchers } from '../votes/matchers.ts';
 import { moverPairAt } from '../votes/mover-pairs.ts';
 import { moversIn } from '../votes/movers.ts';
 import { namedMotion } from '../votes/named-motions.ts';
-import { isStamp, minutesMatcher } from './approval-notes.ts';
+import { minutesMatcher } from './approval-notes.ts';
 import { isQuotedMotion } from './motions.ts';
 import { recommendsToAnother } from './own-recommendations.ts';
 import type { Source, StatementKind } from './statements.ts';
@@ -40,7 +40,6 @@ type Test = (unit: Unit, source: Source) => boolean;
 const structuralTests: readonly (readonly [StatementKind, Test])[] = [
   ['motion', isQuotedMotion],
   ['motion', (unit, { text, lexicon }) => namedMotion(text, unit, lexicon) !== null],
-  ['other', isStamp],
   ['other', isQuestion],
   ['seconding', isPairOfMovers],
   ['tally', isNumbers],
@@ -76,7 +75,6 @@ const tests: readonly (readonly [StatementKind, Test])[] = [
   ['dropped', (unit, source) => isSeconding(unit, source) && rulingOf(unit, source) === 'unseconded'],
   ['seconding', isSeconding],
   ['seconding', isPairOfMovers],
-  ['other', isStamp],
   ['tally', (unit, source) => isQuestion(unit) && isTallyLead(unit, source)],
   ['other', isQuestion],
   ['standing', (unit, { lexicon }) => has(decisionMatchers(lexicon).standing, unit)],

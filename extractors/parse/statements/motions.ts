@@ -6,7 +6,7 @@
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, trimmed } from '../../text/span.ts';
+import { overlaps, type Span } from '../../text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import { voteMatchers } from '../votes/matchers.ts';
@@ -34,32 +34,6 @@ export function wordsBeforeMover(text: string, { unit, vote }: Statement): Passa
   return end < mover.start && words.includes(' ') ? { texts: [{ start: unit.start, end }], takes: [] } : null;
 }
 
-/** The words between quotation marks after "that:". */
-export function quotedMotion(text: string, statements: readonly Statement[], at: number): Passage | null {
-  const unit = statements[at]?.unit;
-  const start = unit ? openingQuote(text, unit) : null;
-  if (start === null) return null;
-  const length = text.slice(start, start + t.quote).search(/["”»](?:[\s.,;]|$)/u);
-  const end = Math.min(length < 0 ? Infinity : start + length, nextStep(statements, at, start));
-  if (end === Infinity || end <= start) return null;
-  return { texts: [trimmed(text, { start, end })], takes: indicesBetween(statements, at, end) };
-}
-
-/** The offset after an opening quote at the start or end of the sentence, or directly after it. */
-function openingQuote(text: string, unit: Span): number | null {
-  const first = quoteAt(text.slice(unit.start, unit.end));
-  if (first !== null) return unit.start + first + 1;
-  const from = Math.max(unit.start, unit.end - t.quoteLead);
-  const opening = /["“„«]/u.exec(text.slice(from, unit.end + 4));
-  return opening ? from + opening.index + 1 : null;
-}
-
-/** The start of the next vote or motion, which bounds an unclosed quotation. */
-function nextStep(statements: readonly Statement[], at: number, start: number): number {
-  const next = statements.find(({ kind, unit }, i) => i > at && unit.start > start && votingKinds.has(kind));
-  return next?.unit.start ?? Infinity;
-}
-
 const votingKinds: ReadonlySet<Statement['kind']> = new Set([
   'motion',
   'seconding',
@@ -68,10 +42,6 @@ const votingKinds: ReadonlySet<Statement['kind']> = new Set([
   'tally',
   'resolution',
 ]);
-
-function indicesBetween(statements: readonly Statement[], at: number, end: number): number[] {
-  return statements.flatMap(({ unit }, i) => (i > at && unit.start < end ? [i] : []));
-}
 
 /** The words on the lines below, where the sentence opens them or only names who moved and seconded. */
 export function wordsBelow(segmented: Segmented, statements: readonly Statement[], at: number): Passage | null {

@@ -7,7 +7,6 @@ import { type Tally, talliesIn } from '../votes/ballots.ts';
 import { markedRollsIn } from '../votes/marked-rolls.ts';
 import { rollCallsIn } from '../votes/roll-calls.ts';
 import { voteTablesIn } from '../votes/vote-tables.ts';
-import { withOpenClauses } from './capital-clauses.ts';
 import { withCountedSentences } from './counted-sentences.ts';
 import { statementOf } from './parse-statement.ts';
 import { insideTally, type Statement, withoutDiscussion } from './statements.ts';
@@ -43,9 +42,7 @@ function readIn(span: Span, segmented: Segmented, context: FactContext): readonl
   const source = { text: layout.text, folded, lexicon, meetingDate, bodies };
   const beginning = (unit: Span) => tallies.filter(({ span: { start } }) => start >= unit.start && start < unit.end);
   const statements = units.map((unit) => statementOf(source, unit, beginning(unit)));
-  return withoutDiscussion(
-    votedParagraphs(withOpenClauses(layout.text, withCountedSentences(statements, lexicon)), segmented),
-  );
+  return withoutDiscussion(votedParagraphs(withCountedSentences(statements, lexicon), segmented));
 }
 
 /** `Imod: 41` without a full stop and on the next line "Stemmelighed, forslaget falder.": the line below the tally is a unit. */

@@ -4,17 +4,11 @@ import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { bestChain, type Chain, type Restart, styleSimilarity } from './chain.ts';
 
-export interface Numbering {
-  readonly chain: Chain;
-  /** Members at which the numbers restart under a heading. */
-  readonly restarts: readonly Candidate[];
-}
-
 /**
  * The best chain. A continuous numbering wins if it explains the document about as well as one that restarts
  * under headings; the restarting numbers are then lists inside items.
  */
-export function numbering(numbered: readonly Candidate[], plain: readonly Candidate[], input: OutlineInput): Numbering {
+export function numbering(numbered: readonly Candidate[], plain: readonly Candidate[], input: OutlineInput): Chain {
   const headBetween = (a: Candidate, b: Candidate) =>
     plain.some((head) => head.at > a.at && head.at < b.at && head.score >= t.restartHead);
   const underHeads: Restart = (a, b) =>
@@ -24,9 +18,7 @@ export function numbering(numbered: readonly Candidate[], plain: readonly Candid
   const restarting = bestChain(numbered, underHeads, input.blockCount);
   const isList = holdsRestart(continuous, restarting) || !headsAreAlike(restarting, [...input.titles, ...plain]);
   const runsOn = weightOf(continuous) < t.straightShare * weightOf(restarting);
-  if (runsOn || (restartsOf(restarting).length > 0 && !isList))
-    return { chain: restarting, restarts: restartsOf(restarting) };
-  return { chain: continuous, restarts: [] };
+  return runsOn || (restartsOf(restarting).length > 0 && !isList) ? restarting : continuous;
 }
 
 /** A numbering restarts between two members of the continuous chain: it is a list inside an item. */

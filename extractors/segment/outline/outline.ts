@@ -3,10 +3,8 @@
 import type { Candidate, Heading, OutlineInput } from '../headings/heading.ts';
 import { confidencesOf } from './confidence.ts';
 import { proposalsOf } from './proposals.ts';
-import { selectionThresholds } from './row-thresholds.ts';
-import { type Selection, selectOutline } from './selection.ts';
+import { selectOutline } from './selection.ts';
 import { subHeadings } from './sub-items.ts';
-import { colonHeading } from './unstyled-headings.ts';
 
 export interface Outline {
   /** In reading order; empty if the document has no series of headings. */
@@ -19,7 +17,7 @@ export function outlineOf(input: OutlineInput): Outline {
   const numbered = input.candidates.filter((candidate) => candidate.mark);
   const plain = input.candidates.filter((candidate) => !candidate.mark);
   const selection = selectOutline(proposalsOf(numbered, plain, input), input);
-  if (!selection || isProse(selection, input)) return { headings: [], margin: 0 };
+  if (!selection) return { headings: [], margin: 0 };
   const { proposal, margin } = selection;
   const top = proposal.members;
   const levels = [
@@ -28,16 +26,6 @@ export function outlineOf(input: OutlineInput): Outline {
   ].sort((a, b) => a.candidate.at - b.candidate.at || a.level - b.level);
   const confidences = confidencesOf(levels, numbered, margin < 1 ? 1 / (1 - margin) : null);
   return { headings: levels.map((heading, i) => ({ ...heading, confidence: confidences[i] ?? 0 })), margin };
-}
-
-/** A few leads such as `New business:` are not an outline: the paragraphs above them are items too. */
-function isProse({ proposal, value }: Selection, { source }: OutlineInput): boolean {
-  const { members } = proposal;
-  return (
-    value < selectionThresholds.prose &&
-    members.some(({ standardTitle }) => standardTitle) &&
-    members.every(({ at }) => colonHeading(source, at))
-  );
 }
 
 function levelWithin(candidate: Candidate, top: readonly Candidate[]): number {

@@ -6,21 +6,17 @@
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { weight } from '../numbering/numbering.ts';
 import { hasDecisionCue } from './decision-cues.ts';
-import { selectionThresholds as t } from './row-thresholds.ts';
+import { selectionThresholds as t } from './selection-thresholds.ts';
 
 /** One hypothesis about the top-level headings. */
 export interface Proposal {
   readonly members: readonly Candidate[];
   /** The evidence of numbering and type style, in heading points. */
   readonly score: number;
-  /** Numbered entries that the members group; they help to explain the text. */
-  readonly nested?: readonly Candidate[];
 }
 
 export interface Selection {
   readonly proposal: Proposal;
-  /** Its score, discounted for what it leaves unexplained. */
-  readonly value: number;
   /** 0..1: the lead over the best outline that differs substantially; 1 if there is none. */
   readonly margin: number;
 }
@@ -28,7 +24,7 @@ export interface Selection {
 /** Null without proposals. The earlier of two equal proposals wins. */
 export function selectOutline(proposals: readonly Proposal[], input: OutlineInput): Selection | null {
   const rated = proposals.map((proposal) => {
-    const headings = [...proposal.members, ...(proposal.nested ?? [])].toSorted((a, b) => a.at - b.at);
+    const headings = proposal.members;
     // Evidence grows more slowly than the count, or any long list would beat a few good headings.
     const evidence = proposal.score / Math.sqrt(headings.length + t.countPrior);
     return { proposal, headings, value: weight(headings, evidence, input) * textFit(headings, input) };
@@ -46,7 +42,7 @@ export function selectOutline(proposals: readonly Proposal[], input: OutlineInpu
     const shared = headings.filter(({ at }) => places.has(at)).length;
     return shared < t.sameOutline * headings.length;
   });
-  return { proposal: best.proposal, value: best.value, margin: 1 - (rival?.value ?? 0) / best.value };
+  return { proposal: best.proposal, margin: 1 - (rival?.value ?? 0) / best.value };
 }
 
 function cueIndices({ source }: OutlineInput): number[] {

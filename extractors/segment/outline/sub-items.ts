@@ -1,36 +1,21 @@
-// Finds sub-item headings between the top-level headings.
+// Finds numbered sub-item headings between the top-level headings.
 //
 //   9. Indkomne forslag
 //      Forslag A: Fiberinternet        ← item keyword
 //   7. REGULAR AGENDA ITEMS
 //      7.A. Design Review …            ← number extends its parent's
-//   3. COMMITTEE REPORTS
-//      Dam Committee – …               ← a distinct style, used at least twice
 
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { bestChain, isStyled, type Restart } from '../numbering/chain.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { plainSubs } from './unnumbered-sub-items.ts';
 
 /** Given the top headings, returns the sub-item headings between them. */
 export function subHeadings(top: readonly Candidate[], input: OutlineInput): Candidate[] {
   const first = top[0];
   if (!first) return [];
   const taken = new Set(top.map((candidate) => candidate.at));
-  const inside = input.candidates.filter((candidate) => candidate.at > first.at && !taken.has(candidate.at));
-  const numbered = numberedSubs(
-    top,
-    inside.filter((candidate) => candidate.mark),
-    input.blockCount,
-  );
-  const busy = new Set(numbered.map((candidate) => candidate.at));
-  const plain = plainSubs(
-    top,
-    [...top, ...numbered],
-    inside.filter((candidate) => !candidate.mark && !busy.has(candidate.at)),
-    input,
-  );
-  return [...numbered, ...plain];
+  const inside = input.candidates.filter(({ at, mark }) => mark && at > first.at && !taken.has(at));
+  return numberedSubs(top, inside, input.blockCount);
 }
 
 function parentOf(top: readonly Candidate[], candidate: Candidate): Candidate | undefined {

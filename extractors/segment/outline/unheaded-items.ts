@@ -18,7 +18,6 @@ import { sectionsOf } from '../sections/sections.ts';
 import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { hasDecisionCue } from './decision-cues.ts';
-import { colonHeading } from './unstyled-headings.ts';
 
 /** Given a document without a chain of headings, returns its items. */
 export function unheadedItems(layout: Layout, folded: string, lexicon: Lexicon, tail: number): ItemSegment[] {
@@ -71,28 +70,19 @@ function isHandling(text: string, lexicon: Lexicon): boolean {
   );
 }
 
-/** One item per paragraph; a standard title such as `New business:` also takes the paragraphs after it. */
+/** One item per paragraph. */
 function paragraphItems(layout: Layout, folded: string, lexicon: Lexicon, tail: number): ItemSegment[] {
   const source = { layout, folded, lexicon };
-  const starts: { block: Block; title: Span; headed: boolean }[] = [];
-  const paragraphs = paragraphsOf(source, tail).map((own) => ({ ...own, heading: colonHeading(source, own.at) }));
-  const headings = paragraphs.flatMap(({ heading }) => heading ?? []);
-  const hasTitles = headings.length > 1 && headings.some(({ standardTitle }) => standardTitle);
-  for (const { block, end, heading } of paragraphs) {
-    if (heading && hasTitles) starts.push({ block, title: heading.title, headed: true });
-    else if (!starts.at(-1)?.headed && isBusiness(source, block, end))
-      starts.push({ block, title: firstSentence(source, { start: block.start, end }), headed: false });
-  }
-  return starts.map(({ block, title, headed }, i) => {
-    const item = itemFrom(layout, folded, lexicon, block, i, starts[i + 1]?.block.start ?? tail, 0.4, title);
-    return headed ? itemBelow(layout, folded, lexicon, item) : item;
+  const starts = paragraphsOf(source, tail).filter(({ block, end }) => isBusiness(source, block, end));
+  return starts.map(({ block, end }, i) => {
+    const title = firstSentence(source, { start: block.start, end });
+    return itemFrom(layout, folded, lexicon, block, i, starts[i + 1]?.block.start ?? tail, 0.4, title);
   });
 }
 
 interface Paragraph {
-  /** Its first block, and the index of that. */
+  /** Its first block. */
   readonly block: Block;
-  readonly at: number;
   end: number;
 }
 
@@ -103,8 +93,8 @@ function paragraphsOf(source: SourceText, tail: number): Paragraph[] {
   blocks.forEach((block, at) => {
     const [above, open] = [blocks[at - 1], paragraphs.at(-1)];
     if (block.end > tail) return;
-    if (above && open && continues(source, above, block) && !colonHeading(source, at)) open.end = block.end;
-    else paragraphs.push({ block, at, end: block.end });
+    if (above && open && continues(source, above, block)) open.end = block.end;
+    else paragraphs.push({ block, end: block.end });
   });
   return paragraphs;
 }
@@ -127,13 +117,6 @@ function firstSentence({ layout, lexicon }: SourceText, span: Span): Span {
     /[.!?:"”)]/u.test(layout.text[end - 1] ?? ''),
   );
   return { start: span.start, end: closed?.end ?? span.end };
-}
-
-/** The text of an item begins after its title and the colon. */
-function itemBelow(layout: Layout, folded: string, lexicon: Lexicon, item: ItemSegment): ItemSegment {
-  const body = { start: Math.min(item.title.end + 1, item.body.end), end: item.body.end };
-  const inside = layout.blocks.filter((block) => block.end > body.start && block.start < body.end);
-  return { ...item, body, sections: sectionsOf(layout, folded, lexicon, body, inside) };
 }
 
 /** An item headed by a block; with a `title` inside the block, the block is also the item's text. */

@@ -8,13 +8,10 @@ import { inReadingOrder } from './chunks/reading-order.ts';
 import { attendanceZone, type ZoneBlock } from './chunks/zone.ts';
 import { listedPeople } from './lists/lists.ts';
 import { officeHolders } from './offices/office-holders.ts';
-import { closingRollOf } from './sentences/closing-roll.ts';
-import { absencesInItems } from './sentences/item-absences.ts';
 import { statedPeople } from './sentences/statements.ts';
 import { mentionOf, substitutedPeople } from './sentences/substitutions.ts';
 import { checkedPeople } from './tables/checkboxes.ts';
 import { gridPeople } from './tables/grids.ts';
-import { partyRows } from './tables/party-rows.ts';
 
 export interface Gathering {
   readonly mentions: readonly Mention[];
@@ -29,33 +26,25 @@ const firstListOf = {
   sentences: 1e9,
   substitutions: 2e9,
   offices: 3e9,
-  items: 4e9,
-  closing: 6e9,
   grids: 8e9,
   boxes: 9e9,
-  parties: 10e9,
 } as const;
 
 /** Runs every rule. */
 export function gather(segmented: Segmented): Gathering {
   const zone = attendanceZone(segmented);
-  const blocks = new Set(zone.map(({ block }) => block));
   const boxes = checkedPeople(zone, segmented, firstListOf.boxes);
   const unboxed = zone.filter(({ block }) => !boxes.blocks.has(block));
   const grids = gridPeople(unboxed, segmented, firstListOf.grids);
-  const ungridded = unboxed.filter(({ block }) => !grids.blocks.has(block));
-  const parties = partyRows(ungridded, segmented, firstListOf.parties);
-  const open = ungridded.filter(({ block }) => !parties.blocks.has(block));
+  const open = unboxed.filter(({ block }) => !grids.blocks.has(block));
   const chunks = inReadingOrder(open).flatMap((block) => chunksOf(block, segmented));
   const passages = chunks.map(passageOf);
   const stated = statedPeople(passages, segmented, firstListOf.sentences);
   const listed = listsOutside(stated.spans, chunks, segmented);
   const swapped = substitutedPeople(passages, segmented, firstListOf.substitutions);
-  const away = absencesInItems(segmented, blocks, firstListOf.items);
-  const closing = closingRollOf(segmented, firstListOf.closing);
-  const reported = [boxes, grids, parties, listed, stated];
+  const reported = [boxes, grids, listed, stated];
   const lists = reported.flatMap(({ mentions }) => mentions);
-  const spans = [...reported, swapped, away].flatMap((rule) => rule.spans);
+  const spans = [...reported, swapped].flatMap((rule) => rule.spans);
   return {
     passages,
     mentions: [
@@ -65,10 +54,8 @@ export function gather(segmented: Segmented): Gathering {
       ),
       ...swapped.mentions.filter((mention) => !isListed(mention, lists)),
       ...officeHolders(passages, segmented, firstListOf.offices),
-      ...away.mentions,
-      ...closing.mentions,
     ],
-    spans: [...spans, ...closing.spans].sort((a, b) => a.start - b.start),
+    spans: spans.sort((a, b) => a.start - b.start),
   };
 }
 

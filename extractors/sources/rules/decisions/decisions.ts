@@ -15,7 +15,6 @@ import { countVote, votePassages } from '../../../parse/votes/votes.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
 import { spanKey } from '../../../text/span.ts';
 import { ruled } from '../ruled.ts';
-import { withAmendment } from './amended.ts';
 import { finalOutcome, isOnlyMoved } from './final-outcome.ts';
 import type { DecisionCandidate } from './matters/candidate.ts';
 import { ofElection } from './matters/elections.ts';
@@ -47,8 +46,7 @@ export function decisionsOf(item: ItemSegment, scope: Scope): Decided {
   const { segmented, context } = scope;
   const found: Decided = { decisions: [], votes: [] };
   for (const candidate of withRulings(candidatesOf(item, segmented, context), item, segmented)) {
-    const own = ofElection(ownOutcome(candidate, segmented, context), candidate.matter, item, segmented);
-    const outcome = withAmendment(own, candidate, item, segmented);
+    const outcome = ofElection(ownOutcome(candidate, segmented, context), candidate.matter, item, segmented);
     for (const facts of candidate.matter.earlier) found.votes.push(voteFrom(facts, null, candidate, item, scope));
     const vote = votedOn(candidate, outcome, item, scope);
     if (vote) found.votes.push(vote);

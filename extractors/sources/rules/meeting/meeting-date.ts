@@ -21,8 +21,6 @@ import { isSuperseded, replacementOf } from './rescheduling.ts';
 /** Ends the rule's name where the year is not printed with the day. */
 export const yearInferred = '-year-inferred';
 
-const placeBeforeDate = /(?:\n|[.)] )(?:\p{Lu}[\p{L}.-]{1,30},?\s){1,6}(?:(\p{Ll}{1,4}\.?)\s?)?$/u;
-
 export interface MeetingDate {
   readonly verdict: Verdict<string> | null;
   /** Another date that is printed as plainly as the meeting's. */
@@ -44,7 +42,6 @@ export function meetingDateOf(
     ...meetingLineClaims(segmented),
     ...sentenceClaims(segmented, passages),
   ];
-  if (claims.length === 0) claims.push(...signatureClaims(segmented));
   const printed = claims.filter((claim) => !claim.rule.endsWith(yearInferred));
   const [first, second] = verdictsOf(printed.length > 0 ? printed : claims, (iso) => iso);
   const close =
@@ -205,24 +202,6 @@ function sentenceClaims(segmented: Segmented, passages: readonly Passage[]): Cla
         return claimOf(segmented, date, base * factor, 'date-sentence');
       });
   });
-}
-
-/** `Ringby Sogneraad d. 5/4 1945` above the signatures: a name of a place or body, a date, and no further words. */
-function signatureClaims(segmented: Segmented): Claim<string>[] {
-  const { text, bodyEnd } = segmented.layout;
-  const closing = { start: Math.max(0, bodyEnd - t.signatureChars), end: bodyEnd };
-  const date = heldDatesIn(segmented, closing, false).findLast(({ iso, span }) => {
-    const before = text.slice(Math.max(0, span.start - t.dateContext), span.start);
-    const place = placeBeforeDate.exec(before);
-    return (
-      iso !== null &&
-      place !== null &&
-      (place[1] === undefined || segmented.lexicon.language.historical.beforeDay.includes(place[1])) &&
-      /^[.,]?(?:\n|\s{1,3}\p{Lu}|\s{0,3}$)/u.test(text.slice(span.end, span.end + 5)) &&
-      !claimedElsewhere(segmented, closing, { span }, true)
-    );
-  });
-  return date ? claimOf(segmented, date, t.strength.certificate, 'date-signature') : [];
 }
 
 function claimOf(segmented: Segmented, date: HeadDate, strength: number, rule: string): Claim<string>[] {

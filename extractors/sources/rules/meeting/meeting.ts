@@ -33,7 +33,6 @@ export function headerOf(segmented: Segmented): Header {
   const second = segmented.furtherHeads[0]?.start ?? null;
   const times = meetingTimesOf(segmented, zone, fields, second === null ? passages : passagesOf(segmented, second));
   const names = meetingNamesOf(segmented, zone, fields, passages);
-  const printedNames = [names.body, names.organization].flatMap((name) => name?.claims[0]?.spans ?? []);
   const neighbours = neighbouringMeetingsOf(segmented, date.verdict?.value ?? null, fields);
   const found: Record<MeetingField, Verdict<string> | null> = {
     ...names,
@@ -41,7 +40,7 @@ export function headerOf(segmented: Segmented): Header {
     date: date.verdict,
     startTime: times.start,
     endTime: times.end,
-    location: meetingPlaceOf(segmented, zone, fields, passages, printedNames),
+    location: meetingPlaceOf(segmented, fields),
   };
   const annotations = meetingFields.flatMap((role): FieldAnnotation[] => {
     const field = located(found[role]);

@@ -95,11 +95,3 @@ export function tidy({ layout }: Segmented, span: Span): Span {
   while (end > start && /[\s,;:\-–—|.([\])]/u.test(layout.text[end - 1] ?? '')) end--;
   return { start, end };
 }
-
-/** `Zoom and`: a word that links or joins is no end of a place. */
-export function withoutLastLink(segmented: Segmented, span: Span): Span {
-  const { links, joins } = meetingMatchers(segmented.lexicon);
-  const last = /\s(\p{L}{1,8})$/u.exec(segmented.folded.slice(span.start, span.end));
-  const loose = last?.[1] !== undefined && (links.has(last[1]) || joins.has(last[1]));
-  return loose ? tidy(segmented, { start: span.start, end: span.end - last[0].length }) : span;
-}

@@ -89,8 +89,3 @@ export function endsEntry(text: string, line: Span): boolean {
   const opened = printed.match(/[([]/gu)?.length ?? 0;
   return opened === 0 || opened <= (printed.match(/[)\]]/gu)?.length ?? 0);
 }
-
-/** "• Ann Holm" */
-export function isBulleted(printed: string): boolean {
-  return /^[•●▪■◦○‣\u{F0B7}\u{F0A7}\u{F0D8}]/u.test(printed);
-}

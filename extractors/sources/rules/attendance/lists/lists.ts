@@ -16,7 +16,6 @@ import { peopleOf } from '../../../../text/names/names.ts';
 import { type Span, sliceOf, trimmed } from '../../../../text/span.ts';
 import { areNames, breaksOff, type ListText, partsOf } from '../chunks/chunk-parts.ts';
 import type { Chunk } from '../chunks/chunks.ts';
-import { officesBefore } from '../tables/titled-rows.ts';
 import { isAffiliation } from './affiliation-cells.ts';
 import { affiliatedChunks, isParty } from './affiliations.ts';
 import {
@@ -33,9 +32,7 @@ import {
   type OpenList,
   spreadCells,
 } from './list-geometry.ts';
-import { groupsOfLists } from './list-groups.ts';
-import { type ListEntry, listMentions, withoutLetters } from './list-mentions.ts';
-import { entryAbove } from './notes-below.ts';
+import { listMentions, withoutLetters } from './list-mentions.ts';
 import { surnameFirstChunks } from './surname-first.ts';
 
 /** Parser state. */
@@ -52,12 +49,11 @@ interface ParserState extends ListText {
 export function listedPeople(chunks: readonly Chunk[], segmented: Segmented, firstList: number): Statements {
   const { layout, lexicon } = segmented;
   const { text } = layout;
-  const headed = groupsOfLists(officesBefore(chunks, segmented), segmented);
-  const affiliated = affiliatedChunks(headed, segmented);
-  const inverted = surnameFirstChunks(headed, segmented);
+  const affiliated = affiliatedChunks(chunks, segmented);
+  const inverted = surnameFirstChunks(chunks, segmented);
   const state = { lists: [], spans: [], open: [], before: undefined, next: firstList };
   const parser: ParserState = { text, lexicon, affiliated, inverted, ...state };
-  for (const chunk of headed) {
+  for (const chunk of chunks) {
     take(parser, chunk);
     parser.before = chunk;
   }
@@ -72,9 +68,7 @@ function take(parser: ParserState, chunk: Chunk): void {
   const { label } = chunk;
   const list = parser.open.at(-1);
   const opensItem = chunk.zone.heading && chunk.value.start === chunk.zone.start;
-  const above = list && entryAbove(list, chunk, parser.text);
   if (list?.headed && isColumnHead(list, chunk) && isHeadOfSubstitutes(parser, chunk)) list.substituteLeft = chunk.left;
-  else if (list && above) continueEntry(list, above, chunk);
   else if (list && label && isCellOf(list, chunk, parser.text))
     list.entries.at(-1)?.titles.push(chunk.labelSpan ?? chunk.value);
   else if (label?.kind === 'stop') parser.open = parser.open.filter((other) => isInOtherColumn(other, chunk));
@@ -87,11 +81,6 @@ function take(parser: ParserState, chunk: Chunk): void {
 /** "Students:" ends only the list in its own column: `Present:  Ann Holm     Students:  Bo Ek`. */
 const isInOtherColumn = (list: OpenList, chunk: Chunk): boolean =>
   list.entries.length > 0 && !list.inline && chunk.zone.block.cell !== null && isElsewhere(list, chunk);
-
-function continueEntry(list: OpenList, above: ListEntry, { labelSpan, value, page, baseline }: Chunk): void {
-  above.titles.push(labelSpan ?? value);
-  [list.page, list.baseline] = [page, baseline];
-}
 
 /** "Clerk: His Worship the Mayor, Councillors …" under the heading of a roll call: the office that calls it. */
 function isSpeaker(parser: ParserState, chunk: Chunk): boolean {

@@ -10,10 +10,9 @@ import { type Block, firstLine } from '../../../../layout/model.ts';
 import { labelOf } from '../../../../parse/people/labels.ts';
 import type { Mention } from '../../../../parse/people/mentions.ts';
 import { remarksIn, statusWith } from '../../../../parse/people/remarks.ts';
-import { officesIn, roleInfoOf } from '../../../../parse/people/roles.ts';
+import { roleInfoOf } from '../../../../parse/people/roles.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { Segmented } from '../../../../segment/model.ts';
-import { fold } from '../../../../text/folding.ts';
 import { listParts, type NameSpan } from '../../../../text/names/names.ts';
 import { type Span, sliceOf } from '../../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
@@ -34,10 +33,7 @@ export function gridPeople(zone: readonly ZoneBlock[], segmented: Segmented, fir
     zone.filter(({ block }) => block.cell),
     ({ block }) => block.cell?.table ?? -1,
   );
-  const rows = [...tables.values()].flatMap((table) => {
-    const marked = markedRows(table, segmented);
-    return marked.length > 0 ? marked : partyRows(table, segmented);
-  });
+  const rows = [...tables.values()].flatMap((table) => markedRows(table, segmented));
   const answers = answeredRoll(zone, segmented);
   const found = [...rows, ...answers];
   return {
@@ -87,46 +83,6 @@ function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[]
 function groupOf([cell, ...more]: readonly ZoneBlock[], { folded, lexicon }: Segmented): ListOf | null {
   const label = cell && more.length === 0 ? labelOf(folded.slice(cell.start, cell.end), lexicon, false) : null;
   return label?.kind === 'list' ? label.of : null;
-}
-
-/**
- * A headed table of people and their parties, without marks: everyone listed was present.
- *
- *   Name         Party
- *   Ann Holm     A
- *   Bo Ek        V
- */
-function partyRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[] {
-  const { layout, lexicon } = segmented;
-  const [head, ...rows] = [...Map.groupBy(table, ({ block }) => block.cell?.row ?? -1).values()];
-  const first = head?.[0];
-  if (!first || table.some(({ item }) => item !== null) || onePerson(layout.text, first, lexicon)) return [];
-  const listed = rows.flatMap((row): Marked[] => {
-    const [named, party] = row;
-    const person = named ? onePerson(layout.text, named, lexicon) : null;
-    if (!named || !person || !party || row.length !== 2) return [];
-    const printed = sliceOf(layout.text, party);
-    if (!isPartyMark(printed) || officesIn(fold(printed), lexicon).length > 0) return [];
-    const span = { start: named.start, end: party.end };
-    return [
-      {
-        person: { ...person, party: person.party ?? printed },
-        status: 'present',
-        span,
-        blocks: row.map(({ block }) => block),
-      },
-    ];
-  });
-  return listed.length >= t.minPartyRows && listed.length === rows.length
-    ? listed.map((row, i) =>
-        i === 0 && head ? { ...row, blocks: [...head.map(({ block }) => block), ...row.blocks] } : row,
-      )
-    : [];
-}
-
-/** "A", "SDP", "Kok.", "CDU": a short word that begins with a capital. */
-function isPartyMark(printed: string): boolean {
-  return printed.length <= t.partyCharacters && /^\p{Lu}[\p{L}/.&+-]{0,30}(?:\s\p{L}[\p{L}.]{0,20})?$/u.test(printed);
 }
 
 interface Grid {

@@ -13,13 +13,12 @@ import { hasPhrase } from '../../../../text/phrases/matcher.ts';
 import type { Span } from '../../../../text/span.ts';
 import { type Zones, zonesOf } from '../zones/zones.ts';
 import { abandonedMotions } from './abandoned-motions.ts';
-import { withAlternativeTallies } from './alternatives.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import { cellsJoined } from './decision-cells.ts';
 import { namedElection } from './elections.ts';
 import { loneVotes, withLoneVote } from './lone-votes.ts';
 import { isDecision, type Matter } from './matters.ts';
-import { announcementsJoined, movedResolutionsJoined, restatedJoined } from './restated.ts';
+import { announcementsJoined, movedResolutionsJoined } from './restated.ts';
 import { underLabel, withoutLabel } from './section-matters.ts';
 import { isVerdict, verdictsJoined } from './verdict-labels.ts';
 import { proposalsVotedOn } from './voted-proposals.ts';
@@ -36,9 +35,7 @@ export function candidatesOf(item: ItemSegment, segmented: Segmented, context: F
     segmented,
   );
   const here = (matter: Matter) => matter.vote.held || !announces(item, segmented);
-  const open = zones.open.flatMap((span) =>
-    withAlternativeTallies(withoutLabel(span, segmented, context).filter(here), span, segmented, context),
-  );
+  const open = zones.open.flatMap((span) => withoutLabel(span, segmented, context).filter(here));
   const closing = zones.closed.flatMap((span) => withoutLabel(span, segmented, context).filter(isVotedOn));
   const formal = labelled.length > 0 || open.some((matter) => matter.kind === 'resolution');
   const runOn =
@@ -58,10 +55,7 @@ export function candidatesOf(item: ItemSegment, segmented: Segmented, context: F
   ];
   if (candidates.length === 0) return electionOf(item, zones, segmented, context);
   const inOrder = candidates.toSorted((a, b) => startOf(a) - startOf(b));
-  const joined = restatedJoined(
-    moversJoined(inOrder, segmented).filter(({ matter }) => isDecision(matter)),
-    segmented,
-  );
+  const joined = moversJoined(inOrder, segmented).filter(({ matter }) => isDecision(matter));
   const stated = proposalsVotedOn(
     announcementsJoined(movedResolutionsJoined(joined, segmented), segmented),
     zones.voting,

@@ -1,8 +1,8 @@
 // Finds the antecedent of a deciding sentence that does not name its subject: a sentence, list or proposal
 // above.
 //
-//   Ek og Holm stiller op.      Ek foreslog, at der købes to bænke.      «Der må sættes hegn.»
-//   Begge blev valgt.           Holm var imod. Forslaget blev vedtaget.   Vedtaget med stort flertal.
+//   Ek og Holm stiller op.      Ek foreslog, at der købes to bænke.
+//   Begge blev valgt.           Holm var imod. Forslaget blev vedtaget.
 
 import { decisionMatchers } from '../../../../parse/decisions/matchers.ts';
 import { decidesOnAll, lacksSubject } from '../../../../parse/decisions/subjectless.ts';
@@ -17,12 +17,7 @@ import type { Span } from '../../../../text/span.ts';
 export function withAntecedent(segmented: Segmented, statements: readonly Statement[], at: number): Passage | null {
   const statement = statements[at];
   if (!statement) return null;
-  const motion = motionAbove(segmented, statements, at);
-  if (motion) return { texts: [motion], takes: [] };
-  const above =
-    sentenceBefore(segmented, statements, at) ??
-    proposalAbove(segmented, statements, at) ??
-    wordingAbove(segmented, statements, at);
+  const above = sentenceBefore(segmented, statements, at) ?? proposalAbove(segmented, statements, at);
   return above && { texts: [...above, statement.unit], takes: [] };
 }
 
@@ -53,59 +48,6 @@ function proposalAbove({ lexicon }: Segmented, statements: readonly Statement[],
     if (hasPhrase(proposing, folded, keys)) return hasPhrase(proposed, folded, keys) ? null : [before.unit];
   }
   return null;
-}
-
-/** `"That the fence be mended."` above "The motion was seconded by Ek and agreed.": the words of the motion are the decision. */
-function motionAbove({ layout, lexicon }: Segmented, statements: readonly Statement[], at: number): Span | null {
-  const unit = statements[at]?.unit;
-  if (!unit?.first || startsWithPhrase(decisionMatchers(lexicon).proposed, unit.folded) === null) return null;
-  return quotedAbove(layout.text, statements, at);
-}
-
-/** The paragraph right above, where all of it is quoted. */
-function quotedAbove(text: string, statements: readonly Statement[], at: number): Span | null {
-  const paragraph = statements.slice(paragraphStart(statements, at - 1), at);
-  const [first, last] = [paragraph[0], paragraph.at(-1)];
-  if (!first || !last || paragraph.some(({ kind }) => kind !== 'other')) return null;
-  const printed = { start: first.unit.start, end: last.unit.end };
-  return isQuoted(text, printed) ? printed : null;
-}
-
-/** "Adopted unanimously." on the line below the words that were voted on: quoted, or one sentence that is all of the item. */
-function wordingAbove(segmented: Segmented, statements: readonly Statement[], at: number): readonly Span[] | null {
-  const { layout, lexicon } = segmented;
-  const [before, statement] = [statements[at - 1], statements[at]];
-  if (!before || !statement?.unit.first || !lacksSubject(statement.unit.folded, lexicon)) return null;
-  const quoted = quotedAbove(layout.text, statements, at);
-  if (quoted) return [quoted];
-  const isAll = before.kind === 'other' && before.unit.first && statements[at - 2]?.kind !== 'other';
-  return isAll && saysWhat(segmented, before) && decidesAtOnce(segmented, statement) ? [before.unit] : null;
-}
-
-/** A full sentence that reports neither procedure nor the outcome of another matter. */
-function saysWhat({ lexicon }: Segmented, { unit }: Statement): boolean {
-  const { treating, outcomes, reported } = decisionMatchers(lexicon);
-  if (unit.words < t.wordingWords || !/[.!»”"]$/u.test(unit.folded)) return false;
-  if ([treating, reported].some((matcher) => hasPhrase(matcher, unit.folded, unit.keys))) return false;
-  return !findPhrases(outcomes, unit.folded, unit.keys).some(({ meaning }) => meaning === 'adopted');
-}
-
-/** "Adopted …", not "Vote: unanimous". */
-function decidesAtOnce({ lexicon }: Segmented, { unit }: Statement): boolean {
-  return findPhrases(decisionMatchers(lexicon).outcomes, unit.folded, unit.keys).some(({ start }) => start === 0);
-}
-
-/** The index of the first statement in the paragraph. */
-function paragraphStart(statements: readonly Statement[], at: number): number {
-  let start = at;
-  while (start > 0 && !statements[start]?.unit.first) start--;
-  return start;
-}
-
-/** Quotation marks are at both ends, within the span or beside it. */
-function isQuoted(text: string, { start, end }: Span): boolean {
-  const [opening, closing] = [text.slice(Math.max(0, start - 1), start + 1), text.slice(end - 2, end + 2)];
-  return /["“„”«]/u.test(opening) && /["“”»]/u.test(closing);
 }
 
 /**

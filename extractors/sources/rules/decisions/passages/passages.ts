@@ -6,13 +6,11 @@
 import { decisionMatchers, matchesExcept } from '../../../../parse/decisions/matchers.ts';
 import { lacksSubject } from '../../../../parse/decisions/subjectless.ts';
 import { decisionThresholds as t } from '../../../../parse/decisions/thresholds.ts';
-import { capitalClauses } from '../../../../parse/statements/capital-clauses.ts';
-import { clausesAbove, clausesBelow, listBelow } from '../../../../parse/statements/lists.ts';
+import { listBelow } from '../../../../parse/statements/lists.ts';
 import {
   leadsOn,
   ownWords,
   quotedInside,
-  quotedMotion,
   wordsBefore,
   wordsBeforeMover,
   wordsBelow,
@@ -29,7 +27,6 @@ import type { Span } from '../../../../text/span.ts';
 import type { Matter, MatterText, Proposal } from '../matters/matters.ts';
 import { belowCapitals } from '../zones/capital-labels.ts';
 import { withAntecedent } from './antecedents.ts';
-import { clausesOfSentence } from './open-sentences.ts';
 import { resolutionText } from './resolutions.ts';
 
 /** Returns the passage operations for one text. Statements consumed by a passage are marked as taken. */
@@ -91,41 +88,19 @@ const growth: Readonly<Partial<Record<Statement['kind'], Growth>>> = {
     if (named) return { texts: [named.words], takes: [] };
     const quoted = quotedInside(text, statements, at);
     const inside = quoted && decidesBefore(segmented, statements[at], quoted) ? null : quoted;
-    return (
-      inside ??
-      quotedMotion(text, statements, at) ??
-      wordsBefore(segmented, statements, at) ??
-      wordsBelow(segmented, statements, at)
-    );
+    return inside ?? wordsBefore(segmented, statements, at) ?? wordsBelow(segmented, statements, at);
   },
   seconding: ({ layout, folded, lexicon }, statements, at) => {
     const [before, statement] = [statements[at - 1], statements[at]];
     const alone = statement && moverPairAt(layout.text, folded, statement.unit, lexicon) !== null;
     return alone && before?.kind === 'other' ? { texts: [before.unit], takes: [] } : null;
   },
-  formal: (segmented, statements, at) =>
-    clausesBelow(statements, at) ??
-    capitalClauses(segmented.layout.text, statements, at) ??
-    clausesOfSentence(statements, at, segmented.lexicon) ??
-    listBelow(statements, at) ??
-    adoptedClauses(segmented, statements, at) ??
-    withAntecedent(segmented, statements, at),
+  formal: (segmented, statements, at) => listBelow(statements, at) ?? withAntecedent(segmented, statements, at),
   soft: (segmented, statements, at) => listBelow(statements, at) ?? withAntecedent(segmented, statements, at),
   bare: (segmented, statements, at) =>
     listBelow(statements, at) ?? withAntecedent(segmented, statements, at) ?? wholeLine(segmented, statements, at),
   resolution: ({ lexicon }, statements, at) => resolutionText(statements, at, decisionMatchers(lexicon).resolutions),
 };
-
-/**
- * "Put to the vote, the proposal is adopted by all." below the clauses of the proposal; one quoted in full is
- * a separate document.
- */
-function adoptedClauses({ lexicon }: Segmented, statements: readonly Statement[], at: number): Passage | null {
-  const unit = statements[at]?.unit;
-  if (statements[at - 1]?.unit.folded.endsWith('"')) return null;
-  const names = unit?.first && hasPhrase(decisionMatchers(lexicon).proposed, unit.folded, unit.keys);
-  return names ? clausesAbove(statements, at) : null;
-}
 
 /** "On motion of Ek the board deferred: "The lease"": what is quoted is what the sentence decides on, not the motion. */
 function decidesBefore({ lexicon }: Segmented, statement: Statement | undefined, { texts }: Passage): boolean {

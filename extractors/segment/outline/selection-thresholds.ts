@@ -1,9 +1,4 @@
-// Thresholds for series of headings.
-
-export const rowThresholds = {
-  /** This many same-style lines after body text are sub-headings, however many others directly follow a heading. */
-  subsFurtherDown: 3,
-} as const;
+// Thresholds for choosing among outlines.
 
 export const selectionThresholds = {
   /** Decisions are compared only if a second outline has this share of the best one's value. */
@@ -22,6 +17,4 @@ export const selectionThresholds = {
   emptyItem: 0.4,
   /** Added to the explained and the total cues, so that one stray phrase cannot decide. */
   cuePrior: 2,
-  /** Below this value, run-in titles are too few to structure the minutes. */
-  prose: 2,
 } as const;
