@@ -128,6 +128,9 @@ export function bareName(text: string, span: Span, lexicon: Lexicon): Span | nul
   );
   const isFunctionWord = ({ folded }: { folded: string }) => isListed(folded, lexicon.language.general.functionWords);
   const isTail = (word: Span): boolean => words.length > 1 && isNameTail(text.slice(word.start, word.end));
+  const [only, second] = words;
+  if (only && !second && areInitials(text.slice(only.start, only.end), lexicon))
+    return { start: only.start, end: only.end - Number(only.folded.endsWith('.')) };
   while (words[0] && isTitle(words[0].folded, lexicon)) words.shift();
   for (let word = words.at(-1); word && isTitle(word.folded, lexicon) && !isTail(word); word = words.at(-1))
     words.pop();
@@ -138,6 +141,12 @@ export function bareName(text: string, span: Span, lexicon: Lexicon): Span | nul
   const kept = /^\p{L}\.$/u.test(last.folded) || nameSuffixes.has(last.folded);
   const end = kept ? last.end : last.end - (/[.'’-]{1,3}$/u.exec(last.folded)?.[0].length ?? 0);
   return end > first.start ? { start: first.start, end } : null;
+}
+
+/** "Moved by DL": without a name before them, the letters of an honour are a person's initials. */
+function areInitials(printed: string, { language }: Lexicon): boolean {
+  const letters = /^(\p{Lu}{2})\.?$/u.exec(printed)?.[1];
+  return letters !== undefined && language.attendance.postNominals.some((honour) => fold(honour) === fold(letters));
 }
 
 /** True if a title precedes the name: "Ms. Holm". */

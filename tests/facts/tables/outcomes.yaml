@@ -1017,3 +1017,11 @@
         Beslut:
         Meningarna gick isär och idén rann ut i sanden.
       knownOutcomes: "-"
+- topic: Initials
+  cases:
+    - en: Motion by DL, seconded by JP, to pay the bills. Motion carried.
+      results: pass
+      mover: DL
+    - en: Motion by Ann Holm DL, seconded by Bo Ek, to pay the bills. Motion carried.
+      results: pass
+      mover: Ann Holm
