@@ -26,6 +26,7 @@ export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon
   reported: listMatcher(decisions.reported),
   proposing: listMatcher(decisions.proposing),
   proposed: listMatcher(decisions.proposed),
+  papers: listMatcher(decisions.papers),
   otherTimes: listMatcher(decisions.otherTimes),
   announcing: listMatcher(decisions.announcing),
   everybody: listMatcher(decisions.everybody),

@@ -19,7 +19,6 @@ import { voteMatchers } from '../votes/matchers.ts';
 import { moverPairAt } from '../votes/mover-pairs.ts';
 import { moversIn } from '../votes/movers.ts';
 import { namedMotion } from '../votes/named-motions.ts';
-import { minutesMatcher } from './approval-notes.ts';
 import { isQuotedMotion } from './motions.ts';
 import { recommendsToAnother } from './own-recommendations.ts';
 import type { Source, StatementKind } from './statements.ts';
@@ -282,7 +281,7 @@ function isAboutThisMeeting(unit: Unit, deciding: Span, { lexicon, meetingDate }
 
 /** "The minutes of the last meeting": the time refers to the subject, not to the decision. */
 function isOfMinutes({ folded, keys }: Unit, time: Span, lexicon: Lexicon): boolean {
-  const papers = findPhrases(minutesMatcher(lexicon), folded, keys);
+  const papers = findPhrases(decisionMatchers(lexicon).papers, folded, keys);
   return papers.some(({ start, end }) => start < time.end && time.start - end < t.ofMinutes);
 }
 

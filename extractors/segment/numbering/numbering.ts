@@ -55,11 +55,7 @@ function restartsOf(chain: Chain): Candidate[] {
 }
 
 /** The plain headings right before the first member and before each restart. */
-export function headsOfRestarts(
-  chain: Chain,
-  restarts: readonly Candidate[],
-  plain: readonly Candidate[],
-): Candidate[] {
+function headsOfRestarts(chain: Chain, restarts: readonly Candidate[], plain: readonly Candidate[]): Candidate[] {
   const first = chain.members[0];
   const starts = first ? [first, ...restarts] : restarts;
   const heads = starts.map((start) =>

@@ -17,7 +17,7 @@ export function placeClaim(segmented: Segmented, span: Span, strength: number, r
 }
 
 /** Dates and times inside a span, with the weekday and link words before them; `timed`: its label announces a time. */
-export function momentsIn(segmented: Segmented, span: Span, timed = false): Span[] {
+function momentsIn(segmented: Segmented, span: Span, timed = false): Span[] {
   const moments = [
     ...headDatesIn(segmented, span, true)
       .filter((date) => !date.short || isSlashed(segmented, date))
@@ -89,7 +89,7 @@ export function besidesMoments(segmented: Segmented, span: Span): Span {
 }
 
 /** Without white space and punctuation at the ends. */
-export function tidy({ layout }: Segmented, span: Span): Span {
+function tidy({ layout }: Segmented, span: Span): Span {
   let { start, end } = trimmed(layout.text, span);
   while (start < end && /[\s.,;:!\-–—|[\])]/u.test(layout.text[start] ?? '')) start++;
   while (end > start && /[\s,;:\-–—|.([\])]/u.test(layout.text[end - 1] ?? '')) end--;
