@@ -2,7 +2,8 @@
 //
 //   npm run build && npx node bench/ocrmypdf.ts [--program PATH/ocrmypdf] [--pages 6]
 //
-// Both get the language and otherwise keep their defaults. A row whose program is not installed is skipped.
+// Both get the language and otherwise keep their defaults. OCRmyPDF is skipped if it is not installed.
+// The native engine has no row, because its killed `tesseract` processes would not be counted.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -10,7 +11,6 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { scanOf, scanPdf } from '../fixtures/degraded/scan.ts';
 import { packageRoot } from '../pipeline/config/installation.ts';
-import { hasNativeTesseract } from './native-tesseract.ts';
 import { processorSeconds } from './processor-time.ts';
 
 const { values } = parseArgs({
@@ -30,8 +30,6 @@ fs.writeFileSync(scan, scanPdf(repeated, wear));
 const extract = [path.join(packageRoot, 'bin', 'minutebook.mjs'), 'extract', scan, '--ocr-languages', 'eng'];
 console.log(`pages: ${count}, load average: ${os.loadavg()[0]}`);
 report('minutebook', process.execPath, extract);
-if (await hasNativeTesseract())
-  report('minutebook --ocr-engine native', process.execPath, [...extract, '--ocr-engine', 'native']);
 report('OCRmyPDF', values.program, ['--language', 'eng', '--quiet', scan, path.join(folder.path, 'out.pdf')]);
 
 /** The CPU time includes all child processes. */
