@@ -26,6 +26,8 @@ export function openTransport({ request: send }: Transport, idleMilliseconds: nu
   const request = (options: http.RequestOptions, answered: Answered): http.ClientRequest => {
     const sent = send(options, (response) => {
       const status = response.statusCode ?? 0;
+      // MinIO closes the connection after it refuses a conditional write, without saying so.
+      if (status === 412) sent.shouldKeepAlive = false;
       if (!busyStatus.has(status)) return answered(response);
       let body = '';
       response.on('data', (piece) => {
