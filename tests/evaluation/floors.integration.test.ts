@@ -1,4 +1,4 @@
-// F1 floors on the labelled sets, OCR included. Each is two points under its figure in docs/accuracy.md.
+// F1 floors on the labelled sets, OCR included. Each is about two points under its figure in docs/accuracy.md.
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { alignGold, assembleAligned } from '../../evaluation/alignment/align.ts';

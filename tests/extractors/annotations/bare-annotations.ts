@@ -32,7 +32,9 @@ export function bareAnnotations(facts: MinutesFacts): Annotation[] {
     ...attendance.map((person): Annotation => {
       const whole = { ...at(person), role: 'attendee', status: person.status, office: person.role } as const;
       const index = layout.text.slice(whole.start, whole.end).indexOf(person.name);
-      return index < 0 ? whole : { ...whole, start: whole.start + index, end: whole.start + index + person.name.length };
+      return index < 0
+        ? whole
+        : { ...whole, start: whole.start + index, end: whole.start + index + person.name.length };
     }),
     ...items.flatMap(({ decisions, votes }): Annotation[] => [
       ...decisions.map((each) => ({ ...trimmed(at(each)), role: 'decision', outcome: each.outcome }) as const),
