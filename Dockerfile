@@ -18,6 +18,7 @@ COPY pipeline ./pipeline
 COPY catalogue ./catalogue
 COPY exports ./exports
 COPY evaluation ./evaluation
+COPY teaching ./teaching
 COPY apps ./apps
 # The image has the right Node.js already, so the package's own copy goes.
 RUN node scripts/bundle.ts && npm prune --omit=dev --ignore-scripts --no-audit --no-fund \
