@@ -1,13 +1,13 @@
 // The body rows of all pages → blocks in reading order: regions, their paragraphs, and sentences that cross a break.
 import type { PageModel } from '../../schemas/pages.ts';
-import { withMarginNotes } from './margin-notes.ts';
-import { bothColumnsOf, gutterOf, type Matter, stretchesOf } from './matter-columns.ts';
+import { withMarginNotes } from './columns/margin-notes.ts';
+import { bothColumnsOf, gutterOf, type Matter, stretchesOf } from './columns/matter-columns.ts';
 import type { Block, CellPlace, Line, PrintColumn } from './model.ts';
 import { goesOnOverBreak, paragraphsOf, rightEdgeOf } from './paragraphs.ts';
 import { type Region, regionsOf } from './regions.ts';
 import type { Row } from './rows.ts';
-import { goesOnTranscribed, transcribedParagraphsOf } from './transcribed-paragraphs.ts';
-import { isTranscribed, type TextColumn } from './transcriptions.ts';
+import { goesOnTranscribed, transcribedParagraphsOf } from './transcriptions/transcribed-paragraphs.ts';
+import { isTranscribed, type TextColumn } from './transcriptions/transcriptions.ts';
 
 /** The text of a page or of a column of print, without furniture. */
 export interface BodyPart {

@@ -1,8 +1,9 @@
 // Marks the lines of a contents list: a title, then leaders or a gap, then its page number.
 //
 //   Godkendelse af dagsorden ............ 3
+
+import { pageWords } from './furniture/page-labels.ts';
 import { type Block, firstLine, type Line, lastLine } from './model.ts';
-import { pageWords } from './page-labels.ts';
 
 const t = {
   /** A line of a contents list ends in at least this many leader dots. */

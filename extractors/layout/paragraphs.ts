@@ -3,7 +3,7 @@
 //   Bestyrelsens beretning blev taget      ← full: the next word would not have fitted
 //   til efterretning.                      ← the paragraph ends here
 //   2. Regnskab
-import { isFilledUp, opensFilled } from './line-fillers.ts';
+import { isFilledUp, opensFilled } from './furniture/line-fillers.ts';
 import { type Line, right } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 

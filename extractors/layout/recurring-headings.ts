@@ -2,8 +2,9 @@
 //
 //   Decision of the Health and Care Committee on 4 May, item 2      ← the same under each item, but for its numbers
 //   Approved
+
+import { runningKey } from './furniture/running-keys.ts';
 import { type Block, firstLine } from './model.ts';
-import { runningKey } from './running-keys.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 
 /** Given blocks in reading order, returns them with each recurring first line as a block of its own. */

@@ -6,10 +6,10 @@
 //   Mødedato      12. maj 2022   table (a label before each value)
 //   Mødested      Byrådssalen
 import type { PageModel } from '../../schemas/pages.ts';
-import { type Column, gridOf, isLabelledBeside, readsByColumn } from './columns.ts';
+import { type Column, gridOf, isLabelledBeside, readsByColumn } from './columns/columns.ts';
 import { type Line, right } from './model.ts';
 import type { Row } from './rows.ts';
-import { type Cell, joinedRows } from './table-rows.ts';
+import { type Cell, joinedRows } from './tables/table-rows.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 
 export type Region =

@@ -2,7 +2,7 @@
 //
 //   Aar 1893 Lørdag d. 4' Marts   ·   the fourteenth day of March, A.D. 1893   ·   14. III. 1893   ·   d. 5/4 -45
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
-import { romanValue } from '../layout/furniture.ts';
+import { romanValue } from '../layout/furniture/furniture.ts';
 import { anyOf, compoundNumbersOf } from './compound-numbers.ts';
 import { findDates, fullYear, isoDate, type PrintedDate } from './dates.ts';
 import { findMonths, type MonthName } from './old-months.ts';

@@ -6,8 +6,8 @@
 //   Total              1     1
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
-import { headerFinder } from '../../layout/column-headers.ts';
 import type { Layout } from '../../layout/model.ts';
+import { headerFinder } from '../../layout/tables/column-headers.ts';
 import type { Span } from '../../text/span.ts';
 import { type NamedVote, type Tally, votersIn } from './ballots.ts';
 import { countedAs, noCounts, type VoteCounts } from './counts.ts';

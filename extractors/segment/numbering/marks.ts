@@ -5,7 +5,7 @@
 
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
-import { romanValue } from '../../layout/furniture.ts';
+import { romanValue } from '../../layout/furniture/furniture.ts';
 import { fold } from '../../text/folding.ts';
 import { phrasePattern, wordLetters } from '../../text/phrases/syntax.ts';
 

@@ -1,7 +1,7 @@
 // Maps the column headers of an attendance grid to statuses.
 import type { AttendanceStatus } from '../../../../../schemas/record.ts';
-import { type Extent, headerFinder } from '../../../../layout/column-headers.ts';
 import { type Block, firstLine, right } from '../../../../layout/model.ts';
+import { type Extent, headerFinder } from '../../../../layout/tables/column-headers.ts';
 import { labelOf } from '../../../../parse/people/labels.ts';
 import { optionsOf } from '../../../../parse/votes/options.ts';
 import type { Segmented } from '../../../../segment/model.ts';

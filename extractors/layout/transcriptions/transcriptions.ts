@@ -4,10 +4,10 @@
 //   4. Application from the              ← far from full, and yet it goes on
 //   Rifle Club for a grant.
 //   Refused.
-import { lexicons } from '../languages/languages.ts';
-import { type Line, right } from './model.ts';
+import { lexicons } from '../../languages/languages.ts';
+import { type Line, right } from '../model.ts';
+import { endsBroken } from '../word-breaks.ts';
 import { transcriptionThresholds as t } from './transcription-thresholds.ts';
-import { endsBroken } from './word-breaks.ts';
 
 /** The lines of a column or a cell from top to bottom, and its right edge in points. */
 export interface TextColumn {

@@ -10,12 +10,12 @@
 //
 //   § 5             The board heard the manager's report
 //   Rents in 2032   and agreed to it.                         ← or have numbers
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '../../../schemas/pages.ts';
+import { lineOf } from '../lines.ts';
+import { type Line, right } from '../model.ts';
+import { captionThresholds as t } from '../thresholds.ts';
 import { beginsOf } from './begins.ts';
-import { lineOf } from './lines.ts';
-import { type Line, right } from './model.ts';
 import type { PrintPart } from './print-columns.ts';
-import { captionThresholds as t } from './thresholds.ts';
 
 /** Given the pages and the upright words of each, returns the parts of each page with captions, by page number. */
 export function captionParts(

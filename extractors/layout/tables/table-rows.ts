@@ -1,8 +1,8 @@
 // Rows of lines in columns → rows of a table: lines of one cell joined, by empty first cells and by the printed lines between.
-import type { PageModel, Rule } from '../../schemas/pages.ts';
-import type { Line } from './model.ts';
-import type { Row } from './rows.ts';
-import { layoutThresholds as t } from './thresholds.ts';
+import type { PageModel, Rule } from '../../../schemas/pages.ts';
+import type { Line } from '../model.ts';
+import type { Row } from '../rows.ts';
+import { layoutThresholds as t } from '../thresholds.ts';
 
 /** A cell holds the lines of one table cell, from top to bottom. */
 export type Cell = Line[];

@@ -1,7 +1,7 @@
 // Rows and their columns → whether they are read column by column: prose on both sides, lists under heads, a label beside a text.
-import type { Line } from './model.ts';
-import type { Row } from './rows.ts';
-import { layoutThresholds as t } from './thresholds.ts';
+import type { Line } from '../model.ts';
+import type { Row } from '../rows.ts';
+import { layoutThresholds as t } from '../thresholds.ts';
 
 /** Left and right edge in points. */
 export interface Column {

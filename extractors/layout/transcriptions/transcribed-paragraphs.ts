@@ -1,11 +1,11 @@
 // Lines of one column or cell of a transcription → paragraphs: runs of lines that look alike, split by their words.
-import { isFilledUp, opensFilled } from './line-fillers.ts';
-import type { Line } from './model.ts';
-import { isOneWeight, lowMedian, numberedLines, usualPitch } from './paragraphs.ts';
-import { layoutThresholds as t } from './thresholds.ts';
+import { isFilledUp, opensFilled } from '../furniture/line-fillers.ts';
+import type { Line } from '../model.ts';
+import { isOneWeight, lowMedian, numberedLines, usualPitch } from '../paragraphs.ts';
+import { layoutThresholds as t } from '../thresholds.ts';
+import { endsBroken } from '../word-breaks.ts';
 import { transcriptionThresholds } from './transcription-thresholds.ts';
 import { continuesTranscribed, isWrap } from './transcriptions.ts';
-import { endsBroken } from './word-breaks.ts';
 
 /** The paragraphs of a column in a transcription. Tags are ignored, because each of its lines was typed as a paragraph. */
 export function transcribedParagraphsOf(lines: readonly Line[]): Line[][] {

@@ -3,14 +3,14 @@
 //   Direktionen 12-10-2022        ← the same on every page, same height
 //   … text …
 //             2                   ← counts with the pages
-import type { FurnitureKind, Line } from './model.ts';
+import type { FurnitureKind, Line } from '../model.ts';
+import type { Row } from '../rows.ts';
+import { layoutThresholds as t } from '../thresholds.ts';
+import { transcriptionThresholds } from '../transcriptions/transcription-thresholds.ts';
+import { endsSentence, isWrap } from '../transcriptions/transcriptions.ts';
 import { type PageRows, pageWords, unrepeatedFurniture } from './page-labels.ts';
 import { restatedTitles } from './restated-titles.ts';
-import type { Row } from './rows.ts';
 import { isMisread, runningKey } from './running-keys.ts';
-import { layoutThresholds as t } from './thresholds.ts';
-import { transcriptionThresholds } from './transcription-thresholds.ts';
-import { endsSentence, isWrap } from './transcriptions.ts';
 
 /** Given the rows of each page, returns the furniture lines with their kind. */
 export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKind> {

@@ -2,15 +2,15 @@
 //
 //   2. Forslag om tagterrasse      2. Proposal for a roof terrace
 //   Forslaget blev forkastet.      The proposal was rejected.
-import type { PageModel, Word } from '../../schemas/pages.ts';
-import { detectLanguage } from '../languages/detection.ts';
-import { lexicons } from '../languages/languages.ts';
-import type { Lexicon } from '../languages/lexicon.ts';
-import { fold } from '../text/folding.ts';
-import { sizeOf } from './lines.ts';
-import { type Furniture, right } from './model.ts';
+import type { PageModel, Word } from '../../../schemas/pages.ts';
+import { detectLanguage } from '../../languages/detection.ts';
+import { lexicons } from '../../languages/languages.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { fold } from '../../text/folding.ts';
+import { sizeOf } from '../lines.ts';
+import { type Furniture, right } from '../model.ts';
+import { rowsOf } from '../rows.ts';
 import type { PrintPart } from './print-columns.ts';
-import { rowsOf } from './rows.ts';
 
 const t = {
   /** The second column begins between these shares of the page's width. */

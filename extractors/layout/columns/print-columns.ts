@@ -4,11 +4,11 @@
 //   ────── PROCEEDINGS ──────
 //   The board met in      MINUTES             ← columns of one width, full of lines, and nothing crosses between
 //   the court house …     Moved by Ek, …
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '../../../schemas/pages.ts';
+import { baselineOf, sizeOf } from '../lines.ts';
+import { type PrintColumn, right } from '../model.ts';
+import { printThresholds as t } from '../thresholds.ts';
 import { beginsOf, crowded } from './begins.ts';
-import { baselineOf, sizeOf } from './lines.ts';
-import { type PrintColumn, right } from './model.ts';
-import { printThresholds as t } from './thresholds.ts';
 
 export interface PrintPart {
   readonly words: readonly Word[];

@@ -3,10 +3,10 @@
 //   4. Application from the        Refused, as the
 //   Rifle Club for a grant.        club has funds.
 //   5. The county's letter.        Noted.
-import { type Line, right } from './model.ts';
-import type { Row } from './rows.ts';
-import { transcriptionThresholds as t } from './transcription-thresholds.ts';
-import { hasDitto, isName, isWrap, opensNumbered } from './transcriptions.ts';
+import { type Line, right } from '../model.ts';
+import type { Row } from '../rows.ts';
+import { transcriptionThresholds as t } from '../transcriptions/transcription-thresholds.ts';
+import { hasDitto, isName, isWrap, opensNumbered } from '../transcriptions/transcriptions.ts';
 
 export interface Matter {
   readonly matter: Line[];

@@ -5,12 +5,12 @@
 //                │ has any; the minutes are put to the vote.
 //   Convened     │
 //   5 June       │ Vote: unanimous            ← rows of both sides do not match; pages repeat what stands there
-import type { PageModel, Rule, Word } from '../../schemas/pages.ts';
-import { beginsOf, crowded } from './begins.ts';
-import { baselineOf, lineOf, sizeOf } from './lines.ts';
-import { type Line, right } from './model.ts';
+import type { PageModel, Rule, Word } from '../../../schemas/pages.ts';
+import { beginsOf, crowded } from '../columns/begins.ts';
+import { baselineOf, lineOf, sizeOf } from '../lines.ts';
+import { type Line, right } from '../model.ts';
+import { sideThresholds as t } from '../thresholds.ts';
 import { isMisread, runningKey } from './running-keys.ts';
-import { sideThresholds as t } from './thresholds.ts';
 
 export interface SideColumn {
   readonly words: ReadonlySet<Word>;

@@ -3,12 +3,12 @@
 //   page 1   HARBOUR BOARD
 //            Minutes of the meeting on 4 May 2021
 //   page 2                     Harbour Board, 4 May 2021      ← in the margin, apart from the text
-import { mostCommon } from './lines.ts';
-import type { FurnitureKind, Line } from './model.ts';
+import { mostCommon } from '../lines.ts';
+import type { FurnitureKind, Line } from '../model.ts';
+import type { Row } from '../rows.ts';
+import { layoutThresholds as t } from '../thresholds.ts';
+import { endsSentence } from '../transcriptions/transcriptions.ts';
 import type { PageRows } from './page-labels.ts';
-import type { Row } from './rows.ts';
-import { layoutThresholds as t } from './thresholds.ts';
-import { endsSentence } from './transcriptions.ts';
 
 /** Given the furniture found so far, returns the further header and footer lines. */
 export function restatedTitles(pages: readonly PageRows[], found: ReadonlyMap<Line, FurnitureKind>): Line[] {

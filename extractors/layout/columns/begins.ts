@@ -1,5 +1,5 @@
 // Words → the places at which they begin: where many do, a column or the text has its edge.
-import type { Word } from '../../schemas/pages.ts';
+import type { Word } from '../../../schemas/pages.ts';
 
 export interface Begins {
   /** Places in the order of the words, in steps from the left edge of the page. */

@@ -1,8 +1,8 @@
 // A line at a page's edge → the key under which it is the same line on every page, and how near two such lines are.
 import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
-import { skeletonOf, withDigits } from '../text/look-alikes.ts';
-import type { Line } from './model.ts';
-import { layoutThresholds as t } from './thresholds.ts';
+import { skeletonOf, withDigits } from '../../text/look-alikes.ts';
+import type { Line } from '../model.ts';
+import { layoutThresholds as t } from '../thresholds.ts';
 
 /** Digits vary from page to page, letters do not; letters that a recogniser takes for one another count as the same, a dash that it may pass over for nothing. */
 export function runningKey({ text, source }: Pick<Line, 'text' | 'source'>): string {

@@ -5,12 +5,12 @@
 //   ────────── page break ──────────
 //   Name       Present   Absent      ← a repeated header becomes furniture
 //   Bo Ek                  x         ← keeps its page and boxes, and joins the rows above
-import type { PageModel, Rule } from '../../schemas/pages.ts';
-import { lexicons } from '../languages/languages.ts';
-import { type FurnitureKind, type Line, right } from './model.ts';
-import type { PrintPart } from './print-columns.ts';
-import { parallelRun, type Run } from './regions.ts';
-import type { Row } from './rows.ts';
+import type { PageModel, Rule } from '../../../schemas/pages.ts';
+import { lexicons } from '../../languages/languages.ts';
+import type { PrintPart } from '../columns/print-columns.ts';
+import { type FurnitureKind, type Line, right } from '../model.ts';
+import { parallelRun, type Run } from '../regions.ts';
+import type { Row } from '../rows.ts';
 
 const t = {
   /** Distance (em) at which the first row of a page is put below the last of the page before: that of table rows. */

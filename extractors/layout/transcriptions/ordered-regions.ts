@@ -3,9 +3,9 @@
 //   ┌ 1 ─────┐ ┌ 3 ─────┐      a region that starts above the end of the one before it starts a column
 //   └────────┘ │        │
 //   ┌ 2 ─────┐ └────────┘
-import type { Word } from '../../schemas/pages.ts';
-import { enclosing, right } from './model.ts';
-import type { PrintPart } from './print-columns.ts';
+import type { Word } from '../../../schemas/pages.ts';
+import type { PrintPart } from '../columns/print-columns.ts';
+import { enclosing, right } from '../model.ts';
 
 /** Smaller columns hold labels, numbers or sums, which belong to the rows beside them. */
 const minLines = 4;

@@ -2,9 +2,9 @@
 //
 //   ----Item 2 – Report of the chair.------------------    ← nothing can be written in afterwards
 //   ----The chair told of the works.-------------------
-import type { PageModel, Word } from '../../schemas/pages.ts';
-import { lineOf } from './lines.ts';
-import type { Block, Line } from './model.ts';
+import type { PageModel, Word } from '../../../schemas/pages.ts';
+import { lineOf } from '../lines.ts';
+import type { Block, Line } from '../model.ts';
 
 /** Strokes at an end of a line: so many that no dash or rule of a sentence is meant. Those around a ditto mark belong to it. */
 const fillAtEnd = /(?<![-–—]\s?["„“”″〃]\s?[-–—\s]{0,300})(?:[-–—=_~]\s?){4,300}$/u;

@@ -5,7 +5,7 @@
 //   Nr. 86       │ The fee is raised to           Abstimmung: 8 : 6
 //   Abstimmung:  │ 120 € from January.
 //   8 : 6        │
-import { type Block, firstLine, type Line } from './model.ts';
+import { type Block, firstLine, type Line } from '../model.ts';
 
 /** Whether a side column holds an item number in bold, such as `TOP 3` or `§ 12`. */
 export function numbersItems(lines: readonly Line[]): boolean {
