@@ -7,8 +7,8 @@ import { withheldItems } from '../extractors/access/withheld.ts';
 import { assemble } from '../extractors/assemble/assemble.ts';
 import type { MinutesFacts } from '../extractors/assemble/facts.ts';
 import { type CalibrationTable, identityTable } from '../extractors/confidence.ts';
+import { resolve } from '../extractors/resolve/resolve.ts';
 import { annotateFound } from '../extractors/sources/sources.ts';
-import { taggerAnnotations } from '../extractors/sources/tagger/annotate.ts';
 import { validate } from '../extractors/validation/validate.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import type { HeldOut } from './held-out.ts';
@@ -27,7 +27,7 @@ export function recordOf(facts: MinutesFacts, table?: CalibrationTable): Minutes
 }
 
 function factsOf({ rules, candidates }: HeldOut): MinutesFacts {
-  return assemble(annotateFound({ rules, candidates, tagged: taggerAnnotations({ rules, candidates }) }));
+  return assemble(annotateFound({ rules, candidates, tagged: resolve({ rules, candidates }) }));
 }
 
 /** Both lists hold the same documents, before and after rescoring. */

@@ -1,5 +1,6 @@
 // Defines annotations: spans of the canonical text with a role. Every source of facts gives these.
 
+import type { IssueCode } from '../../schemas/codes.ts';
 import type { FactValues } from '../../schemas/correction.ts';
 import type { AttendanceRole, AttendanceStatus, Outcome, Vote } from '../../schemas/record.ts';
 import type { NamedVote } from '../parse/votes/ballots.ts';
@@ -28,6 +29,10 @@ interface Claim extends SourcedSpan {
   readonly replaces?: readonly Annotation[] | undefined;
   /** Is listed after the annotations before it, instead of by its position in the text. */
   readonly inOrder?: boolean | undefined;
+  /** The constraints that added, changed or dropped it, in the order of their application. */
+  readonly constraints?: readonly string[] | undefined;
+  /** The warning to give because no reading agrees with the rest of the document. */
+  readonly contradiction?: { readonly code: IssueCode; readonly message: string } | undefined;
 }
 
 interface FactClaim extends Claim {

@@ -1,7 +1,8 @@
 // The assembler: turns the annotations of all sources into facts, and derives their evidence.
 
 import type { Attendance } from '../../schemas/record.ts';
-import type { FactAnnotation } from '../annotations/annotation.ts';
+import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
+import { overlap } from '../annotations/spans.ts';
 import { participationOf } from '../parse/people/participants.ts';
 import { buildAttachments } from './attachments.ts';
 import { buildAttendance } from './attendance.ts';
@@ -54,6 +55,12 @@ function draftOf(input: Annotated): Draft {
   const holder = (role: Attendance['role']): string | null => attendance.find((each) => each.role === role)?.id ?? null;
   const byId = (facts: readonly { id: string }[], origins: readonly FactAnnotation[]) =>
     facts.flatMap(({ id }, i) => (origins[i] ? [[id, origins[i]] as const] : []));
+  const origins = new Map([
+    ...fields.map((field) => [field.role, field] as const),
+    ...byId(attendance, people.origins),
+    ...byId(items, outline.headings),
+    ...placed.origins,
+  ]);
   return {
     ...notes,
     ...scope,
@@ -66,12 +73,20 @@ function draftOf(input: Annotated): Draft {
     attachments: placed.attachments,
     dateAmbiguous,
     closings: annotations.filter((each) => each.role === 'closed'),
+    contradictions: contradictionsOf(annotations, origins),
     input,
-    origins: new Map([
-      ...fields.map((field) => [field.role, field] as const),
-      ...byId(attendance, people.origins),
-      ...byId(items, outline.headings),
-      ...placed.origins,
-    ]),
+    origins,
   };
+}
+
+function contradictionsOf(annotations: readonly Annotation[], origins: Draft['origins']): Draft['contradictions'] {
+  const standing = [...origins].map(([id, annotation]) => ({ id, annotation }));
+  const isOpen = (dropped: Annotation): boolean =>
+    dropped.role === 'not-fact' &&
+    dropped.contradiction !== undefined &&
+    !standing.some(({ annotation }) => annotation.role === dropped.rejects && overlap(annotation, dropped) > 0);
+  return [
+    ...standing.filter(({ annotation }) => annotation.contradiction && !annotation.amends),
+    ...annotations.filter(isOpen).map((annotation) => ({ annotation })),
+  ];
 }

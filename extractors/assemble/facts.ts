@@ -17,7 +17,7 @@ import type {
   Review,
 } from '../../schemas/record.ts';
 import type { Supplied } from '../../schemas/supplied.ts';
-import type { ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
+import type { Annotation, ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
 import type { FactContext } from '../parse/context.ts';
 import type { Segmented } from '../segment/model.ts';
 import type { Span } from '../text/span.ts';
@@ -36,6 +36,8 @@ export interface MinutesFacts extends SourceNotes {
   readonly dateAmbiguous: boolean;
   /** Closing wording that a source found, besides that of the phrase lists. */
   readonly closings: readonly ClosedAnnotation[];
+  /** The annotations with a `contradiction` that no higher source has settled, each with the id of its fact, if any. */
+  readonly contradictions: readonly { readonly id?: string; readonly annotation: Annotation }[];
 }
 
 /** What the sources report besides their annotations. */

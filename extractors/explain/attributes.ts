@@ -9,7 +9,7 @@ type Stated = Readonly<Record<string, string | number | null | undefined>>;
 /** Less likely values are not named as the runner-up. */
 const minRunnerUp = 0.005;
 
-export function describeAttributes({ annotation, candidate }: Entry, text: string): string[] {
+export function describeAttributes({ annotation, candidate, constraints }: Entry, text: string): string[] {
   const described = new Map<string, string>();
   for (const [name, value] of Object.entries(annotation ? statedBy(annotation, text) : {}))
     if (value !== null && value !== undefined) described.set(name, String(value));
@@ -25,6 +25,7 @@ export function describeAttributes({ annotation, candidate }: Entry, text: strin
   const typed = annotation && annotation.role !== 'closed' ? Object.entries(annotation.values ?? {}) : [];
   for (const [name, value] of typed)
     described.set(name, quote(typeof value === 'string' ? value : String(JSON.stringify(value))));
+  if (constraints) described.set('decided by', constraints.join(', '));
   return [...described].map(([name, value]) => `${name} ${value}`);
 }
 

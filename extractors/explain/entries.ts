@@ -27,6 +27,8 @@ export interface Entry extends Span {
   readonly status: Status;
   readonly annotation?: FactAnnotation | ClosedAnnotation | undefined;
   readonly candidate?: Candidate | undefined;
+  /** Those that decided what became of it. */
+  readonly constraints?: readonly string[] | undefined;
 }
 
 /** Accepted candidates of these roles become attributes of a heading or vote. */
@@ -51,9 +53,13 @@ export function entriesOf({ candidates }: Pick<Found, 'candidates'>, annotated: 
           : 'unused';
       const near = source === 'tagger' ? candidatesAt(annotation) : [];
       const [candidate] = near.toSorted((a, b) => overlap(b, annotation) - overlap(a, annotation));
-      return { role, start, end, source, score, status, annotation, candidate };
+      return { role, start, end, source, score, status, annotation, candidate, constraints: annotation.constraints };
     });
-    return [...entries, ...withoutAnnotation(ownCandidates, entries)];
+    const droppedAt = overlapIndex(
+      annotated.annotations.filter((each) => each.role === 'not-fact' && each.rejects === role && each.constraints),
+    );
+    const others = withoutAnnotation(ownCandidates, entries);
+    return [...entries, ...others.map((each) => ({ ...each, constraints: droppedAt(each).at(-1)?.constraints }))];
   });
 }
 

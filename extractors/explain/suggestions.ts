@@ -4,10 +4,10 @@ import { meetingFields } from '../annotations/annotation.ts';
 import { textKey } from '../annotations/quotes.ts';
 import { byStart, overlapIndex } from '../annotations/spans.ts';
 import { valueAround } from '../parse/meeting/field-values.ts';
+import { outcomeOf } from '../resolve/decisions/outcomes.ts';
 import type { Found } from '../sources/sources.ts';
 import { bestValue, type Candidate } from '../sources/tagger/decode/candidates.ts';
-import { snapped } from '../sources/tagger/decode/choice.ts';
-import { outcomeOf } from '../sources/tagger/decode/outcomes.ts';
+import { sameVerdict } from '../sources/tagger/decode/choice.ts';
 import { attributes } from '../sources/tagger/labels.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';
 
@@ -26,7 +26,7 @@ export function suggestionsOf({ rules, tagged, candidates }: Found): Suggestion[
       .filter((each) => each.role === role && each.probability >= minProbability && taggedAt(each).length === 0)
       .sort((a, b) => b.probability - a.probability)
       .flatMap((candidate): Suggestion[] => {
-        const { start, end } = (role !== 'attendee' && snapped(candidate)) || candidate;
+        const { start, end } = (role !== 'attendee' && sameVerdict(candidate)?.entry) || candidate;
         const selection = { start, end };
         const text = sliceOf(layout.text, selection);
         const values = valuesOf(role, candidate, rules);

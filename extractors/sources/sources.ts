@@ -4,12 +4,12 @@ import type { Profile } from '../../schemas/profile.ts';
 import type { Annotation } from '../annotations/annotation.ts';
 import { assemble } from '../assemble/assemble.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
+import { missedFacts, resolve } from '../resolve/resolve.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
 import { withMetadata } from './metadata/apply.ts';
 import { withModel } from './model/apply.ts';
 import { withProfile } from './profile/apply.ts';
-import { missedFacts, taggerAnnotations } from './tagger/annotate.ts';
 import { withTagged } from './tagger/apply.ts';
 import type { Candidate } from './tagger/decode/candidates.ts';
 import { rescored } from './tagger/rescore/rescore.ts';
@@ -27,7 +27,7 @@ export interface Found {
 /** Takes the candidates of all windows, without and with a profile's weights. */
 export function foundFrom(rules: Annotated, plain: readonly Candidate[], adapted?: readonly Candidate[]): Found {
   const candidates = rescored({ rules, candidates: plain });
-  const tagged = taggerAnnotations({ rules, candidates });
+  const tagged = resolve({ rules, candidates });
   return { rules, candidates, tagged, adapted: adapted && rescored({ rules, candidates: adapted }) };
 }
 

@@ -10,6 +10,7 @@ import type { Build, Minutes, Original } from '../record-build.ts';
 import { withDismissals } from '../sources/corrections/dismissals.ts';
 import { withPublicationStatus } from '../sources/corrections/publication.ts';
 import { withReview } from '../sources/corrections/review.ts';
+import { contradictionIssues } from './contradictions.ts';
 import { coverageOf } from './coverage.ts';
 import { evidenceIssues } from './evidence-checks.ts';
 import { withEstimates } from './grade.ts';
@@ -63,7 +64,8 @@ export function validate(
     attachments: facts.attachments,
     issues,
   };
-  if (facts.corrections?.status !== 'reviewed') record.issues.push(...unsureValueIssues(record, layout));
+  if (facts.corrections?.status !== 'reviewed')
+    record.issues.push(...contradictionIssues(facts, issues), ...unsureValueIssues(record, layout));
   const closed = withInheritedClosures(withClosures(record, facts), facts);
   const estimated = withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed, layout);
   return { record: withPublicationStatus(withReview(estimated, facts), facts), text: layout.text };

@@ -7,7 +7,7 @@ import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
 import { type Found, foundFrom } from '../../extractors/sources/sources.ts';
 import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import type { Labels } from '../../extractors/sources/tagger/labels.ts';
-import { type Verdict, verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
+import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
 import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
 import { installedNetwork, type Network } from '../../pipeline/tagger/network.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
@@ -22,7 +22,6 @@ export interface Example {
   readonly rules: Annotated;
   readonly alignment: Alignment;
   readonly labels: Labels;
-  readonly verdicts: readonly Verdict[];
   readonly windows: readonly (ScoredWindow & { readonly candidates: readonly Candidate[] })[];
 }
 
@@ -34,7 +33,7 @@ export async function exampleOf(gold: GoldRecord, rules: Annotated, network?: Ne
     const scored = await (network ?? (await installedNetwork())).run(window);
     return { ...scored, candidates: candidatesIn(scored, verdicts, layout.text) };
   });
-  return { gold, rules, alignment, verdicts, labels: labelsOf(gold, alignment.annotations, layout), windows };
+  return { gold, rules, alignment, labels: labelsOf(gold, alignment.annotations, layout), windows };
 }
 
 /** What the `tag` stage gives for the example, without running the network again. */

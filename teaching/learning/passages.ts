@@ -1,11 +1,10 @@
 // Cuts the windows of an example into the labelled passages that one model of a profile learns from.
 import { type Annotation, voteParts } from '../../extractors/annotations/annotation.ts';
-import { byStart, disjoint, hull, overlap } from '../../extractors/annotations/spans.ts';
+import { byStart, disjoint, hull } from '../../extractors/annotations/spans.ts';
 import type { Design } from '../../extractors/sources/profile/residual/design.ts';
 import type { Target } from '../../extractors/sources/profile/residual/targets.ts';
 import type { ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import type { Range } from '../../extractors/sources/tagger/decode/crf.ts';
-import { bonusFor } from '../../extractors/sources/tagger/decode/settings.ts';
 import { type Label, scoresPerToken } from '../../extractors/sources/tagger/labels.ts';
 import { tokenRange } from '../../extractors/sources/tagger/windows.ts';
 import type { Span } from '../../extractors/text/span.ts';
@@ -51,14 +50,7 @@ export function passagesOf(example: Example, window: ScoredWindow, design: Desig
   if (!attribute) return example.labels.incomplete.includes(role) ? [] : withSpans(core, labels);
   return labels.filter(isOwn).flatMap((label) => {
     const right = names.indexOf(label[attribute] ?? '');
-    if (right < 0) return [];
-    // Decoding favours the value of the rules, so the weights must learn against that too.
-    const ruled = example.verdicts.find((verdict) => verdict.role === role && overlap(verdict, label) > 0);
-    const bonuses = names.map((name) => bonusFor(attribute, name, ruled));
-    return passage(label, () => valueLoss(right, names.length)).map((each) => ({
-      ...each,
-      scores: each.scores.map((score, i) => score + (bonuses[i % names.length] ?? 0)),
-    }));
+    return right < 0 ? [] : passage(label, () => valueLoss(right, names.length));
   });
 }
 

@@ -13,6 +13,8 @@ import type { Span } from '../../text/span.ts';
 import type { Label } from './labels.ts';
 
 export interface Verdict extends Label {
+  /** What the rules have located, with all its parts. */
+  readonly annotation: FactAnnotation;
   readonly rule: string;
   readonly confidence: number;
   /** Its text, which may leave out parts of the span. */
@@ -50,7 +52,7 @@ function verdictsAt(
   const { role, confidence } = annotation;
   const at = (span: Span, rule = ruleOf(annotation)): Verdict => {
     const own = hull([span]);
-    return { ...own, entry: own, passages: [own], role, rule, confidence };
+    return { ...own, entry: own, passages: [own], role, rule, confidence, annotation };
   };
   const whole = { ...at(annotation), passages: passagesOf(annotation) };
   switch (annotation.role) {

@@ -3,7 +3,7 @@
 import type { Profile } from '../../../../schemas/profile.ts';
 import type { Annotation, AnnotationOf, Role } from '../../../annotations/annotation.ts';
 import type { Annotated } from '../../../assemble/draft.ts';
-import { taggerAnnotations } from '../../tagger/annotate.ts';
+import { resolve } from '../../../resolve/resolve.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { targetsOf } from './targets.ts';
 
@@ -17,7 +17,7 @@ export function adaptedAnnotations(
 ): Adapted {
   if (!candidates) return () => undefined;
   const roles = new Set(targetsOf(profile).map(({ role }) => role));
-  const annotations = taggerAnnotations({ rules, candidates }).map(
+  const annotations = resolve({ rules, candidates, isAdapted: true }).map(
     (each): Annotation => ({ ...each, source: 'profile' }),
   );
   return <R extends Role>(role: R) =>

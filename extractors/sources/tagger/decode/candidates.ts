@@ -15,7 +15,7 @@ import type { Verdict } from '../verdicts.ts';
 import { tokenRange, type Window } from '../windows.ts';
 import { type Chain, likelyRanges, type Range } from './crf.ts';
 import { bestRanges, creditOf, type RuledRange, similarityIn, withVerdicts } from './ranges.ts';
-import { bonusFor, decoding, thresholds } from './settings.ts';
+import { decoding, thresholds } from './settings.ts';
 
 /** `scores` has one row of `scoresPerToken` for each token. */
 export interface ScoredWindow extends Window {
@@ -68,7 +68,7 @@ export function candidatesIn(
         closest?.verdict ??
         ruled.find((each) => sharedLength(each.verdict.related ?? [], [{ start, end }]) > 0)?.verdict;
       const own = attributeNames.filter((name) => attributes[name].role === role);
-      const values = Object.fromEntries(own.map((name) => [name, valuesOf(window, range, name, verdict)]));
+      const values = Object.fromEntries(own.map((name) => [name, valuesOf(window, range, name)]));
       const [network = 0, touched = 0] = [decoding[role].sameFrom, 0].map(
         (sameFrom) => creditOf(range, likely, sameFrom, similarity).probability,
       );
@@ -88,12 +88,12 @@ function chainOf({ tokens, scores }: ScoredWindow, role: Role): Chain {
   return { start: column(0), inside: column(1), end: column(2) };
 }
 
-function valuesOf({ scores }: ScoredWindow, { first, last }: Range, name: Attribute, verdict?: Verdict): number[] {
+function valuesOf({ scores }: ScoredWindow, { first, last }: Range, name: Attribute): number[] {
   const column = columnOf(name);
-  const odds = attributes[name].values.map((value, k) => {
+  const odds = attributes[name].values.map((_, k) => {
     let sum = 0;
     for (let i = first; i <= last; i++) sum += scores[i * scoresPerToken + column + k] ?? 0;
-    return Math.exp(sum / (last - first + 1) + bonusFor(name, value, verdict));
+    return Math.exp(sum / (last - first + 1));
   });
   const total = odds.reduce((a, b) => a + b, 0);
   return odds.map((each) => each / total);

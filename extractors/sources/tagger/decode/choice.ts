@@ -1,11 +1,12 @@
 // Accepts or rejects the candidates of a role.
 
-import type { SourcedSpan } from '../../../annotations/annotation.ts';
+import type { HeadingAnnotation, SourcedSpan } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
 import type { Annotated } from '../../../assemble/draft.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Role } from '../labels.ts';
+import type { Verdict } from '../verdicts.ts';
 import type { Candidate } from './candidates.ts';
 import { decoding, thresholds } from './settings.ts';
 
@@ -14,6 +15,22 @@ export interface Tagging {
   readonly rules: Annotated;
   /** In printed order within each role. */
   readonly candidates: readonly Candidate[];
+  /** A profile has weighted the candidates. It has learned when the rules are right, so none of their verdicts is certain. */
+  readonly isAdapted?: boolean;
+}
+
+export interface Outlined extends Tagging {
+  readonly headings: readonly HeadingAnnotation[];
+}
+
+/** Tells the verdicts of the rules that are accepted whatever the network says. */
+type Certain = (verdict: Verdict) => boolean;
+
+function isChosen(candidate: Candidate, { isAdapted }: Tagging, isCertain?: Certain): boolean {
+  const { verdict, agreement } = candidate;
+  return (
+    isAccepted(candidate) || (!isAdapted && agreement > 0 && verdict !== undefined && isCertain?.(verdict) === true)
+  );
 }
 
 export function isAccepted({ role, probability }: Candidate): boolean {
@@ -21,24 +38,26 @@ export function isAccepted({ role, probability }: Candidate): boolean {
 }
 
 /** The accepted candidates outside the running headers. An appended document can only be named or closed. */
-export function accepted({ rules, candidates }: Tagging, role: Role): Candidate[] {
+export function accepted(tagging: Tagging, role: Role, isCertain?: Certain): Candidate[] {
+  const { rules, candidates } = tagging;
   const { layout, appendedFrom = layout.bodyEnd } = rules.segmented;
   const limit = role === 'attachment' || role === 'closed' ? layout.bodyEnd : appendedFrom;
-  return candidates.filter((each) => each.role === role && each.end <= limit && isAccepted(each));
+  return candidates.filter((each) => each.role === role && each.end <= limit && isChosen(each, tagging, isCertain));
 }
 
 /** Without those in an earlier decision, if the network is surer of that. */
-export function unquoted(tagging: Tagging, role: 'decision' | 'vote'): Candidate[] {
+export function unquoted(tagging: Tagging, role: 'decision' | 'vote', isCertain?: Certain): Candidate[] {
   const earlier = accepted(tagging, 'earlierDecision');
   const isQuoted = (own: Candidate): boolean =>
     spansIn(earlier, own).some(
       (each) => each.probability > own.network && overlap(each, own) > thresholds.quoted * (own.end - own.start),
     );
-  return accepted(tagging, role).filter((each) => !isQuoted(each));
+  return accepted(tagging, role, isCertain).filter((each) => !isQuoted(each));
 }
 
 /** For a role that is labelled at only one mention: the best mention of each text, with the probability of them all. */
-export function acceptedOnce({ rules, candidates }: Tagging, role: Role): Candidate[] {
+export function acceptedOnce(tagging: Tagging, role: Role, isCertain?: Certain): Candidate[] {
+  const { rules, candidates } = tagging;
   const own = candidates.filter((each) => each.role === role).sort((a, b) => b.probability - a.probability);
   return [...Map.groupBy(own, (each) => textKey(sliceOf(rules.segmented.layout.text, each))).values()]
     .flatMap((mentions) => {
@@ -50,16 +69,15 @@ export function acceptedOnce({ rules, candidates }: Tagging, role: Role): Candid
       const best = (role === 'attendee' && mentions.find(({ agreement }) => agreement > 0)) || mentions[0];
       return best ? [{ ...best, probability }] : [];
     })
-    .filter(isAccepted)
+    .filter((each) => isChosen(each, tagging, isCertain))
     .sort(byStart);
 }
 
-/** The verdict of the rules, if it is nearly the candidate. Its edges are then the better ones. */
-export function snapped({ verdict, agreement }: Candidate): Span | undefined {
-  const isFormal = verdict?.rule === 'decision-label' || verdict?.rule === 'decision-resolution';
-  return agreement >= (isFormal ? thresholds.formalSnap : thresholds.snap) ? verdict?.entry : undefined;
+/** The verdict of the rules, if it differs from the candidate only in its edges. */
+export function sameVerdict({ verdict, agreement }: Candidate): Verdict | undefined {
+  return agreement >= thresholds.sameVerdict ? verdict : undefined;
 }
 
-export function sourced(candidate: Candidate, { start, end }: Span = snapped(candidate) ?? candidate): SourcedSpan {
+export function sourced(candidate: Candidate, { start, end }: Span = candidate): SourcedSpan {
   return { start, end, source: 'tagger', confidence: candidate.probability };
 }

@@ -2,7 +2,7 @@
 import type { Span } from '../../../text/span.ts';
 import type { Verdict } from '../verdicts.ts';
 import type { LikelyRange, Range } from './crf.ts';
-import { type Decoding, isTabled, leastWeights, tabled, thresholds } from './settings.ts';
+import { type Decoding, thresholds } from './settings.ts';
 
 export interface RuledRange extends Range {
   readonly verdict: Verdict;
@@ -43,11 +43,7 @@ export function withVerdicts(
   const weight = share * (rules + trust * (confirmed / (ruled.length + 1)) ** thresholds.trustPower);
   return [
     ...likely.map((range) => ({ ...range, probability: (1 - weight) * range.probability })),
-    ...ruled.map(({ first, last, verdict }) => {
-      const kind = typeof verdict.vote?.counts.no === 'number' ? 'counted-vote' : verdict.rule;
-      const least = Math.max(share * (leastWeights[kind] ?? 0), leastWeights[verdict.outcome ?? ''] ?? 0);
-      return { first, last, probability: Math.max(weight, least, isTabled(verdict) ? tabled.weight : 0) };
-    }),
+    ...ruled.map(({ first, last }) => ({ first, last, probability: weight })),
   ];
 }
 

@@ -1,6 +1,5 @@
 // How the network's scores are decoded. The values were chosen on organisations left out of training.
-import type { Attribute, Role } from '../labels.ts';
-import type { Verdict } from '../verdicts.ts';
+import type { Role } from '../labels.ts';
 
 export interface Decoding {
   /** The share of their words from which two spans are the same fact. */
@@ -44,65 +43,19 @@ export const decoding: Readonly<Record<Role, Decoding>> = {
   earlierDecision: passage,
 };
 
-/** The least weight of a verdict, by its rule or outcome. The rules are seldom wrong about these. */
-export const leastWeights: Readonly<Record<string, number>> = {
-  'attachment-list': 0.6,
-  'attendance-list': 0.5,
-  'item-participant': 0.5,
-  'office-holder': 0.45,
-  substitution: 0.45,
-  'counted-vote': 0.4,
-  'decision-label': 0.4,
-  rejected: 0.4,
-  withdrawn: 0.4,
-};
-
-/**
- * Added to the log-odds of the value that the rules give. A default value says little. A rare one comes from a parser
- * that has followed a vote, an arrival or an election elsewhere in the text, which the network seldom does.
- */
-const ruleBonus: Readonly<Record<Attribute, Readonly<Record<string, number> & { other: number }>>> = {
-  level: { other: 0.5 },
-  outcome: { assumed: 1.2, adopted: 1.8, rejected: 9, withdrawn: 9, postponed: 5, unknown: 4, other: 1.5 },
-  passage: { other: 0 },
-  result: { pass: 1.5, fail: 9, tied: 9, other: 3 },
-  status: { present: 3, unknown: 0, excused: 9, absent: 9, other: 5 },
-  office: { member: 1.5, unknown: 1.5, other: 5 },
-  scope: { other: 0 },
-};
-
-/** The network does not see which column a mark is in, so a marked absence or a roll call of the rules stands. */
-export const tabled = { weight: 0.5, minBallots: 3 } as const;
-
-export function isTabled({ rule, status, vote }: Verdict): boolean {
-  const isAway = status === 'absent' || status === 'excused';
-  return (rule === 'attendance-grid' && isAway) || (vote?.ballots.length ?? 0) >= tabled.minBallots;
-}
-
-export function bonusFor(attribute: Attribute, value: string, verdict: Verdict | undefined): number {
-  if (verdict?.[attribute] !== value) return 0;
-  return (
-    ruleBonus[attribute][value === 'adopted' && verdict.isAssumed ? 'assumed' : value] ?? ruleBonus[attribute].other
-  );
-}
-
 export const thresholds = {
   /** Divides the scores of spans, as the network is too sure of itself on new organisations. */
   temperature: 1.35,
   /** The share of confirmed verdicts is raised to this power, so that only a high share earns trust. */
   trustPower: 4,
-  /** The agreement with a verdict from which a candidate takes its edges. */
-  snap: 0.9,
-  /** The same for the text under a decision label or in a formal resolution. */
-  formalSnap: 0.5,
+  /** The share of their words from which a candidate and a verdict differ only in their edges. */
+  sameVerdict: 0.9,
   /** The probability from which a passage continues the decision before it. */
   furtherPassage: 0.6,
   /** Multiplies the odds of an outcome that the word lists find in the text. Not of `adopted`, as in "agreed to defer". */
   statedOutcome: 6,
   /** The share of a decision or vote that lies in an earlier decision if it is only quoted. */
   quoted: 0.6,
-  /** In an item with a list of attachments, a name outside the list needs this probability. */
-  unlistedAttachment: 0.6,
   /** A less likely outcome is unknown. */
   minOutcome: 0.4,
   /** So is an adoption or election, if the motion was dropped with a higher probability than this. */

@@ -2,7 +2,6 @@
 import { type Features, logOdds } from '../../../confidence/features.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import type { Tagging } from '../decode/choice.ts';
-import { leastWeights } from '../decode/settings.ts';
 import { decisionFeatures } from './decisions.ts';
 import committed from './forests.json' with { type: 'json' };
 import { headingFeatures } from './outline.ts';
@@ -34,17 +33,9 @@ export function rescoreRole(tagging: Tagging, role: RescoredRole, trees: Forest)
   const share = treeShare[role];
   const own = described(tagging, role).map(({ candidate, features }) => {
     const odds = share * predict(trees, candidate.probability, features) + (1 - share) * logOdds(candidate.probability);
-    return { ...candidate, probability: Math.max(1 / (1 + Math.exp(-odds)), leastProbability(candidate, features)) };
+    return { ...candidate, probability: 1 / (1 + Math.exp(-odds)) };
   });
   return { ...tagging, candidates: [...tagging.candidates.filter((each) => each.role !== role), ...own] };
-}
-
-/** Trees do not overrule the rules on a lost motion, or on the text under a decision label if its item has no better. */
-function leastProbability({ probability, verdict, agreement }: Candidate, features: Features): number {
-  const { bestBefore = 0, bestAfter = 0, inEarlierDecision = 0 } = features;
-  const isBest = Math.max(bestBefore, bestAfter, inEarlierDecision) < probability;
-  const weights = [leastWeights[verdict?.outcome ?? ''], isBest ? leastWeights[verdict?.rule ?? ''] : 0];
-  return agreement > 0 ? Math.min(probability, Math.max(...weights.map((weight) => weight ?? 0))) : 0;
 }
 
 export function described(tagging: Tagging, role: RescoredRole): Described[] {

@@ -1,22 +1,45 @@
-// Chooses the attendees and the fields of the meeting.
-import { type AttendeeAnnotation, type FieldAnnotation, meetingFields } from '../../../annotations/annotation.ts';
-import { textKey } from '../../../annotations/quotes.ts';
-import { withinLine } from '../../../annotations/spans.ts';
-import { isTextField, valueAround, valuesIn } from '../../../parse/meeting/field-values.ts';
-import { meetingMatchers } from '../../../parse/meeting/matchers.ts';
-import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
-import { attributes } from '../labels.ts';
-import { bestValue, type Candidate } from './candidates.ts';
-import { acceptedOnce, sourced, type Tagging } from './choice.ts';
+// Chooses the attendees.
 
-/** Characters before a date in which it may be given to another meeting. */
-const labelReach = 40;
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { textKey } from '../../annotations/quotes.ts';
+import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
+import { acceptedOnce, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
+import { attributes } from '../../sources/tagger/labels.ts';
+import type { Verdict } from '../../sources/tagger/verdicts.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { constrained, type Reading, type Resolved } from '../constraints.ts';
 
-export function attendeesOf(tagging: Tagging): AttendeeAnnotation[] {
+/** The rules that are seldom wrong. The network does not see which column a mark is in. */
+const listRules: ReadonlySet<string> = new Set([
+  'attendance-list',
+  'item-participant',
+  'office-holder',
+  'substitution',
+]);
+
+function isListed({ rule, status }: Verdict): boolean {
+  return listRules.has(rule) || (rule === 'attendance-grid' && (status === 'absent' || status === 'excused'));
+}
+
+export function resolveAttendees(tagging: Tagging): Resolved<AttendeeAnnotation> {
+  return constrained(proposedAttendees(tagging), { rulesStateStatus }, tagging);
+}
+
+/** "Absent: Ann Holm (chair)": a status or office other than the default comes from a label that the rules have read. */
+function rulesStateStatus(readings: readonly Reading<AttendeeAnnotation>[]): Reading<AttendeeAnnotation>[] {
+  return readings.map((each) => {
+    const verdict = each.candidate?.verdict;
+    const status = attributes.status.values.find((own) => own === verdict?.status && own !== 'unknown') ?? each.status;
+    const office =
+      attributes.office.values.find((own) => own === verdict?.office && own !== 'unknown' && own !== 'member') ??
+      each.office;
+    return status === each.status && office === each.office ? each : { ...each, status, office };
+  });
+}
+
+function proposedAttendees(tagging: Tagging): Reading<AttendeeAnnotation>[] {
   const { text, bodyEnd } = tagging.rules.segmented.layout;
-  const names = acceptedOnce(tagging, 'attendee').filter(
+  const names = acceptedOnce(tagging, 'attendee', isListed).filter(
     ({ start, end }) => end <= bodyEnd && isLegible(text.slice(start, end), text.slice(end, end + 2)),
   );
   const wordsOf = (name: Span): string[] => textKey(sliceOf(text, name)).split(' ');
@@ -47,8 +70,9 @@ function isLegible(name: string, after: string): boolean {
   return /\p{L}/u.test(name) && !/\p{L}[?#\uFFFD]\p{L}/u.test(name + after);
 }
 
-function attendeeAt(name: Candidate, span: Span): AttendeeAnnotation {
+function attendeeAt(name: Candidate, span: Span): Reading<AttendeeAnnotation> {
   return {
+    candidate: name,
     ...sourced(name, span),
     role: 'attendee',
     status: bestValue(attributes.status.values, name.values.status).value ?? 'unknown',
@@ -61,26 +85,4 @@ function wholeWords({ start, end }: Span, text: string): Span {
   const before = /\p{L}{1,30}[-'’]$/u.exec(text.slice(Math.max(0, start - 31), start))?.[0] ?? '';
   const after = /^(?:[-'’]\p{Lu}\p{L}{1,30}){1,3}/u.exec(text.slice(end, end + 96))?.[0] ?? '';
   return { start: start - before.length, end: end + after.length };
-}
-
-/** "Next meeting on 5 April" ends the minutes, where the date of old ones stands too. */
-function isOtherMeeting(date: Span, { layout, folded, lexicon }: Segmented): boolean {
-  const line = withinLine(layout.text, date, labelReach);
-  return hasPhrase(meetingMatchers(lexicon).next, folded.slice(line.start, date.start));
-}
-
-export function fieldsOf(tagging: Tagging): FieldAnnotation[] {
-  const { segmented, reading } = tagging.rules;
-  return meetingFields.flatMap((role) => {
-    const hasValue = (candidate: Candidate): boolean => {
-      if (candidate.verdict) return true;
-      if (role === 'date' && isOtherMeeting(candidate, segmented)) return false;
-      if (role === 'number') return valuesIn(segmented, 'date', candidate).length === 0;
-      return isTextField(role) || valueAround(segmented, role, candidate, reading.context.meetingDate) !== undefined;
-    };
-    const best = acceptedOnce(tagging, role)
-      .sort((a, b) => b.probability - a.probability)
-      .find(hasValue);
-    return best ? [{ ...sourced(best, isTextField(role) ? undefined : best.verdict?.entry), role }] : [];
-  });
 }

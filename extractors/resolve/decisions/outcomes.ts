@@ -1,15 +1,15 @@
 // Settles the outcome of a decision from the network's probabilities, the rules' verdict and its votes.
-import type { Outcome } from '../../../../schemas/record.ts';
-import type { VoteAnnotation } from '../../../annotations/annotation.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import type { Segmented } from '../../../segment/model.ts';
-import { wordCount } from '../../../text/characters.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
-import { attributes } from '../labels.ts';
-import type { Verdict } from '../verdicts.ts';
-import { bestValue, type Candidate } from './candidates.ts';
-import { thresholds } from './settings.ts';
+import type { Outcome } from '../../../schemas/record.ts';
+import type { VoteAnnotation } from '../../annotations/annotation.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import type { Segmented } from '../../segment/model.ts';
+import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
+import { thresholds } from '../../sources/tagger/decode/settings.ts';
+import { attributes } from '../../sources/tagger/labels.ts';
+import type { Verdict } from '../../sources/tagger/verdicts.ts';
+import { wordCount } from '../../text/characters.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 
 const carried: ReadonlySet<Outcome> = new Set(['adopted', 'adopted-amended', 'elected']);
 const dropped: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed', 'no-decision']);
@@ -27,7 +27,8 @@ export function outcomeOf(
   votes: readonly VoteAnnotation[],
   segmented: Segmented,
 ): Outcome {
-  const likely = likelyOutcome(candidate, passages, segmented);
+  const ruled = [...dropped].find((each) => each === candidate.verdict?.outcome && each !== 'no-decision');
+  const likely = ruled ?? likelyOutcome(candidate, passages, segmented);
   return (dropped.has(likely) && openingApproval(candidate, segmented)) || settled(likely, votes, candidate.verdict);
 }
 

@@ -1,23 +1,57 @@
 // Joins votes with their counts, movers and seconders.
 
 import {
+  type AttendeeAnnotation,
   countedOptions,
   type HeadingAnnotation,
   type VoteAnnotation,
   type VotePart,
-} from '../../../annotations/annotation.ts';
-import { indexAfter, overlap, spansIn } from '../../../annotations/spans.ts';
-import { perLexicon } from '../../../languages/lexicon.ts';
-import { countAt } from '../../../parse/votes/vote-text.ts';
-import type { Segmented } from '../../../segment/model.ts';
-import { listMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
-import { attributes } from '../labels.ts';
-import type { Verdict } from '../verdicts.ts';
-import { bestValue, type Candidate } from './candidates.ts';
-import { accepted, sourced, type Tagging, unquoted } from './choice.ts';
+} from '../../annotations/annotation.ts';
+import { indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import { countAt } from '../../parse/votes/vote-text.ts';
+import type { Segmented } from '../../segment/model.ts';
+import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
+import {
+  accepted,
+  type Outlined,
+  sameVerdict,
+  sourced,
+  type Tagging,
+  unquoted,
+} from '../../sources/tagger/decode/choice.ts';
+import { attributes } from '../../sources/tagger/labels.ts';
+import type { Verdict } from '../../sources/tagger/verdicts.ts';
+import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import type { Span } from '../../text/span.ts';
+import { constrained, type Reading, type Resolved } from '../constraints.ts';
 
-export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]): VoteAnnotation[] {
+export interface VoteContext extends Outlined {
+  readonly attendees: readonly AttendeeAnnotation[];
+}
+
+/** From this many ballots on, the rules have read a roll call. */
+const minBallots = 3;
+
+/** The network does not see which column a mark is in. */
+function isCountedVote({ vote }: Verdict): boolean {
+  return typeof vote?.counts.no === 'number' || (vote?.ballots.length ?? 0) >= minBallots;
+}
+
+export function resolveVotes(context: VoteContext): Resolved<VoteAnnotation> {
+  return constrained(proposedVotes(context), { rulesStateResult }, context);
+}
+
+/** "The motion was lost.": the rules have followed the motion to its result. */
+function rulesStateResult(votes: readonly Reading<VoteAnnotation>[]): Reading<VoteAnnotation>[] {
+  return votes.map((vote) => {
+    const result = (['fail', 'tied'] as const).find((each) => each === vote.candidate?.verdict?.result);
+    return result && result !== vote.result ? { ...vote, result } : vote;
+  });
+}
+
+function proposedVotes(tagging: Outlined): Reading<VoteAnnotation>[] {
+  const { headings } = tagging;
   const { segmented } = tagging.rules;
   const counts = countedOptions.map((part) => ({ part, spans: accepted(tagging, part) }));
   const proposers = (['mover', 'seconder'] as const).map((part) => ({ part, spans: accepted(tagging, part) }));
@@ -42,14 +76,14 @@ export function votesOf(tagging: Tagging, headings: readonly HeadingAnnotation[]
     const { value } = bestValue(attributes.result.values, vote.values.result);
     const isOutvoted = typeof yes === 'number' && typeof no === 'number' && yes < no;
     const result = isOutvoted ? 'fail' : value === 'unstated' ? null : (value ?? null);
-    return { ...sourced(vote), role: 'vote', result, parts };
+    return { ...sourced(vote, sameVerdict(vote)?.entry), candidate: vote, role: 'vote', result, parts };
   });
 }
 
 /** "Moved by Ek, seconded by Holm. … Carried." may give two candidates. They are joined if the rules read one vote. */
 function withoutRepeats(tagging: Tagging, headings: readonly HeadingAnnotation[]): Candidate[] {
   const votes: Candidate[] = [];
-  for (const vote of unquoted(tagging, 'vote')) {
+  for (const vote of unquoted(tagging, 'vote', isCountedVote)) {
     if (isOnlyLabel(vote, tagging.rules.segmented)) continue;
     const last = votes.at(-1);
     if (

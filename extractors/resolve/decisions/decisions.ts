@@ -1,18 +1,21 @@
 // Joins passages, and motions with their results, into decisions.
-import type { Outcome } from '../../../../schemas/record.ts';
-import type { DecisionAnnotation, HeadingAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
-import { hull, indexAfter, sharedLength, spansIn } from '../../../annotations/spans.ts';
-import { maxLinkDistance } from '../../../assemble/placement.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase } from '../../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
-import type { Candidate } from './candidates.ts';
-import { snapped, sourced, type Tagging, unquoted } from './choice.ts';
+
+import type { Outcome } from '../../../schemas/record.ts';
+import type { DecisionAnnotation, HeadingAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
+import { hull, indexAfter, sharedLength, spansIn } from '../../annotations/spans.ts';
+import { maxLinkDistance } from '../../assemble/placement.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import type { Segmented } from '../../segment/model.ts';
+import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
+import { type Outlined, sameVerdict, sourced, type Tagging, unquoted } from '../../sources/tagger/decode/choice.ts';
+import { thresholds } from '../../sources/tagger/decode/settings.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { constrained, type Reading, type Resolved } from '../constraints.ts';
+import { withOperative } from './operative.ts';
 import { isDropped, likelyOutcome, outcomeOf } from './outcomes.ts';
-import { thresholds } from './settings.ts';
 
 /** Characters before and in a sentence that only reports the result of the proposal before it. */
 const maxResultGap = 3;
@@ -28,11 +31,18 @@ interface Joined {
   result?: Candidate;
 }
 
-export function decisionsOf(
+export function resolveDecisions(
+  context: Outlined & { votes: readonly VoteAnnotation[] },
+): Resolved<DecisionAnnotation> {
+  const { headings, votes } = context;
+  return constrained(withOperative(decisionsOf(context, headings, votes), headings, context), {}, context);
+}
+
+function decisionsOf(
   tagging: Tagging,
   headings: readonly HeadingAnnotation[],
   votes: readonly VoteAnnotation[],
-): DecisionAnnotation[] {
+): Reading<DecisionAnnotation>[] {
   const { segmented } = tagging.rules;
   let previous: Outcome | undefined;
   return joined(tagging, headings).flatMap(({ candidate, passages, result }, i, all) => {
@@ -55,7 +65,11 @@ export function decisionsOf(
 function joined(tagging: Tagging, headings: readonly HeadingAnnotation[]): Joined[] {
   const { segmented } = tagging.rules;
   const found: Joined[] = [];
-  for (const candidate of unquoted(tagging, 'decision')) {
+  for (const candidate of unquoted(
+    tagging,
+    'decision',
+    ({ outcome }) => outcome === 'rejected' || outcome === 'withdrawn',
+  )) {
     const span = withinItem(extentOf(candidate, segmented.layout.text), headings, segmented.layout.text);
     const last = found.at(-1);
     const before = hull(last?.passages ?? []);
@@ -109,7 +123,10 @@ function isResultOf(motion: Candidate, next: Candidate, segmented: Segmented): b
 function extentOf(candidate: Candidate, text: string): Span {
   const { verdict, end, agreement } = candidate;
   const breaksOff = verdict && agreement > 0 && end < verdict.end && /[;,:]/u.test(text.slice(end - 1, end + 1));
-  return snapped(candidate) ?? (breaksOff ? verdict.entry : candidate);
+  return (
+    sameVerdict(candidate)?.entry ??
+    (breaksOff || (verdict?.rule === 'decision-label' && agreement >= 0.5) ? verdict.entry : candidate)
+  );
 }
 
 /** A decision ends before the next heading, whose text may be closed to the public. Its own heading may lie in it. */

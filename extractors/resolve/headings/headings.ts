@@ -1,13 +1,15 @@
 // Joins titles and item numbers into headings.
-import type { HeadingAnnotation } from '../../../annotations/annotation.ts';
-import { headingSpan, indexAfter } from '../../../annotations/spans.ts';
-import type { Layout } from '../../../layout/model.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
-import { listEntries } from '../features/lists.ts';
-import { attributes } from '../labels.ts';
-import { isSentence } from '../tokens.ts';
-import { bestValue } from './candidates.ts';
-import { accepted, snapped, sourced, type Tagging } from './choice.ts';
+
+import type { HeadingAnnotation } from '../../annotations/annotation.ts';
+import { headingSpan, indexAfter } from '../../annotations/spans.ts';
+import type { Layout } from '../../layout/model.ts';
+import { bestValue } from '../../sources/tagger/decode/candidates.ts';
+import { accepted, sameVerdict, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
+import { listEntries } from '../../sources/tagger/features/lists.ts';
+import { attributes } from '../../sources/tagger/labels.ts';
+import { isSentence } from '../../sources/tagger/tokens.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { constrained, type Reading, type Resolved } from '../constraints.ts';
 
 /** Characters between a number and its title: room for a case number. */
 const numberReach = 60;
@@ -16,31 +18,56 @@ const maxMarkGap = 2;
 /** Characters at the start of a paragraph that are taken for a bullet or the word for item. */
 const maxKeywordLength = 16;
 
-export function headingsOf(tagging: Tagging): HeadingAnnotation[] {
+export function resolveHeadings(tagging: Tagging): Resolved<HeadingAnnotation> {
+  return constrained(proposedHeadings(tagging), { sentenceIsText }, tagging);
+}
+
+function proposedHeadings(tagging: Tagging): Reading<HeadingAnnotation>[] {
   const { items, layout } = tagging.rules.segmented;
   const ruled = new Map(items.map((item) => [headingSpan(item).start, item]));
   const numbers = accepted(tagging, 'itemNumber');
   const titles = accepted(tagging, 'heading').filter(({ start, end }) =>
     /[\p{L}\p{N}]/u.test(layout.text.slice(start, end)),
   );
-  const headings = titles.map((title, i): HeadingAnnotation => {
+  return titles.map((title, i): Reading<HeadingAnnotation> => {
     const level = Number(bestValue(attributes.level.values, title.values.level).value);
-    const item = ruled.get(snapped(title)?.start ?? -1);
+    const item = ruled.get(sameVerdict(title)?.entry.start ?? -1);
     const previous = titles[i - 1]?.end ?? 0;
     if (item && item.heading.start >= previous && headingSpan(item).end <= (titles[i + 1]?.start ?? Infinity))
-      return { ...sourced(title), role: 'heading', from: item.heading.start, number: item.numberSpan, level };
+      return {
+        ...sourced(title, headingSpan(item)),
+        candidate: title,
+        role: 'heading',
+        from: item.heading.start,
+        number: item.numberSpan,
+        level,
+      };
     const before = numbers[indexAfter(numbers, title.start) - 1];
     const isOwn = before && before.start >= Math.max(previous, title.start - numberReach);
     const number = isOwn ? { start: before.start, end: before.end } : listNumber(title, previous, tagging);
     const from = Math.max(previous, headingStart(number ?? title, layout));
-    return { ...sourced(title, withoutColon(title, layout.text)), role: 'heading', from, number, level };
+    return {
+      ...sourced(title, withoutColon(title, layout.text)),
+      candidate: title,
+      role: 'heading',
+      from,
+      number,
+      level,
+    };
   });
+}
+
+/** In unnumbered minutes a sentence may open an item. Among numbered items it is the text of one. */
+function sentenceIsText(
+  headings: readonly Reading<HeadingAnnotation>[],
+  { rules }: Tagging,
+): Reading<HeadingAnnotation>[] {
+  const { layout } = rules.segmented;
   const lastNumbered = headings.findLastIndex(({ number }) => number);
   const firstNumbered = headings.findIndex(({ number }) => number);
-  // In unnumbered minutes a sentence may open an item. Among numbered items it is the text of one.
   return headings.filter((heading, i) => {
     const previous = headings[i - 1];
-    if (heading.number || titles[i]?.agreement !== 0 || !isSentence(sliceOf(layout.text, heading))) return true;
+    if (heading.number || heading.candidate?.agreement !== 0 || !isSentence(sliceOf(layout.text, heading))) return true;
     const opensItem = previous?.number && heading.from - previous.end <= maxMarkGap;
     return !opensItem && !(firstNumbered < i && i < lastNumbered);
   });

@@ -1,0 +1,35 @@
+// Chooses the fields of the meeting.
+import { type FieldAnnotation, meetingFields } from '../annotations/annotation.ts';
+import { withinLine } from '../annotations/spans.ts';
+import { isTextField, valueAround, valuesIn } from '../parse/meeting/field-values.ts';
+import { meetingMatchers } from '../parse/meeting/matchers.ts';
+import type { Segmented } from '../segment/model.ts';
+import type { Candidate } from '../sources/tagger/decode/candidates.ts';
+import { acceptedOnce, sameVerdict, sourced, type Tagging } from '../sources/tagger/decode/choice.ts';
+import { hasPhrase } from '../text/phrases/matcher.ts';
+import type { Span } from '../text/span.ts';
+
+/** Characters before a date in which it may be given to another meeting. */
+const labelReach = 40;
+
+/** "Next meeting on 5 April" ends the minutes, where the date of old ones stands too. */
+function isOtherMeeting(date: Span, { layout, folded, lexicon }: Segmented): boolean {
+  const line = withinLine(layout.text, date, labelReach);
+  return hasPhrase(meetingMatchers(lexicon).next, folded.slice(line.start, date.start));
+}
+
+export function resolveFields(tagging: Tagging): FieldAnnotation[] {
+  const { segmented, reading } = tagging.rules;
+  return meetingFields.flatMap((role) => {
+    const hasValue = (candidate: Candidate): boolean => {
+      if (candidate.verdict) return true;
+      if (role === 'date' && isOtherMeeting(candidate, segmented)) return false;
+      if (role === 'number') return valuesIn(segmented, 'date', candidate).length === 0;
+      return isTextField(role) || valueAround(segmented, role, candidate, reading.context.meetingDate) !== undefined;
+    };
+    const best = acceptedOnce(tagging, role)
+      .sort((a, b) => b.probability - a.probability)
+      .find(hasValue);
+    return best ? [{ ...sourced(best, (isTextField(role) ? sameVerdict(best) : best.verdict)?.entry), role }] : [];
+  });
+}

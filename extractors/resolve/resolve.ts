@@ -1,0 +1,46 @@
+// Chooses the facts of a meeting among the candidates of the network and the rules, one role after the other.
+import { type Annotation, closedScopes, meetingFields, rejectOthers } from '../annotations/annotation.ts';
+import type { SourceNotes } from '../assemble/facts.ts';
+import { bestValue } from '../sources/tagger/decode/candidates.ts';
+import { accepted, isAccepted, sourced, type Tagging } from '../sources/tagger/decode/choice.ts';
+import { resolveAttachments } from './attachments/attachments.ts';
+import { resolveAttendees } from './attendees/attendees.ts';
+import { resolveDecisions } from './decisions/decisions.ts';
+import { resolveFields } from './fields.ts';
+import { resolveHeadings } from './headings/headings.ts';
+import { resolveVotes } from './votes/votes.ts';
+
+const factRoles = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields] as const;
+
+/** The result replaces all facts of the rules. */
+export function resolve(tagging: Tagging): Annotation[] {
+  const attendees = resolveAttendees(tagging);
+  const headings = resolveHeadings(tagging);
+  const outlined = { ...tagging, headings: headings.facts };
+  const votes = resolveVotes({ ...outlined, attendees: attendees.facts });
+  const decisions = resolveDecisions({ ...outlined, votes: votes.facts });
+  const attachments = resolveAttachments(outlined);
+  return [
+    ...factRoles.map((role) => rejectOthers(role, 'tagger')),
+    ...resolveFields(tagging),
+    ...[attendees, headings, decisions, votes, attachments].flatMap(({ facts, dropped }) => [...facts, ...dropped]),
+    ...accepted(tagging, 'closed').map(
+      (each): Annotation => ({
+        ...sourced(each),
+        role: 'closed',
+        scope: bestValue(closedScopes, each.values.scope).value ?? 'item',
+      }),
+    ),
+  ];
+}
+
+/** The probabilities of the rejected candidates add up to the number of facts that are likely to be missing. */
+export function missedFacts({ candidates }: Tagging): NonNullable<SourceNotes['missed']> {
+  const rejected = Map.groupBy(
+    candidates.filter((each) => !isAccepted(each)),
+    ({ role }) => role,
+  );
+  return Object.fromEntries(
+    factRoles.map((role) => [role, rejected.get(role)?.reduce((sum, { probability }) => sum + probability, 0) ?? 0]),
+  );
+}
