@@ -77,9 +77,12 @@ function foldedSet(words: readonly string[]): ReadonlySet<string> {
   return new Set(words.map(fold));
 }
 
+/** From Sunday on. Clerks of many countries used them until the 19th century. */
+const latinWeekdays = ['solis', 'lunae', 'martis', 'mercurii', 'jovis', 'veneris', 'saturni sabbathi sabbati'];
+
 /** Names of the days of the week, long and short, from Intl. */
 function weekdaysOf(code: string): ReadonlyMap<string, number> {
-  const days = new Map<string, number>();
+  const days = new Map(latinWeekdays.flatMap((names, day) => names.split(' ').map((name) => [name, day] as const)));
   for (const weekday of ['long', 'short'] as const) {
     const format = new Intl.DateTimeFormat(code, { weekday, timeZone: 'UTC' });
     for (let day = 0; day < 7; day++) {
