@@ -25,15 +25,18 @@ import { withRecurringHeadings } from './recurring-headings.ts';
 import { rowsOf } from './rows.ts';
 import { withSuperscripts } from './superscripts.ts';
 import { type RowPart, withContinuedTables } from './tables/continued-tables.ts';
+import { withoutMarks } from './transcriptions/marks.ts';
 import { orderedColumns } from './transcriptions/ordered-regions.ts';
 
 /** Lays out a read document. Pure: the same pages give the same layout. */
 export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'info'>): Layout {
   const logical = logicalPages(pdfPages, info.slice?.origins);
-  const pages = logical.pages
-    .map(withScannedStyles)
-    .map((page, i) => levelled(page, logical.origins[i]?.slope))
-    .map(withSuperscripts);
+  const pages = withoutMarks(
+    logical.pages
+      .map(withScannedStyles)
+      .map((page, i) => levelled(page, logical.origins[i]?.slope))
+      .map(withSuperscripts),
+  );
   const visibleOn = perPage(readWords);
   const overlays = overlaysOf(pages, visibleOn).map((own, i) => {
     const [page, origin] = [pages[i], logical.origins[i]];

@@ -13,9 +13,16 @@ export interface PrintColumn {
   readonly shift: number;
 }
 
+/** A word whose `text` is without a transcriber's marks. */
+export interface MarkedWord extends Word {
+  readonly transcribed?: string;
+  /** Set if the word is no part of the text. */
+  readonly mark?: 'struck' | 'page-mark';
+}
+
 /** A word with its place in the canonical text (UTF-16 offsets, end exclusive). */
 export interface PlacedWord {
-  readonly word: Word;
+  readonly word: MarkedWord;
   start: number;
   end: number;
 }
@@ -76,6 +83,7 @@ export type FurnitureKind =
   | 'watermark'
   | 'footnote'
   | 'struck'
+  | 'page-mark'
   | 'index'
   | 'table-header'
   | 'comment'

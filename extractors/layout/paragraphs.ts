@@ -103,6 +103,7 @@ function continues(
     if (distance < 0 || distance > t.spacedOutGap * usual) return false;
     if (distance > t.paragraphGap * usual && !isSpacedOut(paragraph, line, rightEdge)) return false;
   }
+  if (/\p{L}[¬⸗‗]$/u.test(above.text) && /^[¬⸗‗]?\p{L}/u.test(line.text)) return true;
   if (Math.abs(above.size - line.size) > t.sameSizePt || !isOneWeight(above, line)) return false;
   if (startsCapitals(above, line) || startsHeading(above, line) || endsHeading(paragraph, line)) return false;
   if (isEntry(above, line)) return false;

@@ -39,7 +39,7 @@ function displayedWords(layout: Layout, { page, words }: Line): LayerWord[] {
   return words.map(({ word, start, end }) => {
     const turned = quarterTurn(360 + (word.turned ?? 0) - (layout.origins[page - 1]?.turn ?? 0));
     const box = displayedBox(layout, page, word.box);
-    return { text: word.text, box, start, end, ...(turned === 0 ? {} : { turned }) };
+    return { text: word.transcribed ?? word.text, box, start, end, ...(turned === 0 ? {} : { turned }) };
   });
 }
 

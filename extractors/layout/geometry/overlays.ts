@@ -1,8 +1,9 @@
 // Separates watermarks, comments, footnotes and struck-through text from the body. They are kept as furniture.
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { lineOf } from '../lines.ts';
-import type { Block, Furniture, Line } from '../model.ts';
+import { type Block, type Furniture, firstLine, type Line, lastLine, type PlacedWord } from '../model.ts';
 import { rowsOf } from '../rows.ts';
+import { continuesTranscribed } from '../transcriptions/transcriptions.ts';
 import { commentsOn } from './comments.ts';
 import { footnoteLines } from './footnotes.ts';
 import { watermarksOf } from './watermarks.ts';
@@ -48,7 +49,7 @@ export function wordsIn(furniture: readonly Furniture[]): Set<Word> {
   return new Set(furniture.flatMap(({ line }) => line.words.map(({ word }) => word)));
 }
 
-/** Runs after lines and paragraphs are formed: removed earlier, struck words would leave gaps like those of a table. */
+/** Runs after lines and paragraphs are formed: removed earlier, struck words and page marks would leave gaps like those of a table. */
 export function withoutStruck(
   pages: readonly PageModel[],
   blocks: readonly Block[],
@@ -57,15 +58,33 @@ export function withoutStruck(
   const removed: Furniture[] = [];
   const remainder = (line: Line): Line[] => {
     const page = pages[line.page - 1];
-    const isStruck = ({ style }: Word): boolean => page?.styles[style]?.struck === true;
-    if (!page || !line.words.some(({ word }) => isStruck(word))) return [line];
-    const words = line.words.map(({ word }) => word);
-    const kept = words.filter((word) => !isStruck(word));
-    removed.push({ kind: 'struck', line: lineOf(page, words.filter(isStruck)) });
-    // The line keeps its box, so that its indent and length still match those of its neighbours.
-    return kept.length > 0 ? [{ ...lineOf(page, kept), box: line.box }] : [];
+    const kindOf = ({ word }: PlacedWord) => word.mark ?? (page?.styles[word.style]?.struck ? 'struck' : undefined);
+    if (!page || !line.words.some(kindOf)) return [line];
+    return [...Map.groupBy(line.words, kindOf)].flatMap(([kind, own]) => {
+      const part = lineOf(
+        page,
+        own.map(({ word }) => word),
+      );
+      if (kind) removed.push({ kind, line: part });
+      // The line keeps its box, so that its indent and length still match those of its neighbours.
+      return kind ? [] : { ...part, box: line.box };
+    });
   };
-  const body = blocks.map((block) => ({ ...block, lines: block.lines.flatMap(remainder) }));
+  const body: Block[] = [];
+  let followsMark = false;
+  for (const block of blocks) {
+    const [last, lines] = [body.at(-1), block.lines.flatMap(remainder)];
+    followsMark ||= firstLine(block).words[0]?.word.mark === 'page-mark';
+    if (lines.length === 0) continue;
+    if (followsMark && last && !last.cell && !block.cell && goesOnOverMark(last.lines, lines))
+      last.lines.push(...lines);
+    else body.push({ ...block, lines });
+    followsMark = lastLine(block).words.at(-1)?.word.mark === 'page-mark';
+  }
   const rest = furniture.flatMap(({ kind, line }) => remainder(line).map((kept) => ({ kind, line: kept })));
-  return { blocks: body.filter(({ lines }) => lines.length > 0), furniture: [...rest, ...removed] };
+  return { blocks: body, furniture: [...rest, ...removed] };
+}
+
+function goesOnOverMark(last: readonly Line[], [line, below]: readonly Line[]): boolean {
+  return line !== undefined && continuesTranscribed(last, line, [...last.slice(-2), line], below);
 }
