@@ -14,6 +14,7 @@ import { chanceOf } from '../../fixtures/chance.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
+import { inOtherConventions } from './conventions.ts';
 import { inventedKind, inventedPages, type LabelledPages, type MinutesKind } from './invented.ts';
 import { checkAlignment, type OwnGold, ownPages, usable } from './own-gold.ts';
 import { cachedPages } from './page-cache.ts';
@@ -262,7 +263,16 @@ function inventedDocuments(): TrainingDocument[] {
         fold: fold < folds ? fold : null,
         variants: typesettings,
         files: [path.join(folder, file)],
-        load: async (variant) => inventedPages(fs.readFileSync(path.join(folder, file), 'utf8'), name, variant),
+        async load(variant) {
+          const markup = fs.readFileSync(path.join(folder, file), 'utf8');
+          const isVaried = variant > 0 && inventedKind(name) !== 'historical';
+          const random = chanceOf(variant).fork(`conventions of ${name}`);
+          return inventedPages(
+            isVaried ? inOtherConventions(markup, path.dirname(file), random) : markup,
+            name,
+            variant,
+          );
+        },
       };
     });
 }
