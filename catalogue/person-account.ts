@@ -116,7 +116,7 @@ function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
   );
   const elsewhere = db.prepare('SELECT id FROM people WHERE across = ? AND id <> ? ORDER BY id');
   const years = db.prepare(
-    'SELECT year, meetings, present, doubtful FROM attendance_rate WHERE person = ? ORDER BY year',
+    'SELECT year, meetings, present, doubtful FROM attendance_rate WHERE person = ? AND NOT all_doubtful ORDER BY year',
   );
   const links = db.prepare(
     `SELECT person_reason AS reason, count(*) AS count FROM attendance WHERE person = ? GROUP BY 1 ORDER BY 2 DESC, 1`,

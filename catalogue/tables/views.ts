@@ -35,7 +35,11 @@ const meetingCount = 'count(DISTINCT m.meeting_key)';
 /** False for an attendance entry `a` that is doubtful. Review and correction give an entry confidence 1. */
 export const isCertainAttendance: string = `coalesce(a.confidence, 1) >= ${lowConfidence}`;
 const certain = `${meetingCount} FILTER (WHERE ${isCertainAttendance})`;
-const attended = `${meetingCount} FILTER (WHERE ${isCertainAttendance} AND a.status IN ('present', 'partial', 'remote'))`;
+const isPresent = "a.status IN ('present', 'partial', 'remote')";
+// Programs divide by the number of meetings, so it is never zero.
+const counted = `iif(${certain} > 0, ${certain}, ${meetingCount})`;
+const attended = `iif(${certain} > 0, ${meetingCount} FILTER (WHERE ${isCertainAttendance} AND ${isPresent}),
+      ${meetingCount} FILTER (WHERE ${isPresent}))`;
 
 const facetColumns = {
   keyword: 'keywords',
@@ -91,13 +95,14 @@ export const views: readonly View[] = [
   },
   {
     name: 'attendance_rate',
-    note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present. Unreviewed entries with a confidence below 0.7 are counted only in `doubtful`, and a year with no others has no row.',
+    note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present. Unreviewed entries with a confidence below 0.7 are counted only in `doubtful`. A year with no others is counted from those, and has `all_doubtful` = 1.',
     sql: `SELECT p.id AS person, p.name, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
-      ${certain} AS meetings, ${attended} AS present,
-      round(100.0 * ${attended} / ${certain}, 1) AS percent, p.ambiguous, ${meetingCount} - ${certain} AS doubtful
+      ${counted} AS meetings, ${attended} AS present,
+      round(100.0 * ${attended} / ${counted}, 1) AS percent, p.ambiguous, ${meetingCount} - ${certain} AS doubtful,
+      ${certain} = 0 AS all_doubtful
       FROM attendance a JOIN people p ON p.id = a.person LEFT JOIN bodies b ON b.id = p.body_id
       JOIN meetings m ON m.id = a.meeting AND m.preferred
-      WHERE a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' GROUP BY p.id, year HAVING ${certain} > 0`,
+      WHERE a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' GROUP BY p.id, year`,
   },
   {
     name: 'voting_record',

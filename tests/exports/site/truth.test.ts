@@ -50,8 +50,13 @@ it('keeps doubtful attendance off the pages of people', async () => {
 it('counts doubtful attendance apart', async () => {
   reading(await catalogueOf(...meetings), (db) => {
     expect(
-      db.prepare('SELECT name, meetings, present, percent, doubtful FROM attendance_rate ORDER BY 1').all(),
-    ).toEqual([{ name: 'Anna Holm', meetings: 1, present: 1, percent: 100, doubtful: 2 }]);
+      db
+        .prepare('SELECT name, meetings, present, percent, doubtful, all_doubtful FROM attendance_rate ORDER BY 1')
+        .all(),
+    ).toEqual([
+      { name: 'Anna Holm', meetings: 1, present: 1, percent: 100, doubtful: 2, all_doubtful: 0 },
+      { name: 'Grøn Pulje', meetings: 1, present: 1, percent: 100, doubtful: 1, all_doubtful: 1 },
+    ]);
     expect(peopleNamed(db, 'Holm').people[0]?.attendance).toEqual([
       { year: '2024', meetings: 1, present: 1, doubtful: 2 },
     ]);
