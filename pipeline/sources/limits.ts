@@ -19,6 +19,12 @@ export const sourceLimits = {
   sheetBytes: 20 * mebibyte,
   /** One ALTO, PAGE, hOCR or METS file. With word boxes, that is about 500 pages. */
   transcriptionBytes: 32 * mebibyte,
+  /** Of one XML or HTML file. ALTO of the largest size has about 500,000. */
+  markupElements: 1_000_000,
+  /** Characters that are kept of a file's address in a transcription or a METS file. Its end names the file. */
+  addressLength: 300,
+  /** Pages and addresses in all transcriptions and METS files of a ZIP file. Empty ones compress to nothing. */
+  zipTranscribedPages: 200_000,
   /** Seconds for one page of a scan, one ZIP entry or one sheet. */
   stallSeconds: 120,
   totalSeconds: 3_600,

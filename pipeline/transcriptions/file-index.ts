@@ -40,7 +40,8 @@ export function indexOf(documents: readonly Source[]): FileIndex {
 /** Resolves the addresses in a METS file: by their path from its folder, or else by a name that only one file there has. */
 export function resolverFor(metsFile: Source, sources: readonly Source[]): (address: string) => Source | undefined {
   const stepsTo = (source: Source): string[] => path.relative(folderOf(metsFile), source.path).split(path.sep);
-  const below = sources.filter((source) => stepsTo(source)[0] !== '..');
+  const start = path.join(folderOf(metsFile), '_').slice(0, -1);
+  const below = sources.filter((source) => path.normalize(source.path).startsWith(start));
   const byPath = new Map(below.map((source) => [folded(stepsTo(source).join('/')), source]));
   const byName = Map.groupBy(below, ({ name }) => folded(name));
   const resolve = (address: string): Source | undefined => {

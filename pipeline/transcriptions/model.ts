@@ -51,6 +51,12 @@ export const transcription = z.strictObject({
 });
 export type Transcription = z.infer<typeof transcription>;
 
+/** As the converter sends it. `json` is a `transcribedPage`, which is validated when it is used. */
+export const packedTranscription = transcription.extend({
+  pages: z.array(z.strictObject({ image: z.string().optional(), hasText: z.boolean(), json: z.string().optional() })),
+});
+export type PackedTranscription = z.infer<typeof packedTranscription>;
+
 /** The physical pages of a METS file in order, each with the addresses of its files. */
 export const mets = z.strictObject({ format: z.literal('mets'), pages: z.array(z.array(z.string())) });
 export type Mets = z.infer<typeof mets>;

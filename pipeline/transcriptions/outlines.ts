@@ -7,13 +7,9 @@ import { localFile } from '../sources/local-file.ts';
 import type { Source } from '../sources/source.ts';
 import { errnoOf } from '../store/faults.ts';
 import { transcriptionExtension } from './detect.ts';
-import { type Mets, mets, type Transcription, transcription } from './model.ts';
+import { type Mets, mets, type PackedTranscription, packedTranscription } from './model.ts';
 
-export interface Outline {
-  readonly file: Source;
-  readonly format: Transcription['format'];
-  readonly pages: readonly { readonly image: string | undefined; readonly hasText: boolean }[];
-}
+export type Outline = PackedTranscription & { readonly file: Source };
 
 export interface Outlines {
   readonly transcriptions: Outline[];
@@ -21,13 +17,14 @@ export interface Outlines {
   readonly unreadable: Map<Source, Source['problem']>;
 }
 
-const parsed = z.union([transcription, mets]).nullable();
+const parsed = z.union([packedTranscription, mets]).nullable();
 
 /** `path` lasts until the converter is released. `content` is null for other XML or HTML. Rejects with a MinutebookError. */
 export async function parseFile(
   file: Source,
   converter: Converter,
-): Promise<{ path: string; content: Transcription | Mets | null }> {
+  { withPages = false } = {},
+): Promise<{ path: string; content: PackedTranscription | Mets | null }> {
   const maxBytes = sourceLimits.transcriptionBytes;
   if (file.size > maxBytes)
     throw new MinutebookError(
@@ -36,7 +33,7 @@ export async function parseFile(
     );
   try {
     const path = await localFile(file, converter, { maxBytes });
-    const content = await converter.run(path, { kind: 'transcription' }, parsed);
+    const content = await converter.run(path, { kind: 'transcription', withPages }, parsed);
     if (content === null && transcriptionExtension.test(file.name))
       throw new MinutebookError('not_pdf', 'The file is not ALTO, PAGE XML, hOCR or METS.');
     return { path, content };
@@ -46,18 +43,34 @@ export async function parseFile(
   }
 }
 
+/** `spend` throws once the files of a ZIP file have too many pages together. */
+function zipBudget(): { spend(file: Source, pages: number): void } {
+  const spent = new Map<string, number>();
+  const max = sourceLimits.zipTranscribedPages;
+  return {
+    spend({ file, entry }, pages) {
+      if (file === undefined || entry === undefined) return;
+      const total = (spent.get(file.toString()) ?? 0) + pages;
+      spent.set(file.toString(), total);
+      if (total <= max) return;
+      const problem = `The transcriptions of the ZIP file have more than ${max.toLocaleString('en')} pages.`;
+      throw new MinutebookError('limit', `${problem} If you trust it, unpack it and import the folder.`);
+    },
+  };
+}
+
 export async function outlinesOf(files: readonly Source[]): Promise<Outlines> {
   const outlines: Outlines = { transcriptions: [], orders: [], unreadable: new Map() };
+  const budget = zipBudget();
   for (const file of files) {
     const converter = await acquireConverter();
     try {
+      budget.spend(file, 0);
       const { content } = await parseFile(file, converter);
       if (content === null) continue;
+      budget.spend(file, content.pages.flat().length);
       if (content.format === 'mets') outlines.orders.push({ ...content, file });
-      else {
-        const pages = content.pages.map(({ image, regions }) => ({ image, hasText: regions.length > 0 }));
-        outlines.transcriptions.push({ file, format: content.format, pages });
-      }
+      else outlines.transcriptions.push({ ...content, file });
     } catch (error) {
       if (!(error instanceof MinutebookError)) throw error;
       const advice = error.code === 'not_pdf' ? ' Export it again; until then its pages get OCR.' : '';

@@ -37,7 +37,11 @@ export async function withTranscriptions(finds: readonly Find[], { join = true }
   const links = chosenLinks(matches);
   const used = new Set([...links.values()].flatMap((own) => own.map(({ file }) => file)));
   const replaced = new Map<Source, Find[]>();
-  for (const [file, problem] of outlines.unreadable) replaced.set(file, [{ source: { ...file, problem } }]);
+  // These would have had no effect: an empty file that is named after no page, and a METS file without transcriptions.
+  const isUnrelated = (file: Source): boolean =>
+    file.size === 0 ? index.named(file, file.name).length === 0 : /mets/i.test(file.name) && matches.size === 0;
+  for (const [file, problem] of outlines.unreadable)
+    if (!isUnrelated(file)) replaced.set(file, [{ source: { ...file, problem } }]);
   for (const [{ file }, found] of matches) {
     if (used.has(file)) replaced.set(file, []);
     else if (found.length > 0) replaced.set(file, [copy(file)]);
@@ -68,7 +72,10 @@ const copy = ({ path }: Source): Find => ({ skipped: { path, reason: 'same page 
 function volumesOf({ orders }: Outlines, sources: readonly Source[]): Volume[] {
   return orders.map(({ file, pages }) => {
     const resolve = resolverFor(file, sources);
-    return { file, pages: pages.map((addresses) => addresses.flatMap((address) => resolve(address) ?? [])) };
+    return {
+      file,
+      pages: pages.map((addresses) => [...new Set(addresses.flatMap((address) => resolve(address) ?? []))]),
+    };
   });
 }
 
@@ -143,6 +150,11 @@ interface Folder {
   readonly gaps?: readonly string[];
 }
 
+/** What OCR workflows and viewers call the images that they make from a scan. */
+const derivedName =
+  /(?<![a-z])(?:bin(?:ari[sz]ed)?|crop(?:ped)?|de(?:skew|warp|noise)(?:e?d)?|seg|thumb(?:nail)?s?|previews?)(?![a-z])/i;
+const isDerived = ({ relative }: Source): number => Number(derivedName.test(relative.split('/').slice(-2).join('/')));
+
 /** Images that a METS file does not list follow those that it does, so that no page is lost. */
 function foldersToJoin(
   documents: readonly Source[],
@@ -154,15 +166,19 @@ function foldersToJoin(
     const copies = all.map((page) =>
       page
         .filter((one) => isImage(one) && folders.has(folderOf(one)))
-        .sort((one, other) => bestCopyFirst(one, other) || other.size - one.size),
+        .sort((one, other) => isDerived(one) - isDerived(other) || bestCopyFirst(one, other) || other.size - one.size),
     );
     if (!copies.flat().some(isPage)) return [];
     const pages = [...new Set(copies.flatMap((page) => page[0] ?? []))];
     const own = [...new Set(pages.map(folderOf))];
     const images = new Set([...copies.flat(), ...own.flatMap((folder) => folders.get(folder) ?? [])]);
-    for (const folder of own) folders.delete(folder);
-    const names = new Set(pages.map(({ name }) => stemOf(name)));
-    const unlisted = pagesAmong([...images].filter(({ name }) => !names.has(stemOf(name))));
+    for (const folder of new Set([...images].map(folderOf))) {
+      const rest = folders.get(folder)?.filter((image) => !images.has(image)) ?? [];
+      if (rest.length > 0) folders.set(folder, rest);
+      else folders.delete(folder);
+    }
+    const [inMets, names] = [new Set(copies.flat()), new Set(pages.map(({ name }) => stemOf(name)))];
+    const unlisted = pagesAmong([...images].filter((image) => !inMets.has(image) && !names.has(stemOf(image.name))));
     const gaps = copies.flatMap((page, index) => (page.length === 0 ? String(index + 1) : []));
     return [{ images: [...images], pages: [...pages, ...unlisted], beside: file, gaps }];
   });

@@ -39,9 +39,10 @@ export interface NewPage {
   readonly path: string;
 }
 
-export function packed(entry: Omit<PageEntry, 'content'>, page: TranscribedPage): Pick<NewPage, 'entry' | 'bytes'> {
-  const json = JSON.stringify(page);
-  return { entry: { ...entry, content: hash('sha256', json) }, bytes: gzipSync(json, { level: 1 }) };
+export function packed(entry: Omit<PageEntry, 'content'>, json: string): Pick<NewPage, 'entry' | 'bytes'> {
+  // A copy, because zlib returns a view of a buffer of 16 kB.
+  const bytes = Buffer.from(gzipSync(json, { level: 1 }));
+  return { entry: { ...entry, content: hash('sha256', json) }, bytes };
 }
 
 /** For the run log. */

@@ -25,7 +25,7 @@ async function run(request: ConverterRequest, { emit }: CallContext<null>): Prom
   if (request.kind === 'page-count') return (await import('./tiff.ts')).pageCount(file);
   if (request.kind === 'sheet') return (await import('./workbook.ts')).readWorkbook(file);
   if (request.kind === 'transcription')
-    return (await import('../../transcriptions/sandboxed/parse.ts')).readTranscription(file);
+    return (await import('../../transcriptions/sandboxed/parse.ts')).packTranscription(file, request.withPages);
   const { listZip, unzipEntry } = await import('./zip.ts');
   return request.kind === 'unzip' ? unzipEntry(file, request) : listZip(file, progress);
 }

@@ -1,5 +1,6 @@
 // Describes the errors of the ZIP, image and workbook parsers.
 import { MinutebookError } from '../../errors.ts';
+import { readLimits } from '../../limits.ts';
 import { type Problem, problem } from '../messages.ts';
 
 export function problemOf(error: unknown, subject: string): Problem {
@@ -10,6 +11,15 @@ export function problemOf(error: unknown, subject: string): Problem {
   const cause = isInternal ? 'it is damaged' : error.message.slice(0, 200).replace(/\.$/, '');
   return { code: 'not_pdf', message: `The ${subject} cannot be read: ${cause}.` };
 }
+
+export function checkCount(count: number, max: number, subject: string, unit: string): void {
+  if (count > max)
+    throw new MinutebookError('limit', `The ${subject} has more than ${max.toLocaleString('en')} ${unit}. Split it.`);
+}
+
+/** Call before any work per page. */
+export const checkPages = (count: number, subject: string): void =>
+  checkCount(count, readLimits.pages, subject, 'pages');
 
 export function checkSize(bytes: number, maxBytes: number, subject: string): void {
   if (bytes > maxBytes)

@@ -4,7 +4,7 @@ import { closeSync, openSync } from 'node:fs';
 import { glyph, startFont } from '../../pdf-output/glyphless-font.ts';
 import { addCompressed, numbers, startPdf } from '../../pdf-output/objects.ts';
 import { attachmentEntries, attachSource } from './attachments.ts';
-import { checkSize } from './problems.ts';
+import { checkPages, checkSize } from './problems.ts';
 
 /** In points, from the top left. */
 export interface TextPage {
@@ -55,6 +55,7 @@ export function writeTextPdf(
   { output, maxBytes }: { readonly output: string; readonly maxBytes: number },
 ): void {
   const pages = files.flatMap((file) => file.pages);
+  checkPages(pages.length, 'text');
   checkLetters(pages);
   const descriptor = openSync(output, 'w');
   try {

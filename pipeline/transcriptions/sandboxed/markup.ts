@@ -1,6 +1,8 @@
 // Parses XML and HTML into a tree of elements. No DTD is read, so no entity is defined or fetched.
 import sax from 'sax';
 import { decodeText } from '../../sources/encoding.ts';
+import { sourceLimits } from '../../sources/limits.ts';
+import { checkCount } from '../../sources/sandboxed/problems.ts';
 
 export interface Element {
   /** Without a namespace prefix, like the names of the attributes. */
@@ -25,10 +27,11 @@ export function decodeMarkup(bytes: Buffer): string {
 }
 
 /** Returns the document, whose child is the root element. Throws if XML is not well-formed, or HTML is cut off. */
-export function parseMarkup(text: string, syntax: 'xml' | 'html'): Element {
+export function parseMarkup(text: string, syntax: 'xml' | 'html', onElement?: (element: Element) => void): Element {
   const isXml = syntax === 'xml';
   const document: Element = { name: '', attributes: {}, children: [] };
   const open = [document];
+  let count = 0;
   const parser = sax.parser(isXml, { lowercase: true });
   const isVoid = (name: string): boolean => !isXml && voidElements.has(name);
   parser.onerror = ({ message }) => {
@@ -37,6 +40,9 @@ export function parseMarkup(text: string, syntax: 'xml' | 'html'): Element {
   parser.onopentag = ({ name, attributes }) => {
     const named = Object.entries(attributes).map(([key, value]) => [localName(key), String(value)]);
     const element: Element = { name: localName(name), attributes: Object.fromEntries(named), children: [] };
+    count += 1;
+    checkCount(count, sourceLimits.markupElements, 'file', 'elements');
+    onElement?.(element);
     open.at(-1)?.children.push(element);
     if (!isVoid(name) && open.push(element) > maxDepth) throw new Error(`it is nested more than ${maxDepth} deep`);
   };

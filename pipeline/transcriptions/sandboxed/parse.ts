@@ -2,7 +2,9 @@
 import { readFileSync, statSync } from 'node:fs';
 import { MinutebookError } from '../../errors.ts';
 import { sourceLimits } from '../../sources/limits.ts';
-import type { Mets, Transcription } from '../model.ts';
+import { checkPages } from '../../sources/sandboxed/problems.ts';
+import { markupFormat } from '../detect.ts';
+import { type Mets, type PackedTranscription, type Transcription, transcribedPage } from '../model.ts';
 import { readAlto } from './alto.ts';
 import { readHocr } from './hocr.ts';
 import { childrenOf, decodeMarkup, parseMarkup } from './markup.ts';
@@ -11,33 +13,37 @@ import { readPageXml } from './page-xml.ts';
 
 const readers = { alto: readAlto, PcGts: readPageXml, mets: readMets } as const;
 
-/** A comment may mention tags. */
-function firstTag(text: string): string {
-  let commentEnd = 0;
-  for (const { 1: name, index } of text.matchAll(/<(?:!--|([a-z][\w:]{0,40}))/gi)) {
-    if (index < commentEnd) continue;
-    if (name) return name;
-    commentEnd = text.indexOf('-->', index);
-    if (commentEnd < 0) break;
-  }
-  return '';
-}
-
 /** Null for any other XML or HTML. Throws an error that gives the cause if the file is damaged. */
 export function parseTranscription(bytes: Buffer): Transcription | Mets | null {
   const text = decodeMarkup(bytes);
-  if (/^(?:html|head|body|div)$/i.test(firstTag(text))) {
-    if (!text.includes('ocr_page')) return null;
-    const hocr = readHocr(parseMarkup(text, 'html'));
-    return hocr.pages.length > 0 ? hocr : null;
-  }
-  const [root] = childrenOf(parseMarkup(text, 'xml'));
-  if (root === undefined) throw new Error('it is empty');
-  return Object.entries(readers).find(([name]) => name === root.name)?.[1](root) ?? null;
+  const format = markupFormat(text);
+  if (format === null) throw new Error('it is empty, or not XML');
+  if (format === 'other') return null;
+  let pages = 0;
+  const document = parseMarkup(text, format === 'hocr' ? 'html' : 'xml', ({ name, attributes }) => {
+    if (name === 'Page' || attributes.class?.includes('ocr_page ') || attributes.class?.endsWith('ocr_page'))
+      pages += 1;
+    checkPages(pages, 'transcription');
+  });
+  if (format === 'hocr') return pages > 0 ? readHocr(document) : null;
+  const [root] = childrenOf(document);
+  return root ? readers[format](root) : null;
 }
 
 export function readTranscription(file: Buffer): Transcription | Mets | null {
   if (statSync(file).size <= sourceLimits.transcriptionBytes) return parseTranscription(readFileSync(file));
   const limit = `${sourceLimits.transcriptionBytes / 2 ** 20} MB`;
   throw new MinutebookError('limit', `The transcription is larger than ${limit}. Export one file per page.`);
+}
+
+/** Objects take many times the memory of their JSON, so the parent gets the pages as text, and only if it asks. */
+export function packTranscription(file: Buffer, withPages: boolean): PackedTranscription | Mets | null {
+  const content = readTranscription(file);
+  if (content === null || content.format === 'mets') return content;
+  const pages = content.pages.map((page) => ({
+    image: page.image?.slice(-sourceLimits.addressLength),
+    hasText: page.regions.length > 0,
+    json: withPages ? JSON.stringify(transcribedPage.parse(page)) : undefined,
+  }));
+  return { ...content, pages };
 }

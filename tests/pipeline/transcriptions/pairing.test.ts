@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { zipSync } from 'fflate';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { alto, type Files, hocr, pageXml, writeFiles } from '../../../fixtures/transcribed/formats.ts';
 import { type ListingOptions, listSources, type Source, sourcesOfFile } from '../../../pipeline/run/sources.ts';
 
@@ -145,6 +145,99 @@ it('skips other XML and HTML that only has the place or a word of a transcriptio
     '1.html skipped',
     '2.xml skipped',
   ]);
+});
+
+it.each<[string, string]>([
+  ['page/feed.xml', '<rss><title>Q&A</title></rss>'],
+  ['page/1.xml', '<?xml version="1.0"?><sitemap><url>'],
+  ['alto/notes.xml', ''],
+  ['page/large.xml', `<rss>${' '.repeat(33 * 2 ** 20)}</rss>`],
+  ['index.html', '<!doctype html><meta charset=utf-8><link href="ocr-page.css"><p>Minutes'],
+  ['help.html', `<html><p>The class ocr_page${'<li>'.repeat(300)}`],
+  ['harvest.xml', '<OAI-PMH><mets>&nbsp'],
+  ['mets.xml', '<mets><title>Q&A</title></mets>'],
+])('skips the unrelated and malformed %s, also in a ZIP file', async (name, content) => {
+  const files = { '1.pdf': Buffer.from(pdf), [name]: Buffer.from(content) };
+  const expected = ['1.pdf', `${path.basename(name)} skipped`];
+  expect(await listed(files)).toEqual(expected);
+  expect(await listed({ 'a.zip': zipSync(files, { level: 1 }) }, ['a.zip'])).toEqual(expected);
+});
+
+describe('a METS file', () => {
+  const files = (...names: string[]): Files =>
+    Object.fromEntries(names.map((name) => [name, name.endsWith('.xml') ? page : image]));
+  const division = (attributes: string, ...ids: string[]) =>
+    `<div ${attributes}>${ids.map((id) => (id.startsWith('<') ? id : `<fptr FILEID="${id}"/>`)).join('')}</div>`;
+  const withMap = (own: Files, map: string, locations = (href: string) => [href]): Files => {
+    const entries = Object.keys(own).map(
+      (id) =>
+        `<file ID="${id}">${locations(id)
+          .map((href) => `<FLocat href="${href}"/>`)
+          .join('')}</file>`,
+    );
+    return { ...own, 'mets.xml': `<mets><fileSec>${entries.join('')}</fileSec><structMap>${map}</structMap></mets>` };
+  };
+  const three = files('a.jpg', 'b.jpg', 'c.jpg', 't/x.xml');
+  const at = (order: number, ...ids: string[]) => division(`TYPE="page" ORDER="${order}"`, ...ids);
+
+  it.each([
+    [division('ORDER="2"', at(1, 'a.jpg')), division('ORDER="1"', at(2, 'b.jpg'), at(1, 'c.jpg', 't/x.xml'))],
+    [division('', at(3, 'a.jpg'), at(1, 'c.jpg', 't/x.xml')), division('', at(2, 'b.jpg'))],
+    [division('TYPE="double page"', at(1, 'c.jpg', 't/x.xml'), at(2, 'b.jpg')), division('', at(1, 'a.jpg'))],
+  ])('counts ORDER among siblings or through the volume: %#', async (...parts) => {
+    expect(await listed(withMap(three, division('', ...parts)))).toEqual(['book[c.jpg<t/x.xml#0 b.jpg a.jpg]']);
+  });
+
+  it.each([
+    ['TYPE="item"', ['b.jpg', 'a.jpg', 't/x.xml', 't/y.xml'], 'book[b.jpg<t/x.xml#0 a.jpg<t/y.xml#0]'],
+    ['TYPE="page"', ['a.jpg', 't/x.xml', 'b.jpg', 't/y.xml'], 'book[a.jpg<t/x.xml#0 b.jpg<t/y.xml#0]'],
+    ['', ['b.jpg', 'a.jpg', 't/a.xml', 't/b.xml'], 'book[b.jpg<t/b.xml#0 a.jpg<t/a.xml#0]'],
+    ['', ['a.jpg', 'b.jpg', 'c.jpg', 't/b.xml'], 'book[a.jpg b.jpg<t/b.xml#0 c.jpg]'],
+  ])('may have several pages in a division: %#', async (type, names, expected) => {
+    expect(await listed(withMap(files(...names), division(type, ...names)))).toEqual([expected]);
+  });
+
+  it('may name a file at several locations', async () => {
+    const map = division('', at(1, 'c.jpg', 't/x.xml'), at(2, 'b.jpg'), at(3, 'a.jpg'));
+    const locations = (href: string) => ['https://example.org/full/default.jpg', href, `https://example.org/${href}`];
+    expect(await listed(withMap(three, map, locations))).toEqual(['book[c.jpg<t/x.xml#0 b.jpg a.jpg]']);
+  });
+
+  it('lists derived images, which are neither pages nor documents', async () => {
+    const own = (n: number) => [
+      `OCR-D-BIN/${n}.IMG-BIN.tif`,
+      `img/${n}.jpg`,
+      `lines/${n}_1.jpg`,
+      `lines/${n}_2.jpg`,
+      `t/x${n}.xml`,
+    ];
+    const all = { ...files(...own(1), ...own(2)), 'img/1.jpg': image + image, 'img/2.jpg': image + image };
+    const found = await listed(withMap(all, division('', at(1, ...own(1)), at(2, ...own(2)))));
+    expect(found.filter((one) => !one.endsWith('skipped'))).toEqual(['book[1.jpg<t/x1.xml#0 2.jpg<t/x2.xml#0]']);
+  });
+});
+
+describe('too many pages', () => {
+  const altoOf = (pages: number) => `<alto><Layout>${'<Page/>'.repeat(pages)}</Layout></alto>`;
+
+  it.each([
+    ['1.xml', altoOf(1_000_000), '10,000 pages'],
+    ['1.xml', `<PcGts>${'<Page/>'.repeat(10_001)}</PcGts>`, '10,000 pages'],
+    ['1.xhtml', `<html>${'<p class="ocr_page"></p>'.repeat(10_001)}</html>`, '10,000 pages'],
+    ['1.xml', `<mets><structMap>${'<div/>'.repeat(10_001)}</structMap></mets>`, '10,000 pages'],
+    ['1.xml', `<alto>${'<a/>'.repeat(1_000_000)}</alto>`, '1,000,000 elements'],
+  ])('fail the file, and not its image: %#', async (name, content, limit) => {
+    expect(await listed({ '1.jpg': image, [name]: content })).toEqual(['1.jpg', expect.stringContaining(limit)]);
+  });
+
+  it('are counted over all files of a ZIP file', async () => {
+    const names = Array.from({ length: 22 }, (_, index) => `${index}.xml`);
+    const files = Object.fromEntries(names.map((name) => [name, Buffer.from(altoOf(10_000))]));
+    const found = await listed({
+      'a.zip': zipSync({ ...files, 'a.pdf': Buffer.from(pdf), 'b.pdf': Buffer.from(pdf) }),
+    });
+    expect(found.filter((one) => one.includes('more than 200,000 pages'))).toHaveLength(2);
+  });
 });
 
 it('ignores transcriptions when asked to', async () => {

@@ -38,7 +38,7 @@ const region = (x: number, y: number, ...texts: string[]): TranscribedRegion => 
 
 async function placed(text: Partial<TranscribedPage>, page: Partial<PageModel> = {}, pageCount = 1) {
   const entry = { page: 1, pageCount, name: '1.xml', sha256: '0'.repeat(64), format: 'page', producer: null } as const;
-  const content = packed(entry, { size: [600, 800], unit: 'pixel', regions: [], ...text });
+  const content = packed(entry, JSON.stringify({ size: [600, 800], unit: 'pixel', regions: [], ...text }));
   const inputs = inlineInputs([{ ...content, file: '', path: '' }]).map((input) => ({ ...input, number: 1 }));
   const context: Context = Object({ inputs, store: openNullStore(), configuration: { ocr: 'auto' } });
   return readDocument.parse(await withTranscription({ info, pages: [{ ...scan, ...page }] }, '', context));
