@@ -3,9 +3,10 @@ import type { PageModel } from '../../schemas/pages.ts';
 import { withMarginNotes } from './columns/margin-notes.ts';
 import { bothColumnsOf, gutterOf, type Matter, stretchesOf } from './columns/matter-columns.ts';
 import type { Block, CellPlace, Line, PrintColumn } from './model.ts';
-import { goesOnOverBreak, paragraphsOf, rightEdgeOf } from './paragraphs.ts';
+import { goesOnOverBreak, isProse, lowMedian, paragraphsOf, rightEdgeOf } from './paragraphs.ts';
 import { type Region, regionsOf } from './regions.ts';
 import type { Row } from './rows.ts';
+import { layoutThresholds as t } from './thresholds.ts';
 import { goesOnTranscribed, transcribedParagraphsOf } from './transcriptions/transcribed-paragraphs.ts';
 import { isTranscribed, type TextColumn } from './transcriptions/transcriptions.ts';
 
@@ -46,12 +47,25 @@ function edgeOf(rows: readonly Row[]): number {
   return rightEdgeOf(rows.flatMap((row) => row.lines));
 }
 
+/** The right edge of each part. A page on which no sentence wraps does not show its own, and takes that of the others. */
+function textEdges(parts: readonly BodyPart[]): number[] {
+  const wraps = ({ rows }: BodyPart) =>
+    rows.some(({ lines: [line] }, i) => line && isProse(line) && /^\p{Ll}{2}/u.test(rows[i + 1]?.lines[0]?.text ?? ''));
+  const whole = parts.filter(({ print }) => !print);
+  const usual = lowMedian(whole.filter(wraps).map(({ rows }) => edgeOf(rows)));
+  return parts.map((part) => {
+    const own = edgeOf(part.rows);
+    return part.print || wraps(part) || usual - own < t.hangPt ? own : usual;
+  });
+}
+
 export function blocksOf(parts: readonly BodyPart[], transcribed: boolean): Block[] {
   let tables = 0;
   const nextTable = () => tables++;
+  const edges = textEdges(parts);
   const columns = transcribed
     ? transcribedColumns(parts, nextTable)
-    : parts.map((part) => [...sideOf(part), ...plainColumns(part, part.rows, nextTable)]);
+    : parts.map((part, i) => [...sideOf(part), ...plainColumns(part, part.rows, nextTable, edges[i])]);
   const blocks: Block[] = [];
   parts.forEach((part, i) => {
     const paragraphs = (columns[i] ?? []).flatMap(({ lines, edge, cell }) =>
@@ -60,7 +74,7 @@ export function blocksOf(parts: readonly BodyPart[], transcribed: boolean): Bloc
       ),
     );
     const own = part.isCaption ? oneBlock(part.rows) : paragraphs;
-    if (part.followsBreak && !columns[i]?.[0]?.opensMatter) joinOverBreak(blocks, own, edgeOf(part.rows), transcribed);
+    if (part.followsBreak && !columns[i]?.[0]?.opensMatter) joinOverBreak(blocks, own, edges[i] ?? 0, transcribed);
     blocks.push(...(part.notes ? withMarginNotes(own, part.notes) : own));
   });
   return blocks;
@@ -70,9 +84,13 @@ function sideOf({ side }: BodyPart): BodyColumn[] {
   return side.length > 0 ? [{ lines: side, edge: rightEdgeOf(side), cell: null }] : [];
 }
 
-function plainColumns(part: BodyPart, rows: readonly Row[], nextTable: () => number): BodyColumn[] {
+function plainColumns(
+  part: BodyPart,
+  rows: readonly Row[],
+  nextTable: () => number,
+  edge = edgeOf(part.rows),
+): BodyColumn[] {
   if (part.isCaption) return [];
-  const edge = edgeOf(part.rows);
   return regionsOf(part.page, rows).flatMap((region) => columnsOf(region, edge, nextTable));
 }
 

@@ -66,7 +66,7 @@ export function usualPitch(lines: readonly Line[]): (size: number) => number {
 }
 
 /** A wide line that ends within a sentence. */
-function isProse(line: Line): boolean {
+export function isProse(line: Line): boolean {
   return line.box[2] > t.justifiedEm * line.size && !endsSentence(line.text);
 }
 
@@ -101,12 +101,14 @@ function continues(
     const distance = line.baseline - above.baseline;
     const usual = pitch(line.size);
     if (distance < 0 || distance > t.spacedOutGap * usual) return false;
+    const isBelowHeading = above.bold && /^\p{Lu}\p{Ll}/u.test(line.text) && distance > t.labelGapEm * line.size;
+    if (isBelowHeading && !/(?:[,-]| \p{Ll}{1,3})$/u.test(above.text.slice(-4))) return false;
     if (distance > t.paragraphGap * usual && !isSpacedOut(paragraph, line, rightEdge)) return false;
   }
   if (/\p{L}[¬⸗‗]$/u.test(above.text) && /^[¬⸗‗]?\p{L}/u.test(line.text)) return true;
   if (Math.abs(above.size - line.size) > t.sameSizePt || !isOneWeight(above, line)) return false;
   if (startsCapitals(above, line) || startsHeading(above, line) || endsHeading(paragraph, line)) return false;
-  if (isEntry(above, line)) return false;
+  if (isEntry(above, line) || isNextFile(first, above, line)) return false;
   if (!isFull(above, line, rightEdge) && !runsOn(above, line, rightEdge) && !isJustified(paragraph, line)) return false;
   if (
     opensEntry(line.text) &&
@@ -208,6 +210,17 @@ function isEntry(line: Line, next: Line): boolean {
   return line.text.endsWith(':') || (/^\p{Lu}/u.test(next.text) && !/^[-,\u00AD]$/u.test(line.text.slice(-1)));
 }
 
+/** `Annex 1 - Map` above `Annex 2 - Budget`, or a line below a file name. */
+function isNextFile(first: Line, above: Line, line: Line): boolean {
+  const [lead, next] = [first, line].map(
+    ({ text }) => /^(\p{Lu}\p{L}{2,12})\.? (?:\d{1,3}|\p{Lu}|[-–])[.:]? /u.exec(text)?.[1],
+  );
+  return (
+    (lead !== undefined && lead === next) ||
+    (/\.(?:pdf|docx?|xlsx?|pptx?)\)?$/iu.test(above.text.slice(-6)) && /^[\p{Lu}\d]/u.test(line.text))
+  );
+}
+
 /** Letters at the end of a line of a contents list: leaders, blanks and the number of a page. */
 const pageNumberEnd = 12;
 
@@ -226,13 +239,14 @@ function isInitial(above: Line, line: Line): boolean {
 
 /** `1.`, `a)`, `•`, `–`, `§ 4`: the start of an entry of a list or an item. */
 function opensEntry(text: string): boolean {
-  return /^(?:[•●▪■◦○‣\-–—*\u{F0B7}\u{F0A7}]|[*(]{0,2}(?:\d{1,3}(?:\.\d{1,2}){0,3}|\d{2,4}-\d{2,4}|[a-zæøå]|[ivx]{1,5})[.):]|§)\s/iu.test(
+  return /^(?:[•·●▪■◦○‣➢►\-–—*\u{F0B7}\u{F0A7}\u{F0D8}\u{F076}]|[*(]{0,2}(?:\d{1,3}(?:\.\d{1,2}){0,3}|\d{2,4}-\d{2,4}|[a-zæøå]|[ivx]{1,5})[.):]|§)\s/iu.test(
     text,
   );
 }
 
 function alignsWithEntry(first: Line, line: Line): boolean {
-  return opensEntry(first.text) && Math.abs(first.box[0] - line.box[0]) < t.indentPt;
+  const isSubtitle = first.bold && /^\d/u.test(first.text) && /^[-–]/u.test(line.text);
+  return opensEntry(first.text) && !isSubtitle && Math.abs(first.box[0] - line.box[0]) < t.indentPt;
 }
 
 function endsSentence(text: string): boolean {

@@ -4,23 +4,24 @@
 //   Approved
 
 import { runningKey } from './furniture/running-keys.ts';
-import { type Block, firstLine } from './model.ts';
+import { type Block, firstLine, lastLine } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 
-/** Given blocks in reading order, returns them with each recurring first line as a block of its own. */
+/** Given blocks in reading order, returns them with each recurring first line, and each bold label below a heading, as a block. */
 export function withRecurringHeadings(blocks: readonly Block[]): Block[] {
   const numbered = blocks.filter((block) => /^\p{Lu}/u.test(firstLine(block).text) && endsInNumber(block));
   const headed = new Set(
     [...Map.groupBy(numbered, (block) => runningKey(firstLine(block))).values()].filter(isHeading).flat(),
   );
-  return blocks.flatMap((block) =>
-    headed.has(block) && block.lines.length > 1
-      ? [
-          { ...block, lines: block.lines.slice(0, 1) },
-          { ...block, lines: block.lines.slice(1) },
-        ]
-      : [block],
-  );
+  const alone = blocks.flatMap(({ lines }) => (lines.length === 1 && lines[0]?.bold ? lines : []));
+  const labels = Map.groupBy(alone, ({ text, size }) => `${size} ${text}`);
+  return blocks.flatMap((block) => {
+    const { text, size } = lastLine(block);
+    const isLabel = (labels.get(`${size} ${text}`)?.length ?? 0) > 1 && /^\p{Lu}\P{N}{3,30}$/u.test(text);
+    const endsInLabel = isLabel && !block.cell && lastLine(block).bold && block.lines.at(-2)?.bold;
+    const at = headed.has(block) ? 1 : endsInLabel ? -1 : 0;
+    return [block.lines.slice(0, at), block.lines.slice(at)].flatMap((lines) => (lines[0] ? { ...block, lines } : []));
+  });
 }
 
 function endsInNumber(block: Block): boolean {

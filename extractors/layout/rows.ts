@@ -32,9 +32,57 @@ export function rowsOf(page: PageModel, words: readonly Word[]): Row[] {
       [size, base] = [em, word.baseline];
     }
   }
-  const found = groups.map((group) => rowOf(page, group));
+  const found = withRaisedNumbers(
+    page,
+    groups.map((group) => rowOf(page, group)),
+  );
   if (found.every(({ lines }) => lines.length < 2)) return found;
   return splitAtGutters(page, joinWideGaps(page, joinJustified(page, found)));
+}
+
+/**
+ * Moves a number that is centred beside a wrapped title to the title's first line:
+ *
+ *        Repairs to the pier after the
+ *   12
+ *        storms of January
+ */
+function withRaisedNumbers(page: PageModel, rows: Row[]): Row[] {
+  const wordsOf = (row: Row) => row.lines.flatMap((line) => line.words.map(({ word }) => word));
+  for (const [i, row] of rows.entries()) {
+    const title = rows[i - 1]?.lines[0];
+    if (!title || (row.lines[0]?.box[0] ?? 0) > title.box[0] - title.size) continue;
+    const number = wordsOf(row).filter((word) => right(word.box) < title.box[0]);
+    if (!itemNumber.test(number.map(({ text }) => text).join(' '))) continue;
+    const rest = wordsOf(row).slice(number.length);
+    const [above, below] = [titleRows(rows, i, -1, title), titleRows(rows, i, 1, title)];
+    const top = above[Math.min(above.length, below.length) - 1];
+    const foot = below[Math.min(above.length, below.length) - 1];
+    if (!top || !foot || Math.abs(top.baseline + foot.baseline - 2 * row.baseline) > t.belowEm * title.size) continue;
+    const isBetween = row.baseline - title.baseline < title.size;
+    // On a line of the title it looks like the next entry of a list, unless no entry ends above it.
+    const outer = rows[rows.indexOf(top) - 1];
+    const wraps = !/[.:;!?]$/u.test(title.text) && (title.bold || /^\p{Ll}/u.test(rest[0]?.text ?? ''));
+    const isApart = outer !== undefined && top.baseline - outer.baseline > t.linePitchEm * title.size;
+    const isAligned = Math.abs((rest[0]?.box[0] ?? 0) - title.box[0]) < t.indentPt;
+    const isFull = right(title.box) > right(row.lines.at(-1)?.box ?? title.box) - t.hangingGapEm * title.size;
+    if (!isBetween && !(wraps && isApart && isAligned && isFull && above.length === below.length)) continue;
+    rows[rows.indexOf(top)] = rowOf(page, [...number, ...wordsOf(top)]);
+    rows[i] = rowOf(page, rest);
+  }
+  return rows.filter(({ lines }) => lines.length > 0);
+}
+
+/** The rows that follow one closely, upwards or downwards, and begin where the title does and in its type. */
+function titleRows(rows: readonly Row[], from: number, step: 1 | -1, title: Line): Row[] {
+  const taken: Row[] = [];
+  for (let row = rows[from + step]; row?.lines[0]; row = rows[from + step * (taken.length + 1)]) {
+    const [{ box, bold, size }, last] = [row.lines[0], taken.at(-1) ?? rows[from] ?? row];
+    if (Math.abs(box[0] - title.box[0]) > t.indentPt || bold !== title.bold || size !== title.size) break;
+    if (Math.abs(row.baseline - last.baseline) > t.linePitchEm * size) break;
+    taken.push(row);
+  }
+  return taken;
 }
 
 /**
@@ -71,6 +119,7 @@ function partedAt(page: PageModel, line: Line, gutters: readonly number[], heade
   const usual = () => gaps.toSorted((a, b) => a - b)[Math.floor(gaps.length / 2)] ?? 0;
   const at = words.findIndex((word, i) => {
     const gap = gaps[i - 1] ?? 0;
+    if (bullet.test(words[i - 1]?.text ?? '') || (i === 1 && /^[-–—*]$/u.test(words[0]?.text ?? ''))) return false;
     if (i === 1 && hangingMark.test(words[0]?.text ?? ''))
       return headed.some((x) => Math.abs(x - word.box[0]) < t.gutterPt);
     return (
@@ -111,14 +160,17 @@ function rowOf(page: PageModel, words: Word[]): Row {
   return { baseline, size, lines: runs.map((run) => lineOf(page, run)) };
 }
 
-/** `7.A.        Title`: a number mark set apart at the beginning of a row belongs to the text behind it. */
-function hangs(page: PageModel, runCount: number, run: readonly Word[], next: Word): boolean {
-  const mark = run[0];
-  if (runCount !== 1 || run.length !== 1 || !mark) return false;
-  const gap = next.box[0] - right(mark.box);
-  return gap < t.hangingGapEm * sizeOf(page, mark) && hangingMark.test(mark.text) && /^[\p{L}"“„(*]/u.test(next.text);
+/** `7.A.        Title`: a bullet, or a number at the beginning of a row, belongs to the text behind it. */
+function hangs(page: PageModel, runCount: number, [mark, more]: readonly Word[], next: Word): boolean {
+  if (!mark || more || next.box[0] - right(mark.box) >= t.hangingGapEm * sizeOf(page, mark)) return false;
+  if (bullet.test(mark.text)) return /[\p{L}\d]/u.test(next.text);
+  const isMark = hangingMark.test(mark.text) || /^[-–—*]$/u.test(mark.text);
+  return runCount === 1 && isMark && /^[\p{L}"“„(*]/u.test(next.text);
 }
 
+/** With the private-use characters of Symbol and Wingdings, but without their ticks and boxes. */
+const bullet = /^[•·●▪■◦○‣➢►\uF0B7\uF0A7\uF0D8\uF076]$/u;
+const itemNumber = /^(?:(?:\p{Lu}\p{L}{1,8}\.?|§) ?)?\d{1,4}(?:[./]\d{1,4}){0,3}(?:[.):]| ?§)?$/u;
 const hangingMark = /^[*(]{0,2}(?:\d{1,3}(?:\.\d{1,3}){0,3}(?:\.[a-z])?|[a-z]|[ivxlc]{1,5}|§\d{1,4})[.):]{0,2}$/iu;
 
 /** True where a cell gap or an upright printed line stands between two neighbours. */

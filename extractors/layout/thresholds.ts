@@ -32,6 +32,8 @@ export const layoutThresholds = {
   headingCapitals: 6,
   /** A heading or paragraph opens where the pitch exceeds the usual line pitch by this factor. */
   paragraphGap: 1.35,
+  /** A bold line does not wrap to a capital this far below it, even where the usual pitch is that of paragraphs. */
+  labelGapEm: 1.85,
   /** A paragraph set with every second line blank has lines this far apart (usual distances). */
   spacedOutGap: 2.2,
   /** So many neighbouring lines tell the usual pitch of a font size; with fewer it is taken as 1.25 em. */
@@ -115,6 +117,7 @@ export const layoutThresholds = {
   /** This share of its letters is in words of the title, which is within this share of the first page's height. */
   titleShare: 0.75,
   titleZone: 0.35,
+  titlePt: 290,
   /** The same line at the same height, give or take this share of the page height, is a running line. */
   furnitureDrift: 0.015,
   /** ... and of a scanned one of so many signs, by which sheets are put on the glass: 2.5 cm. */

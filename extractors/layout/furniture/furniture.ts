@@ -15,15 +15,11 @@ import { isMisread, runningKey } from './running-keys.ts';
 /** Given the rows of each page, returns the furniture lines with their kind. */
 export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKind> {
   const found = new Map<Line, FurnitureKind>();
-  let counts: ReadonlyMap<string, number> | undefined;
-  const inBody = (text: string) => {
-    counts ??= bodyCounts(pages);
-    return counts.get(text) ?? 0;
-  };
+  const body = Map.groupBy(pages.flatMap(bodyLines), ({ text }) => text);
   for (const edge of ['top', 'bottom'] as const) {
     for (let depth = 0; depth < t.furnitureDepth; depth++) {
       const outermost = pages.flatMap((page) => edgeLines(page, edge, found));
-      if (!markRepeated(outermost, pages.length, inBody, found)) break;
+      if (!markRepeated(outermost, pages.length, body, found)) break;
     }
   }
   for (const [line, kind] of pages.flatMap((page) => unrepeatedFurniture(page, found))) found.set(line, kind);
@@ -69,16 +65,9 @@ function namesPage(text: string): boolean {
   return pageWords.has(word ?? '');
 }
 
-/** How often each text stands between the margin zones of a page. */
-function bodyCounts(pages: readonly PageRows[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const { rows, height } of pages) {
-    for (const { baseline, lines } of rows) {
-      if (!isInBody(baseline / height)) continue;
-      for (const { text } of lines) counts.set(text, (counts.get(text) ?? 0) + 1);
-    }
-  }
-  return counts;
+/** The lines between the margin zones of a page. */
+function bodyLines({ rows, height }: PageRows): Line[] {
+  return rows.flatMap(({ baseline, lines }) => (isInBody(baseline / height) ? lines : []));
 }
 
 function isInBody(at: number): boolean {
@@ -95,6 +84,8 @@ interface EdgeLine {
   readonly key: string;
   /** All lines of its row. */
   readonly row: readonly Line[];
+  /** The first line of the next row, if it is at the top. */
+  readonly below: Line | undefined;
 }
 
 /**
@@ -113,7 +104,8 @@ function edgeLines(page: PageRows, edge: 'top' | 'bottom', found: ReadonlyMap<Li
       outer?.lines.every((line) => found.has(line)) && Math.abs(outer.baseline - baseline) < t.linePitchEm * row.size;
     const depth = edge === 'top' ? at : 1 - at;
     const inZone = depth < (adjoins ? t.tallFurnitureZone : t.furnitureZone);
-    if (!inZone || (edge === 'top' && isNumberOfHeading(row, page.rows[page.rows.indexOf(row) + 1]))) return [];
+    const below = edge === 'top' ? rows[rows.indexOf(row) + 1]?.lines[0] : undefined;
+    if (!inZone || isNumberOfHeading(row, below)) return [];
     const own = lines.filter((line) => !found.has(line));
     return own.map((line) => ({
       line,
@@ -122,33 +114,56 @@ function edgeLines(page: PageRows, edge: 'top' | 'bottom', found: ReadonlyMap<Li
       margin: depth * page.height,
       key: runningKey(line),
       row: lines,
+      below,
     }));
   });
 }
 
 /** `**Item 4.**` right above `**The harbour**`, in the same type: the number of the heading below. */
-function isNumberOfHeading({ lines: [line, more], baseline }: Row, below: Row | undefined): boolean {
-  const title = below?.lines[0];
+function isNumberOfHeading({ lines: [line, more], baseline }: Row, title: Line | undefined): boolean {
   if (!line?.bold || more || !title?.bold || Math.abs(title.size - line.size) > t.sameSizePt) return false;
   if (!wordAndNumber.test(line.text.trim())) return false;
-  return (below?.baseline ?? 0) - baseline < t.headingPitchEm * line.size;
+  return title.baseline - baseline < t.headingPitchEm * line.size;
 }
 
 const dittoAlone = /^(?:[-– ]{0,2}["„“”″〃]{1,4}[-– ]{0,2}|[Dd]o\.)$/u;
 const wordAndNumber = /^(?:\p{L}{3,14}\.?|\p{L}{0,6}\s?§)\s\d{1,4}[.:]?$/u;
 
-/** `**Ks § 43**   **The harbour**`: beside the number stands a title in the same type, another one on each page. */
-function isBesideTitle({ line, row }: EdgeLine, kin: readonly EdgeLine[]): boolean {
+/** `**Ks § 43**   **The harbour**`, `**4. Closed item**`: each page has another number, and another title beside it or none. */
+function isItemHeading({ line, row, below }: EdgeLine, kin: readonly EdgeLine[]): boolean {
   const [number, title, more] = row;
-  if (number !== line || !title || more || !line.bold || !title.bold) return false;
-  if (Math.abs(title.size - line.size) > t.sameSizePt || !wordAndNumber.test(line.text.trim())) return false;
-  return new Set(kin.map((other) => other.row[1]?.text)).size === kin.length;
+  if (number !== line || more || !below || namesPage(line.text)) return false;
+  if (!wordAndNumber.test(line.text) && !/^\d{1,3}[.)] \p{Lu}\p{L}/u.test(line.text)) return false;
+  if (title && (!title.bold || Math.abs(title.size - line.size) > t.sameSizePt)) return false;
+  const isProminent = line.bold || line.size > below.size + t.sameSizePt;
+  return isProminent && new Set(kin.map((other) => other.row.at(-1)?.text)).size === kin.length;
+}
+
+/**
+ * A label such as "Decision" happens to be the first line of some pages. It stands as often in the midst of others, or
+ * there in the same type and place, or always directly above its own text. A numbered heading is repeated on purpose.
+ */
+function isLabel({ line, row }: EdgeLine, kin: readonly EdgeLine[], inBody: readonly Line[], pages: number): boolean {
+  const own = new Set(kin.map((other) => other.line));
+  const twins = inBody.filter((twin) => !own.has(twin));
+  if (twins.length >= kin.length) return true;
+  if (row.length > 1 || kin.length >= pages || /^\w{1,3}[.)] /u.test(line.text)) return false;
+  const isAlike = (other: Line) =>
+    Math.abs(other.size - line.size) <= t.sameSizePt && Math.abs(other.box[0] - line.box[0]) < t.indentPt;
+  const headsText = ({ line: label, below }: EdgeLine) =>
+    label.bold &&
+    below?.bold === false &&
+    isAlike(below) &&
+    below.baseline - label.baseline < t.headingPitchEm * label.size;
+  if (twins.some((twin) => (twin.page > 1 || twin.baseline > t.titlePt) && twin.bold === line.bold && isAlike(twin)))
+    return true;
+  return kin.every(headsText) && new Set(kin.map(({ below }) => below && runningKey(below))).size > 1;
 }
 
 function markRepeated(
   lines: readonly EdgeLine[],
   pageCount: number,
-  inBody: (text: string) => number,
+  body: ReadonlyMap<string, readonly Line[]>,
   found: Map<Line, FurnitureKind>,
 ): boolean {
   const needed = Math.max(2, Math.ceil(Math.min(pageCount, t.furnitureReach) * t.furnitureShare));
@@ -164,12 +179,11 @@ function markRepeated(
       (other) => Math.abs(other.at - line.at) < t.furnitureDrift || Math.abs(other.margin - line.margin) < t.indentPt,
     );
     const pagesOfKin = new Set(kin.map((other) => other.page));
-    if (isBesideTitle(line, kin) || dittoAlone.test(line.line.text)) continue;
+    if (isItemHeading(line, kin) || dittoAlone.test(line.line.text)) continue;
     const sequence = pageNumber(line.line.text) !== null;
     if (pagesOfKin.size < (sequence ? 2 : needed) && !(pagesOfKin.size >= 3 && !sequence)) continue;
-    // A label such as "Decision" happens to be the first line of some pages; it stands as often in the midst of others.
-    const deep = kin.filter((other) => other.line.text === line.line.text && isInBody(other.at));
-    if (!sequence && inBody(line.line.text) - deep.length >= pagesOfKin.size) continue;
+    if (!sequence && isLabel(line, kin, body.get(line.line.text)?.slice(0, 2 * t.furnitureReach) ?? [], pageCount))
+      continue;
     const counts = sequence && countsWithPages(kin);
     if (sequence && !counts && !(pagesOfKin.size >= needed && isAmongRunning(line, found))) continue;
     found.set(line.line, counts ? 'page-number' : 'running-line');
