@@ -52,10 +52,14 @@ export const voteWords = z.strictObject({
   /** Words for the method of voting. */
   methods: rows(voteMethod),
   /**
-   * Numbers of votes in prose, by the slots {yes} {no} {abstain} {absent} {tally} ("6-0" or "5-1-1"); {won} and {lost}
+   * Numbers of votes that no option stands next to, by the slots {yes} {no} {abstain} {absent} {tally} ("6-0" or "5-1-1"); {won} and {lost}
    * where the words do not say who was for it: "rejected with 38 votes against 12".
    */
   counts: phrases,
+  /** Words between a number and its option: "6 [members voted] against". */
+  counters: phrases,
+  /** Labels of a number in a tally that counts no option: "present", "votants". */
+  totals: phrases,
   /** Numbers that look like votes but are not: "31 of 215 members". */
   noCounts: phrases,
   /** The votes for one of several candidates or proposals: "fik # stemmer". They show only that a vote was held. */
@@ -68,6 +72,8 @@ export const voteWords = z.strictObject({
   groupLeads: phrases,
   /** Labels of a list or count of voters ("ayes:", "for stemte:"), and the same words after a voter's name. */
   options: rows(ballotOption),
+  /** An option as a letter after a name in a roll call: "Ek - Y". */
+  letters: rows(ballotOption),
   /** A named voter's vote in prose, the name before the words: "abstained", "stemte imod". */
   spoken: rows(ballotOption),
   /** Words next to a voter's name that are not part of it, besides the offices of attendance: plurals, groups. */

@@ -16,8 +16,16 @@ export interface NumberWords {
 
 /** Given a language's number words and its words for "and", returns what `spelledNumbers` needs. */
 export function numberWordsOf(words: Readonly<Record<string, number>>, and: readonly string[]): NumberWords {
+  const simple = Object.entries(words);
+  const units = simple.filter(([, value]) => value > 0 && value < 10);
+  // "tjugotre", "dreiundzwanzig"
+  const compounds = simple
+    .filter(([, value]) => value >= 20 && value < 100 && value % 10 === 0)
+    .flatMap(([tens, value]) =>
+      units.flatMap(([unit, more]) => [tens + unit, unit + and[0] + tens].map((word) => [word, value + more] as const)),
+    );
   return {
-    values: new Map(Object.entries(words).map(([word, value]) => [withoutAccents(word), value])),
+    values: new Map([...compounds, ...simple].map(([word, value]) => [withoutAccents(word), value])),
     and: new Set(and),
   };
 }
@@ -35,7 +43,7 @@ interface Run {
 export function spelledNumbers(folded: string, { values, and }: NumberWords): SpelledNumber[] {
   const found: Run[] = [];
   let joins = false;
-  for (const { 0: word, index } of folded.matchAll(/[a-zß-öø-ſ]{1,20}/gu)) {
+  for (const { 0: word, index } of folded.matchAll(/[a-zß-öø-ſ]{1,30}/gu)) {
     const value = values.get(withoutAccents(word));
     const run = found.at(-1);
     const near = run !== undefined && /^[\s-]{1,3}(?:\p{L}{1,3}[\s-]{1,2})?$/u.test(folded.slice(run.end, index));

@@ -10,7 +10,7 @@ extraMonths: {jan: 1, feb: 2, febr: 2, mai: 5, septbr: 9, october: 10, octbr: 10
   mar: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10, nov: 11, dec: 12}
 numberWords: {nul: 0, en: 1, et: 1, én: 1, ét: 1, to: 2, tre: 3, fire: 4, fem: 5, seks: 6, syv: 7, otte: 8, ni: 9,
   ti: 10, elleve: 11, tolv: 12, tretten: 13, fjorten: 14, femten: 15, seksten: 16, sytten: 17, atten: 18, nitten: 19,
-  tyve: 20}
+  tyve: 20, tredive: 30, fyrre: 40, halvtreds: 50}
 hours: []
 hourParts: {}
 and: [og, samt]

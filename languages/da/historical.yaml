@@ -12,10 +12,9 @@ dateFillers: [aar, år, aaret, året, anno, ao., dag, i, maaned, måned, herrens
   thorsdagen]
 beforeDay: [den, d., d]
 months: {may: 5, martz: 3}
-numbers: {eet: 1, een: 1, sex: 6, sexten: 16, tredive: 30, tredve: 30, fyrre: 40, fyrretyve: 40, halvtreds: 50,
-  halvtredsindstyve: 50, tres: 60, tresindstyve: 60, tredsindstyve: 60, halvfjerds: 70, halvfjerdsindstyve: 70,
-  firs: 80, firsindstyve: 80, halvfems: 90, halvfemsindstyve: 90, hundrede: 100, hundred: 100, tusind: 1000,
-  tusinde: 1000}
+numbers: {eet: 1, een: 1, sex: 6, sexten: 16, tredve: 30, fyrretyve: 40, halvtredsindstyve: 50, tres: 60,
+  tresindstyve: 60, tredsindstyve: 60, halvfjerds: 70, halvfjerdsindstyve: 70, firs: 80, firsindstyve: 80, halvfems: 90,
+  halvfemsindstyve: 90, hundrede: 100, hundred: 100, tusind: 1000, tusinde: 1000}
 beforeHour: [kl, klokken]
 afterHour: [slet]
 hourOffsets: {halv: -30, kvart i: -15, kvart over: 15}

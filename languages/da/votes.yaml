@@ -46,7 +46,8 @@ methods:
   - electronic: [elektronisk afstemning, stemt elektronisk, digital afstemning]
   - roll-call: [navneopråb]
   - voice: [akklamation]
-counts: ['enstemmigt [vedtaget] \({yes} stemmer',
+counts: ['flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede)',
+  'enstemmigt [vedtaget] \({yes} stemmer',
   '(vedtaget|godkendt|forkastet|nedstemt|afstemning) [med|:] [\(]{tally}', 'for [*] [*] stemte[:] {yes}',
   'for [*] [*] stemte … \({yes}\)', '(imod|mod) [*] [*] stemte … \({no}\)',
   '{yes} (ejere|husstande|parceller|andelshavere|lejligheder|medlemmer|stemmer|stemmeberettigede) for',
@@ -68,6 +69,8 @@ counts: ['enstemmigt [vedtaget] \({yes} stemmer',
   'imod: {no}', 'blank[e|t][:] {abstain}', 'ja[:] {yes} [,|;] nej[:] {no}', '{abstain} hverken for eller imod',
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet|valgt) med {no} stemme[r] (imod|mod)',
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet) med {yes} stemmer']
+counters: [stemme, stemmer, stemte, medlem, medlemmer, personer, byrådsmedlemmer, som, der, har, stemt]
+totals: [til stede, tilstede, fremmødte, stemmeberettigede, i alt, afgivne stemmer]
 noCounts: ['{yes} stemmer pr.', '{yes} stemmer [pr|per] husstand']
 shares: ['(fik|får|opnåede|modtog|opnår) … # stemme*', 'valgt med # stemme*']
 headings: [afstemning*, stemmeafgivning, afstemningsresultat, stemmetal]
@@ -83,8 +86,9 @@ options:
   - no: [imod stemte, imod, mod, nej, stemte imod, nej-stemmer, mod stemte, følgende stemte imod]
   - abstain: [undlod at stemme, undlod, hverken for eller imod, hverken for eller imod stemte,
       stemte hverken for eller imod]
-  - blank: [blank, blanke, blankt, stemte blankt]
+  - blank: [blank, blanke, blanke stemmer, blankt, stemte blankt]
   - absent: [fraværende, ikke til stede]
+letters: []
 spoken:
   - abstain: [undlod at stemme, stemte hverken for eller imod, undlader at stemme]
   - no: [stemte imod, stemte mod, stemmer imod, stemte nej]

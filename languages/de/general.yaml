@@ -17,9 +17,10 @@ abbreviations: ['1', '2', '3', '4', '5', '6', '7', '8', '9', '10', '11', '12', '
 dateOrder: dmy
 extraMonths: {jänner: 1, jan: 1, jän: 1, feber: 2, feb: 2, septbr: 9, october: 10, octbr: 10, novbr: 11, decbr: 12,
   december: 12, febr: 2, mrz: 3, mär: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10, nov: 11, dez: 12}
-numberWords: {'null': 0, kein: 0, keine: 0, keiner: 0, keinen: 0, ein: 1, eine: 1, einer: 1, einem: 1, eins: 1, zwei: 2,
-  drei: 3, vier: 4, fünf: 5, sechs: 6, sieben: 7, acht: 8, neun: 9, zehn: 10, elf: 11, zwölf: 12, dreizehn: 13,
-  vierzehn: 14, fünfzehn: 15, sechzehn: 16, siebzehn: 17, achtzehn: 18, neunzehn: 19, zwanzig: 20}
+numberWords: {'null': 0, kein: 0, keine: 0, keiner: 0, keinen: 0, ein: 1, eine: 1, einer: 1, einem: 1, eins: 1,
+  zwei: 2, drei: 3, vier: 4, fünf: 5, sechs: 6, sieben: 7, acht: 8, neun: 9, zehn: 10, elf: 11, zwölf: 12, dreizehn: 13,
+  vierzehn: 14, fünfzehn: 15, sechzehn: 16, siebzehn: 17, achtzehn: 18, neunzehn: 19, zwanzig: 20, dreißig: 30,
+  dreissig: 30, vierzig: 40, fünfzig: 50}
 hours: []
 hourParts: {}
 and: [und, sowie, u., '&']

@@ -11,8 +11,8 @@ dateFillers: [anno, ao., im, jahr, jahre, jahres, des, monats, tag, tage, ten, h
 beforeDay: [den, am, vom, d.]
 months: {jenner: 1, hornung: 2, merz: 3, maerz: 3, martz: 3, may: 5, brachmonat: 6, heumonat: 7, herbstmonat: 9,
   weinmonat: 10, christmonat: 12}
-numbers: {zwey: 2, drey: 3, dreißig: 30, dreissig: 30, vierzig: 40, fünfzig: 50, sechzig: 60, siebzig: 70,
-  siebenzig: 70, achtzig: 80, neunzig: 90, hundert: 100, tausend: 1000}
+numbers: {zwey: 2, drey: 3, sechzig: 60, siebzig: 70, siebenzig: 70, achtzig: 80, neunzig: 90, hundert: 100,
+  tausend: 1000}
 beforeHour: []
 afterHour: [uhr]
 hourOffsets: {halb: -30, '1/2': -30, ½: -30, '1/4': -45, ¼: -45, '3/4': -15, ¾: -15, dreiviertel: -15, viertel nach: 15,

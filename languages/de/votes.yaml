@@ -77,10 +77,14 @@ counts: ['{no} nein[-stimm*]', '{yes} \(von #\) ja-stimmen', '{yes} x (ja|zustim
   'mit {yes}:{no} [stimmen]', 'mit {yes} : {no} [stimmen]',
   '(abstimmungsergebnis|abstimmung|abgestimmt|stimmenverhältnis|stimmergebnis|ergebnis) [:] {yes} (:|zu|gegen) {no}',
   '{yes} : {no} (stimmen|angenommen|beschlossen|genehmigt|abgelehnt)', 'mit {won} (gegen|zu) {lost} [stimmen]',
+  '{yes} stimmen gegen {abstain} (enthaltung*|stimmenthaltung*)',
   '{won} stimmen gegen {lost}', '{yes} ja-stimme[n]', '{no} nein-stimme[n]', '{no} gegenstimme[n]',
   '{abstain} enthaltung[en]', '{abstain} stimmenthaltung[en]', '{abstain} [stimmen] enthaltung',
   'bei {abstain} enthaltung*', 'mit {yes} stimmen', 'ja[-stimmen][:] {yes}', 'nein[-stimmen][:] {no}', 'dafür[:] {yes}',
   'dagegen[:] {no}', 'enthaltung[en][:] {abstain}', '{yes} dafür', '{no} dagegen']
+counters: [stimme, stimmen, stimmten, stimmte, mitglied, mitglieder, ratsmitglieder, personen, x, mal, mit]
+totals: [anwesend, anwesende, anwesende mitglieder, stimmberechtigt, stimmberechtigte, gesamt, insgesamt,
+  mitgliederzahl, abgegebene stimmen]
 noCounts: ['bis zu {yes} stimmen', 'hat {yes} stimmen', '{yes} stimmberechtig*', '{yes} stimmen pro',
   '{yes} stimmen je', '• {yes} stimmen:', 'von {yes} stimmen']
 shares: ['(erhält|erhielt|erhalten|erhielten|bekommt|bekam|entfallen|entfielen) … # stimme*',
@@ -101,15 +105,20 @@ voterLeads:
 groupLeads: [die fraktionen, die fraktion, fraktion, fraktionen]
 options:
   - yes: [ja, ja-stimmen, ja-stimme, dafür, für, dafür stimmten, dafür stimmen, zustimmung, zustimmungen,
-      für den antrag, mit ja stimmten, pro]
+      für (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage), mit ja stimmten, pro]
   - no: [nein, nein-stimmen, nein-stimme, dagegen, gegen, dagegen stimmten, dagegen stimmen, gegenstimmen, gegenstimme,
-      ablehnung, ablehnungen, mit nein stimmten, contra, gegen den antrag]
-  - abstain: [enthaltung, enthaltungen, enth., enthalt., stimmenthaltung, stimmenthaltungen, enthalten,
+      ablehnung, ablehnungen, mit nein stimmten, contra,
+      gegen (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage)]
+  - abstain: [enthaltung, enthaltungen, enth., enth, enthalt., stimmenthaltung, stimmenthaltungen, enthalten,
       enthalten haben sich, der stimme enthalten]
   - blank: [leer, leere stimmen, leer eingelegt]
   - absent: [abwesend, nicht anwesend]
-  - recused: [befangen, befangenheit, im ausstand]
+  - recused: [befangen, befangenheit, im ausstand, persönlich beteiligt]
   - not-voting: [nicht abgestimmt, nicht teilgenommen, keine teilnahme, ungültig]
+letters:
+  - yes: ['j']
+  - no: ['n']
+  - abstain: ['e']
 spoken:
   - abstain: [enthält sich, enthielt sich, enthalten sich, enthielten sich, enthält sich der stimme]
   - no: [stimmt dagegen, stimmte dagegen, stimmten dagegen, stimmen dagegen, stimmt mit nein, stimmte mit nein]

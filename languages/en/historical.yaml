@@ -11,8 +11,7 @@ days: [first, second, third, fourth, fifth, sixth, seventh, eighth, ninth, tenth
 dateFillers: [day, of, in, 'on', year, our, lord, a.d., a. d., a.d, ad, anno, domini, month]
 beforeDay: [the, this, ye]
 months: {}
-numbers: {thirty: 30, forty: 40, fifty: 50, sixty: 60, seventy: 70, eighty: 80, ninety: 90, hundred: 100,
-  thousand: 1000}
+numbers: {sixty: 60, seventy: 70, eighty: 80, ninety: 90, hundred: 100, thousand: 1000}
 beforeHour: []
 afterHour: ["o'clock", "o' clock", o clock, oclock, "o'clk", of the clock]
 hourOffsets: {half past: 30, half-past: 30, '1/2 past': 30, ½ past: 30, quarter past: 15, quarter after: 15,

@@ -104,7 +104,7 @@ methods:
   - secret-ballot: [secret ballot, ballots were, paper ballot*, by ballot]
   - written: [written vote, written consent, email vote, e-mail vote, postal vote, by mail]
   - consent: [unanimous consent, by consent, consent vote]
-counts: ['vote was {yes} to {no}',
+counts: ['vote was {yes} to {no}', 'vote[:] {tally}',
   '(carried|carries|passed|passes|failed|fails|lost|defeated|vote) [unanimously] \({tally}',
   '{yes} (yea|yeas|aye|ayes) [,|;|and|to] {no} (nay|nays|no|noes) [[,|;|and] {abstain} abst*]',
   '(motion|resolution|amendment|vote|bylaw|ordinance) (carried|passed|failed|was defeated|lost|defeated) {yes} (to|-) {no}',
@@ -123,6 +123,9 @@ counts: ['vote was {yes} to {no}',
   '{yes} (voted|voting) (for|in favor|in favour|yes|aye)', '{no} (voted|voting) (against|no|nay)',
   '{yes} (aye|ayes|yea|yeas|in favor|in favour)', '{no} (nay|nays|noes)',
   '(with|and) {abstain} (abstention|abstentions|abstaining)', '{abstain} abstention*', '{no} opposed']
+counters: [vote, votes, voted, voting, member, members, councillor, councillors, councilmembers, commissioners,
+  trustees, directors, were, was]
+totals: [present, members present, total, total votes, votes cast, eligible]
 noCounts: ['majority of {yes}', '{yes} votes required', '{yes} vote* … (necessary|needed|required)']
 shares: ['(received|receiving|receives|receive|got|polled|obtained) # vote*', 'elected (with|by) # vote*']
 headings: [vote*, 'voting [record]', recorded vote, 'roll call [vote]', division, 'result of [the] vote', poll]
@@ -147,6 +150,9 @@ options:
   - excused: [excused, leave of absence]
   - recused: [recused, recusal, recusing, conflict, recusals]
   - not-voting: [not voting, did not vote, no vote, non-voting, pass]
+letters:
+  - yes: ['y']
+  - no: ['n']
 spoken:
   - abstain: ['[who] abstained', abstaining, '[who] abstains', abstain]
   - no: ['[who] voted against', dissenting, voting no, '[who] voted (no|nay)', voting against, 'opposed [the motion]',

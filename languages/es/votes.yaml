@@ -58,6 +58,8 @@ counts: ['(aprobad*|rechazad*|votación) (por|:) {tally}',
   '[votos] en contra [:] {no}', '(abstenciones|abstención) [:] {abstain}', '{yes} a favor [,|y|;|/] {no} en contra',
   '{yes} a favor', '{no} en contra', 'sí : {yes}', 'votos afirmativos [:] {yes}', 'votos negativos [:] {no}',
   'por {yes} <voices> (contra|frente a) {no}']
+counters: [voto, votos, concejales, concejal, miembros, votan, votaron]
+totals: [presentes, asistentes, votantes, total, votos emitidos]
 noCounts: ['{yes} votos (necesarios|requeridos|válidos|emitidos)', '{no} en contra de', 'la {abstain} abst*',
   'con {yes} voto* particular']
 shares: ['(obtiene|obtienen|obtuvo|obtuvieron|recibe|recibió) [*] # voto*', '(elegido|elegida) (con|por) # voto*']
@@ -77,6 +79,9 @@ options:
   - blank: [en blanco, votos en blanco, votos nulos, nulos, blancos]
   - absent: [ausentes, ausente, no asisten]
   - not-voting: [no votan, no vota, no participan en la votación, no participa en la votación]
+letters:
+  - yes: ['s']
+  - no: ['n']
 spoken:
   - abstain: [(se abstiene|se abstienen|se abstuvo|se abstuvieron|absteniéndose)]
   - no: [(vota|votan|votó|votaron|votando) en contra]

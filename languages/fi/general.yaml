@@ -15,7 +15,11 @@ extraMonths: {tammikuun: 1, helmikuun: 2, maaliskuun: 3, huhtikuun: 4, toukokuun
   toukok: 5, kesäk: 6, heinäk: 7, elok: 8, syysk: 9, lokak: 10, marrask: 11, jouluk: 12}
 numberWords: {nolla: 0, yksi: 1, yhden: 1, kaksi: 2, kahden: 2, kolme: 3, kolmen: 3, neljä: 4, neljän: 4, viisi: 5,
   viiden: 5, kuusi: 6, kuuden: 6, seitsemän: 7, kahdeksan: 8, yhdeksän: 9, kymmenen: 10, yksitoista: 11,
-  kaksitoista: 12, kolmetoista: 13, neljätoista: 14, viisitoista: 15}
+  kaksitoista: 12, kolmetoista: 13, neljätoista: 14, viisitoista: 15, kuusitoista: 16, seitsemäntoista: 17,
+  kahdeksantoista: 18, yhdeksäntoista: 19, kaksikymmentä: 20, kolmekymmentä: 30, neljäkymmentä: 40, viisikymmentä: 50,
+  yhdellä: 1, yhtä: 1, kahdella: 2, kahta: 2, kolmella: 3, kolmea: 3, neljällä: 4, neljää: 4, viidellä: 5, viittä: 5,
+  kuudella: 6, kuutta: 6, seitsemällä: 7, seitsemää: 7, kahdeksalla: 8, kahdeksaa: 8, yhdeksällä: 9, yhdeksää: 9,
+  kymmenellä: 10, kymmentä: 10}
 hours: []
 hourParts: {}
 and: [ja, sekä]

@@ -13,9 +13,8 @@ days: [ensimmäisenä, toisena, kolmantena, neljäntenä, viidentenä, kuudenten
 dateFillers: [vuonna, wuonna, v., päivänä, päiwänä, 'p:nä', pnä, p.]
 beforeDay: []
 months: {}
-numbers: {kuusitoista: 16, seitsemäntoista: 17, kahdeksantoista: 18, yhdeksäntoista: 19, kaksikymmentä: 20,
-  kolmekymmentä: 30, neljäkymmentä: 40, viisikymmentä: 50, kuusikymmentä: 60, seitsemänkymmentä: 70,
-  kahdeksankymmentä: 80, yhdeksänkymmentä: 90, sataa: 100, tuhat: 1000, tuhatta: 1000}
+numbers: {kuusikymmentä: 60, seitsemänkymmentä: 70, kahdeksankymmentä: 80, yhdeksänkymmentä: 90, sataa: 100,
+  tuhat: 1000, tuhatta: 1000}
 beforeHour: [klo, kello, 'k:lo', kl]
 afterHour: []
 hourOffsets: {puoli: -30, '1/2': -30, ½: -30}

@@ -47,7 +47,7 @@ methods:
 counts: ['äänin {yes} jaa [,|ja] {no} ei [[,|ja] {abstain} tyhjä*]',
   '{yes} jaa [,|ja|-ääntä] {no} ei [[,|ja] {abstain} (tyhjä|tyhjää)]',
   '{yes} jaa-ääntä [,|ja] {no} ei-ääntä [[,|ja] {abstain} (tyhjä|tyhjää)*]',
-  'jaa-ääniä [annettiin] {yes} [,|ja] ei-ääniä [annettiin] {no}', 'äänin {yes} - {no} [- {abstain}]', 'äänin {tally}',
+  'jaa-ääniä [annettiin] {yes} [,|ja] ei-ääniä [annettiin] {no}', 'äänin {won} - {lost} [- {abstain}]', 'äänin {tally}',
   'äänin {yes} puolesta [,|ja] {no} vastaan', '{yes} ääntä (puolesta|jaa) [,|ja] {no} [ääntä] (vastaan|ei)',
   'puolesta [annettiin|oli] {yes} ääntä [,|ja] vastaan {no} ääntä', 'tyhjiä [ääniä] oli {abstain}',
   '{yes} puolesta [,|ja] {no} vastaan', 'jaa {yes} [kpl] [,|;] ei {no} [kpl]', 'jaa[-ääniä|-ääntä][:] {yes}',
@@ -56,6 +56,8 @@ counts: ['äänin {yes} jaa [,|ja] {no} ei [[,|ja] {abstain} tyhjä*]',
   '{absent} poissa', 'poissa {absent}', '{won} ääntä vastaan {lost}', '{yes} äänellä {no} vastaan',
   '{yes} äänellä {no} ääntä vastaan', 'äänin {yes} puolesta[,] {no} vastaan',
   '{yes} ääntä puolesta [ja|,] {no} vastaan', '{no} ääntä vastaan [ja|,] {yes} puolesta']
+counters: [ääni, ääntä, ääniä, äänellä, kpl, jäsentä, valtuutettua, äänesti, annettiin, oli]
+totals: [läsnä, yhteensä, äänestäjiä]
 noCounts: ['kyllä [ ] ei [ ]', '{yes} ääntä edustaen', '{yes} osakasta', 'jaa = ', jaa on]
 shares: ['(sai|saivat|saa) # ääntä', 'valittiin … # äänellä']
 headings: [äänesty*, äänestykset, äänestystulos, äänestyksen tulos]
@@ -70,6 +72,7 @@ options:
   - blank: [tyhjä, tyhjää, tyhjiä, tyhjät, tyhjän antoivat, tyhjää äänestivät]
   - abstain: [pidättyi, pidättäytyi, pidättyivät]
   - absent: [poissa, poissa olivat, ei läsnä, ei paikalla]
+letters: []
 spoken:
   - no: [äänesti vastaan, äänestivät vastaan, äänesti ei, äänestivät ei]
   - blank: [äänesti tyhjää, äänestivät tyhjää]

@@ -75,6 +75,8 @@ counts: ['(adopté*|rejeté*|vote) (par|:) {tally}',
   'abst* [:] {abstain}', 'abstenu\(e\)s [:] {abstain}', 'en faveur [:] {yes}',
   '(à|avec) {yes} <voices> (favorables|pour)', '{yes} (oui|favorables)', '{no} (non|défavorables|opposition)',
   '{yes} oui [,] (contre|et|/) {no} non', '{no} (avis|voix|vote|votes) contraire*']
+counters: [voix, vote, votes, suffrages, bulletins, membres, conseillers, élus]
+totals: [présents, votants, en exercice, pouvoirs, procurations, exprimés, suffrages exprimés, inscrits, total]
 noCounts: ['{yes} (voix|votes) (requis*|nécessaire*)',
   'pour {yes} (€|euros|ans|jours|mois|personnes|habitants|enfants|logements|%|heures)', 'pour {yes} € …',
   "{no} contre {abstain} (en|l'*)", "{yes} pour (la|le|les|l'*|un|une|des|ce|cette|cent|100|mille|tous|chaque)",
@@ -102,6 +104,9 @@ options:
   - not-voting: [ne prend pas part au vote, ne prennent pas part au vote, ne participe pas au vote,
       ne participent pas au vote, nppv, non votants, non votant, n'ont pas pris part au vote, n'a pas pris part au vote,
       refus de vote]
+letters:
+  - yes: ['p']
+  - no: ['c']
 spoken:
   - abstain: [s'abstient, s'abstiennent, s'est abstenu, s'est abstenue, se sont abstenus, s'abstenant]
   - no: ['[a|ont] voté contre', vote contre, votent contre, votant contre, s'oppose, s'opposent]

@@ -14,9 +14,9 @@ abbreviations: [a.d.h.v, a.i, afd, al, art, b.v, bijv, bv, blz, ca, c.q, d.d, dd
 dateOrder: dmy
 extraMonths: {jan: 1, feb: 2, febr: 2, mrt: 3, mar: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10,
   oct: 10, nov: 11, dec: 12}
-numberWords: {nul: 0, geen: 0, een: 1, één: 1, twee: 2, drie: 3, vier: 4, vijf: 5, zes: 6, zeven: 7, acht: 8, negen: 9,
-  tien: 10, elf: 11, twaalf: 12, dertien: 13, veertien: 14, vijftien: 15, zestien: 16, zeventien: 17, achttien: 18,
-  negentien: 19, twintig: 20, eenentwintig: 21, dertig: 30, veertig: 40}
+numberWords: {nul: 0, geen: 0, een: 1, één: 1, twee: 2, drie: 3, vier: 4, vijf: 5, zes: 6, zeven: 7, acht: 8,
+  negen: 9, tien: 10, elf: 11, twaalf: 12, dertien: 13, veertien: 14, vijftien: 15, zestien: 16, zeventien: 17,
+  achttien: 18, negentien: 19, twintig: 20, dertig: 30, veertig: 40, vijftig: 50}
 hours: []
 hourParts: {}
 and: [en, '&', alsmede, alsook]

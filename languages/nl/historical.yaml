@@ -10,7 +10,7 @@ days: [eersten, tweeden, derden, vierden, vijfden, zesden, zevenden, achtsten, n
 dateFillers: [anno, ao., in, het, jaar, jare, des, jaars, op, der, maand, van, de, dag, heden, onzes, heeren]
 beforeDay: [den]
 months: {january: 1, february: 2, meert: 3, mey: 5, meij: 5}
-numbers: {vijftig: 50, zestig: 60, zeventig: 70, tachtig: 80, negentig: 90, honderd: 100, duizend: 1000}
+numbers: {zestig: 60, zeventig: 70, tachtig: 80, negentig: 90, honderd: 100, duizend: 1000}
 beforeHour: []
 afterHour: [uur, ure, uren]
 hourOffsets: {half: -30, kwart voor: -15, kwart over: 15}

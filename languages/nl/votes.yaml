@@ -62,6 +62,8 @@ counts: ['(aangenomen|verworpen|stemming) [met|:] [\(]{tally}', 'met {tally} ste
   '{no} nee-stemmen', '{no} neen-stemmen', '{yes} leden (vóór|stemmen vóór)', '{yes} voorstemmers',
   '{no} tegenstemmers', '[stemmen] vóór : {yes}', '[stemmen] tegen : {no}', 'onthouding* : {abstain}',
   '{yes} (ja|akkoord) [en|,|;] {no} (nee|neen)']
+counters: [stem, stemmen, stemden, stemde, leden, lid, raadsleden, x]
+totals: [aanwezig, totaal, uitgebracht, uitgebrachte stemmen]
 noCounts: ['{yes} stemmen per', '{yes} stemmen (vereist|nodig|uitgebracht)',
   '{yes} (leden|raadsleden|eigenaren) (aanwezig|vertegenwoordigd|voor de)', '{yes} voor (de|het|een|deze|dit)']
 shares: ['(krijgt|kreeg|krijgen|kregen|behaalt|behaalde|bekomt|verkrijgt|bekwam) … # stem*',
@@ -89,6 +91,9 @@ options:
   - blank: [blanco, blanco stemmen, ongeldig, blanco en ongeldig]
   - absent: [afwezig, niet aanwezig]
   - not-voting: [niet gestemd, neemt niet deel aan de stemming, nemen niet deel aan de stemming]
+letters:
+  - yes: ['v']
+  - no: ['t']
 spoken:
   - abstain: [(onthoudt|onthouden|onthield|onthielden) zich]
   - no: [(stemt|stemmen|stemde|stemden) tegen, (heeft|hebben) tegengestemd, tegengestemd]

@@ -11,9 +11,9 @@ abbreviations: [chr, joh, th, vilh, fr, kristj, adm, alm, ang, ark, arkivsaksnr,
 dateOrder: dmy
 extraMonths: {jan: 1, feb: 2, febr: 2, marts: 3, septbr: 9, october: 10, oktbr: 10, novbr: 11, decbr: 12, december: 12,
   mar: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10, nov: 11, des: 12}
-numberWords: {'null': 0, ingen: 0, en: 1, ett: 1, et: 1, én: 1, ei: 1, ein: 1, eitt: 1, to: 2, tre: 3, fire: 4, fem: 5,
-  seks: 6, sju: 7, syv: 7, åtte: 8, ni: 9, ti: 10, elleve: 11, tolv: 12, tretten: 13, fjorten: 14, femten: 15,
-  seksten: 16, sytten: 17, atten: 18, nitten: 19, tjue: 20, tyve: 20}
+numberWords: {'null': 0, ingen: 0, en: 1, ett: 1, et: 1, én: 1, ei: 1, ein: 1, eitt: 1, to: 2, tre: 3, fire: 4,
+  fem: 5, seks: 6, sju: 7, syv: 7, åtte: 8, ni: 9, ti: 10, elleve: 11, tolv: 12, tretten: 13, fjorten: 14, femten: 15,
+  seksten: 16, sytten: 17, atten: 18, nitten: 19, tjue: 20, tyve: 20, tretti: 30, tredive: 30, førti: 40, femti: 50}
 hours: []
 hourParts: {}
 and: [og, samt]

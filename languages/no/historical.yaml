@@ -11,8 +11,8 @@ days: [første, andre|annen|anden, tredje|tredie, fjerde, femte, sjette, sjuende
 dateFillers: [aar, år, aaret, året, anno, ao., dag, i, maaned, måned, herrens, thorsdag, laurdag]
 beforeDay: [den, d., d]
 months: {maj: 5, may: 5}
-numbers: {sex: 6, otte: 8, tretti: 30, tredve: 30, tredive: 30, førti: 40, firti: 40, femti: 50, seksti: 60, sytti: 70,
-  åtti: 80, otti: 80, nitti: 90, hundre: 100, hundrede: 100, tusen: 1000, tusind: 1000}
+numbers: {sex: 6, otte: 8, tredve: 30, firti: 40, seksti: 60, sytti: 70, åtti: 80, otti: 80, nitti: 90, hundre: 100,
+  hundrede: 100, tusen: 1000, tusind: 1000}
 beforeHour: [kl, klokken, klokka]
 afterHour: [slet]
 hourOffsets: {halv: -30, kvart på: -15, kvart over: 15}

@@ -79,10 +79,14 @@ counts: ['enstemmig [vedtatt] \({yes} stemmer',
   '{no} røysta (mot|imot)', '{yes} stemmer for', '{no} stemmer (mot|imot)', 'stemmer for[:] {yes}',
   'stemmer (mot|imot)[:] {no}', '(for|ja): {yes}', '(mot|imot|nei): {no}',
   '{abstain} [stemte|stemmer|stemme] (blankt|blanke|blank|avholdende)', '{abstain} blanke [stemmer]', '{abstain} avsto',
-  '(blankt|blanke|blank|avholdende|avholdne)[:] {abstain}', '(fikk|fekk) {yes} (stemme*|røyst*) og (falt|fall|fell)',
+  '(blankt|blanke|blank|avholdende|avholdne)[:] {abstain}',
+  '(*forslag*|innstilling*|framlegg*|tilråding*) … (fikk|fekk) {yes} (stemme*|røyst*)',
+  '(fikk|fekk) {yes} (stemme*|røyst*) og (falt|fall|fell|ble vedtatt|vart vedteke)',
   'falt med {won} mot {lost}', 'vedtatt [med] {won} mot {lost}',
   '{abstain} (lét vere å røyste|lot vere å røyste|let vere å røyste|lot være å stemme|avstod|avsto|avstod frå å røyste)',
   '{yes} røysta for[,] {no} røysta mot']
+counters: [stemme, stemmer, stemte, røyst, røyster, røysta, medlem, medlemmer, representant, representanter, som]
+totals: [til stede, tilstede, stemmeberettigede, totalt, avgitte stemmer]
 noCounts: ['{yes} stemmer pr.', '{yes} stemmeberettig*', '{yes} av # stemmeberettigede', 'møtte {yes} av #',
   '{yes} representanter til stede', 'til stede {yes}', '{no} stemmeberettig*', 'for {yes} år', 'for {yes} kr',
   'for {yes} kroner', 'for {yes} … siden', 'for {yes} (personer|plasser|måneder|uker|dager|studenter|medlemmer)',
@@ -105,6 +109,7 @@ options:
   - abstain: [avsto, avholdende, avholdne, avstår, unnlot å stemme, avholdende stemmer, avhold]
   - blank: [blank, blanke, blankt, stemte blankt, blanke stemmer, blankt stemte]
   - absent: [fraværende, ikke til stede]
+letters: []
 spoken:
   - abstain: [avsto fra å stemme, avsto, unnlot å stemme]
   - no: [stemte mot, stemte imot, stemte i mot, stemmer mot, stemte nei, røysta mot, røysta imot]

@@ -54,6 +54,8 @@ counts: ['(aprovad*|rejeitad*|votação) (por|:) {tally}', '(por|com) {yes} voto
   '{abstain} abstenç*', '{abstain} abstenções', '{abstain} abstenção', '{abstain} <voices> em branco',
   '[votos] a favor [:|-] {yes}', '[votos] contra [:|-] {no}', 'abstenç* [:|-] {abstain}',
   '{yes} a favor[,] [e] {no} contra', '{yes} a favor', '{no} contra', 'por {yes} <voices> contra {no}']
+counters: [voto, votos, membros, vereadores, deputados, votaram]
+totals: [presentes, votantes, total]
 noCounts: ['{yes} votos (necessários|válidos|expressos|entrados)', '{no} contra (a|o|os|as)', 'a {abstain} abst*',
   'as {abstain} abst*']
 shares: ['(obteve|obtém|obtiveram|recebeu|receberam) # voto*', '(eleito|eleita) (com|por) # voto*']
@@ -72,6 +74,9 @@ options:
   - absent: [ausentes, ausente, faltas]
   - not-voting: [não votaram, não votou, não participou na votação, não participaram na votação,
       não tomou parte na votação]
+letters:
+  - yes: ['s']
+  - no: ['n']
 spoken:
   - abstain: [(absteve-se|abstiveram-se|abstendo-se|se absteve)]
   - no: [(votou|votaram|votando) contra]

@@ -15,7 +15,7 @@ extraMonths: {jan: 1, feb: 2, febr: 2, mar: 3, apr: 4, jun: 6, jul: 7, aug: 8, s
   dec: 12}
 numberWords: {noll: 0, ingen: 0, inga: 0, en: 1, ett: 1, två: 2, tre: 3, fyra: 4, fem: 5, sex: 6, sju: 7, åtta: 8,
   nio: 9, tio: 10, elva: 11, tolv: 12, tretton: 13, fjorton: 14, femton: 15, sexton: 16, sjutton: 17, arton: 18,
-  nitton: 19, tjugo: 20}
+  nitton: 19, tjugo: 20, trettio: 30, fyrtio: 40, femtio: 50}
 hours: []
 hourParts: {}
 and: [och, samt, o]

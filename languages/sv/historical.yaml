@@ -10,8 +10,8 @@ days: [första, andra, tredje, fjärde, femte, sjätte, sjunde, åttonde, nionde
 dateFillers: [år, anno, dagen, i, månad, nådens, thorsdagen]
 beforeDay: [den, d., d]
 months: {may: 5}
-numbers: {aderton: 18, tjugu: 20, trettio: 30, fyrtio: 40, femtio: 50, sextio: 60, sjuttio: 70, åttio: 80, nittio: 90,
-  hundra: 100, hundrade: 100, tusen: 1000, ettusen: 1000}
+numbers: {aderton: 18, tjugu: 20, sextio: 60, sjuttio: 70, åttio: 80, nittio: 90, hundra: 100, hundrade: 100,
+  tusen: 1000, ettusen: 1000}
 beforeHour: [kl, klockan]
 afterHour: []
 hourOffsets: {halv: -30, half: -30, '1/2': -30, ½: -30, kvart i: -15, kvart över: 15}

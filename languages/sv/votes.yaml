@@ -64,6 +64,8 @@ counts: ['(rösterna|röstsiffrorna|röstetalen) {tally}',
   '{abstain} (avstår|avstod|nedlagda röster|nedlagd röst|blanka röster|blank röst|avstående)',
   '{abstain} avstår från att rösta', '(avstår|avstod|avstående|nedlagda)[:] {abstain}',
   '{absent} frånvarande [ledamöter|ledamot]']
+counters: [röst, röster, röstar, röstade, ledamot, ledamöter, personer, som, st]
+totals: [närvarande, röstberättigade, totalt, summa]
 noCounts: ['{yes} röstberättigade', '{no} röstberättigade', '{yes} röster per', 'ja[-röst] för', 'nej[-röst] för',
   'för {yes} (år|kr|kronor|personer|månader|ärenden)', '{yes} medlemmar varav {no} fullmakt*']
 shares: ['(fick|får|erhöll|erhåller) … # röst*', 'vald* med # röst*']
@@ -82,6 +84,9 @@ options:
   - abstain: [avstår, avst, avst., avstår från att rösta, avstod, avstående, nedlagda röster, nedlagda]
   - blank: [blank, blanka, blanka röster, blankt, tom, tyhjä, tomma]
   - absent: [frånvarande, frånv, frånv., poissa]
+letters:
+  - yes: ['j']
+  - no: ['n']
 spoken:
   - abstain: [avstår från att rösta, avstod från att rösta, avstår, lägger ned sin röst, lade ned sin röst,
       avstår från att delta]

@@ -169,7 +169,7 @@ function opensTally(unit: Unit, { lexicon }: Source): boolean {
 
 /** "8 medlemmer undlod at stemme.": a short line with numbers of votes. */
 function isNumbers(unit: Unit, { lexicon }: Source): boolean {
-  if (unit.words > t.resultWords || !/\d/u.test(unit.folded)) return false;
+  if (unit.words > t.resultWords || !/[\d:]/u.test(unit.folded)) return false;
   const found = countsIn(unit.folded, 0, lexicon, unit.keys);
   return found !== null && !isAside(unit.folded, found.spans);
 }

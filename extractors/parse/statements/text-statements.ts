@@ -29,12 +29,13 @@ function readIn(span: Span, segmented: Segmented, context: FactContext): readonl
   const { layout, folded, lexicon } = segmented;
   const rollCalls = rollCallsIn(layout.text, folded, span, lexicon);
   const marked = markedRollsIn(layout, folded, span, lexicon);
-  const tables = voteTablesIn(layout.text, folded, span, lexicon);
-  // Read as a list, a table of marks has more voters, since each mark passes for a party.
-  const others = [...tables, ...rollCalls, ...talliesIn(layout.text, folded, span, lexicon)].filter(
-    (tally) => !marked.some((roll) => overlaps(roll.span, tally.span)),
+  const counted = voteTablesIn(layout.text, folded, span, lexicon);
+  const tables = [...marked, ...counted.filter((table) => !marked.some((roll) => overlaps(roll.span, table.span)))];
+  // Read as a list, a table has more voters, since its marks and heads pass for names.
+  const others = [...rollCalls, ...talliesIn(layout.text, folded, span, lexicon)].filter(
+    (tally) => !tables.some((table) => overlaps(table.span, tally.span)),
   );
-  const tallies = [...marked, ...withoutRepeats(others)];
+  const tallies = [...tables, ...withoutRepeats(others)];
   const units = unitsIn(segmented, span).flatMap((unit) =>
     insideTally(unit, tallies) ? belowTally(unit, tallies, segmented) : [unit],
   );

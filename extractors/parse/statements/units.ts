@@ -133,7 +133,7 @@ function decides(label: string, lexicon: Lexicon): boolean {
  */
 function speakerOf(segmented: Segmented, span: Span): { name: Span; from: number } | null {
   const { layout, lexicon } = segmented;
-  const label = /^(\p{Lu}[\p{L}.'’-]{0,30}(?:\s\p{Lu}[\p{L}.'’-]{0,30}){0,4}):\s{1,3}(?=\S)/u.exec(
+  const label = /^(\p{Lu}[\p{L}.'’-]{0,30}(?:\s\p{Lu}[\p{L}.'’-]{0,30}){0,4}):\s{1,3}(?=[^\s\d])/u.exec(
     layout.text.slice(span.start, Math.min(span.end, span.start + 80)),
   );
   if (!label?.[1] || optionsOf(lexicon).meaning(fold(label[1])) !== null || decides(label[1], lexicon)) return null;

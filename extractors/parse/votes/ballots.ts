@@ -9,12 +9,13 @@ import { mayBeName } from '../../text/names/name-gaps.ts';
 import { isNameTail } from '../../text/names/name-suffixes.ts';
 import { listMatcher, longestAt, wholeIn } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import { trimmed } from '../../text/span.ts';
-import { countedAs, noCounts, type VoteCounts } from './counts.ts';
+import { sliceOf, trimmed } from '../../text/span.ts';
+import { noCounts, type VoteCounts } from './counts.ts';
 import { type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
 import { voteMatchers } from './matchers.ts';
 import { afterAddress, bareName, isTitle, looksLikeName } from './names.ts';
+import { countedAs } from './options.ts';
 import { type PartyList, partyListAt } from './party-lists.ts';
 
 export interface NamedVote {
@@ -41,10 +42,7 @@ export function talliesIn(text: string, folded: string, span: Span, lexicon: Lex
   for (const list of lists) {
     const last = tallies.at(-1);
     const goesOn =
-      last &&
-      list.span.start - last.span.end < gap &&
-      !last.ballots.some((vote) => repeats(list, vote)) &&
-      !sameCount(last, list);
+      last && list.span.start - last.span.end < gap && !repeats(last, list, text) && !sameCount(last, list);
     if (goesOn) tallies[tallies.length - 1] = joined(last, list);
     else tallies.push(list);
   }
@@ -66,8 +64,12 @@ function withoutShortParties(tally: Tally, text: string): Tally {
   return { ...tally, ballots };
 }
 
-function repeats(list: Tally, vote: NamedVote): boolean {
-  return list.ballots.some((other) => other.option === vote.option);
+/** An option that comes again opens another vote, unless each row has an option and one new name: "Aye ⇥ Ek". */
+function repeats(tally: Tally, { ballots, span }: Tally, text: string): boolean {
+  const [first] = ballots;
+  if (!first || !tally.ballots.some(({ option }) => option === first.option)) return false;
+  const isRow = ballots.length === 1 && text.slice(tally.span.end, span.start) === '\n';
+  return !isRow || tally.ballots.some(({ name }) => sliceOf(text, name) === sliceOf(text, first.name));
 }
 
 function sameCount(a: Tally, b: Tally): boolean {
@@ -96,7 +98,7 @@ function isTally({ ballots, counts }: Tally): boolean {
 
 /** Those listed as absent did not vote: they are counted, not listed as ballots. */
 function listUnder(text: string, head: ListHead, end: number, lexicon: Lexicon): Tally {
-  const entries = head.number === 0 ? nobody(head) : entriesOf(text, { start: head.end, end }, lexicon);
+  const entries = head.number === 0 ? nobody(head) : entriesOf(text, { start: head.end, end }, head.number, lexicon);
   const key = countedAs(head.option);
   const ballots = key === 'absent' ? [] : entries.votes.map((voter) => ({ ...voter, option: head.option }));
   const number = head.number ?? entries.number ?? (key === 'absent' ? entries.votes.length || null : null);
@@ -117,10 +119,10 @@ interface Entries {
 }
 
 /** Reads names up to the first entry that is not one. */
-function entriesOf(text: string, span: Span, lexicon: Lexicon): Entries {
+function entriesOf(text: string, span: Span, total: number | null, lexicon: Lexicon): Entries {
   const parties = partyListAt(text, span, lexicon);
   if (parties && parties.parties.length > 1) return ofParties(text, parties);
-  const names = namesFrom(text, span, lexicon);
+  const names = namesFrom(text, span, total, lexicon);
   return parties && names.votes.length === 0 && !countsVotes(text, parties, lexicon) ? ofParties(text, parties) : names;
 }
 
@@ -129,13 +131,14 @@ function nobody({ end }: Span): Entries {
   return { votes: [], number: 0, end };
 }
 
-function namesFrom(text: string, span: Span, lexicon: Lexicon): Entries {
+function namesFrom(text: string, span: Span, total: number | null, lexicon: Lexicon): Entries {
   const votes: Voter[] = [];
   let number: number | null = null;
   let end = span.start;
   let group: Group | null = null;
   const parts = partsOf(text, span, lexicon);
   for (const [i, printedPart] of parts.entries()) {
+    if (votes.length > 0 && opensRow(text, printedPart, votes.length === total)) break;
     group = groupOf(text, printedPart, lexicon) ?? group;
     const part = withoutGroup(text, printedPart, group, lexicon);
     const printed = text.slice(part.start, part.end);
@@ -146,7 +149,7 @@ function namesFrom(text: string, span: Span, lexicon: Lexicon): Entries {
       break;
     }
     if (tellsResult(printed, lexicon)) break;
-    const tail = /\s?\((\d{1,4})\)[\s.;]{0,3}$/u.exec(printed);
+    const tail = /(?:\s?\(|\s?[–—=-]\s?)(\d{1,4})\)?[\s.;]{0,3}$/u.exec(printed);
     const body = tail ? { start: part.start, end: part.start + tail.index } : part;
     const found = votersIn(text, body, lexicon) ?? unparsedVoter(text, part, parts[i + 1], lexicon);
     if (!found) break;
@@ -160,6 +163,13 @@ function namesFrom(text: string, span: Span, lexicon: Lexicon): Entries {
     if (part.last) break;
   }
   return { votes, number, end };
+}
+
+/** The list ends with the row that completes its printed count, and before another label with a count: "Leave: 1 - Ek". */
+function opensRow(text: string, { start, end }: Span, isComplete: boolean): boolean {
+  const isLabel =
+    /^[^:\d]{2,30}:\s{0,3}(?:\d|$)/u.test(text.slice(start, end)) && /:\s{0,3}\d/u.test(text.slice(start, end + 4));
+  return isLabel || (isComplete && text[start - 1] === '\n');
 }
 
 /** An entry that does not parse is kept as printed if a name follows it in the same sentence. */
@@ -229,13 +239,15 @@ function ofGroup(voter: Voter, group: Group | null): Voter {
   return group.party === null ? { ...voter, heads: 'unknown' } : { ...voter, party: voter.party ?? group.party };
 }
 
+const footnoteMark = /(?<=[\p{L})])\s?[*†‡¹²³⁴]{1,3}\.?$/u;
+
 const party = /^(?:\p{Lu}{1,4}|\p{Lu}\p{Ll}{0,2}|Ø|Å)$/u;
 
 /** One entry: a name, "Name (A)", a party "A", "A (Name, Name)" or "(A, B)"; null if it is none of these. */
 export function votersIn(text: string, span: Span, lexicon: Lexicon): Voter[] | null {
   const lead = /^[\s•●▪*\-–:]{0,6}/u.exec(text.slice(span.start, span.end))?.[0].length ?? 0;
   const start = span.start + lead;
-  const entry = text.slice(start, span.end).trimEnd();
+  const entry = text.slice(start, span.end).trimEnd().replace(footnoteMark, '');
   const printed = isNameTail(/ (\S{2,6})$/u.exec(entry)?.[1] ?? '') ? entry : entry.replace(/[.:]$/u, '');
   if (/^\([^()]{1,400}\)$/u.test(printed)) {
     const voters = partsOf(text, { start: start + 1, end: start + printed.length - 1 }, lexicon);

@@ -24,7 +24,7 @@ const heads = perLexicon((lexicon: Lexicon) => {
   const leads = leadsOf(lexicon);
   const before = String.raw`((?:^|[.:;,()\n\t])\s{0,3}(?:[•●○◦▪■□‣*·–-]\s{0,3})?)`;
   const ahead = String.raw`(?:(?:[a-zß-öø-ſ]{2,5} )?(?<ahead>\d{1,3}) {1,2})?`;
-  const after = String.raw`\s{0,2}(?:${share}\s?:?(?=\s)|\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\((\d{1,4})\)\s{0,2}[:–-]?|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|[–-](?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
+  const after = String.raw`\s{0,2}(?:${share}\s?:?(?=\s)|(?:-\s{1,2})?\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\((\d{1,4})\)\s{0,2}[:–-]?|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|[–-](?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
   return {
     meaning,
     pattern: keywordSearch(`${before}${ahead}(?<option>${source})${after}`, phrases, beginning),

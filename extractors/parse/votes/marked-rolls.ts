@@ -10,8 +10,8 @@ import type { Layout } from '../../layout/model.ts';
 import { headerFinder } from '../../layout/tables/column-headers.ts';
 import type { Span } from '../../text/span.ts';
 import { type NamedVote, type Tally, votersIn } from './ballots.ts';
-import { countedAs, noCounts, type VoteCounts } from './counts.ts';
-import { optionsOf } from './options.ts';
+import { noCounts, type VoteCounts } from './counts.ts';
+import { countedAs, optionsOf } from './options.ts';
 import { type Cell, type CellRow, cellRowsIn } from './table-cells.ts';
 
 /** Minimum members of such a table: a cross below two sides may be an answer on a form. */

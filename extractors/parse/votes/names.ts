@@ -14,7 +14,7 @@ const nameWord = String.raw`(?:\p{Ll}{1,3}['’-]?)?\p{Lu}[\p{L}\p{M}'’.\u00AD
 const particle = [...nameParticles].map((word) => word.replace('.', String.raw`\.`)).join('|');
 const wordsOfName = `${nameWord}(?:[ /]{1,2}(?:${nameWord}|(?:${particle})(?= ))){0,8}`;
 const ahead = new RegExp(String.raw`[\s:,(–-]{0,4}((?:\p{Ll}{1,14}\s){0,2}?)(${wordsOfName})`, 'uy');
-const nameAtEnd = new RegExp(String.raw`(?<![\p{L}\p{M}])(${wordsOfName})[\s,]{0,3}$`, 'u');
+const nameAtEnd = new RegExp(String.raw`(?<![\p{L}\p{M}])(${wordsOfName})[\s,*†‡]{0,4}$`, 'u');
 
 /** Characters before a phrase that are searched for its name. */
 const reach = 90;

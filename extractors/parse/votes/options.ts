@@ -1,4 +1,5 @@
 // Compiles the voting options of a language into one pattern, and maps printed options to their meaning.
+import type { Vote } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import { fold } from '../../text/folding.ts';
@@ -16,7 +17,7 @@ export interface OptionWords {
   meaning(folded: string): BallotOption | null;
 }
 
-function wordsOf(rows: Rows): OptionWords {
+export function wordsOf(rows: Rows): OptionWords {
   const phrases = rows.flatMap(([, list]) => list.map(fold)).toSorted((a, b) => b.length - a.length);
   const matcher = phraseMatcher(rows);
   return {
@@ -31,3 +32,18 @@ export const optionsOf = perLexicon(({ language }: Lexicon) => wordsOf(language.
 
 /** "Tegen het voorstel stemden", "voting against were": the voters follow. */
 export const leadsOf = perLexicon(({ language }: Lexicon) => wordsOf(language.votes.voterLeads));
+
+/** "votes", "members voted": what may stand between a number and its label. */
+export const countersOf = perLexicon(({ language }: Lexicon) => wordsOf([['other', language.votes.counters]]));
+
+/** "present", "votants": labels in a tally that count no option. */
+export const totalsOf = perLexicon(({ language }: Lexicon) => wordsOf([['other', language.votes.totals]]));
+
+export type CountKey = keyof Vote['counts'];
+
+/** Which count an option belongs to: blank votes are no votes for or against. */
+export function countedAs(option: BallotOption | null | undefined): CountKey | null {
+  if (option === 'yes' || option === 'no' || option === 'abstain') return option;
+  if (option === 'blank') return 'abstain';
+  return option === 'absent' || option === 'excused' ? 'absent' : null;
+}

@@ -14,14 +14,18 @@ import { noCounts } from './counts.ts';
 import { isShortForm } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
 import { bareName, followsTitle, looksLikeName, nameBefore } from './names.ts';
-import { optionsOf } from './options.ts';
+import { wordsOf } from './options.ts';
 
-/** An option after a name: "– yes", ": Aye", ", no;", "(Yes)". */
-const answers = perLexicon((lexicon: Lexicon) => {
-  const { source, phrases, meaning } = optionsOf(lexicon);
-  const pattern = String.raw`(?:[-:]|,(?=\s{0,2}\S{2,12}(?:[;,.]|\s*$))|\((?=[^()]{2,20}\)))\s{0,2}(${source})(?=[\s;,.)]|$)`;
-  return { meaning, search: keywordSearch(pattern, phrases, { reach: 3, characters: '-:,(' }) };
+/** An option after a name: "– yes", ": Aye", ", no;", "(Yes)", "- Y", or alone at the end of its row or clause. */
+const answers = perLexicon(({ language: { votes } }: Lexicon) => {
+  const { source, phrases, meaning } = wordsOf([...votes.options, ...votes.letters]);
+  const sign = String.raw`[-:]|,(?=\s{0,2}\S{1,12}(?:[;,.]|\s*$))|\((?=[^()]{2,20}\))`;
+  const pattern = String.raw`(?:(${sign})\s{0,2}|\s)(${source})(?=[\s;,.)]|$)`;
+  return { meaning, search: keywordSearch(pattern, phrases, { reach: 3, characters: '-:,( ' }) };
 });
+
+/** Minimum answers of a roll call in which no punctuation sets them apart from the names. */
+const fewestUnsigned = 3;
 
 /** Maximum characters between two answers of one roll call. */
 const gap = 90;
@@ -33,20 +37,27 @@ const partyReach = 5;
 export function rollCallsIn(text: string, folded: string, span: Span, lexicon: Lexicon): Tally[] {
   const { meaning, search } = answers(lexicon);
   const hits = search(folded.slice(span.start, span.end), wordKeysWithin(folded, span.start, span.end));
-  const found = hits
-    .map((match) => {
-      const start = span.start + match.index;
-      const name = voterBefore(text, start, lexicon, span.start);
-      const option = meaning(match[1] ?? '');
-      return name && option && name.start >= span.start ? { name, option, end: start + match[0].length } : null;
-    })
-    .filter((answer) => answer !== null);
+  const found = hits.flatMap(({ 0: whole, 1: sign, 2: word = '', index }) => {
+    const [start, end] = [span.start + index, span.start + index + whole.length];
+    const isBare = sign === undefined || word.length === 1;
+    const isLast = /^(?:[\n\t;,.]|$| (?:\p{Ll}{1,3}|&) \p{Lu})/u.test(text.slice(end, Math.min(span.end, end + 6)));
+    // An answer belongs to the name in its row, and "Ek, N." has an initial.
+    if (
+      text.slice(start, end).includes('\n')
+        ? isBare
+        : isBare && (!isLast || (word.length === 1 && !/[-:\t]/u.test(sign ?? text.charAt(start))))
+    )
+      return [];
+    const [name, option] = [voterBefore(text, start, lexicon, span.start), meaning(word)];
+    return name && option && name.start >= span.start ? [{ name, option, end, isBare }] : [];
+  });
   const anew = (between: Span) => leadsRollCall(folded.slice(between.start, between.end), lexicon);
   return runsOf(found, anew).flatMap((run) => {
     const ballots: NamedVote[] = run.map(({ name, option }) => ({ name, party: null, heads: 'one', option }));
     const reported = ballots.some((ballot) => ballot.option === 'yes' || ballot.option === 'no');
     const [first, last] = [run[0], run.at(-1)];
-    if (!first || !last || run.length < 2 || !reported) return [];
+    const fewest = run.some(({ isBare }) => isBare) ? fewestUnsigned : 2;
+    if (!first || !last || run.length < fewest || !reported) return [];
     return [{ span: { start: first.name.start, end: last.end }, ballots, counts: noCounts }];
   });
 }
@@ -55,7 +66,11 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
 function voterBefore(text: string, at: number, lexicon: Lexicon, first: number): Span | null {
   let end = at;
   for (let round = 0; round < besideName; round++) {
-    const name = nameBefore(text, end, lexicon, first);
+    // In a row of cells the name comes first, before a party or a ward.
+    const row = /(?:^|\n)([^\n\t]{2,60})(?:\t[^\n\t]{1,30})?\t$/u.exec(text.slice(Math.max(first, end - gap), end + 1));
+    const cell =
+      row?.[1] && !/[,;:]|\s[–-]\s/u.test(row[0]) ? text.lastIndexOf(row[1], end - row[1].length) + row[1].length : end;
+    const name = nameBefore(text, cell, lexicon, first) ?? nameBefore(text, end, lexicon, first);
     if (name) return name;
     const beside = /(?:\s?\([^()\n]{1,30}\)|,\s?[^,()\n]{2,40})\s?$/u.exec(text.slice(Math.max(first, end - gap), end));
     if (!beside) return null;

@@ -9,8 +9,8 @@ import type { BallotOption } from '../../languages/vote-words.ts';
 import { type Layout, type Line, right } from '../../layout/model.ts';
 import { fold } from '../../text/folding.ts';
 import { linesIn, type Span } from '../../text/span.ts';
-import { countedAs, noCounts, type VoteCounts } from './counts.ts';
-import { optionsOf } from './options.ts';
+import { noCounts, type VoteCounts } from './counts.ts';
+import { countedAs, optionsOf } from './options.ts';
 
 const t = {
   /** Words of the longest line that may be a head or a number: cells of narrow columns. */

@@ -7,8 +7,8 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import type { Span } from '../../text/span.ts';
 import { type NamedVote, type Tally, votersIn } from './ballots.ts';
-import { countedAs, noCounts, type VoteCounts } from './counts.ts';
-import { optionsOf } from './options.ts';
+import { noCounts, type VoteCounts } from './counts.ts';
+import { type CountKey, countedAs, optionsOf, totalsOf } from './options.ts';
 
 /** Minimum and maximum sides that a table counts: one alone may be any heading over a number. */
 const sides = { fewest: 2, most: 6 } as const;
@@ -104,24 +104,28 @@ function rowsIn(text: string, folded: string, span: Span): Row[] {
   });
 }
 
-/** The options of a header row, if every cell is one and at least one is for or against. */
-function sidesOf({ cells }: Row, lexicon: Lexicon): BallotOption[] | null {
-  if (cells.length < sides.fewest || cells.length > sides.most) return null;
-  const { meaning } = optionsOf(lexicon);
-  const head = cells.flatMap((cell) => meaning(cell) ?? []);
-  return head.length === cells.length && (head.includes('yes') || head.includes('no')) ? head : null;
+/** What each column of a header row counts, if every cell is an option or a total and two are options. */
+function sidesOf({ cells }: Row, lexicon: Lexicon): (CountKey | null)[] | null {
+  const options = cells.map((cell) => optionsOf(lexicon).meaning(cell));
+  const yes = options.indexOf('yes');
+  if (yes < 0 && !options.includes('no')) return null;
+  const isTotal = cells.map((cell, i) => totalsOf(lexicon).meaning(cell) !== null && (i < yes || !options[i]));
+  const head = options.map((option, i) => (isTotal[i] ? null : countedAs(option)));
+  // Beside both sides, any other column is no vote: "Body", "Result".
+  const isKnown = options.every((option, i) => option !== null || isTotal[i]) || (yes >= 0 && options.includes('no'));
+  return isKnown && head.filter((key) => key !== null).length >= sides.fewest ? head : null;
 }
 
 /** `8`, `8 votes`, `8 (61.5 %)`, `8 flats / 792‰`: a number, with what it counts and its share. */
 const countedCell = /^(\d{1,4})(?:\s\p{L}{2,15})?(?:\s?[/(–-]?\s?\d{1,4}(?:[.,]\d{1,4})?\s?[%‰]\)?)?$/u;
 
-function countsUnder(head: readonly BallotOption[], { cells }: Row): VoteCounts | null {
-  const numbers = cells.flatMap((cell) => countedCell.exec(cell)?.[1] ?? []);
-  if (cells.length !== head.length || numbers.length !== cells.length) return null;
+function countsUnder(head: readonly (CountKey | null)[], { cells }: Row): VoteCounts | null {
+  if (cells.length !== head.length) return null;
   const counts = { ...noCounts };
-  head.forEach((option, i) => {
-    const key = countedAs(option);
-    if (key !== null) counts[key] ??= Number(numbers[i]);
-  });
-  return counts;
+  for (const [i, cell] of cells.entries()) {
+    const [key, number] = [head[i], /^[-./]{1,3}$/u.test(cell) ? '0' : countedCell.exec(cell)?.[1]];
+    if (key && number === undefined) return null;
+    if (key) counts[key] ??= Number(number);
+  }
+  return counts.yes || counts.no ? counts : null;
 }

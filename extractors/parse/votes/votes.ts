@@ -7,9 +7,10 @@ import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
 import type { FactContext, Scope } from '../context.ts';
 import type { NamedVote } from './ballots.ts';
-import { countedAs, noCounts, numberOf, type VoteCounts } from './counts.ts';
+import { noCounts, numberOf, type VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';
 import { followsTitle } from './names.ts';
+import { countedAs } from './options.ts';
 import { withThirdFigure } from './third-figure.ts';
 import type { VoteFacts } from './vote-facts.ts';
 

@@ -50,6 +50,7 @@ export interface MatterText {
   /** Holds a tally that is printed before its decision. */
   readonly keep: (vote: VoteFacts) => void;
   readonly pending: () => VoteFacts;
+  readonly hasPending: () => boolean;
   /** Does a confirming line decide by itself, without a motion before it? */
   readonly confirms: (statement: Statement) => boolean;
   /** Does a motion have wording besides the names of its movers? */

@@ -62,7 +62,8 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
     const alone = pendingMotion(matters) === undefined && recent(matters, at) === undefined;
     const says = statement.unit.words >= t.ownResultWords || statement.vote.counts.yes !== null;
     const isCountedDefeat = statement.vote.result === 'fail' && statement.vote.counts.no !== null;
-    const isOwn = alone && says && !statement.spoken && (isCountedDefeat || text.confirms(statement));
+    const isOwn =
+      alone && !statement.spoken && (text.hasPending() || (says && (isCountedDefeat || text.confirms(statement))));
     if (isOwn) decided(entry, 'formal');
     else settle(entry);
   },

@@ -58,7 +58,7 @@ export function passages(segmented: Segmented, statements: readonly Statement[])
 }
 
 /** Holds a tally that precedes its decision. */
-function tallyAhead(): Pick<MatterText, 'keep' | 'pending'> {
+function tallyAhead(): Pick<MatterText, 'keep' | 'pending' | 'hasPending'> {
   let kept = noVote;
   const keep = (vote: VoteFacts) => {
     kept = joinedFacts(kept, vote);
@@ -68,7 +68,7 @@ function tallyAhead(): Pick<MatterText, 'keep' | 'pending'> {
     kept = noVote;
     return vote;
   };
-  return { keep, pending };
+  return { keep, pending, hasPending: () => kept.counts.yes !== null || kept.ballots.length > 0 };
 }
 
 /** "Cllr Ek proposed that the limit be extended.": discussion, unless it is seconded. */

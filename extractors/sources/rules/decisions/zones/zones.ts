@@ -164,9 +164,10 @@ function votesOnMotion(
   const { heading } = section;
   const above = sections[sections.indexOf(section) - 1];
   if (!heading || !above) return false;
-  const { headings, motions } = voteMatchers(lexicon);
+  const { headings, motions, seconderAfter } = voteMatchers(lexicon);
   const label = folded.slice(heading.start, heading.end).replace(/[\s:.]{1,4}$/u, '');
-  return wholeIn(headings, label) !== null && hasPhrase(motions, folded.slice(above.body.start, above.body.end));
+  const isMoved = (matcher: typeof motions) => hasPhrase(matcher, folded.slice(above.body.start, above.body.end));
+  return wholeIn(headings, label) !== null && [motions, seconderAfter].some(isMoved);
 }
 
 /** Merges adjacent spans, so that a motion and its resolution are read together. */

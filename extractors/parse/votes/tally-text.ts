@@ -1,0 +1,58 @@
+// Rewrites a sentence without what stands between a count and its label, so that each notation is parsed only once.
+//
+//   four (4) ayes        11 (9 Ap, 2 SV) mot 16        Venstre (6) stemte imod        7 votes (78 %) for
+//   4 ayes               11 mot 16                     Venstre 6 stemte imod          7 votes for
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { spelledNumbers } from '../../text/number-words.ts';
+import type { Span } from '../../text/span.ts';
+import { countersOf, optionsOf } from './options.ts';
+
+interface Replacement extends Span {
+  readonly text: string;
+}
+
+interface TallyText {
+  readonly text: string;
+  /** Maps a span of `text` to one of the original. */
+  readonly printed: (span: Span) => Span;
+}
+
+export function tallyText(folded: string, lexicon: Lexicon): TallyText {
+  const found = folded.includes('(') ? replacementsIn(folded, lexicon) : [];
+  const printedAt = (at: number): number =>
+    found.reduce((place, { start, end, text }) => (start < place ? place + end - start - text.length : place), at);
+  return {
+    text: found.reduceRight((all, { start, end, text }) => all.slice(0, start) + text + all.slice(end), folded),
+    printed: ({ start, end }) => ({ start: printedAt(start), end: printedAt(end) }),
+  };
+}
+
+const patterns = perLexicon((lexicon: Lexicon) => {
+  const words = `${optionsOf(lexicon).source}|${countersOf(lexicon).source}`;
+  return { word: new RegExp(words, 'u'), atEnd: new RegExp(String.raw`(?:\d|${words})\s?$`, 'u') };
+});
+
+/** Characters before a bracket that hold a number or a label. */
+const reach = 40;
+
+function replacementsIn(folded: string, lexicon: Lexicon): Replacement[] {
+  const { word, atEnd } = patterns(lexicon);
+  const lastNumber = (text: string) => spelledNumbers(text, lexicon.numbers).find(({ end }) => end === text.length);
+  return [...folded.matchAll(/\s?\(([^()]{1,400})\)/gu)].flatMap(({ 0: bracket, 1: inside = '', index: start }) => {
+    const end = start + bracket.length;
+    const before = folded.slice(Math.max(0, start - reach), start);
+    const [spelled, digits] = [lastNumber(before), /\d{1,4}$/u.exec(before)?.[0]];
+    const isNumber = /^\d{1,4}$/u.test(inside);
+    const restated = isNumber ? spelled : digits && lastNumber(inside);
+    // Words and digits that disagree give no count.
+    if (restated && (isNumber || restated.start === 0)) {
+      const length = isNumber ? restated.end - restated.start : (digits?.length ?? 0);
+      const text = isNumber ? inside : (digits ?? '');
+      return [{ start: start - length, end, text: Number(text) === restated.value ? text : '?' }];
+    }
+    if (isNumber)
+      return !digits && /^\s\p{L}/u.test(folded.slice(end, end + 2)) ? [{ start, end, text: ` ${inside}` }] : [];
+    const isTally = /\d/u.test(inside) && (word.test(inside) || !/[\p{L}%]/u.test(inside));
+    return !isTally && (spelled || atEnd.test(before)) ? [{ start, end, text: '' }] : [];
+  });
+}
