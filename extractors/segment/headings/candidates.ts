@@ -87,6 +87,7 @@ function candidateAt(layout: Layout, folded: string, lexicon: Lexicon, body: Bod
     number: mark ? { start: block.start + mark.numberStart, end: block.start + mark.numberEnd } : null,
     title: title.span,
     heading: { start: block.start, end: title.span.end },
+    line: firstLine(titled),
     style: titledAt === at ? style : { ...style, indent: firstLine(block).box[0] - (block.print?.shift ?? 0) },
     runIn: title.runIn,
     standardTitle:

@@ -2,6 +2,7 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import { partCount, spacePartCount } from '../../text/characters.ts';
+import { findDates } from '../../text/dates.ts';
 import { listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { isAloneInRow } from '../tables/lone-cells.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
@@ -63,7 +64,7 @@ function opensEntry(title: string): boolean {
 function numberedScore(candidate: UnscoredHeading, context: HeadingContext): number | null {
   const title = titleOf(candidate, context);
   if (!/\p{L}{2}/u.test(title) || isReference(candidate, context) || isCount(candidate, context)) return null;
-  if (isSmallPrint(candidate, context)) return null;
+  if (isSmallPrint(candidate, context) || isDate(candidate, context)) return null;
   if (candidate.mark?.word !== '' && /^[,;]/u.test(title)) return null;
   if (candidate.mark?.close === '' && candidate.mark.word === '' && /^\([^()]{1,80}\)?$/u.test(title)) return null;
   const styled = styleScore(candidate.style, context.body);
@@ -110,6 +111,14 @@ function isSmallPrint({ at }: UnscoredHeading, { layout, body }: HeadingContext)
   const block = layout.blocks[at];
   const line = block ? firstLine(block) : null;
   return line !== null && line.source !== 'ocr' && isSmall(line.size, body);
+}
+
+/** `18. February 2026`: the number is a day. */
+function isDate({ heading }: UnscoredHeading, { folded, lexicon }: HeadingContext): boolean {
+  const text = folded.slice(heading.start, heading.end);
+  return (
+    /^\d{1,2}\.? \p{L}{3,12}\.? \d{4}(?! \p{L}{4})/u.test(text) && findDates(text, lexicon.calendar)[0]?.start === 0
+  );
 }
 
 function titleOf(candidate: UnscoredHeading, { folded }: HeadingContext): string {

@@ -1,4 +1,5 @@
 // Defines heading candidates: number marker, title, font style and score.
+import type { Line } from '../../layout/model.ts';
 import { letterCount, nonSpaceCount } from '../../text/characters.ts';
 import type { Span } from '../../text/span.ts';
 import type { SourceText } from '../model.ts';
@@ -37,6 +38,8 @@ export interface UnscoredHeading {
   readonly number: Span | null;
   readonly title: Span;
   readonly heading: Span;
+  /** The first line of the title. */
+  readonly line: Line;
   readonly style: HeadingStyle;
   /** The title ends inside the block: text follows on the same line. */
   readonly runIn: boolean;

@@ -32,11 +32,11 @@ export interface NumberMark {
 const numbers: readonly (readonly [Numeral, string])[] = [
   [
     'compound',
-    String.raw`(?:(?!\d{1,2}/\d{1,2}/\d)\d{1,4}/\d{2,4}(?:/\d{2,4}(?:-\d{2})?)?|\p{L}{1,4}[-/ ]?\d{1,4}/\d{2,4}(?:/\d{2,4}(?:-\d{2})?)?|\p{L}{1,5}[-_]?\d{1,4}-\d{1,4}(?:-\d{1,4})?|\p{L}[-/]\d{1,4}|\p{L}{2,5}\.\d{1,4}(?!\.?\d)|\p{L}?\d{2,4}-\d{2,4}[a-z]?)(?![\d/-])`,
+    String.raw`(?:(?!\d{1,2}/\d{1,2}/\d)\d{1,4}/\d{2,4}(?:/\d{2,4}(?:-\d{2})?)?|\p{L}{1,4}[-/ ]?\d{1,4}/\d{2,4}(?:/\d{2,4}(?:-\d{2})?)?|\p{L}{1,5}[-_]?\d{1,4}-\d{1,4}(?:-\d{1,4})?|\p{L}{1,4}-\d{1,4}|\p{L}/\d{1,4}|\p{L}{2,5}\.\d{1,4}(?!\.?\d)|\p{L}?\d{2,4}-\d{2,4}[a-z]?|\p{L}{1,4}\d{1,4}(?=[.)](?!\d)|\s?$))(?![\d/]|-\S)`,
   ],
   [
     'arabic',
-    String.raw`(?!0)\d{1,4}(?:\.(?:\d{1,2}|[a-z](?![\p{L}\d]))){1,4}(?![\d.,]\d)|\d{1,3}-?[a-z](?![\p{L}\d])|\d{1,4}(?!(?![ºª])\p{L}|\d|[.,:/-]\d)`,
+    String.raw`(?!0)\d{1,4}(?:\.(?:\d{1,2}|[a-z](?![\p{L}\d]))){1,4}(?![\d.,]\d)|[a-z](?:\.\d{1,2}){1,2}(?![\p{L}\d])|\d{1,3}(?:-?[a-z](?![\p{L}\d])|\([a-z]\))|\d{1,4}(?!(?![ºª])\p{L}|\d|[.,:/-]\d)`,
   ],
   ['roman', String.raw`[ivx]{1,6}(?![\p{L}\d])`],
   ['letter', String.raw`[a-zæøåäö](?![\p{L}\d])`],
@@ -156,21 +156,24 @@ const mayBegin =
 const mayNumber = /^[\s*•(]{0,4}(?:\p{L}{0,5}[-/ _.]?\d|(?:[ivx]{1,6}|[a-zæøåäö])(?![\p{L}\d]))/u;
 
 /**
- * A letter or roman numeral needs punctuation; a bare number needs a space and a letter after it, or nothing
+ * A letter or roman numeral needs punctuation, unless it stands alone; a bare number needs a space and a letter after it, or nothing
  * at all.
  */
 function closes(match: RegExpExecArray, numeral: Numeral, head: string, printed: string): boolean {
   const rest = head.slice(match[0].length);
   if (/^(?:19|20)\d{2}$/u.test(match[2] ?? '') && match[3] !== '.' && match[3] !== ')') return false;
   const closed = match[3] !== '' || /^[\s*•]{0,3}\(/u.test(head);
+  if (/^\p{Lu}$/u.test(printed)) return numeral === 'letter';
   if (numeral === 'roman' && !closed) return bareRoman.test(printed);
   if (numeral === 'letter' || numeral === 'roman') return closed && /^(?:\s|$)/u.test(rest);
+  if (/^(?:\p{L}{2,4}-|\p{L}{1,4})\d{1,4}$/u.test(match[2] ?? '')) return prefixed.test(printed);
   if (closed) return /^(?:\s|$|\p{L})/u.test(rest);
   if (/^\p{L}{2,5}\.\d/u.test(match[2] ?? '')) return filedBy.test(printed) && /^(?:\s|$)/u.test(rest);
   if (numeral === 'compound')
     return (
       loneFile.test(head) ||
       caseOfYear.test(printed) ||
+      prefixed.test(printed) ||
       (/^(?:\s|$)/u.test(rest) && !/^\p{L}?\d+-/u.test(match[2] ?? ''))
     );
   return /^(?:\s{1,12}[\p{L}"'(*]|$)/u.test(rest);
@@ -194,6 +197,9 @@ const initials =
 
 /** `CAB.41 Title`: the uppercase abbreviation of a body. */
 const filedBy = /^\s{0,3}\p{Lu}{2,5}\.\d{1,4}\s{1,6}\p{Lu}/u;
+
+/** `CA-1 Title`, `PL45. Title`, `B273-15 Title`: capitals that name a part of the agenda or a series. */
+const prefixed = /^\s{0,3}\p{Lu}{1,4}(?:\d{1,4}-|-)?\d{1,4}[.):]?(?:\s{0,3}$|\s{1,12}(?:[–-]\s)?["“«]?\p{Lu})/u;
 
 /** `20-0113` alone in its cell: a file of the year 20; `058-2016`: the 58th of 2016. */
 const loneFile = /^\s{0,3}(?:\d{2}-\d{3,4}|\d{3}-(?:19|20)\d{2})\s{0,3}$/u;

@@ -2,6 +2,7 @@
 
 import type { Candidate, Heading, OutlineInput } from '../headings/heading.ts';
 import { confidencesOf } from './confidence.ts';
+import { enclosingChain, outsideSections } from './labelled-items.ts';
 import { proposalsOf } from './proposals.ts';
 import { selectOutline } from './selection.ts';
 import { subHeadings } from './sub-items.ts';
@@ -17,12 +18,13 @@ export function outlineOf(input: OutlineInput): Outline {
   const numbered = input.candidates.filter((candidate) => candidate.mark);
   const plain = input.candidates.filter((candidate) => !candidate.mark);
   const selection = selectOutline(proposalsOf(numbered, plain, input), input);
-  if (!selection) return { headings: [], margin: 0 };
-  const { proposal, margin } = selection;
-  const top = proposal.members;
+  const { proposal, margin = 1 } = selection ?? {};
+  const enclosing = enclosingChain(proposal?.members[0], input);
+  const top = enclosing.length > 0 ? enclosing : proposal?.members;
+  if (!top) return { headings: [], margin: 0 };
   const levels = [
     ...top.map((candidate) => ({ candidate, level: levelWithin(candidate, top) })),
-    ...subHeadings(top, input).map((candidate) => ({ candidate, level: 2 })),
+    ...outsideSections(subHeadings(top, input), top, input).map((candidate) => ({ candidate, level: 2 })),
   ].sort((a, b) => a.candidate.at - b.candidate.at || a.level - b.level);
   const confidences = confidencesOf(levels, numbered, margin < 1 ? 1 / (1 - margin) : null);
   return { headings: levels.map((heading, i) => ({ ...heading, confidence: confidences[i] ?? 0 })), margin };

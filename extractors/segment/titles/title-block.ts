@@ -21,7 +21,7 @@ export function titleBlock(
   mark: NumberMark,
 ): number | null {
   const [block, below] = [layout.blocks[at], layout.blocks[at + 1]];
-  if (!block) return null;
+  if (!block || (mark.numeral === 'letter' && mark.end === 1 && !(below && sameRow(block, below)))) return null;
   const after = { start: block.start + mark.end, end: block.end };
   const isAccess =
     below && sameRow(block, below) && isAccessPrefix(folded.slice(after.start, after.end).trim(), lexicon);

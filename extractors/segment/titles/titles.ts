@@ -39,14 +39,16 @@ export function titleSpan(
   if (plain !== null) return { span: closed(layout.text, whole.start, whole.start + plain), runIn: true };
   const text = folded.slice(whole.start, whole.end);
   const words = spacePartCount(text);
+  const isStyled = styles.some((style) => isStyledThroughout(layout, block, style));
+  const dashed = numbered && !isStyled ? dashLead(layout.text.slice(whole.start, whole.end)) : null;
+  if (dashed !== null) return { span: { start: whole.start, end: whole.start + dashed }, runIn: true };
   if (block.lines.length === 1 && words <= 14 && !/[.:] \S/u.test(text))
     return { span: closed(layout.text, whole.start, whole.end), runIn: false };
   if (!numbered)
     return words <= (isDoublyStyled(block) ? t.headingWords : t.plainHeadingWords)
       ? { span: closed(layout.text, whole.start, whole.end), runIn: false }
       : null;
-  if (styles.some((style) => isStyledThroughout(layout, block, style)))
-    return { span: closed(layout.text, whole.start, whole.end), runIn: false };
+  if (isStyled) return { span: closed(layout.text, whole.start, whole.end), runIn: false };
   return numberedTitle(layout, lexicon, whole);
 }
 
@@ -153,8 +155,6 @@ function numberedTitle(layout: Layout, lexicon: Lexicon, whole: Span): Title {
   }
   const capitals = capitalsLead(text.slice(whole.start, whole.end));
   if (capitals !== null) return { span: closed(text, whole.start, whole.start + capitals), runIn: true };
-  const lead = first ? dashLead(text.slice(first.start, first.end)) : null;
-  if (lead !== null) return { span: { start: whole.start, end: whole.start + lead }, runIn: true };
   if (first && sentences.length > 1 && sentenceWords <= t.headingWords) return { span: first, runIn: true };
   return { span: closed(text, whole.start, whole.end), runIn: false };
 }
@@ -162,7 +162,7 @@ function numberedTitle(layout: Layout, lexicon: Lexicon, whole: Span): Title {
 /** `B) The roof – the paint is dry, but for the gables.`: a few words, a dash, a sentence. Returns the length of the words. */
 function dashLead(printed: string): number | null {
   const found = /^(\p{Lu}[^.:;,–—\n]{2,60}?)\s[–—]\s?(?=\p{L})/u.exec(printed.slice(0, 80));
-  if (!found?.[1] || partCount(found[1]) > t.leadWords || !/[.!?]["”)]?$/u.test(printed)) return null;
+  if (!found?.[1] || partCount(found[1]) > t.leadWords || !/[.!?:]["”)]?$/u.test(printed)) return null;
   if (endsInBrackets(found[1])) return null;
   return partCount(printed.slice(found[0].length)) >= t.leadText ? found[1].length : null;
 }

@@ -2,6 +2,7 @@
 import { firstLine, type Layout, lastLine, right } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import type { Paragraph } from '../tokens.ts';
+import { type Branch, hierarchyOf } from './hierarchy.ts';
 import { extentOf, type ListEntry, listEntries, parentsOf } from './lists.ts';
 import { magnitude, shapeOf } from './words.ts';
 
@@ -41,6 +42,7 @@ export function layoutFeatures(segmented: Segmented, paragraphs: readonly Paragr
       .replaceAll(/[Aa]{2,9}/gu, shapeOf('Xy'));
   const entries = listEntries(segmented);
   const [entryOf, parents] = [new Map(entries.map((entry) => [entry.block, entry])), parentsOf(entries)];
+  const hierarchy = hierarchyOf(segmented);
   const fullWidth = paragraphs.map(widthOf).sort((a, b) => a - b)[Math.floor(0.9 * paragraphs.length)] || 1;
   const repeats = Map.groupBy(paragraphs, wording);
   const forms = new Map<string, Paragraph[]>();
@@ -64,6 +66,7 @@ export function layoutFeatures(segmented: Segmented, paragraphs: readonly Paragr
       `length=${magnitude(paragraph.end - paragraph.start)}`,
       `width=${Math.min(5, Math.round((5 * widthOf(paragraph)) / fullWidth))},${paragraph.lines.length > 1}`,
       ...(entry ? listFeatures(entry, parents.has(entry), layout) : []),
+      ...hierarchyFeatures(hierarchy.get(paragraph)),
       `position=${magnitude(index)}`,
       `tenth=${Math.floor((10 * index) / paragraphs.length)}`,
       `peers=${magnitude(peers.length)}`,
@@ -88,6 +91,17 @@ function listFeatures(entry: ListEntry, isNested: boolean, { bodyEnd }: Layout):
     `list.share=${Math.round((5 * (end - start)) / bodyEnd)}`,
     `list.place=${rank === 0},${rank === list.length - 1},${list[0]?.value === 1}`,
     `list.nested=${isNested},${isDense}`,
+  ];
+}
+
+function hierarchyFeatures(branch: Branch | undefined): string[] {
+  if (!branch) return [];
+  const { above, labels, decisions } = branch;
+  const parent = above.at(-1);
+  return [
+    `parent=${parent && (parent.label ?? parent.isNumbered)}`,
+    `governed=${above.some(({ label }) => label)},${above.some(({ isNumbered }) => isNumbered)}`,
+    `governs=${Math.min(2, decisions)},${Math.min(2, labels - decisions)}`,
   ];
 }
 
