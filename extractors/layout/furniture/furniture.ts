@@ -141,13 +141,14 @@ function isItemHeading({ line, row, below }: EdgeLine, kin: readonly EdgeLine[])
 
 /**
  * A label such as "Decision" happens to be the first line of some pages. It stands as often in the midst of others, or
- * there in the same type and place, or always directly above its own text. A numbered heading is repeated on purpose.
+ * there in the same type and place, or always directly above its own text. A longer heading is repeated on purpose.
  */
 function isLabel({ line, row }: EdgeLine, kin: readonly EdgeLine[], inBody: readonly Line[], pages: number): boolean {
   const own = new Set(kin.map((other) => other.line));
   const twins = inBody.filter((twin) => !own.has(twin));
   if (twins.length >= kin.length) return true;
-  if (row.length > 1 || kin.length >= pages || /^\w{1,3}[.)] /u.test(line.text)) return false;
+  const isShort = line.words.length <= t.labelWords && /^\p{Lu}\p{L}{2}/u.test(line.text);
+  if (!isShort || row.length > 1 || kin.length >= pages) return false;
   const isAlike = (other: Line) =>
     Math.abs(other.size - line.size) <= t.sameSizePt && Math.abs(other.box[0] - line.box[0]) < t.indentPt;
   const headsText = ({ line: label, below }: EdgeLine) =>
