@@ -37,11 +37,21 @@ const remarkMeaning = z.enum([
 ]);
 export type RemarkMeaning = z.infer<typeof remarkMeaning>;
 
+/** What a column holds. `name`: whole names, or surnames beside `given`. `proxy`: who votes for the absent person. */
+const columnKind = z.enum(['name', 'given', 'party', 'proxy', 'detail']);
+export type ColumnKind = z.infer<typeof columnKind>;
+
 export const attendanceWords = z.strictObject({
   /** Labels of attendance lists. The first match wins, so put "not present" before "present". */
   labels: pairRows(listStatus, listOf),
   /** Labels of lists that do not record attendance: distribution lists, invitations. */
   notAttendance: phrases,
+  /** Heads of the columns of an attendance table. */
+  columns: rows(columnKind),
+  /** Whole names of parties, besides those in details.yaml. */
+  parties: phrases,
+  /** People usually have two surnames. */
+  twoSurnames: z.boolean().default(false),
   /** Titles of items that record attendance, anywhere in the minutes. */
   items: phrases,
   /** Sentences about attendance, with {names} at any position. */

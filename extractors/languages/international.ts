@@ -12,6 +12,11 @@ export const nameSuffixes: ReadonlySet<string> = new Set(
   'jr jr. sr sr. jun jun. sen sen. ii iii iv jnr jnr. snr snr. junior senior júnior d.y. d.ä. d.e. d.æ.'.split(' '),
 );
 
+/** Academic degrees after a name, as printed but without full stops. */
+export const degrees: ReadonlySet<string> = new Set(
+  'BA MA BSc MSc BEd MEd BEng MEng MBA EMBA MPA MPH MSW MAS MIM MPhil PhD DPhil EdD LLB LLM Bakk FH'.split(' '),
+);
+
 /** Letters without a Unicode decomposition, and their ASCII spelling in names. */
 export const plainLetters: ReadonlyMap<string, string> = new Map([
   ['ø', 'o'],

@@ -36,6 +36,14 @@ labels:
 notAttendance: [kopi, kopi til, indkaldelse, indkaldte, indkaldt, sendt til, udsendt til, fordeling, cc, på valg, valgt,
   udvalg, næste møde, mødekalender, dagsorden, for stemte, imod stemte, sagsbehandler*, bemærkning*, kontakt*,
   underskrift*]
+columns:
+  - name: [navn, efternavn, fulde navn]
+  - given: [fornavn*]
+  - party: [parti, liste, partibogstav]
+  - proxy: [fuldmagt (til|givet til)]
+  - detail: [funktion, rolle, titel, stilling, status, bemærkning*, repræsenterer]
+parties: ['[det] * folkeparti', '[det|de] radikale venstre', de (konservative|radikale), borgernes parti, løsgænger*,
+  uden for parti, liste *]
 items: [fraværende*, fremmøde*, mødets deltagere*, deltagere*, til stede, afbud*, navneopråb, mødedeltagere,
   indkaldelse af (stedfortræder|suppleant)*, stedfortræder*, velkomst*, ved mødets indledning,
   mødets (åbning|indledning), formalia, konstatering af (fremmøde|fremmødte), habilitet*, inhabilitet*]

@@ -49,6 +49,14 @@ notAttendance: [verteiler, kopie an, kopie, geladen, eingeladen waren, einladung
   tagesordnung, nächste sitzung, dafür, dagegen, ja-stimmen, nein-stimmen, enthaltungen, zuständig, verantwortlich,
   to do*, abstimmung*, wahlergebnis*, stimmen, erledigte traktanden, stimmen für, auszug an, mitteilung an,
   vorzeitig weggegangen, amtsgericht, registergericht]
+columns:
+  - name: [name, nachname, familienname, zuname, 'name[,] vorname', vor- und (nachname|zuname)]
+  - given: [vorname*]
+  - party: [partei, fraktion, partei/fraktion, fraktion/partei]
+  - proxy: [vollmacht an, stimme übertragen an]
+  - detail: [funktion, amt, rolle, status, bemerkung*, anmerkung*, ort, wohnort]
+parties: [die (grünen|linke|partei), bündnis 90/die grünen, bündnis 90 / die grünen, parteilos*, fraktionslos*,
+  '* *partei', freie *liste, '*wählergemeinschaft', bsw, ödp, fw, fwg, uwg]
 items: [begrüßung*, begrüssung*, eröffnung*, formalien*, formalia, formalitäten*, regularien, anwesenheit*,
   feststellung der (beschlussfähigkeit|beschlußfähigkeit|anwesenheit|ordnungs*|ordentlichen*|form*)*,
   wahl (des|der|eines|einer) (versammlungsleit*|protokollführ*|schriftführ*|tagespräsident*|stimmenzähl*|wahlleit*|protokollant*|sitzungsleit*)*,
@@ -82,7 +90,8 @@ exceptions: [
   '(alle|sämtliche) [mitglieder|gemeinderäte|ausschussmitglieder|vorstandsmitglieder] [sind|waren] [anwesend] (außer|ausser|mit ausnahme von|bis auf|ausgenommen) {names}',
   '(vollzählig|anwesend) (außer|bis auf|mit ausnahme von) {names}']
 offices:
-  - vice-chair: [
+  - vice-chair: [vizebgm., vizebgm, vbgm., vbgm,
+      
       (stellv.|stellvertretende|stellvertretender|stv.|stellvertr.) (vorsitzende|vorsitzender|vors.|bürgermeister*|präsident*),
       (2.|3.|zweite|zweiter|dritte|dritter) (vorsitzende|vorsitzender|vors.|bürgermeister*), vizepräsident*,
       vizebürgermeister*, vizegemeindepräsident*, vizeammann, stellvertretende*r vorsitzende*r,

@@ -36,7 +36,8 @@ labels:
       festlegung, festlegungen, vereinbarung, geänderter beschluss]
   - dissent: [minderheitsvotum, persönliche erklärung, persönliche erklärungen, protokollerklärung,
       erklärung zu protokoll, protokollnotiz, sondervotum, zu protokoll, erklärung zur abstimmung]
-  - attachments: [anlage, anlagen, anhang, anhänge, beilage, beilagen, anlagenverzeichnis, anlagenliste,
+  - attachments: [anlage/n, anlage/en, 'anlage\(n\)', 'beilage\(n\)',
+      anlage, anlagen, anhang, anhänge, beilage, beilagen, anlagenverzeichnis, anlagenliste,
       verzeichnis der anlagen, beilagenverzeichnis, anlagen zum protokoll, beigefügte unterlagen, unterlagen, dokumente,
       anlage zum protokoll]
   - next-steps: [weiteres vorgehen, nächste schritte, aufgaben, to do, to do's, to-do, to-dos, todo, todos, maßnahmen,

@@ -47,6 +47,14 @@ labels:
       councilmembers, directors, trustees, commissioners, membership, board of (directors|trustees)]
 notAttendance: [remarks, note, notes, comments, copies to, copy to, distribution, circulation, cc, to be invited,
   summoned, members called, speakers, motion* …, moved …, ayes, noes, nays, in favor, in favour, agenda]
+columns:
+  - name: [name, '(attendee|member|full|last|family) name', surname]
+  - given: [(first|given) name*, forename*]
+  - party: [party, political (party|group)]
+  - proxy: ['proxy (to|given to|holder|held by)']
+  - detail: [title, role, position, office, status, ward, district, organi(s|z)ation, representing, arrived, notes,
+      remarks]
+parties: ['[the] * [*] party', green, independent, independents, democrat, republican, labor, liberal]
 items: ['[call to order and|call to order &] roll call', role call, attendance*, apolog*, present*, attendees,
   members present, establish* … quorum, substitut*, appointment of substitute*, excused absences, leave of absence,
   welcome and apologies, welcome and introductions, introductions]

@@ -53,6 +53,14 @@ notAttendance: [convocatoria, orden del día, votos a favor, votos en contra, a 
   abstención, candidatos, fecha firma, hash, número, asunto, tipo de sesión, copia, destinatario*, interesado*, ponente,
   proponente, titulares, suplentes, vocal, '#º vocal', presidente suplente, distrito *, expediente, próxima reunión,
   carácter, firmantes]
+columns:
+  - name: [apellidos, nombre y apellidos, apellidos y nombre, nombre completo]
+  - given: [nombre]
+  - party: [partido, grupo, grupo (político|municipal)]
+  - proxy: [delega en, voto delegado en]
+  - detail: [cargo, función, puesto, observaciones]
+parties: ['partido * [*] [*]', unidas podemos, no adscrit*, independiente*]
+twoSurnames: true
 items: [asistencia, asistentes, lista de asistencia …, pase de lista …, verificación … quórum …, quórum …, excusas …,
   instalación …, apertura …, constitución de la mesa …, elección de presidente y secretario …, bienvenida …,
   nombramiento de (secretario|presidente) …, apertura de la sesión …]

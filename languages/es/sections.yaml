@@ -26,7 +26,8 @@ labels:
       '… … se (acuerda|acordó|aprueba|resuelve) … (lo siguiente)', el pleno … acuerda, '… el pleno … acuerda',
       la (junta|asamblea|corporación|comisión) … (acuerda|acordó|resuelve|aprueba)]
   - dissent: [voto particular, votos particulares, explicación de votos]
-  - attachments: [anexo, anexos, relación de anexos, lista de anexos, anexos al acta, documentos adjuntos,
+  - attachments: [se (adjunta|adjuntan), 'anexo\(s\)',
+      anexo, anexos, relación de anexos, lista de anexos, anexos al acta, documentos adjuntos,
       documentación adjunta, adjuntos, documentación, documentos, documentos anexos, archivos adjuntos]
   - next-steps: [acciones, tareas, seguimiento, compromisos, próximos pasos, compromisos adquiridos, pendientes,
       tareas pendientes, acciones a realizar]

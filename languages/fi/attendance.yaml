@@ -28,6 +28,13 @@ labels:
 notAttendance: [jakelu, tiedoksi, kutsutut jäsenet, kopio, ehdokkaat, ehdolla, valittiin, valitut, allekirjoitukset,
   allekirjoitus, esityslista, seuraava kokous, yhteyshenkilö*, lisätietoja*, lisätiedot, valmistelija*, vastuuhenkilö,
   jaa, ei, jaa-äänet, ei-äänet, tyhjä, valmistelijat, ote]
+columns:
+  - name: [nimi, sukunimi]
+  - given: [etunimi, etunimet]
+  - party: [puolue]
+  - proxy: [valtakirja annettu]
+  - detail: [tehtävä, asema, rooli, virka-asema, lisätiedot]
+parties: ['[*] *puolue', sitoutumaton, kok, kesk, vihr, vas]
 items: [läsnäolijat*, kokouksen (avaus|avaaminen|laillisuus|päätösvaltaisuus|järjestäytyminen)*, avaus*, nimenhuuto*,
   läsnäolo*,
   (puheenjohtajan|sihteerin|pöytäkirjantarkastajien|pöytäkirjan tarkastajien|ääntenlaskijoiden|toimihenkilöiden|kokouksen *) … (valinta|valitseminen)*,

@@ -30,7 +30,8 @@ labels:
       päätös ja *, hallitus päätti, kokous päätti, päätös yksimielinen]
   - dissent: [eriävä mielipide, eriävät mielipiteet, pöytäkirjalausuma, lausuma, jätetyt eriävät mielipiteet,
       pöytäkirjaan merkitty lausuma]
-  - attachments: [liitteet, liite, oheismateriaali, oheisaineisto, oheisasiakirjat, liiteasiakirjat, liitteenä,
+  - attachments: [liite/liitteet,
+      liitteet, liite, oheismateriaali, oheisaineisto, oheisasiakirjat, liiteasiakirjat, liitteenä,
       liiteluettelo, luettelo liitteistä, pöytäkirjan liitteet, oheisliitteet, asiakirjat, esityslistan liitteet,
       oheismateriaalit]
   - next-steps: [täytäntöönpano, toimenpiteet, jatkotoimenpiteet, toimeenpano, täytäntöönpanotiedot,

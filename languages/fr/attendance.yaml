@@ -46,11 +46,19 @@ labels:
       membres du (bureau|conseil|comité), bureau, composition, conseil d'administration, membres, le bureau]
   - same members: ['(adjoint|adjointe|adjoints|adjointes|adjoint(e)s) [au maire]', maires-adjoints, vice-président*,
       (groupe|liste) …, conseillers délégués, collège (des|d') *, pour (la|le|les) …, échevin*, conseiller* *,
-      les adjoints, les conseillers]
+      les adjoints, les conseillers, titulaire*]
   - same staff: [personnel administratif, services municipaux]
 notAttendance: [convocation, date de (la) convocation, diffusion, destinataire*, copie, copie à, ordre du jour, pour,
   contre, abstention*, votants, nombre de *, rapporteur*, votent en faveur, votent contre, prochaine (séance|réunion),
   candidat*, affichage, quorum, objet, en exercice, conseillers en exercice, membres en exercice, suffrages exprimés]
+columns:
+  - name: [nom, noms, '(nom|noms) [et|-] (prénom|prénoms)', '(prénom|prénoms) [et] (nom|noms)', 'nom, prénom',
+      mandant*]
+  - given: [prénom, prénoms]
+  - party: [parti, groupe politique]
+  - proxy: ['[a|ayant] [donné] (pouvoir|pouvoirs|procuration|procurations) [donné*] à', mandataire*, représenté* par]
+  - detail: [fonction*, qualité, titre, commune, statut, observation*]
+parties: [parti *, les (républicains|écologistes), rassemblement national, la france insoumise, sans étiquette]
 items: [appel, appel nominal …, présence*, présents …, ouverture de la (séance|réunion) …, ouverture …, quorum …,
   vérification du quorum,
   (désignation|désignation du|désignation d'un|designation d'un|nomination du|nomination d'un|élection du|élection d'un) (du|de|d'un|un|secrétaire*|secretaire*) …,
@@ -202,7 +210,7 @@ remarks:
       par (zoom|teams|visioconférence|visio|skype), via (zoom|teams|skype), distanciel, en distanciel]
   - substitute: [(suppléant|suppléante|remplaçant|remplaçante) (de|d'|du) …, remplace …, remplaçant …, suppléant,
       suppléante, en remplacement de …]
-  - present: [présent, présente, présents, présentes, en présentiel]
+  - present: [présent, présente, présents, présentes, en présentiel, "(pouvoir|pouvoirs|procuration) (de|d'*)"]
 marks:
   - present: [x, '✓', '✔', '√', '☒', '☑', p, présent, présente, oui, pr, '•', '●', '1']
   - absent: [a, abs, absent, absente, non, '☐', '-', '–', '0', abs.]
@@ -214,7 +222,7 @@ substitutions: ['{substitute} (remplace|remplaçait|remplaçant|supplée|supplé
   '{substitute} en remplacement de {absent}', '{substitute} en (lieu et place|remplacement) de {absent}']
 representing: [bureau d'études, bureau, entreprise, agence, association, à, représentant, pour, de la société, de, du,
   au nom de, société, cabinet, de l'association]
-relatives: [qui, dont, lequel, laquelle, que, à, a]
+relatives: [qui, dont, lequel, laquelle, que, à, a, par]
 changes:
   - missed: [
       "{name} (ne prend|ne prennent|ne prenait|n'a pas pris|n'ont pas pris|n'ayant pas pris) [pas] part (au débat|à la délibération|aux débats|à la discussion|ni)",

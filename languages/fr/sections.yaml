@@ -23,7 +23,8 @@ labels:
       résolution adoptée, texte adopté, conclusion, conclusions, résolution, il est décidé, décide, dispositif,
       il est résolu, et résolu, décide ce qui suit, la décision suivante est prise, décisions prises]
   - dissent: [dissidence, dissidences, opinion minoritaire, explication de vote, explications de vote, note de minorité]
-  - attachments: [annexe, annexes, pièce jointe, pièces jointes, pieces jointes, documents annexés, documents joints,
+  - attachments: [p.j, 'annexe\(s\)', 'pièce\(s\) jointe\(s\)',
+      annexe, annexes, pièce jointe, pièces jointes, pieces jointes, documents annexés, documents joints,
       documents, pièces annexées, document joint, pièce annexe, pièces annexes, liste des annexes,
       liste des pièces jointes, annexes au procès-verbal]
   - next-steps: [actions, action, à faire, suite à donner, suites à donner, suivi, plan d'action, actions à mener,

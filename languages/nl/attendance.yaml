@@ -41,6 +41,14 @@ labels:
 notAttendance: [verzendlijst, kopie aan, cc, aan, afschrift aan, agenda, voor stemden, tegen stemden, voor, tegen,
   onthouding*, stem* voor, stem* tegen, uitnodiging aan, indieners, rooster van aftreden, kandidaten, insprekers,
   sprekers, kascommissie, portefeuillehouder, volgende vergadering, actiehouder*, contactpersoon, bestemd voor]
+columns:
+  - name: [naam, achternaam, familienaam]
+  - given: [voornaam, voorletters]
+  - party: [partij, fractie]
+  - proxy: [volmacht aan, gemachtigde]
+  - detail: [functie, rol, hoedanigheid, status, opmerking*]
+parties: ['partij (van|voor) de *', '*partij', '(lokaal|gemeente|algemeen) belang*', '*belangen', 'leefbaar *',
+  groenlinks-pvda, onafhankelijk*, volt, fvd]
 items: [opening …, opening, presentie …, aanwezig*, afmeldingen, mededelingen, opening en *, welkom …,
   vaststelling (presentie|quorum), quorum …, samenstelling, afwezigen, verhinderingen, berichten van verhindering,
   'opening, *']

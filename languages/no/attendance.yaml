@@ -41,6 +41,13 @@ notAttendance: ['* (foreninger|lag|grupper|organisasjoner) som ikke (var (tilste
   kopi til, innkalte, innkalt, innkalla, sendt til, utsendt til, sendes til, protokoll sendes til, utskrift til,
   utskrift av enkeltsaker sendes til, fordeling, cc, på valg, valgt, kandidater, for stemte, mot stemte, saksbehandler*,
   kontakt*, underskrift*, agenda, dagsorden, saksliste, neste møte, ansvarlig, forslagsstiller*, taletid, ordet]
+columns:
+  - name: [navn, namn, etternavn, etternamn]
+  - given: [fornavn, førenamn, fornamn]
+  - party: [parti, representerer, repr]
+  - proxy: [fullmakt til]
+  - detail: [funksjon, rolle, stilling, tittel, status, merknad*]
+parties: ['[*] *parti', '*partiet', miljøpartiet de grønne, uavhengig*, ap, sp, frp, krf, sv, mdg]
 items: [navneopprop*, opprop*, frammøte*, fremmøte*, oppmøte*, til stede, tilstede*, forfall*, konstituering*, åpning*,
   møteåpning*, velkommen*, velkomst*, godkjen* av (oppmøt*|frammøt*|fremmøt*|stemmeberett*|forfall|gjester),
   innkalling av vara*, permisjon*, habilitet*, registrering av *, deltakere*, formalia,

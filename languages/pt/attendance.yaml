@@ -43,6 +43,14 @@ labels:
 notAttendance: [convocatória, ordem de trabalhos, ordem do dia, votos a favor, votos contra, a favor, contra,
   abstenções, abstenção, candidatos, assunto, requerente*, proponente*, local, destinatário*, c/c, próxima reunião,
   lista a, lista b, processo, relator, titulares, assinaturas, favor, anexos]
+columns:
+  - name: [nome, nome completo, apelido, apelidos, sobrenome]
+  - given: [nome próprio, primeiro nome]
+  - party: [partido, força política]
+  - proxy: [procuração a]
+  - detail: [cargo, função, qualidade, observações]
+parties: ['partido * [*] [*]', bloco de esquerda, iniciativa liberal, ppd/psd, cds-pp, independente*]
+twoSurnames: true
 items: [presenças …, faltas …, justificação de faltas …, abertura …, chamada …, verificação … (quórum|presenças) …,
   substituições …, composição da mesa, comparecimento, quórum, ausências, tomada de posse …, instalação …,
   comparência …, presença*]
@@ -166,7 +174,7 @@ remarks:
   - present: [presente, compareceu, presencial*]
 marks:
   - present: [x, '✓', '✔', '√', '☒', '☑', p, presente, sim, s, '•', '●', '1']
-  - absent: [a, ausente, não, 'n', f, falta, '☐', '-', '–', '0', fi]
+  - absent: [a, ausente, não, 'n', f, falta, faltou, '☐', '-', '–', '0', fi]
   - excused: [j, fj, justificada, justificado, justificou, procuração, lic, falta justificada]
   - remote: [v, online, videoconferência, virtual, r]
 substitutions: ['{absent} (é|foi|fez-se|será|sendo) [substituído|substituída|substituir] por {substitute}',

@@ -20,7 +20,8 @@ labels:
       encaminhamentos, decidiu-se,
       '… … (deliberou|deliberaram|deliberado|tomou|tomada|tomadas) … (o seguinte|a seguinte|as seguintes) [deliberação|deliberações]']
   - dissent: [declaração de voto, declarações de voto, declaração de voto …, voto de vencido, protesto]
-  - attachments: [anexo, anexos, documentos anexos, documentos, documentação, documentos em anexo, anexos à ata,
+  - attachments: [em anexo, 'anexo\(s\)',
+      anexo, anexos, documentos anexos, documentos, documentação, documentos em anexo, anexos à ata,
       lista de anexos, relação de anexos, índice de anexos]
   - next-steps: [ações, tarefas, próximos passos, seguimento, pendências, ações a desenvolver, plano de ação,
       providências]

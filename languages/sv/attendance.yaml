@@ -37,6 +37,13 @@ notAttendance: ['förvaringsplats [för protokollet]', kopia, kopia till, kallad
   expedieras till, skickas till, för kännedom, cc, omval, nyval, valda, valberedning*, kandidater, föreslagna,
   handläggare*, kontakt*, underskrift*, underskrifter, dagordning, ärenden, nästa möte, tilläggsuppgifter*, beredning,
   beredare, yrkande*, ja-röster, nej-röster, förhindrad ledamot, inkallad ersättare, intygar, utses att justera]
+columns:
+  - name: [namn, efternamn]
+  - given: [förnamn]
+  - party: [parti]
+  - proxy: [fullmakt till]
+  - detail: [funktion, roll, titel, befattning, uppdrag, status, anmärkning*]
+parties: ['*partiet', '*demokraterna', miljöpartiet de gröna, partilös*, politisk vilde]
 items: [upprop*, närvaro*, närvarande*, mötets öppnande*, mötet öppna*, '*öppnande*',
   sammanträdets (öppnande|laglighet)*,
   'val av (mötesordförande|stämmoordförande|ordförande för *|sekreterare|mötessekreterare|protokollförare|justerare|justeringsm*|justeringsperson*|protokolljusterare|rösträknare|[en|#|två] person*|[minst] två rösträknare|mötesfunktionärer)*',

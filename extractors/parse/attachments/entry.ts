@@ -24,9 +24,9 @@ const patterns = {
   /** `2.1.a`, `3b)`: numbers of more than one part. */
   compound:
     /^(\d{1,2}(?=\s{1,3}\p{Lu}\p{Ll})|\d{1,3}(?:\.\d{1,2}){1,3}(?:\.?\p{L})?|\d{1,3}\.?\p{Ll})[.):]?\s{1,3}(?=\p{Lu})/u,
-  /** `1 -`, `1.`, `a)`; no part of a date or of a document number. */
+  /** `1 -`, `1.`, `(a)`, `ii.`, `1°`; no part of a date or of a document number. */
   running:
-    /^(\d{1,3}|\p{L})(?:\s{0,2}[.)]\s{1,3}|\s{0,2}[-–]\s{1,3}|\s?[-–](?=\t|$)|[.)](?=\t|$))(?!\d{1,2}[-.]\d{2,4})/u,
+    /^\(?(\d{1,3}|\p{L}|[ivx]{2,4}|[IVX]{2,4})(?:\s{0,2}(?:[.)°º]|\.-|\.\))\s{1,3}|\s{0,2}[-–]\s{1,3}|\s?[-–](?=\t|$)|[.)](?=\t|$))(?!\d{1,2}[-.]\d{2,4})/u,
   document:
     /^(\d{5,12}|\d{2,8}[/-]\d{2,9}(?:-\d{1,9})?|[A-Z]{1,5}-?\d{2,10}(?:[/-]\d{1,9}){0,2})(?=\s|$|\p{Lu}\p{Ll})/u,
   lastBrackets: /\s{0,2}\(([^()]{0,60})\)\s{0,2}$/u,
@@ -97,7 +97,8 @@ interface Found<T> extends Span {
   readonly value: T;
 }
 
-function running(text: string, start: number, end: number): Found<string> | null {
+/** The number or letter that opens an entry. */
+export function running(text: string, start: number, end: number): Found<string> | null {
   const head = text.slice(start, Math.min(end, start + 16));
   const match = patterns.running.exec(head) ?? patterns.compound.exec(head);
   return match?.[1] ? { value: match[1], start, end: skipBlanks(text, start + match[0].length, end) } : null;
@@ -152,7 +153,8 @@ interface Tail {
 function strippedTail(segmented: Segmented, span: Span): Tail {
   const { layout, folded, lexicon } = segmented;
   const matchers = attachmentMatchers(lexicon);
-  const whole = trimmed(layout.text, span);
+  const printed = trimmed(layout.text, span);
+  const whole = { ...printed, end: printed.end - Number(/[;,]/u.test(layout.text.charAt(printed.end - 1))) };
   const registered = patterns.documentAndCase.exec(layout.text.slice(whole.start, whole.end));
   if (registered?.[1] && registered.index > 0) {
     const start = whole.start + registered.index + registered[0].indexOf(registered[1]);

@@ -1,9 +1,10 @@
 // Classifies a label as a list of people, an office, the end of a list or unknown.
 //
 //   Board Members Present:   Til stede:   Referent:   Mødested:
-import type { ListOf, ListStatus, Office } from '../../languages/attendance-words.ts';
+import type { ColumnKind, ListOf, ListStatus, Office } from '../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { partCount } from '../../text/characters.ts';
+import { isPartyName, nameWordsOf } from '../../text/names/name-words.ts';
 import {
   candidatePhrases,
   hasPhrase,
@@ -52,6 +53,20 @@ export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label 
   const inside = loose && !/[,.;]\s/u.test(bare) ? looseMatch(lists, bare) : null;
   if (inside && hasPhrase(elections, bare)) return { kind: 'stop' };
   return inside ? { kind: 'list', ...inside } : null;
+}
+
+/** `Labour: Ann Holm, Bo Ek`: a party before a colon heads a group within the list. */
+export function partyLabel(label: string, lexicon: Lexicon): Label | null {
+  return isPartyName(label, nameWordsOf(lexicon)) ? { kind: 'list', status: 'same', of: 'members' } : null;
+}
+
+const columnsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.columns));
+
+/** What the column below a folded head holds. */
+export function columnKindOf(head: string, lexicon: Lexicon): ColumnKind | null {
+  return head.length > t.labelCharacters
+    ? null
+    : (wholeIn(columnsOf(lexicon), head.replace(/[\s:.…]{1,5}$/u, ''))?.meaning ?? null);
 }
 
 /** A label with other words around it; groups and rosters are too common as words. */

@@ -3,7 +3,7 @@ import type { AttendanceStatus } from '../../../schemas/record.ts';
 import type { RemarkMeaning } from '../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
-import { type NameSpan, namesIn } from '../../text/names/names.ts';
+import { type NameSpan, namesIn, surnameFirst } from '../../text/names/names.ts';
 import { candidatePhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 
@@ -30,10 +30,16 @@ export function remarksIn(text: string, span: Span, lexicon: Lexicon): Remark[] 
     if (byMeaning.has(meaning) || found.some((other) => other.meaning !== meaning && isWithin(match, other.match)))
       continue;
     const after = { start: Math.min(span.end, span.start + match.end), end: span.end };
-    const named = meaning === 'substitute' ? (namesIn(text, after, lexicon)[0] ?? null) : null;
+    const named = meaning === 'substitute' ? personIn(text, after, lexicon) : null;
     byMeaning.set(meaning, { meaning, span, named });
   }
   return [...byMeaning.values()];
+}
+
+/** One person, who may be printed surname first: "for Ek, Bo". */
+function personIn(text: string, span: Span, lexicon: Lexicon): NameSpan | null {
+  const [first = null, second] = namesIn(text, span, lexicon);
+  return (first && second && !first.name.includes(' ') && surnameFirst(text, first, second)) || first;
 }
 
 /** "afbud" in "uden afbud": the longer phrase wins. */

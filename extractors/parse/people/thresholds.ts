@@ -37,8 +37,8 @@ export const attendanceThresholds = {
   minRollCallNames: 2,
   /** Minimum "Name, association" lines; two may be a wrapped list of names. */
   minAffiliated: 3,
-  /** Minimum "Surname, Given name" cells to assume inverted names. */
-  minInverted: 3,
+  /** Minimum "Surname, Given name" rows to assume inverted names; one may be two people. */
+  minInverted: 2,
   /** This many in alphabetical order occur by chance once in 120. */
   minSorted: 5,
   /** Tolerated share of non-name words in a list, because text layers break some words. */

@@ -1,12 +1,13 @@
 // Assembles people, with their titles, parties and remarks, from the classified pieces of a list.
 
+import { degrees } from '../../languages/international.ts';
 import { spacePartCount } from '../characters.ts';
 import { fold } from '../folding.ts';
 import { type Span, sliceOf } from '../span.ts';
 import { core, type Piece } from './name-pieces.ts';
 import type { Reading, Rest } from './name-readings.ts';
 import { areInitialsOf, isInitials } from './name-shape.ts';
-import type { NameWords } from './name-words.ts';
+import { isPartyName, type NameWords } from './name-words.ts';
 import { representingEnd } from './representing.ts';
 
 /** A person while the list is read. */
@@ -45,7 +46,8 @@ type NameReading = Extract<Reading, { kind: 'name' }>;
 /** Given the readings of a list in printed order, returns its parts. */
 export function draftsOf(text: string, readings: readonly Reading[], words: NameWords): DraftPart[] {
   const list: Assembly = { text, words, parts: [], open: null, waiting: [], last: null, absorbed: null };
-  readings.forEach((reading, i) => {
+  readings.forEach((printed, i) => {
+    const reading = afterName(list, printed);
     if (reading.piece.before === 'strong') {
       list.open = null;
       list.absorbed = null;
@@ -57,6 +59,16 @@ export function draftsOf(text: string, readings: readonly Reading[], words: Name
   });
   dropWaiting(list);
   return list.parts;
+}
+
+/** `Ann Holm, BA MPA`, `Bo Ek, Green Party`: after a full name, degrees and parties are not people. */
+function afterName({ text, words, open }: Assembly, reading: Reading): Reading {
+  const { piece } = reading;
+  if (!open?.name.includes(' ') || (piece.before !== 'comma' && piece.before !== 'dash')) return reading;
+  const printed = sliceOf(text, core(piece)).trim();
+  if (printed.split(' ').every((word) => degrees.has(word.replaceAll('.', ''))) && !areInitialsOf(printed, open.name))
+    return { kind: 'honour', piece };
+  return isPartyName(fold(printed), words) ? { kind: 'party', piece } : reading;
 }
 
 const attached: ReadonlySet<Reading['kind']> = new Set([
@@ -215,7 +227,7 @@ function placeTitle(list: Assembly, piece: Piece, next: Reading | undefined): vo
 }
 
 function attach(list: Assembly, open: Draft, { kind, piece }: Reading): void {
-  const printed = sliceOf(list.text, core(piece));
+  const printed = sliceOf(list.text, core(piece)).trim();
   if (kind === 'organization') open.organization ??= organizationIn(list, core(piece));
   if (kind === 'remark' && piece.brackets.length === 0) open.remarks.push(piece);
   if (kind === 'party' && areInitialsOf(printed, open.name)) open.initials ??= printed;

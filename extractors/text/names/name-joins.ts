@@ -4,7 +4,7 @@ import { nameParticles } from '../../languages/international.ts';
 import { type Span, sliceOf, trimmed } from '../span.ts';
 import { core } from './name-pieces.ts';
 import type { Reading } from './name-readings.ts';
-import { isDottedInitials } from './name-suffixes.ts';
+import { isInvertedInitials } from './name-suffixes.ts';
 
 /** Joins "Holm, P." and "Rui de Sousa e Silva", which the comma or conjunction split. */
 export function withWholeNames(text: string, readings: readonly Reading[]): readonly Reading[] {
@@ -27,7 +27,7 @@ export function withWholeNames(text: string, readings: readonly Reading[]): read
 function continues(text: string, name: Span, { kind, piece }: Reading, next: Reading | undefined): boolean {
   const isFull = /\p{Lu}\S{0,40}\s/u.test(text.slice(name.start, name.end));
   const printed = sliceOf(text, core(piece));
-  if (piece.before === 'comma') return !isFull && isDottedInitials(printed);
+  if (piece.before === 'comma') return !isFull && isInvertedInitials(printed);
   const isParticle = nameParticles.has(text.slice(name.end, piece.start).trim());
   return isFull && isParticle && kind === 'name' && !printed.includes(' ') && next !== undefined;
 }

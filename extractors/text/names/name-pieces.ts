@@ -153,8 +153,8 @@ function endsSentence(text: string, at: number, end: number, words: NameWords): 
   return word.length > 2 && !areInitials.test(word) && !words.abbreviations.has(last);
 }
 
-/** `M.J` of "M.J. van der Laken". */
-const areInitials = /^(?:\p{Lu}\p{Ll}?\.){1,5}\p{Lu}\p{Ll}?$/u;
+/** `M.J` of "M.J. van der Laken", or an abbreviated title such as `W.OAR`. */
+const areInitials = /^(?:\p{Lu}\p{Ll}?\.){1,5}\p{Lu}(?:\p{Ll}|\p{Lu}{2})?$/u;
 
 /** A bracket at the end that nothing opens, or that nothing closes. */
 function isStray(text: string, start: number, end: number): boolean {

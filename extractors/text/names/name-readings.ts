@@ -1,10 +1,10 @@
 // Classifies one piece of a list of people as a name with its titles, a title, a party, a remark or other text.
 
-import { nameParticles } from '../../languages/international.ts';
+import { degrees, nameParticles } from '../../languages/international.ts';
 import { partCount } from '../characters.ts';
 import { firstPhrase, longestAt, openingOf, type PhraseMatcher } from '../phrases/matcher.ts';
 import { noKeys, type WordKeys, wordKeys } from '../phrases/word-keys.ts';
-import type { Span } from '../span.ts';
+import { type Span, sliceOf } from '../span.ts';
 import { afterHouseNumber, type Piece } from './name-pieces.ts';
 import { isInitial, isInitials, isRemainder, isTooBare, nameLength, wordsIn } from './name-shape.ts';
 import { applicableWords, type ListWords, lastStop, type NameWords } from './name-words.ts';
@@ -168,7 +168,9 @@ const rankLetters = 10;
 
 /** Letters of a word in lowercase, and nothing else, before a whole name: "dekan Ann Holm". */
 function unknownTitle(printed: string, { functionWords }: NameWords): number {
-  const word = /^(\p{Ll}[\p{Ll}-]{3,30})(?=(?:\s\p{Lu}[\p{L}'’.-]{0,30}){2,4}\s{0,2}$)/u.exec(printed)?.[1];
+  const word = /^(\p{Ll}[\p{Ll}-]{3,30}|\p{Lu}\.\p{Lu}{3}\.)(?=(?:\s\p{Lu}[\p{L}'’.-]{0,30}){2,4}\s{0,2}$)/u.exec(
+    printed,
+  )?.[1];
   return word !== undefined && !functionWords.has(word) ? word.length : 0;
 }
 
@@ -225,7 +227,7 @@ function named(source: Source, prefixes: { spans: Span[]; end: number }, run: Sp
   if (!first || isRemainder(text, nameTokens)) return other();
   const before = folded.slice(0, titleEnd - core.start);
   if (stop !== null && !firstPhrase(words.titles, before, keys)) return { kind: 'other', piece };
-  const name = withoutHonours({ start: first.start, end: run.end }, source.folded, nameTokens, words);
+  const name = withoutHonours({ start: first.start, end: run.end }, nameTokens, source);
   const rest = restOf(source, { start: run.end, end: piece.end });
   if (rest?.kind === 'title') name.end = beforeAcronym(text, nameTokens, name.end);
   const sure = prefixed || stop !== null || nameTokens.length > 1;
@@ -253,14 +255,14 @@ function beforeAcronym(text: string, tokens: readonly Span[], end: number): numb
 
 function withoutHonours(
   name: Span,
-  folded: string,
   tokens: readonly Span[],
-  words: NameWords,
+  { text, folded, words }: Source,
 ): { start: number; end: number } {
   let count = tokens.length;
   while (count > 1) {
     const token = tokens[count - 1];
-    if (!token || !words.postNominals.has(folded.slice(token.start, token.end))) break;
+    if (!token || !(words.postNominals.has(sliceOf(folded, token)) || (count > 2 && degrees.has(sliceOf(text, token)))))
+      break;
     count--;
   }
   return { start: name.start, end: tokens[count - 1]?.end ?? name.end };

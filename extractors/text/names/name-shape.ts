@@ -17,6 +17,9 @@ const initial = /^\p{Lu}(?:\.?\p{Lu}\.?)?\.?$|^(?:\p{Lu}\p{Ll}?\.){2,6}$/u;
 /** The "v." of "G. v. Ek" and the "v.d." of "J. v.d. Ek". After a whole name, it more often means "by" or "versus". */
 const abbreviatedParticle = /^(?:\p{Ll}\.){1,2}$/u;
 
+/** Particles that end a name printed surname first: "Berg, Otto van den". */
+const invertedParticle = /^(?:v[ao]n|de[nr]?|te[nr])$/u;
+
 /** The words of a span with their offsets, without lone punctuation. */
 export function wordsIn(text: string, span: Span): Span[] {
   return nonSpaceRuns(text, span.start, span.end, longestWord).filter((word) => hasWord(text, word.start, word.end));
@@ -31,7 +34,13 @@ export function nameLength(text: string, tokens: readonly Span[], words: NameWor
     const next = wordAt(text, tokens, i + 1).replace(/,$/u, '');
     // A function word may be a surname ("Li An") if it is capitalised and nothing follows.
     const isSurname = i > 0 && next === '' && /^\p{Lu}\p{Ll}{1,3}$/u.test(word);
-    if (nameParticles.has(i > 0 ? word.toLowerCase() : word) && isParticleFollowed(next, words)) continue;
+    if (
+      nameParticles.has(i > 0 ? word.toLowerCase() : word) &&
+      isParticleFollowed(next, words, i > 0 && i + 2 === tokens.length)
+    )
+      continue;
+    if (length > 0 && tokens.slice(i).every((_, k) => invertedParticle.test(wordAt(text, tokens, i + k))))
+      return tokens.length;
     if (abbreviatedParticle.test(word) && length > 0 && initial.test(wordAt(text, tokens, length - 1))) continue;
     if (
       !isNameWord(word, words) &&
@@ -50,8 +59,10 @@ function isGivenName(word: string, next: string): boolean {
   return ambiguousGivenNames.has(word) && /^\p{Lu}\p{Ll}/u.test(next);
 }
 
-function isParticleFollowed(next: string, words: NameWords): boolean {
-  return isNameWord(next, words) || nameParticles.has(next.toLowerCase());
+function isParticleFollowed(next: string, words: NameWords, isLast: boolean): boolean {
+  return (
+    isNameWord(next, words) || (isLast && /^\p{Lu}\p{Ll}{1,3}$/u.test(next)) || nameParticles.has(next.toLowerCase())
+  );
 }
 
 function wordAt(text: string, tokens: readonly Span[], i: number): string {

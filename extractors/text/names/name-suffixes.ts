@@ -8,8 +8,22 @@ export function isSuffix(word: string): boolean {
 }
 
 /** "P.", "P.J.", "P. J.", "J.-P." */
-export function isDottedInitials(printed: string): boolean {
+function isDottedInitials(printed: string): boolean {
   return /^\p{Lu}\.(?:[ -]?\p{Lu}\.){0,2}$/u.test(printed);
+}
+
+/** The same with the particles of the surname: "Veen, M. van der". */
+export function isInvertedInitials(printed: string): boolean {
+  return isDottedInitials(
+    printed.replace(/(?: \p{Ll}{2,3}){1,2}$/u, (words) =>
+      words
+        .trim()
+        .split(' ')
+        .every((word) => nameParticles.has(word))
+        ? ''
+        : words,
+    ),
+  );
 }
 
 export function isNameTail(printed: string): boolean {

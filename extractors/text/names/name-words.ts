@@ -1,7 +1,7 @@
 // Compiles the word lists that distinguish titles, honours and groups from names.
 import { nameParticles } from '../../languages/international.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, hasUnkeyedPhrase, listMatcher, type PhraseMatcher } from '../phrases/matcher.ts';
+import { findPhrases, hasUnkeyedPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../phrases/matcher.ts';
 import { PhraseIndex } from '../phrases/phrase-index.ts';
 import type { WordKeys } from '../phrases/word-keys.ts';
 
@@ -13,6 +13,7 @@ export interface NameWords extends NameMatchers {
   readonly none: ReadonlySet<string>;
   readonly functionWords: ReadonlySet<string>;
   readonly abbreviations: ReadonlySet<string>;
+  readonly parties: PhraseMatcher<true>;
 }
 
 interface NameMatchers {
@@ -57,6 +58,7 @@ export const nameWordsOf = perLexicon((lexicon): ListWords => {
     none: new Set(general.none),
     functionWords: new Set(general.functionWords),
     abbreviations: lexicon.abbreviations,
+    parties: listMatcher([...lexicon.language.details.parties, ...words.parties]),
   };
   const all = Object.values(matchers).flatMap(({ phrases }) => phrases);
   const keyed = mapLists(
@@ -92,6 +94,11 @@ export function applicableWords(words: ListWords, keys: WordKeys): NameWords | n
 export function lastStop({ stops }: NameWords, folded: string, keys: WordKeys): number | null {
   const matches = findPhrases(stops, folded, keys);
   const areParticles = matches.every(({ start, end }) => nameParticles.has(folded.slice(start, end)));
-  if (matches.length === 0 || (areParticles && /\S v\p{L}{2}(?: \p{L}{3})? \S{2,40}$/u.test(folded))) return null;
+  if (matches.length === 0 || (areParticles && /\S v\p{L}{2}(?: \p{L}{3})?(?: \S{2,40})?$/u.test(folded))) return null;
   return Math.max(...matches.map(({ end }) => end));
+}
+
+/** Whether a folded text is nothing but the name of a party. A few of them are surnames too. */
+export function isPartyName(folded: string, { parties }: NameWords): boolean {
+  return wholeIn(parties, folded.trim()) !== null;
 }

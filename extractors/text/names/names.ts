@@ -10,7 +10,7 @@ import { type Draft, draftsOf } from './name-drafts.ts';
 import { withWholeNames } from './name-joins.ts';
 import { piecesIn } from './name-pieces.ts';
 import { type Reading, readingOf } from './name-readings.ts';
-import { isDottedInitials } from './name-suffixes.ts';
+import { isInvertedInitials } from './name-suffixes.ts';
 import { nameWordsOf } from './name-words.ts';
 
 /** One person as printed. */
@@ -122,7 +122,21 @@ function finished(draft: Draft): NameSpan {
   const last = () => bare.slice(bare.lastIndexOf(' ') + 1).toLowerCase();
   const stopped = bare.endsWith('.') && /\p{Ll}\.$/u.test(bare) && !nameSuffixes.has(last());
   const [surname, given = ''] = bare.split(', ');
-  const ordered = isDottedInitials(given) ? `${given} ${surname}` : bare;
+  const ordered = isInvertedInitials(given) ? `${given} ${surname}` : bare;
   const clean = stopped ? ordered.slice(0, -1) : ordered;
   return { name: clean, nameSpan, span: { start, end }, titles, remarks, party, organization, initials };
+}
+
+/** One person from a surname and the given names in the next cell or after a comma; null if they are not so printed. */
+export function surnameFirst(text: string, surname: NameSpan, given: NameSpan): NameSpan | null {
+  const [first = surname, second = given] = [surname, given].sort((a, b) => a.span.start - b.span.start);
+  const isAcronym = /^\p{Lu}{2,8}$/u.test(given.name) && /\p{Ll}/u.test(surname.name);
+  if (isAcronym || !/^(?:, ?|\t)$/u.test(text.slice(first.nameSpan.end, second.span.start))) return null;
+  return {
+    ...second,
+    name: `${given.name} ${surname.name}`,
+    nameSpan: { start: first.nameSpan.start, end: second.nameSpan.end },
+    span: { start: Math.min(first.span.start, first.nameSpan.start), end: second.span.end },
+    titles: [...first.titles, ...second.titles],
+  };
 }

@@ -12,6 +12,8 @@ export function partsOf(segmented: Segmented, label: Span, entry: Span): Span[] 
   const { text } = segmented.layout;
   const inLine = !text.slice(label.end, entry.start).includes('\n');
   if (!inLine) return [entry];
+  const numbered = betweenNumbers(text, entry);
+  if (numbered.length > 1) return numbered;
   const parts: Span[] = [];
   let { start } = entry;
   for (const sign of text
@@ -23,6 +25,15 @@ export function partsOf(segmented: Segmented, label: Span, entry: Span): Span[] 
   const printed = [...parts, trimmed(text, { start, end: entry.end })];
   const fewest = isPlural(segmented, label) ? 2 : t.fewestByCommas;
   return printed.length === 1 ? printed.flatMap((part) => partedByCommas(text, part, fewest)) : printed;
+}
+
+/** `1. Lease 2. Map`: the numbers count from one. */
+function betweenNumbers(text: string, { start, end }: Span): Span[] {
+  const numbers = [...text.slice(start, end).matchAll(/(?<=^|\s)\(?(\d{1,2})[.)]\s(?=\p{Lu})/gu)];
+  if (numbers.some(([, number], i) => Number(number) !== i + 1) || (numbers[0]?.index ?? 0) > 1) return [];
+  return numbers.map(({ index }, i) =>
+    trimmed(text, { start: start + index, end: start + (numbers[i + 1]?.index ?? end - start) }),
+  );
 }
 
 /** `Beilagen`, `Attachments`: longer than a word for one of the same stem; `Bilag` stands for one and for several. */

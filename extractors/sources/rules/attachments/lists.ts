@@ -7,12 +7,12 @@
 //                 Plan.pdf
 //   Mr. Holm presented the plan. ← text again
 import type { Block, Layout, Line } from '../../../layout/model.ts';
-import { attachmentEntry, fileNameOf, isSizedFile } from '../../../parse/attachments/entry.ts';
+import { attachmentEntry, fileNameOf, isSizedFile, running } from '../../../parse/attachments/entry.ts';
 import { attachmentMatchers } from '../../../parse/attachments/matchers.ts';
 import { attachmentThresholds as t } from '../../../parse/attachments/thresholds.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../../segment/model.ts';
 import { startsWithPhrase } from '../../../text/phrases/matcher.ts';
-import { linesIn, type Span } from '../../../text/span.ts';
+import { linesIn, type Span, trimmed } from '../../../text/span.ts';
 import { partsOf } from './inline-entries.ts';
 
 export interface AttachmentList {
@@ -87,12 +87,14 @@ function isNone({ layout: { text } }: Segmented, label: Span, region: Span): boo
 
 function listOf(segmented: Segmented, label: Span, region: Span): AttachmentList {
   if (isNone(segmented, label, region)) return { label, entries: [] };
-  const rows = rowsIn(segmented, region);
+  const rows = withoutHead(segmented, rowsIn(segmented, region));
   const entries: Span[] = [];
   const lead = leadLine(segmented, label, rows[0]);
   for (const row of rows) {
-    if (entries.length >= t.entries || isText(segmented, row) || standsOut(segmented, lead, row)) break;
     const before = entries.at(-1);
+    const isNumbered = before && isNextEntry(segmented.layout, before, row);
+    if (entries.length >= t.entries || (!isNumbered && isText(segmented, row)) || standsOut(segmented, lead, row))
+      break;
     if (
       before &&
       lineAt(segmented, row)?.bold &&
@@ -100,12 +102,44 @@ function listOf(segmented: Segmented, label: Span, region: Span): AttachmentList
       !attachmentEntry(segmented, row)?.marked
     )
       break;
-    const wraps = before && (goesOn(segmented, before, row) || isRestOfEnclosure(segmented, label, row));
+    const wraps = before && !isNumbered && (goesOn(segmented, before, row) || isRestOfEnclosure(segmented, label, row));
     if (before && wraps) entries[entries.length - 1] = { start: before.start, end: row.end };
     else if (before && isBelowLabel(segmented, label, rows[0], row)) break;
     else entries.push(row);
   }
   return { label, entries: entries.flatMap((entry) => partsOf(segmented, label, entry)) };
+}
+
+/** Both rows begin with a number or letter, of one kind and in one style: `(a) Lease`, `(b) Map`. */
+function isNextEntry({ text }: Layout, before: Span, row: Span): boolean {
+  const [one, other] = [before, row].map((span) => {
+    const { start, end } = trimmed(text, span);
+    const number = running(text, start, end);
+    return (
+      number &&
+      text
+        .slice(start, number.end)
+        .replace(number.value, /\d/u.test(number.value) ? '0' : 'a')
+        .trim()
+    );
+  });
+  return one !== null && one === other && row.end - row.start <= t.entryChars;
+}
+
+/** `No.  Title`: a first row of several cells without a digit, above rows that are numbered or set plainer. */
+function withoutHead(segmented: Segmented, rows: readonly Span[]): readonly Span[] {
+  const [first, ...rest] = rows;
+  const [next] = rest;
+  if (
+    !first ||
+    !next ||
+    !/^[^\d\t]{2,20}(?:\t[^\d\t]{2,30}){1,5}$/u.test(segmented.layout.text.slice(first.start, first.end).trim())
+  )
+    return rows;
+  const isBolder = lineAt(segmented, first)?.bold && !lineAt(segmented, next)?.bold;
+  const isAboveNumbers =
+    !attachmentEntry(segmented, first)?.marked && /^\d/u.test(segmented.layout.text.charAt(next.start));
+  return isBolder || isAboveNumbers ? rest : rows;
 }
 
 /** Where no label opens the list, each entry begins with the word for an attachment, or is a file. */
@@ -160,7 +194,8 @@ function entryLines(layout: Layout, block: Block, span: Span): Span[] {
     const end = line.words.at(-1)?.end ?? 0;
     if (end <= span.start || start >= span.end) continue;
     const last = parts.at(-1);
-    if (last && above && runsOn(layout, block, above, line)) last.end = Math.min(end, span.end);
+    if (last && above && !isNextEntry(layout, last, { start, end }) && runsOn(layout, block, above, line))
+      last.end = Math.min(end, span.end);
     else parts.push({ start: Math.max(start, span.start), end: Math.min(end, span.end) });
     above = line;
   }

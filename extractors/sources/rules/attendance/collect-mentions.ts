@@ -7,11 +7,13 @@ import { type Chunk, chunksOf } from './chunks/chunks.ts';
 import { inReadingOrder } from './chunks/reading-order.ts';
 import { attendanceZone, type ZoneBlock } from './chunks/zone.ts';
 import { listedPeople } from './lists/lists.ts';
+import { withRowPatterns } from './lists/row-patterns.ts';
 import { officeHolders } from './offices/office-holders.ts';
 import { statedPeople } from './sentences/statements.ts';
 import { mentionOf, substitutedPeople } from './sentences/substitutions.ts';
 import { checkedPeople } from './tables/checkboxes.ts';
-import { gridPeople } from './tables/grids.ts';
+import { withColumns } from './tables/columns.ts';
+import { gridPeople, withReadings } from './tables/grids.ts';
 
 export interface Gathering {
   readonly mentions: readonly Mention[];
@@ -35,9 +37,10 @@ export function gather(segmented: Segmented): Gathering {
   const zone = attendanceZone(segmented);
   const boxes = checkedPeople(zone, segmented, firstListOf.boxes);
   const unboxed = zone.filter(({ block }) => !boxes.blocks.has(block));
-  const grids = gridPeople(unboxed, segmented, firstListOf.grids);
-  const open = unboxed.filter(({ block }) => !grids.blocks.has(block));
-  const chunks = inReadingOrder(open).flatMap((block) => chunksOf(block, segmented));
+  const printed = inReadingOrder(unboxed).flatMap((block) => chunksOf(block, segmented));
+  const read = withColumns(withRowPatterns(printed, segmented), segmented);
+  const grids = gridPeople(withReadings(unboxed, read), segmented, firstListOf.grids);
+  const chunks = read.filter(({ zone: { block } }) => !grids.blocks.has(block));
   const passages = chunks.map(passageOf);
   const stated = statedPeople(passages, segmented, firstListOf.sentences);
   const listed = listsOutside(stated.spans, chunks, segmented);
@@ -65,7 +68,7 @@ function listsOutside(reported: readonly Span[], chunks: readonly Chunk[], segme
     const { value } = chunk;
     const first = reported.find((span) => span.start >= value.start && span.start < value.end)?.start;
     if (first === undefined) return [chunk];
-    return first <= value.start + 2 ? [] : [{ ...chunk, value: { start: value.start, end: first } }];
+    return first <= value.start + 2 ? [] : [{ ...chunk, value: { start: value.start, end: first }, parts: undefined }];
   });
   return listedPeople(open, segmented, firstListOf.lists);
 }

@@ -9,7 +9,6 @@ import { type ListPart, peopleOf } from '../../../../text/names/names.ts';
 import { sliceOf } from '../../../../text/span.ts';
 import { affiliatedIn } from '../lists/affiliations.ts';
 import { entriesIn } from '../lists/entries.ts';
-import { invertedPart } from '../lists/surname-first.ts';
 import type { Chunk } from './chunks.ts';
 
 /** The list text, and the chunks that need special parsing. */
@@ -18,13 +17,11 @@ export interface ListText {
   readonly lexicon: Lexicon;
   /** Chunks of lines "Name, association". */
   readonly affiliated: ReadonlySet<Chunk>;
-  /** Chunks "Surname, Given name". */
-  readonly inverted: ReadonlySet<Chunk>;
 }
 
 /** The parts of a chunk; a long list with one or two broken words ("Hol m") is still a list. */
-export function partsOf({ text, lexicon, affiliated, inverted }: ListText, chunk: Chunk): readonly ListPart[] {
-  if (inverted.has(chunk)) return invertedPart(text, chunk, lexicon);
+export function partsOf({ text, lexicon, affiliated }: ListText, chunk: Chunk): readonly ListPart[] {
+  if (chunk.parts) return chunk.parts;
   if (affiliated.has(chunk)) return affiliatedIn(text, chunk, lexicon);
   const parts = withoutUnparsed(text, entriesIn(text, chunk.zone, chunk.value, lexicon));
   const others = parts.flatMap((part) => (part.kind === 'other' ? [sliceOf(text, part.span)] : []));
@@ -44,5 +41,6 @@ export function breaksOff({ text, lexicon }: ListText, chunk: Chunk): boolean {
 /** "Councillors Holm, Lund": several people and nothing else, or one with an organisation after the name. */
 export function areNames(parser: ListText, chunk: Chunk): boolean {
   const parts = partsOf(parser, chunk);
-  return (parts.length > 1 || parser.affiliated.has(chunk)) && parts.every(({ kind }) => kind === 'person');
+  const isTitled = peopleOf(parts).some(({ name, titles }) => name.includes(' ') && titles.length > 0);
+  return (parts.length > 1 || isTitled || parser.affiliated.has(chunk)) && parts.every(({ kind }) => kind === 'person');
 }

@@ -4,9 +4,10 @@
 //   └─ chunk ───────────────────┘  └─ chunk ─────┘
 import type { Lexicon } from '../../../../languages/lexicon.ts';
 import { type Line, right } from '../../../../layout/model.ts';
-import { type Label, labelOf } from '../../../../parse/people/labels.ts';
+import { type Label, labelOf, partyLabel } from '../../../../parse/people/labels.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { Segmented } from '../../../../segment/model.ts';
+import type { ListPart } from '../../../../text/names/names.ts';
 import { sentencesIn } from '../../../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../../../text/span.ts';
 import type { ZoneBlock } from './zone.ts';
@@ -18,8 +19,12 @@ export interface Chunk {
   readonly labelSpan: Span | null;
   /** What follows the label, or the whole text. */
   readonly value: Span;
-  /** An office printed before the person in a cell of its own. */
-  readonly office?: Span | null;
+  /** The reading that the pattern of its list or column gives it. */
+  readonly parts?: readonly ListPart[] | undefined;
+  /** The party in a cell before it. */
+  readonly lead?: Span | undefined;
+  /** The label that heads its column. */
+  readonly head?: Chunk | undefined;
   readonly page: number;
   /** Points: left and right edge and baseline of the chunk's first line. */
   readonly left: number;
@@ -92,7 +97,8 @@ function nestedCuts(start: number, zone: ZoneBlock, segmented: Segmented): Cut[]
   if (!first || first.valueStart >= zone.end) return first ? [first] : [];
   const after = trimmed(segmented.layout.text, { start: first.valueStart, end: zone.end });
   const second = after.start < zone.end ? cutAt(after.start, zone, segmented) : null;
-  return second?.label && second.label.kind !== 'stop' ? [first, second] : [first];
+  const isOnLine = second !== null && lineAt(zone, second.start) === lineAt(zone, second.labelEnd - 1);
+  return isOnLine && second.label && second.label.kind !== 'stop' ? [first, second] : [first];
 }
 
 function innerStarts(text: string, sentence: Span): number[] {
@@ -109,7 +115,7 @@ function cutAt(start: number, zone: ZoneBlock, segmented: Segmented): Cut | null
   const ahead = folded.slice(start, reach);
   const colon = ahead.includes(':') ? ahead.search(/:(?!\d)/u) : -1;
   if (colon > 0) {
-    const label = labelOf(ahead.slice(0, colon), lexicon, zone.expected);
+    const label = labelOf(ahead.slice(0, colon), lexicon, zone.expected) ?? partyLabel(ahead.slice(0, colon), lexicon);
     const known =
       label ??
       (start === zone.start &&

@@ -5,6 +5,7 @@ import type { Block } from '../../../../layout/model.ts';
 import { labelOf } from '../../../../parse/people/labels.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { ItemSegment, Segmented } from '../../../../segment/model.ts';
+import type { ListPart } from '../../../../text/names/names.ts';
 import { listMatcher, openingOf } from '../../../../text/phrases/matcher.ts';
 import type { Span } from '../../../../text/span.ts';
 import { officesElected } from '../offices/meeting-offices.ts';
@@ -17,6 +18,8 @@ export interface ZoneBlock extends Span {
   readonly heading: boolean;
   /** In the header, first item or an attendance item. Elsewhere only unambiguous attendance statements count. */
   readonly expected: boolean;
+  /** The reading that the pattern of its column gives a cell. */
+  readonly parts?: readonly ListPart[] | undefined;
 }
 
 const titlesOf = perLexicon(({ language }) => listMatcher(language.attendance.items));

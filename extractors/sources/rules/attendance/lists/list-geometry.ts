@@ -66,7 +66,7 @@ export function isOnNextLine(list: OpenList, chunk: Chunk): boolean {
 /** The first entry may be anywhere if it directly follows the label; otherwise it must be near its left edge. */
 function isUnderLabel(list: OpenList, chunk: Chunk, before: Chunk | undefined): boolean {
   const midLine = list.chunk.left > list.chunk.blockLeft + t.entryAlignPt;
-  if (list.chunk === before && (!chunk.zone.block.cell || midLine)) return true;
+  if (list.chunk === before && (!chunk.zone.block.cell || midLine || chunk.lead)) return true;
   return chunk.left > list.chunk.blockLeft - t.entryAlignPt && chunk.left < list.chunk.left + t.entryIndentPt;
 }
 

@@ -33,7 +33,6 @@ import {
   spreadCells,
 } from './list-geometry.ts';
 import { listMentions, withoutLetters } from './list-mentions.ts';
-import { surnameFirstChunks } from './surname-first.ts';
 
 /** Parser state. */
 interface ParserState extends ListText {
@@ -50,9 +49,8 @@ export function listedPeople(chunks: readonly Chunk[], segmented: Segmented, fir
   const { layout, lexicon } = segmented;
   const { text } = layout;
   const affiliated = affiliatedChunks(chunks, segmented);
-  const inverted = surnameFirstChunks(chunks, segmented);
   const state = { lists: [], spans: [], open: [], before: undefined, next: firstList };
-  const parser: ParserState = { text, lexicon, affiliated, inverted, ...state };
+  const parser: ParserState = { text, lexicon, affiliated, ...state };
   for (const chunk of chunks) {
     take(parser, chunk);
     parser.before = chunk;
@@ -130,10 +128,12 @@ function narrowed(parser: ParserState, chunk: Chunk, status: OpenList['status'])
 const narrowingMeanings: ReadonlySet<RemarkMeaning> = new Set(['partial', 'remote', 'arrival', 'departure'] as const);
 
 function continueList(parser: ParserState, chunk: Chunk): void {
-  const list = parser.open.findLast(
-    (candidate) =>
-      isNextEntry(candidate, chunk, parser.before) || (isOnNextLine(candidate, chunk) && areNames(parser, chunk)),
-  );
+  const list =
+    parser.lists.find((candidate) => candidate.chunk === chunk.head) ??
+    parser.open.findLast(
+      (candidate) =>
+        isNextEntry(candidate, chunk, parser.before) || (isOnNextLine(candidate, chunk) && areNames(parser, chunk)),
+    );
   if (list && fill(parser, list, chunk, false)) return;
   if (!list || parser.open.at(-1) === list) parser.open = parser.open.filter((other) => isElsewhere(other, chunk));
 }
@@ -171,7 +171,7 @@ function add(parser: ParserState, list: OpenList, chunk: Chunk, people: readonly
   list.entries.push(
     ...people.map((person) => {
       const baseline = lineOf(chunk, person.span.start)?.baseline ?? chunk.baseline;
-      return { person, titles: chunk.office ? [chunk.office] : [], left: chunk.left, baseline, substitute: null };
+      return { person, titles: chunk.lead ? [chunk.lead] : [], left: chunk.left, baseline, substitute: null };
     }),
   );
   list.last = chunk;

@@ -73,7 +73,15 @@ function peopleIn(sentence: Span, segmented: Segmented, firstList: number): Ment
   for (const match of findCues(matcherOf(lexicon), folded, sentence)) {
     const region = freeRegion(match, taken, layout.text);
     if (!region) continue;
-    const named = peopleBeside(layout.text, region, match.side, lexicon);
+    // In "Ek gives a proxy to Holm, Dam gives a proxy to Lund", Holm belongs to the first cue.
+    const beside = peopleBeside(layout.text, region, match.side, lexicon);
+    const isObject = (person: NameSpan): boolean =>
+      match.side === 'right' &&
+      region.start > match.people.start &&
+      /^\s{0,2}(?:\p{Ll}{1,2}\s)?$/u.test(layout.text.slice(region.start, person.span.start)) &&
+      /^[,;]/u.test(layout.text.slice(person.span.end)) &&
+      person !== beside.at(-1);
+    const named = beside.filter((person) => !isObject(person));
     const [first, last] = [named[0], named.at(-1)];
     if (!first || !last) continue;
     taken.push({ start: Math.min(first.span.start, cueStart(match)), end: Math.max(last.span.end, cueEnd(match)) });

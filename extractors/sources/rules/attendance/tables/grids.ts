@@ -15,6 +15,7 @@ import { attendanceConfidence, attendanceThresholds as t } from '../../../../par
 import type { Segmented } from '../../../../segment/model.ts';
 import { listParts, type NameSpan } from '../../../../text/names/names.ts';
 import { type Span, sliceOf } from '../../../../text/span.ts';
+import type { Chunk } from '../chunks/chunks.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
 import { type Column, columnHeads, voteHeaders, widenedToMarks } from './grid-headers.ts';
@@ -25,6 +26,12 @@ export interface Grids {
   readonly spans: readonly Span[];
   /** Paragraphs consumed by this rule. */
   readonly blocks: ReadonlySet<Block>;
+}
+
+/** Gives each cell the reading of its column. A cell that has no chunk there, such as a proxy holder, names nobody. */
+export function withReadings(zone: readonly ZoneBlock[], chunks: readonly Chunk[]): ZoneBlock[] {
+  const byBlock = Map.groupBy(chunks, (chunk) => chunk.zone);
+  return zone.map((each) => ({ ...each, parts: byBlock.has(each) ? byBlock.get(each)?.[0]?.parts : [] }));
 }
 
 /** Given the zone, reads tables with a column of marks and rolls answered one by one. */
@@ -63,7 +70,10 @@ interface Marked {
 /** Rows of a table whose header names statuses ("Present", "Absent"), or whose cells are marks in most rows. */
 function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[] {
   const rows = [...Map.groupBy(table, ({ block }) => block.cell?.row ?? -1).values()];
-  const heads = rows.slice(0, 2).find((row) => columnHeads(row, segmented).length > 0) ?? [];
+  const heads =
+    rows
+      .slice(0, 2)
+      .find((row, i) => columnHeads(row, segmented).length > 0 && !isLikeNext(row, rows[i + 1], segmented)) ?? [];
   const columns = widenedToMarks(columnHeads(heads, segmented), heads, table, segmented);
   const grid: Grid = { columns, nameLeft: nameLeftOf(table, segmented) };
   let of: ListOf | undefined;
@@ -77,6 +87,16 @@ function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[]
     marked.length >= (new Set(columns.map(({ status }) => status)).size > 1 ? 1 : t.minGridRows) &&
     marked.length >= (rows.length - 1) / 2;
   return enough ? marked : [];
+}
+
+/** `Ann Holm  Present` above `Bo Ek  Absent` is no head: the status below it is a word too. */
+function isLikeNext(row: readonly ZoneBlock[], next: readonly ZoneBlock[] = [], segmented: Segmented): boolean {
+  const {
+    layout: { text },
+    lexicon,
+  } = segmented;
+  const isMarked = next.some((cell) => cell.end - cell.start > 3 && markIn(sliceOf(text, cell), lexicon));
+  return isMarked && row.some((cell) => onePerson(text, cell, lexicon)?.name.includes(' '));
 }
 
 /** `Substitutes` alone in a row labels the rows below it. */
@@ -146,14 +166,18 @@ function markedRow(row: readonly ZoneBlock[], grid: Grid, segmented: Segmented):
   const person = named ? onePerson(text, named, lexicon) : null;
   if (!named || !person) return null;
   const at = row.indexOf(named);
+  // A letter beside a word such as "present" is a party.
   const status = [...row.slice(at + 1), ...row.slice(0, at)]
+    .sort((a, b) => Number(b.end - b.start > 3) - Number(a.end - a.start > 3))
     .map((cell) => statusOfCell(cell, columns, segmented))
     .find((found) => found !== null);
   if (!status) return null;
   const span = { start: Math.min(...row.map(({ start }) => start)), end: Math.max(...row.map(({ end }) => end)) };
   const others = row.filter((cell) => cell !== named && statusOfCell(cell, columns, segmented) === null);
   const stoodIn = isAway(status) ? others.find((cell) => isSubstitute(cell, segmented)) : undefined;
-  const titles = others.filter((cell) => cell !== stoodIn).map(({ start, end }) => ({ start, end }));
+  const titles = others
+    .filter((cell) => cell !== stoodIn && cell.parts?.length !== 0)
+    .map(({ start, end }) => ({ start, end }));
   const after = row.flatMap((cell) => (cell === named ? [] : (officeAfterMark(text, cell, lexicon) ?? [])));
   return {
     person: { ...person, titles: [...person.titles, ...titles, ...after] },
@@ -189,7 +213,7 @@ function statusOfCell(
 }
 
 function onePerson(text: string, cell: ZoneBlock, lexicon: Lexicon): NameSpan | null {
-  const parts = listParts(text, cell, lexicon);
+  const parts = cell.parts ?? listParts(text, cell, lexicon);
   const [first] = parts;
   return parts.length === 1 && first?.kind === 'person' && markIn(sliceOf(text, cell), lexicon) === null
     ? first.person
