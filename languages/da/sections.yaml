@@ -5,7 +5,7 @@ labels:
       sagens kerne, præsentation, sagstema, beslutningstema, anledning, formål, indledning, indledning/baggrund,
       problemstilling, baggrund, løsning, videre proces, begrundelse, motivation, vurdering, overvejelser, beskrivelse,
       emne, opgave, sagens baggrund, uddybning, baggrund for sagen, forvaltningens vurdering,
-      administrationens vurdering, tidsplan]
+      administrationens vurdering, tidsplan, gennemgang af sagen]
   - recommendation: [indstilling, indstillinger, '* indstilling', administrationens indstilling,
       administrativ indstilling, forvaltningens indstilling, direktionens indstilling, hovedindstilling,
       alternativ indstilling, beslutningspunkter, indstilling fra …,
@@ -41,4 +41,4 @@ labels:
       effekt, miljø, miljømæssige konsekvenser, sundhedsmæssige konsekvenser, klimamæssige konsekvenser, '* påtegning',
       forvaltningens bemærkninger, '* bemærkninger', lukket punkt, meddelelser, konsekvenser, sagsgang,
       forventet sagsgang, sagsgang og sagstype, afstemning, afstemningsresultat, fraværende, afbud, deltagere,
-      planstrategi]
+      planstrategi, beslutningskompetence, kompetence]

@@ -1,7 +1,8 @@
 # English: section labels. Keys: extractors/languages/section-words.ts.
 labels:
   - background: [background, summary, executive summary, purpose, purpose & explanation, purpose of report, comment,
-      introduction, issue, key issues, overview, analysis, report]
+      introduction, issue, key issues, overview, analysis, report, 'reason[s] for [the] (decision|recommendation)[s]',
+      '[alternative|other] options considered [and rejected]']
   - recommendation: [officer recommendation, 'officer[s] recommendation[s]', recommendation, recommendations,
       suggested action, staff recommendation, staff's recommendation, recommended action,
       'recommendation[s] for council action', proposed motion, recommended motion]

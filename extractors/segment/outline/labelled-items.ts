@@ -13,15 +13,25 @@ import { segmentThresholds as t } from '../thresholds.ts';
 
 const itemSections: readonly unknown[] = ['background', 'recommendation', 'decision'];
 
-/** If `inner` begins in a section of a more prominent numbered heading, returns the chain of such headings. */
-export function enclosingChain(inner: Candidate | undefined, input: OutlineInput): readonly Candidate[] {
+/**
+ * The chain of more prominent numbered headings that `inner` is part of, if any: `inner` begins in a section of one,
+ * or under one of a whole series, or is a list without text in front of labelled items.
+ */
+export function enclosingChain(inner: readonly Candidate[], input: OutlineInput): readonly Candidate[] {
+  const [first, last] = [inner[0], inner.at(-1)];
   const numbered = input.candidates.filter(({ mark }) => mark);
-  const head = numbered.findLast(
-    (each) => (!inner || (each.at < inner.at && outranks(each, inner))) && labelBetween(each, inner, input),
-  );
+  const higher = numbered.filter((each) => !first || outranks(each, first));
+  const above = higher.filter(({ at }) => !first || at < first.at);
+  const isList = first && last && last.at - first.at < 2 * inner.length && inner.length >= t.minParts;
+  const labelled =
+    above.findLast((each) => labelBetween(each, first, input)) ??
+    higher.find((each, i) => isList && each.at > last.at && labelBetween(each, higher[i + 1], input));
+  const head = labelled ?? above.at(-1);
   if (!head) return [];
   const peers = numbered.filter((each) => styleSimilarity(head, each) > t.restartSimilarity && !outranks(head, each));
-  return bestChain(peers, () => null, input.blockCount).members;
+  const { members } = bestChain(peers, () => null, input.blockCount);
+  const isSeries = members.includes(head) && members.filter((each) => higher.includes(each)).length >= t.minParts;
+  return labelled || (first && isSeries && !members.some((each) => inner.includes(each))) ? members : [];
 }
 
 /** Without the subheadings of an item that has a section label above the first of them, if the label outranks them or their bold lead. */

@@ -19,7 +19,7 @@ export function outlineOf(input: OutlineInput): Outline {
   const plain = input.candidates.filter((candidate) => !candidate.mark);
   const selection = selectOutline(proposalsOf(numbered, plain, input), input);
   const { proposal, margin = 1 } = selection ?? {};
-  const enclosing = enclosingChain(proposal?.members[0], input);
+  const enclosing = enclosingChain(proposal?.members ?? [], input);
   const top = enclosing.length > 0 ? enclosing : proposal?.members;
   if (!top) return { headings: [], margin: 0 };
   const levels = [

@@ -14,7 +14,7 @@ import type { Candidate } from '../headings/heading.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
 import { bodyNameAt } from '../outline/lead-lines.ts';
 import { sectionLabel } from '../sections/labels.ts';
-import { segmentThresholds as t } from '../thresholds.ts';
+import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
 import { isAloneInRow, sameRow } from './lone-cells.ts';
 
 interface DocketRow {
@@ -122,7 +122,13 @@ function repeats(folded: string, { mark, title }: Candidate, numbers: ReadonlySe
 
 function numbered({ blocks }: Layout, title: Candidate, { from, mark, number }: DocketRow): Candidate {
   const start = Math.min(title.heading.start, headsOf(blocks, from)?.start ?? number.start);
-  return { ...title, mark, number, heading: { start, end: title.heading.end } };
+  return {
+    ...title,
+    mark,
+    number,
+    score: title.score + headingPoints.itemWord,
+    heading: { start, end: title.heading.end },
+  };
 }
 
 /** The first cell of the row, or of the row of column headers above it. */
